@@ -19,6 +19,10 @@ set(grpc_tests unit/grpc/link/cluster_link_test.cpp unit/grpc/grpc_hostile_test.
 file(GLOB_RECURSE unit_tests CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
      unit/*_test.cpp simulation/*_test.cpp)
 list(REMOVE_ITEM unit_tests ${grpc_tests})
+set(NACRE_ONLY_TESTS "" CACHE STRING "regular expression: nacre_tests has only the files that match it")
+if(NACRE_ONLY_TESTS)
+  list(FILTER unit_tests INCLUDE REGEX ${NACRE_ONLY_TESTS})
+endif()
 # The tests of the command line need all commands.
 add_executable(nacre_tests ${unit_tests} ../app/store_commands.cpp)
 add_executable(nacre_grpc_tests ${grpc_tests})
