@@ -23,6 +23,7 @@ constexpr milliseconds config_scan_interval{500};
 constexpr milliseconds names_interval{30'000};
 constexpr int names_pause_factor = 100;
 constexpr milliseconds config_retry_delay{5'000};
+constexpr milliseconds busy_delay{100};
 
 /// A removal follows only if the configuration is still missing after this time.
 constexpr milliseconds removal_wait{60'000};
@@ -130,10 +131,12 @@ void config_exchange::on_listening(const std::vector<nacos::known_config>& asked
     auto known = configs_.find(x.key);
     if (known == configs_.end())
       continue;
-    if (std::binary_search(changed.begin(), changed.end(), x.key)) {
+    auto& last = known->second;
+    bool is_outdated = last.is_busy || last.theirs.value_or(x.md5) != x.md5;
+    if (is_outdated || std::binary_search(changed.begin(), changed.end(), x.key)) {
       plan(x.key, now_);
     } else {
-      known->second.theirs = x.md5;
+      last.theirs = x.md5;
       settle(x.key);
     }
   }
@@ -197,8 +200,10 @@ void config_exchange::take_names(steady_time started) {
 }
 
 void config_exchange::read(const config_key& key) {
-  if (auto x = configs_.find(key); x == configs_.end() || x->second.is_busy)
+  if (!configs_.contains(key))
     return;
+  if (configs_[key].is_busy) // the answer that is under way may be older than the reason to read
+    return plan(key, now_ + busy_delay);
   configs_[key].is_busy = true;
   budget_.spend();
   get([key](nacos_api api) { return nacos::config_query(api, key); },
@@ -307,9 +312,12 @@ void config_exchange::change(const config_key& key, configs::change what) {
     post([this, alive, key, result] {
       if (alive.expired())
         return;
-      configs_[key].is_busy = false;
+      auto& x = configs_[key];
+      x.is_busy = false;
       if (!result.ok())
         problem_ = key.text() + ": " + result.text;
+      else if (!x.theirs.value_or("").empty())
+        note_synced(key, x, *x.theirs); // even if nacre has a newer version by now
       // After a refusal, another client has changed it, or nacre can't store it now.
       result.ok() ? settle(key) : plan(key, now_ + config_retry_delay);
     });
@@ -342,19 +350,23 @@ void config_exchange::publish_there(const config_key& key, known& x) {
     return plan(key, now_ + config_retry_delay);
   x.is_busy = true;
   budget_.spend();
-  channel.send("ConfigPublishRequest",
-               nacos::publish_config_body(key, entry->formal, *content,
-                                          is_nacos1_ ? std::string() : *x.theirs),
-               [this, key, md5 = entry->formal.md5](const nacos_answer& answer) {
-                 auto& done = configs_[key];
-                 done.is_busy = false;
-                 if (!answer.ok()) {
-                   problem_ = key.text() + ": " + answer.problem;
-                   return plan(key, now_ + config_retry_delay);
-                 }
-                 done.theirs = md5;
-                 settle(key);
-               });
+  // Nacos may have a configuration whose name has not been listed yet. With any md5, it creates a
+  // missing one, but doesn't replace another content.
+  auto& expected = x.theirs->empty() ? entry->formal.md5 : *x.theirs;
+  channel.send(
+    "ConfigPublishRequest",
+    nacos::publish_config_body(key, entry->formal, *content, is_nacos1_ ? std::string() : expected),
+    [this, key, md5 = entry->formal.md5](const nacos_answer& answer) {
+      auto& done = configs_[key];
+      done.is_busy = false;
+      if (!answer.ok()) {
+        problem_ = key.text() + ": " + answer.problem;
+        return plan(key, now_ + config_retry_delay);
+      }
+      done.theirs = md5;
+      note_synced(key, done, md5); // even if nacre has a newer version by now
+      settle(key);
+    });
 }
 
 void config_exchange::merge(const config_key& key, known& x, fields content) {

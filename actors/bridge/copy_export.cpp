@@ -14,7 +14,6 @@ constexpr std::size_t instances_per_carrier = 500;
 /// An instance that is registered on both sides keeps its copy in Nacos this long, so that an
 /// application that moves is never missing.
 constexpr milliseconds move_takes{60'000};
-constexpr milliseconds doubt_recheck_interval{1'000};
 
 /// Longer if there are thousands of services, so that an idle bridge costs little.
 constexpr milliseconds export_scan_interval{250};
@@ -68,7 +67,8 @@ void copy_export::scan(steady_time now) {
       continue;
     auto& x = services_[view->key];
     x.scan = scans_;
-    bool is_due = x.look_again != never && x.look_again <= now;
+    bool is_due = (x.look_again != never && x.look_again <= now)
+                  || (!x.on_both_sides.empty() && x.is_doubtful != copies_.has_doubts(view->key));
     if (x.revision == view->revision && !has_new_duties && !is_due)
       continue;
     x.revision = view->revision;
@@ -92,6 +92,7 @@ void copy_export::look_at(const service_view& view, exported& x, steady_time now
     x.released = never;
     return set_wanted(view.key, x, wanted_of(view, x, now));
   }
+  x.on_both_sides.clear();
   if (x.parts.empty())
     return;
   if (x.released == never)
@@ -104,9 +105,7 @@ void copy_export::look_at(const service_view& view, exported& x, steady_time now
 
 copy_export::json_map copy_export::wanted_of(const service_view& view, exported& x,
                                              steady_time now) {
-  // Then the copies say nothing about what is registered in Nacos. The deputy may withdraw its own
-  // publication meanwhile, as this one is enough.
-  bool is_doubtful = copies_.has_doubts(view.key);
+  x.is_doubtful = copies_.has_doubts(view.key);
   std::map<std::string, steady_time> on_both_sides;
   json_map wanted;
   std::map<std::string, instance> natives;
@@ -125,8 +124,9 @@ copy_export::json_map copy_export::wanted_of(const service_view& view, exported&
     auto known = x.on_both_sides.find(id);
     auto since = known == x.on_both_sides.end() ? now : known->second;
     on_both_sides[id] = since;
-    auto end =
-      is_doubtful ? std::max(since + move_takes, now + doubt_recheck_interval) : since + move_takes;
+    if (x.is_doubtful)
+      continue;
+    auto end = since + move_takes;
     if (now >= end)
       natives.erase(id);
     else if (x.look_again == never || end < x.look_again)

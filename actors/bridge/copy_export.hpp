@@ -64,6 +64,8 @@ private:
     std::deque<part> parts;
     /// Since when an instance is registered on both sides.
     std::map<std::string, steady_time> on_both_sides;
+    /// Whether it was uncertain what is registered in Nacos, at the last look.
+    bool is_doubtful = false;
     /// When to look at the service again although it has not changed.
     steady_time look_again = never;
     /// Since when other nodes publish it.

@@ -13,6 +13,8 @@ namespace {
 constexpr std::size_t readers_per_namespace = 2;
 
 constexpr milliseconds import_retry_delay{5'000};
+/// Until the other servers of Nacos show a removal too.
+constexpr milliseconds replication_takes{1'500};
 
 auto instance_place(const instance& x) {
   return std::tuple<std::string_view, std::uint16_t, std::string_view>(x.ip, x.port,
@@ -135,6 +137,7 @@ void copy_import::on_open(std::size_t reader) {
 void copy_import::plan(const service_ref& service, steady_time at) { agenda_.emplace(at, service); }
 
 void copy_import::set_services(const std::vector<service_ref>& all, steady_time now) {
+  has_names_ = true;
   for (auto& [service, x] : services_)
     x.is_listed = false;
   for (auto& service : all) {
@@ -148,6 +151,22 @@ void copy_import::set_services(const std::vector<service_ref>& all, steady_time 
   for (auto& [service, x] : services_)
     if (!x.is_listed)
       plan(service, now);
+}
+
+void copy_import::follow_known_copies(steady_time now) {
+  next_search_ = now + bridge_handover / 3;
+  for (auto& view : node_->naming.directory.listed_views()) {
+    if (services_.contains(view->key))
+      continue;
+    bool has_copies = false;
+    view->publications.for_each([&](const publication_ptr& published) {
+      has_copies = has_copies || client_.owns(published->lease->client);
+    });
+    if (has_copies) {
+      services_[view->key].reader = reader_of(*view->key);
+      plan(view->key);
+    }
+  }
 }
 
 void copy_import::pause(bool paused) {
@@ -166,6 +185,8 @@ void copy_import::check(steady_time now) {
   client_.check();
   if (is_paused_)
     return;
+  if ((!has_names_ || !is_connected()) && now >= next_search_)
+    follow_known_copies(now);
   if (auto version = duty_.version(); std::exchange(duty_version_, version) != version) {
     budget_.share(duty_.nodes());
     for (auto& [service, x] : services_)
@@ -279,7 +300,11 @@ void copy_import::on_answer(const service_ref& service, std::size_t reader,
                           : std::nullopt;
   if (reader != x.reader) {
     // Without an answer, the list of the subscription counts after a while.
-    x.is_contradicted = list && !list->natives.empty();
+    bool was_contradicted = std::exchange(x.is_contradicted, list && !list->natives.empty());
+    if (x.is_contradicted && !was_contradicted) {
+      x.look_again = now_ + replication_takes;
+      plan(service, x.look_again);
+    }
     if (list && list->natives.empty())
       take(x, std::move(*list), reader, resolved);
     return;
@@ -414,7 +439,14 @@ void copy_import::accept_removals(steady_time now) {
 
 bool copy_import::has_doubts(const service_ref& service) const {
   auto found = services_.find(service);
-  return found != services_.end() && found->second.doubt != removal_rules::doubt::none;
+  if (found == services_.end())
+    return true;
+  auto& x = found->second;
+  if (x.is_ours && x.is_current)
+    return x.doubt != removal_rules::doubt::none;
+  // The responsible node probably lost its connection at the same time.
+  auto& channel = *readers_[x.reader].channel;
+  return !channel.is_open() || now_ < channel.open_since() + removal_rules::connection_settles;
 }
 
 std::vector<copy_import::doubtful> copy_import::doubtful_removals() const {

@@ -89,7 +89,7 @@ public:
     std::size_t instances;
   };
   std::vector<doubtful> doubtful_removals() const;
-  /// Whether this node keeps copies of the service that Nacos no longer lists.
+  /// Whether nacre may have copies of the service that Nacos no longer lists.
   bool has_doubts(const service_ref& service) const;
   /// Instances that nacre can't store, by service.
   const std::map<service_ref, std::vector<std::string>>& rejected() const { return rejected_; }
@@ -127,6 +127,9 @@ private:
 
   /// The connection for a service, which is created if there is none.
   std::size_t reader_of(const service_key& service);
+  /// Learns names from the copies of other nodes, so that this node can take them over while Nacos
+  /// can't be asked.
+  void follow_known_copies(steady_time now);
   void on_open(std::size_t reader);
   void on_push(std::size_t reader, const std::string& type, const std::string& body);
   /// Looks at a service now, or at `at`.
@@ -170,6 +173,8 @@ private:
   std::string refusal_;
   std::uint64_t duty_version_ = 0;
   bool is_paused_ = false;
+  bool has_names_ = false;
+  steady_time next_search_ = never;
   steady_time now_ = never;
   /// Answers that arrive after the link was removed find out by this.
   const std::shared_ptr<const bool> alive_ = std::make_shared<const bool>();

@@ -6,8 +6,6 @@ namespace nacre {
 
 namespace {
 
-/// Some SDKs need this long to register again after all servers have restarted.
-constexpr milliseconds connection_settles{90'000};
 constexpr milliseconds other_server_patience{10'000};
 
 /// Removals within this time count together.

@@ -13,6 +13,9 @@ namespace nacre {
 /// for each link. Has no clock.
 class removal_rules {
 public:
+  /// Some SDKs need this long to register again after all servers have restarted.
+  static constexpr milliseconds connection_settles{90'000};
+
   enum class doubt : std::uint8_t {
     none,
     /// All servers may have restarted, and applications may still be registering again.
