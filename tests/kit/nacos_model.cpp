@@ -141,6 +141,8 @@ void nacos_model::later(std::int64_t delay_ms, std::function<void()> f) {
 
 void nacos_model::run(std::int64_t now_ms) {
   now_ms_ = std::max(now_ms_, now_ms);
+  if (events_.empty() || events_.begin()->first > now_ms_)
+    return;
   while (!events_.empty() && events_.begin()->first <= now_ms_) {
     auto next = std::move(events_.begin()->second);
     events_.erase(events_.begin());
@@ -168,12 +170,15 @@ void nacos_model::publish(std::size_t at, const std::string& client, const std::
 
 void nacos_model::register_instance(std::size_t server, const std::string& service,
                                     const std::string& ip, const std::string& metadata) {
-  applications_[ip] = server;
-  publish(server, "app-" + ip, service, {host_of(ip, metadata)});
+  auto& x = applications_[ip];
+  if (x.client.empty() || x.server != server)
+    x = {server, "app-" + std::to_string(++last_client_)};
+  publish(server, x.client, service, {host_of(ip, metadata)});
 }
 
 void nacos_model::deregister(const std::string& service, const std::string& ip) {
-  publish(applications_[ip], "app-" + ip, service, {});
+  auto& x = applications_.at(ip);
+  publish(x.server, x.client, service, {});
 }
 
 std::vector<std::string> nacos_model::hosts(std::size_t at, const std::string& service) const {
@@ -218,7 +223,6 @@ bool nacos_model::all_show(const std::string& service, const std::string& wanted
 }
 
 void nacos_model::push(std::size_t at) {
-  std::map<std::string, std::string> changed;
   for (auto* x : std::vector(connections_.begin(), connections_.end()))
     if (x->server == at && x->is_open)
       for (auto& service : x->subscriptions) {
@@ -241,6 +245,9 @@ void nacos_model::stop(std::size_t server) {
       clients.push_back(one->id);
       one->close("the server has stopped");
     }
+  for (auto& [ip, one] : applications_)
+    if (one.server == server)
+      clients.push_back(std::exchange(one.client, {}));
   x.clients.clear();
   // The other servers show the clients of the dead one for a while.
   later(dead_clients_stay_ms, [this, clients] {
@@ -251,9 +258,10 @@ void nacos_model::stop(std::size_t server) {
 }
 
 void nacos_model::start(std::size_t server) {
-  servers_[server].is_up = true;
+  servers_[server].is_up = servers_[server].is_loading = true;
   // It loads the data of another server, which takes a moment.
   later(2'000, [this, server] {
+    servers_[server].is_loading = false;
     for (std::size_t i = 0; i < servers_count; ++i)
       if (i != server && servers_[i].is_up)
         for (auto& [id, published] : servers_[i].clients)
@@ -335,9 +343,10 @@ void nacos_model::publish_config(const std::string& data_id, const std::string& 
   configs[data_id] = content;
   json_writer out;
   out.begin_object().field("dataId", data_id).field("group", default_group).end_object();
+  auto notice = out.take();
   for (auto* x : std::vector(connections_.begin(), connections_.end()))
     if (x->is_open && x->listened.contains(data_id))
-      x->listener->on_push("ConfigChangeNotifyRequest", out.take());
+      x->listener->on_push("ConfigChangeNotifyRequest", notice);
 }
 
 nacos_page nacos_model::page(std::size_t at, const std::string& path) const {

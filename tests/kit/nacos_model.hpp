@@ -31,6 +31,10 @@ public:
   void stop(std::size_t server);
   void start(std::size_t server);
   bool is_up(std::size_t server) const { return servers_[server].is_up; }
+  /// Whether the server runs, and has loaded the data of the others.
+  bool is_complete(std::size_t server) const {
+    return is_up(server) && !servers_[server].is_loading;
+  }
   /// While it is cut, nothing reaches Nacos, and its connections break.
   void cut(bool is_cut);
   /// Nacos refuses an instance with this address, and the whole request that contains it.
@@ -66,6 +70,7 @@ private:
   using publications = std::map<std::string, std::vector<std::string>>;
   struct server {
     bool is_up = true;
+    bool is_loading = false;
     /// By client, as far as this server knows.
     std::map<std::string, publications> clients;
     std::map<std::string, std::string> pushed;
@@ -90,8 +95,12 @@ private:
   std::vector<server> servers_{servers_count};
   std::set<connection*> connections_;
   std::uint64_t last_client_ = 0;
-  /// The server of each application, by address.
-  std::map<std::string, std::size_t> applications_;
+  struct application {
+    std::size_t server = 0;
+    std::string client;
+  };
+  /// The connection of each application, by address.
+  std::map<std::string, application> applications_;
   /// Clients whose connections have closed, so that nothing they have sent before counts.
   std::set<std::string> ended_;
   bool is_cut_ = false;

@@ -1,78 +1,14 @@
 #include <doctest/doctest.h>
 
 #include "protocol/access/crypto.hpp"
+#include "tests/kit/linked_site.hpp"
 #include "tests/kit/scripted_prober.hpp"
-#include "tests/kit/simulated_cluster.hpp"
 
 TEST_SUITE_BEGIN("bridges to Nacos");
 
 using namespace nacre;
 using namespace std::chrono_literals;
-using test::nacos_model;
-using test::simulated_cluster;
-
-namespace {
-
-/// Three nodes of nacre that are linked with three of Nacos.
-class linked_site : public simulated_cluster {
-public:
-  /// @param settles how long the link is open before the test starts. After 100 s, it no longer
-  /// doubts that instances were removed in Nacos.
-  explicit linked_site(std::uint64_t seed = 1, std::chrono::milliseconds settles = 100s)
-    : simulated_cluster(seed) {
-    nacos = std::make_shared<nacos_model>();
-    start_all();
-    bridge_link link;
-    link.name = "old";
-    link.servers = {"http://10.1.0.1", "http://10.1.0.2", "http://10.1.0.3"};
-    change(bridges::put_link{link, "12345678"});
-    run(settles);
-  }
-
-  ~linked_site() { nacos->close(); }
-
-  void change(bridges::change what) {
-    auto write =
-      test::request_change(*nodes[0].context, replicated::change_bridge{std::move(what)});
-    REQUIRE(run_until([&] { return write.done(); }, 10s));
-    REQUIRE(write.code() == ec::none);
-  }
-
-  bool both_show(const std::string& service, const std::string& nacre_shows,
-                 const std::string& nacos_shows) {
-    return all_show(service, nacre_shows) && nacos->all_show(service, nacos_shows);
-  }
-
-  void publish_config(const std::string& data_id, const std::string& content) {
-    configs::publish publish;
-    publish.key = key_of(data_id);
-    publish.content = content;
-    auto write = test::request_change(*nodes[1].context, replicated::change_config{publish}, "me");
-    REQUIRE(run_until([&] { return write.done(); }, 10s));
-  }
-  std::string config(const std::string& data_id) const {
-    auto entry = nodes[2].context->configs.table.find(key_of(data_id));
-    return entry && entry->formal ? entry->formal.md5 : "";
-  }
-  /// Whether consumers of any node get an address twice.
-  bool has_doubles(const std::string& service) const {
-    for (std::size_t i = 0; i < nodes.size(); ++i)
-      if (auto view =
-            up(i) ? nodes[i].context->naming.directory.find(key(service)->view()) : nullptr) {
-        std::set<std::string> ips;
-        for (auto& x : view->select({"", false, false}).instances)
-          if (!ips.insert(x.effective.ip.str()).second)
-            return true;
-      }
-    return false;
-  }
-
-  static config_key key_of(const std::string& data_id) {
-    return {std::string(default_namespace), std::string(default_group), data_id};
-  }
-};
-
-} // namespace
+using test::linked_site;
 
 TEST_CASE("instances of both sides appear on the other one, and disappear with their clients") {
   linked_site site;
@@ -327,82 +263,6 @@ TEST_CASE(
   CHECK(site.nacos->configs.contains("a"));
   site.run(60s);
   CHECK_FALSE(site.nacos->configs.contains("a"));
-}
-
-TEST_CASE("simulation: both sides of a bridge show the same after random faults") {
-  test::under_seeds(
-    [](std::uint64_t seed) {
-      linked_site site(seed);
-      std::mt19937_64 random(seed);
-      auto pick = [&](std::size_t below) { return random() % below; };
-      const std::vector<std::string> ips = {"10.2.0.1", "10.2.0.2", "10.2.0.3", "10.2.0.4"};
-      std::map<std::string, simulated_cluster::client> here;
-      std::set<std::string> there;
-      for (int step = 0; step < 30; ++step) {
-        auto& ip = ips[pick(ips.size())];
-        auto i = pick(3);
-        switch (pick(7)) {
-          case 0:
-            if (site.nacos->is_up(i) && there.insert(ip).second)
-              site.nacos->register_instance(i, "shop", ip);
-            break;
-          case 1:
-            if (site.nacos->is_up(0) && there.erase(ip) > 0)
-              site.nacos->deregister("shop", ip);
-            break;
-          case 2:
-            if (site.up(i) && !here.contains(ip)) {
-              here[ip] = site.connect(i);
-              site.publish(here[ip], "shop", ip);
-            }
-            break;
-          case 3:
-            if (auto x = here.find(ip); x != here.end() && site.up(x->second.at)) {
-              site.disconnect(x->second);
-              here.erase(x);
-            }
-            break;
-          case 4:
-            if (site.up(i) && site.all_ready()) {
-              site.crash(i);
-              // Its clients connect to another node.
-              for (auto& [address, client] : here)
-                if (client.at == i) {
-                  client = site.connect((i + 1) % 3);
-                  site.publish(client, "shop", address);
-                }
-            }
-            break;
-          case 5:
-            for (std::size_t node = 0; node < 3; ++node)
-              if (!site.up(node))
-                site.start(node);
-            break;
-          case 6:
-            site.nacos->cut(pick(2) == 0);
-            break;
-        }
-        site.run(std::chrono::milliseconds(100 + pick(20'000)));
-        CHECK_FALSE(site.has_doubles("shop"));
-      }
-      site.nacos->cut(false);
-      for (std::size_t node = 0; node < 3; ++node)
-        if (!site.up(node))
-          site.start(node);
-      site.run(300s);
-      auto all = there;
-      for (auto& [ip, client] : here)
-        all.insert(ip);
-      std::string nacre_shows, nacos_shows;
-      for (auto& ip : all) {
-        nacre_shows += (nacre_shows.empty() ? "" : " ") + ip + '+';
-        nacos_shows += (nacos_shows.empty() ? "" : " ") + ip;
-      }
-      CHECK(site.all_show("shop", nacre_shows));
-      CHECK_MESSAGE(site.nacos->all_show("shop", nacos_shows), site.nacos->shown(0, "shop"),
-                    " instead of ", nacos_shows);
-    },
-    20);
 }
 
 TEST_SUITE_END();

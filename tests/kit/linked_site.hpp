@@ -1,0 +1,59 @@
+#pragma once
+
+#include <doctest/doctest.h>
+
+#include <chrono>
+#include <string>
+
+#include "tests/kit/simulated_cluster.hpp"
+
+namespace nacre::test {
+
+/// Three nodes of nacre that are linked with three of Nacos.
+class linked_site : public simulated_cluster {
+public:
+  /// @param settles how long the link is open before the test starts. After 100 s, it no longer
+  /// doubts that instances were removed in Nacos.
+  explicit linked_site(std::uint64_t seed = 1, std::chrono::milliseconds settles = 100s)
+    : simulated_cluster(seed) {
+    nacos = std::make_shared<nacos_model>();
+    start_all();
+    bridge_link link;
+    link.name = "old";
+    link.servers = {"http://10.1.0.1", "http://10.1.0.2", "http://10.1.0.3"};
+    change(bridges::put_link{link, "12345678"});
+    run(settles);
+  }
+
+  ~linked_site() { nacos->close(); }
+
+  void change(bridges::change what) {
+    auto write =
+      test::request_change(*nodes[0].context, replicated::change_bridge{std::move(what)});
+    REQUIRE(run_until([&] { return write.done(); }, 10s));
+    REQUIRE(write.code() == ec::none);
+  }
+
+  bool both_show(const std::string& service, const std::string& nacre_shows,
+                 const std::string& nacos_shows) {
+    return all_show(service, nacre_shows) && nacos->all_show(service, nacos_shows);
+  }
+
+  void publish_config(const std::string& data_id, const std::string& content) {
+    configs::publish publish;
+    publish.key = key_of(data_id);
+    publish.content = content;
+    auto write = test::request_change(*nodes[1].context, replicated::change_config{publish}, "me");
+    REQUIRE(run_until([&] { return write.done(); }, 10s));
+  }
+  std::string config(const std::string& data_id) const {
+    auto entry = nodes[2].context->configs.table.find(key_of(data_id));
+    return entry && entry->formal ? entry->formal.md5 : "";
+  }
+
+  static config_key key_of(const std::string& data_id) {
+    return {std::string(default_namespace), std::string(default_group), data_id};
+  }
+};
+
+} // namespace nacre::test
