@@ -4,6 +4,7 @@
 
 #include "actors/distro/cluster_context.hpp"
 #include "config/parse_boolean.hpp"
+#include "http/server/api_call.hpp"
 #include "http/server/audit.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/text.hpp"
@@ -281,7 +282,8 @@ ticket_ptr http_call::later(std::function<reply(const outcome&)> render) const {
   has_ticket_ = true;
   sink_->stage_ = later_stage::handling;
   // Describing the call would take longer than registering an ephemeral instance.
-  bool is_recorded = audit == audited::everything;
+  bool is_login = audit == audited::refusals && row && row->needs.what == protection::kind::open;
+  bool is_recorded = audit == audited::everything || is_login;
   return std::make_shared<later_reply>(
     sink_, std::move(render), is_recorded ? audited_request(*this) : audited_call(), more_headers);
 }

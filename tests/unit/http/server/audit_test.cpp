@@ -128,11 +128,12 @@ TEST_CASE("refused logins are recorded, and successful ones are not") {
   fixture x(with_access());
   x.add_users();
   const std::string login = "/nacos/v1/auth/login?password=secret&username=";
-  for (int i = 0; i < 3; ++i)
-    CHECK(x.node.ask(http_method::post, login + "ann").status == 403);
+  CHECK(x.node.ask(http_method::post, login + "ann").status == 403);
   CHECK(x.audit.take_one()
         == line("M /nacos/v1/auth/login", R"("username":"ann")",
                 R"("refused","why":"user not found!")"));
+  for (int i = 0; i < 2; ++i) // repetitions add no entry
+    CHECK(x.node.ask(http_method::post, login + "ann").status == 403);
   auto token = issue_token(*x.node.context, "ann");
   CHECK(x.node.ask(http_method::post, login + "ann&accessToken=" + token).status == 200);
   CHECK(x.audit.take().empty());
