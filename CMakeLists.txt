@@ -77,6 +77,9 @@ find_path(CAF_INCLUDE caf/all.hpp REQUIRED)
 find_library(CAF_CORE caf_core REQUIRED)
 find_path(MARIADB_INCLUDE mysql.h PATH_SUFFIXES mariadb REQUIRED)
 find_library(MARIADB mariadb REQUIRED)
+find_path(LDAP_INCLUDE openldap.h REQUIRED)
+find_library(LDAP ldap REQUIRED)
+find_library(LBER lber REQUIRED)
 
 # Stops with one line if an installed library lacks something that nacre uses. Otherwise, the build
 # would fail much later with many errors, or the program would not start.
@@ -181,6 +184,8 @@ nacre_library(http nacre_actors nacre_net Boost::headers yaml-cpp ${ZIP} ${PROME
 nacre_library(cli nacre_net CLI11::CLI11)
 nacre_library(probe nacre_actors nacre_net ${MARIADB} Boost::headers Threads::Threads)
 target_include_directories(nacre_probe SYSTEM PRIVATE ${MARIADB_INCLUDE})
+nacre_library(identity nacre_net ${LDAP} ${LBER} Boost::headers Threads::Threads)
+target_include_directories(nacre_identity SYSTEM PRIVATE ${LDAP_INCLUDE})
 
 # Code that protoc generates. It is included as a system header, because it causes warnings.
 set(generated ${CMAKE_BINARY_DIR}/generated)
@@ -211,7 +216,8 @@ set_target_properties(nacre_bridge PROPERTIES UNITY_BUILD OFF)
 
 # The libraries of a node. Builds with sanitizers use the sanitizer's allocator instead of jemalloc.
 add_library(nacre_node INTERFACE)
-target_link_libraries(nacre_node INTERFACE nacre_http nacre_probe nacre_grpc nacre_bridge protobuf::libprotobuf-lite)
+target_link_libraries(nacre_node INTERFACE nacre_http nacre_probe nacre_grpc nacre_bridge nacre_identity
+                                           protobuf::libprotobuf-lite)
 if(NOT NACRE_SANITIZE)
   find_library(JEMALLOC jemalloc REQUIRED)
   target_link_libraries(nacre_node INTERFACE ${JEMALLOC})

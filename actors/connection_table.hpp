@@ -77,7 +77,7 @@ struct connection_rows {
   };
   /// By the text of the pattern.
   std::map<std::string, watch> watches;
-  /// The user of the last subscription or watch. Empty if clients need no login.
+  /// The identity of the user of the last subscription or watch. Empty if clients need no login.
   shared_text user;
 };
 

@@ -153,6 +153,23 @@ using access_keeper_actor = caf::typed_actor<
   // INTERNAL: create the key for tokens if it is missing.
   caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
 
+/// One per node: asks LDAP servers about passwords.
+using ldap_keeper_actor = caf::typed_actor<
+  caf::reacts_to<check_login>,
+  // INTERNAL
+  caf::reacts_to<ldap_answered>,
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
+
+/// One per node: loads the keys of the OIDC provider, and finishes logins in browsers.
+using oidc_keeper_actor = caf::typed_actor<
+  caf::reacts_to<check_token>,
+  caf::reacts_to<redeem_code>,
+  // INTERNAL
+  caf::reacts_to<discovery_answered>,
+  caf::reacts_to<keys_answered>,
+  caf::reacts_to<code_answered>,
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
+
 /// One per node: knows who listens to which configuration, and notifies clients of changes.
 using config_listeners_actor = caf::typed_actor<
   caf::reacts_to<listen_to_configs>,

@@ -25,6 +25,7 @@
 #include "http/server/api_table.hpp"
 #include "http/server/readiness.hpp"
 #include "http/server/relay.hpp"
+#include "identity/asio_identity_servers.hpp"
 #include "logging/access_log.hpp"
 #include "logging/logs.hpp"
 #include "net/own_address.hpp"
@@ -177,6 +178,7 @@ node_process::~node_process() {
   sdk_.reset();
   if (has_actors_)
     stop_actors();
+  context_->access.servers = nullptr; // its requests have handles of actors
   // The sockets of these belong to the I/O threads, which the context outlives.
   context_->prober = nullptr;
   context_->push.datagrams = nullptr;
@@ -195,6 +197,7 @@ bool node_process::has_data() const {
 bool node_process::start() {
   auto& opts = context_->options;
   manager_.report(false, "starting");
+  context_->access.servers = start_identity_servers(opts.access);
   create_data_folder(opts.data_dir);
   context_->audit = std::make_shared<audit_log>(opts.data_dir, opts.audit, context_->clock);
   io_.start();

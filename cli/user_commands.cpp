@@ -11,6 +11,7 @@
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
 #include "protocol/access/access_state.hpp"
+#include "protocol/access/outside_user.hpp"
 
 namespace nacre::cli {
 
@@ -80,7 +81,9 @@ void list_users(call& c) {
 }
 
 void add_user(call& c) {
-  auto password = read_password("Password for " + printable(c["USER"]) + ": ", true);
+  auto password = has_outside_prefix(c["USER"])
+                    ? std::string()
+                    : read_password("Password for " + printable(c["USER"]) + ": ", true);
   c.node().send("POST", "/v3/auth/user", {{"username", c["USER"]}, {"password", password}});
   c.out << "user added: " << printable(c["USER"]) << '\n';
 }
@@ -196,7 +199,8 @@ void add_user_commands(command_table& table) {
   table.push_back(
     {.subject = subject,
      .name = "users add",
-     .help = "Creates a user. Reads the password from the terminal or standard input.",
+     .help = "Creates a user. Reads the password from the terminal or standard input. Names that "
+             "start with ldap:, oidc: or group: belong to company logins, and have none.",
      .arguments = {user},
      .run = add_user});
   table.push_back({.subject = subject,

@@ -2,6 +2,7 @@
 
 #include "config/base64.hpp"
 #include "config/command_line.hpp"
+#include "config/company_logins.hpp"
 #include "config/ignored_keys.hpp"
 #include "config/java_options.hpp"
 #include "config/key_names.hpp"
@@ -162,6 +163,8 @@ private:
     each_row(&loader::apply_flag);
     extend_identity(values_);
     keep_silent_clients();
+    for (auto& line : company_login_warnings(values_.access))
+      warnings_.push_back(std::move(line));
     if (!values_.http.tls.bundle.empty())
       ignored_.insert("server.ssl.bundle");
     if (values_.connections.tls_client_auth)
@@ -473,14 +476,12 @@ void check_token_key(std::string_view key, std::string_view name) {
 /// Files of Nacos contain these settings even if authentication is off, so they are checked only if
 /// it is on.
 void check_access(const access_options& access) {
-  if (!access.enabled && !access.admin_enabled.value_or(false)
-      && !access.console_enabled.value_or(false))
+  if (!access.is_enabled())
     return;
   check_token_key(access.token_key, "nacos.core.auth.plugin.nacos.token.secret.key");
   check_token_key(access.previous_token_key, "nacre.auth.previous-token-secret-key");
-  if (!access.type.empty() && access.type != "nacos")
-    throw config_error("nacos.core.auth.system.type = " + in_quotes(access.type)
-                       + " is not available, expected nacos");
+  check_path("nacre.auth.trust-file", access.trust_file);
+  check_company_logins(access);
 }
 
 /// Two logs in one file would remove each other's lines.

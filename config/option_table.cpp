@@ -801,8 +801,106 @@ std::vector<option_row> access_rows() {
            at(x, &access_options::token_seconds), 10, year_ms / 1000),
     text({.keys = {"nacos.core.auth.system.type", "nacos.plugin.auth.type"},
           .variables = {"NACOS_AUTH_SYSTEM_TYPE"},
-          .help = "Where users are stored. Only nacos, the cluster itself, is available."},
-         at(x, &access_options::type), "nacos", any_text),
+          .help = "Where users come from. Those of the cluster itself can always log in."},
+         at(x, &access_options::type), "nacos, ldap or oidc", any_text, lower_case),
+    text({.keys = {"nacre.auth.trust-file"},
+          .help = "Authorities that sign the certificates of LDAP servers or the OIDC provider. If "
+                  "not set, those that the machine trusts."},
+         at(x, &access_options::trust_file), "the path of a PEM file", check_file),
+  };
+}
+
+/// The key of Nacos 3.3 takes precedence over the older one.
+std::vector<std::string> ldap_keys(const std::string& name, const std::string& older) {
+  return {"nacos.plugin.auth.ldap." + name, "nacos.core.auth.ldap." + older};
+}
+
+std::vector<option_row> ldap_rows() {
+  auto field = [](auto member) { return at(&options::access, &access_options::ldap, member); };
+  constexpr auto dn = "a distinguished name";
+  return {
+    list({.keys = ldap_keys("url", "url"),
+          .help = "The LDAP servers. If one fails, the next one is asked."},
+         field(&ldap_options::urls), "URLs such as ldaps://host:636, separated by spaces",
+         any_text),
+    text({.keys = ldap_keys("base-dn", "basedc"), .help = "Users are searched below this entry."},
+         field(&ldap_options::base_dn), dn, any_text),
+    text({.keys = ldap_keys("user-dn", "userDn"),
+          .help = "The account that searches users and groups. If not set, searches are anonymous. "
+                  "With {0} for the name, users log in without a search."},
+         field(&ldap_options::user_dn), dn, any_text),
+    text({.keys = ldap_keys("password", "password"),
+          .help = "The password of that account.",
+          .secret = true},
+         field(&ldap_options::password), "a text", any_text),
+    text({.keys = ldap_keys("filter-prefix", "filter.prefix"),
+          .help = "The attribute with the name of a user."},
+         field(&ldap_options::name_attribute), "a name such as uid or sAMAccountName", not_empty),
+    number({.keys = ldap_keys("timeout", "timeout"),
+            .help = "Time in which a server has to check a login."},
+           field(&ldap_options::timeout), 100, 60'000),
+    boolean({.keys = ldap_keys("case-sensitive", "case.sensitive"),
+             .help = "Names keep the spelling of the server. Otherwise, they are in lower case."},
+            field(&ldap_options::case_sensitive)),
+    boolean({.keys = {"nacre.auth.ldap.start-tls"},
+             .help = "Connections to ldap:// URLs must switch to TLS."},
+            field(&ldap_options::start_tls)),
+    text({.keys = {"nacre.auth.ldap.group-base-dn"},
+          .help = "Groups are searched below this entry. If not set, where users are."},
+         field(&ldap_options::group_base_dn), dn, any_text),
+    text({.keys = {"nacre.auth.ldap.group-filter"},
+          .help = "Finds the groups of a user. {dn} and {name} stand for the user."},
+         field(&ldap_options::group_filter), "a search filter", not_empty),
+    text({.keys = {"nacre.auth.ldap.required-group"},
+          .help = "Only members of this group can log in."},
+         field(&ldap_options::required_group), "the cn of a group", any_text),
+    text({.keys = {"nacre.auth.ldap.admin-group"},
+          .help = "Members of this group are administrators."},
+         field(&ldap_options::admin_group), "the cn of a group", any_text),
+    number({.keys = {"nacre.auth.ldap.cache-ms"},
+            .help = "Time for which a node remembers the answer to a name and a password."},
+           field(&ldap_options::remembered_for), 1'000, hour_ms),
+  };
+}
+
+std::vector<std::string> oidc_keys(const std::string& name) {
+  return {"nacos.plugin.auth.oidc." + name, "nacos.core.auth.plugin.oidc." + name};
+}
+
+std::vector<option_row> oidc_rows() {
+  auto field = [](auto member) { return at(&options::access, &access_options::oidc, member); };
+  return {
+    text({.keys = oidc_keys("issuer-uri"),
+          .help = "The provider. Its other addresses come from its discovery document."},
+         field(&oidc_options::issuer), "a URL", any_text),
+    text({.keys = oidc_keys("client-id"), .help = "The name of this cluster at the provider."},
+         field(&oidc_options::client_id), "a text", any_text),
+    text({.keys = oidc_keys("client-secret"),
+          .help = "The secret of that client, unless it is a public one.",
+          .secret = true},
+         field(&oidc_options::client_secret), "a text", any_text),
+    list({.keys = oidc_keys("scope"), .help = "What the web console requests from the provider."},
+         field(&oidc_options::scope), "words, separated by spaces", not_empty),
+    text({.keys = oidc_keys("username-claim"),
+          .help = "The claim with the name of a user. Without it, email or sub is the name."},
+         field(&oidc_options::name_claim), "the name of a claim", not_empty),
+    text({.keys = oidc_keys("roles-claim"), .help = "The claim with the groups of a user."},
+         field(&oidc_options::roles_claim), "the name of a claim", not_empty),
+    list({.keys = oidc_keys("admin-role"),
+          .help = "Users with one of these groups or roles are administrators."},
+         field(&oidc_options::admin_roles), "names, separated by commas", any_text),
+    number({.keys = oidc_keys("jwks-cache-ttl-seconds"),
+            .help = "Seconds after which the keys of the provider are loaded again."},
+           field(&oidc_options::keys_seconds), 1, 7 * 24 * 3'600),
+    boolean({.keys = oidc_keys("strict-nonce-validation"),
+             .help = "Refuse a login in the web console if its ID token has no nonce."},
+            field(&oidc_options::needs_nonce)),
+    boolean({.keys = oidc_keys("strict-audience-validation"),
+             .help = "Refuse tokens of machines whose aud or azp is not the client-id."},
+            field(&oidc_options::checks_audience)),
+    number({.keys = {"nacre.auth.oidc.timeout-ms"},
+            .help = "Time in which the provider has to answer a request."},
+           field(&oidc_options::timeout), 100, 60'000),
   };
 }
 
@@ -1082,6 +1180,8 @@ const std::vector<option_row>& option_table() {
     add("cleanup", cleaning_rows());
     add("limits", limit_rows());
     add("authentication", access_rows());
+    add("authentication: LDAP", ldap_rows());
+    add("authentication: OIDC", oidc_rows());
     add("configurations", config_rows());
     add("log", log_rows());
     add("audit log", audit_rows());

@@ -199,6 +199,48 @@ struct cluster_options : grpc_tls_options {
   milliseconds tombstone_term{600'000};
 };
 
+/// Users of LDAP servers.
+struct ldap_options {
+  /// Separated by spaces or commas.
+  std::string urls = "ldap://localhost:389";
+  std::string base_dn;
+  std::string user_dn;
+  std::string password;
+  std::string name_attribute = "uid";
+  milliseconds timeout{3'000};
+  bool case_sensitive = true;
+  bool start_tls = false;
+  std::string group_base_dn;
+  std::string group_filter = "(|(member={dn})(uniqueMember={dn})(memberUid={name}))";
+  std::string required_group;
+  std::string admin_group;
+  milliseconds remembered_for{30'000};
+
+  /// Whether `user_dn` describes all users, as in `cn={0},dc=example,dc=org`.
+  bool has_dn_pattern() const { return user_dn.find("={0}") != user_dn.npos; }
+  /// The attribute before `{0}`.
+  std::string pattern_attribute() const {
+    auto start = user_dn.substr(0, user_dn.find("={0}"));
+    return start.substr(start.find_last_of(", +") + 1);
+  }
+};
+
+/// Users of an OIDC provider.
+struct oidc_options {
+  std::string issuer;
+  std::string client_id;
+  std::string client_secret;
+  std::string scope = "openid profile email";
+  std::string name_claim = "preferred_username";
+  std::string roles_claim = "roles";
+  /// Separated by commas. The defaults of Nacos 3.3 and 3.2.
+  std::string admin_roles = "nacos-admin,nacos_admin";
+  std::uint32_t keys_seconds = 3'600;
+  bool needs_nonce = true;
+  bool checks_audience = true;
+  milliseconds timeout{5'000};
+};
+
 /// Logins and permissions.
 struct access_options {
   bool enabled = false;
@@ -208,6 +250,17 @@ struct access_options {
   std::string previous_token_key;
   std::uint32_t token_seconds = 18'000;
   std::string type = "nacos";
+  std::string trust_file;
+  ldap_options ldap;
+  oidc_options oidc;
+
+  /// Whether any API needs logins.
+  bool is_enabled() const {
+    return enabled || admin_enabled.value_or(false) || console_enabled.value_or(false);
+  }
+  bool uses_ldap() const { return type == "ldap" && is_enabled(); }
+  bool uses_oidc() const { return type == "oidc" && is_enabled(); }
+  bool has_company_login() const { return uses_ldap() || uses_oidc(); }
 };
 
 /// Configuration management.

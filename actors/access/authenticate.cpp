@@ -8,6 +8,8 @@
 #include "actors/access/local_credential.hpp"
 #include "protocol/access/password.hpp"
 #include "protocol/access/token.hpp"
+#include "protocol/identity/ldap_text.hpp"
+#include "protocol/identity/provider_token.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -22,22 +24,27 @@ constexpr std::size_t name_bytes_max = 200;
 
 /// Tokens whose signature this thread has verified. Verifying takes longer than handling a
 /// heartbeat.
+template <class Keys>
 class verified_tokens {
 public:
+  /// @param verify returns the claims of a token that is not known, or an error text
   /// @returns the claims, or an error text. Both are valid until the next call
-  std::variant<const token_claims*, std::string_view>
-  read(std::string_view token, const access_table::version& access, std::int64_t now_s) {
-    if (keys_ != access.token_keys) {
-      known_.clear();
-      keys_ = access.token_keys;
+  template <class Verify>
+  std::variant<const token_claims*, std::string_view> read(std::string_view token,
+                                                           const std::shared_ptr<const Keys>& keys,
+                                                           std::int64_t now_s, Verify verify) {
+    if (keys_ != keys) {
+      clear();
+      keys_ = keys;
     }
     auto known = known_.find(token);
     if (known == known_.end()) {
-      auto claims = read_token(token, *keys_, now_s);
+      std::variant<token_claims, std::string_view> claims = verify();
       if (auto* error = std::get_if<std::string_view>(&claims))
         return *error;
-      if (known_.size() >= tokens_max)
-        known_.clear();
+      if (known_.size() >= tokens_max || added_bytes_ >= token_bytes_max)
+        clear();
+      added_bytes_ += token.size();
       known = known_.emplace(token, std::get<token_claims>(std::move(claims))).first;
     }
     if (known->second.expires_s >= now_s)
@@ -48,6 +55,12 @@ public:
 
 private:
   static constexpr std::size_t tokens_max = 10'000;
+  static constexpr std::size_t token_bytes_max = 16 * 1024 * 1024;
+
+  void clear() {
+    known_.clear();
+    added_bytes_ = 0;
+  }
 
   /// Allows look-ups without a copy of the token.
   struct text_hash {
@@ -56,7 +69,8 @@ private:
   };
 
   /// The keys that the known tokens were verified with.
-  std::shared_ptr<const std::vector<std::string>> keys_;
+  std::shared_ptr<const Keys> keys_;
+  std::size_t added_bytes_ = 0;
   std::unordered_map<std::string, token_claims, text_hash, std::equal_to<>> known_;
 };
 
@@ -66,16 +80,41 @@ authenticated refused(std::string_view why) {
   return {authenticated::state::refused, nullptr, why};
 }
 
+authenticated by_provider_token(const node_context& node, std::string_view token) {
+  thread_local verified_tokens<provider_view> tokens;
+  auto& provider = node.access.provider.get().view;
+  auto now_s = seconds(node.clock.wall());
+  auto verify = [&]() -> std::variant<token_claims, std::string_view> {
+    auto read = read_provider_token(token, provider->keys, node.options.access.oidc, now_s);
+    if (auto* valid = std::get_if<provider_claims>(&read))
+      return token_claims{node.access.table.identity_of(std::move(valid->user)), valid->expires_s};
+    return std::get<std::string_view>(read);
+  };
+  auto claims = tokens.read(token, provider, now_s, verify);
+  if (auto* error = std::get_if<std::string_view>(&claims)) {
+    bool may_have_new_key =
+      *error == no_key_verifies && !node.access.outside_logins.find({}, token, node.clock.steady());
+    return may_have_new_key ? authenticated{authenticated::state::unchecked} : refused(*error);
+  }
+  auto& valid = *std::get<const token_claims*>(claims);
+  auto* user = node.access.table.find(valid.user);
+  return user ? authenticated{authenticated::state::known, user, {}, valid.expires_s}
+              : refused(no_login);
+}
+
 authenticated by_token(const node_context& node, std::string_view token) {
   if (is_local_credential(node, token))
     return {authenticated::state::known, &local_administrator()};
-  thread_local verified_tokens tokens;
-  auto& access = node.access.table.now();
-  auto claims = tokens.read(token, access, seconds(node.clock.wall()));
+  if (node.options.access.uses_oidc() && !has_nacos_header(token))
+    return by_provider_token(node, token);
+  thread_local verified_tokens<std::vector<std::string>> tokens;
+  auto& keys = node.access.table.now().token_keys;
+  auto now_s = seconds(node.clock.wall());
+  auto claims = tokens.read(token, keys, now_s, [&] { return read_token(token, *keys, now_s); });
   if (auto* error = std::get_if<std::string_view>(&claims))
     return refused(*error);
   auto& [name, expires_s, issued_s] = *std::get<const token_claims*>(claims);
-  auto* user = access.view.find(name);
+  auto* user = node.access.table.find(name);
   if (!user)
     return refused("authorization failed!");
   // Tokens of Nacos nodes don't say when they were issued. They usually have the same lifetime.
@@ -91,6 +130,27 @@ authenticated by_password(const node_context& node, const credentials& x) {
   if (!is_right)
     return {authenticated::state::unchecked};
   return *is_right && user ? authenticated{authenticated::state::known, user} : refused(no_login);
+}
+
+/// The name of a local user is never sent to an LDAP server, and neither is the password.
+bool is_for_ldap(const node_context& node, std::string_view user) {
+  if (!node.options.access.uses_ldap())
+    return false;
+  auto& state = node.access.table.now().view.state();
+  return !state.users.contains(user) || is_outside_entry(state, user);
+}
+
+authenticated by_ldap(const node_context& node, const credentials& x) {
+  auto name = x.user.substr(x.user.starts_with(ldap_prefix) ? ldap_prefix.size() : 0);
+  // A node that starts can't tell yet who is a local user.
+  if (!node.store.is_shown || !is_valid_outside_name(name)
+      || !is_possible_ldap_password(x.password))
+    return refused(no_login);
+  auto identity = node.access.outside_logins.find(x.user, x.password, node.clock.steady());
+  if (!identity)
+    return {authenticated::state::unchecked};
+  auto* user = identity->empty() ? nullptr : node.access.table.find(*identity);
+  return user ? authenticated{authenticated::state::known, user} : refused(no_login);
 }
 
 } // namespace
@@ -112,10 +172,25 @@ const access_view::user& local_administrator() {
 authenticated authenticate(const node_context& node, const credentials& x) {
   if (!x.token.empty())
     return by_token(node, x.token);
+  if (is_for_ldap(node, x.user))
+    return by_ldap(node, x);
   // No user can have such a name or password, so there is nothing to check.
   if (x.user.empty() || x.user.size() > name_bytes_max || check_password(x.password))
     return refused(no_login);
   return by_password(node, x);
+}
+
+void request_check(const node_context& node, const credentials& x, std::string address,
+                   ticket_ptr answer) {
+  if (!x.token.empty())
+    return caf::anon_send(node.access.oidc.get(),
+                          check_token{std::string(x.token), std::move(answer)});
+  check_login login{std::string(x.user), std::string(x.password), std::move(address),
+                    std::move(answer)};
+  if (is_for_ldap(node, x.user))
+    caf::anon_send(node.access.ldap.get(), std::move(login));
+  else
+    caf::anon_send(node.access.keeper.get(), std::move(login));
 }
 
 std::string asked_by(std::string_view user, std::string_view address) {
@@ -124,15 +199,15 @@ std::string asked_by(std::string_view user, std::string_view address) {
   return std::string(user).append("@").append(address);
 }
 
-std::string issue_token(const node_context& node, const std::string& name) {
-  auto& access = node.access.table.now();
-  auto* user = access.view.find(name);
-  if (!user || access.token_keys->empty())
+std::string issue_token(const node_context& node, const std::string& identity) {
+  auto keys = node.access.table.now().token_keys;
+  auto* user = node.access.table.find(identity);
+  if (!user || keys->empty())
     return {};
   auto now = seconds(node.clock.wall());
   return make_token(
-    {name, now + node.access.table.token_seconds(), std::max(now, user->tokens_from_s)},
-    access.token_keys->front());
+    {identity, now + node.access.table.token_seconds(), std::max(now, user->tokens_from_s)},
+    keys->front());
 }
 
 } // namespace nacre

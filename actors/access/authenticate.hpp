@@ -16,6 +16,18 @@ struct credentials {
   std::string_view password{};
 };
 
+/// A copy of login data, for a request that waits.
+struct kept_credentials {
+  explicit kept_credentials(const credentials& x)
+    : token(x.token), user(x.user), password(x.password) {}
+
+  credentials get() const { return {token, user, password}; }
+
+  std::string token;
+  std::string user;
+  std::string password;
+};
+
 /// Chooses the login data of a request in Nacos' order. @param authorization may start with
 /// `Bearer `, otherwise it is ignored
 credentials choose_login(std::string_view authorization, std::string_view access_token,
@@ -27,8 +39,8 @@ struct authenticated {
     known,
     /// `error` says why.
     refused,
-    /// The password is not known to be right or wrong. Send `check_login` to the `access_keeper`,
-    /// and then authenticate again.
+    /// The password is not known to be right or wrong, or the token may have a new key. Call
+    /// `request_check`, and then authenticate again.
     unchecked,
   };
   state what = state::refused;
@@ -46,11 +58,16 @@ const access_view::user& local_administrator();
 /// Never waits, any thread.
 authenticated authenticate(const node_context& node, const credentials& x);
 
+/// Passes unchecked login data to the actor that can check it, see `check_login` and `check_token`.
+/// @param address the peer of the connection
+void request_check(const node_context& node, const credentials& x, std::string address,
+                   ticket_ptr answer);
+
 /// The author of a change, for logs and histories: `alice@10.0.0.5`. Without a user, only the
 /// address.
 std::string asked_by(std::string_view user, std::string_view address);
 
 /// A token for a user who has just logged in. Empty if the cluster has no key yet.
-std::string issue_token(const node_context& node, const std::string& user);
+std::string issue_token(const node_context& node, const std::string& identity);
 
 } // namespace nacre

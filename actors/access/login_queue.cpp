@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocol/access/outside_user.hpp"
+
 namespace nacre {
 
 namespace {
@@ -24,6 +26,14 @@ milliseconds wait_after(unsigned failures) {
     return milliseconds(0);
   auto doublings = std::min(failures - free_failures - 1, 10U);
   return std::min(first_wait * (1 << doublings), wait_max);
+}
+
+/// LDAP servers accept many spellings of a name, which must not give more attempts.
+std::pair<std::string, std::string> failure_key(const check_login& x) {
+  auto name = x.user.substr(x.user.starts_with(ldap_prefix) ? ldap_prefix.size() : 0);
+  for (char& c : name)
+    c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return {x.address, std::move(name)};
 }
 
 } // namespace
@@ -92,12 +102,12 @@ std::vector<check_login> login_queue::take_expired(steady_time now) {
 }
 
 bool login_queue::has_to_wait(const check_login& x, steady_time now) const {
-  auto known = failures_.find({x.address, x.user});
+  auto known = failures_.find(failure_key(x));
   return known != failures_.end() && now - known->second.last < wait_after(known->second.count);
 }
 
 void login_queue::note_result(const check_login& x, bool is_right, steady_time now) {
-  std::pair key(x.address, x.user);
+  auto key = failure_key(x);
   if (is_right) {
     failures_.erase(key);
     return;

@@ -207,7 +207,7 @@ void connection_client_state::on(const view_push& msg) {
 bool connection_client_state::may_read(const service_key_view& x) const {
   auto& access = context->access.table;
   return !access.protects(access_scope::client)
-         || is_allowed(access.now().view.find(connection->rows.user),
+         || is_allowed(access.find(connection->rows.user.str()),
                        {needs_naming, access_action::read, x.namespace_id, x.group, x.name});
 }
 

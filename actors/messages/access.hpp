@@ -3,14 +3,16 @@
 #include <cstdint>
 #include <string>
 
+#include "actors/base/identity_servers.hpp"
 #include "actors/base/local_message.hpp"
 #include "actors/base/ticket.hpp"
 
-/// Requests to the `access_keeper`.
+/// Requests to the `access_keeper`, the `ldap_keeper` and the `oidc_keeper`.
 namespace nacre {
 
 /// Checks a password. Completes `answer` without an error if it is right, and otherwise with
-/// `ec::login_refused`. Ask `authenticate` first, which knows recent results.
+/// `ec::login_refused`. For a user of LDAP, the text of the result is the identity. Ask
+/// `authenticate` first, which knows recent results.
 struct check_login {
   std::string user;
   std::string password;
@@ -32,5 +34,44 @@ struct set_password {
 
 /// INTERNAL: check the next passwords.
 struct check_passwords {};
+
+/// INTERNAL: the LDAP servers have answered.
+struct ldap_answered {
+  check_login login;
+  ldap_answer answer;
+};
+
+/// No known key verifies this token. Completes `answer` when the keys of the provider have been
+/// loaded again. Then `authenticate` decides.
+struct check_token {
+  std::string token;
+  ticket_ptr answer;
+};
+
+/// Finishes a login in a browser. Completes `answer` with the identity of the user as its text.
+struct redeem_code {
+  login_attempt attempt;
+  std::string code;
+  /// As in `check_login`.
+  std::string address;
+  ticket_ptr answer;
+};
+
+/// INTERNAL: the provider has sent its discovery document.
+struct discovery_answered {
+  provider_answer answer{};
+};
+
+/// INTERNAL: the provider has sent its keys.
+struct keys_answered {
+  provider_endpoints endpoints;
+  provider_answer answer{};
+};
+
+/// INTERNAL: the provider has sent the tokens for a code.
+struct code_answered {
+  redeem_code login;
+  provider_answer answer{};
+};
 
 } // namespace nacre

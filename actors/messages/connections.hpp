@@ -40,7 +40,7 @@ struct subscribe_service {
   std::string clusters;
   std::string app;
   ticket_ptr answer;
-  /// The user of the client. Empty if clients need no login.
+  /// The identity of the client's user, see `access_table::find`. Empty if clients need no login.
   shared_text user = {};
 };
 

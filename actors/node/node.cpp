@@ -1,6 +1,8 @@
 #include "actors/node/node.hpp"
 
 #include "actors/access/access_keeper.hpp"
+#include "actors/access/ldap_keeper.hpp"
+#include "actors/access/oidc_keeper.hpp"
 #include "actors/bridge/config_bridge.hpp"
 #include "actors/bridge/service_bridge.hpp"
 #include "actors/changes/change_keeper.hpp"
@@ -63,6 +65,8 @@ void node_state::add_children() {
   add<change_keeper_state>(c.store.change_keeper, change_keeper);
   add<override_keeper_state>(c.naming.override_keeper, override_keeper);
   add<access_keeper_state>(c.access.keeper, access_keeper);
+  add<ldap_keeper_state>(c.access.ldap, ldap_keeper);
+  add<oidc_keeper_state>(c.access.oidc, oidc_keeper);
   add<config_listeners_state>(c.configs.listeners, config_listeners);
   add<state_publisher_state>(c.store.publisher, state_publisher);
   add<udp_push_state>(c.push.udp, udp_push);

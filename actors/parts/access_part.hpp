@@ -1,13 +1,20 @@
 #pragma once
 
+#include <memory>
 #include <string>
 
 #include "actors/base/cell.hpp"
 #include "actors/interfaces.hpp"
 #include "actors/tables/access_table.hpp"
 #include "actors/tables/known_logins.hpp"
+#include "actors/tables/outside_logins.hpp"
 
 namespace nacre {
+
+/// What is known about the OIDC provider. Equal pointers mean equal keys.
+struct provider_version {
+  std::shared_ptr<const provider_view> view = std::make_shared<const provider_view>();
+};
 
 /// Users and their permissions.
 struct access_part {
@@ -15,8 +22,15 @@ struct access_part {
 
   access_table table;
   known_logins logins;
+  nacre::outside_logins outside_logins;
+  /// Written by the `oidc_keeper`.
+  published<provider_version> provider{std::make_shared<const provider_version>()};
 
   cell<access_keeper_actor> keeper;
+  cell<ldap_keeper_actor> ldap;
+  cell<oidc_keeper_actor> oidc;
+  /// Null unless LDAP or OIDC is configured.
+  std::shared_ptr<identity_servers> servers;
 
   /// The secret that commands on this machine use, see `actors/access/local_credential.hpp`. Never
   /// changes while requests are accepted. Empty if the node has none.

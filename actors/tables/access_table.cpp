@@ -1,7 +1,11 @@
 #include "actors/tables/access_table.hpp"
 
+#include <atomic>
+#include <map>
+
 #include "config/base64.hpp"
 #include "config/config_error.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -15,11 +19,31 @@ std::shared_ptr<const std::vector<std::string>> configured_keys(const access_opt
   return std::make_shared<const std::vector<std::string>>(std::move(keys));
 }
 
+std::vector<std::string> configured_admin_groups(const access_options& opts) {
+  std::vector<std::string> groups;
+  if (opts.uses_ldap())
+    groups.push_back(opts.ldap.admin_group);
+  if (opts.uses_oidc())
+    for (auto role : split(opts.oidc.admin_roles, ','))
+      groups.emplace_back(trim(role));
+  std::erase(groups, "");
+  return groups;
+}
+
+/// The outside users whose permissions a thread has collected, for one version of the table.
+struct prepared_outsiders {
+  static constexpr std::size_t users_max = 2'000;
+
+  std::uint64_t version = 0;
+  std::map<std::string, std::optional<access_view::user>, std::less<>> users;
+};
+
 } // namespace
 
 access_table::access_table(const access_options& opts)
   : options_(opts),
     configured_keys_(configured_keys(opts)),
+    admin_groups_(configured_admin_groups(opts)),
     current_(make_version(std::make_shared<const access_state>())) {}
 
 void access_table::set(std::shared_ptr<const access_state> state) {
@@ -34,7 +58,34 @@ access_table::make_version(std::shared_ptr<const access_state> state) const {
     all.insert(all.begin(), state->token_key);
     keys = std::make_shared<const std::vector<std::string>>(std::move(all));
   }
-  return std::make_shared<const version>(version{access_view(std::move(state)), std::move(keys)});
+  static std::atomic<std::uint64_t> last_number{0};
+  return std::make_shared<const version>(
+    version{access_view(std::move(state)), std::move(keys), ++last_number});
+}
+
+const access_view::user* access_table::find(std::string_view identity) const {
+  auto& current = now();
+  if (!is_outside_identity(identity))
+    return current.view.find(identity);
+  // Tokens outlive the option that allowed them.
+  if (!(options_.uses_ldap() && identity.starts_with(ldap_prefix))
+      && !(options_.uses_oidc() && identity.starts_with(oidc_prefix)))
+    return nullptr;
+  thread_local prepared_outsiders prepared;
+  if (prepared.version != current.number)
+    prepared = {current.number, {}};
+  auto known = prepared.users.find(identity);
+  if (known == prepared.users.end()) {
+    auto user = current.view.outsider(identity, admin_groups_);
+    if (prepared.users.size() >= prepared_outsiders::users_max)
+      prepared.users.clear();
+    known = prepared.users.emplace(identity, std::move(user)).first;
+  }
+  return known->second ? &*known->second : nullptr;
+}
+
+std::string access_table::identity_of(outside_user x) const {
+  return make_identity(std::move(x), now().view.state(), admin_groups_);
 }
 
 bool access_table::protects(access_scope scope) const {
@@ -55,9 +106,6 @@ bool access_table::protects(access_scope scope) const {
   return true;
 }
 
-bool access_table::is_enabled() const {
-  return options_.enabled || options_.admin_enabled.value_or(false)
-         || options_.console_enabled.value_or(false);
-}
+bool access_table::is_enabled() const { return options_.is_enabled(); }
 
 } // namespace nacre

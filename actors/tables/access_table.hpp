@@ -8,6 +8,7 @@
 #include "actors/base/published.hpp"
 #include "config/options.hpp"
 #include "protocol/access/access_view.hpp"
+#include "protocol/access/outside_user.hpp"
 
 namespace nacre {
 
@@ -32,6 +33,8 @@ public:
     /// Tokens may be signed with any of these keys. The first one signs new tokens. Empty if there
     /// is no key yet. Equal pointers mean equal keys.
     std::shared_ptr<const std::vector<std::string>> token_keys;
+    /// Unique in the process.
+    std::uint64_t number = 0;
   };
 
   /// @throws config_error if a configured key is invalid
@@ -41,6 +44,13 @@ public:
 
   /// Valid until the thread calls this again.
   const version& now() const { return current_.get(); }
+
+  /// The user with this identity: the name of a local user, or the result of `identity_of`. Null if
+  /// there is none. Valid until the thread reads this table again, so `identity` must be a copy.
+  const access_view::user* find(std::string_view identity) const;
+
+  /// The identity of a user whom an LDAP server or the OIDC provider has accepted.
+  std::string identity_of(outside_user x) const;
 
   /// Whether requests need a login.
   bool protects(access_scope scope) const;
@@ -56,6 +66,8 @@ private:
 
   const access_options options_;
   const std::shared_ptr<const std::vector<std::string>> configured_keys_;
+  /// Outside users in one of these groups are administrators.
+  const std::vector<std::string> admin_groups_;
   published<version> current_;
 };
 

@@ -206,7 +206,7 @@ void subscribe_to_service(const rpc_call& call, list_request& request) {
     caf::anon_send(owner,
                    subscribe_service{std::move(service), std::move(request.clusters),
                                      app.empty() ? call.client->info.app : shortened(app, 128),
-                                     std::move(answer), call.user});
+                                     std::move(answer), call.identity()});
   } else {
     caf::anon_send(owner, unsubscribe_service{std::move(service), std::move(request.clusters),
                                               std::move(answer)});
@@ -261,9 +261,9 @@ void fuzzy_watch_services(const rpc_call& call, fuzzy_watch_request& request) {
   });
   auto owner = call.client->actor.get();
   if (begins)
-    caf::anon_send(owner,
-                   watch_services{std::move(request.pattern), request.initializing,
-                                  std::move(request.received_keys), std::move(answer), call.user});
+    caf::anon_send(owner, watch_services{std::move(request.pattern), request.initializing,
+                                         std::move(request.received_keys), std::move(answer),
+                                         call.identity()});
   else
     caf::anon_send(owner, cancel_watch{std::move(request.pattern), std::move(answer)});
 }

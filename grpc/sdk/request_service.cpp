@@ -195,9 +195,8 @@ void request_service::check_password(const unchecked_login& login, const rpc_han
                                        "too many requests wait for a password check"));
   auto request =
     std::make_shared<waiting_request>(*this, handler, from, in, answer, std::move(share));
-  caf::anon_send(node.access.keeper.get(),
-                 check_login{login.user, login.password, from->ip(),
-                             std::make_shared<password_ticket>(std::move(request))});
+  request_check(node, login.login.get(), from->ip(),
+                std::make_shared<password_ticket>(std::move(request)));
 }
 
 } // namespace nacre

@@ -14,7 +14,7 @@ authenticated sender_of(const rpc_call& call, const parsed_body& body) {
                          body.header("username"), body.header("password"));
   auto who = authenticate(call.context(), login);
   if (who.what == authenticated::state::unchecked)
-    throw unchecked_login{std::string(login.user), std::string(login.password)};
+    throw unchecked_login{kept_credentials(login)};
   return who;
 }
 

@@ -17,11 +17,10 @@ struct access_rule {
   access_action action;
 };
 
-/// Thrown if the request contains a password that must be checked first. The request has to be
-/// handled again afterwards.
+/// Thrown if the request contains a password or a token that must be checked first. The request has
+/// to be handled again afterwards.
 struct unchecked_login {
-  std::string user;
-  std::string password;
+  kept_credentials login;
 };
 
 /// The login is in the headers of the envelope or, rarely, in those of the body.

@@ -88,6 +88,11 @@ public:
   const google::protobuf::Map<std::string, std::string>& headers;
   /// Name of the user who sent the request. Empty if it needs no login.
   std::string user;
+  /// Empty unless the user comes from LDAP or OIDC.
+  std::string outside_identity;
+
+  /// The text with which `access_table::find` finds the user.
+  const std::string& identity() const { return outside_identity.empty() ? user : outside_identity; }
 
   void set_user(std::string name) {
     user = std::move(name);

@@ -55,6 +55,8 @@ private:
       who = sender_of(call, body);
       is_allowed = who.user && may_send(*who.user, rule_, request);
       call.set_user(who.user ? who.user->name : "");
+      if (who.user)
+        call.outside_identity = who.user->outside_identity;
     }
     if (!is_allowed) {
       if constexpr (std::is_same_v<Request, instance_request>)

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "http/api/spring_parameters.hpp"
+#include "protocol/access/outside_user.hpp"
 #include "protocol/access/resource_pattern.hpp"
 #include "protocol/text/text.hpp"
 
@@ -17,8 +18,8 @@ std::string required_text(const http_call& c, std::string_view key) {
 }
 
 std::string new_name(const http_call& c, std::string_view key) {
-  constexpr std::size_t name_chars_max = 50;
   auto name = required_text(c, key);
+  const std::size_t name_chars_max = has_outside_prefix(name) ? 200 : 50;
   auto refuse = [&](std::string_view why) { refuse_value(c, std::string(key).append(why)); };
   if (is_blank(name))
     refuse(" is blank");

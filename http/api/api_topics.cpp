@@ -28,6 +28,7 @@ const std::vector<api_topic>& api_topics() {
     {"Search", search_calls},
     {"Latest changes", change_calls},
     {"Login", login_calls},
+    {"Login at an OIDC provider", oidc_calls},
     {"Users", user_calls},
     {"Roles", role_calls},
     {"Permissions", permission_calls},
@@ -55,8 +56,8 @@ const std::vector<api_topic>& api_topics() {
 std::vector<api_call> console_calls() {
   auto calls = all_calls();
   std::erase_if(calls, [](const api_call& x) {
-    constexpr std::string_view kept[] = {"/v3/console/", "/v3/auth/", "/v3/admin/ns/",
-                                         "/nacre/admin", "/actuator/health"};
+    constexpr std::string_view kept[] = {"/v3/console/",  "/v3/auth/",    "/v1/auth/oidc/",
+                                         "/v3/admin/ns/", "/nacre/admin", "/actuator/health"};
     return std::none_of(std::begin(kept), std::end(kept),
                         [&](auto prefix) { return x.path.starts_with(prefix); });
   });

@@ -31,6 +31,7 @@ std::vector<api_call> agent_calls();
 // Namespaces and users
 std::vector<api_call> namespace_calls();
 std::vector<api_call> login_calls();
+std::vector<api_call> oidc_calls();
 std::vector<api_call> user_calls();
 std::vector<api_call> role_calls();
 std::vector<api_call> permission_calls();

@@ -5,7 +5,7 @@ namespace nacre {
 caller_rights::caller_rights(const http_call& c)
   : reads_everything_(!c.caller || c.caller->is_admin) {
   if (!reads_everything_)
-    if (auto* known = c.context().access.table.now().view.find(c.caller->name))
+    if (auto* known = c.context().access.table.find(c.caller->identity()))
       user_ = *known;
 }
 

@@ -28,7 +28,7 @@ bool allows_config(const node_context& node, const std::optional<known_caller>& 
                    const config_key& key, access_action action) {
   if (!caller || caller->is_admin) // without a caller, the call needs no login
     return true;
-  auto* user = node.access.table.now().view.find(caller->name);
+  auto* user = node.access.table.find(caller->identity());
   return is_allowed(user, {needs_config, action, key.namespace_id, key.group, key.data_id});
 }
 

@@ -20,16 +20,14 @@ std::string audience_of(const http_call& c, const read_caller& who, const api_ca
     return (who.unrestricted ? "local " : "user ") + who.user + '@' + who.address;
   if (!access.protects(row.scope()))
     return "everyone";
-  auto& view = access.now().view;
-  auto* user = who.unrestricted ? &local_administrator() : view.find(who.user);
+  auto* user = who.unrestricted ? &local_administrator() : access.find(who.user);
   if (!user)
     return "nobody";
   if (user->is_admin)
     return "administrators";
   std::string text = "roles";
-  if (auto roles = view.state().roles.find(user->name); roles != view.state().roles.end())
-    for (auto& role : roles->second)
-      text.append(" ").append(role);
+  for (auto& role : user->roles)
+    text.append("\n").append(role); // names can contain spaces
   return text;
 }
 

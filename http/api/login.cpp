@@ -1,4 +1,6 @@
 // The login of SDKs, consoles and operators, and the first administrator (Nacos `UserController`).
+#include "http/api/login.hpp"
+
 #include "actors/access/authenticate.hpp"
 #include "actors/access/first_admin.hpp"
 #include "actors/messages/access.hpp"
@@ -31,22 +33,6 @@ reply worthless_token(std::string_view user) {
   return token_reply("AUTH_DISABLED", 60, true, user);
 }
 
-/// @param checked whether the password is right
-reply login_reply(const node_context& node, dialect how, const std::string& name,
-                  const outcome& checked) {
-  auto& access = node.access.table;
-  auto* user = access.now().view.find(name);
-  bool is_admin = user && user->is_admin;
-  auto token = checked.ok() ? issue_token(node, name) : std::string();
-  if (!token.empty())
-    return token_reply(token, access.token_seconds(), is_admin, name);
-  if (!access.protects(access_scope::client))
-    return worthless_token(name);
-  return done_reply(how, checked.ok() ? outcome{ec::unavailable, "the cluster has no key for "
-                                                                 "tokens yet, please try again"}
-                                      : checked);
-}
-
 /// Like Nacos, answers with the token of the request if it is valid, whatever the password.
 std::optional<reply> same_token(const http_call& c) {
   auto& node = c.context();
@@ -73,15 +59,15 @@ std::optional<reply> login(http_call& c) {
   auto password = required_text(c, "password");
   auto known = authenticate(*node, {.user = user, .password = password});
   if (known.what == authenticated::state::known)
-    return login_reply(*node, c.speaks, user, {});
+    return login_reply(*node, c.speaks, std::string(known.user->identity()), {});
   if (known.what == authenticated::state::refused)
     return login_reply(*node, c.speaks, user, {ec::login_refused, std::string(known.error)});
   auto answer = c.later([node, how = c.speaks, user](const outcome& result) {
-    return login_reply(*node, how, user, result);
+    return login_reply(*node, how, result.ok() && !result.text.empty() ? result.text : user,
+                       result);
   });
-  caf::anon_send(
-    node->access.keeper.get(),
-    check_login{user, std::move(password), std::string(c.request.remote_ip), std::move(answer)});
+  request_check(*node, {.user = user, .password = password}, std::string(c.request.remote_ip),
+                std::move(answer));
   return std::nullopt;
 }
 
@@ -126,6 +112,22 @@ std::optional<reply> create_first_admin(http_call& c) {
 }
 
 } // namespace
+
+reply login_reply(const node_context& node, dialect how, const std::string& identity,
+                  const outcome& checked) {
+  auto& access = node.access.table;
+  auto token = checked.ok() ? issue_token(node, identity) : std::string();
+  auto* user = access.find(identity);
+  if (user && !token.empty())
+    return token_reply(token, access.token_seconds(), user->is_admin, user->name);
+  bool lacks_only_key = user && checked.ok();
+  if (!access.protects(access_scope::client))
+    return worthless_token(read_identity(identity).name);
+  if (lacks_only_key)
+    return done_reply(how,
+                      {ec::unavailable, "the cluster has no key for tokens yet, please try again"});
+  return done_reply(how, checked.ok() ? outcome{ec::login_refused, "user not found!"} : checked);
+}
 
 std::vector<api_call> login_calls() {
   using enum http_method;

@@ -8,20 +8,31 @@ namespace nacre {
 
 namespace {
 
-void write_permissions(json_writer& out, const access_state& state, const std::string& user) {
-  auto roles = state.roles.find(user);
-  if (roles == state.roles.end())
-    return;
-  for (auto& role : roles->second)
+void write_permissions(json_writer& out, const access_state& state,
+                       const std::vector<std::string>& roles) {
+  for (auto& role : roles)
     if (auto found = state.permissions.find(role); found != state.permissions.end())
       for (auto& x : found->second)
         out.begin_object().field("resource", x.resource).field("action", x.action).end_object();
 }
 
+void write_company_login(json_writer& out, const node_context& node,
+                         const std::optional<access_view::user>& who) {
+  if (auto& opts = node.options.access; opts.has_company_login())
+    out.field("companyLogin", opts.type);
+  if (!who || who->outside_identity.empty())
+    return;
+  out.key("groups").begin_array();
+  for (auto& group : read_identity(who->outside_identity).groups)
+    out.string(group);
+  out.end_array();
+}
+
 /// Strangers find out no more than the start page and the state of the server show them.
-/// @param who empty without a valid login
+/// @param caller null without a valid login
 reply describe_caller(const node_context& node, const std::string& self,
-                      const std::optional<known_caller>& who) {
+                      const access_view::user* caller) {
+  auto who = caller ? std::optional(*caller) : std::nullopt; // before the table is read again
   auto& access = node.access.table;
   auto& view = access.now().view;
   bool needs_logins = access.is_enabled();
@@ -32,17 +43,11 @@ reply describe_caller(const node_context& node, const std::string& self,
   who ? out.field("user", who->name) : out.null_field("user");
   out.field("admin", !needs_logins || (who && who->is_admin)).key("permissions").begin_array();
   if (who)
-    write_permissions(out, view.state(), who->name);
-  out.end_array()
-    .field("self", self)
-    .field("version", NACRE_VERSION)
-    .field("hasAdmin", has_admin)
-    .end_object();
+    write_permissions(out, view.state(), who->roles);
+  out.end_array().field("self", self).field("version", NACRE_VERSION).field("hasAdmin", has_admin);
+  write_company_login(out, node, who);
+  out.end_object();
   return json_reply(out.take());
-}
-
-std::optional<known_caller> caller_of(const access_view::user* known) {
-  return known ? std::optional(known_caller{known->name, known->is_admin}) : std::nullopt;
 }
 
 /// An invalid login is no error here. The row is open to all, so the router doesn't check it.
@@ -51,15 +56,12 @@ std::optional<reply> show_caller(http_call& c) {
   auto login = login_of(c, *c.row);
   auto known = sender_of(c, login, login_result::none);
   if (known.what != authenticated::state::unchecked)
-    return describe_caller(*node, c.own_address(), caller_of(known.user));
+    return describe_caller(*node, c.own_address(), known.user);
   auto answer =
-    c.later([node, self = c.own_address(), name = std::string(login.user)](const outcome& checked) {
-      auto* user = checked.ok() ? node->access.table.now().view.find(name) : nullptr;
-      return describe_caller(*node, self, caller_of(user));
+    c.later([node, self = c.own_address(), kept = kept_credentials(login)](const outcome&) {
+      return describe_caller(*node, self, authenticate(*node, kept.get()).user);
     });
-  caf::anon_send(node->access.keeper.get(),
-                 check_login{std::string(login.user), std::string(login.password),
-                             std::string(c.request.remote_ip), std::move(answer)});
+  request_check(*node, login, std::string(c.request.remote_ip), std::move(answer));
   return std::nullopt;
 }
 

@@ -2,6 +2,8 @@
 #include "actors/messages/access.hpp"
 #include "http/api/access_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "protocol/access/outside_user.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -16,6 +18,10 @@ std::optional<reply> save_password(const http_call& c, set_password::kind what, 
   return std::nullopt;
 }
 
+[[noreturn]] void refuse_password_of_outsider(const http_call& c, const std::string& name) {
+  refuse_value(c, "'" + name + "' belongs to LDAP or OIDC, and has no password here");
+}
+
 /// Another call creates the administrator. Nacos refuses the name in v1 with a text of its own.
 std::optional<reply> create_user(http_call& c) {
   if (!c.row->is_v3() && c.params.find("username") == admin_name)
@@ -24,7 +30,12 @@ std::optional<reply> create_user(http_call& c) {
       R"(`nacos` users. Detail see `https://nacos.io/docs/latest/manual/admin/auth/)"
       R"(#31-%E8%AE%BE%E7%BD%AE%E7%AE%A1%E7%90%86%E5%91%98%E5%AF%86%E7%A0%81`")",
       409);
-  return save_password(c, set_password::kind::new_user, new_name(c, "username"), "password",
+  auto name = new_name(c, "username");
+  if (has_outside_prefix(name) && is_blank(c.params.find("password").value_or("")))
+    return change_and_answer(c, access::create_user{std::move(name), {}}, "create user ok!");
+  if (has_outside_prefix(name) && c.context().options.access.has_company_login())
+    refuse_password_of_outsider(c, name);
+  return save_password(c, set_password::kind::new_user, std::move(name), "password",
                        "create user ok!");
 }
 
@@ -33,6 +44,9 @@ std::optional<reply> change_password(http_call& c) {
   auto user = required_text(c, "username");
   if (!c.caller->is_admin && c.caller->name != user)
     return container_error(403, "authorization failed!", c.request.uri);
+  if (is_outside_entry(c.context().access.table.now().view.state(), user)
+      || (c.caller->name == user && !c.caller->outside_identity.empty()))
+    refuse_password_of_outsider(c, user);
   return save_password(c, set_password::kind::change, std::move(user), "newPassword",
                        "update user ok!");
 }

@@ -102,9 +102,12 @@ credentials login_of(http_call& c, const api_call& found) {
 
 authenticated sender_of(const http_call& c, const credentials& login, login_result checked) {
   auto* internal = c.internal();
-  if (!internal && checked == login_result::none)
+  // Only `authenticate` knows who an outside user is.
+  bool may_be_outsider =
+    checked == login_result::right && c.context().options.access.has_company_login();
+  if (!internal && (checked == login_result::none || may_be_outsider))
     return authenticate(c.context(), login);
-  auto& users = c.context().access.table.now().view;
+  auto& users = c.context().access.table;
   const access_view::user* user = nullptr;
   if (internal)
     user =
@@ -119,15 +122,16 @@ read_caller reader_of(http_call& c) {
   if (auto* internal = c.internal())
     return internal->caller;
   if (c.caller)
-    return {c.caller->name, c.caller->is_local, c.request.remote_ip};
+    return {c.caller->identity(), c.caller->is_local, c.request.remote_ip};
   // The call itself needs no login, but what it reads may need one.
   auto* user = sender_of(c, login_of(c, *c.row), login_result::none).user;
-  return {user ? user->name : "", user == &local_administrator(), c.request.remote_ip};
+  return {user ? user->identity() : "", user == &local_administrator(), c.request.remote_ip};
 }
 
 std::optional<reply> check_access(http_call& c, const api_call& found, const authenticated& who) {
   if (who.user) {
-    c.caller = {who.user->name, who.user->is_admin, who.user == &local_administrator()};
+    c.caller = {who.user->name, who.user->is_admin, who.user == &local_administrator(),
+                who.user->outside_identity};
     if (c.sink() && c.sink()->logged)
       c.sink()->logged->user = who.user->name;
   }

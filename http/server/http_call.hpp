@@ -26,6 +26,11 @@ struct known_caller {
   bool is_admin = false;
   /// This is the `local_administrator`, whom other nodes don't know.
   bool is_local = false;
+  /// Empty unless the user comes from LDAP or OIDC.
+  std::string outside_identity{};
+
+  /// The text with which `access_table::find` finds the user.
+  const std::string& identity() const { return outside_identity.empty() ? name : outside_identity; }
 };
 
 /// A request, as filters and handlers see it. Reads parameters as Nacos does: if a value is

@@ -231,6 +231,8 @@ std::string_view reason_phrase(unsigned status) {
   switch (status) {
     case 200:
       return "OK";
+    case 302:
+      return "Found";
     case 304:
       return "Not Modified";
     case 400:

@@ -172,10 +172,8 @@ std::optional<reply> router::check_password(const http_call& c, const credential
   if (!memory)
     return done_reply(c.speaks, {ec::unavailable, "too many requests wait for a password check"});
   made.login = login_result::right;
-  caf::anon_send(env_.context->access.keeper.get(),
-                 check_login{std::string(login.user), std::string(login.password),
-                             std::string(c.request.remote_ip),
-                             std::make_shared<waiting_request>(*this, c, made, std::move(memory))});
+  request_check(*env_.context, login, std::string(c.request.remote_ip),
+                std::make_shared<waiting_request>(*this, c, made, std::move(memory)));
   return std::nullopt;
 }
 

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,6 +31,14 @@ public:
     bool is_admin = false;
     /// The permissions of each of the user's roles.
     std::vector<std::shared_ptr<const std::vector<grant>>> grants{};
+    std::vector<std::string> roles{};
+    /// Empty for a local user, see `make_identity`.
+    std::string outside_identity{};
+
+    /// The text with which `access_table::find` finds the user again.
+    const std::string& identity() const {
+      return outside_identity.empty() ? name : outside_identity;
+    }
   };
 
   access_view() = default;
@@ -37,6 +46,10 @@ public:
 
   /// Null if there is no such user.
   const user* find(std::string_view name) const;
+  /// An outside user, with the roles of its own entry and of the entries of its groups. Nothing if
+  /// a local user has its name.
+  std::optional<user> outsider(std::string_view identity,
+                               const std::vector<std::string>& admin_groups) const;
   bool has_admin() const { return has_admin_; }
   const access_state& state() const { return *state_; }
 

@@ -1,5 +1,6 @@
 #include "protocol/access/crypto.hpp"
 
+#include <algorithm>
 #include <array>
 #include <stdexcept>
 
@@ -30,6 +31,30 @@ std::string hex_md5(std::string_view text) {
     throw std::runtime_error("OpenSSL can't compute an MD5");
   return boost::algorithm::hex_lower(
     std::string(reinterpret_cast<const char*>(digest.data()), size));
+}
+
+std::string sha256_of(std::string_view text) {
+  std::array<unsigned char, EVP_MAX_MD_SIZE> digest;
+  unsigned size = 0;
+  if (EVP_Digest(text.data(), text.size(), digest.data(), &size, EVP_sha256(), nullptr) != 1)
+    throw std::runtime_error("OpenSSL can't compute a SHA-256");
+  return {reinterpret_cast<const char*>(digest.data()), size};
+}
+
+std::string padded_base64(std::string_view bytes) {
+  std::string text((bytes.size() + 2) / 3 * 4 + 1, '\0'); // OpenSSL adds a zero
+  auto size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()),
+                              reinterpret_cast<const unsigned char*>(bytes.data()),
+                              static_cast<int>(bytes.size()));
+  text.resize(static_cast<std::size_t>(size));
+  return text;
+}
+
+std::string to_base64url(std::string_view bytes) {
+  auto text = padded_base64(bytes);
+  std::replace(text.begin(), text.end(), '+', '-');
+  std::replace(text.begin(), text.end(), '/', '_');
+  return text.substr(0, text.find('='));
 }
 
 std::string random_bytes(std::size_t size) {

@@ -18,6 +18,15 @@ std::string hmac(std::string_view text, std::string_view key,
 /// against attackers. @throws std::runtime_error if OpenSSL fails
 std::string hex_md5(std::string_view text);
 
+/// The SHA-256 of `text`, as bytes. @throws std::runtime_error if OpenSSL fails
+std::string sha256_of(std::string_view text);
+
+/// Base64 with `=` at the end (RFC 4648 §4).
+std::string padded_base64(std::string_view bytes);
+
+/// The alphabet of Base64 for URLs (RFC 4648 §5), without `=` at the end.
+std::string to_base64url(std::string_view bytes);
+
 /// @throws std::runtime_error if the system has no random numbers
 std::string random_bytes(std::size_t size);
 

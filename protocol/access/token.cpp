@@ -4,8 +4,6 @@
 #include <array>
 #include <cmath>
 
-#include <openssl/evp.h>
-
 #include "config/base64.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/json_reader.hpp"
@@ -17,33 +15,13 @@ namespace {
 
 constexpr std::string_view malformed = "token invalid!";
 
-/// The alphabet of Base64 for URLs (RFC 4648 §5), without `=` at the end.
-std::string to_base64url(std::string_view bytes) {
-  std::string text((bytes.size() + 2) / 3 * 4 + 1, '\0'); // OpenSSL adds a zero
-  auto size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()),
-                              reinterpret_cast<const unsigned char*>(bytes.data()),
-                              static_cast<int>(bytes.size()));
-  text.resize(static_cast<std::size_t>(size));
-  std::replace(text.begin(), text.end(), '+', '-');
-  std::replace(text.begin(), text.end(), '/', '_');
-  return text.substr(0, text.find('='));
-}
-
-std::optional<std::int64_t> read_seconds(const json_value& x) {
-  constexpr double seconds_max = 1e15; // all smaller integers are exact
-  auto number = x.number();
-  if (!number || std::abs(*number) > seconds_max)
-    return std::nullopt;
-  return static_cast<std::int64_t>(*number);
-}
-
 std::optional<token_claims> read_claims(std::string_view json) {
   json_document document(json);
   auto user = document.root()["sub"].string();
-  auto expires = read_seconds(document.root()["exp"]);
+  auto expires = time_claim(document.root()["exp"]);
   if (!user || !expires)
     return std::nullopt;
-  return token_claims{std::string(*user), *expires, read_seconds(document.root()["iat"])};
+  return token_claims{std::string(*user), *expires, time_claim(document.root()["iat"])};
 }
 
 struct algorithm {
@@ -84,6 +62,18 @@ bool is_signed(std::string_view text, std::string_view signature, const algorith
 }
 
 } // namespace
+
+std::optional<std::int64_t> time_claim(const json_value& x) {
+  constexpr double seconds_max = 1e15; // all smaller integers are exact
+  auto number = x.number();
+  if (!number || std::abs(*number) > seconds_max)
+    return std::nullopt;
+  return static_cast<std::int64_t>(*number);
+}
+
+bool has_nacos_header(std::string_view token) {
+  return find_algorithm(token.substr(0, token.find('.'))) != nullptr;
+}
 
 std::string make_token_key() { return random_bytes(token_key_bytes_min); }
 

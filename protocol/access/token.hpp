@@ -11,13 +11,22 @@
 /// accept each other's tokens if they have the same key. Pure, any thread.
 namespace nacre {
 
+class json_value;
+
 struct token_claims {
+  /// The name of a local user, or the identity of an outside user.
   std::string user;
   /// When the token expires, in seconds since 1970.
   std::int64_t expires_s = 0;
   /// When the token was issued. Tokens of Nacos nodes don't contain it.
   std::optional<std::int64_t> issued_s{};
 };
+
+/// Reads a claim with seconds since 1970. Nothing if it is missing or invalid.
+std::optional<std::int64_t> time_claim(const json_value& x);
+
+/// Whether the token claims to be in this format. Otherwise, it may be one of an OIDC provider.
+bool has_nacos_header(std::string_view token);
 
 /// A new random key. @throws std::runtime_error if the system has no random numbers
 std::string make_token_key();

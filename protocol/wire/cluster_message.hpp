@@ -368,7 +368,7 @@ struct drain_state {
 
 /// For whom a node reads something. The caller's login has been checked.
 struct read_caller {
-  /// Empty without a valid login.
+  /// See `access_table::find`. Empty without a valid login.
   std::string user;
   /// May read everything: the node that got the request asks for no login, or the caller can read
   /// its data folder.

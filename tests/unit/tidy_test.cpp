@@ -62,10 +62,12 @@ const std::vector<std::pair<std::string, names>> layers = {
   {"grpc/link", {"grpc", "actors/distro"}},
   {"probe", {"actors/base", "net"}},
   {"bridge", {"actors/base", "net"}},
+  {"identity", {"actors/base", "net"}},
   {"cli", {"net"}},
   {"tests/kit/hook", {}}, // only in nacre_test_node
   {"app",
-   {"actors/node", "http", "grpc/sdk", "grpc/link", "probe", "bridge", "cli", "tests/kit/hook"}},
+   {"actors/node", "http", "grpc/sdk", "grpc/link", "probe", "bridge", "identity", "cli",
+    "tests/kit/hook"}},
 };
 
 /// Only these files and folders may contain this code.
@@ -79,7 +81,7 @@ const std::vector<std::pair<std::string, names>> restricted = {
   {"#include <sqlite3.h", {"actors"}},
   {"#include <caf/", {"actors", "http", "grpc", "app"}},
   {"#include <spdlog/", {"logging"}},
-  {"#include <boost/asio", {"net", "http", "grpc", "probe", "bridge"}},
+  {"#include <boost/asio", {"net", "http", "grpc", "probe", "bridge", "identity"}},
   {"#include <boost/beast", {"net", "http"}},
   {"#include <nghttp2/", {"net"}},
   {"#include <openssl/", {"protocol/access", "net", "grpc", "cli/read_password.cpp"}},
@@ -87,11 +89,13 @@ const std::vector<std::pair<std::string, names>> restricted = {
   {"#include <google/", {"grpc"}},
   {"#include <grpcpp/", {}},
   {"#include <mysql.h", {"probe"}},
+  {"#include <ldap.h", {"identity"}},
   {"#include <zip.h", {"http/api"}},
   {"#include <yaml-cpp/", {"http/api"}},
   {"#include <prometheus/", {"http/metrics"}},
   // Threads
-  {"#include <thread>", {"actors/caf", "net", "http", "grpc", "probe", "cli/progress.cpp"}},
+  {"#include <thread>",
+   {"actors/caf", "net", "http", "grpc", "probe", "identity", "cli/progress.cpp"}},
   {"#include <mutex>",
    {"containers", "protocol/log_limiter.hpp", "logging", "actors", "net", "http", "grpc", "probe"}},
   {"#include <atomic>",

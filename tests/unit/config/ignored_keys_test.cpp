@@ -16,7 +16,8 @@ TEST_CASE_FIXTURE(in_folder, "one warning lists all ignored settings, without th
               "spring.sql.init.platform=\nnacos.cmdb.dumpTaskInterval=3600\n"
               "nacos.core.auth.caching.enabled=true\n"
               "nacos.core.protocol.raft.data.election_timeout_ms=5000\n"
-              "nacos.core.auth.ldap.password=secret\nnacos.naming.data.warmup=true\n";
+              "nacos.core.auth.ldap.ignore.partial.result.exception=true\n"
+              "nacos.naming.data.warmup=true\n";
   const environment variables{{"JVM_XMS", "1g"},
                               {"MYSQL_SERVICE_PASSWORD", "secret"},
                               {"NACOS_AUTH_CACHE_ENABLE", "true"},
@@ -32,7 +33,7 @@ TEST_CASE_FIXTURE(in_folder, "one warning lists all ignored settings, without th
            "MYSQL_SERVICE_PASSWORD, NACOS_AUTH_CACHE_ENABLE, NACOS_CORE_PROTOCOL_RAFT_DATA_SYNC, "
            "NACOS_NAMING_DATA_WARMUP, PREFER_HOST_MODE, SPRING_DATASOURCE_PLATFORM, "
            "TOMCAT_ACCESSLOG_ENABLED, db.password.0, management.x, nacos.cmdb.dumpTaskInterval, "
-           "nacos.core.auth.caching.enabled, nacos.core.auth.ldap.password, "
+           "nacos.core.auth.caching.enabled, nacos.core.auth.ldap.ignore.partial.result.exception, "
            "nacos.core.protocol.raft.data.election_timeout_ms, nacos.istio.mcp.server.enabled, "
            "nacos.naming.data.warmup, spring.sql.init.platform");
 }

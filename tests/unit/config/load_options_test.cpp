@@ -264,8 +264,8 @@ TEST_CASE_FIXTURE(in_folder, "settings of authentication are checked only if it 
   const std::string odd(69, 'k');
   CHECK(load_text(on + key + "=" + odd).values.access.token_key == odd);
   CHECK(text_error(on + key + "=" + odd + "=x").starts_with(key + " is not a text in Base64"));
-  CHECK(text_error(on + "nacos.core.auth.system.type=ldap")
-        == "nacos.core.auth.system.type = 'ldap' is not available, expected nacos");
+  CHECK(text_error(on + "nacos.core.auth.system.type=saml")
+        == "nacos.core.auth.system.type = 'saml' is not available, expected nacos, ldap or oidc");
   auto access = load_text(on + "nacos.core.auth.admin.enabled=\n").values.access;
   CHECK(access.enabled);
   CHECK(!access.admin_enabled.has_value());

@@ -59,6 +59,23 @@ const std::map<std::string, std::string> texts = {
   {"nacos.core.auth.plugin.nacos.token.secret.key", "a2V5"},
   {"nacre.auth.previous-token-secret-key", "b2xkIGtleQ=="},
   {"nacos.core.auth.system.type", "none"},
+  {"nacre.auth.trust-file", "/etc/nacre/company.pem"},
+  {"nacos.plugin.auth.ldap.url", "ldaps://a.example.org ldaps://b.example.org"},
+  {"nacos.plugin.auth.ldap.base-dn", "dc=example,dc=org"},
+  {"nacos.plugin.auth.ldap.user-dn", "cn=reader,dc=example,dc=org"},
+  {"nacos.plugin.auth.ldap.password", "secret 6"},
+  {"nacos.plugin.auth.ldap.filter-prefix", "sAMAccountName"},
+  {"nacre.auth.ldap.group-base-dn", "ou=groups,dc=example,dc=org"},
+  {"nacre.auth.ldap.group-filter", "(member={dn})"},
+  {"nacre.auth.ldap.required-group", "staff"},
+  {"nacre.auth.ldap.admin-group", "operators"},
+  {"nacos.plugin.auth.oidc.issuer-uri", "https://login.example.org"},
+  {"nacos.plugin.auth.oidc.client-id", "registry"},
+  {"nacos.plugin.auth.oidc.client-secret", "secret 7"},
+  {"nacos.plugin.auth.oidc.scope", "openid groups"},
+  {"nacos.plugin.auth.oidc.username-claim", "sub"},
+  {"nacos.plugin.auth.oidc.roles-claim", "teams"},
+  {"nacos.plugin.auth.oidc.admin-role", "operators"},
   {"nacos.core.auth.server.identity.key", "x-node"},
   {"nacos.core.auth.server.identity.value", "secret 1"},
   {"nacre.cluster.previous-identity-value", "secret 0"},
@@ -155,12 +172,16 @@ TEST_CASE("no two options share a name, and no option is on the list of ignored 
     for (auto& key : row.keys) {
       names.push_back(canonical_key(key));
       CHECK((!is_ignored_key(key) || key.starts_with("nacos.plugin.")
-             || key.starts_with("nacos.config.") || key.starts_with("nacos.console.")));
+             || key.starts_with("nacos.config.") || key.starts_with("nacos.console.")
+             || key.starts_with("nacos.core.auth.ldap.")
+             || key.starts_with("nacos.core.auth.plugin.oidc.")));
     }
     for (auto& name : environment_names(row)) {
       names.push_back(name);
       CHECK((!is_ignored_variable(name) || name.starts_with("NACOS_PLUGIN_")
-             || name.starts_with("NACOS_CONFIG_") || name.starts_with("NACOS_CONSOLE_")));
+             || name.starts_with("NACOS_CONFIG_") || name.starts_with("NACOS_CONSOLE_")
+             || name.starts_with("NACOS_CORE_AUTH_LDAP_")
+             || name.starts_with("NACOS_CORE_AUTH_PLUGIN_OIDC_")));
     }
   }
   std::sort(names.begin(), names.end());

@@ -151,6 +151,34 @@ TEST_CASE("each call requires what it declares") {
   }
 }
 
+TEST_CASE("each call requires the same of outside users as of local ones") {
+  for (std::string type : {"ldap", "oidc"}) {
+    auto opts = with_access();
+    opts.access.type = type;
+    opts.access.ldap.admin_group = opts.access.oidc.admin_roles = "root";
+    protected_api node(opts);
+    auto state = std::make_shared<access_state>(*sample_users());
+    for (std::string role : {"everything", "dev"}) {
+      REQUIRE(!apply(*state, access::create_user{"group:" + role, ""}, created_ms));
+      REQUIRE(!apply(*state, access::add_role{role, "group:" + role}, created_ms));
+    }
+    auto& table = node.context->access.table;
+    table.set(state);
+    const std::pair<std::string, std::string> twins[] = {
+      {"lone", "other"}, {"all", "everything"}, {"ann", "dev"}, {"nacos", "root"}};
+    for (auto& twin : twins) {
+      auto local = node.token(twin.first);
+      auto outside = node.token(table.identity_of({type + ":nacos", {twin.second}}));
+      for (auto& x : all_requests()) {
+        CAPTURE(x.target);
+        auto wanted = node.result(local, x.method, x.target);
+        CHECK(node.result(outside, x.method, x.target)
+              == (wanted.starts_with("passed ") ? "passed " + type + ":nacos" : wanted));
+      }
+    }
+  }
+}
+
 TEST_CASE("only probes, metrics, the start page and what leads to a login are open") {
   std::vector<std::string_view> open;
   for (auto& x : all_calls())
@@ -169,6 +197,9 @@ TEST_CASE("only probes, metrics, the start page and what leads to a login are op
     "/nacre/admin/me",
     "/v1/auth/admin",
     "/v1/auth/login",
+    "/v1/auth/oidc/callback",
+    "/v1/auth/oidc/config",
+    "/v1/auth/oidc/login",
     "/v1/auth/users/admin",
     "/v1/auth/users/login",
     "/v1/console/health/liveness",

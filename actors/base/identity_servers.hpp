@@ -1,0 +1,52 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "protocol/identity/code_flow.hpp"
+
+namespace nacre {
+
+/// What an LDAP server knows about a name and a password.
+struct ldap_answer {
+  enum class kind : std::uint8_t {
+    accepted,
+    /// The user is unknown, or the password is wrong.
+    refused,
+    /// No server could decide it.
+    failed,
+  };
+  kind what = kind::failed;
+  /// The reason for operators, unless the login is accepted.
+  std::string problem{};
+  /// See `stored_name`.
+  std::string name{};
+  std::vector<std::string> groups{};
+};
+
+/// The response of an OIDC provider.
+struct provider_answer {
+  /// Why there is no response, or empty.
+  std::string problem{};
+  unsigned status = 0;
+  std::string body{};
+};
+
+/// Asks the configured LDAP servers and OIDC provider. Implemented in `identity/`; tests have their
+/// own. Each request gets one answer within its timeout, on any thread. Thread-safe, never blocks.
+class identity_servers {
+public:
+  /// Callers send at most this many requests to LDAP servers at a time.
+  static constexpr std::size_t ldap_requests_max = 4;
+
+  virtual ~identity_servers() = default;
+
+  virtual void ask_ldap(std::string name, std::string password,
+                        std::function<void(ldap_answer)> done) = 0;
+  virtual void ask_provider(provider_request x, std::function<void(provider_answer)> done) = 0;
+};
+
+} // namespace nacre

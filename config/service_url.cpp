@@ -1,0 +1,60 @@
+#include "config/service_url.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+namespace nacre {
+
+namespace {
+
+/// @param scheme the one without TLS
+std::optional<service_url> parse_url_with_scheme(std::string_view text, std::string_view scheme,
+                                                 std::uint16_t plain_port, std::uint16_t tls_port) {
+  auto is_allowed = [](char c) { return c > ' ' && c < 0x7F && c != '#' && c != '\\'; };
+  if (!text.starts_with(scheme) || !std::all_of(text.begin(), text.end(), is_allowed))
+    return std::nullopt;
+  text.remove_prefix(scheme.size());
+  service_url x;
+  x.uses_tls = text.starts_with("s://");
+  if (!x.uses_tls && !text.starts_with("://"))
+    return std::nullopt;
+  text.remove_prefix(text.find('/') + 2);
+  auto host = text.substr(0, text.find('/'));
+  x.target = host.size() == text.size() ? "/" : text.substr(host.size());
+  x.port = x.uses_tls ? tls_port : plain_port;
+  if (auto colon = host.rfind(':'); colon != host.npos && !host.ends_with(']')) {
+    auto* end = host.data() + host.size();
+    auto [stop, error] = std::from_chars(host.data() + colon + 1, end, x.port);
+    if (error != std::errc() || stop != end || x.port == 0)
+      return std::nullopt;
+    host = host.substr(0, colon);
+  }
+  bool is_ipv6 = host.starts_with('[') && host.ends_with(']');
+  x.host = is_ipv6 ? host.substr(1, host.size() - 2) : host;
+  if (x.host.empty() || x.host.find_first_of(is_ipv6 ? "@?[]" : "@?[]:") != x.host.npos)
+    return std::nullopt;
+  return x;
+}
+
+} // namespace
+
+std::optional<service_url> parse_web_url(std::string_view text) {
+  return parse_url_with_scheme(text, "http", 80, 443);
+}
+
+std::vector<service_url> parse_ldap_urls(std::string_view text) {
+  std::vector<service_url> urls;
+  while (!text.empty()) {
+    auto one = text.substr(0, text.find_first_of(" ,"));
+    text.remove_prefix(std::min(text.size(), one.size() + 1));
+    if (one.empty())
+      continue;
+    auto url = parse_url_with_scheme(one, "ldap", 389, 636);
+    if (!url || url->target != "/")
+      return {};
+    urls.push_back(std::move(*url));
+  }
+  return urls;
+}
+
+} // namespace nacre

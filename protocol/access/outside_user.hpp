@@ -1,0 +1,55 @@
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "protocol/access/access_state.hpp"
+
+/// Users of an LDAP server or an OIDC provider. `actors/access/README.md` explains how they get
+/// permissions. Pure, any thread.
+namespace nacre {
+
+inline constexpr std::string_view ldap_prefix = "ldap:";
+inline constexpr std::string_view oidc_prefix = "oidc:";
+inline constexpr std::string_view group_prefix = "group:";
+
+/// The longest name of an outside user or a group, without its prefix.
+inline constexpr std::size_t outside_name_bytes_max = 190;
+/// Tokens contain the groups of their user, and have to fit into a URL.
+inline constexpr std::size_t group_bytes_per_user_max = 2'048;
+
+struct outside_user {
+  /// With its prefix: `ldap:alice`.
+  std::string name;
+  /// Without their prefix.
+  std::vector<std::string> groups;
+};
+
+/// Whether a user or a group can have this name, which has no prefix yet.
+bool is_valid_outside_name(std::string_view name);
+
+/// Whether the name starts with one of the three prefixes.
+bool has_outside_prefix(std::string_view name);
+
+/// The name for a user of Nacos. It stores the users of LDAP as `LDAP_alice`, with a password that
+/// everyone knows, so they become entries.
+std::string name_from_nacos(std::string name);
+
+/// Whether the record only holds the roles of an outside user or a group. It has no password.
+bool is_outside_entry(const access_state& state, std::string_view name);
+
+/// The text that stands for the user in tokens, connections and relayed requests. It contains a
+/// line break, so it is never the name of a local user. Leaves out invalid groups. If there are too
+/// many groups, it prefers those that give permissions.
+std::string make_identity(outside_user x, const access_state& state,
+                          const std::vector<std::string>& admin_groups);
+
+inline bool is_outside_identity(std::string_view text) { return text.ends_with('\n'); }
+
+/// The reverse of `make_identity`.
+outside_user read_identity(std::string_view identity);
+
+} // namespace nacre

@@ -1,0 +1,264 @@
+#include "config/company_logins.hpp"
+#include "config/service_url.hpp"
+#include "protocol/access/access_view.hpp"
+#include "protocol/identity/code_flow.hpp"
+#include "protocol/identity/ldap_text.hpp"
+#include "protocol/identity/provider_token.hpp"
+#include "tests/kit/provider_key.hpp"
+
+#include <doctest/doctest.h>
+
+#include <map>
+#include <string>
+#include <vector>
+
+TEST_SUITE_BEGIN("company logins");
+
+using namespace nacre;
+using namespace nacre::test;
+
+namespace {
+
+using texts = std::vector<std::string>;
+
+oidc_options provider_options() {
+  oidc_options x;
+  x.issuer = "https://id.example.org/";
+  x.client_id = "nacre";
+  return x;
+}
+
+/// Valid claims at the time 1000, with these changes. An empty value removes a claim.
+std::string claims_with(std::map<std::string, std::string> changes) {
+  changes.insert({{"iss", R"("https://id.example.org")"},
+                  {"aud", R"("nacre")"},
+                  {"sub", R"("17")"},
+                  {"iat", "990"},
+                  {"exp", "1100"}});
+  std::string json;
+  for (auto& [name, value] : changes)
+    if (!value.empty())
+      json.append(json.empty() ? "{\"" : ",\"").append(name).append("\":").append(value);
+  return json + '}';
+}
+
+struct with_provider {
+  /// The name and the groups of the user, or the error.
+  std::string read(const std::string& token, std::optional<std::string_view> nonce = {}) const {
+    auto result = read_provider_token(token, read_key_set(key.key_set()), opts, 1000, nonce);
+    if (auto* error = std::get_if<std::string_view>(&result))
+      return std::string(*error);
+    auto& user = std::get<provider_claims>(result).user;
+    auto text = user.name;
+    for (auto& group : user.groups)
+      text += ' ' + group;
+    return text;
+  }
+
+  std::string with(std::map<std::string, std::string> changes,
+                   std::optional<std::string_view> nonce = {}) const {
+    return read(key.token(claims_with(std::move(changes))), nonce);
+  }
+
+  provider_key key{"one"};
+  oidc_options opts = provider_options();
+};
+
+std::string complaint_about(const access_options& x) {
+  try {
+    check_company_logins(x);
+    return "";
+  } catch (const std::exception& failure) {
+    return failure.what();
+  }
+}
+
+} // namespace
+
+TEST_CASE("URLs of LDAP servers and providers are read, and invalid ones are refused") {
+  auto servers = parse_ldap_urls("ldap://a, ldaps://[::1] ldaps://b:1636/");
+  REQUIRE(servers.size() == 3);
+  CHECK((servers[0].port == 389 && !servers[0].uses_tls));
+  CHECK((servers[1].host == "::1" && servers[1].port == 636 && servers[1].uses_tls));
+  CHECK((servers[2].host == "b" && servers[2].port == 1636));
+  for (auto* wrong : {"", "a", "ldap://", "ldap://a:0", "ldap://a:65536", "ldap://a/dc=b",
+                      "ldap://a ldapi://b", "ldap://u:p@a"})
+    CHECK_MESSAGE(parse_ldap_urls(wrong).empty(), wrong);
+  CHECK(parse_web_url("https://a/b?c=d").value_or(service_url{}).target == "/b?c=d");
+  for (auto* wrong : {"javascript:x", "https://a/b c", "https://a/\r\n", "http://a#b", "https:/a"})
+    CHECK_MESSAGE(!parse_web_url(wrong), wrong);
+}
+
+TEST_CASE("incomplete settings are errors, and unsafe ones cause warnings") {
+  access_options x;
+  x.enabled = true;
+  x.type = "ldap";
+  CHECK(complaint_about(x).starts_with("LDAP needs nacos.plugin.auth.ldap.base-dn"));
+  x.ldap.base_dn = "dc=org";
+  x.ldap.user_dn = "cn=reader";
+  CHECK(complaint_about(x).ends_with("needs nacos.plugin.auth.ldap.password"));
+  x.ldap.password = "secret";
+  CHECK(complaint_about(x).empty());
+  CHECK(company_login_warnings(x).empty());
+  x.ldap.urls = "ldap://ldap.example.org";
+  CHECK(company_login_warnings(x).size() == 1);
+  x.ldap.start_tls = true;
+  CHECK(company_login_warnings(x).empty());
+  x.type = "oidc";
+  CHECK(complaint_about(x).starts_with("OIDC needs nacos.plugin.auth.oidc.issuer-uri"));
+  x.oidc.issuer = "http://id.example.org";
+  CHECK(complaint_about(x).ends_with("client-id"));
+  x.oidc.checks_audience = false;
+  CHECK(company_login_warnings(x).size() == 2);
+}
+
+TEST_CASE("a name can't change a filter or a distinguished name") {
+  ldap_options opts;
+  CHECK(user_filter(opts, "*)(uid=\\") == R"((uid=\2a\29\28uid=\5c))");
+  opts.group_filter = "(|(a={dn})(b={name}))";
+  CHECK(group_filter(opts, "cn={name}(", "{dn}") == R"((|(a=cn={name}\28)(b={dn})))");
+  CHECK(!dn_from_pattern(opts, "ann"));
+  opts.user_dn = "cn={0},dc=org";
+  CHECK(dn_from_pattern(opts, "#a,ou=b+c ") == R"(cn=\23a\2cou\3db\2bc\20,dc=org)");
+  CHECK(opts.pattern_attribute() == "cn");
+  CHECK(escaped_for_filter(std::string("a\0", 2)) == R"(a\00)");
+}
+
+TEST_CASE("empty passwords never reach an LDAP server") {
+  for (auto& wrong : texts{"", " ", std::string("\0a", 2), std::string(1025, 'a')})
+    CHECK(!is_possible_ldap_password(wrong));
+  CHECK(is_possible_ldap_password(std::string(100, 'a')));
+}
+
+TEST_CASE("a user of LDAP has one name, however it is typed") {
+  ldap_options opts;
+  CHECK(stored_name(opts, "ANN", {"other", "Ann"}) == "Ann");
+  CHECK(!stored_name(opts, " ann", {"Ann"}));
+  opts.case_sensitive = false;
+  CHECK(stored_name(opts, "ANN", {"Ann"}) == "ann");
+  CHECK(name_from_nacos("LDAP_ann") == "ldap:ann");
+  CHECK(name_from_nacos("ann") == "ann");
+}
+
+TEST_CASE("outside users have the roles of their entries, and never those of local users") {
+  auto state = std::make_shared<access_state>();
+  state->users = {{"ann", {"hash"}},
+                  {"ldap:ann", {}},
+                  {"group:dev", {}},
+                  {"group:ops", {"hash"}},
+                  {"ldap:bob", {"hash"}}};
+  state->roles = {{"ann", {"ROLE_ADMIN"}},
+                  {"ldap:ann", {"own"}},
+                  {"group:dev", {"shared"}},
+                  {"group:ops", {"local"}}};
+  state->permissions["shared"] = {{"ns:*:*", "r"}};
+  access_view view(state);
+  auto user_of = [&](const outside_user& x) {
+    return view.outsider(make_identity(x, *state, {}), {"root"}).value_or(access_view::user{});
+  };
+  auto ann = user_of({"ldap:ann", {"ops", "dev", "ann", "ROLE_ADMIN", "x\nroot"}});
+  CHECK(ann.roles == texts{"own", "shared"});
+  CHECK(!ann.is_admin);
+  CHECK(is_allowed(&ann, {needs_naming, access_action::read, "ns", "g", "s"}));
+  CHECK(!is_allowed(&ann, {needs_naming, access_action::write, "ns", "g", "s"}));
+  CHECK(!view.find(ann.identity()));
+  CHECK(user_of({"ldap:new", {"shared"}}).roles.empty());
+  CHECK(user_of({"ldap:new", {"root"}}).is_admin);
+  CHECK(user_of({"ldap:bob", {}}).name.empty());
+}
+
+TEST_CASE("of too many groups, those that give permissions stay") {
+  access_state state;
+  state.users["group:zz"] = {};
+  outside_user x{"oidc:ann", {"zz", "zy"}};
+  for (int i = 0; i < 1000; ++i)
+    x.groups.push_back("team-" + std::to_string(i));
+  auto identity = make_identity(x, state, {"zy"});
+  CHECK(identity.size() <= x.name.size() + 1 + group_bytes_per_user_max);
+  auto groups = read_identity(identity).groups;
+  REQUIRE(groups.size() > 100);
+  CHECK(texts{groups[0], groups[1]} == texts{"zy", "zz"});
+}
+
+TEST_CASE_FIXTURE(with_provider, "a provider's token needs the right issuer, audience and times") {
+  CHECK(with({}) == "oidc:17");
+  CHECK(with({{"iss", R"("https://id.example.org/other")"}}) == "token has another issuer");
+  CHECK(with({{"aud", R"(["a","nacre"])"}}) == "oidc:17");
+  CHECK(with({{"aud", R"("a")"}, {"azp", R"("nacre")"}}) == "oidc:17");
+  CHECK(with({{"aud", R"("a")"}}) == "token has another audience");
+  CHECK(with({{"exp", "999"}}) == "token expired!");
+  CHECK(with({{"nbf", "1061"}}) == "token is not valid yet");
+  for (auto* required : {"sub", "exp", "iat"})
+    CHECK(with({{required, ""}}) == "token invalid!");
+  opts.checks_audience = false;
+  CHECK(with({{"aud", R"("a")"}}) == "oidc:17");
+  CHECK(with({{"aud", R"("a")"}, {"nonce", R"("n")"}}, "n") == "token has another audience");
+}
+
+TEST_CASE_FIXTURE(with_provider, "only a key of the provider can sign a token") {
+  auto claims = claims_with({});
+  CHECK(read(provider_key("one").token(claims)) == no_key_verifies);
+  CHECK(read(key.token(claims, "RS256")) == no_key_verifies);
+  for (auto* algorithm : {"none", "HS256", ""})
+    CHECK(read(key.token(claims, algorithm)) == "unsupported signature algorithm");
+  auto token = key.token(claims);
+  for (std::size_t size = 0; size < token.size(); ++size)
+    CHECK(!read(token.substr(0, size)).starts_with("oidc:"));
+  CHECK(read_key_set(R"({"keys":[{"kty":"RSA","n":"AQAB","e":"AQAB"},{"kty":"oct","k":"AQAB"},7,)"
+                     R"({"kty":"EC","crv":"P-256","x":"AQAB","y":"AQAB"}]})")
+          .empty());
+}
+
+TEST_CASE_FIXTURE(with_provider, "an ID token must belong to the login") {
+  CHECK(with({{"nonce", R"("n")"}}, "n") == "oidc:17");
+  CHECK(with({}, "n") == "token belongs to another login");
+  opts.needs_nonce = false;
+  CHECK(with({}, "n") == "oidc:17");
+  CHECK(with({{"nonce", R"("m")"}}, "n") == "token belongs to another login");
+}
+
+TEST_CASE_FIXTURE(with_provider, "claims give the name and the groups") {
+  CHECK(with({{"preferred_username", R"("ann")"}, {"email", R"("a@b")"}}) == "oidc:ann");
+  CHECK(with({{"email", R"("a@b")"}}) == "oidc:a@b");
+  CHECK(with({{"email", R"("a@b")"}, {"email_verified", "false"}}) == "oidc:17");
+  CHECK(with({{"preferred_username", R"("a\nnacos-admin")"}}) == "token has no usable user name");
+  CHECK(with({{"roles", R"("a")"},
+              {"realm_access", R"({"roles":["b"]})"},
+              {"resource_access", R"({"nacre":{"roles":["c"]},"other":{"roles":["x"]}})"},
+              {"groups", R"(["d",7])"}})
+        == "oidc:17 a b c d");
+  opts.roles_claim = "org.teams";
+  CHECK(with({{"org", R"({"teams":["a"]})"}}) == "oidc:17 a");
+}
+
+TEST_CASE("a discovery document must name the issuer, and keep TLS") {
+  auto is_usable = [](const std::string& issuer, const std::string& keys) {
+    return read_discovery(R"({"issuer":")" + issuer + R"(","jwks_uri":")" + keys + R"("})",
+                          "https://a")
+             .index()
+           == 0;
+  };
+  CHECK(is_usable("https://a/", "https://b/keys"));
+  CHECK(!is_usable("https://b", "https://b/keys"));
+  CHECK(!is_usable("https://a", "http://a/keys"));
+  CHECK(!is_usable("https://a", ""));
+}
+
+TEST_CASE("the provider's login page gets neither the secret nor the verifier of a login") {
+  auto attempt = start_attempt("https://n/callback", "random", 1000);
+  provider_endpoints endpoints{"", "https://a/login?tenant=1", "https://a/token"};
+  auto opts = provider_options();
+  auto url = login_page_url(attempt, endpoints, opts);
+  CHECK(url.starts_with("https://a/login?tenant=1&response_type=code&client_id=nacre&"));
+  CHECK(url.find("random") == url.npos);
+  CHECK(url.find(attempt.verifier()) == url.npos);
+  CHECK(attempt.state() != login_attempt{attempt.secret, "https://m/callback"}.state());
+  CHECK(!attempt.has_expired(1900));
+  CHECK(attempt.has_expired(1901));
+  opts.client_secret = "a:b";
+  CHECK(code_request(attempt, "c", endpoints, opts).authorization == "Basic bmFjcmU6YSUzQWI=");
+  endpoints.wants_secret_in_form = true;
+  CHECK(code_request(attempt, "c", endpoints, opts).form.back().second == "a:b");
+}
+
+TEST_SUITE_END();
