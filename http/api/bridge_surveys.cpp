@@ -8,6 +8,7 @@
 #include "actors/bridge/nacos_inventory.hpp"
 #include "actors/bridge/page_run.hpp"
 #include "actors/bridge/page_text.hpp"
+#include "protocol/access/outside_user.hpp"
 #include "protocol/text/json_writer.hpp"
 
 namespace nacre {
@@ -243,10 +244,13 @@ private:
   const access_state& state() const { return node_->access.table.now().view.state(); }
 
   void add_user(const json_value& x) {
-    auto name = text_of(x["username"]);
+    auto original = text_of(x["username"]);
+    auto name = name_from_nacos(original);
     auto hash = text_of(x["password"]);
-    if (name.empty() || !hash.starts_with("$2"))
+    if (name.empty() || is_outside_identity(name) || !hash.starts_with("$2"))
       return;
+    if (name != original)
+      hash.clear();
     auto known = state().users.find(name);
     if (state().has_role(name, admin_role)) {
       ++kept_; // administrators of nacre keep their passwords
@@ -261,7 +265,7 @@ private:
 
   void add_role(const json_value& x) {
     auto role = text_of(x["role"]);
-    auto user = text_of(x["username"]);
+    auto user = name_from_nacos(text_of(x["username"]));
     if (role != admin_role && !state().has_role(user, role))
       changes_.emplace_back(access::add_role{role, user});
   }
