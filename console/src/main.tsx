@@ -7,12 +7,13 @@ import { Frame } from "./frame/frame";
 import { Login } from "./frame/login";
 import { applyTheme } from "./frame/theme";
 import { readPlace } from "./frame/place";
+import { continueProviderLogin } from "./frame/provider-return";
 import { pageOf, prepare } from "./pages/all";
 import { loadWords } from "./words/language";
 
 const readMe = () => get<Me>("nacre/admin/me");
 
-function Console({ first }: { first: Me }) {
+function Console({ first, complaint }: { first: Me; complaint: string }) {
   const [me, set] = useState(first);
   useEffect(
     () =>
@@ -25,7 +26,7 @@ function Console({ first }: { first: Me }) {
     <MeContext.Provider value={me}>
       {me.authentication && !me.user ? (
         <main>
-          <Login onLogin={async () => set(await readMe())} />
+          <Login firstComplaint={complaint} onLogin={async () => set(await readMe())} />
         </main>
       ) : (
         <Frame pageOf={pageOf} />
@@ -38,8 +39,10 @@ async function start(): Promise<void> {
   applyTheme();
   prepare(readPlace(location.hash).page);
   try {
-    const [me] = await Promise.all([readMe(), loadWords()]);
-    render(<Console first={me} />, document.body);
+    const words = loadWords();
+    const complaint = await continueProviderLogin(words);
+    const [me] = await Promise.all([readMe(), words]);
+    render(<Console first={me} complaint={complaint} />, document.body);
   } catch (failed) {
     // The node has just answered with this page, so it is stopping or starting.
     const text = failed instanceof Refusal ? failed.message : String(failed);

@@ -13,7 +13,14 @@ export interface Me {
   self: string;
   version: string;
   hasAdmin: boolean;
+  /** Where users come from, besides the cluster itself. */
+  companyLogin?: "ldap" | "oidc";
+  /** Only users who come from there have groups. */
+  groups?: string[];
 }
+
+/** Whether the name stands for a user or group of LDAP or OIDC, which has no password here. */
+export const isOutsider = (name: string): boolean => /^(ldap|oidc|group):/.test(name);
 
 /** `config/gateway.yaml` or `naming/orders`. `*` stands for all of them. */
 export type Thing = `${"config" | "naming"}/${string}`;

@@ -3,6 +3,8 @@
 /** All addresses are relative to the folder of the scripts, so they work behind any prefix. */
 const base = new URL(".", import.meta.url);
 
+export const urlOf = (path: string): URL => new URL(path, base);
+
 export type Fields = Record<string, string | number | boolean | undefined | readonly string[]>;
 
 /** Path and query of a call, as in `nacre/admin/why?service=shop`. Leaves out undefined fields. */
@@ -95,7 +97,7 @@ export async function send(
 ): Promise<Response> {
   let response: Response;
   try {
-    response = await fetch(new URL(path, base), {
+    response = await fetch(urlOf(path), {
       method,
       headers: {
         ...(token && { Authorization: `Bearer ${token}` }),

@@ -18,6 +18,12 @@ export const drafts = {
     writeKept(sessionStorageOrNone(), `draft-${name}`, text),
 };
 
+/** A login at an OIDC provider, while the tab shows the provider's pages. */
+export const pendingLogin = {
+  read: (): string => readKept(sessionStorageOrNone(), "login"),
+  write: (text: string | undefined): void => writeKept(sessionStorageOrNone(), "login", text),
+};
+
 // Browsers can forbid both kinds of storage.
 function localStorageOrNone(): Storage | undefined {
   try {

@@ -1,16 +1,24 @@
 import { useState } from "preact/hooks";
 import { useMe } from "../api/me";
 import { logIn, Refusal, setToken } from "../api/node";
+import { startProviderLogin } from "../api/provider";
 import { Command, shortNode, State } from "../parts/basics";
 import { t } from "../words/language";
 import { Logo } from "./logo";
 
-export function Login({ onLogin }: { onLogin: () => Promise<void> }) {
+export function Login({
+  onLogin,
+  firstComplaint = "",
+}: {
+  onLogin: () => Promise<void>;
+  firstComplaint?: string;
+}) {
   const me = useMe();
   const [user, setUser] = useState("");
   const [password, setPassword] = useState("");
   const [isSent, setSent] = useState(false);
-  const [complaint, complain] = useState("");
+  const [complaint, complain] = useState(firstComplaint);
+  const hasProvider = me.companyLogin === "oidc";
   const send = async () => {
     setSent(true);
     complain("");
@@ -39,12 +47,30 @@ export function Login({ onLogin }: { onLogin: () => Promise<void> }) {
           nacre
         </h1>
         <p class="soft">{shortNode(me.self)}</p>
+        {hasProvider && (
+          <>
+            <button
+              type="button"
+              class="button main"
+              autofocus
+              onClick={() => {
+                complain("");
+                startProviderLogin().catch((failed: unknown) =>
+                  complain((failed as Error).message),
+                );
+              }}
+            >
+              {t("Log in with your company account")}
+            </button>
+            <p class="small soft">{t("Or as a user of this cluster:")}</p>
+          </>
+        )}
         <label class="wide">
           {t("User")}
           <input
             class="field"
             required
-            autofocus
+            autofocus={!hasProvider}
             autocomplete="username"
             autocapitalize="none"
             spellcheck={false}
@@ -64,9 +90,16 @@ export function Login({ onLogin }: { onLogin: () => Promise<void> }) {
           />
         </label>
         <p role="alert">{complaint && <State kind="fails">{complaint}</State>}</p>
-        <button type="submit" class="button main" disabled={isSent}>
+        <button type="submit" class={hasProvider ? "button" : "button main"} disabled={isSent}>
           {isSent ? t("Waiting for the answer…") : t("Log in")}
         </button>
+        {me.companyLogin === "ldap" && (
+          <p class="small soft">
+            {t(
+              "Your company account works here. The following only applies to users of this cluster.",
+            )}
+          </p>
+        )}
         <p class="small soft">
           {me.hasAdmin
             ? t("Forgotten? Somebody with access to the node's machine can set a new one:")

@@ -154,12 +154,18 @@ export function Menu({
         </div>
         {me.user && (
           <div class="row apart">
-            <LinkButton
-              title={t("Change your password")}
-              onClick={() => openDialog(<ChangePassword user={me.user!} />)}
-            >
-              {me.user}
-            </LinkButton>
+            {me.groups ? (
+              <span class="caller" title={me.user}>
+                {me.user}
+              </span>
+            ) : (
+              <LinkButton
+                title={t("Change your password")}
+                onClick={() => openDialog(<ChangePassword user={me.user!} />)}
+              >
+                {me.user}
+              </LinkButton>
+            )}
             <LinkButton
               onClick={() => {
                 setToken("");

@@ -70,6 +70,12 @@ export function go(href: string): void {
   location.hash = href;
 }
 
+/** Changes the address before the first page is shown, without a new entry in the history. */
+export function replacePlace(hash: string): void {
+  history.replaceState(null, "", hash);
+  current = readPlace(hash);
+}
+
 /** Changes one field of the address without a new entry in the browser's history. */
 export function replaceQuery(fields: Record<string, string | undefined>): void {
   const { page, name, query } = current;

@@ -1,7 +1,7 @@
 /** Dialogs that add, change and remove users. */
 import { useState } from "preact/hooks";
 import type { NamespaceRow } from "../../api/answers";
-import { useMe } from "../../api/me";
+import { isOutsider, useMe } from "../../api/me";
 import { change } from "../../api/node";
 import { setOwnPassword, setPassword } from "../../api/password";
 import { Command, quoted } from "../../parts/basics";
@@ -31,13 +31,18 @@ export function AddUser({ access, again }: { access: Access; again: () => void }
   const [name, setName] = useState("");
   const [password, write] = useState("");
   const isTaken = access.users.some(x => x.name === name);
+  const { companyLogin } = useMe();
+  const needsPassword = !companyLogin || !isOutsider(name);
   return (
     <Ask
       title={t("Add a user")}
       confirm={t("Add")}
-      isReady={!!name && !!password && !isTaken}
+      isReady={!!name && (!!password || !needsPassword) && !isTaken}
       act={async () => {
-        await change("POST", "v3/auth/user", { username: name, password });
+        await change("POST", "v3/auth/user", {
+          username: name,
+          password: needsPassword ? password : "",
+        });
         again();
         say(sentence("{0} was added, and may do nothing yet", name));
       }}
@@ -52,8 +57,19 @@ export function AddUser({ access, again }: { access: Access; again: () => void }
           onInput={e => setName(e.currentTarget.value.trim())}
         />
         {isTaken && <span class="fails">{t("There is a user with this name.")}</span>}
+        {companyLogin && (
+          <span class="soft">
+            {sentence(
+              "{0} stands for a user of your company, and {1} for a group.",
+              `${companyLogin}:NAME`,
+              "group:NAME",
+            )}
+          </span>
+        )}
       </label>
-      <Password onInput={write} about={t("The user can change it after the first login.")} />
+      {needsPassword && (
+        <Password onInput={write} about={t("The user can change it after the first login.")} />
+      )}
       <Command text={`nacre users add ${quoted(name || "NAME")}`} />
     </Ask>
   );

@@ -1,6 +1,6 @@
 /** Who may do what? */
 import { useLive } from "../../api/live";
-import { useMe } from "../../api/me";
+import { isOutsider, useMe } from "../../api/me";
 import type { Namespaces } from "../../api/answers";
 import type { Page } from "../../frame/frame";
 import { to } from "../../frame/place";
@@ -9,7 +9,7 @@ import { ButtonLink, Command, Head, Tabs, Terminal } from "../../parts/basics";
 import { openDialog } from "../../parts/dialog";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
-import { phrase, plural, t } from "../../words/language";
+import { phrase, plural, sentence, t } from "../../words/language";
 import { MayTest } from "./may-test";
 import { inWords } from "./in-words";
 import { isAdmin, permissionsOf, useAccess, type Access, type Permission } from "./lists";
@@ -58,6 +58,7 @@ function OwnRights() {
       <Head title={t("Users")} answer={t("Only administrators see users and their permissions.")} />
       <p>{phrase("You are logged in as {0}, and may do this:", <strong>{me.user}</strong>)}</p>
       <PermissionList permissions={me.permissions} />
+      {!!me.groups?.length && <p>{sentence("Your groups: {0}", me.groups.join(", "))}</p>}
       <p class="soft">{t("Ask an administrator if you need more.")}</p>
     </>
   );
@@ -108,10 +109,12 @@ function Users({ access, again }: { access: Access; again: () => void }) {
                     {t("Permissions…")}
                   </Act>
                 )}
-                <Act kind="tiny" onClick={open(<SetPassword user={x.name} />)}>
-                  {t("Password…")}
-                </Act>
-                {x.name !== me.user && (
+                {!(me.companyLogin && isOutsider(x.name)) && (
+                  <Act kind="tiny" onClick={open(<SetPassword user={x.name} />)}>
+                    {t("Password…")}
+                  </Act>
+                )}
+                {!isAdmin(x.roles) && (
                   <Act
                     kind="tiny"
                     onClick={open(<RemoveUser user={x} access={access} again={again} />)}

@@ -53,6 +53,9 @@ export const access: Readonly<Record<string, string>> = {
   "in any group": "任意分组",
   "all namespaces": "所有命名空间",
   Allow: "授权",
+  "{0} stands for a user of your company, and {1} for a group.":
+    "{0} 表示公司的用户，{1} 表示用户组。",
+  "Your groups: {0}": "你所在的用户组：{0}",
   "Add a user": "添加用户",
   "{0} was added, and may do nothing yet": "{0} 已添加，还没有任何权限",
   "There is a user with this name.": "已有同名用户。",

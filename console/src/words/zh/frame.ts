@@ -26,6 +26,13 @@ export const frame: Readonly<Record<string, string>> = {
   "Log in": "登录",
   User: "用户名",
   Password: "密码",
+  "Log in with your company account": "使用公司账号登录",
+  "Or as a user of this cluster:": "或使用本集群的用户登录：",
+  "Your company account works here. The following only applies to users of this cluster.":
+    "可以使用公司账号登录。以下说明仅适用于本集群的用户。",
+  "This login was not started in this tab. Please try again.":
+    "此次登录不是在当前标签页发起的，请重试。",
+  "The provider has refused the login: {0}": "身份提供方拒绝了登录：{0}",
   "This user and password don't belong together": "用户名或密码错误",
   "Forgotten? Somebody with access to the node's machine can set a new one:":
     "忘记密码？能登录节点所在机器的人可以重新设置：",
