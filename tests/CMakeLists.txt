@@ -153,6 +153,13 @@ add_test(NAME prometheus COMMAND Python3::Interpreter ${here}/system/monitoring/
 set_tests_properties(prometheus PROPERTIES LABELS "process;full" TIMEOUT 900 RUN_SERIAL ON
                                            SKIP_RETURN_CODE 77)
 
+# Logins at a real OpenLDAP and at an OIDC provider, also in Chromium. Skipped without slapd or
+# Python's cryptography.
+add_test(NAME logins COMMAND Python3::Interpreter ${here}/system/logins/logins_test.py
+                             --nacre $<TARGET_FILE:nacre> --build ${CMAKE_SOURCE_DIR}/build/browser)
+set_tests_properties(logins PROPERTIES LABELS "process;full" TIMEOUT 1200 RUN_SERIAL ON
+                                       SKIP_RETURN_CODE 77)
+
 # Runs the commands in the guides of docs/. Skipped like `cluster`.
 add_test(NAME guides COMMAND Python3::Interpreter ${here}/system/guides/guides_test.py
                              --nacre $<TARGET_FILE:nacre>)

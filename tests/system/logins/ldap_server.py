@@ -1,0 +1,101 @@
+"""A real OpenLDAP on this machine, with a few users and groups."""
+
+import os
+import shutil
+import signal
+import socket
+import subprocess
+
+from processes import PORTS, PROCESSES, eventually
+
+SLAPD = shutil.which("slapd", path=f"{os.environ['PATH']}:/usr/sbin")
+BASE = "dc=example,dc=org"
+READER, READER_PASSWORD = f"cn=reader,{BASE}", "secret-of-the-reader"
+# A name that needs escapes, and its form in a distinguished name.
+ODD_NAME, ODD_RDN = "o*(d),d+", r"o*(d)\,d\+"
+GROUPS = {
+    "staff": ["alice", "Bob", "root", "nacos", "twin", ODD_NAME],
+    "developers": ["alice"],
+    "operators": ["root", "nacos"],
+}
+USERS = [*GROUPS["staff"], "guest"]
+
+# `bind_anon_dn` accepts any name with an empty password, as Active Directory does.
+CONFIG = """
+include /etc/ldap/schema/core.schema
+include /etc/ldap/schema/cosine.schema
+include /etc/ldap/schema/inetorgperson.schema
+modulepath /usr/lib/ldap
+moduleload back_mdb
+allow bind_anon_dn
+TLSCertificateFile {certificate}
+TLSCertificateKeyFile {key}
+database mdb
+dbnosync
+suffix "{base}"
+directory {data}
+access to attrs=userPassword by anonymous auth
+access to * by users read
+"""
+
+
+def password_of(user):
+    return f"directory-password-of-{user.lower()}"
+
+
+def dn_of(user, unit="people"):
+    return f"uid={ODD_RDN if user == ODD_NAME else user},ou={unit},{BASE}"
+
+
+def entries():
+    yield f"dn: {BASE}\nobjectClass: dcObject\nobjectClass: organization\ndc: example\no: example"
+    yield f"dn: {READER}\nobjectClass: person\ncn: reader\nsn: reader\nuserPassword: {READER_PASSWORD}"
+    for unit in ("people", "others", "groups"):
+        yield f"dn: ou={unit},{BASE}\nobjectClass: organizationalUnit\nou: {unit}"
+    for user, unit in [*((x, "people") for x in USERS), ("twin", "others")]:
+        yield (f"dn: {dn_of(user, unit)}\nobjectClass: inetOrgPerson\nuid: {user}\ncn: x\nsn: x\n"
+               f"userPassword: {password_of(user)}")
+    for group, users in GROUPS.items():
+        members = "".join(f"\nmember: {dn_of(x)}" for x in users)
+        yield f"dn: cn={group},ou=groups,{BASE}\nobjectClass: groupOfNames\ncn: {group}{members}"
+
+
+class LdapServer:
+    def __init__(self, folder, certificate, key):
+        folder.mkdir()
+        self.config = folder / "slapd.conf"
+        self.config.write_text(CONFIG.format(certificate=certificate, key=key, base=BASE, data=folder))
+        self.ports = PORTS.take(), PORTS.take()
+        self.url, self.tls_url = f"ldap://127.0.0.1:{self.ports[0]}", f"ldaps://127.0.0.1:{self.ports[1]}"
+        subprocess.run([SLAPD, "-T", "add", "-f", self.config], input="\n\n".join(entries()) + "\n", text=True,
+                       check=True, timeout=120)
+        self.start()
+
+    def start(self):
+        command = [SLAPD, "-d", "0", "-f", self.config, "-h", f"{self.url} {self.tls_url}"]
+        self.process = PROCESSES.start(command, stdin=subprocess.DEVNULL)
+        eventually(self.accepts_connections, 120, "slapd listens")
+
+    def accepts_connections(self):
+        for port in self.ports:
+            socket.create_connection(("127.0.0.1", port), 120).close()
+        return True
+
+    def pause(self):
+        """The kernel still accepts connections, but nothing answers."""
+        self.process.send_signal(signal.SIGSTOP)
+
+    def kill(self):
+        PROCESSES.end(self.process)
+
+    def settings(self):
+        return [
+            "nacos.core.auth.system.type=ldap",
+            f"nacos.core.auth.ldap.url={self.tls_url}",
+            f"nacos.core.auth.ldap.basedc={BASE}",
+            f"nacos.core.auth.ldap.userDn={READER}",
+            f"nacos.core.auth.ldap.password={READER_PASSWORD}",
+            "nacos.core.auth.ldap.timeout=60000",
+            "nacre.auth.ldap.required-group=staff",
+            "nacre.auth.ldap.admin-group=operators",
+        ]

@@ -1,0 +1,191 @@
+"""Users and machines of an OIDC provider."""
+
+import hashlib
+import hmac
+import http.client
+import http.server
+import json
+import os
+import shutil
+import subprocess
+import threading
+import time
+import urllib.parse
+
+import console_test
+from certificates import Authority
+from permissions import check_permissions
+from processes import PORTS, PROCESSES, check, check_equal, eventually
+from provider import SECRET, Key, Provider, encoded, unsigned
+from site_of_company import PATIENCE_S, THIS_HOST, bearer, caller, refusal
+
+CALLBACK = "/nacos/v1/auth/oidc/callback"
+
+
+def start(site, count=1, settings=()):
+    provider = Provider(site.authority.issue(THIS_HOST))
+    nodes = site.start([*provider.settings(), *settings], count)
+    for node in nodes:
+        check_equal(refusal(node, provider.token("first")), None, "the first token")
+    return provider, nodes
+
+
+def log_in_at_provider(provider, node, user):
+    """Does what the console and the browser do. @returns the form that finishes the login"""
+    uri = f"http://{node.address}{CALLBACK}"
+    provider.redirect_uris.add(uri)
+    status, text = node.request("POST", "/nacos/v1/auth/oidc/login", redirectUri=uri)
+    check_equal(status, 200, text)
+    started = json.loads(text)
+    back = provider.approve(dict(urllib.parse.parse_qsl(started["url"].split("?")[1])), user)
+    return {"attempt": started["attempt"], "redirectUri": uri, **dict(urllib.parse.parse_qsl(back.split("?")[1]))}
+
+
+def test_machines_of_a_provider_have_the_permissions_of_their_roles(site):
+    provider, _ = start(site, 3)
+    token = provider.machine_token(site.authority.file)
+    site.command("users", "add", "group:developers")
+    check_permissions(site, token, "oidc:machine", "group:developers")
+    check(provider.key_loads <= 6, f"{provider.key_loads} loads of keys by three nodes")
+
+
+def test_people_of_a_provider_have_their_own_permissions(site):
+    provider, nodes = start(site, 3)
+    form = log_in_at_provider(provider, nodes[0], "carol")
+    status, text = nodes[1].request("POST", CALLBACK, **form)  # any node can finish a login
+    check_equal(status, 200, text)
+    token = json.loads(text)["accessToken"]
+    site.command("users", "add", "oidc:carol")
+    check_permissions(site, token, "oidc:carol", "oidc:carol")
+    site.check_hidden(SECRET, token, form["attempt"], form["code"])
+
+
+def test_a_code_only_works_for_its_own_login(site):
+    provider, [node] = start(site)
+
+    def finish(form, **changes):
+        return node.request("POST", CALLBACK, **{**form, **changes})
+
+    own, other = (log_in_at_provider(provider, node, x) for x in ("carol", "root"))
+    check_equal(finish(own, state=other["state"]), (403, "the login was started in another browser"), "another state")
+    check_equal(finish(own, code=other["code"]), (403, "the provider sent no ID token: invalid_grant"), "another code")
+    provider.keys = [Key()]
+    check_equal(finish(own)[0], 200, "the login, with a new key")
+    check_equal(finish(own)[0], 403, "the same code again")
+    for provider.changes, why in (({"nonce": "other"}, "token belongs to another login"),
+                                  ({"aud": "other"}, "token has another audience")):
+        check_equal(finish(log_in_at_provider(provider, node, "carol")), (403, why), "a wrong ID token")
+    check_equal(node.request("POST", "/nacos/v1/auth/oidc/login", redirectUri="javascript:x")[0], 400, "a wrong address")
+
+
+def test_wrong_tokens_of_a_provider_are_refused(site):
+    provider, [node] = start(site)
+    claims = provider.claims("root")
+    public = json.dumps(provider.keys[0].public()).encode()
+
+    def with_shared_secret(header):
+        text = unsigned(header, claims)
+        return f"{text}.{encoded(hmac.digest(public, text.encode(), hashlib.sha256))}"
+
+    stranger, weak = Key(), Key(bits=1024)
+    stranger.id = provider.keys[0].id
+    provider.keys.append(weak)
+    head, _, signature = provider.token("carol").split(".")
+    for token, why in (
+        (provider.token("root", exp=int(time.time()) - 5), "token expired!"),
+        (provider.token("root", aud="other"), "token has another audience"),
+        (provider.token("root", iss="https://127.0.0.1/other"), "token has another issuer"),
+        (unsigned({"alg": "none"}, claims) + ".", "unsupported signature algorithm"),
+        (with_shared_secret({"alg": "HS256", "kid": stranger.id}), "unsupported signature algorithm"),
+        (stranger.sign(claims), "Invalid signature"),
+        (weak.sign(claims), "Invalid signature"),
+        (f"{head}.{provider.token('root').split('.')[1]}.{signature}", "Invalid signature"),
+    ):
+        check_equal(refusal(node, token), why, "the reason")
+    check(caller(node, provider.token("root"))["admin"], "the administrators' role has no effect")
+    same_name = caller(node, provider.token("nacos", groups=["ROLE_ADMIN"]))
+    check_equal((same_name["user"], same_name["admin"]), ("oidc:nacos", False), "a user with the administrator's name")
+
+    def accepted_token():
+        token = provider.token("carol", exp=int(time.time()) + 2)
+        return token if refusal(node, token) is None else None
+
+    token = eventually(accepted_token, PATIENCE_S, "a token with a short life is accepted")
+    eventually(lambda: refusal(node, token) == "token expired!", PATIENCE_S, "the token expires")
+
+
+def test_a_provider_changes_its_keys(site):
+    provider, [node] = start(site)
+    old = provider.token("carol")
+    check_equal(refusal(node, old), None, "the first key")
+    provider.keys = [Key(x) for x in ("RS512", "PS256", "ES256", "ES384", "ES512")]
+    for key in provider.keys:
+        check_equal(refusal(node, key.sign(provider.claims("carol"))), None, f"a new key for {key.algorithm}")
+    check_equal(refusal(node, old), "Invalid signature", "the withdrawn key")
+    site.restart("nacos.core.auth.plugin.oidc.jwks-cache-ttl-seconds=1")
+    token = provider.token("carol")
+    check_equal(refusal(node, token), None, "a key that is still valid")
+    provider.keys = [Key("ES256")]
+    eventually(lambda: refusal(node, token), PATIENCE_S, "the key expires without a token of a new one")
+    token = provider.token("carol")
+    provider.stop()
+    site.await_log("oidc-fails")
+    check_equal(refusal(node, token), None, "a known key without the provider")
+    unknown = bearer(Key("ES256").sign(provider.claims("carol")))
+    check_equal(node.request("GET", "/nacre/admin/namespaces", unknown)[0], 503, "an unknown key without the provider")
+    site.restart()
+    check(isinstance(site.log_in_admin(node), str), "the administrator can log in")
+
+
+def test_the_certificate_of_a_provider_is_checked(site):
+    for identity in (Authority(site.folder, "stranger").issue(THIS_HOST), site.authority.issue("DNS:id.example.org")):
+        provider = Provider(identity)
+        [node] = site.start(provider.settings())
+        check_equal(node.request("GET", "/nacre/admin/namespaces", bearer(provider.token("root")))[0], 503, "status")
+        site.await_log(f"{provider.issuer}/.well-known/openid-configuration: certificate verify failed")
+
+
+class Prefix(http.server.BaseHTTPRequestHandler):
+    """A reverse proxy that shows a node below /tools."""
+
+    def do_GET(self):
+        connection = http.client.HTTPConnection("127.0.0.1", self.server.node.port, timeout=PATIENCE_S)
+        body = self.rfile.read(int(self.headers["Content-Length"] or 0))
+        if not self.path.startswith("/tools/"):
+            return self.send_error(404)
+        try:
+            connection.request(self.command, self.path.removeprefix("/tools"), body, dict(self.headers))
+            answer = connection.getresponse()
+            self.send_response_only(answer.status)
+            for name, value in answer.getheaders():
+                if name.lower() != "connection":
+                    self.send_header(name, value)
+            self.end_headers()
+            self.wfile.write(answer.read())
+        except ConnectionError:
+            pass  # the page has been closed
+        finally:
+            connection.close()
+
+    do_POST = do_GET
+
+
+def test_chromium_logs_in_at_a_provider(site):
+    if not shutil.which("chromium") or not shutil.which("npm"):
+        return print("skipped: chromium or npm is missing")
+    provider, console_port = Provider(), PORTS.take()
+    [node] = site.start([*provider.settings(), f"nacos.console.port={console_port}"])
+    check_equal(refusal(node, provider.token("first")), None, "the first token")
+    proxy = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Prefix)
+    proxy.node = node
+    threading.Thread(target=proxy.serve_forever, daemon=True).start()
+    addresses = {"on the main port": f"http://{node.address}/nacos/",
+                 "on the console port": f"http://127.0.0.1:{console_port}/",
+                 "behind a prefix": f"http://127.0.0.1:{proxy.server_port}/tools/nacos/"}
+    provider.redirect_uris = {f"{x}v1/auth/oidc/callback" for x in addresses.values()}
+    build = site.options.build
+    plan = {"chromium": shutil.which("chromium"), "nodes": [node.address], "addresses": addresses,
+            "failures": str(build / "failures"), "pictures": str(site.options.screenshots or "")}
+    browser = PROCESSES.start(["node", "run.mjs", "provider", "--"], cwd=console_test.install(build),
+                              env={**os.environ, "CONSOLE_PLAN": json.dumps(plan)}, stdin=subprocess.PIPE)
+    check_equal(PROCESSES.wait(browser, 900), 0, "exit status of the browser's tests")

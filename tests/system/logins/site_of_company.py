@@ -1,0 +1,95 @@
+"""Nodes with authentication, their local administrator, and the servers that they trust."""
+
+import json
+
+import access
+import commands
+from certificates import Authority
+from processes import Node, check, check_equal, cluster, eventually
+
+PATIENCE_S = 120
+ADMIN_PASSWORD = "password-of-the-local-administrator"
+THIS_HOST = "IP:127.0.0.1"
+
+
+def bearer(token):
+    return {"Authorization": f"Bearer {token}"}
+
+
+def caller(node, token):
+    return node.get("/nacre/admin/me", accessToken=token)
+
+
+def refusal(node, token):
+    """The reason why a request that needs only a login is refused, or None."""
+    status, text = node.request("GET", "/nacre/admin/namespaces", bearer(token))
+    check(status in (200, 403), f"{status} {text}")
+    return json.loads(text)["message"] if status == 403 else None
+
+
+class Site:
+    def __init__(self, options, folder):
+        self.options, self.folder = options, folder
+        self.authority = Authority(folder, "company")
+        self.nodes = []
+        self.logs = []
+
+    def start(self, settings, count=1):
+        """Replaces the nodes by new ones. @returns them"""
+        self.stop()
+        home = self.folder / f"nodes-{len(self.logs)}"
+        home.mkdir()
+        logs = [open(home / f"{number}.log", "a") for number in range(count)]
+        self.logs += logs
+        nacre = self.options.nacre
+        self.nodes = cluster(nacre, home, logs) if count > 1 else [Node(nacre, home, logs[0])]
+        self.settings = [access.AUTH_ON, f"nacre.auth.trust-file={self.authority.file}", "nacre.log.level=debug",
+                         "nacre.grpc.rebalance=false", *settings]
+        for node in self.nodes:
+            node.patience_s = PATIENCE_S
+            node.launch(settings=self.settings)
+        for node in self.nodes:
+            node.await_ready()
+        first = self.nodes[0]
+        form = {"code": access.read_secret(first, "first-admin-code"), "password": ADMIN_PASSWORD}
+        eventually(lambda: first.request("POST", "/nacos/v1/auth/users/admin", **form)[0] == 200, PATIENCE_S,
+                   "the administrator is created")
+        for node in self.nodes:
+            eventually(lambda: caller(node, self.log_in_admin(node))["user"], PATIENCE_S, "the administrator logs in")
+        self.admin = self.log_in_admin(first)
+        return self.nodes
+
+    def restart(self, *more_settings):
+        """Starts the only node again, with changed settings."""
+        self.nodes[0].stop()
+        self.nodes[0].start(same_data=True, settings=[*self.settings, *more_settings])
+
+    def stop(self):
+        for node in self.nodes:
+            check_equal(node.process.poll(), None, "exit status of a node")
+            node.stop()
+        self.nodes = []
+
+    @staticmethod
+    def log_in_admin(node):
+        return access.log_in(node, "nacos", ADMIN_PASSWORD)
+
+    def manage(self, method, what, **form):
+        status, text = self.nodes[0].request(method, f"/nacos/v3/auth/{what}", bearer(self.admin), **form)
+        check_equal(status, 200, f"{method} {what}: {text}")
+
+    def command(self, *words):
+        commands.run(self.nodes[0], *words, text="")
+
+    def log_text(self):
+        return "".join(open(x.name).read() for x in self.logs)
+
+    def await_log(self, text):
+        eventually(lambda: text in self.log_text(), PATIENCE_S, f"the log contains {text}")
+
+    def check_hidden(self, *secrets):
+        """Neither logs nor the answers for administrators contain the secrets."""
+        seen = access.answers_of(self.nodes[0], bearer(self.admin))
+        seen |= {str(x): x.read_bytes() for x in self.folder.glob("nodes-*/**/*") if x.is_file()}
+        leaks = [f"{x} in {place}" for place, text in seen.items() for x in secrets if x.encode() in text]
+        check(not leaks, "\n".join(leaks))
