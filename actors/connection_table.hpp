@@ -70,13 +70,12 @@ struct connection_rows {
   by_service<subscriber_ptr> subscriptions;
   struct watch {
     watch_pattern pattern;
-    /// Services that were reported to the client, as `namespace@@group@@service`.
+    /// The keys that were reported to the client.
     std::set<std::string> told;
-    /// More services match than may be reported.
+    /// More keys match than may be reported.
     bool overflows = false;
   };
-  /// By the text of the pattern.
-  std::map<std::string, watch> watches;
+  std::map<watch_id, watch> watches;
   /// The user of the last subscription or watch. Empty if clients need no login.
   shared_text user;
 };
@@ -113,7 +112,7 @@ struct connection {
   /// The client has moved to another node. This connection has closed, but its instances stay until
   /// the client registers them there. Set by `connection_table::set_moved`.
   std::atomic<bool> moved{false};
-  /// Whether `fuzzy_watch` notifies it of new and removed services.
+  /// Whether `fuzzy_watch` notifies it of new and removed services and configurations.
   std::atomic<bool> watches{false};
   cell<connection_client_actor> actor;
   connection_rows rows;

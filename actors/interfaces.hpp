@@ -90,10 +90,12 @@ using connection_client_actor = caf::typed_actor<
   caf::reacts_to<reset_connection>,
   caf::reacts_to<list_services_of_client>,
   caf::reacts_to<registered_elsewhere>,
-  caf::reacts_to<watch_services>,
+  caf::reacts_to<start_watch>,
   caf::reacts_to<cancel_watch>,
   caf::reacts_to<presence_changed>,
+  caf::reacts_to<config_presence_changed>,
   caf::reacts_to<fuzzy_watch_restarted>,
+  caf::reacts_to<ask_for_metrics>,
   // INTERNAL
   caf::reacts_to<announce_changes>,
   // INTERNAL: probe a silent client, and repeat pushes that were not acknowledged.
@@ -112,10 +114,12 @@ using connection_balancer_actor = caf::typed_actor<
   // INTERNAL: ask the next clients.
   caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
 
-/// One per node: notifies connections that watch patterns when matching services come and go.
+/// One per node: notifies connections that watch patterns when services and configurations come and
+/// go.
 using fuzzy_watch_actor = caf::typed_actor<
   caf::reacts_to<watcher_changed>,
-  caf::reacts_to<presence_changed>>::extend_with<status_actor>;
+  caf::reacts_to<presence_changed>,
+  caf::reacts_to<config_presence_changed>>::extend_with<status_actor>;
 
 /// One per node: decides when to push a service to which subscribers.
 using push_engine_actor = caf::typed_actor<

@@ -102,6 +102,8 @@ void publish_config(call& c) {
     parameters.emplace_back("type", c["--type"]);
   else if (!exists(c))
     parameters.emplace_back("type", type_by_name(c["CONFIG"]));
+  if (c.has("--message"))
+    parameters.emplace_back("message", c["--message"]);
   // In later versions of the API, a request also replaces the details that it doesn't contain.
   c.node().send("POST", "/v1/cs/configs", parameters);
   c.out << "published: " << printable(c["CONFIG"]) << '\n';
@@ -121,11 +123,13 @@ std::string operation_of(const json_value& event) {
 }
 
 void show_history(call& c) {
-  text_table rows({"CHANGE", "TIME", "WHAT", "USER", "ADDRESS"});
+  text_table rows({"CHANGE", "TIME", "WHAT", "USER", "ADDRESS", "VERSION", "MESSAGE"});
   auto json =
     read_pages(c.node(), "/v3/admin/cs/history/list", config_of(c), [&](const json_value& x) {
+      auto gray = x["grayName"].string().value_or("");
       rows.add({cell(x["id"]), time_text(integer(x["modifyTime"])), operation_of(x),
-                cell(x["srcUser"]), cell(x["srcIp"])});
+                cell(x["srcUser"]), cell(x["srcIp"]), std::string(gray.empty() ? "formal" : gray),
+                cell(x["message"])});
     });
   if (rows.size() == 0)
     find_config(c); // fails if there is none
@@ -219,7 +223,8 @@ void add_config_commands(command_table& table) {
                    .options = {{"--type",
                                 "TYPE",
                                 "The format. Default: the present one, or as the data id ends.",
-                                {"text", "json", "xml", "yaml", "html", "properties", "toml"}}},
+                                {"text", "json", "xml", "yaml", "html", "properties", "toml"}},
+                               {"--message", "TEXT", "Why the content changes, for the history."}},
                    .run = publish_config});
   table.push_back({.subject = subject,
                    .name = "configs remove",

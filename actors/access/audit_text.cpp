@@ -18,7 +18,7 @@ constexpr std::string_view written[] = {
   "weight", "enabled", "enable", "healthy", "valid", "protectThreshold", "checkPort",
   "useInstancePort4Check", "instances", "service", "instance", "everywhere", "for", "reason",
   // Configurations. Contents are missing too.
-  "dataId", "group", "tenant", "tag", "type", "ids", "policy",
+  "dataId", "group", "tenant", "tag", "grayName", "type", "ids", "policy",
   // Namespaces
   "namespace", "customNamespaceId", "namespaceName", "namespaceShowName",
   // Users, roles and permissions

@@ -76,7 +76,8 @@ std::string publish_config_body(const config_key& key, const config_version& ver
     out.field("casMd5", expected_md5);
   out.key("additionMap").begin_object();
   for (auto& [name, value] : version.details)
-    out.field(name, value);
+    if (name != message_detail) // the other side may be a nacre whose upgrade is not complete
+      out.field(name, value);
   if (!version.encrypted_key.empty())
     out.field("encryptedDataKey", version.encrypted_key);
   return out.end_object().end_object().take();

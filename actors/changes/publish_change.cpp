@@ -106,7 +106,12 @@ public:
   // --- configurations ---
 
   void operator()(const configs::effect& x) const {
+    auto before = context_->configs.table.find(x.key);
     auto changes = context_->configs.table.set(x.key, x.now);
+    bool present = x.now && x.now->formal;
+    if (auto watch = context_->push.fuzzy_watch.get();
+        watch && present != (before && before->formal))
+      caf::anon_send(watch, config_presence_changed{x.key, present});
     if (auto& ranking = context_->configs.changes; ranking.admits(changes))
       ranking.add(x.key.namespace_id + '@' + x.key.group + '@' + x.key.data_id, changes);
     if (auto listeners = context_->configs.listeners.get())

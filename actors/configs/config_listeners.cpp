@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocol/configs/config_rules.hpp"
+#include "protocol/configs/label_rule.hpp"
 #include "protocol/nacos/naming_response.hpp"
 #include "protocol/text/text.hpp"
 
@@ -32,12 +34,6 @@ void write_changed(json_writer& out, const config_and_version& x) {
     .field("dataId", x.key.data_id)
     .field("tenant", x.tenant)
     .end_object();
-}
-
-/// `dataId+group+tenant`, as Nacos writes a key.
-std::string group_key(const config_key& x, std::string_view tenant) {
-  auto text = x.data_id + '+' + x.group;
-  return tenant.empty() ? text : text.append("+").append(tenant);
 }
 
 listener_count counted(const listened_config& x) {
@@ -83,7 +79,7 @@ void config_listeners_state::start(node_context_ptr ctx) {
 }
 
 config_reader config_listeners_state::reader_of(const connection& x) {
-  return {.ip = x.info.client_ip, .tag = x.config_tag};
+  return {.ip = x.info.client_ip, .tag = x.config_tag, .labels = &x.info.labels};
 }
 
 config_listeners_state::seen_version
@@ -287,7 +283,7 @@ void config_listeners_state::on(const list_config_listeners& msg) {
   auto add = [&](std::string_view ip, const config_key& key, std::string_view tenant,
                  const std::string& md5) {
     if (msg.ip.empty() ? key == msg.key : ip == msg.ip)
-      found[msg.ip.empty() ? std::string(ip) : group_key(key, tenant)] = md5;
+      found[msg.ip.empty() ? std::string(ip) : group_key(key.data_id, key.group, tenant)] = md5;
   };
   if (msg.ip.empty()) {
     if (auto i = clients.find(msg.key); i != clients.end())
@@ -332,6 +328,8 @@ void config_listeners_state::on(const describe_config& msg) {
   if (entry)
     for (auto& x : entry->grays) {
       out.begin_object().field("name", x.name).field("clients", x.clients);
+      if (!x.rule().empty())
+        out.field("rule", x.rule()).field("priority", priority_of(x.version));
       write_version(x.version);
       out.end_object();
     }
@@ -354,6 +352,11 @@ void config_listeners_state::on(const describe_config& msg) {
         .field("app", client->info.app)
         .field("connectedAt", to_ms(client->info.connected_at));
       write_listener(reader_of(*client), x.md5);
+      out.key("labels").begin_object();
+      for (auto& [label, value] : client->info.labels)
+        if (auto shown = name_in_rules(label); !shown.empty())
+          out.field(shown, value);
+      out.end_object();
       out.field("notifications", x.tries).field("acknowledged", x.acknowledged).end_object();
     }
   polls.for_each([&](const config_polls::poll& x) {

@@ -204,11 +204,11 @@ void connection_client_state::on(const view_push& msg) {
       push_view(*msg.view, clusters, msg.changed_at);
 }
 
-bool connection_client_state::may_read(const service_key_view& x) const {
+bool connection_client_state::may_read(const service_key_view& x, protection needed) const {
   auto& access = context->access.table;
   return !access.protects(access_scope::client)
          || is_allowed(access.now().view.find(connection->rows.user),
-                       {needs_naming, access_action::read, x.namespace_id, x.group, x.name});
+                       {needed, access_action::read, x.namespace_id, x.group, x.name});
 }
 
 void connection_client_state::push_view(const service_view& view, const std::string& clusters,
@@ -250,6 +250,8 @@ void connection_client_state::on(const request_answered& msg) {
   auto now = context->clock.steady();
   if (notices->answered(msg.request_id, msg.ok, now))
     return send_notices(now);
+  if (take_metrics(msg))
+    return;
   if (!pushes->is_waiting(msg.request_id)) {
     // Any other answer is late, forged, or belongs to a liveness check.
     if (connection->listens)
@@ -276,6 +278,7 @@ void connection_client_state::on(const link_drained&) {
 // --- the end ---
 
 void connection_client_state::on(const client_disconnected& msg) {
+  give_up_metrics(steady_time::max());
   if (connection->listens)
     self->send(context->configs.listeners.get(), listening_client_gone{connection});
   if (!context->stopping && has_moved(msg.why))
@@ -368,6 +371,7 @@ void connection_client_state::on(const timer_fired& msg) {
     return remove_moved(now);
   if (!check_liveness(now))
     return;
+  give_up_metrics(now);
   push_due(now);
   send_notices(now);
   if (auto due = pushes->next_due())
@@ -427,8 +431,8 @@ void connection_client_state::details(json_writer& out) const {
     out.end_array().end_object();
   }
   out.end_array().key("watches").begin_array();
-  for (auto& [pattern, watch] : connection->rows.watches)
-    out.string(pattern);
+  for (auto& [id, watch] : connection->rows.watches)
+    out.string(id.pattern);
   out.end_array();
 }
 

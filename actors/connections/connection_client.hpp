@@ -33,10 +33,12 @@ struct connection_client_state : actor_state, numerous_tag {
   void on(const reset_connection& msg);
   void on(const list_services_of_client& msg);
   void on(const registered_elsewhere& msg);
-  void on(const watch_services& msg);
+  void on(const start_watch& msg);
   void on(const cancel_watch& msg);
   void on(const presence_changed& msg);
+  void on(const config_presence_changed& msg);
   void on(const fuzzy_watch_restarted& msg);
+  void on(const ask_for_metrics& msg);
   void on(const timer_fired& msg);
   void on(const announce_changes& msg);
 
@@ -53,26 +55,28 @@ private:
   /// Has all services compare their data with that of the connection, because messages from and to
   /// a failed actor may be lost.
   void verify_with_services();
-  /// Whether the client's user still has the permission to read a service, or all that match a
-  /// pattern. Its token may have expired.
-  bool may_read(const service_key_view& x) const;
+  /// Whether the client's user still has the permission to read a service or configuration, or all
+  /// that match a pattern. Its token may have expired.
+  bool may_read(const service_key_view& x, protection needed = needs_naming) const;
   void push_view(const service_view& view, const std::string& clusters, steady_time changed_at);
   void push_due(steady_time now);
   void send_notices(steady_time now);
-  /// Calls `f(const std::string& key)` for each matching service with publishers, until it returns
-  /// false.
-  template <class F>
-  void for_each_present(const watch_pattern& x, F f) const;
-  /// The matching services with publishers. If there are more than a pattern may match, returns one
-  /// more than that.
-  std::set<std::string> present_services(const watch_pattern& x) const;
-  /// Adds a service to those reported for a pattern.
-  /// @returns whether the client must be notified. False if it knows the service, or at the limit
+  /// The keys that a pattern matches. If there are more than it may match, returns one more than
+  /// that.
+  std::set<std::string> present_keys(const watch_pattern& x) const;
+  /// Adds a key to those reported for a pattern.
+  /// @returns whether the client must be notified. False if it knows the key, or at the limit
   bool send_more(connection_rows::watch& watch, const std::string& key);
-  /// Reports services that were left out at the limit, if there is room again.
+  /// Reports keys that were left out at the limit, if there is room again.
   void make_up(connection_rows::watch& watch, steady_time now);
   /// Reports the differences between `matched` and what the client already knows.
-  void sync_watch(const watch_services& msg, const std::set<std::string>& matched);
+  void sync_watch(const start_watch& msg, const std::set<std::string>& matched);
+  /// Reports a service or configuration to the watches that match it.
+  void report_presence(watch_kind kind, const service_key_view& key, bool present);
+  /// @returns whether `msg` answers a request for metrics
+  bool take_metrics(const request_answered& msg);
+  /// Ends the requests for metrics that are due at `until`, without an answer.
+  void give_up_metrics(steady_time until);
   void notify_fuzzy_watch();
   /// Closes the connection. The client gets `text` as the reason.
   void close(change_reason why, std::string_view text);
@@ -99,6 +103,12 @@ private:
   std::optional<replicator> records;
   std::optional<push_channels> pushes;
   std::optional<watch_notices> notices;
+  struct metrics_question {
+    steady_time due;
+    ticket_ptr answer;
+  };
+  /// Requests for metrics that wait for the client, by their ids.
+  std::map<std::uint64_t, metrics_question> metrics_asked;
   /// When a silent client was sent a liveness check. Nothing if none is pending.
   std::optional<steady_time> detection_sent;
   /// When to close the connection of a client that was asked to reconnect. Nothing if it wasn't.

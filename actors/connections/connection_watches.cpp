@@ -1,24 +1,18 @@
-// The part of `connection_client` that watches services by pattern (Nacos
-// `NamingFuzzyWatchSyncNotifier`).
+// The part of `connection_client` that watches services and configurations by pattern (Nacos
+// `NamingFuzzyWatchSyncNotifier`, `ConfigFuzzyWatchSyncNotifier`).
 #include <algorithm>
 
 #include "actors/connections/connection_client.hpp"
-#include "protocol/nacos/naming_response.hpp"
+#include "actors/connections/watched_keys.hpp"
 
 namespace nacre {
 
 namespace {
 
-/// Maximum number of patterns per connection, and of services per pattern (Nacos
+/// Maximum number of patterns per connection, and of keys per pattern (Nacos
 /// `FUZZY_WATCH_PATTERN_OVER_LIMIT`, `FUZZY_WATCH_PATTERN_MATCH_COUNT_OVER_LIMIT`).
 constexpr std::size_t patterns_max = 20;
 constexpr std::size_t matches_max = 500;
-
-/// Maximum number of services per message.
-constexpr std::size_t watch_batch_size = 10;
-
-constexpr std::string_view watch_sync = "NamingFuzzyWatchSyncRequest";
-constexpr std::string_view watch_change = "NamingFuzzyWatchChangeNotifyRequest";
 
 template <class Keys>
 std::size_t bytes_of(const Keys& keys) {
@@ -30,10 +24,12 @@ std::size_t bytes_of(const Keys& keys) {
 
 } // namespace
 
-void connection_client_state::on(const watch_services& msg) {
+void connection_client_state::on(const start_watch& msg) {
   auto is_too_long = [](const std::string& text) { return text.size() > watch_text_bytes_max; };
-  auto pattern = is_too_long(msg.pattern) ? std::nullopt : parse_watch_pattern(msg.pattern);
+  auto pattern =
+    is_too_long(msg.pattern) ? std::nullopt : parse_watch_pattern(msg.pattern, msg.kind);
   auto& watches = connection->rows.watches;
+  watch_id id{msg.kind, msg.pattern};
   auto& received = msg.received_keys;
   auto refuse = [&](ec limit, std::string why) {
     context->push.refused_subscribers.add(context->clock.steady(), why);
@@ -41,21 +37,21 @@ void connection_client_state::on(const watch_services& msg) {
   };
   if (!pattern)
     return complete(msg.answer, {ec::illegal_value, "groupKeyPattern is illegal"});
-  if (!watches.contains(msg.pattern) && watches.size() >= patterns_max)
+  if (!watches.contains(id) && watches.size() >= patterns_max)
     return refuse(ec::watch_patterns_limit, "fuzzy watch pattern over limit");
-  // No client can know this many services from a watch.
+  // No client can know this many keys from a watch.
   if (received.size() > watch_notices::queued_max)
     return refuse(ec::watch_matches_limit, "fuzzy watch: too many receivedGroupKeys");
   if (std::any_of(received.begin(), received.end(), is_too_long))
     return complete(msg.answer, {ec::illegal_value, "receivedGroupKeys is illegal"});
   // Subscribe before reading: a change in between may be reported twice, never missed.
-  auto& watch = watches[msg.pattern];
+  auto& watch = watches[id];
   watch.pattern = std::move(*pattern);
   connection->rows.user = msg.user;
   notify_fuzzy_watch();
-  auto matched = present_services(watch.pattern);
+  auto matched = present_keys(watch.pattern);
   auto cancel = [&](const char* why) {
-    on(cancel_watch{msg.pattern, nullptr});
+    on(cancel_watch{id, nullptr});
     refuse(ec::watch_matches_limit, why);
   };
   if (matched.size() > matches_max)
@@ -69,55 +65,28 @@ void connection_client_state::on(const watch_services& msg) {
   send_notices(context->clock.steady());
 }
 
-template <class F>
-void connection_client_state::for_each_present(const watch_pattern& x, F f) const {
-  auto& directory = context->naming.directory;
-  directory.for_each_listed(
-    {x.namespace_id, fixed_begin(x.group), fixed_begin(x.service)}, [&](const service_ref& key) {
-      if (!x.matches(key->view()))
-        return true;
-      auto view = directory.find(key->view());
-      return !view || view->publications.empty() || f(watched_key(key->view()));
-    });
-}
-
-std::set<std::string> connection_client_state::present_services(const watch_pattern& x) const {
+std::set<std::string> connection_client_state::present_keys(const watch_pattern& x) const {
   std::set<std::string> keys;
-  for_each_present(x, [&](std::string key) {
+  for_each_watched(*context, x, [&](std::string key) {
     keys.insert(std::move(key));
     return keys.size() <= matches_max;
   });
   return keys;
 }
 
-void connection_client_state::sync_watch(const watch_services& msg,
+void connection_client_state::sync_watch(const start_watch& msg,
                                          const std::set<std::string>& matched) {
-  std::vector<watch_batch::change> changes;
+  std::vector<watch_change> changes;
   std::set<std::string> received(msg.received_keys.begin(), msg.received_keys.end());
   for (auto& key : matched)
     if (!received.contains(key))
       changes.push_back({key, true});
-  auto now = context->clock.steady();
-  watch_batch batch{msg.initializing ? "FUZZY_WATCH_INIT_NOTIFY" : "FUZZY_WATCH_DIFF_SYNC_NOTIFY",
-                    msg.pattern,
-                    {},
-                    (changes.size() + watch_batch_size - 1) / watch_batch_size,
-                    0};
-  for (std::size_t i = 0; i < changes.size(); i += watch_batch_size) {
-    auto end = std::min(changes.size(), i + watch_batch_size);
-    batch.changes.assign(changes.begin() + static_cast<std::ptrdiff_t>(i),
-                         changes.begin() + static_cast<std::ptrdiff_t>(end));
-    ++batch.current;
-    notices->add(watch_sync, watch_batch_fields(batch), now);
-  }
-  if (msg.initializing)
-    notices->add(watch_sync,
-                 watch_batch_fields({"FINISH_FUZZY_WATCH_INIT_NOTIFY", msg.pattern, {}, 0, 0}),
-                 now);
-  // Clients ignore removals in a sync message, so report them as changes.
   for (auto& key : received)
     if (!matched.contains(key))
-      notices->add(watch_change, watch_change_fields(key, false), now);
+      changes.push_back({key, false});
+  auto now = context->clock.steady();
+  for (auto& x : sync_messages({msg.kind, msg.pattern}, msg.initializing, std::move(changes)))
+    notices->add(std::move(x), now);
 }
 
 void connection_client_state::notify_fuzzy_watch() {
@@ -128,9 +97,9 @@ void connection_client_state::notify_fuzzy_watch() {
 
 void connection_client_state::on(const fuzzy_watch_restarted&) {
   auto now = context->clock.steady();
-  for (auto& [text, watch] : connection->rows.watches) {
+  for (auto& [id, watch] : connection->rows.watches) {
     std::set<std::string> still, others;
-    for_each_present(watch.pattern, [&, &watch = watch](std::string key) {
+    for_each_watched(*context, watch.pattern, [&, &watch = watch](std::string key) {
       if (watch.told.contains(key))
         still.insert(std::move(key));
       else if (others.size() <= matches_max)
@@ -139,23 +108,27 @@ void connection_client_state::on(const fuzzy_watch_restarted&) {
     });
     for (auto& key : watch.told)
       if (!still.contains(key))
-        notices->add(watch_change, watch_change_fields(key, false), now);
+        notices->add(change_message(watch.pattern.kind, {key, false}), now);
     watch.told = std::move(still);
     watch.overflows = false;
     for (auto& key : others)
       if (send_more(watch, key))
-        notices->add(watch_change, watch_change_fields(key, true), now);
+        notices->add(change_message(watch.pattern.kind, {key, true}), now);
   }
   send_notices(now);
 }
 
 void connection_client_state::on(const cancel_watch& msg) {
-  connection->rows.watches.erase(msg.pattern);
+  auto now = context->clock.steady();
+  if (connection->rows.watches.erase(msg.watch) > 0)
+    notices->forget(msg.watch, now);
   notify_fuzzy_watch();
   complete(msg.answer);
+  if (auto due = notices->next_due())
+    arm(*due);
 }
 
-/// As in Nacos, the limit also applies to services that are added later.
+/// As in Nacos, the limit also applies to keys that are added later.
 bool connection_client_state::send_more(connection_rows::watch& watch, const std::string& key) {
   if (watch.told.size() < matches_max)
     return watch.told.insert(key).second;
@@ -167,24 +140,36 @@ void connection_client_state::make_up(connection_rows::watch& watch, steady_time
   if (!watch.overflows || watch.told.size() >= matches_max)
     return;
   watch.overflows = false;
-  for (auto& key : present_services(watch.pattern))
+  for (auto& key : present_keys(watch.pattern))
     if (send_more(watch, key))
-      notices->add(watch_change, watch_change_fields(key, true), now);
+      notices->add(change_message(watch.pattern.kind, {key, true}), now);
 }
 
 void connection_client_state::on(const presence_changed& msg) {
-  auto key = watched_key(msg.service->view());
-  bool news = false;
-  for (auto& [text, watch] : connection->rows.watches)
-    if (watch.pattern.matches(msg.service->view()))
-      news |= msg.present ? send_more(watch, key) : watch.told.erase(key) > 0;
-  if (!news)
+  report_presence(watch_kind::services, msg.service->view(), msg.present);
+}
+
+void connection_client_state::on(const config_presence_changed& msg) {
+  report_presence(watch_kind::configs, {msg.key.namespace_id, msg.key.group, msg.key.data_id},
+                  msg.present);
+}
+
+void connection_client_state::report_presence(watch_kind kind, const service_key_view& key,
+                                              bool present) {
+  std::set<std::string> news; // patterns may write the namespace in different ways
+  for (auto& [id, watch] : connection->rows.watches)
+    if (id.kind == kind && watch.pattern.matches(key))
+      if (auto text = watch.pattern.text_of(key);
+          present ? send_more(watch, text) : watch.told.erase(text) > 0)
+        news.insert(std::move(text));
+  if (news.empty())
     return;
   auto now = context->clock.steady();
   if (notices->is_full())
     return close(change_reason::connection_silent, "too many unacknowledged fuzzy watch notices");
-  notices->add(watch_change, watch_change_fields(key, msg.present), now);
-  for (auto& [text, watch] : connection->rows.watches)
+  for (auto& text : news)
+    notices->add(change_message(kind, {text, present}), now);
+  for (auto& [id, watch] : connection->rows.watches)
     make_up(watch, now);
   send_notices(now);
 }
@@ -193,7 +178,8 @@ void connection_client_state::send_notices(steady_time now) {
   auto& watches = connection->rows.watches;
   bool may_watch = std::all_of(watches.begin(), watches.end(), [this](auto& x) {
     auto& pattern = x.second.pattern;
-    return may_read({pattern.namespace_id, pattern.group, pattern.service});
+    return may_read({pattern.namespace_id, pattern.group, pattern.name},
+                    pattern.kind == watch_kind::configs ? needs_config : needs_naming);
   });
   if (!may_watch && notices->size() > 0)
     return arm(now + context->options.connections.push_retry_delay);

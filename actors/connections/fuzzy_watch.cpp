@@ -21,11 +21,16 @@ void fuzzy_watch_state::on(const watcher_changed& msg) {
     watchers.erase(msg.connection_id);
 }
 
-void fuzzy_watch_state::on(const presence_changed& msg) {
+template <class Message>
+void fuzzy_watch_state::send_to_watchers(const Message& msg) {
   for (auto& id : watchers)
     if (auto x = context->connections.table.find(id))
       self->send(x->actor.get(), msg);
 }
+
+void fuzzy_watch_state::on(const presence_changed& msg) { send_to_watchers(msg); }
+
+void fuzzy_watch_state::on(const config_presence_changed& msg) { send_to_watchers(msg); }
 
 std::string fuzzy_watch_state::summary() const {
   return std::to_string(watchers.size()) + " connections with fuzzy watches";

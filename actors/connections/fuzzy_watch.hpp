@@ -7,7 +7,8 @@
 namespace nacre {
 
 /// State of `fuzzy_watch`: which connections watch patterns (Nacos
-/// `NamingFuzzyWatchContextService`). Each connection matches its own patterns.
+/// `NamingFuzzyWatchContextService`, `ConfigFuzzyWatchContextService`). Each connection matches its
+/// own patterns.
 struct fuzzy_watch_state : actor_state {
   static constexpr const char* name = "fuzzy-watch";
 
@@ -17,11 +18,15 @@ struct fuzzy_watch_state : actor_state {
 
   void on(const watcher_changed& msg);
   void on(const presence_changed& msg);
+  void on(const config_presence_changed& msg);
 
   std::string summary() const;
   void details(json_writer& out) const;
 
 private:
+  template <class Message>
+  void send_to_watchers(const Message& msg);
+
   fuzzy_watch_actor::pointer self;
   node_context_ptr context;
   std::set<std::string> watchers;

@@ -10,6 +10,7 @@
 
 #include "actors/connection_table.hpp"
 #include "protocol/nacos/naming_response.hpp"
+#include "protocol/nacos/watch_messages.hpp"
 
 namespace nacre {
 
@@ -25,12 +26,26 @@ public:
   watch_notices(milliseconds ack_timeout, milliseconds retry_delay)
     : ack_timeout_(ack_timeout), retry_delay_(retry_delay) {}
 
-  /// @param fields the JSON of the message without its braces and request id
-  void add(std::string_view type, std::string fields, steady_time now) {
-    bytes_ += fields.size();
-    queue_.push_back({type, std::move(fields)});
+  void add(watch_message x, steady_time now) {
+    bytes_ += x.fields.size();
+    queue_.push_back(std::move(x));
     if (queue_.size() == 1)
       due_ = now;
+  }
+
+  /// Removes the messages for a cancelled watch. Its client would refuse them, and so block the
+  /// queue.
+  void forget(const watch_id& watch, steady_time now) {
+    if (!queue_.empty() && queue_.front().watch == watch) {
+      waiting_id_ = 0;
+      due_ = now;
+    }
+    queue_.remove_if([&](const watch_message& x) {
+      if (x.watch != watch)
+        return false;
+      bytes_ -= x.fields.size();
+      return true;
+    });
   }
 
   bool is_full() const { return queue_.size() >= queued_max || bytes_ >= queued_bytes_max; }
@@ -52,7 +67,8 @@ public:
     waiting_id_ = id;
     due_ = now + ack_timeout_ + retry_delay_;
     auto& first = queue_.front();
-    return server_request{first.type, request_body(id, "naming", first.fields)};
+    auto module = first.watch.kind == watch_kind::configs ? "config" : "naming";
+    return server_request{first.type, request_body(id, module, first.fields)};
   }
 
   /// @returns whether request `id` was a message of this queue
@@ -73,15 +89,10 @@ public:
   }
 
 private:
-  struct notice {
-    std::string_view type;
-    std::string fields;
-  };
-
   milliseconds ack_timeout_;
   milliseconds retry_delay_;
   /// A list, because an empty one needs no further memory: most clients watch nothing.
-  std::list<notice> queue_;
+  std::list<watch_message> queue_;
   /// Total size of the `fields` in the queue.
   std::size_t bytes_ = 0;
   std::uint64_t waiting_id_ = 0;

@@ -11,6 +11,8 @@
 #include "actors/tables/history.hpp"
 #include "actors/tables/publication.hpp"
 #include "actors/tables/service_view.hpp"
+#include "protocol/configs/config_entry.hpp"
+#include "protocol/model/watch_pattern.hpp"
 
 /// Messages to the actors of `connections/`: connection clients, their registry, the fuzzy watch.
 namespace nacre {
@@ -51,21 +53,23 @@ struct unsubscribe_service {
   ticket_ptr answer;
 };
 
-/// The client wants to know which services match a pattern, and when such services come and go.
-struct watch_services {
+/// The client wants to know which services or configurations match a pattern, and when they come
+/// and go.
+struct start_watch {
   std::string pattern;
   /// Whether the client has just started to watch. It is then notified once it has the whole list.
   bool initializing = false;
-  /// `namespace@@group@@service` of each service that it already knows.
+  /// The keys that it already knows, see `watch_pattern::text_of`.
   std::vector<std::string> received_keys;
   ticket_ptr answer;
   /// As in `subscribe_service`.
   shared_text user = {};
+  watch_kind kind = watch_kind::services;
 };
 
 /// The client no longer watches the pattern.
 struct cancel_watch {
-  std::string pattern;
+  watch_id watch;
   ticket_ptr answer;
 };
 
@@ -88,12 +92,22 @@ struct list_services_of_client {
   ticket_ptr done;
 };
 
+/// An operator asks what the client has of a configuration. Completes `answer` with the body of the
+/// client's response.
+struct ask_for_metrics {
+  /// `dataId+group+tenant`
+  std::string group_key;
+  ticket_ptr answer;
+};
+
 // --- to a connection client: its link ---
 
 /// The client responded to a request of this node.
 struct request_answered {
   std::uint64_t request_id = 0;
   bool ok = false;
+  /// Only of a response with metrics.
+  std::string body = {};
 };
 
 /// The link accepts messages again, after it had rejected one.
@@ -134,6 +148,12 @@ struct registered_elsewhere {
 /// `fuzzy_watch`, and from there to watching connections.
 struct presence_changed {
   service_ref service;
+  bool present = false;
+};
+
+/// The same for the formal version of a configuration. It comes from the `state_publisher`.
+struct config_presence_changed {
+  config_key key;
   bool present = false;
 };
 

@@ -34,15 +34,19 @@ config_entry_ptr config_table::find(const config_key& key) const {
 std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
   std::unique_lock guard(lock_);
   if (entry) {
-    auto& known = entries_[key];
-    if (!known.entry) {
+    auto [place, is_new] = entries_.try_emplace(key);
+    auto& known = place->second;
+    if (is_new) {
+      ordered_.insert(&*place);
       ++per_namespace_[key.namespace_id];
       ++per_group_[key.group];
     }
     known.entry = std::move(entry);
     return ++known.changes;
   }
-  if (entries_.erase(key) > 0) {
+  if (auto place = entries_.find(key); place != entries_.end()) {
+    ordered_.erase(&*place);
+    entries_.erase(place);
     count_down(per_namespace_, key.namespace_id);
     count_down(per_group_, key.group);
   }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <shared_mutex>
 #include <string>
 #include <unordered_map>
@@ -37,6 +38,15 @@ public:
         return;
   }
 
+  /// The same in the order of the keys, starting at `first`.
+  template <class F>
+  void for_each_from(const config_key& first, F f) const {
+    std::shared_lock guard(lock_);
+    for (auto i = ordered_.lower_bound(first); i != ordered_.end(); ++i)
+      if (!f((*i)->second.entry))
+        return;
+  }
+
   /// The namespaces that have configurations.
   std::vector<std::string> namespaces() const;
 
@@ -60,6 +70,16 @@ private:
     std::uint64_t changes = 0;
   };
   std::unordered_map<config_key, counted_entry, key_hash> entries_;
+
+  using row = std::pair<const config_key, counted_entry>;
+  struct key_order {
+    using is_transparent = void;
+    bool operator()(const row* a, const row* b) const { return a->first < b->first; }
+    bool operator()(const row* a, const config_key& b) const { return a->first < b; }
+    bool operator()(const config_key& a, const row* b) const { return a < b->first; }
+  };
+  /// The rows of `entries_`.
+  std::set<const row*, key_order> ordered_;
   std::map<std::string, std::size_t> per_namespace_;
   std::map<std::string, std::size_t> per_group_;
   std::map<std::string, config_capacity> capacities_;

@@ -119,8 +119,10 @@ void client_channel::on_stream_message(const std::shared_ptr<connection_stream>&
     if (!id || *id <= 0)
       return;
     --unanswered_;
-    caf::anon_send(live_->actor.get(), request_answered{static_cast<std::uint64_t>(*id),
-                                                        answer.ok && type != "ErrorResponse"});
+    request_answered msg{static_cast<std::uint64_t>(*id), answer.ok && type != "ErrorResponse"};
+    if (type == "ClientConfigMetricResponse")
+      msg.body = body_of(message);
+    caf::anon_send(live_->actor.get(), std::move(msg));
   } catch (const unreadable_request&) {
     logs::api.debug("answer-unreadable from {}: {}", live_->info.id, loggable(type, text_max));
   }
@@ -152,21 +154,17 @@ void client_channel::on_setup(const std::shared_ptr<connection_stream>& stream,
     has_streams_ = true;
   }
   resume_waiting();
-  acknowledge_setup(*stream, setup, module);
+  acknowledge_setup(*stream, setup);
 }
 
-void client_channel::acknowledge_setup(connection_stream& stream, const setup_request& setup,
-                                       std::string_view module) {
+void client_channel::acknowledge_setup(connection_stream& stream, const setup_request& setup) {
   if (!setup.has_abilities)
     return;
-  // Clients of the configuration API would take this key for the fuzzy watch of configurations,
-  // which nacre doesn't have.
-  bool watches = setup.watches_fuzzily && module != "config";
   json_writer out;
   out.begin_object().key("headers").begin_object().end_object();
   out.key("abilityTable").begin_object();
   out.field("supportPersistentInstanceByGrpc", true);
-  if (watches)
+  if (setup.watches_fuzzily)
     out.field("fuzzyWatch", true);
   // Clients take a missing key for an older server, and then try some requests anyway.
   out.field("mcp", true).field("agent", true).field("agentCardV1", true);

@@ -92,8 +92,7 @@ private:
   };
 
   void on_setup(const std::shared_ptr<connection_stream>& stream, const wire::Payload& message);
-  void acknowledge_setup(connection_stream& stream, const setup_request& setup,
-                         std::string_view module);
+  void acknowledge_setup(connection_stream& stream, const setup_request& setup);
   connection_ptr open_connection_of(const setup_request& setup, const wire::Payload& message);
   void end_streams(const std::string& why);
   /// Sends a request that is already counted in `outgoing_`.

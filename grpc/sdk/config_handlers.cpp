@@ -70,7 +70,7 @@ rpc_reply found(const config_entry& entry, const visible_config& visible,
                 + ",\"lastModified\":" + std::to_string(version.modified_ms);
   bool is_beta = visible.gray && visible.gray->name == beta_name;
   fields += is_beta ? ",\"beta\":true" : ",\"beta\":false";
-  if (!visible.gray)
+  if (!visible.gray || !visible.gray->rule().empty())
     fields += ',' + json_field("encryptedDataKey", version.encrypted_key);
   else if (!is_beta) // some SDKs can't read a text here, so only with tags
     fields += ',' + json_field("tag", visible.gray->tag());
@@ -92,7 +92,8 @@ void query_config(const rpc_call& call, const config_request& request) {
   auto& node = call.context();
   config_reader who{.ip = call.client->info.client_ip,
                     .tag = tag_of(call),
-                    .wanted_tag = request.tag ? std::string_view(*request.tag) : ""};
+                    .wanted_tag = request.tag ? std::string_view(*request.tag) : "",
+                    .labels = &call.client->info.labels};
   auto entry = node.configs.table.find(request.key());
   auto visible = visible_to(who, entry.get());
   if (!visible.version)
@@ -111,7 +112,8 @@ void query_config(const rpc_call& call, const config_request& request) {
     return query(*context, request,
                  {.ip = client->info.client_ip,
                   .tag = tag,
-                  .wanted_tag = request.tag ? std::string_view(*request.tag) : ""});
+                  .wanted_tag = request.tag ? std::string_view(*request.tag) : "",
+                  .labels = &client->info.labels});
   });
   if (auto taken = aside(call.client->info.remote_ip, [answer] { complete(answer); }); !taken.ok())
     complete(answer, taken);
@@ -163,6 +165,8 @@ void publish_config(const rpc_call& call, config_publish_request& request) {
   for (auto* name : detail_names)
     if (auto value = more(name); !value.empty())
       x.details[name] = std::move(value);
+  if (auto message = more(message_detail); !message.empty())
+    x.details[message_detail] = std::move(message);
   if (!request.type.empty())
     x.details["type"] = std::move(request.type);
   auto made = make_publish(std::move(x), call.context().checks);

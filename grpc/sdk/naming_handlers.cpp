@@ -15,7 +15,6 @@ constexpr std::string_view batch_response = "BatchInstanceResponse";
 constexpr std::string_view query_response = "QueryServiceResponse";
 constexpr std::string_view subscribe_response = "SubscribeServiceResponse";
 constexpr std::string_view list_response = "ServiceListResponse";
-constexpr std::string_view watch_response = "NamingFuzzyWatchResponse";
 constexpr std::string_view register_type = "registerInstance";
 constexpr std::string_view deregister_type = "deregisterInstance";
 constexpr std::string_view batch_type = "batchRegisterInstance";
@@ -246,28 +245,6 @@ void list_services(const rpc_call& call, const service_list_request& request) {
     complete(answer, taken);
 }
 
-void fuzzy_watch_services(const rpc_call& call, fuzzy_watch_request& request) {
-  bool begins = request.watch_type == "WATCH";
-  if (!begins && request.watch_type != "CANCEL_WATCH")
-    call.refuse(400, "Unsupported watch type " + shortened(request.watch_type, 128));
-  auto answer = call.later([](const outcome& done) -> rpc_reply {
-    if (done.ok())
-      return {watch_response, success_body()};
-    auto code = done.code == ec::watch_patterns_limit  ? rpc_error::watch_patterns_limit
-                : done.code == ec::watch_matches_limit ? rpc_error::watch_matches_limit
-                : done.code == ec::illegal_value       ? rpc_error::invalid_parameter
-                                                       : rpc_error::server_error;
-    return failure(watch_response, code, done.text);
-  });
-  auto owner = call.client->actor.get();
-  if (begins)
-    caf::anon_send(owner,
-                   watch_services{std::move(request.pattern), request.initializing,
-                                  std::move(request.received_keys), std::move(answer), call.user});
-  else
-    caf::anon_send(owner, cancel_watch{std::move(request.pattern), std::move(answer)});
-}
-
 } // namespace
 
 void add_naming_handlers(rpc_handlers& table) {
@@ -285,8 +262,6 @@ void add_naming_handlers(rpc_handlers& table) {
                     rpc_steps<parse_list_request, subscribe_to_service>{});
   table.try_emplace("ServiceListRequest", needs_naming, read, list_response,
                     rpc_steps<parse_service_list_request, list_services>{}, "\"count\":0");
-  table.try_emplace("NamingFuzzyWatchRequest", needs_naming, read, watch_response,
-                    rpc_steps<parse_fuzzy_watch_request, fuzzy_watch_services>{});
 }
 
 } // namespace nacre

@@ -31,6 +31,7 @@ rpc_handlers all_handlers() {
   add_core_handlers(table);
   add_naming_handlers(table);
   add_config_handlers(table);
+  add_watch_handlers(table);
   add_ai_handlers(table);
   return table;
 }

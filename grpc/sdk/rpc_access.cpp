@@ -27,12 +27,14 @@ bool may_send(const access_view::user& who, const access_rule& rule, const named
 }
 
 bool may_send(const access_view::user& who, const access_rule& rule, const fuzzy_watch_request& x) {
-  auto pattern = parse_watch_pattern(x.pattern);
+  bool is_config = rule.needed.what == protection::kind::config;
+  auto pattern =
+    parse_watch_pattern(x.pattern, is_config ? watch_kind::configs : watch_kind::services);
   // A `*` of the request is compared like any other character. Only a `*` of the permission
   // matches it, and that one also matches all texts that the first stands for.
   return !pattern
-         || is_allowed(&who, {rule.needed, rule.action, pattern->namespace_id, pattern->group,
-                              pattern->service});
+         || is_allowed(
+           &who, {rule.needed, rule.action, pattern->namespace_id, pattern->group, pattern->name});
 }
 
 bool may_send(const access_view::user& who, const access_rule& rule, const config_request& x) {

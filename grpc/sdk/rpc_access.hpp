@@ -32,7 +32,7 @@ bool may_send(const access_view::user& who, const access_rule& rule, const empty
 /// Checks requests for one service and for lists of services. Lists need a permission for the whole
 /// group.
 bool may_send(const access_view::user& who, const access_rule& rule, const named_request& x);
-/// The permission must cover every service that the pattern can match, also later ones.
+/// The permission must cover everything that the pattern can match, also later ones.
 bool may_send(const access_view::user& who, const access_rule& rule, const fuzzy_watch_request& x);
 bool may_send(const access_view::user& who, const access_rule& rule, const config_request& x);
 bool may_send(const access_view::user& who, const access_rule& rule, const ai_request& x);

@@ -82,6 +82,7 @@ using rpc_handlers = std::unordered_map<std::string_view, rpc_handler>;
 void add_naming_handlers(rpc_handlers& table);
 void add_core_handlers(rpc_handlers& table);
 void add_config_handlers(rpc_handlers& table);
+void add_watch_handlers(rpc_handlers& table);
 void add_ai_handlers(rpc_handlers& table);
 
 } // namespace nacre

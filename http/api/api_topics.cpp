@@ -20,6 +20,7 @@ const std::vector<api_topic>& api_topics() {
     {"History of configurations", config_history_calls},
     {"Import, export and clone", config_transfer_calls},
     {"Listeners of configurations", config_listener_calls},
+    {"Metrics of configuration clients", config_metric_calls},
     {"Overviews of configurations", config_list_calls},
     {"Capacity of configurations", config_capacity_calls},
     {"MCP servers", mcp_calls},

@@ -202,6 +202,12 @@ void send_change(const node_context& node, configs::change x, ticket_ptr answer)
   send_change(node, {replicated::change_config{std::move(x)}, {}, std::move(answer)});
 }
 
+void take_message(const http_call& c, config_details& details) {
+  details.erase(message_detail);
+  if (auto text = trim(c.params.find_bytes("message").value_or("")); !text.empty())
+    details[message_detail] = text;
+}
+
 configs::remove removal_of_caller(const http_call& c, config_key key, std::string gray) {
   return {std::move(key), std::move(gray), author_of(c), c.source_ip()};
 }

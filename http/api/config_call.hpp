@@ -96,6 +96,9 @@ reply message_reply(dialect how, const outcome& result, std::string_view message
 
 // --- changes ---
 
+/// Replaces the message in `details` by the parameter `message`, or removes it.
+void take_message(const http_call& c, config_details& details);
+
 /// Checks a version that the caller stores.
 std::variant<configs::publish, configs::rejected_publish>
 publish_of_caller(const http_call& c, configs::publish_fields x);

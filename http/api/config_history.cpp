@@ -27,11 +27,14 @@ std::string operation_of(const config_event& x, bool padded) {
 
 /// The details of a version, as JSON text.
 std::string more_text(const config_version& x) {
-  constexpr std::pair<std::string_view, std::string_view> names[] = {{"config_tags", "config_tags"},
-                                                                     {"desc", "c_desc"},
-                                                                     {"use", "c_use"},
-                                                                     {"effect", "effect"},
-                                                                     {"schema", "c_schema"}};
+  constexpr std::pair<std::string_view, std::string_view> names[] = {
+    {"config_tags", "config_tags"},
+    {"desc", "c_desc"},
+    {"use", "c_use"},
+    {"effect", "effect"},
+    {"schema", "c_schema"},
+    {rule_detail, "grayRule"},
+    {priority_detail, "grayPriority"}};
   json_writer out;
   out.begin_object().field("type", x.type());
   for (auto& [name, shown] : names)
@@ -54,6 +57,7 @@ void write_event(json_writer& out, const http_call& c, const config_event& x) {
     .field("publishType", x.gray.empty() ? "formal" : "gray")
     .field("grayName", x.gray)
     .field("extInfo", more_text(version));
+  write_or_null(out, "message", x.after.detail(message_detail));
   if (is_v3)
     out.field("createTime", x.at_ms).field("modifyTime", x.at_ms);
   else
@@ -161,6 +165,7 @@ std::optional<reply> compare_versions(http_call& c) {
       .field(start + "EncryptedDataKey", version.encrypted_key)
       .field(more, version ? more_text(version) : "");
   };
+  write_or_null(out, "message", x->after.detail(message_detail));
   write("original", "originalExtInfo", x->before);
   write("updated", "updateExtInfo", x->after);
   out.end_object();
@@ -189,7 +194,10 @@ std::optional<reply> publish_again(http_call& c, const config_event& x,
                                 .content = *content,
                                 .encrypted_key = version.encrypted_key,
                                 .details = std::move(details)};
-  if (x.gray == beta_name) {
+  take_message(c, again.details);
+  if (auto rule = version.detail(rule_detail); !rule.empty()) {
+    again.labelled = labelled_clients{x.gray, std::string(rule), priority_of(version)};
+  } else if (x.gray == beta_name) {
     auto entry = c.context().configs.table.find(x.key);
     auto* beta = entry ? entry->gray(beta_name) : nullptr;
     again.beta_ips = beta ? beta->clients : c.request.beta_ips;
@@ -255,7 +263,7 @@ std::vector<api_call> config_history_calls() {
   constexpr auto one = uncached(named_config, always);
   constexpr auto all = uncached(all_in_namespace, always);
   constexpr call_details change{.config = named_config,
-                                .parameters = "dataId, group, namespaceId, nid"};
+                                .parameters = "dataId, group, namespaceId, nid, message"};
   constexpr auto list = "Lists changes of a configuration";
   constexpr auto show = "Shows a change of a configuration";
   constexpr auto compare = "Shows the versions before and after a change";

@@ -134,9 +134,6 @@ std::optional<reply> describe_config_call(http_call& c) {
   return std::nullopt;
 }
 
-/// Only clients have these values, and none of them is needed to operate nacre.
-std::optional<reply> no_metrics(http_call& c) { return c.value("{}"); }
-
 } // namespace
 
 std::vector<api_call> config_listener_calls() {
@@ -149,7 +146,6 @@ std::vector<api_call> config_listener_calls() {
                                 .parameters = "key, groupName, namespaceId"};
   constexpr auto listeners = "Lists the clients that listen to a configuration";
   constexpr auto listened = "Lists the configurations that a client listens to";
-  constexpr auto metrics = "Returns no metrics, because only clients have them";
   return {
     // `poll_call` checks the permission for each configuration.
     {post, "/v1/cs/configs/listener", poll_call, v1, needs_login,
@@ -166,11 +162,6 @@ std::vector<api_call> config_listener_calls() {
     {get, "/v1/cs/communication/watcherConfigs", list_listened, v1, needs_config, listened, all},
     {get, "/v3/admin/cs/listener", list_listened, result, needs_config, listened, all},
     {get, "/v3/console/cs/config/listener/ip", list_listened, result, needs_config, listened, all},
-
-    {get, "/v1/cs/metrics/current", no_metrics, v1, needs_config, metrics, all},
-    {get, "/v1/cs/metrics/cluster", no_metrics, v1, needs_config, metrics, all},
-    {get, "/v3/admin/cs/metrics/cluster", no_metrics, result, needs_config, metrics, all},
-    {get, "/v3/admin/cs/metrics/ip", no_metrics, result, needs_config, metrics, all},
   };
 }
 

@@ -89,11 +89,14 @@ void write_overview(json_writer& out, const config_entry& x,
   write_or_null(out, "modifiedBy", last.user);
   write_or_null(out, "modifiedFrom", last.ip);
   out.field("modifiedAt", last.modified_ms).key("gray").begin_array();
-  for (auto& gray : x.grays)
+  for (auto& gray : x.grays) {
     out.begin_object()
       .field("name", gray.name)
-      .field("clients", shortened(gray.clients, clients_bytes_max))
-      .end_object();
+      .field("clients", shortened(gray.clients, clients_bytes_max));
+    if (!gray.rule().empty())
+      out.field("rule", shortened(gray.rule(), clients_bytes_max));
+    out.end_object();
+  }
   out.end_array();
   if (line)
     out.field("line", line->text).field("lineNumber", line->number);

@@ -49,7 +49,7 @@ std::string headers_of(const config_entry& entry, const visible_config& visible)
   append_header(lines, "Encrypted-Data-Key", version.encrypted_key);
   if (visible.gray && visible.gray->name == beta_name)
     lines += "isBeta: true\r\n";
-  else if (visible.gray)
+  else if (visible.gray && !visible.gray->tag().empty())
     append_header(lines, "tag", url_encoded(visible.gray->tag()));
   return lines;
 }

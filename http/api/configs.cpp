@@ -1,6 +1,7 @@
 // Configurations: read, publish, delete and search, with their gray versions (Nacos
 // `ConfigController`).
 #include <algorithm>
+#include <limits>
 
 #include "actors/base/joined_tickets.hpp"
 #include "http/api/access_call.hpp"
@@ -85,6 +86,43 @@ std::optional<reply> show_beta(http_call& c) {
   return message_reply(c.speaks, {}, message, out.view());
 }
 
+/// The name of any gray version. An empty one would stand for the whole configuration.
+std::string required_gray_name(const http_call& c) {
+  auto name = c.optional("grayName");
+  if (name.empty())
+    refuse_missing(c, "grayName");
+  return std::string(name);
+}
+
+/// Who sees a version, as JSON text (Nacos `ConfigGrayPersistInfo`).
+std::string gray_rule_text(const gray_version& x) {
+  constexpr auto highest = std::numeric_limits<std::int32_t>::max();
+  json_writer out;
+  out.begin_object().field("version", has_several_conditions(x.rule()) ? "1.1.0" : "1.0.0");
+  if (x.name == beta_name)
+    out.field("type", "beta").field("expr", x.clients).field("priority", highest);
+  else if (x.rule().empty())
+    out.field("type", "tag").field("expr", x.tag()).field("priority", highest - 1);
+  else
+    out.field("type", "tagv2").field("expr", x.rule()).field("priority", priority_of(x.version));
+  return out.end_object().take();
+}
+
+std::optional<reply> show_gray(http_call& c) {
+  auto entry = c.context().configs.table.find(required_config(c));
+  auto name = required_gray_name(c);
+  auto* gray = entry ? entry->gray(name) : nullptr;
+  if (!gray)
+    c.refuse(result_code::resource_not_found, "there is no such gray version", 404);
+  json_writer out;
+  out.begin_object();
+  write_config(out, c, *entry, gray->version);
+  write_details(out, c, *entry, gray->version);
+  write_content(out, c, gray->version);
+  out.field("grayName", gray->name).field("grayRule", gray_rule_text(*gray)).end_object();
+  return c.value(out);
+}
+
 /// One page with contents. As in Nacos, v2 answers without an envelope too.
 std::optional<reply> search_contents(http_call& c) {
   auto page = required_page(c);
@@ -125,14 +163,13 @@ ticket_ptr later_true(const http_call& c) {
   });
 }
 
-std::optional<reply> publish_config(http_call& c) {
+/// The fields of a publish, except for those that select the clients.
+configs::publish_fields sent_version(const http_call& c) {
   configs::publish_fields x{.key = required_config(c)};
   auto content = c.params.find_bytes("content");
   if (!content)
     refuse_missing(c, "content");
   x.content = *content;
-  x.beta_ips = c.request.beta_ips;
-  x.tag = c.optional("tag");
   x.expected_md5 = c.request.cas_md5;
   x.encrypted_key = c.params.find_bytes("encryptedDataKey").value_or("");
   for (auto name : detail_names)
@@ -144,7 +181,53 @@ std::optional<reply> publish_config(http_call& c) {
   if (c.speaks == dialect::result)
     for (auto name : {"type", "desc", "use", "effect", "schema"})
       x.details.try_emplace(name);
-  send_change(c.context(), required_publish(c, std::move(x)), later_true(c));
+  take_message(c, x.details);
+  return x;
+}
+
+std::optional<reply> publish_config(http_call& c) {
+  auto x = sent_version(c);
+  x.beta_ips = c.request.beta_ips;
+  x.tag = c.optional("tag");
+  auto change = required_publish(c, std::move(x));
+  send_change(c.context(), std::move(change), later_true(c));
+  return std::nullopt;
+}
+
+/// Publishes a version for clients with certain labels.
+std::optional<reply> publish_gray(http_call& c) {
+  auto x = sent_version(c);
+  auto name = required_gray_name(c);
+  auto rule = c.first_of({"grayMatchRuleExp", "grayRuleExp"}, "");
+  if (rule.empty())
+    refuse_missing(c, "grayRuleExp");
+  if (c.first_of({"grayType"}, "tagv2") != "tagv2")
+    refuse_value(c, "invalid grayType: it must be tagv2. For addresses and tags, publish with the "
+                    "header betaIps or the parameter tag");
+  auto syntax = c.first_of({"grayVersion"}, "1.1.0");
+  if (syntax != "1.1.0" && (syntax != "1.0.0" || has_several_conditions(rule)))
+    refuse_value(c, "invalid grayVersion: it must be 1.1.0, or 1.0.0 for one condition");
+  x.labelled = labelled_clients{std::move(name), std::string(rule), c.number("grayPriority", 0)};
+  auto change = required_publish(c, std::move(x));
+  send_change(c.context(), std::move(change), later_true(c));
+  return std::nullopt;
+}
+
+/// Changes the description and the tags. The one that the request lacks stays.
+std::optional<reply> change_details(http_call& c) {
+  configs::set_details x{required_config(c), {}};
+  if (auto text = c.params.find_bytes("desc"))
+    x.details["desc"] = *text;
+  if (auto tags = c.params.find_bytes("configTags"))
+    x.details["config_tags"] = *tags;
+  for (auto& [name, value] : x.details)
+    if (!is_valid_utf8(value))
+      refuse_value(c, name + " is not UTF-8 text");
+  if (auto complaint = check_config_details(x.details))
+    refuse_value(c, *complaint);
+  if (auto entry = c.context().configs.table.find(x.key); !entry || !entry->formal)
+    c.refuse(result_code::resource_not_found, "the configuration does not exist", 404);
+  send_change(c.context(), std::move(x), later_true(c));
   return std::nullopt;
 }
 
@@ -161,6 +244,13 @@ std::optional<reply> remove_beta(http_call& c) {
   });
   send_change(c.context(), removal_of_caller(c, required_config(c), std::string(beta_name)),
               std::move(answer));
+  return std::nullopt;
+}
+
+std::optional<reply> remove_gray(http_call& c) {
+  auto key = required_config(c);
+  auto removal = removal_of_caller(c, std::move(key), required_gray_name(c));
+  send_change(c.context(), std::move(removal), later_true(c));
   return std::nullopt;
 }
 
@@ -233,7 +323,7 @@ std::vector<api_call> config_calls() {
   using enum api_style;
   constexpr auto one = uncached(named_config);
   constexpr auto read_one = uncached(named_config, needs_disk);
-  constexpr auto read_beta = uncached(named_config, always);
+  constexpr auto read_gray = uncached(named_config, always);
   constexpr auto all = uncached(all_in_namespace);
   constexpr auto read_all = uncached(all_in_namespace, always);
   constexpr call_details cached{.config = named_config};
@@ -247,6 +337,9 @@ std::vector<api_call> config_calls() {
   constexpr auto remove_ids = "Deletes several configurations";
   constexpr auto beta = "Shows the beta version of a configuration";
   constexpr auto stop_beta = "Deletes the beta version of a configuration";
+  constexpr auto gray = "Shows the gray version `grayName` of a configuration";
+  constexpr auto start_gray = "Publishes a gray version for clients with certain labels";
+  constexpr auto stop_gray = "Deletes the gray version `grayName` of a configuration";
   return {
     {get, "/v1/cs/configs", get_v1, v1, needs_config,
      "Returns the version of a configuration that the client sees. `search`, `export`, `beta` and "
@@ -272,6 +365,8 @@ std::vector<api_call> config_calls() {
     {post, "/v2/cs/config", publish_config, result, needs_config, publish, cached},
     {post, "/v3/admin/cs/config", publish_config, result, needs_config, publish, one},
     {post, "/v3/console/cs/config", publish_config, result, needs_config, publish, one},
+    {put, "/v3/admin/cs/config/metadata", change_details, result, needs_config,
+     "Changes `desc` and `configTags` of a configuration without a publish", one},
 
     {del, "/v1/cs/configs", delete_v1, v1, needs_config,
      "Deletes a configuration. `delType` and `beta` select other calls", uncached(protected_v1)},
@@ -283,10 +378,17 @@ std::vector<api_call> config_calls() {
     {del, "/v3/console/cs/config/batchDelete", remove_by_ids, result, needs_config, remove_ids,
      all},
 
-    {get, "/v3/admin/cs/config/beta", show_beta, result, needs_config, beta, read_beta},
-    {get, "/v3/console/cs/config/beta", show_beta, result, needs_config, beta, read_beta},
+    {get, "/v3/admin/cs/config/beta", show_beta, result, needs_config, beta, read_gray},
+    {get, "/v3/console/cs/config/beta", show_beta, result, needs_config, beta, read_gray},
     {del, "/v3/admin/cs/config/beta", remove_beta, result, needs_config, stop_beta, one},
     {del, "/v3/console/cs/config/beta", remove_beta, result, needs_config, stop_beta, one},
+
+    {get, "/v3/admin/cs/config/gray", show_gray, result, needs_config, gray, read_gray},
+    {get, "/v3/console/cs/config/gray", show_gray, result, needs_config, gray, read_gray},
+    {post, "/v3/admin/cs/config/gray", publish_gray, result, needs_config, start_gray, one},
+    {post, "/v3/console/cs/config/gray", publish_gray, result, needs_config, start_gray, one},
+    {del, "/v3/admin/cs/config/gray", remove_gray, result, needs_config, stop_gray, one},
+    {del, "/v3/console/cs/config/gray", remove_gray, result, needs_config, stop_gray, one},
   };
 }
 

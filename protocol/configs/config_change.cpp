@@ -81,6 +81,11 @@ result run(config_state& state, publish& x, std::int64_t at_ms) {
   auto before = *version;
   auto md5 = hex_md5(x.content);
   bool is_news = !exists || md5 != before.md5 || x.encrypted_key != before.encrypted_key;
+  // A message belongs to the publish that has created the version.
+  if (is_news)
+    version->details.erase(message_detail);
+  else
+    x.details.erase(message_detail);
   take_details(*version, x.details);
   version->user = x.user;
   version->ip = x.ip;
@@ -157,7 +162,36 @@ result run(config_state& state, const set_capacity& x, std::int64_t) {
   return {result::code::done, {}, capacity_effect{x.of, known}};
 }
 
+result run(config_state& state, const set_details& x, std::int64_t) {
+  auto known = state.entries.find(x.key);
+  if (known == state.entries.end() || !known->second->formal)
+    return failure(result::code::invalid, "the configuration does not exist");
+  auto next = std::make_shared<config_entry>(*known->second);
+  take_details(next->formal, x.details);
+  if (next->formal.details == known->second->formal.details)
+    return {};
+  known->second = next;
+  return {result::code::done, {}, effect{x.key, std::move(next), {}, nullptr}};
+}
+
 } // namespace
+
+std::string_view refusal_before_level_8(const change& x) {
+  if (std::holds_alternative<set_details>(x))
+    return "an older node in the cluster can't change details without a publish; update all nodes "
+           "first";
+  auto* version = std::get_if<publish>(&x);
+  auto has = [&](std::string_view name) {
+    auto i = version->details.find(name);
+    return i != version->details.end() && !i->second.empty();
+  };
+  if (version && has(rule_detail))
+    return "an older node in the cluster has no gray versions by labels; update all nodes first";
+  if (version && has(message_detail))
+    return "an older node in the cluster can't store the message of a publish; leave it out, or "
+           "update all nodes first";
+  return {};
+}
 
 result apply(config_state& state, change x, std::int64_t at_ms) {
   return std::visit([&](auto& what) { return run(state, what, at_ms); }, x);

@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <variant>
 #include <vector>
@@ -36,7 +37,7 @@ struct publish {
   std::string expected_md5;
   std::string encrypted_key;
   /// The new details, which replace those of the previous version. An empty value removes one, and
-  /// missing ones stay.
+  /// missing ones stay, except for the message.
   config_details details;
   std::string user;
   std::string ip;
@@ -75,8 +76,21 @@ struct set_capacity {
   auto fields() { return std::tie(of, limits); }
 };
 
+/// Changes details of the formal version. Its content, author and time stay, and the history gets
+/// no entry.
+struct set_details {
+  config_key key;
+  /// An empty value removes a detail, and missing ones stay.
+  config_details details;
+
+  auto fields() { return std::tie(key, details); }
+};
+
 /// The index is part of the format on the disk, so add new changes at the end.
-using change = std::variant<publish, remove, add_part, set_capacity>;
+using change = std::variant<publish, remove, add_part, set_capacity, set_details>;
+
+/// Why `x` can't be applied while a member has a `node_level` below 8. Empty if it can.
+std::string_view refusal_before_level_8(const change& x);
 
 /// The result of a change, for queries, listeners and the disk.
 struct effect {

@@ -26,8 +26,15 @@ struct config_key {
 };
 
 /// The fields besides the content, by Nacos' parameter names: `type`, `appName`, `desc`,
-/// `config_tags`, `use`, `effect` and `schema`. Has no empty values.
+/// `config_tags`, `use`, `effect` and `schema`, and the names below. Has no empty values.
 using config_details = std::map<std::string, std::string, std::less<>>;
+
+/// The detail in which the author explains a publish. The next version doesn't inherit it.
+inline constexpr const char* message_detail = "message";
+/// The details of a gray version for clients with certain labels: a rule as in `label_rule.hpp`,
+/// and a number. They are details so that the history has them too.
+inline constexpr const char* rule_detail = "grayRule";
+inline constexpr const char* priority_detail = "grayPriority";
 
 /// One version of the content, with its author.
 struct config_version {
@@ -65,7 +72,7 @@ inline constexpr std::string_view tag_prefix = "tag_";
 
 /// A version that only some clients see.
 struct gray_version {
-  /// `beta` or `tag_<tag>`
+  /// `beta`, `tag_<tag>`, or any other name for a version with a rule.
   std::string name;
   /// Addresses and networks of the clients, separated by commas. Only for `beta`.
   std::string clients;
@@ -73,11 +80,14 @@ struct gray_version {
 
   auto fields() { return std::tie(name, clients, version); }
 
-  /// The tag of the clients that see this version. Empty for `beta`.
+  /// The tag of the clients that see this version. Empty if it is not for a tag.
   std::string_view tag() const {
     std::string_view text = name;
     return text.starts_with(tag_prefix) ? text.substr(tag_prefix.size()) : std::string_view();
   }
+
+  /// The labels of the clients that see this version. Empty for `beta` and for tags.
+  std::string_view rule() const { return version.detail(rule_detail); }
 };
 
 /// A configuration with all its versions. Immutable once it is published.

@@ -20,10 +20,10 @@ struct size_limit {
   std::string_view name;
   std::size_t chars_max;
 };
-constexpr size_limit size_limits[] = {{"appName", 128},   {"desc", 128},
-                                      {"use", 32},        {"effect", 32},
-                                      {"schema", 32'768}, {"encryptedDataKey", 32'768},
-                                      {"betaIps", 65'536}};
+constexpr size_limit size_limits[] = {{"appName", 128},    {"desc", 128},
+                                      {"use", 32},         {"effect", 32},
+                                      {"schema", 32'768},  {"encryptedDataKey", 32'768},
+                                      {"betaIps", 65'536}, {message_detail, 1'024}};
 
 bool has_only_name_characters(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](unsigned char c) {
@@ -117,7 +117,23 @@ complaint check_config_tag(std::string_view tag) {
 config_details with_all_details(config_details x) {
   for (auto* name : detail_names)
     x.try_emplace(name);
+  x.erase(message_detail);
   return x;
+}
+
+std::string group_key(std::string_view data_id, std::string_view group, std::string_view tenant) {
+  std::string text;
+  auto add = [&](std::string_view part) {
+    for (char c : part)
+      text += c == '+' ? "%2B" : c == '%' ? "%25" : std::string_view(&c, 1);
+  };
+  add(data_id);
+  text += '+';
+  add(group);
+  if (!tenant.empty())
+    text += '+';
+  add(tenant);
+  return text;
 }
 
 std::string gray_name(std::string_view tag) {

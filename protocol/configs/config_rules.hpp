@@ -27,13 +27,16 @@ complaint check_config_key(const config_key& x);
 complaint check_config_details(const config_details& x);
 complaint check_config_tag(std::string_view tag);
 
-/// The names in `config_details`.
+/// The names in `config_details` that a version inherits from the previous one.
 inline constexpr const char* detail_names[] = {"type", "appName", "desc",  "config_tags",
                                                "use",  "effect",  "schema"};
 
 /// `x` with empty values for all details that it lacks, so that a publish removes those that the
-/// previous version has.
+/// previous version has. Without the message, which belongs to one publish.
 config_details with_all_details(config_details x);
+
+/// `dataId+group+tenant`, or without an empty tenant (Nacos `GroupKey2`).
+std::string group_key(std::string_view data_id, std::string_view group, std::string_view tenant);
 
 /// The gray version that a request to remove one means: `beta`, `tag_blue` or `blue`.
 std::string gray_name(std::string_view tag);

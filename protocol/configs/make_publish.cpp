@@ -35,6 +35,8 @@ std::optional<rejected_publish> check(publish_fields& x, const param_check& chec
     return rejected;
   if (auto complaint = x.tag.empty() ? std::nullopt : check_config_tag(x.tag))
     return rejected_publish{reason::tag, std::move(*complaint)};
+  if (auto complaint = x.labelled ? check_labelled_clients(*x.labelled) : std::nullopt)
+    return rejected_publish{reason::value, std::move(*complaint)};
   auto all = x.details;
   all.emplace("betaIps", x.beta_ips);
   all.emplace("encryptedDataKey", x.encrypted_key);
@@ -53,7 +55,11 @@ std::variant<publish, rejected_publish> make_publish(publish_fields x, const par
     return std::move(*rejected);
   publish made;
   made.key = std::move(x.key);
-  if (!x.beta_ips.empty()) {
+  if (x.labelled) {
+    made.gray = std::move(x.labelled->name);
+    x.details[rule_detail] = trim(x.labelled->rule);
+    x.details[priority_detail] = std::to_string(x.labelled->priority);
+  } else if (!x.beta_ips.empty()) {
     made.gray = beta_name;
     made.clients = std::move(x.beta_ips);
   } else if (!x.tag.empty()) {

@@ -1,10 +1,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 
 #include "protocol/configs/config_change.hpp"
+#include "protocol/configs/label_rule.hpp"
 #include "protocol/model/naming_rules.hpp"
 
 /// The checks of everything that stores a configuration: requests, archives, copies and earlier
@@ -16,11 +18,13 @@ struct publish_fields {
   config_key key{};
   /// UTF-8, or UTF-16 with a byte order mark, as editors on Windows save it.
   std::string content{};
-  /// Addresses and networks of the clients that see this version, separated by commas. If this and
-  /// `tag` are empty, all clients see it.
+  /// Addresses and networks of the clients that see this version, separated by commas. Without
+  /// this, `tag` and `labelled`, all clients see it.
   std::string beta_ips{};
   /// Clients with this tag see this version.
   std::string tag{};
+  /// Clients with these labels see this version.
+  std::optional<labelled_clients> labelled{};
   /// The md5 of the version to replace. Empty if it doesn't matter.
   std::string expected_md5{};
   std::string encrypted_key{};

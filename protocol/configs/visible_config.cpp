@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "config/network_list.hpp"
+#include "protocol/configs/label_rule.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -15,6 +16,16 @@ const gray_version* version_of(std::string_view tag, const config_entry& entry) 
     if (!tag.empty() && x.tag() == tag)
       return &x;
   return nullptr;
+}
+
+/// The matching version with the highest priority, and among equals the oldest one. May be null.
+const gray_version* version_of(const metadata_map& labels, const config_entry& entry) {
+  const gray_version* best = nullptr;
+  for (auto& x : entry.grays)
+    if (!x.rule().empty() && matches_labels(x.rule(), labels)
+        && (!best || priority_of(x.version) > priority_of(best->version)))
+      best = &x;
+  return best;
 }
 
 } // namespace
@@ -40,7 +51,11 @@ visible_config visible_to(const config_reader& who, const config_entry* entry) {
   auto tag = who.wanted_tag.empty() ? who.tag : who.wanted_tag;
   if (auto* tagged = version_of(tag, *entry))
     return {&tagged->version, tagged};
-  if (!who.wanted_tag.empty() || !entry->formal)
+  if (!who.wanted_tag.empty())
+    return {};
+  if (auto* labelled = who.labels ? version_of(*who.labels, *entry) : nullptr)
+    return {&labelled->version, labelled};
+  if (!entry->formal)
     return {};
   return {&entry->formal, nullptr};
 }

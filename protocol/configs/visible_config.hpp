@@ -3,6 +3,7 @@
 #include <string_view>
 
 #include "protocol/configs/config_entry.hpp"
+#include "protocol/model/metadata.hpp"
 
 namespace nacre {
 
@@ -13,6 +14,8 @@ struct config_reader {
   std::string_view tag{};
   /// The tag that a request names. Without a version for it, the request finds nothing.
   std::string_view wanted_tag{};
+  /// The labels of its connection. Null over HTTP.
+  const metadata_map* labels = nullptr;
 };
 
 struct visible_config {
@@ -25,7 +28,8 @@ struct visible_config {
 };
 
 /// The version that a client sees. Queries, listeners and long polls all use this function, because
-/// clients ask again without end if these disagree. As in Nacos, `beta` has precedence over tags.
+/// clients ask again without end if these disagree. As in Nacos, `beta` has precedence over tags,
+/// and tags over labels.
 /// @param entry may be null
 visible_config visible_to(const config_reader& who, const config_entry* entry);
 

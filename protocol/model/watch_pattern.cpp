@@ -1,5 +1,6 @@
 #include "protocol/model/watch_pattern.hpp"
 
+#include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -31,24 +32,29 @@ std::string_view fixed_begin(std::string_view item) {
 
 bool watch_pattern::matches(const service_key_view& key) const {
   return key.namespace_id == namespace_id && matches_item(group, key.group)
-         && matches_item(service, key.name);
+         && matches_item(name, key.name);
 }
 
-std::optional<watch_pattern> parse_watch_pattern(std::string_view text) {
+std::string watch_pattern::text_of(const service_key_view& key) const {
+  if (kind == watch_kind::configs)
+    return group_key(key.name, key.group, tenant);
+  return std::string(key.namespace_id).append("@@").append(key.grouped_name());
+}
+
+std::optional<watch_pattern> parse_watch_pattern(std::string_view text, watch_kind kind) {
   auto first = text.find(">>");
   auto second = first == text.npos ? text.npos : text.find(">>", first + 2);
   if (second == text.npos || text.find(">>", second + 2) != text.npos)
     return std::nullopt;
   watch_pattern x{std::string(text.substr(0, first)),
                   std::string(text.substr(first + 2, second - first - 2)),
-                  std::string(text.substr(second + 2))};
-  if (is_blank(x.namespace_id) || is_blank(x.group) || is_blank(x.service))
+                  std::string(text.substr(second + 2)), kind};
+  if (is_blank(x.namespace_id) || is_blank(x.group) || is_blank(x.name))
     return std::nullopt;
+  x.tenant = x.namespace_id;
+  if (kind == watch_kind::configs)
+    x.namespace_id = normal_namespace(x.tenant);
   return x;
-}
-
-std::string watched_key(const service_key_view& key) {
-  return std::string(key.namespace_id).append("@@").append(key.grouped_name());
 }
 
 } // namespace nacre

@@ -46,13 +46,13 @@ struct service_list_request : named_request {
   std::int32_t page_size = 0;
 };
 
-/// NamingFuzzyWatchRequest.
+/// NamingFuzzyWatchRequest, ConfigFuzzyWatchRequest.
 struct fuzzy_watch_request {
-  /// `namespace>>group>>service` with `*` in group and service.
+  /// `namespace>>group>>name` with `*` in group and name.
   std::string pattern;
   std::string watch_type;
   bool initializing = false;
-  /// Services that the client knows already, as `namespace@@group@@service`.
+  /// The keys that the client knows already, see `watch_pattern::text_of`.
   std::vector<std::string> received_keys;
 };
 
@@ -63,7 +63,7 @@ struct setup_request {
   metadata_map labels;
   /// Whether the client negotiates abilities, that is, whether it sent a table of them.
   bool has_abilities = false;
-  /// Whether it can watch services by pattern.
+  /// Whether it can watch by pattern.
   bool watches_fuzzily = false;
 };
 

@@ -12,8 +12,6 @@ std::string without_braces(const json_writer& out) {
   return std::string(text.substr(1, text.size() - 2));
 }
 
-std::string_view change_name(bool added) { return added ? "ADD_SERVICE" : "DELETE_SERVICE"; }
-
 } // namespace
 
 std::string failure_body(int result_code, int error_code, std::string_view message,
@@ -81,34 +79,6 @@ message_body service_info_field(const service_info& x) {
     .append(x.reaches_protection ? "true" : "false")
     .append(",\"valid\":true}");
   return json;
-}
-
-std::string watch_batch_fields(const watch_batch& x) {
-  json_writer out;
-  out.begin_object()
-    .field("syncType", x.sync_type)
-    .field("groupKeyPattern", x.pattern)
-    .field("totalBatch", x.total)
-    .field("currentBatch", x.current)
-    .key("contexts")
-    .begin_array();
-  for (auto& change : x.changes)
-    out.begin_object()
-      .field("serviceKey", change.service_key)
-      .field("changedType", change_name(change.added))
-      .end_object();
-  out.end_array().end_object();
-  return without_braces(out);
-}
-
-std::string watch_change_fields(std::string_view service_key, bool added) {
-  json_writer out;
-  out.begin_object()
-    .field("syncType", "FUZZY_WATCH_RESOURCE_CHANGED")
-    .field("serviceKey", service_key)
-    .field("changedType", change_name(added))
-    .end_object();
-  return without_braces(out);
 }
 
 } // namespace nacre

@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "protocol/model/service_key.hpp"
 #include "protocol/nacos/message_body.hpp"
@@ -38,20 +37,5 @@ struct service_info {
 };
 /// Returns `"serviceInfo":{…}`. Shares a long `hosts` instead of copying it.
 message_body service_info_field(const service_info& x);
-
-/// A message that synchronises a fuzzy watch. The functions return its JSON fields without braces.
-struct watch_batch {
-  std::string_view sync_type;
-  std::string_view pattern;
-  struct change {
-    std::string service_key;
-    bool added = true;
-  };
-  std::vector<change> changes;
-  std::size_t total = 0;
-  std::size_t current = 0;
-};
-std::string watch_batch_fields(const watch_batch& x);
-std::string watch_change_fields(std::string_view service_key, bool added);
 
 } // namespace nacre

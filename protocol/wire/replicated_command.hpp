@@ -194,6 +194,9 @@ using command = std::variant<put_overrides, expire_overrides, create_service, up
 
 /// Release 0.1.0 understands the commands that have no `needs`.
 inline needed_level needs_of(const command& x) {
+  if (auto* config = std::get_if<change_config>(&x))
+    if (auto refusal = configs::refusal_before_level_8(config->what); !refusal.empty())
+      return {8, refusal};
   return std::visit(
     []<class Command>(const Command&) {
       if constexpr (requires { Command::needs; })

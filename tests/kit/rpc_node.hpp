@@ -23,14 +23,16 @@ public:
 
   using headers = std::map<std::string, std::string>;
 
-  explicit rpc_node(options opts = warm()) : node_fixture(1, std::move(opts)) {
+  /// @param info what the client has reported besides its address
+  explicit rpc_node(options opts = warm(), connection_info info = {})
+    : node_fixture(1, std::move(opts)) {
     env_.api = {context, [] { return true; }, "10.1.1.1"};
     env_.system = &sys;
     add_core_handlers(handlers);
     add_naming_handlers(handlers);
     add_config_handlers(handlers);
+    add_watch_handlers(handlers);
     add_ai_handlers(handlers);
-    connection_info info;
     info.id = "1";
     info.client_ip = info.remote_ip = client_ip;
     client = std::make_shared<connection>(std::move(info), link, now());
@@ -62,6 +64,9 @@ public:
 
   /// The body of the last request to the client, or empty.
   const std::string& last_push() const { return link->last; }
+
+  /// Forgets the last request to the client. @returns its body
+  std::string take_push() { return std::exchange(link->last, {}); }
 
   static constexpr const char* client_ip = "10.0.0.1";
 

@@ -412,6 +412,37 @@ TEST_CASE("nodes that can't be compared are named, and then the nodes don't coun
   CHECK(cluster.get(0, differing_path).text == missing("older release"));
 }
 
+TEST_CASE("newer features of configurations are refused until all members have them") {
+  cluster_api cluster;
+  cluster.net->old_nodes = {{cluster.address(2), 7}};
+  cluster.run_all();
+  const std::string config = "/nacos/v3/admin/cs/config";
+  const std::string key = "?dataId=a&groupName=G";
+  const std::pair<http_method, std::string> newer[] = {
+    {http_method::post, config + key + "&content=2&message=why"},
+    {http_method::post, config + "/gray" + key + "&content=3&grayName=n&grayRuleExp=a%3D1"},
+    {http_method::put, config + "/metadata" + key + "&desc=d"}};
+  auto metrics = [&] {
+    return cluster.get(0, "/nacos/v1/cs/metrics/cluster" + key + "&ip=1.1.1.1");
+  };
+  CHECK(cluster.ask(0, http_method::post, config + key + "&content=1&message=").status == 200);
+  for (auto& x : newer) {
+    auto refused = cluster.ask(0, x.first, x.second);
+    CHECK(refused.status == 503);
+    CHECK(refused.has("update all nodes first"));
+  }
+  CHECK(metrics().has(cluster.address(2) + R"(":"{\"error\":\"older release\"}")"));
+  cluster.crash(2);
+  cluster.net->old_nodes.clear();
+  cluster.start(2);
+  cluster.run(10s);
+  for (auto& x : newer)
+    CHECK(cluster.ask(0, x.first, x.second).status == 200);
+  cluster.run(1s);
+  CHECK(cluster.get(2, config + key).has(R"("desc":"d")"));
+  CHECK(cluster.get(2, config + "/gray" + key + "&grayName=n").status == 200);
+}
+
 // --- what all nodes agree on ---
 
 namespace {

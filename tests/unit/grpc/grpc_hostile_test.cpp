@@ -78,6 +78,7 @@ const std::vector<std::string> handled{
   "ConfigBatchListenRequest", "ConfigPublishRequest",    "ConfigRemoveRequest",
   "QueryMcpServerRequest",    "ReleaseMcpServerRequest", "McpServerEndpointRequest",
   "QueryAgentCardRequest",    "ReleaseAgentCardRequest", "AgentEndpointRequest",
+  "ConfigFuzzyWatchRequest",
 };
 
 /// A node with a client whose instance in `mine` must survive the test.

@@ -6,6 +6,8 @@
 #include <set>
 #include <sstream>
 
+#include "actors/base/joined_tickets.hpp"
+#include "actors/configs/client_metrics.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "tests/kit/access.hpp"
 #include "tests/kit/sdk_client.hpp"
@@ -92,6 +94,10 @@ public:
 private:
   void send(const json_value& x) {
     auto body = text_of(x["body"]);
+    if (type_.starts_with("ConfigFuzzyWatch") || type_ == "ClientConfigMetricResponse")
+      use_own_request_id(x, body);
+    if (type_ == "ClientConfigMetricResponse")
+      return answer_with_metrics(x, body);
     if (type_ == "ConnectionSetupRequest" || type_.ends_with("Response"))
       return client_.write(type_, body);
     if (auto seconds = x["wait"].number())
@@ -106,7 +112,32 @@ private:
     answer_ = client_.call(message);
   }
 
+  /// The node must recognise these responses, because it waits for them.
+  void use_own_request_id(const json_value& x, std::string& body) const {
+    if (auto recorded = x["body"]["requestId"].string()) {
+      auto field = "\"requestId\":\"" + std::string(*recorded);
+      body.replace(body.find(field), field.size(), "\"requestId\":\"" + request_id_);
+    }
+  }
+
+  /// An operator has caused the recorded request.
+  void ask_for_metrics() {
+    auto result = std::make_shared<std::promise<std::string>>();
+    metrics_ = result->get_future();
+    collect_client_metrics(*node_.context,
+                           node_.context->connections.table.all().at(0)->info.client_ip,
+                           {"public", "G", "x-a"},
+                           ticket_for([result](const outcome& x) { result->set_value(x.text); }));
+  }
+
+  void answer_with_metrics(const json_value& x, const std::string& body) {
+    client_.write(type_, body);
+    CHECK(metrics_.get() == text_of(x["body"]["metrics"]));
+  }
+
   bool receive(const json_value& x, bool unary, milliseconds patience) {
+    if (type_ == "ClientConfigMetricRequest")
+      ask_for_metrics();
     auto message = unary ? std::optional(answer_) : client_.next(patience);
     if (!message)
       return false;
@@ -114,6 +145,8 @@ private:
     CHECK(message->type == type_);
     json_document actual(message->body);
     compare(x["body"], actual.root(), type_);
+    if (!unary)
+      request_id_ = actual.root()["requestId"].string().value_or("");
     return true;
   }
 
@@ -142,6 +175,9 @@ private:
   std::size_t at_ = 0;
   std::string type_;
   remote_message answer_;
+  /// Of the node's last request.
+  std::string request_id_;
+  std::future<std::string> metrics_;
 };
 
 /// The sessions of a recording ran at the same time. The last one goes first. Whenever it waits for
@@ -231,7 +267,7 @@ TEST_CASE("responses equal those in recorded gRPC sessions about configurations"
     live_node node;
     play_in_turns(node, recording);
   });
-  CHECK(files == 10);
+  CHECK(files == 12);
 }
 
 TEST_CASE("with authentication, responses equal those in recorded gRPC sessions of Nacos") {

@@ -508,7 +508,7 @@ TEST_CASE("a fuzzy watch reports existing, new and removed services") {
   node.settle();
   pending_write write;
   caf::anon_send(b.connection->actor.get(),
-                 watch_services{"public>>DEFAULT_GROUP>>s*", true, {}, write.ticket()});
+                 start_watch{"public>>DEFAULT_GROUP>>s*", true, {}, write.ticket()});
   node.settle();
   CHECK(write.code() == ec::none);
   for (int i = 0; i < 5; ++i) {
@@ -538,7 +538,7 @@ TEST_CASE("a fuzzy watch reports existing, new and removed services") {
 TEST_CASE("a fuzzy watch with too many keys is refused and leaves nothing behind") {
   connection_fixture node;
   auto b = node.connect("2_b_2");
-  watch_services msg{"public>>DEFAULT_GROUP>>s*", true, {}, nullptr};
+  start_watch msg{"public>>DEFAULT_GROUP>>s*", true, {}, nullptr};
   for (int i = 0; i < 300'000; ++i)
     msg.received_keys.push_back("public@@DEFAULT_GROUP@@x" + std::to_string(i));
   pending_write write;
@@ -564,7 +564,7 @@ TEST_CASE("patterns of fuzzy watches have a maximum length, each and in total") 
   auto watch = [&](std::string pattern, std::vector<std::string> keys) {
     pending_write write;
     caf::anon_send(b.connection->actor.get(),
-                   watch_services{std::move(pattern), false, std::move(keys), write.ticket()});
+                   start_watch{std::move(pattern), false, std::move(keys), write.ticket()});
     node.settle();
     return write.code();
   };
@@ -596,12 +596,12 @@ TEST_CASE("a client with too many unread notices is disconnected") {
   auto a = node.connect("1_a_1");
   auto b = node.connect("2_b_2");
   caf::anon_send(b.connection->actor.get(),
-                 watch_services{"public>>DEFAULT_GROUP>>s*", false, {}, nullptr});
+                 start_watch{"public>>DEFAULT_GROUP>>s*", false, {}, nullptr});
   std::vector<std::string> many(1'500);
   for (std::size_t i = 0; i < many.size(); ++i)
     many[i] = std::to_string(i) + std::string(2'000, 'k');
   caf::anon_send(b.connection->actor.get(),
-                 watch_services{"public>>g>>s", false, std::move(many), nullptr});
+                 start_watch{"public>>g>>s", false, std::move(many), nullptr});
   node.settle();
   CHECK(b.link->closed.empty());
   // The limit in bytes is reached before the limit of their number.
@@ -618,7 +618,7 @@ TEST_CASE("a fuzzy watch reports a limited number of services, and others when s
   auto b = node.connect("2_b_2");
   pending_write write;
   caf::anon_send(b.connection->actor.get(),
-                 watch_services{"public>>DEFAULT_GROUP>>s*", true, {}, write.ticket()});
+                 start_watch{"public>>DEFAULT_GROUP>>s*", true, {}, write.ticket()});
   std::vector<decltype(node.connect(""))> publishers;
   for (int i = 0; i < 502; ++i) {
     publishers.push_back(node.connect(std::to_string(i) + "_p_1"));
