@@ -87,6 +87,28 @@ test("a change is published to clients with a tag", async page => {
   await changes(page, read, publish, ["tag_canary"]);
 });
 
+test("the history shows the message of a publish", async page => {
+  await publish("explained.txt", "old");
+  await open(page, "configurations/explained.txt?ns=staging", ".cm-content");
+  await write(page, "new");
+  await change(page, "Publish…", "Publish", { "Message for the history": "a good reason" });
+  await open(page, "configurations/explained.txt?ns=staging&tab=history", "table");
+  await page.getByRole("table").getByText("a good reason").waitFor();
+});
+
+test("a gray version for labels is shown, removed and restored with its rule", async page => {
+  const key = { ...keyOf("labelled.txt", "staging"), grayName: "canary" };
+  const version = { ...key, content: "gray", grayRuleExp: "zone=a && app=web", grayPriority: 3 };
+  await publish(key.dataId, "formal");
+  await ask("v3/console/cs/config/gray", version, { method: "POST", node: 0 });
+  const rule = async () => (await ask("v3/console/cs/config/gray", key))?.data.grayRule;
+  await becomes(async () => !!(await rule()), true);
+  await open(page, "configurations/labelled.txt?ns=staging&tab=gray", "table");
+  await page.getByText("zone=a && app=web (canary, priority 3)").first().waitFor();
+  await button(page, "Publish to all…").waitFor(); // its content has been read
+  await changes(page, rule, () => change(page, "Remove…", "Remove"), undefined);
+});
+
 test("a draft is kept while somebody else publishes", async page => {
   await publish("draft.txt", "first");
   await open(page, "configurations/draft.txt?ns=staging", ".cm-content >> text=first");

@@ -88,6 +88,7 @@ export function AudienceFields({
 }) {
   const replaced = state?.grayVersions.find(x => x.name === grayNameOf(value));
   const beta = state?.grayVersions.find(x => x.name === "beta");
+  const tagged = state?.grayVersions.find(x => x.name.startsWith("tag_"));
   const first = beta?.clients ?? state?.clients[0]?.ip ?? "";
   const count = state?.clients.length;
   return (
@@ -105,7 +106,7 @@ export function AudienceFields({
             kind === "all"
               ? { kind }
               : kind === "tag"
-                ? { kind, tag: tagOf(state?.grayVersions.find(x => x.name !== "beta")?.name ?? "") }
+                ? { kind, tag: tagOf(tagged?.name ?? "") }
                 : { kind, clients: first },
           )
         }

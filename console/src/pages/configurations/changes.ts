@@ -20,19 +20,31 @@ export const grayNameOf = (x: Audience): string =>
 
 export const tagOf = (grayName: string): string => grayName.replace(/^tag_/, "");
 
-export const audienceOf = (x: Pick<GrayVersion, "name" | "clients">): Audience =>
-  x.name === "beta"
-    ? { kind: "addresses", clients: x.clients }
-    : { kind: "tag", tag: tagOf(x.name) };
+/** The clients of a gray version with a rule. The console only restores such versions. */
+interface Labelled {
+  kind: "labels";
+  name: string;
+  rule: string;
+  priority: number;
+}
+
+export const audienceOf = (x: GrayVersion): Audience | Labelled =>
+  x.rule
+    ? { kind: "labels", name: x.name, rule: x.rule, priority: x.priority ?? 0 }
+    : x.name === "beta"
+      ? { kind: "addresses", clients: x.clients }
+      : { kind: "tag", tag: tagOf(x.name) };
 
 export interface Publication {
   key: ConfigKey;
   content: string;
   details: Details;
   encryptedDataKey?: string;
-  audience: Audience;
+  audience: Audience | Labelled;
   /** The md5 of the version that the user has seen. Empty if there was none. */
   replaces: string;
+  /** For the history. */
+  message?: string;
 }
 
 export const changedByOthers = (dataId: string): Error =>
@@ -48,9 +60,16 @@ export async function publish(x: Publication): Promise<void> {
     content: x.content,
     ...(x.encryptedDataKey && { encryptedDataKey: x.encryptedDataKey }),
     ...(x.audience.kind === "tag" && { tag: x.audience.tag }),
+    ...(x.audience.kind === "labels" && {
+      grayName: x.audience.name,
+      grayRuleExp: x.audience.rule,
+      grayPriority: x.audience.priority,
+    }),
+    ...(x.message && { message: x.message }),
   };
+  const path = x.audience.kind === "labels" ? "v3/console/cs/config/gray" : "v3/console/cs/config";
   try {
-    await change("POST", "v3/console/cs/config", form, {
+    await change("POST", path, form, {
       casMd5: x.replaces || "0", // no version has this md5
       ...(x.audience.kind === "addresses" && { betaIps: x.audience.clients }),
     });
@@ -64,10 +83,8 @@ export async function removeConfig(key: ConfigKey): Promise<void> {
   await change("DELETE", "v3/console/cs/config", fieldsOf(key));
 }
 
-export async function removeGray(key: ConfigKey, name: string): Promise<void> {
-  // Without a tag, the second call would remove the whole configuration.
-  if (name === "beta") await change("DELETE", "v3/console/cs/config/beta", fieldsOf(key));
-  else if (name) await change("DELETE", "v3/console/cs/config", { ...fieldsOf(key), tag: name });
+export async function removeGray(key: ConfigKey, grayName: string): Promise<void> {
+  await change("DELETE", "v3/console/cs/config/gray", { ...fieldsOf(key), grayName });
 }
 
 /**
@@ -96,7 +113,7 @@ export async function wayBack(
 
 /** A gray version with its content, as it was before a change. */
 export interface OldGray {
-  audience: Audience;
+  audience: Audience | Labelled;
   content: GrayContent;
   details: Details;
 }

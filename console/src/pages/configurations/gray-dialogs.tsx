@@ -30,7 +30,7 @@ const oldGrayOf = (x: GrayProps): OldGray | undefined =>
 /** The same text for other clients. Only the addresses can change: a tag is the name of a version. */
 export function WidenDialog(props: GrayProps) {
   const { configKey: key, gray, content, state } = props;
-  const [audience, choose] = useState<Audience>(audienceOf(gray));
+  const [audience, choose] = useState<Audience>({ kind: "addresses", clients: gray.clients });
   const name = gray.name;
   const act = async () => {
     if (audience.kind !== "addresses") return;

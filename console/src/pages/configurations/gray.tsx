@@ -19,11 +19,13 @@ import { readGray, type GrayContent } from "./versions";
 
 /** For whom it is, in words. */
 export const audienceText = (x: GrayVersion): string =>
-  x.name === "beta"
-    ? x.clients.replaceAll(",", ", ")
-    : sentence("clients with the tag {0}", tagOf(x.name));
+  x.rule
+    ? sentence("clients with the labels {0} ({1}, priority {2})", x.rule, x.name, x.priority ?? 0)
+    : x.name === "beta"
+      ? x.clients.replaceAll(",", ", ")
+      : sentence("clients with the tag {0}", tagOf(x.name));
 
-/** The contents by name and md5. Undefined: not read yet; null: the history has lost it. */
+/** The contents by name and md5. Undefined: not read yet; null: it can't be read. */
 function useContents(key: ConfigKey, versions: GrayVersion[]) {
   const [contents, set] = useState<Record<string, GrayContent | null>>({});
   const wanted = versions.map(x => `${x.name} ${x.md5}`);
@@ -101,8 +103,7 @@ function GrayTable(props: Omit<GrayProps, "gray" | "content">) {
   const shared = { old: version?.content ?? "", type: version?.type ?? "text" };
   const details = (x: GrayVersion) => {
     const content = contentOf(x);
-    if (!content)
-      return <p class="soft">{content === null && t("The history no longer has its content.")}</p>;
+    if (!content) return <p class="soft">{content === null && t("Its content can't be read.")}</p>;
     return (
       <Comparison
         {...shared}
@@ -146,7 +147,7 @@ export interface GrayProps {
   version: Version | undefined;
   canChange: boolean;
   gray: GrayVersion;
-  /** Null if it is lost, and undefined while it is being read. */
+  /** Null if it can't be read, and undefined while it is being read. */
   content: GrayContent | null | undefined;
   state: Everywhere;
 }

@@ -35,7 +35,11 @@ const operationWord = (x: HistoryRow): string =>
   ({ I: t("created"), U: t("changed"), D: t("removed") })[operationOf(x)];
 
 const grayTag = (name: string): string =>
-  name === "beta" ? t("only for some addresses") : sentence("only for the tag {0}", tagOf(name));
+  name === "beta"
+    ? t("only for some addresses")
+    : name.startsWith("tag_")
+      ? sentence("only for the tag {0}", tagOf(name))
+      : sentence("only for some labels ({0})", name);
 
 interface Props {
   configKey: ConfigKey;
@@ -85,6 +89,11 @@ export function HistoryPart(props: Props) {
                   {operationWord(x)} {x.grayName && <Tag kind="person">{grayTag(x.grayName)}</Tag>}
                 </>
               ),
+            },
+            rows.some(x => x.message) && {
+              title: t("Message"),
+              phone: "whole",
+              cell: x => x.message,
             },
             {
               title: t("User"),

@@ -22,12 +22,6 @@ export interface Version {
   modifyTime: number;
 }
 
-/** `v3/console/cs/config/beta` */
-export interface BetaVersion extends Version {
-  /** The addresses of its clients. */
-  grayRule: string;
-}
-
 /** What a version has besides its content. */
 export interface Details {
   type: string;
@@ -93,9 +87,12 @@ export interface Listener {
 }
 
 export interface GrayVersion {
-  /** `beta`, or `tag_` and the tag of its clients. */
+  /** `beta`, `tag_` and the tag of its clients, or any other name if it has a rule. */
   name: string;
   clients: string;
+  /** The labels of its clients, such as `zone=a,b && app=web`. */
+  rule?: string;
+  priority?: number;
   md5: string;
   bytes: number;
   modifiedAt: number;
@@ -116,6 +113,8 @@ export interface HistoryRow {
   opType: string;
   /** Empty for changes of the version for all clients. */
   grayName: string;
+  /** Why the author has published it. */
+  message: string | null;
   srcUser: string | null;
   srcIp: string;
   createTime: number;

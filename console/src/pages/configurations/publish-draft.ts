@@ -23,11 +23,13 @@ export interface DraftToPublish {
   /** The version that the user has seen, if there is one. */
   version: Version | undefined;
   draft: Draft;
+  /** For the history. */
+  message?: string;
 }
 
 /** Publishes a draft for some clients. Returns the way back. */
 async function publishGray(
-  { configKey: key, draft }: DraftToPublish,
+  { configKey: key, draft, message }: DraftToPublish,
   audience: Audience,
   state: Everywhere,
 ) {
@@ -48,17 +50,19 @@ async function publishGray(
         ? { ...audience, clients: normalList(audience.clients) }
         : audience,
     replaces: replaced?.md5 ?? "",
+    message,
   });
   return () => grayWayBack(key, name, old);
 }
 
-async function publishToAll({ configKey: key, draft, version }: DraftToPublish) {
+async function publishToAll({ configKey: key, draft, version, message }: DraftToPublish) {
   await publish({
     key,
     content: draft.text,
     details: draft.details,
     audience: { kind: "all" },
     replaces: version?.md5 ?? "",
+    message,
   });
   return () => wayBack(key, version);
 }

@@ -43,6 +43,8 @@ export function PublishDialog(props: DraftToPublish) {
   const { configKey: key, version, draft } = props;
   const { kit } = useKit();
   const [audience, choose] = useState<Audience>({ kind: "all" });
+  const [typed, type] = useState("");
+  const message = typed.trim();
   const state = everywhere(useRead<AllNodes<ConfigState>>("nacre/admin/configs", stateFields(key)));
   const mistake = useMemo(
     () => kit?.findMistakes(draft.text, draft.details.type).find(x => !x.isWarning),
@@ -56,7 +58,7 @@ export function PublishDialog(props: DraftToPublish) {
       confirm={t("Publish")}
       isWide
       isReady={!!kit && !mistake && isComplete(audience) && (!isGray || !!state)}
-      act={() => publishDraft(props, audience, state)}
+      act={() => publishDraft({ ...props, message }, audience, state)}
     >
       {mistake && (
         <p role="alert">
@@ -82,9 +84,19 @@ export function PublishDialog(props: DraftToPublish) {
           {sentence("{0} will still see a gray version.", plural(keeping, "client"))}
         </p>
       )}
+      <label class="wide">
+        {t("Message for the history (optional)")}
+        <input
+          class="field"
+          autocomplete="off"
+          maxLength={1024}
+          value={typed}
+          onInput={e => type(e.currentTarget.value)}
+        />
+      </label>
       {!isGray && (
         <Command
-          text={`nacre configs publish ${quoted(key.dataId)} FILE${optionsFor(key.namespace, key.group)}`}
+          text={`nacre configs publish ${quoted(key.dataId)} FILE${optionsFor(key.namespace, key.group)}${message && ` --message ${quoted(message)}`}`}
         />
       )}
     </Ask>

@@ -3,7 +3,6 @@ import { get, getValue, Refusal } from "../../api/node";
 import {
   fieldsOf,
   fullName,
-  type BetaVersion,
   type ConfigKey,
   type ConfigState,
   type GrayVersion,
@@ -53,9 +52,9 @@ export type Operation = "I" | "U" | "D";
 
 export const operationOf = (x: HistoryRow): Operation => x.opType.trim() as Operation;
 
-/** The last change of a version, unless it has removed it. */
-async function readLastDiff(key: ConfigKey, grayName: string): Promise<HistoryDiff | undefined> {
-  const last = (await readHistory(key, 500)).find(x => x.grayName === grayName);
+/** The last change of the version for all clients, unless it has removed it. */
+async function readLastDiff(key: ConfigKey): Promise<HistoryDiff | undefined> {
+  const last = (await readHistory(key, 500)).find(x => !x.grayName);
   return last && operationOf(last) !== "D" ? await readDiff(key, last.id) : undefined;
 }
 
@@ -64,23 +63,15 @@ export interface GrayContent {
   encryptedDataKey: string;
 }
 
-/**
- * The content of a gray version. The node has a call for `beta`; the others are only in the history,
- * which may have lost them.
- */
-export async function readGray(key: ConfigKey, name: string): Promise<GrayContent | undefined> {
-  if (name === "beta") {
-    const path = "v3/console/cs/config/beta";
-    const found = await orNothing(getValue<BetaVersion>(path, fieldsOf(key)));
-    return found && { content: found.content, encryptedDataKey: found.encryptedDataKey };
-  }
-  const diff = await readLastDiff(key, name);
-  return diff && { content: diff.updatedContent, encryptedDataKey: diff.updatedEncryptedDataKey };
+export async function readGray(key: ConfigKey, grayName: string): Promise<GrayContent | undefined> {
+  const path = "v3/console/cs/config/gray";
+  const found = await orNothing(getValue<Version>(path, { ...fieldsOf(key), grayName }));
+  return found && { content: found.content, encryptedDataKey: found.encryptedDataKey };
 }
 
 /** Details that the console's calls don't show. A publish without them would remove them. */
 export async function readHiddenDetails(key: ConfigKey): Promise<Record<string, string>> {
-  const diff = await readLastDiff(key, "");
+  const diff = await readLastDiff(key);
   if (!diff?.updateExtInfo) return {};
   const more = JSON.parse(diff.updateExtInfo) as Record<string, string | undefined>;
   const found = { use: more.c_use, effect: more.effect, schema: more.c_schema };
