@@ -194,6 +194,11 @@ add_test(NAME ai COMMAND Python3::Interpreter ${here}/clients/sdks/ai_test.py --
                          --build ${CMAKE_SOURCE_DIR}/build/interop)
 set_tests_properties(ai PROPERTIES LABELS "interop;full" TIMEOUT 900 RUN_SERIAL ON SKIP_RETURN_CODE 77)
 
+# Java clients use fuzzy watches, labels and metrics of configurations. Skipped and installed like the others.
+add_test(NAME java_configs COMMAND Python3::Interpreter ${here}/clients/sdks/configs_test.py --nacre
+                                   $<TARGET_FILE:nacre> --build ${CMAKE_SOURCE_DIR}/build/interop)
+set_tests_properties(java_configs PROPERTIES LABELS "interop;full" TIMEOUT 900 RUN_SERIAL ON SKIP_RETURN_CODE 77)
+
 # A bridge to Nacos during outages.
 add_test(NAME bridge_outages COMMAND Python3::Interpreter ${here}/system/bridge/outages_test.py --nacre
                                      $<TARGET_FILE:nacre>)

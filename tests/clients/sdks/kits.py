@@ -99,7 +99,7 @@ class Java(Kit):
     hears_of_empty_lists = True
 
     def install_commands(self):
-        pom = str(HERE / "java/pom.xml")
+        pom = str(self.inputs[0])
         settings = [f"-Dnacos.client.version={self.version}", f"-Dinterop.build={self.folder}"]
         goals = ["compiler:compile", "dependency:copy-dependencies"]
         yield ["mvn", "-B", "-q", "-f", pom, *settings, *goals]
