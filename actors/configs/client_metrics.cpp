@@ -48,7 +48,8 @@ std::string client_metrics::json() const {
 void collect_client_metrics(const node_context& node, std::string_view ip, const config_key& key,
                             ticket_ptr answer) {
   auto clients = node.connections.table.all();
-  std::erase_if(clients, [&](auto& x) { return x->info.client_ip != ip || !reports_metrics(x->info); });
+  std::erase_if(clients,
+                [&](auto& x) { return x->info.client_ip != ip || !reports_metrics(x->info); });
   std::vector<std::string> ids;
   ids.reserve(clients.size());
   for (auto& x : clients)

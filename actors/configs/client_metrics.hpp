@@ -17,7 +17,8 @@ public:
   /// Adds the members of a JSON object. An id that is known already keeps its report.
   void add(const json_value& reports);
 
-  /// Names a connection or a node whose reports are missing, so that the list doesn't look complete.
+  /// Names a connection or a node whose reports are missing, so that the list doesn't look
+  /// complete.
   void add_missing(const std::string& source, std::string_view why);
 
   std::string json() const;

@@ -316,6 +316,31 @@ config_key protected_v1(const http_call& c) {
   return named_config(c);
 }
 
+std::vector<api_call> gray_version_calls() {
+  using enum http_method;
+  using enum api_style;
+  constexpr auto one = uncached(named_config);
+  constexpr auto read_gray = uncached(named_config, always);
+  constexpr auto beta = "Shows the beta version of a configuration";
+  constexpr auto stop_beta = "Deletes the beta version of a configuration";
+  constexpr auto gray = "Shows the gray version `grayName` of a configuration";
+  constexpr auto start_gray = "Publishes a gray version for clients with certain labels";
+  constexpr auto stop_gray = "Deletes the gray version `grayName` of a configuration";
+  return {
+    {get, "/v3/admin/cs/config/beta", show_beta, result, needs_config, beta, read_gray},
+    {get, "/v3/console/cs/config/beta", show_beta, result, needs_config, beta, read_gray},
+    {del, "/v3/admin/cs/config/beta", remove_beta, result, needs_config, stop_beta, one},
+    {del, "/v3/console/cs/config/beta", remove_beta, result, needs_config, stop_beta, one},
+
+    {get, "/v3/admin/cs/config/gray", show_gray, result, needs_config, gray, read_gray},
+    {get, "/v3/console/cs/config/gray", show_gray, result, needs_config, gray, read_gray},
+    {post, "/v3/admin/cs/config/gray", publish_gray, result, needs_config, start_gray, one},
+    {post, "/v3/console/cs/config/gray", publish_gray, result, needs_config, start_gray, one},
+    {del, "/v3/admin/cs/config/gray", remove_gray, result, needs_config, stop_gray, one},
+    {del, "/v3/console/cs/config/gray", remove_gray, result, needs_config, stop_gray, one},
+  };
+}
+
 } // namespace
 
 std::vector<api_call> config_calls() {
@@ -323,7 +348,6 @@ std::vector<api_call> config_calls() {
   using enum api_style;
   constexpr auto one = uncached(named_config);
   constexpr auto read_one = uncached(named_config, needs_disk);
-  constexpr auto read_gray = uncached(named_config, always);
   constexpr auto all = uncached(all_in_namespace);
   constexpr auto read_all = uncached(all_in_namespace, always);
   constexpr call_details cached{.config = named_config};
@@ -335,12 +359,7 @@ std::vector<api_call> config_calls() {
   constexpr auto publish = "Publishes a configuration";
   constexpr auto remove = "Deletes a configuration";
   constexpr auto remove_ids = "Deletes several configurations";
-  constexpr auto beta = "Shows the beta version of a configuration";
-  constexpr auto stop_beta = "Deletes the beta version of a configuration";
-  constexpr auto gray = "Shows the gray version `grayName` of a configuration";
-  constexpr auto start_gray = "Publishes a gray version for clients with certain labels";
-  constexpr auto stop_gray = "Deletes the gray version `grayName` of a configuration";
-  return {
+  std::vector<api_call> calls{
     {get, "/v1/cs/configs", get_v1, v1, needs_config,
      "Returns the version of a configuration that the client sees. `search`, `export`, `beta` and "
      "`show` select other calls",
@@ -377,19 +396,10 @@ std::vector<api_call> config_calls() {
     {del, "/v3/admin/cs/config/batch", remove_by_ids, result, needs_config, remove_ids, all},
     {del, "/v3/console/cs/config/batchDelete", remove_by_ids, result, needs_config, remove_ids,
      all},
-
-    {get, "/v3/admin/cs/config/beta", show_beta, result, needs_config, beta, read_gray},
-    {get, "/v3/console/cs/config/beta", show_beta, result, needs_config, beta, read_gray},
-    {del, "/v3/admin/cs/config/beta", remove_beta, result, needs_config, stop_beta, one},
-    {del, "/v3/console/cs/config/beta", remove_beta, result, needs_config, stop_beta, one},
-
-    {get, "/v3/admin/cs/config/gray", show_gray, result, needs_config, gray, read_gray},
-    {get, "/v3/console/cs/config/gray", show_gray, result, needs_config, gray, read_gray},
-    {post, "/v3/admin/cs/config/gray", publish_gray, result, needs_config, start_gray, one},
-    {post, "/v3/console/cs/config/gray", publish_gray, result, needs_config, start_gray, one},
-    {del, "/v3/admin/cs/config/gray", remove_gray, result, needs_config, stop_gray, one},
-    {del, "/v3/console/cs/config/gray", remove_gray, result, needs_config, stop_gray, one},
   };
+  auto grays = gray_version_calls();
+  calls.insert(calls.end(), grays.begin(), grays.end());
+  return calls;
 }
 
 } // namespace nacre

@@ -30,8 +30,7 @@ bool any_rule_part(std::string_view text, std::string_view separator, Predicate 
 
 /// A name or a value of a label. It has no characters that look like an operator, such as `!=`.
 bool is_rule_word(std::string_view x) {
-  return !x.empty() && x.size() <= rule_word_bytes_max
-         && x.find_first_of("=,&|!<>()*\"'") == x.npos
+  return !x.empty() && x.size() <= rule_word_bytes_max && x.find_first_of("=,&|!<>()*\"'") == x.npos
          && std::none_of(x.begin(), x.end(), [](unsigned char c) { return c <= ' '; });
 }
 

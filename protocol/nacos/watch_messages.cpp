@@ -33,9 +33,9 @@ watch_message batch_message(const watch_id& watch, std::string_view sync_type,
                             std::span<const watch_change> changes, std::size_t current,
                             std::size_t total) {
   auto& words = words_of(watch.kind);
-  auto fields = json_field("syncType", sync_type) + ','
-                + json_field("groupKeyPattern", watch.pattern) + ",\"totalBatch\":"
-                + std::to_string(total) + ",\"currentBatch\":" + std::to_string(current);
+  auto fields =
+    json_field("syncType", sync_type) + ',' + json_field("groupKeyPattern", watch.pattern)
+    + ",\"totalBatch\":" + std::to_string(total) + ",\"currentBatch\":" + std::to_string(current);
   if (!changes.empty() || watch.kind == watch_kind::services) {
     json_writer out;
     out.begin_array();
@@ -76,8 +76,9 @@ std::vector<watch_message> sync_messages(const watch_id& watch, bool initializin
   auto sync_type = initializing ? "FUZZY_WATCH_INIT_NOTIFY" : "FUZZY_WATCH_DIFF_SYNC_NOTIFY";
   std::vector<watch_message> all;
   for (std::size_t i = 0; i < total; ++i)
-    all.push_back(batch_message(
-      watch, sync_type, {changes.data() + i * size, std::min(size, count - i * size)}, i + 1, total));
+    all.push_back(batch_message(watch, sync_type,
+                                {changes.data() + i * size, std::min(size, count - i * size)},
+                                i + 1, total));
   if (initializing)
     all.push_back(batch_message(watch, "FINISH_FUZZY_WATCH_INIT_NOTIFY", {}, 0, 0));
   for (; single != changes.end(); ++single)

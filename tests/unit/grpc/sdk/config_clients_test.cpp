@@ -120,7 +120,8 @@ TEST_CASE("a fuzzy watch reports configurations in batches, and then new and rem
   CHECK(node.read_notices() == 0);
 }
 
-TEST_CASE("each form of a pattern finds its configurations, with the client's name of the namespace") {
+TEST_CASE(
+  "each form of a pattern finds its configurations, with the client's name of the namespace") {
   config_client node;
   for (auto* space : {"a", "public", "z"})
     for (auto* group : {"F", "G", "GG", "H"})
@@ -184,7 +185,8 @@ TEST_CASE("fuzzy watches of configurations have the limits and errors of Nacos")
 
 TEST_CASE("a fuzzy watch of configurations needs a permission for all that it could show") {
   config_client node(with_access(warm()));
-  const users allowed{{"ann", {{"public:G:config/app*", "r"}, {"null:*:*", "r"}, {"*:*:naming/*", "r"}}}};
+  const users allowed{
+    {"ann", {{"public:G:config/app*", "r"}, {"null:*:*", "r"}, {"*:*:naming/*", "r"}}}};
   set_users(node.context->access.table, allowed);
   node.login = {{"accessToken", token_of("ann", node.context->clock.wall())}};
   for (auto* refused : {"public>>G>>*", "public>>*>>app", "null>>*>>*", "other>>G>>app"})
