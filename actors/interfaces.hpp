@@ -132,6 +132,11 @@ using udp_push_actor = caf::typed_actor<
   // INTERNAL: repeat datagrams that were not acknowledged.
   caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
+/// One per node: publishes approved drafts of configurations at their time.
+using draft_scheduler_actor = caf::typed_actor<
+  // INTERNAL
+  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
+
 /// One per node: lists overrides, and removes those that have ended.
 using override_keeper_actor = caf::typed_actor<
   caf::reacts_to<describe_overrides>,

@@ -23,6 +23,7 @@ std::vector<limit_figures> limits_of(const node_context& node) {
   auto& configs = node.configs;
   auto& connections = node.connections;
   auto& memory = node.memory.all;
+  auto drafts = open_drafts(*configs.reviews.get());
   return {
     {"bytes of memory", "memory", "nacre.limits.memory-bytes", memory.max(), memory.used(),
      memory.used().peak(), n(memory.refused())},
@@ -39,6 +40,11 @@ std::vector<limit_figures> limits_of(const node_context& node) {
      n(naming.refused.stored_bytes.total())},
     {"configurations", "configs", "nacre.configs.max", n(node.options.configs.entries_max),
      n(configs.table.size()), std::nullopt, n(configs.refused.configs.total())},
+    {"open drafts", "drafts", "nacre.configs.drafts-max", n(node.options.configs.drafts_max),
+     n(drafts.count), std::nullopt, n(configs.refused.drafts.total())},
+    {"bytes of open drafts", "draft_bytes", "nacre.configs.draft-bytes",
+     n(node.options.configs.draft_bytes_max), n(drafts.bytes), std::nullopt,
+     n(configs.refused.draft_bytes.total())},
     {"long polls", "config_polls", "nacre.configs.polls-max", n(node.options.configs.polls_max),
      configs.polls, configs.polls.peak(), n(configs.refused.polls.total())},
     figures_of("bytes of unsent responses", "unsent_responses", "nacre.limits.answer-bytes",

@@ -224,6 +224,8 @@ struct config_options {
   std::size_t history_events_max = 100;
   std::size_t history_bytes_max = 16 * 1024 * 1024;
   std::size_t cache_bytes_max = 32 * 1024 * 1024;
+  std::size_t drafts_max = 1'000;
+  std::size_t draft_bytes_max = 32 * 1024 * 1024;
 };
 
 /// The log of changes and their authors.

@@ -19,6 +19,8 @@ constexpr std::string_view written[] = {
   "useInstancePort4Check", "instances", "service", "instance", "everywhere", "for", "reason",
   // Configurations. Contents are missing too.
   "dataId", "group", "tenant", "tag", "type", "ids", "policy",
+  // Reviews
+  "author", "approvedBy", "publishAt", "exemptUsers", "exemptGroups",
   // Namespaces
   "namespace", "customNamespaceId", "namespaceName", "namespaceShowName",
   // Users, roles and permissions

@@ -7,6 +7,7 @@
 #include "actors/base/joined_tickets.hpp"
 #include "actors/configs/read_config.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/review/direct_change.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::ai {
@@ -27,6 +28,8 @@ struct change_run : std::enable_shared_from_this<change_run> {
     auto answer = ticket_for([self = shared_from_this()](const outcome& x) {
       if (x.ok())
         return self->go_on();
+      if (x.code == ec::review_refused)
+        return self->done({403, access_denied, x.text});
       bool is_conflict = x.code != ec::unavailable && x.code != ec::limit_reached;
       self->done({is_conflict ? 409 : 503, is_conflict ? exists : server_error, x.text});
     });
@@ -59,8 +62,19 @@ configs::change publish_json(config_key key, std::string json, const std::string
   return x;
 }
 
+error review_error_of(const node_context& node, const std::vector<configs::change>& changes,
+                      const author& by) {
+  auto state = node.configs.reviews.get();
+  for (auto& x : changes)
+    if (auto why = reviews::refusal_of(*state, x, by.text))
+      return {403, access_denied, std::move(*why)};
+  return {};
+}
+
 void change_in_order(const node_context_ptr& node, std::vector<configs::change> changes,
                      const author& by, std::function<void(const error&)> done) {
+  if (auto refused = review_error_of(*node, changes, by))
+    return done(refused);
   auto run = std::make_shared<change_run>();
   run->node = node;
   run->changes = std::move(changes);

@@ -25,6 +25,7 @@ struct error {
 
 // Nacos' codes.
 inline constexpr int missing_parameter = 10000;
+inline constexpr int access_denied = 10001;
 inline constexpr int invalid_parameter = 20002;
 inline constexpr int is_missing = 20004;
 inline constexpr int exists = 20005;
@@ -52,6 +53,10 @@ std::shared_ptr<const std::string> read_text(node_context& node, const config_ke
 /// A change that publishes JSON. @param tags as Nacos sets them
 configs::change publish_json(config_key key, std::string json, const std::string& app,
                              std::string tags, const author& by);
+
+/// The error if one of the changes needs a review. Call this before anything else is changed.
+error review_error_of(const node_context& node, const std::vector<configs::change>& changes,
+                      const author& by);
 
 /// Carries out changes one after another, and stops at the first that fails. Readers start with
 /// the last one, so they never find a part without the others.

@@ -562,7 +562,10 @@ void store_mcp_server(const node_context_ptr& node, const mcp_release& x,
   new_version made(*node, x, specification, next, version);
   if (auto incomplete = made.check())
     return done(incomplete, {});
-  auto store = [node, changes = made.changes(), by = x.by, id = next.id,
+  auto stored = made.changes();
+  if (auto refused = review_error_of(*node, stored, x.by))
+    return done(refused, {});
+  auto store = [node, changes = std::move(stored), by = x.by, id = next.id,
                 done = std::move(done)](const error& failed) {
     if (failed)
       return done(failed, {});
@@ -621,11 +624,14 @@ void remove_mcp_server(const node_context_ptr& node, const mcp_name& name,
                    std::string(mark_tag) + ',' + std::string(name_tag) + server.name, by));
   }
   for (auto& x : gone) {
-    remove_addresses(*node, service_of_version(server, x.version), by);
     remove(server_key(server.space, server.id, x.version));
     remove(tools_key(server.space, server.id, x.version));
     remove(resources_key(server.space, server.id, x.version));
   }
+  if (auto refused = review_error_of(*node, changes, by))
+    return done(refused);
+  for (auto& x : gone)
+    remove_addresses(*node, service_of_version(server, x.version), by);
   change_in_order(node, std::move(changes), by, std::move(done));
 }
 

@@ -32,6 +32,9 @@ enum class ec : std::uint8_t {
   watch_matches_limit,
   /// The configuration to replace is not the expected one.
   config_conflict,
+  /// The change needs a review, or this user may not decide about the draft.
+  review_refused,
+  draft_not_found,
 };
 
 /// The result of a write: `ec::none`, or an error with a text for the caller.

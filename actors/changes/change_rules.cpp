@@ -6,6 +6,8 @@
 #include "actors/naming/admission.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/model/override_change.hpp"
+#include "protocol/review/direct_change.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -117,7 +119,70 @@ public:
   // --- configurations ---
 
   outcome check(const replicated::change_config& x) {
-    auto publish = std::get_if<configs::publish>(&x.what);
+    if (auto why = reviews::refusal_of(*node_.configs.reviews.get(), x.what, by_))
+      return {ec::review_refused, std::move(*why)};
+    return check_publish(std::get_if<configs::publish>(&x.what));
+  }
+
+  // --- reviews ---
+
+  outcome check(replicated::change_review& x) {
+    auto state = node_.configs.reviews.get();
+    return std::visit([&](auto& what) { return this->check_review(what, *state); }, x.what);
+  }
+
+private:
+  outcome check_review(const reviews::put_policy& x, const review_state& state) {
+    if (x.namespace_id == default_namespace || state.policies.contains(x.namespace_id)
+        || metadata_.find_namespace(x.namespace_id))
+      return {};
+    return {ec::namespace_not_found, "there is no namespace " + shortened(x.namespace_id, 128)};
+  }
+
+  static outcome check_review(const reviews::remove_policy& x, const review_state& state) {
+    return require_review(x.namespace_id, state);
+  }
+
+  outcome check_review(reviews::submit& x, const review_state& state) {
+    if (auto checked = require_review(key_of(x.what).namespace_id, state); !checked.ok())
+      return checked;
+    if (auto checked = check_publish(std::get_if<configs::publish>(&x.what)); !checked.ok())
+      return checked;
+    x.max = {node_.options.configs.drafts_max, node_.options.configs.draft_bytes_max};
+    auto why = reviews::lack_of_room(state, x);
+    if (!why)
+      return {};
+    auto& refused = node_.configs.refused;
+    bool is_count = open_drafts(state).count >= x.max.count;
+    return limit_reached(node_, is_count ? refused.drafts : refused.draft_bytes, std::move(*why));
+  }
+
+  outcome check_review(const reviews::approve& x, const review_state& state) {
+    return check_draft(state.find(x.id));
+  }
+
+  /// A draft that a limit forbids fails, and doesn't surprise anybody at a later time.
+  outcome check_review(reviews::publish_due& x, const review_state& state) {
+    x.hindrance = check_draft(state.find(x.id)).text;
+    return {};
+  }
+
+  static outcome check_review(const reviews::reject&, const review_state&) { return {}; }
+  static outcome check_review(const reviews::withdraw&, const review_state&) { return {}; }
+
+  static outcome require_review(const std::string& namespace_id, const review_state& state) {
+    if (state.policies.contains(namespace_id))
+      return {};
+    return {ec::illegal_value,
+            "the namespace " + shortened(namespace_id, 128) + " requires no review"};
+  }
+
+  outcome check_draft(const config_draft_ptr& x) {
+    return check_publish(x ? std::get_if<configs::publish>(&x->what) : nullptr);
+  }
+
+  /// @param publish null for other changes, which have no limits
+  outcome check_publish(const configs::publish* publish) {
     if (!publish)
       return {};
     auto& limits = node_.options.configs;
@@ -133,7 +198,6 @@ public:
     return limits.checks_capacity ? check_capacity(*publish, is_new) : outcome{};
   }
 
-private:
   service_view_ptr find(const replicated::service_name& x) const {
     return node_.naming.directory.find(x.view());
   }

@@ -119,6 +119,14 @@ public:
     complete(answer_);
   }
 
+  /// The answer contains the id of the draft.
+  void operator()(const replicated::reviews_changed& x) const {
+    if (const ticket_ptr none; x.published)
+      publication_of_change(publisher_, context_, none, by_)(*x.published);
+    context_->configs.reviews.set(x.now);
+    complete(answer_, {ec::none, std::to_string(x.draft)});
+  }
+
 private:
   service_ref ref_of(const replicated::service_name& x) const {
     return context_->naming.directory.shared_key(x.view());

@@ -16,39 +16,41 @@ constexpr std::size_t parts_at_once = 8;
 
 struct upload {
   node_context_ptr node;
-  /// Publishes the content after its last part.
-  configs::publish last;
+  /// Uses the content after its last part.
+  propose last;
   std::string content;
-  ticket_ptr answer;
-
-  void send(configs::change x, ticket_ptr to) const {
-    caf::anon_send(node->store.raft.get(),
-                   propose{replicated::change_config{std::move(x)}, {}, std::move(to)});
-  }
 };
+
+/// The publish in a command, which may be const. Null if it has none.
+template <class Command>
+auto* published_by(Command& x) {
+  auto change = std::get_if<replicated::change_config>(&x);
+  auto review = std::get_if<replicated::change_review>(&x);
+  if (auto draft = review ? std::get_if<reviews::submit>(&review->what) : nullptr)
+    return std::get_if<configs::publish>(&draft->what);
+  return change ? std::get_if<configs::publish>(&change->what) : nullptr;
+}
 
 /// Any thread, but only one at a time.
 void send_next_parts(const std::shared_ptr<upload>& x) {
-  auto begin = x->last.parts * part_bytes;
+  auto store = x->node->store.raft.get();
+  auto& publish = *published_by(x->last.what);
+  auto begin = publish.parts * part_bytes;
   if (begin >= x->content.size())
-    return x->send(std::move(x->last), std::move(x->answer));
+    return caf::anon_send(store, std::move(x->last));
   auto count = std::min(parts_at_once, (x->content.size() - begin + part_bytes - 1) / part_bytes);
   auto tickets = joined_tickets(count, [x](const std::vector<outcome>& results) {
     if (auto sent = first_error(results); sent.ok())
       send_next_parts(x);
     else
-      complete(x->answer, std::move(sent));
+      complete(x->last.answer, std::move(sent));
   });
   for (auto& ticket : tickets) {
-    auto bytes = x->content.substr(x->last.parts * part_bytes, part_bytes);
-    x->send(configs::add_part{x->last.upload, x->last.parts++, std::move(bytes)},
-            std::move(ticket));
+    auto bytes = x->content.substr(publish.parts * part_bytes, part_bytes);
+    configs::add_part part{publish.upload, publish.parts++, std::move(bytes)};
+    caf::anon_send(store,
+                   propose{replicated::change_config{std::move(part)}, {}, std::move(ticket)});
   }
-}
-
-const configs::publish* published_by(const replicated::command& x) {
-  auto change = std::get_if<replicated::change_config>(&x);
-  return change ? std::get_if<configs::publish>(&change->what) : nullptr;
 }
 
 } // namespace
@@ -59,12 +61,11 @@ bool is_long(const replicated::command& x) {
 }
 
 void begin_upload(node_context_ptr node, std::uint64_t id, propose command) {
-  auto& change = std::get<replicated::change_config>(command.what);
-  auto last = std::get<configs::publish>(std::move(change.what));
+  auto& last = *published_by(command.what);
   last.upload = id;
   auto content = std::exchange(last.content, {});
-  send_next_parts(std::make_shared<upload>(
-    upload{std::move(node), std::move(last), std::move(content), std::move(command.answer)}));
+  send_next_parts(
+    std::make_shared<upload>(upload{std::move(node), std::move(command), std::move(content)}));
 }
 
 } // namespace nacre

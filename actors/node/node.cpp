@@ -18,6 +18,7 @@
 #include "actors/node/inspector.hpp"
 #include "actors/push/push_engine.hpp"
 #include "actors/push/udp_push.hpp"
+#include "actors/review/draft_scheduler.hpp"
 #include "actors/store/store.hpp"
 #include "actors/store/store_writer.hpp"
 
@@ -81,6 +82,7 @@ void node_state::add_children() {
   add<health_check_state>(c.naming.health_check, health_check);
   add<service_bridge_state>(c.bridges.services, service_bridge);
   add<config_bridge_state>(c.bridges.configs, config_bridge);
+  add<draft_scheduler_state>(c.configs.draft_scheduler, draft_scheduler);
   add<store_writer_state>(c.store.writer, store_writer);
   add<store_state>(c.store.raft, store);
 }

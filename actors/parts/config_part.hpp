@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <memory>
 
 #include "actors/base/cell.hpp"
 #include "actors/base/gauge.hpp"
@@ -20,7 +21,11 @@ struct config_part {
   config_contents contents;
   change_ranking changes;
 
+  /// Drafts, and the namespaces that require them. Never null. `state_publisher` replaces it.
+  cell<std::shared_ptr<const review_state>> reviews{std::make_shared<const review_state>()};
+
   cell<config_listeners_actor> listeners;
+  cell<draft_scheduler_actor> draft_scheduler;
 
   /// Clients that wait for a change over HTTP.
   gauge polls;
@@ -33,6 +38,8 @@ struct config_part {
   struct {
     refusal_counter configs;
     refusal_counter polls;
+    refusal_counter drafts;
+    refusal_counter draft_bytes;
   } refused;
 };
 

@@ -5,6 +5,7 @@
 
 #include "protocol/model/naming_rules.hpp"
 #include "protocol/model/override_change.hpp"
+#include "protocol/review/direct_change.hpp"
 #include "protocol/wire/wire_archive.hpp"
 #include "raft/rules.hpp"
 
@@ -32,7 +33,8 @@ constexpr std::size_t clusters_max = 1'000;
 /// - 4: with configurations
 /// - 5: with reasons and ends of overrides
 /// - 6: with links to Nacos clusters
-constexpr std::uint8_t newest_format = 6;
+/// - 7: with reviews and drafts
+constexpr std::uint8_t newest_format = 7;
 
 std::string text_of(const switch_domain& x) {
   json_writer out;
@@ -51,6 +53,38 @@ config_state load_configs(wire::frame_reader& in) {
     x.entries.emplace_hint(x.entries.end(), std::move(key), std::move(entry));
   }
   return x;
+}
+
+std::shared_ptr<const review_state> load_reviews(wire::frame_reader& in) {
+  auto x = std::make_shared<review_state>();
+  std::uint32_t count = 0;
+  for (in(x->policies, x->last_id, count); count > 0; --count) {
+    auto draft = read_shared<config_draft>(in);
+    if (draft->at > config_draft::stage::failed)
+      throw unreadable_frame("unknown stage of a draft");
+    x->drafts[draft->id] = draft;
+  }
+  return x;
+}
+
+ec error_of_review(reviews::result::code x) {
+  switch (x) {
+    case reviews::result::code::done:
+      return ec::none;
+    case reviews::result::code::invalid:
+      return ec::illegal_value;
+    case reviews::result::code::missing:
+      return ec::draft_not_found;
+    case reviews::result::code::forbidden:
+      return ec::review_refused;
+    case reviews::result::code::conflict:
+      return ec::config_conflict;
+    case reviews::result::code::full:
+      return ec::limit_reached;
+    case reviews::result::code::incomplete:
+      break;
+  }
+  return ec::unavailable;
 }
 
 } // namespace
@@ -247,8 +281,24 @@ public:
     return {};
   }
 
-  outcome run(const replicated::change_config& x) {
-    auto result = configs::apply(state_.configs_, x.what, from_.at_ms);
+  /// On success, the text is the id of the draft.
+  outcome run(const replicated::change_review& x) {
+    auto next = std::make_shared<review_state>(*state_.reviews_);
+    auto result = reviews::apply(*next, state_.configs_, x.what, from_.at_ms);
+    if (result.what != reviews::result::code::done)
+      return {error_of_review(result.what), std::move(result.text)};
+    state_.reviews_ = std::move(next);
+    out_.change =
+      replicated::reviews_changed{state_.reviews_, result.id, std::move(result.published)};
+    return {ec::none, std::to_string(result.id)};
+  }
+
+  /// Every change of a configuration without a draft passes here.
+  outcome run(replicated::change_config x) {
+    if (auto why = reviews::refusal_of(*state_.reviews_, x.what, from_.by))
+      return {ec::review_refused, std::move(*why)};
+    reviews::remove_approver(x.what);
+    auto result = configs::apply(state_.configs_, std::move(x.what), from_.at_ms);
     if (auto* changed = std::get_if<configs::effect>(&result.effect))
       out_.change = std::move(*changed);
     else if (auto* capacity = std::get_if<configs::capacity_effect>(&result.effect))
@@ -353,6 +403,7 @@ std::vector<replicated::change> replicated_state::everything() const {
     all.push_back(configs::effect{key, entry, {}, nullptr});
   for (auto& [of, limits] : configs_.capacities)
     all.push_back(configs::capacity_effect{of, limits});
+  all.push_back(replicated::reviews_changed{reviews_});
   return all;
 }
 
@@ -368,6 +419,8 @@ bool replicated_state::has_override_terms() const {
 }
 
 std::uint8_t replicated_state::format() const {
+  if (!reviews_->empty())
+    return 7;
   if (!bridges_->empty())
     return 6;
   if (has_override_terms())
@@ -393,6 +446,12 @@ std::string replicated_state::save() const {
   }
   if (written_as >= 6)
     out(*bridges_);
+  if (written_as >= 7) {
+    out(reviews_->policies, reviews_->last_id);
+    count(reviews_->drafts);
+    for (auto& [id, draft] : reviews_->drafts)
+      out(*draft);
+  }
   count(services_);
   for (auto& [service, x] : services_) {
     out(service, x.metadata != nullptr);
@@ -436,6 +495,8 @@ replicated_state replicated_state::load(std::string_view bytes) {
     x.configs_ = load_configs(in);
   if (written_as >= 6)
     x.bridges_ = read_shared<bridge_state>(in);
+  if (written_as >= 7)
+    x.reviews_ = load_reviews(in);
   each([&] {
     replicated::service_name name;
     bool has_metadata = false;

@@ -54,12 +54,13 @@ public:
   const access_state& access() const { return *access_; }
   const config_state& configs() const { return configs_; }
   const bridge_state& bridges() const { return *bridges_; }
+  const review_state& reviews() const { return *reviews_; }
   std::size_t instances() const { return instances_; }
   /// Whether a cluster loses nothing if it adopts the state of another one. So this must ignore
   /// anything that nodes write on their own in a new group.
   bool is_empty() const {
     return services_.empty() && namespaces_.empty() && switch_settings_.empty()
-           && access_->users.empty() && configs_.empty() && bridges_->empty();
+           && access_->users.empty() && configs_.empty() && bridges_->empty() && reviews_->empty();
   }
 
   /// Returns changes that create this state from an empty one.
@@ -95,6 +96,7 @@ private:
   std::shared_ptr<const access_state> access_ = std::make_shared<const access_state>();
   config_state configs_;
   std::shared_ptr<const bridge_state> bridges_ = std::make_shared<const bridge_state>();
+  std::shared_ptr<const review_state> reviews_ = std::make_shared<const review_state>();
   std::map<std::uint64_t, session> sessions_;
   std::size_t instances_ = 0;
 };

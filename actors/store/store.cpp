@@ -181,9 +181,13 @@ void store_state::apply(const raft::entry& x, entries_committed& out) {
   auto request = decode_request(x.data);
   writes.in_log.erase({request.session, request.number});
   auto applied = state.apply(request, x.at.index);
-  if (applied.change)
+  if (applied.change) {
     if (auto* change = std::get_if<configs::effect>(&*applied.change))
       keep_config(*change);
+    auto* review = std::get_if<replicated::reviews_changed>(&*applied.change);
+    if (review && review->published)
+      keep_config(*review->published);
+  }
   auto answer = writes.take_committed(request);
   out.effects.push_back(
     {std::move(applied.done), std::move(applied.change), std::move(request.by), std::move(answer)});

@@ -1,4 +1,5 @@
 // Configurations over gRPC (Nacos `config.server.remote`).
+#include "actors/access/authenticate.hpp"
 #include "actors/configs/read_config.hpp"
 #include "grpc/sdk/rpc_handler.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -124,6 +125,8 @@ template <const std::string_view& Response>
 rpc_reply change_reply(const outcome& done) {
   if (done.ok())
     return {Response, success_body()};
+  if (done.code == ec::review_refused)
+    return failure(Response, 403, done.text);
   auto code =
     done.code == ec::illegal_value ? rpc_error::invalid_parameter : rpc_error::server_error;
   return failure(Response, code, done.text);
@@ -170,7 +173,7 @@ void publish_config(const rpc_call& call, config_publish_request& request) {
     refuse(call, *rejected);
   send_change(call.context(),
               {replicated::change_config{std::get<configs::publish>(std::move(made))},
-               {},
+               asked_by(call.user, call.client->info.client_ip),
                call.later(change_reply<config_publish_response>)});
 }
 
@@ -179,7 +182,7 @@ void remove_config(const rpc_call& call, const config_request& request) {
   configs::remove x{request.key(), gray_name(request.tag.value_or("")), user_of(call, {}),
                     call.client->info.client_ip};
   send_change(call.context(), {replicated::change_config{std::move(x)},
-                               {},
+                               asked_by(call.user, call.client->info.client_ip),
                                call.later(change_reply<config_remove_response>)});
 }
 

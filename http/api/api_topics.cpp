@@ -22,6 +22,8 @@ const std::vector<api_topic>& api_topics() {
     {"Listeners of configurations", config_listener_calls},
     {"Overviews of configurations", config_list_calls},
     {"Capacity of configurations", config_capacity_calls},
+    {"Review of configurations", review_calls},
+    {"Drafts of configurations", draft_calls},
     {"MCP servers", mcp_calls},
     {"A2A agents", agent_calls},
     {"Namespaces", namespace_calls},

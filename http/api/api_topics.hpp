@@ -23,6 +23,8 @@ std::vector<api_call> config_transfer_calls();
 std::vector<api_call> config_listener_calls();
 std::vector<api_call> config_list_calls();
 std::vector<api_call> config_capacity_calls();
+std::vector<api_call> review_calls();
+std::vector<api_call> draft_calls();
 
 // MCP servers and agents
 std::vector<api_call> mcp_calls();

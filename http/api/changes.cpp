@@ -157,9 +157,10 @@ private:
       .field("groupName", x.key.group)
       .field("name", x.key.data_id)
       .field("change", x.number)
-      .field("gray", x.gray)
-      .end_object();
-    found_.push_back({x.at_ms, out.take()});
+      .field("gray", x.gray);
+    if (auto approver = x.after.detail(approver_detail); !approver.empty())
+      out.field("approvedBy", approver);
+    found_.push_back({x.at_ms, out.end_object().take()});
   }
 
   const node_context& node_;

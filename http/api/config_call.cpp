@@ -6,6 +6,7 @@
 #include "actors/base/joined_tickets.hpp"
 #include "http/api/access_call.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/review/direct_change.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -172,6 +173,7 @@ namespace {
 /// Changes of one request, with the results of those that were made.
 struct change_series {
   node_context_ptr node;
+  std::string by;
   std::vector<configs::change> changes;
   std::function<void(const std::vector<outcome>&)> at_end;
   std::vector<outcome> results{};
@@ -193,13 +195,14 @@ void continue_series(const std::shared_ptr<change_series>& all) {
     continue_series(all);
   });
   for (std::size_t i = 0; i < count; ++i)
-    send_change(*all->node, std::move(all->changes[begin + i]), std::move(tickets[i]));
+    send_change(*all->node, {replicated::change_config{std::move(all->changes[begin + i])}, all->by,
+                             std::move(tickets[i])});
 }
 
 } // namespace
 
-void send_change(const node_context& node, configs::change x, ticket_ptr answer) {
-  send_change(node, {replicated::change_config{std::move(x)}, {}, std::move(answer)});
+void send_change(const http_call& c, configs::change x, ticket_ptr answer) {
+  c.change(replicated::change_config{std::move(x)}, std::move(answer));
 }
 
 configs::remove removal_of_caller(const http_call& c, config_key key, std::string gray) {
@@ -225,8 +228,13 @@ configs::publish required_publish(const http_call& c, configs::publish_fields x)
 
 void send_changes(http_call& c, std::vector<configs::change> changes,
                   std::function<void(const std::vector<outcome>&)> at_end) {
+  auto by = c.asked_by();
+  auto state = c.context().configs.reviews.get();
+  for (auto& x : changes)
+    if (auto why = reviews::refusal_of(*state, x, by))
+      throw refusal{done_reply(c.speaks, {ec::review_refused, std::move(*why)})};
   continue_series(std::make_shared<change_series>(
-    change_series{c.env.context, std::move(changes), std::move(at_end)}));
+    change_series{c.env.context, std::move(by), std::move(changes), std::move(at_end)}));
 }
 
 } // namespace nacre

@@ -107,9 +107,10 @@ configs::publish required_publish(const http_call& c, configs::publish_fields x)
 configs::remove removal_of_caller(const http_call& c, config_key key, std::string gray);
 
 /// Makes one change.
-void send_change(const node_context& node, configs::change x, ticket_ptr answer);
+void send_change(const http_call& c, configs::change x, ticket_ptr answer);
 
-/// Makes several changes, and calls `at_end` with their results, in the same order.
+/// Makes several changes, and calls `at_end` with their results, in the same order. Refuses the
+/// whole request if one of them needs a review.
 void send_changes(http_call& c, std::vector<configs::change> changes,
                   std::function<void(const std::vector<outcome>&)> at_end);
 

@@ -80,7 +80,7 @@ std::optional<reply> set_capacity(http_call& c) {
   auto answer = c.later([how = c.speaks](const outcome& result) {
     return message_reply(how, result, "the limits have changed", "true");
   });
-  send_change(c.context(), configs::set_capacity{of.key(), limits}, std::move(answer));
+  send_change(c, configs::set_capacity{of.key(), limits}, std::move(answer));
   return std::nullopt;
 }
 

@@ -50,6 +50,8 @@ void write_event(json_writer& out, const http_call& c, const config_event& x) {
   write_key(out, x.key, is_v3);
   out.field("appName", version.detail("appName")).field("srcIp", x.ip);
   write_or_null(out, "srcUser", x.user);
+  if (auto approver = x.after.detail(approver_detail); !approver.empty())
+    out.field("approvedBy", approver);
   out.field("opType", operation_of(x, true))
     .field("publishType", x.gray.empty() ? "formal" : "gray")
     .field("grayName", x.gray)
@@ -174,7 +176,7 @@ reply no_change_to_restore() {
 }
 
 void send_restored(http_call& c, configs::change x) {
-  send_change(c.context(), std::move(x), c.later([](const outcome& result) {
+  send_change(c, std::move(x), c.later([](const outcome& result) {
     return result.ok() ? json_reply("true") : report_or_error(result);
   }));
 }

@@ -144,13 +144,13 @@ std::optional<reply> publish_config(http_call& c) {
   if (c.speaks == dialect::result)
     for (auto name : {"type", "desc", "use", "effect", "schema"})
       x.details.try_emplace(name);
-  send_change(c.context(), required_publish(c, std::move(x)), later_true(c));
+  send_change(c, required_publish(c, std::move(x)), later_true(c));
   return std::nullopt;
 }
 
 /// Removes the named configuration or one of its gray versions.
 std::optional<reply> remove_config(http_call& c) {
-  send_change(c.context(), removal_of_caller(c, required_config(c), gray_name(c.optional("tag"))),
+  send_change(c, removal_of_caller(c, required_config(c), gray_name(c.optional("tag"))),
               later_true(c));
   return std::nullopt;
 }
@@ -159,7 +159,7 @@ std::optional<reply> remove_beta(http_call& c) {
   auto answer = c.later([how = c.speaks](const outcome& result) {
     return message_reply(how, result, "stop beta ok", "true");
   });
-  send_change(c.context(), removal_of_caller(c, required_config(c), std::string(beta_name)),
+  send_change(c, removal_of_caller(c, required_config(c), std::string(beta_name)),
               std::move(answer));
   return std::nullopt;
 }

@@ -63,6 +63,7 @@ constexpr failure_row failures[] = {
   {ec::illegal_value, 400, result_code::parameter_validate_error},
   {ec::login_refused, 403, result_code::access_denied},
   {ec::config_conflict, 500, result_code::resource_conflict},
+  {ec::review_refused, 403, result_code::access_denied},
 };
 
 const failure_row& row_of(ec code) {

@@ -58,14 +58,8 @@ config_event removal(config_state& state, const remove& x, std::string gray,
 }
 
 result run(config_state& state, publish& x, std::int64_t at_ms) {
-  if (x.upload != 0) {
-    auto sent = state.uploads.find(x.upload);
-    if (sent == state.uploads.end() || sent->second.parts.size() != x.parts)
-      return failure(result::code::incomplete, "a part of the content is missing, try again");
-    for (auto& [number, bytes] : sent->second.parts)
-      x.content += bytes;
-    state.uploads.erase(sent);
-  }
+  if (!take_upload(state, x))
+    return failure(result::code::incomplete, "a part of the content is missing, try again");
   auto known = state.entries.find(x.key);
   auto next = known == state.entries.end() ? std::make_shared<config_entry>()
                                            : std::make_shared<config_entry>(*known->second);
@@ -158,6 +152,19 @@ result run(config_state& state, const set_capacity& x, std::int64_t) {
 }
 
 } // namespace
+
+bool take_upload(config_state& state, publish& x) {
+  if (x.upload == 0)
+    return true;
+  auto sent = state.uploads.find(x.upload);
+  if (sent == state.uploads.end() || sent->second.parts.size() != x.parts)
+    return false;
+  for (auto& [number, bytes] : sent->second.parts)
+    x.content += bytes;
+  state.uploads.erase(sent);
+  x.upload = 0;
+  return true;
+}
 
 result apply(config_state& state, change x, std::int64_t at_ms) {
   return std::visit([&](auto& what) { return run(state, what, at_ms); }, x);

@@ -112,6 +112,9 @@ struct result {
   std::variant<std::monostate, configs::effect, capacity_effect> effect;
 };
 
+/// Moves the parts of a long content from the state into `x`. False if one is missing.
+bool take_upload(config_state& state, publish& x);
+
 /// Applies `x`, or changes nothing and returns an error.
 /// @param at_ms when the change was requested, in milliseconds since 1970
 result apply(config_state& state, change x, std::int64_t at_ms);

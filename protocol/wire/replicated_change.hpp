@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <variant>
 
@@ -63,9 +64,17 @@ struct bridges_changed {
   std::shared_ptr<const bridge_state> now;
 };
 
+struct reviews_changed {
+  std::shared_ptr<const review_state> now;
+  /// The draft that has changed, or 0.
+  std::uint64_t draft = 0;
+  /// The change of the configuration, if the draft was published.
+  std::optional<configs::effect> published{};
+};
+
 using change =
   std::variant<overrides_changed, metadata_changed, service_removed, instance_put, instance_removed,
                namespace_put, namespace_removed, switches_changed, access_changed, configs::effect,
-               configs::capacity_effect, bridges_changed>;
+               configs::capacity_effect, bridges_changed, reviews_changed>;
 
 } // namespace nacre::replicated

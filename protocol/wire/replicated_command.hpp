@@ -14,6 +14,18 @@
 #include "protocol/model/instance.hpp"
 #include "protocol/model/override_change.hpp"
 #include "protocol/model/service_metadata.hpp"
+#include "protocol/review/review_change.hpp"
+#include "protocol/wire/unreadable_frame.hpp"
+
+namespace nacre::configs {
+
+/// The archive calls this after reading. Commands and snapshots both contain publishes.
+inline void complete(publish& x) {
+  if (x.only_if > publish::condition::is_new)
+    throw unreadable_frame("unknown condition of a publish");
+}
+
+} // namespace nacre::configs
 
 /// The commands in the log of the replicated store. Every node applies them in the same order and
 /// must get the same result. So the result may depend only on the command and the state, not on
@@ -186,11 +198,20 @@ struct change_bridge {
   auto fields() { return std::tie(what); }
 };
 
+/// Changes a draft of a configuration, or the review of a namespace.
+struct change_review {
+  static constexpr needed_level needs{
+    8, "reviews need all members to have this release; update all nodes first"};
+  reviews::change what;
+
+  auto fields() { return std::tie(what); }
+};
+
 /// The index is part of the format on the disk, so add new commands at the end.
 using command = std::variant<put_overrides, expire_overrides, create_service, update_service,
                              put_cluster, remove_service, put_instance, remove_instance,
                              put_namespace, remove_namespace, set_switch, set_health, change_access,
-                             change_config, put_limited_overrides, change_bridge>;
+                             change_config, put_limited_overrides, change_bridge, change_review>;
 
 /// Release 0.1.0 understands the commands that have no `needs`.
 inline needed_level needs_of(const command& x) {

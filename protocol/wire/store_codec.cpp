@@ -21,15 +21,6 @@ static void complete(override_change& x) {
     throw unreadable_frame("unknown kind of change");
 }
 
-namespace configs {
-
-static void complete(publish& x) {
-  if (x.only_if > publish::condition::is_new)
-    throw unreadable_frame("unknown condition of a publish");
-}
-
-} // namespace configs
-
 std::string encode_request(const replicated::request& x) { return wire::to_bytes(x.rules, x); }
 
 replicated::request decode_request(std::string_view bytes) {

@@ -329,6 +329,24 @@ TEST_CASE(
   CHECK_FALSE(site.nacos->configs.contains("a"));
 }
 
+TEST_CASE("a bridge copies no configuration into a namespace that requires a review") {
+  linked_site site;
+  auto set = [&](reviews::change x) {
+    auto write =
+      test::request_change(*site.nodes[0].context, replicated::change_review{std::move(x)});
+    REQUIRE(site.run_until([&] { return write.done(); }, 10s));
+    REQUIRE(write.code() == ec::none);
+  };
+  set(reviews::put_policy{"public", {}});
+  site.nacos->publish_config("theirs", "1");
+  site.run(90s);
+  CHECK(site.config("theirs").empty());
+  CHECK(site.nacos->configs["theirs"] == "1");
+  set(reviews::put_policy{"public", {{}, {"DEFAULT_GROUP"}}});
+  site.run(60s);
+  CHECK(site.config("theirs") == hex_md5("1"));
+}
+
 TEST_CASE("simulation: both sides of a bridge show the same after random faults") {
   test::under_seeds(
     [](std::uint64_t seed) {

@@ -75,8 +75,9 @@ TEST_CASE("the inspector shows every actor with its parent, restarts and last fa
   node.settle();
   REQUIRE(report.done());
   auto& json = report.results->at(0).text;
-  for (auto kind : {"node", "change-keeper", "override-keeper", "state-publisher", "push-engine",
-                    "udp-push", "inspector", "client-shard", "service-registry", "service"})
+  for (auto kind :
+       {"node", "change-keeper", "override-keeper", "draft-scheduler", "state-publisher",
+        "push-engine", "udp-push", "inspector", "client-shard", "service-registry", "service"})
     CHECK_MESSAGE(json.find("\"kind\":\"" + std::string(kind) + "\"") != std::string::npos, kind);
   CHECK(json.find("\"restarts\":1,\"lastFailure\":\"exit_reason(kill)") != std::string::npos);
   CHECK(json.find("\"key\":\"public@@DEFAULT_GROUP@@s\"") != std::string::npos);

@@ -455,13 +455,20 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     change_bridge{bridges::remove_link{"old"}},
     change_bridge{bridges::pause_link{"old", true}},
     change_bridge{bridges::note_synced{"old", {}}},
+    change_review{reviews::put_policy{"prod", {{"dubbo"}, {"mapping"}}}},
+    change_review{reviews::remove_policy{"prod"}},
+    change_review{reviews::submit{publishing("one"), "ann", "why", 99, {10, 1000}}},
+    change_review{reviews::approve{1, "bob", "digest", 99}},
+    change_review{reviews::reject{1, "bob", "why"}},
+    change_review{reviews::withdraw{1, "ann"}},
+    change_review{reviews::publish_due{1, "full"}},
   };
   REQUIRE(
     std::size(all)
-    == std::variant_size_v<command> - 3
+    == std::variant_size_v<command> - 4
          + std::variant_size_v<
-           access::
-             change> + std::variant_size_v<configs::change> + std::variant_size_v<bridges::change>);
+           reviews::
+             change> + std::variant_size_v<access::change> + std::variant_size_v<configs::change> + std::variant_size_v<bridges::change>);
   for (auto& x : all) {
     request sent{3, 4, 2, "10.0.0.9", 77, x};
     auto bytes = encode_request(sent);

@@ -1,0 +1,70 @@
+#include "actors/review/draft_scheduler.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "actors/base/joined_tickets.hpp"
+#include "actors/review/record_draft.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// The wall clock can be set, so the actor looks at it regularly instead of setting an alarm.
+constexpr milliseconds due_drafts_interval{500};
+
+/// After this time, the `store` has answered a proposal.
+constexpr milliseconds due_draft_patience{4'000};
+
+} // namespace
+
+void draft_scheduler_state::start(node_context_ptr ctx) {
+  context = std::move(ctx);
+  self->delayed_send(self, due_drafts_interval, caf::tick_atom_v);
+}
+
+void draft_scheduler_state::on(const caf::tick_atom&) {
+  self->delayed_send(self, due_drafts_interval, caf::tick_atom_v);
+  auto now = context->clock.steady();
+  std::erase_if(proposed, [&](auto& x) { return now - x.second >= due_draft_patience; });
+  if (auto group = context->store.view.get(); !group || !group->leads_here)
+    return;
+  auto now_ms = to_ms(context->clock.wall());
+  auto state = context->configs.reviews.get();
+  for (auto& [id, draft] : state->drafts) {
+    if (draft->at != config_draft::stage::scheduled || draft->publish_ms > now_ms
+        || !proposed.try_emplace(id, now).second)
+      continue;
+    auto answer = ticket_for([node = context, number = id](const outcome& done) {
+      if (done.ok())
+        record_draft(*node, number, node->own_ip);
+    });
+    send_change(*context,
+                {replicated::change_review{reviews::publish_due{id}}, {}, std::move(answer)});
+  }
+}
+
+// --- status ---
+
+std::size_t draft_scheduler_state::scheduled_drafts() const {
+  auto state = context->configs.reviews.get();
+  return static_cast<std::size_t>(
+    std::count_if(state->drafts.begin(), state->drafts.end(),
+                  [](auto& x) { return x.second->at == config_draft::stage::scheduled; }));
+}
+
+std::string draft_scheduler_state::summary() const {
+  return std::to_string(scheduled_drafts()) + " drafts waiting for their time";
+}
+
+void draft_scheduler_state::details(json_writer& out) const {
+  out.field("scheduledDrafts", scheduled_drafts());
+}
+
+draft_scheduler_actor::behavior_type
+draft_scheduler(draft_scheduler_actor::stateful_pointer<draft_scheduler_state> self,
+                node_context_ptr context, start_info_ptr origin) {
+  return start_actor(self, std::move(origin), std::move(context));
+}
+
+} // namespace nacre

@@ -1,0 +1,271 @@
+// Drafts of configurations: submit, compare, approve, reject and withdraw.
+#include "actors/review/record_draft.hpp"
+#include "http/api/api_topics.hpp"
+#include "http/api/caller_rights.hpp"
+#include "http/api/config_call.hpp"
+#include "http/api/review_call.hpp"
+#include "protocol/configs/config_rules.hpp"
+#include "protocol/review/draft_base.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+constexpr std::size_t draft_note_chars_max = 256;
+constexpr std::int64_t draft_days_ahead_max = 366;
+
+// --- answers ---
+
+void write_details_of_draft(json_writer& out, const config_details& details) {
+  out.key("details").begin_object();
+  for (auto* name : detail_names)
+    if (auto found = details.find(name); found != details.end() && !found->second.empty())
+      out.field(name, found->second);
+  out.end_object();
+}
+
+/// The fields that lists contain, without braces.
+void write_draft(json_writer& out, const config_draft& x, const config_entry* entry) {
+  auto* publish = std::get_if<configs::publish>(&x.what);
+  out.field("id", x.id).field("state", to_string(x.at));
+  write_key(out, key_of(x.what), true);
+  out.field("action", publish ? "publish" : "remove")
+    .field("gray", gray_of(x.what))
+    .field("author", x.author)
+    .field("message", x.message)
+    .field("submittedAt", x.submitted_ms)
+    .field("changedAt", x.changed_ms)
+    .field("outdated", x.is_open() && reviews::is_outdated(x, entry));
+  x.publish_ms == 0 ? out.null_field("publishAt") : out.field("publishAt", x.publish_ms);
+  write_or_null(out, "approvedBy", x.approver);
+  write_or_null(out, "closedBy", x.closed_by);
+  write_or_null(out, "reason", x.reason);
+}
+
+/// The version as it is now, with which the draft is compared.
+void write_current(json_writer& out, const http_call& c, const config_draft& x,
+                   const config_entry* entry) {
+  auto* version = reviews::compared_version(x.what, entry);
+  if (!version) {
+    out.null_field("current");
+    return;
+  }
+  auto content = read_content(c.context(), *version);
+  if (!content)
+    refuse_review(503, "this node doesn't have the present content yet, try again");
+  auto text = *content;
+  make_valid_utf8(text);
+  auto* gray = entry->gray(gray_of(x.what));
+  out.key("current").begin_object().field("content", text).field("md5", version->md5);
+  out.field("clients", gray ? gray->clients : "").field("encryptedDataKey", version->encrypted_key);
+  write_details_of_draft(out, version->details);
+  out.end_object();
+}
+
+/// The version as it would be, including the details that it leaves unchanged.
+void write_proposed(json_writer& out, const config_draft& x, const config_entry* entry) {
+  auto* publish = std::get_if<configs::publish>(&x.what);
+  if (!publish || x.at == config_draft::stage::published) {
+    out.null_field("proposed");
+    return;
+  }
+  auto details = publish->details;
+  if (auto* current = reviews::compared_version(x.what, entry))
+    details.insert(current->details.begin(), current->details.end());
+  out.key("proposed").begin_object().field("content", publish->content);
+  out.field("clients", publish->clients).field("encryptedDataKey", publish->encrypted_key);
+  write_details_of_draft(out, details);
+  out.end_object();
+}
+
+// --- parameters ---
+
+/// The draft that the request names. Refuses callers who may not access its configuration.
+config_draft_ptr required_draft(const http_call& c, std::optional<access_action> action) {
+  auto id = parse_int64(c.optional("id"));
+  if (!id || *id <= 0)
+    refuse_review(400, "id must be the number of a draft");
+  auto draft = c.context().configs.reviews.get()->find(static_cast<std::uint64_t>(*id));
+  if (!draft)
+    refuse_review(404, "there is no draft " + std::to_string(*id));
+  if (action && !may_access(c, key_of(draft->what), *action))
+    refuse_review(403, std::string("this needs the permission to ")
+                         + (action == access_action::read ? "read" : "write")
+                         + " the configuration of the draft");
+  return draft;
+}
+
+/// A message or a reason.
+std::string draft_note(const http_call& c, const std::string& key) {
+  auto text = c.optional(key);
+  if (utf16_length(text) > draft_note_chars_max)
+    refuse_review(400, key + " can have at most " + std::to_string(draft_note_chars_max)
+                         + " characters");
+  return std::string(text);
+}
+
+/// The parameter `publishAt`, in which 0 means that there is no time.
+std::int64_t publish_time(const http_call& c, std::int64_t otherwise) {
+  auto text = c.optional("publishAt");
+  if (text.empty())
+    return otherwise;
+  auto at_ms = parse_int64(text);
+  auto now_ms = to_ms(c.context().clock.wall());
+  if (!at_ms)
+    refuse_review(400, "publishAt must be a time in milliseconds since 1970");
+  if (*at_ms != 0 && (*at_ms <= now_ms || *at_ms > now_ms + draft_days_ahead_max * 86'400'000))
+    refuse_review(400, "the time to publish must be in the future, and within "
+                         + std::to_string(draft_days_ahead_max) + " days");
+  return *at_ms;
+}
+
+configs::remove proposed_removal(const http_call& c) {
+  auto key = named_config(c);
+  if (auto complaint = check_config_key(key))
+    refuse_review(400, *complaint);
+  return removal_of_caller(c, std::move(key), gray_name(c.optional("tag")));
+}
+
+configs::publish proposed_publish(const http_call& c) {
+  auto bytes = [&](std::string_view name) {
+    return std::string(c.params.find_bytes(name).value_or(""));
+  };
+  configs::publish_fields x{.key = named_config(c),
+                            .content = bytes("content"),
+                            .beta_ips = std::string(c.optional("betaIps")),
+                            .tag = std::string(c.optional("tag")),
+                            .expected_md5 = std::string(c.optional("casMd5")),
+                            .encrypted_key = bytes("encryptedDataKey")};
+  for (auto* name : detail_names)
+    if (auto value = c.params.find_bytes(name))
+      x.details[name] = *value;
+  // The approver must see the type that is stored.
+  if (auto type = x.details.find("type"); type != x.details.end() && !type->second.empty())
+    type->second = known_type(type->second);
+  auto made = publish_of_caller(c, std::move(x));
+  if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
+    refuse_review(400, rejected->detail);
+  return std::get<configs::publish>(std::move(made));
+}
+
+// --- reading ---
+
+std::optional<reply> list_drafts(http_call& c) {
+  auto wanted = c.optional("state", "open");
+  if (wanted != "open" && wanted != "all")
+    refuse_review(400, "state must be open or all");
+  auto only = named_config(c);
+  bool is_any_namespace = c.optional("namespaceId").empty();
+  caller_rights rights(c);
+  auto state = c.context().configs.reviews.get();
+  json_writer out;
+  out.begin_object().key("drafts").begin_array();
+  for (auto i = state->drafts.rbegin(); i != state->drafts.rend(); ++i) {
+    auto& draft = *i->second;
+    auto& key = key_of(draft.what);
+    bool matches = (is_any_namespace || key.namespace_id == only.namespace_id)
+                   && (only.group.empty() || key.group == only.group)
+                   && (only.data_id.empty() || key.data_id == only.data_id);
+    if (!matches || (wanted == "open" && !draft.is_open()) || !rights.may_read(key))
+      continue;
+    write_draft(out.begin_object(), draft, c.context().configs.table.find(key).get());
+    out.end_object();
+  }
+  return json_reply(out.end_array().end_object().take());
+}
+
+/// Only this answer has the digest, so an approver has received the content.
+std::optional<reply> compare_draft(http_call& c) {
+  auto draft = required_draft(c, access_action::read);
+  auto entry = c.context().configs.table.find(key_of(draft->what));
+  json_writer out;
+  write_draft(out.begin_object(), *draft, entry.get());
+  out.field("digest", draft->digest);
+  write_current(out, c, *draft, entry.get());
+  write_proposed(out, *draft, entry.get());
+  return json_reply(out.end_object().take());
+}
+
+// --- changes ---
+
+/// Answers with the draft as it is after the change.
+std::optional<reply> change_draft(const http_call& c, reviews::change x) {
+  bool approves = std::holds_alternative<reviews::approve>(x);
+  auto render = [node = c.env.context, approves,
+                 address = std::string(c.request.remote_ip)](const outcome& done) {
+    if (!done.ok())
+      return review_error(done);
+    auto id = static_cast<std::uint64_t>(parse_int64(done.text).value_or(0));
+    if (approves)
+      record_draft(*node, id, address);
+    json_writer out;
+    out.begin_object();
+    if (auto draft = node->configs.reviews.get()->find(id))
+      write_draft(out, *draft, node->configs.table.find(key_of(draft->what)).get());
+    else // many others were closed since then
+      out.field("id", id);
+    return json_reply(out.end_object().take());
+  };
+  return c.change(replicated::change_review{std::move(x)}, c.later(std::move(render)));
+}
+
+std::optional<reply> submit_draft(http_call& c) {
+  auto& author = required_user(c);
+  auto action = c.optional("action", "publish");
+  if (action != "publish" && action != "remove")
+    refuse_review(400, "action must be publish or remove");
+  auto what = action == "remove" ? proposal(proposed_removal(c)) : proposal(proposed_publish(c));
+  return change_draft(
+    c, reviews::submit{std::move(what), author, draft_note(c, "message"), publish_time(c, 0)});
+}
+
+std::optional<reply> approve_draft(http_call& c) {
+  auto& user = required_user(c);
+  auto draft = required_draft(c, access_action::write);
+  auto digest = shortened(c.optional("digest"), 64);
+  if (digest.empty())
+    refuse_review(400, "digest is missing; GET /nacre/admin/drafts/comparison returns it");
+  return change_draft(
+    c, reviews::approve{draft->id, user, std::move(digest), publish_time(c, draft->publish_ms)});
+}
+
+std::optional<reply> reject_draft(http_call& c) {
+  auto& user = required_user(c);
+  auto draft = required_draft(c, access_action::write);
+  return change_draft(c, reviews::reject{draft->id, user, draft_note(c, "reason")});
+}
+
+/// Needs no permission, because the author may have lost it.
+std::optional<reply> withdraw_draft(http_call& c) {
+  auto& user = required_user(c);
+  return change_draft(c, reviews::withdraw{required_draft(c, std::nullopt)->id, user});
+}
+
+} // namespace
+
+std::vector<api_call> draft_calls() {
+  using enum http_method;
+  using enum api_style;
+  return {
+    {get, "/nacre/admin/drafts", list_drafts, own, needs_login, "Lists drafts, the newest first",
+     call_details{.slow = always, .parameters = "state, namespaceId, groupName, dataId"}},
+    {post, "/nacre/admin/drafts", submit_draft, own, needs_config,
+     "Submits a new content or a removal for review",
+     call_details{.config = named_config,
+                  .parameters = "namespaceId, groupName, dataId, action, content, message, "
+                                "publishAt, type, betaIps, tag, casMd5"}},
+    {get, "/nacre/admin/drafts/comparison", compare_draft, own, needs_login,
+     "A draft with the present and the proposed version, and its digest",
+     call_details{.slow = always, .headers = never_cached, .parameters = "id"}},
+    {post, "/nacre/admin/drafts/approve", approve_draft, own, needs_login,
+     "Approves the draft of another user, and publishes it now or at its time",
+     call_details{.parameters = "id, digest, publishAt"}},
+    {post, "/nacre/admin/drafts/reject", reject_draft, own, needs_login,
+     "Rejects the draft of another user", call_details{.parameters = "id, reason"}},
+    {post, "/nacre/admin/drafts/withdraw", withdraw_draft, own, needs_login,
+     "Withdraws a draft of the caller", call_details{.parameters = "id"}},
+  };
+}
+
+} // namespace nacre

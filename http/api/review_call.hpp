@@ -1,0 +1,19 @@
+#pragma once
+
+#include <string>
+
+#include "http/server/http_call.hpp"
+
+/// What the calls about reviews and drafts have in common.
+namespace nacre {
+
+/// Refuses the request with `{"error":…}`.
+[[noreturn]] void refuse_review(unsigned status, std::string_view why);
+
+/// The user who has logged in. Refuses the request if authentication is off.
+const std::string& required_user(const http_call& c);
+
+/// The answer to a change that has failed.
+reply review_error(const outcome& failed);
+
+} // namespace nacre

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "protocol/review/review_state.hpp"
+
+/// Changes of configurations that come without a draft. Pure, any thread.
+namespace nacre::reviews {
+
+/// Why this change needs a review. Nothing if it may be made directly. No other place decides that.
+/// @param by the caller, as in `alice@10.0.0.5`. Without a user in it, no user is exempt: the name
+///           in the change itself can come from a parameter
+std::optional<std::string> refusal_of(const review_state& state, const configs::change& x,
+                                      std::string_view by);
+
+/// Makes sure that the new version names no approver, because it would otherwise keep that of the
+/// version which it replaces or copies.
+void remove_approver(configs::change& x);
+
+} // namespace nacre::reviews
