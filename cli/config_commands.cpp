@@ -1,15 +1,12 @@
 // The commands for configurations.
-#include <fstream>
 #include <iostream>
-#include <iterator>
 #include <optional>
-
-#include <unistd.h>
 
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/confirm.hpp"
 #include "cli/pages.hpp"
+#include "cli/read_content.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -58,18 +55,6 @@ void get_config(call& c) {
   auto json = find_config(c);
   json_document answer(json);
   c.show(json, answer.root()["data"]["content"].string().value_or(""));
-}
-
-std::string read_content(const std::string& file) {
-  bool is_named = !file.empty() && file != "-";
-  std::ifstream named(file, std::ios::binary);
-  auto& in = is_named ? named : std::cin;
-  if (!is_named && isatty(STDIN_FILENO) == 1)
-    std::cerr << "Type the content, and Ctrl-D at its end:\n";
-  std::string text(std::istreambuf_iterator<char>(in), {});
-  if (!in)
-    throw failure(printable(file) + " can't be read");
-  return text;
 }
 
 bool exists(call& c) {
@@ -124,8 +109,9 @@ void show_history(call& c) {
   text_table rows({"CHANGE", "TIME", "WHAT", "USER", "ADDRESS"});
   auto json =
     read_pages(c.node(), "/v3/admin/cs/history/list", config_of(c), [&](const json_value& x) {
+      auto approval = x["approvedBy"] ? ", approved by " + cell(x["approvedBy"]) : "";
       rows.add({cell(x["id"]), time_text(integer(x["modifyTime"])), operation_of(x),
-                cell(x["srcUser"]), cell(x["srcIp"])});
+                cell(x["srcUser"]) + approval, cell(x["srcIp"])});
     });
   if (rows.size() == 0)
     find_config(c); // fails if there is none

@@ -147,6 +147,11 @@ set_tests_properties(console PROPERTIES LABELS process TIMEOUT 600)
 set_tests_properties(console_full PROPERTIES LABELS full TIMEOUT 3600)
 set_tests_properties(console console_full PROPERTIES RUN_SERIAL ON SKIP_RETURN_CODE 77)
 
+# Reviews of configurations on three nodes. It waits for the times of scheduled drafts.
+add_test(NAME review COMMAND Python3::Interpreter ${here}/system/review/review_test.py
+                             --nacre $<TARGET_FILE:nacre>)
+set_tests_properties(review PROPERTIES LABELS "process;full" TIMEOUT 600 RUN_SERIAL ON)
+
 # A real Prometheus scrapes three nodes and raises alerts. Skipped without Prometheus.
 add_test(NAME prometheus COMMAND Python3::Interpreter ${here}/system/monitoring/prometheus_test.py
                                  --nacre $<TARGET_FILE:nacre>)

@@ -1,0 +1,26 @@
+#include "cli/read_content.hpp"
+
+#include <fstream>
+#include <iostream>
+#include <iterator>
+
+#include <unistd.h>
+
+#include "cli/failure.hpp"
+#include "config/config_error.hpp"
+
+namespace nacre::cli {
+
+std::string read_content(const std::string& file) {
+  bool is_named = !file.empty() && file != "-";
+  std::ifstream named(file, std::ios::binary);
+  auto& in = is_named ? named : std::cin;
+  if (!is_named && isatty(STDIN_FILENO) == 1)
+    std::cerr << "Type the content, and Ctrl-D at its end:\n";
+  std::string text(std::istreambuf_iterator<char>(in), {});
+  if (!in)
+    throw failure(printable(file) + " can't be read");
+  return text;
+}
+
+} // namespace nacre::cli
