@@ -24,9 +24,9 @@ export class Refusal extends Error {
     super(text);
   }
   get needsLogin(): boolean {
-    return (
-      (this.status === 401 || this.status === 403) && !this.message.includes("authorization failed")
-    );
+    // These reasons concern users who have logged in.
+    const isKnown = /authorization failed|\bdraft\b/.test(this.message);
+    return (this.status === 401 || this.status === 403) && !isKnown;
   }
   get lacksPermission(): boolean {
     return this.status === 403 && !this.needsLogin;

@@ -16,7 +16,7 @@ import { Seek } from "./seek";
 export type Page = ComponentType<{ place: Place }>;
 
 /** Pages where only the list makes sense after the namespace was changed. */
-const namespaced = ["services", "configurations", "compare", "ai"];
+const namespaced = ["services", "configurations", "drafts", "compare", "ai"];
 
 function NamespaceChoice({ place }: { place: Place }) {
   const { answer } = useLive<Namespaces>("nacre/admin/namespaces");

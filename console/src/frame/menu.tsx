@@ -17,6 +17,7 @@ const pictures: Record<string, string> = {
   services:
     "M10 2.500 16.500 6.250v7.500L10 17.500 3.500 13.750v-7.500ZM3.500 6.250 10 10l6.500-3.750M10 10v7.500",
   configurations: "M5 2.500h7l3.500 3.500v11.500H5ZM7.500 9h5.500M7.500 12h5.500M7.500 15h3",
+  drafts: "M5 2.500h7l3.500 3.500v11.500H5ZM7.500 11.500l2 2 3.500-4.500",
   ai: "M5 6.500h10v8H5ZM10 6.500v-3M8 10h.500M11.500 10h.500M3 9.500v2.500M17 9.500v2.500",
   namespaces: "M3 3.500h6v6H3ZM11 3.500h6v6h-6ZM3 11.500h6v6H3ZM11 11.500h6v6h-6Z",
   clients: "M3 5h14v8H3ZM7.500 16.500h5M10 13v3.500",
@@ -44,6 +45,7 @@ export const menu = (): [string, Entry[]][] => [
     [
       { page: "services", name: t("Services"), picture: "services" },
       { page: "configurations", name: t("Configurations"), picture: "configurations" },
+      { page: "drafts", name: t("Drafts"), picture: "drafts" },
       { page: "ai", name: t("MCP and agents"), picture: "ai" },
       { page: "clients", name: t("Clients"), picture: "clients", isForAdmins: true },
       { page: "namespaces", name: t("Namespaces"), picture: "namespaces" },

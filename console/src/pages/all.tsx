@@ -9,6 +9,7 @@ const pages: Record<string, () => Promise<Page>> = {
   address: async () => (await import("./address")).AddressPage,
   services: async () => (await import("./services/pages")).ServicesPages,
   configurations: async () => (await import("./configurations/pages")).ConfigurationsPages,
+  drafts: async () => (await import("./review/pages")).DraftsPages,
   compare: async () => (await import("./configurations/compare")).ComparePage,
   ai: async () => (await import("./ai/registry")).RegistryPage,
   clients: async () => (await import("./operation/clients")).ClientsPage,

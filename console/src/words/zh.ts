@@ -4,6 +4,7 @@ import { ai } from "./zh/ai";
 import { configurations } from "./zh/configurations";
 import { frame } from "./zh/frame";
 import { operation } from "./zh/operation";
+import { review } from "./zh/review";
 import { services } from "./zh/services";
 import { terms } from "./zh/terms";
 
@@ -15,4 +16,5 @@ export const zh: Readonly<Record<string, string>> = {
   ...configurations,
   ...frame,
   ...operation,
+  ...review,
 };

@@ -63,6 +63,7 @@ export const pagesOf = namespace => {
       place: "compare?ns=production&to=staging&config=gateway.yaml",
       content: "text=limits.anonymous",
     },
+    { name: "drafts", place: `drafts?${here}`, content: ".answer" },
     { name: "ai", place: `ai?${here}`, content: "text=travel agent" },
     { name: "address", place: `address/10.20.3.1?${here}`, content: "table >> text=orders" },
     { name: "address-unknown", place: `address/10.99.99.99?${here}`, content: ".answer" },
@@ -85,5 +86,7 @@ export const pagesForAdmins = [
 /** Pages that need a login, also if everything else works without one. */
 export const pagesForUsers = [
   { name: "users-table", place: "users", content: "table" },
+  { name: "drafts-table", place: "drafts?ns=vault", content: "table" },
+  { name: "draft", place: "drafts/1?ns=vault", content: ".cm-content" },
   { name: "roles", place: "users?tab=roles", content: "table" },
 ];

@@ -25,6 +25,8 @@ const places = [
   ["application of a client", "clients"],
   ["application of a subscriber", "services/orders?ns=public&tab=subscribers"],
   ["application that has a configuration", "configurations/gateway.yaml?ns=public&tab=clients"],
+  ["message in the list of drafts", "drafts?ns=vault"],
+  ["message of a draft", "drafts/1?ns=vault"],
   ["user", "users"],
   ["user in the audit log", "audit"],
 ];

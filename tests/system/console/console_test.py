@@ -74,6 +74,7 @@ class Site:
         contents.fill(self.nodes[0])
         if self.has_logins:
             contents.add_users(self.nodes[0], self.passwords)
+            contents.add_drafts(self.nodes[0], self.passwords)
         if services:
             start = time.monotonic()
             contents.register_many(self.nodes, services)
@@ -150,7 +151,7 @@ def run(options, folder):
     changes = ["instances", "services", "configurations", "cluster", "bridges"]
     closed = site("closed", 3, True)
     closed.start(SERVICES)
-    passed = closed.browse(["first-page", "looks", "texts", *changes, "access", "rights", "outage"])
+    passed = closed.browse(["first-page", "looks", "texts", *changes, "review", "access", "rights", "outage"])
     PROCESSES.kill_all()
     free = site("open", 3, False)
     free.start()

@@ -87,6 +87,7 @@ def fill(node):
 EVERYTHING = "production:*:*"
 PERMISSIONS = {
     STRANGE: [],
+    "author": [("vault:*:*", "rw")],
     "reader": [(EVERYTHING, "r")],
     "editor": [
         (EVERYTHING, "r"),
@@ -103,6 +104,21 @@ def add_users(node, passwords):
             send(node, "POST", "v3/auth/role", username=user, role=user)
         for resource, action in permissions:
             send(node, "POST", "v3/auth/permission", role=user, resource=resource, action=action)
+
+
+def add_drafts(node, passwords):
+    """A namespace that requires a review, with drafts that the administrator can approve."""
+    send(node, "POST", "v3/console/core/namespace", customNamespaceId="vault", namespaceName="vault")
+    for name in ("gateway.yaml", "approved.yaml", "scheduled.yaml", "rejected.yaml"):
+        publish(node, "vault", name, PRODUCTION, type="yaml")
+    send(node, "PUT", "nacre/admin/review", namespaceId="vault", exemptGroups="mapping")
+    # With the administrator's token, the login would return that one.
+    answer = node.request("POST", "/nacos/v1/auth/login", {"accessToken": ""}, username="author",
+                          password=passwords["author"])
+    login = {"accessToken": json.loads(answer[1])["accessToken"]}
+    for name in ("gateway.yaml", "approved.yaml", "scheduled.yaml", "rejected.yaml"):
+        form = {"namespaceId": "vault", "groupName": "DEFAULT_GROUP", "dataId": name, "content": STAGING}
+        send(node, "POST", "nacre/admin/drafts", login, message=STRANGE, desc="The shop", **form)
 
 
 # --- very many services ---

@@ -69,6 +69,12 @@ const subjects = (): [RegExp, string, string, string][] => [
     t("Change a service"),
     t("Remove a service"),
   ],
+  [/drafts\/approve/, t("Approve a draft"), t("Approve a draft"), t("Approve a draft")],
+  [/drafts\/reject/, t("Reject a draft"), t("Reject a draft"), t("Reject a draft")],
+  [/drafts\/withdraw/, t("Withdraw a draft"), t("Withdraw a draft"), t("Withdraw a draft")],
+  [/\/drafts/, t("Submit a draft"), t("Submit a draft"), t("Submit a draft")],
+  [/ draft$/, t("Carry out a draft"), t("Carry out a draft"), t("Carry out a draft")],
+  [/\/review/, t("Require a review"), t("Require a review"), t("Switch a review off")],
   [/namespace/, t("Create a namespace"), t("Change a namespace"), t("Remove a namespace")],
   [/permission/, t("Give a permission"), t("Give a permission"), t("Take a permission")],
   [/\/role/, t("Give a role"), t("Give a role"), t("Take a role")],
@@ -148,6 +154,11 @@ export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOn
         cell: x => (
           <>
             {actionInWords(x.action)} <About entry={x} />
+            {x.action.endsWith(" draft") && (
+              <div class="soft">
+                {phrase("by {0}, approved by {1}", x.parameters?.author, x.parameters?.approvedBy)}
+              </div>
+            )}
             {actionInWords(x.action) !== x.action && (
               <div class="faint small wide-only">
                 <code>{x.action}</code>

@@ -12,6 +12,8 @@ import { Ask, openDialog, say } from "../../parts/dialog";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, plural, sentence, t } from "../../words/language";
+import { reviewPath, type Policies } from "../review/model";
+import { ReviewButton } from "../review/setting";
 
 const path = "v3/console/core/namespace";
 
@@ -123,6 +125,9 @@ const isEmpty = (x: NamespaceRow) => x.services === 0 && x.configurations === 0;
 export const NamespacesPage: Page = ({ place }) => {
   const me = useMe();
   const known = useLive<Namespaces>("nacre/admin/namespaces");
+  const { answer: policies } = useLive<Policies>(reviewPath);
+  const policyOf = (x: NamespaceRow) =>
+    policies?.namespaces.find(y => y.namespaceId === x.namespaceId);
   if (!known.answer)
     return (
       <>
@@ -188,28 +193,41 @@ export const NamespacesPage: Page = ({ place }) => {
             ),
             by: x => -x.configurations,
           },
+          {
+            title: t("Review"),
+            cell: x =>
+              policyOf(x) ? (
+                <a href={to("drafts", "", { ns: x.namespaceId })}>{t("Required")}</a>
+              ) : (
+                <span class="faint">–</span>
+              ),
+          },
           me.admin && {
             title: "",
             phone: "whole",
             kind: "number",
-            cell: x =>
-              x.namespaceId !== "public" && (
-                <div class="row right">
-                  <Act kind="tiny" onClick={() => openDialog(<ChangeNamespace row={x} />)}>
-                    {t("Change…")}
-                  </Act>
-                  <Act
-                    kind="tiny"
-                    disabled={!isEmpty(x)}
-                    title={
-                      isEmpty(x) ? undefined : t("Only an empty namespace can be removed here.")
-                    }
-                    onClick={() => openDialog(<RemoveNamespace row={x} />)}
-                  >
-                    {t("Remove…")}
-                  </Act>
-                </div>
-              ),
+            cell: x => (
+              <div class="row right">
+                {policies && <ReviewButton namespaceId={x.namespaceId} policy={policyOf(x)} />}
+                {x.namespaceId !== "public" && (
+                  <>
+                    <Act kind="tiny" onClick={() => openDialog(<ChangeNamespace row={x} />)}>
+                      {t("Change…")}
+                    </Act>
+                    <Act
+                      kind="tiny"
+                      disabled={!isEmpty(x)}
+                      title={
+                        isEmpty(x) ? undefined : t("Only an empty namespace can be removed here.")
+                      }
+                      onClick={() => openDialog(<RemoveNamespace row={x} />)}
+                    >
+                      {t("Remove…")}
+                    </Act>
+                  </>
+                )}
+              </div>
+            ),
           },
         ]}
       />

@@ -7,6 +7,7 @@ import { Act, useStuck } from "../../parts/act";
 import { Button, LinkButton, Notice, State } from "../../parts/basics";
 import { openDialog } from "../../parts/dialog";
 import { bytes, sentence, t } from "../../words/language";
+import { useNeedsReview } from "../review/model";
 import { DetailFields, FormatField } from "./details";
 import { discardDraft } from "./discard";
 import { useDraft, type Editing } from "./drafts";
@@ -111,6 +112,7 @@ function Outdated({
 export function ContentPart(props: Props) {
   const { configKey: key, draftKey = key, version, canChange, obstacle } = props;
   const stuck = useStuck();
+  const needsReview = useNeedsReview([key]);
   const editing = useDraft(draftKey, version, props.type ?? typeByName(key.dataId));
   const { text, details } = editing.current;
   const [mistakes, setMistakes] = useState<Mistake[]>([]);
@@ -152,7 +154,7 @@ export function ContentPart(props: Props) {
               disabled={!editing.isDraft || !text.trim() || hasMistake || !!obstacle}
               onClick={publish}
             >
-              {t("Publish…")}
+              {needsReview ? t("Submit for review…") : t("Publish…")}
             </Act>
           )}
         </div>

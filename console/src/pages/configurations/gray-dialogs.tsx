@@ -2,8 +2,11 @@
 import { useState } from "preact/hooks";
 import { Comparison } from "../../editor/comparison";
 import { go, toConfig } from "../../frame/place";
-import { Ask, say } from "../../parts/dialog";
+import { say } from "../../parts/dialog";
 import { plural, sentence, t } from "../../words/language";
+import { useNeedsReview } from "../review/model";
+import { toPublish, toRemove } from "../review/proposals";
+import { AskOrSubmit } from "../review/submit";
 import { normalList } from "./addresses";
 import { ClientsField, isComplete } from "./audience";
 import {
@@ -14,6 +17,7 @@ import {
   wayBack,
   type Audience,
   type OldGray,
+  type Publication,
 } from "./changes";
 import { audienceText, clientsOf, type GrayProps } from "./gray";
 import { detailsOf, type Details } from "./model";
@@ -32,42 +36,46 @@ export function WidenDialog(props: GrayProps) {
   const { configKey: key, gray, content, state } = props;
   const [audience, choose] = useState<Audience>(audienceOf(gray));
   const name = gray.name;
+  const clients = audience.kind === "addresses" ? normalList(audience.clients) : "";
+  const next: Publication = {
+    key,
+    ...content!,
+    details: detailsFor(props),
+    audience: { kind: "addresses", clients },
+    replaces: gray.md5,
+  };
   const act = async () => {
-    if (audience.kind !== "addresses") return;
-    const clients = normalList(audience.clients);
+    if (!clients) return;
     const old = oldGrayOf(props);
-    await publish({
-      key,
-      ...content!,
-      details: detailsFor(props),
-      audience: { kind: "addresses", clients },
-      replaces: gray.md5,
-    });
+    await publish(next);
     say(sentence("The gray version is for {0} now", clients), await grayWayBack(key, name, old));
   };
   return (
-    <Ask
+    <AskOrSubmit
+      proposals={[toPublish(next)]}
       title={sentence("Who sees the gray version of {0}?", key.dataId)}
       confirm={t("Change")}
       isReady={isComplete(audience)}
       act={act}
     >
       {audience.kind !== "all" && <ClientsField value={audience} state={state} onChange={choose} />}
-    </Ask>
+    </AskOrSubmit>
   );
 }
 
 export function PromoteDialog(props: GrayProps) {
   const { configKey: key, version, gray, content, state } = props;
   const others = state.clients.length - clientsOf(state, gray);
+  const needsReview = useNeedsReview([key]);
+  const next: Publication = {
+    key,
+    ...content!,
+    details: detailsFor(props),
+    audience: { kind: "all" },
+    replaces: version?.md5 ?? "",
+  };
   const act = async () => {
-    await publish({
-      key,
-      ...content!,
-      details: detailsFor(props),
-      audience: { kind: "all" },
-      replaces: version?.md5 ?? "",
-    });
+    await publish(next);
     const undo = await wayBack(key, version);
     // Otherwise, these clients would not see the next version.
     await removeGray(key, gray.name);
@@ -80,7 +88,8 @@ export function PromoteDialog(props: GrayProps) {
     });
   };
   return (
-    <Ask
+    <AskOrSubmit
+      proposals={[toPublish(next)]}
       title={sentence(
         "Publish the gray version of {0} to all clients in {1}?",
         key.dataId,
@@ -100,11 +109,13 @@ export function PromoteDialog(props: GrayProps) {
       />
       <p>
         {sentence(
-          "{0} get it as well. The gray version ends, because it is the same then.",
+          needsReview
+            ? "{0} get it as well. The gray version stays until you remove it."
+            : "{0} get it as well. The gray version ends, because it is the same then.",
           plural(others, "other client"),
         )}
       </p>
-    </Ask>
+    </AskOrSubmit>
   );
 }
 
@@ -116,7 +127,8 @@ export function RemoveGrayDialog(props: GrayProps) {
     say(t("The gray version was removed"), old && (await grayWayBack(key, gray.name, old)));
   };
   return (
-    <Ask
+    <AskOrSubmit
+      proposals={[toRemove(key, gray.name)]}
       title={sentence("Remove the gray version for {0}?", audienceText(gray))}
       confirm={t("Remove")}
       isWide
@@ -135,6 +147,6 @@ export function RemoveGrayDialog(props: GrayProps) {
           isFirst
         />
       )}
-    </Ask>
+    </AskOrSubmit>
   );
 }

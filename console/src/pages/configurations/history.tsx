@@ -5,19 +5,13 @@ import { change } from "../../api/node";
 import { Comparison } from "../../editor/comparison";
 import { go, replaceQuery, toConfig } from "../../frame/place";
 import { Act } from "../../parts/act";
-import {
-  AddressLink,
-  Command,
-  LinkButton,
-  optionsFor,
-  quoted,
-  Tag,
-  When,
-} from "../../parts/basics";
-import { Ask, openDialog, say } from "../../parts/dialog";
+import { AddressLink, LinkButton, optionsFor, quoted, Tag, When } from "../../parts/basics";
+import { openDialog, say } from "../../parts/dialog";
 import { Pager, Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { sentence, t } from "../../words/language";
+import { toPublish } from "../review/proposals";
+import { AskOrSubmit } from "../review/submit";
 import { tagOf, wayBack } from "./changes";
 import {
   fieldsOf,
@@ -92,6 +86,9 @@ export function HistoryPart(props: Props) {
                 <>
                   {x.srcUser}{" "}
                   <span class="faint">{x.srcIp && <AddressLink address={x.srcIp} />}</span>
+                  {x.approvedBy && (
+                    <div class="soft">{sentence("approved by {0}", x.approvedBy)}</div>
+                  )}
                 </>
               ),
             },
@@ -113,6 +110,7 @@ function Change({ row, ...props }: Props & { row: HistoryRow }) {
   });
   if (!known.answer) return <Waiting of={known} />;
   const { originalContent: before, updatedContent: after } = known.answer;
+  const { originalEncryptedDataKey: keyBefore, updatedEncryptedDataKey: keyAfter } = known.answer;
   const operation = operationOf(row);
   const open = (isRestore: boolean) =>
     openDialog(
@@ -122,6 +120,7 @@ function Change({ row, ...props }: Props & { row: HistoryRow }) {
         id={row.id}
         isRestore={isRestore}
         text={isRestore ? after : before}
+        encryptedDataKey={isRestore ? keyAfter : keyBefore}
       />,
     );
   return (
@@ -157,6 +156,7 @@ function ReturnDialog({
   id,
   isRestore,
   text,
+  encryptedDataKey,
 }: {
   configKey: ConfigKey;
   version: Version | undefined;
@@ -164,6 +164,7 @@ function ReturnDialog({
   /** The version that the change made, instead of the one before it. */
   isRestore: boolean;
   text: string;
+  encryptedDataKey: string;
 }) {
   const act = async () => {
     await change("POST", `nacre/admin/configs/${isRestore ? "restore" : "rollback"}`, {
@@ -179,8 +180,17 @@ function ReturnDialog({
       undo,
     );
   };
+  const proposal = toPublish({
+    key,
+    content: text,
+    encryptedDataKey,
+    audience: { kind: "all" },
+    replaces: version?.md5 ?? "",
+  });
   return (
-    <Ask
+    <AskOrSubmit
+      proposals={[proposal]}
+      command={`nacre configs ${isRestore ? "restore" : "undo"} ${quoted(key.dataId)} ${id}${optionsFor(key.namespace, key.group)}`}
       title={sentence("Go back to this version of {0} in {1}?", key.dataId, key.namespace)}
       confirm={t("Go back")}
       isWide
@@ -194,9 +204,6 @@ function ReturnDialog({
         nextTitle={t("afterwards")}
         isFirst
       />
-      <Command
-        text={`nacre configs ${isRestore ? "restore" : "undo"} ${quoted(key.dataId)} ${id}${optionsFor(key.namespace, key.group)}`}
-      />
-    </Ask>
+    </AskOrSubmit>
   );
 }

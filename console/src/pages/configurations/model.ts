@@ -118,6 +118,8 @@ export interface HistoryRow {
   grayName: string;
   srcUser: string | null;
   srcIp: string;
+  /** Only if the change comes from a draft. */
+  approvedBy?: string;
   createTime: number;
 }
 

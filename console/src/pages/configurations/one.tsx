@@ -18,6 +18,8 @@ import {
 import { openDialog } from "../../parts/dialog";
 import { Waiting } from "../../parts/waiting";
 import { phrase, sentence, t } from "../../words/language";
+import { useNeedsReview } from "../review/model";
+import { OpenDrafts } from "../review/open-drafts";
 import { ClientsPart } from "./clients";
 import { CloneDialog } from "./clone";
 import { ContentPart } from "./content";
@@ -78,13 +80,13 @@ function useConfig(key: ConfigKey) {
   };
 }
 
-function commandOf(key: ConfigKey, tab: string, canPublish: boolean): string {
+function commandOf(key: ConfigKey, tab: string, canPublish: boolean, needsReview = false): string {
   const name = quoted(key.dataId);
   const options = optionsFor(key.namespace, key.group);
   if (tab === "clients") return `nacre configs clients ${name}${options}`;
   if (tab === "history") return `nacre configs history ${name}${options}`;
   return tab === "content" && canPublish
-    ? `nacre configs publish ${name} FILE${options}`
+    ? `nacre ${needsReview ? "drafts submit" : "configs publish"} ${name} FILE${options}`
     : `nacre configs get ${name}${options}`;
 }
 
@@ -100,6 +102,7 @@ export function ConfigPage({
   change: string;
 }) {
   const canChange = mayChange(useMe(), key);
+  const needsReview = useNeedsReview([key]);
   const { known, version, counts, grayCount, last, isReady, isUnknown } = useConfig(key);
   if (isReady && isUnknown) return <NoConfig configKey={key} canChange={canChange} />;
   const crumbs = [
@@ -134,6 +137,7 @@ export function ConfigPage({
       />
       <div class="stack">
         {version && <About version={version} />}
+        <OpenDrafts configKey={key} />
         <Tabs
           current={shown}
           href={id => toConfig(key.namespace, key.group, key.dataId, id)}
@@ -146,7 +150,7 @@ export function ConfigPage({
         />
       </div>
       {parts[shown]!()}
-      <Terminal commands={[commandOf(key, shown, canPublish)]} />
+      <Terminal commands={[commandOf(key, shown, canPublish, needsReview)]} />
     </>
   );
 }

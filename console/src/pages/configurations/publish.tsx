@@ -4,12 +4,15 @@ import { useRead } from "../../api/live";
 import type { AllNodes } from "../../api/node";
 import { Comparison } from "../../editor/comparison";
 import { useKit } from "../../editor/load";
-import { Command, optionsFor, quoted, State } from "../../parts/basics";
-import { Ask } from "../../parts/dialog";
+import { optionsFor, quoted, State } from "../../parts/basics";
 import { phrase, plural, sentence, t } from "../../words/language";
+import { toPublish } from "../review/proposals";
+import { AskOrSubmit } from "../review/submit";
+import { normalList } from "./addresses";
 import { AudienceFields, isComplete } from "./audience";
-import type { Audience } from "./changes";
+import { grayNameOf, type Audience } from "./changes";
 import { detailNames } from "./details";
+import { writeDraft } from "./drafts";
 import { everywhere, stateFields } from "./listeners";
 import { mistakeText } from "./mistake-text";
 import { detailsOf, type ConfigState, type Details } from "./model";
@@ -50,8 +53,27 @@ export function PublishDialog(props: DraftToPublish) {
   );
   const isGray = audience.kind !== "all";
   const keeping = state?.clients.filter(x => x.grayVersion).length ?? 0;
+  const replaced = isGray
+    ? state?.grayVersions.find(x => x.name === grayNameOf(audience))
+    : version;
+  const proposal = toPublish({
+    key,
+    content: draft.text,
+    details: draft.details,
+    audience:
+      audience.kind === "addresses"
+        ? { ...audience, clients: normalList(audience.clients) }
+        : audience,
+    replaces: replaced?.md5 ?? "",
+  });
   return (
-    <Ask
+    <AskOrSubmit
+      proposals={[proposal]}
+      onSubmitted={() => writeDraft(props.draftKey, undefined)}
+      command={
+        !isGray &&
+        `nacre configs publish ${quoted(key.dataId)} FILE${optionsFor(key.namespace, key.group)}`
+      }
       title={sentence("Publish {0} in {1}?", key.dataId, key.namespace)}
       confirm={t("Publish")}
       isWide
@@ -82,11 +104,6 @@ export function PublishDialog(props: DraftToPublish) {
           {sentence("{0} will still see a gray version.", plural(keeping, "client"))}
         </p>
       )}
-      {!isGray && (
-        <Command
-          text={`nacre configs publish ${quoted(key.dataId)} FILE${optionsFor(key.namespace, key.group)}`}
-        />
-      )}
-    </Ask>
+    </AskOrSubmit>
   );
 }

@@ -1,9 +1,11 @@
 /** Removes configurations. The history can bring them back. */
 import { useRead } from "../../api/live";
 import type { AllNodes } from "../../api/node";
-import { Command, optionsFor, quoted } from "../../parts/basics";
-import { Ask, say } from "../../parts/dialog";
+import { optionsFor, quoted } from "../../parts/basics";
+import { say } from "../../parts/dialog";
 import { plural, sentence, t } from "../../words/language";
+import { toRemove } from "../review/proposals";
+import { AskOrSubmit } from "../review/submit";
 import { removeConfig } from "./changes";
 import { added } from "./listeners";
 import { fullName, type ConfigKey, type Listening } from "./model";
@@ -52,7 +54,13 @@ export function RemoveDialog({ keys, onDone }: { keys: ConfigKey[]; onDone?: () 
     );
   };
   return (
-    <Ask
+    <AskOrSubmit
+      proposals={keys.map(x => toRemove(x))}
+      onSubmitted={onDone}
+      command={
+        keys.length === 1 &&
+        `nacre configs remove ${quoted(first!.dataId)}${optionsFor(namespace, first!.group)}`
+      }
       title={
         keys.length === 1
           ? sentence("Remove {0} from {1}?", first!.dataId, namespace)
@@ -71,11 +79,6 @@ export function RemoveDialog({ keys, onDone }: { keys: ConfigKey[]; onDone?: () 
             )
           : t("No client waits for it.")}
       </p>
-      {keys.length === 1 && (
-        <Command
-          text={`nacre configs remove ${quoted(first!.dataId)}${optionsFor(namespace, first!.group)}`}
-        />
-      )}
-    </Ask>
+    </AskOrSubmit>
   );
 }

@@ -49,6 +49,8 @@ export const terms: Readonly<Record<string, string>> = {
   namespaces: "命名空间",
   "bytes stored by operators": "运维数据字节数",
   configurations: "配置",
+  "open drafts": "未完成的草稿",
+  "bytes of open drafts": "未完成草稿的字节数",
   "long polls": "长轮询",
   "bytes of unsent responses": "未发送响应的字节数",
   "bytes of incomplete requests": "未接收完的请求的字节数",

@@ -1,0 +1,53 @@
+/** What a draft would change. */
+import { Comparison } from "../../editor/comparison";
+import { phrase, sentence, t } from "../../words/language";
+import type { ComparedDraft, ComparedVersion } from "./model";
+
+/** Everything besides the content, by its name. */
+function fieldsIn(x: ComparedVersion | null): Record<string, string | undefined> {
+  return { ...x?.details, clients: x?.clients, encryptedDataKey: x?.encryptedDataKey };
+}
+
+function FieldChanges({ draft: { current, proposed } }: { draft: ComparedDraft }) {
+  const titles: Record<string, string | undefined> = {
+    type: t("Format"),
+    desc: t("Description"),
+    config_tags: t("Tags"),
+    appName: t("Application"),
+    clients: t("Clients"),
+  };
+  const [old, next] = [fieldsIn(current), fieldsIn(proposed)];
+  return (
+    <>
+      {Object.keys({ ...old, ...next })
+        .filter(x => (old[x] ?? "") !== (next[x] ?? ""))
+        .map(x => (
+          <p key={x}>
+            {phrase(
+              "{0}: {1} instead of {2}",
+              titles[x] ?? x,
+              <strong>{next[x] || t("nothing")}</strong>,
+              <span class="soft">{old[x] || t("nothing")}</span>,
+            )}
+          </p>
+        ))}
+    </>
+  );
+}
+
+export function DraftChanges({ draft, isFirst }: { draft: ComparedDraft; isFirst?: boolean }) {
+  const { current, proposed } = draft;
+  return (
+    <div class="stack">
+      <Comparison
+        old={current?.content ?? ""}
+        next={proposed?.content ?? ""}
+        type={(proposed ?? current)?.details.type ?? "text"}
+        oldTitle={current ? t("now") : t("nothing")}
+        nextTitle={proposed ? sentence("Draft {0}", draft.id) : t("removed")}
+        isFirst={!!isFirst}
+      />
+      {proposed && <FieldChanges draft={draft} />}
+    </div>
+  );
+}

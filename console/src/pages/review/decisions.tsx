@@ -1,0 +1,70 @@
+/** Approves, rejects or withdraws a draft. */
+import { useState } from "preact/hooks";
+import { change } from "../../api/node";
+import { Command } from "../../parts/basics";
+import { Ask, say } from "../../parts/dialog";
+import { clock, sentence, t } from "../../words/language";
+import { DraftChanges } from "./changes";
+import { draftsPath, type ComparedDraft, type DraftRow } from "./model";
+import { usePublishTime } from "./time-field";
+import { proposalText } from "./words";
+
+/** It sends the digest of what it shows. */
+export function ApproveDialog({ draft }: { draft: ComparedDraft }) {
+  const { id, digest, dataId } = draft;
+  const time = usePublishTime(t("Now"), draft.publishAt);
+  const act = async () => {
+    const fields = { id, digest, publishAt: time.at };
+    const done = await change<DraftRow>("POST", `${draftsPath}/approve`, fields);
+    say(
+      done.publishAt
+        ? sentence("Draft {0} is scheduled for {1}", id, clock(done.publishAt))
+        : sentence("Draft {0} was approved and carried out", id),
+    );
+  };
+  return (
+    <Ask
+      title={sentence("Approve the change of {0} in {1}?", dataId, draft.namespaceId)}
+      confirm={t("Approve")}
+      isWide
+      isReady={time.isReady}
+      act={act}
+    >
+      <p class="strong">{proposalText(draft)}</p>
+      <DraftChanges draft={draft} isFirst />
+      {time.field}
+      <Command text={`nacre drafts approve ${id}`} />
+    </Ask>
+  );
+}
+
+export function RejectDialog({ draft: { id } }: { draft: DraftRow }) {
+  const [reason, write] = useState("");
+  const act = async () => {
+    await change("POST", `${draftsPath}/reject`, { id, reason });
+    say(sentence("Draft {0} was rejected", id));
+  };
+  return (
+    <Ask title={sentence("Reject draft {0}?", id)} confirm={t("Reject")} act={act}>
+      <p>{t("It will not be published, and can't be opened again.")}</p>
+      <label class="wide">
+        {t("Reason for the author")}
+        <input class="field" maxLength={256} onInput={e => write(e.currentTarget.value)} />
+      </label>
+      <Command text={`nacre drafts reject ${id}`} />
+    </Ask>
+  );
+}
+
+export function WithdrawDialog({ draft: { id } }: { draft: DraftRow }) {
+  const act = async () => {
+    await change("POST", `${draftsPath}/withdraw`, { id });
+    say(sentence("Draft {0} was withdrawn", id));
+  };
+  return (
+    <Ask title={sentence("Withdraw draft {0}?", id)} confirm={t("Withdraw")} act={act}>
+      <p>{t("It will not be published, and can't be opened again.")}</p>
+      <Command text={`nacre drafts withdraw ${id}`} />
+    </Ask>
+  );
+}

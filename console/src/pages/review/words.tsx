@@ -1,0 +1,32 @@
+/** Drafts in words. */
+import { State, type Kind } from "../../parts/basics";
+import { sentence, t } from "../../words/language";
+import { tagOf } from "../configurations/changes";
+import type { DraftRow } from "./model";
+
+export function DraftState({ draft }: { draft: DraftRow }) {
+  const states: Record<DraftRow["state"], [Kind, string]> = {
+    pending: ["warns", t("waits for approval")],
+    scheduled: ["person", t("scheduled")],
+    published: ["works", t("carried out")],
+    rejected: ["gone", t("rejected")],
+    withdrawn: ["gone", t("withdrawn")],
+    failed: ["fails", t("not published")],
+  };
+  const [kind, word]: [Kind, string] = draft.outdated
+    ? ["fails", t("outdated")]
+    : states[draft.state];
+  return <State kind={kind}>{word}</State>;
+}
+
+/** What the draft proposes. */
+export function proposalText({ action, gray }: DraftRow): string {
+  if (action === "remove")
+    return gray
+      ? sentence("Remove the gray version {0}", tagOf(gray))
+      : t("Remove the configuration");
+  if (!gray) return t("Publish to all clients");
+  return gray === "beta"
+    ? t("Publish to some addresses")
+    : sentence("Publish to clients with the tag {0}", tagOf(gray));
+}
