@@ -23,8 +23,8 @@ function answerOf(x: ComparedDraft): ComponentChildren {
   switch (x.state) {
     case "pending":
       return x.publishAt
-        ? sentence("Another user than {0} must approve it. It is meant for {1}.", x.author, time)
-        : sentence("Another user than {0} must approve it.", x.author);
+        ? sentence("A user other than {0} must approve it. It is meant for {1}.", x.author, time)
+        : sentence("A user other than {0} must approve it.", x.author);
     case "scheduled":
       return phrase("{0} approved it {1}. It will be published at {2}.", x.approvedBy, when, time);
     case "published":

@@ -54,8 +54,8 @@ export const review = {
   "Only the latest closed drafts are kept.": "已结束的草稿只保留最近的部分。",
   "The configuration has changed since this was submitted, so it can't be published.":
     "提交之后配置已被修改，该草稿无法发布。",
-  "Another user than {0} must approve it.": "需要由 {0} 以外的用户批准。",
-  "Another user than {0} must approve it. It is meant for {1}.":
+  "A user other than {0} must approve it.": "需要由 {0} 以外的用户批准。",
+  "A user other than {0} must approve it. It is meant for {1}.":
     "需要由 {0} 以外的用户批准。计划于 {1} 发布。",
   "{0} approved it {1}. It will be published at {2}.": "{0} 于{1}批准，将于 {2} 发布。",
   "{0} approved it, and it was carried out {1}.": "{0} 已批准，已于{1}执行。",
