@@ -203,8 +203,8 @@ void copy_import::check(steady_time now) {
 void copy_import::visit(const service_ref& service, followed& x, steady_time now) {
   if (duty_.rank(*service) != 0)
     return release(service, x, now);
-  x.released = never;
-  if (!x.is_ours)
+  // Another node may have had newer lists while this one was not responsible.
+  if (std::exchange(x.released, never) != never || !x.is_ours)
     adopt(service, x);
   if (x.is_refused)
     send_copies(service, x);
@@ -224,6 +224,7 @@ void copy_import::visit(const service_ref& service, followed& x, steady_time now
 /// Continues with the copies of the node that was responsible before.
 void copy_import::adopt(const service_ref& service, followed& x) {
   x.is_ours = true;
+  x.is_asked = x.is_current = false;
   instance_list known;
   if (auto view = node_->naming.directory.find(service->view()))
     view->publications.for_each([&](const publication_ptr& published) {

@@ -30,7 +30,7 @@ void change_watch(const rpc_call& call, fuzzy_watch_request& request) {
   if (starts)
     caf::anon_send(owner, start_watch{std::move(request.pattern), request.initializing,
                                       std::move(request.received_keys), std::move(answer),
-                                      call.user, Kind});
+                                      call.identity(), Kind});
   else
     caf::anon_send(owner, cancel_watch{{Kind, std::move(request.pattern)}, std::move(answer)});
 }

@@ -23,6 +23,8 @@ const std::vector<api_topic>& api_topics() {
     {"Metrics of configuration clients", config_metric_calls},
     {"Overviews of configurations", config_list_calls},
     {"Capacity of configurations", config_capacity_calls},
+    {"Review of configurations", review_calls},
+    {"Drafts of configurations", draft_calls},
     {"MCP servers", mcp_calls},
     {"A2A agents", agent_calls},
     {"Namespaces", namespace_calls},

@@ -190,7 +190,7 @@ std::optional<reply> publish_config(http_call& c) {
   x.beta_ips = c.request.beta_ips;
   x.tag = c.optional("tag");
   auto change = required_publish(c, std::move(x));
-  send_change(c.context(), std::move(change), later_true(c));
+  send_change(c, std::move(change), later_true(c));
   return std::nullopt;
 }
 
@@ -209,13 +209,13 @@ std::optional<reply> publish_gray(http_call& c) {
     refuse_value(c, "invalid grayVersion: it must be 1.1.0, or 1.0.0 for one condition");
   x.labelled = labelled_clients{std::move(name), std::string(rule), c.number("grayPriority", 0)};
   auto change = required_publish(c, std::move(x));
-  send_change(c.context(), std::move(change), later_true(c));
+  send_change(c, std::move(change), later_true(c));
   return std::nullopt;
 }
 
 /// Changes the description and the tags. The one that the request lacks stays.
 std::optional<reply> change_details(http_call& c) {
-  configs::set_details x{required_config(c), {}};
+  configs::set_details x{required_config(c), {}, c.caller ? c.caller->name : ""};
   if (auto text = c.params.find_bytes("desc"))
     x.details["desc"] = *text;
   if (auto tags = c.params.find_bytes("configTags"))
@@ -227,13 +227,13 @@ std::optional<reply> change_details(http_call& c) {
     refuse_value(c, *complaint);
   if (auto entry = c.context().configs.table.find(x.key); !entry || !entry->formal)
     c.refuse(result_code::resource_not_found, "the configuration does not exist", 404);
-  send_change(c.context(), std::move(x), later_true(c));
+  send_change(c, std::move(x), later_true(c));
   return std::nullopt;
 }
 
 /// Removes the named configuration or one of its gray versions.
 std::optional<reply> remove_config(http_call& c) {
-  send_change(c.context(), removal_of_caller(c, required_config(c), gray_name(c.optional("tag"))),
+  send_change(c, removal_of_caller(c, required_config(c), gray_name(c.optional("tag"))),
               later_true(c));
   return std::nullopt;
 }
@@ -242,7 +242,7 @@ std::optional<reply> remove_beta(http_call& c) {
   auto answer = c.later([how = c.speaks](const outcome& result) {
     return message_reply(how, result, "stop beta ok", "true");
   });
-  send_change(c.context(), removal_of_caller(c, required_config(c), std::string(beta_name)),
+  send_change(c, removal_of_caller(c, required_config(c), std::string(beta_name)),
               std::move(answer));
   return std::nullopt;
 }
@@ -250,7 +250,7 @@ std::optional<reply> remove_beta(http_call& c) {
 std::optional<reply> remove_gray(http_call& c) {
   auto key = required_config(c);
   auto removal = removal_of_caller(c, std::move(key), required_gray_name(c));
-  send_change(c.context(), std::move(removal), later_true(c));
+  send_change(c, std::move(removal), later_true(c));
   return std::nullopt;
 }
 

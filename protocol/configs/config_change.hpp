@@ -82,8 +82,10 @@ struct set_details {
   config_key key;
   /// An empty value removes a detail, and missing ones stay.
   config_details details;
+  /// Decides whether the change needs a review.
+  std::string user = {};
 
-  auto fields() { return std::tie(key, details); }
+  auto fields() { return std::tie(key, details, user); }
 };
 
 /// The index is part of the format on the disk, so add new changes at the end.
@@ -125,6 +127,9 @@ struct result {
   /// Nothing if there was nothing to change.
   std::variant<std::monostate, configs::effect, capacity_effect> effect;
 };
+
+/// Moves the parts of a long content from the state into `x`. False if one is missing.
+bool take_upload(config_state& state, publish& x);
 
 /// Applies `x`, or changes nothing and returns an error.
 /// @param at_ms when the change was requested, in milliseconds since 1970

@@ -225,8 +225,8 @@ private:
                           list_of(&application::runs, ""));
     };
     // Stale clients of stopped nodes can hide what is missing, so wait until they are gone.
-    watch(std::chrono::milliseconds(std::max(has_faults_ ? healing_ms_max : double_ms_max,
-                                             stale_until_ + 5'000 - now_ms())));
+    watch(std::chrono::milliseconds(
+      std::max(has_faults_ ? healing_ms_max : double_ms_max, stale_until_ + 5'000 - now_ms())));
     REQUIRE_MESSAGE(is_settled(), "B2: ", shown(0, service), " / ", nacos->shown(0, service));
   }
 
@@ -283,9 +283,7 @@ private:
   }
 
   /// Whether an earlier deregistration can no longer be on its way.
-  bool has_settled(const application& x) {
-    return x.runs() && now_ms() > x.changed_ms + 5'000;
-  }
+  bool has_settled(const application& x) { return x.runs() && now_ms() > x.changed_ms + 5'000; }
 
   bool may_be_stale(const application& x) {
     return now_ms() < std::max(x.stale_in_nacre_until, x.stale_in_nacos_until);
@@ -310,7 +308,8 @@ private:
         auto count = count_in(list, x.ip);
         is_missing[app] = is_missing[app] || count == 0;
         require(count > 0 || !x.stays_in_nacre, "B3: missing in nacre", x, i);
-        require(count == 0 || x.runs() || !is_undisturbed_for(x, removal_ms_max), "B4: nacre", x, i);
+        require(count == 0 || x.runs() || !is_undisturbed_for(x, removal_ms_max), "B4: nacre", x,
+                i);
         require(!is_shown_twice(i, x.ip), "B5: twice in nacre", x, i);
       }
       check_config(config_seen_[i], config_in_nacre(i));
@@ -336,7 +335,8 @@ private:
         auto count = count_in(list, x.ip);
         is_missing[app] = is_missing[app] || count == 0;
         require(count > 0 || !x.stays_in_nacos, "B3: missing in Nacos", x, i);
-        require(count == 0 || x.runs() || !is_undisturbed_for(x, removal_ms_max), "B4: Nacos", x, i);
+        require(count == 0 || x.runs() || !is_undisturbed_for(x, removal_ms_max), "B4: Nacos", x,
+                i);
         require(count < 2 || !is_undisturbed_for(x, double_ms_max), "B5: twice in Nacos", x, i);
       }
     }

@@ -5,19 +5,13 @@ import { change } from "../../api/node";
 import { Comparison } from "../../editor/comparison";
 import { go, replaceQuery, toConfig } from "../../frame/place";
 import { Act } from "../../parts/act";
-import {
-  AddressLink,
-  Command,
-  LinkButton,
-  optionsFor,
-  quoted,
-  Tag,
-  When,
-} from "../../parts/basics";
-import { Ask, openDialog, say } from "../../parts/dialog";
+import { AddressLink, LinkButton, optionsFor, quoted, Tag, When } from "../../parts/basics";
+import { openDialog, say } from "../../parts/dialog";
 import { Pager, Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { sentence, t } from "../../words/language";
+import { toPublish } from "../review/proposals";
+import { AskOrSubmit } from "../review/submit";
 import { tagOf, wayBack } from "./changes";
 import {
   fieldsOf,
@@ -101,6 +95,9 @@ export function HistoryPart(props: Props) {
                 <>
                   {x.srcUser}{" "}
                   <span class="faint">{x.srcIp && <AddressLink address={x.srcIp} />}</span>
+                  {x.approvedBy && (
+                    <div class="soft">{sentence("approved by {0}", x.approvedBy)}</div>
+                  )}
                 </>
               ),
             },
@@ -122,6 +119,7 @@ function Change({ row, ...props }: Props & { row: HistoryRow }) {
   });
   if (!known.answer) return <Waiting of={known} />;
   const { originalContent: before, updatedContent: after } = known.answer;
+  const { originalEncryptedDataKey: keyBefore, updatedEncryptedDataKey: keyAfter } = known.answer;
   const operation = operationOf(row);
   const open = (isRestore: boolean) =>
     openDialog(
@@ -131,6 +129,7 @@ function Change({ row, ...props }: Props & { row: HistoryRow }) {
         id={row.id}
         isRestore={isRestore}
         text={isRestore ? after : before}
+        encryptedDataKey={isRestore ? keyAfter : keyBefore}
       />,
     );
   return (
@@ -166,6 +165,7 @@ function ReturnDialog({
   id,
   isRestore,
   text,
+  encryptedDataKey,
 }: {
   configKey: ConfigKey;
   version: Version | undefined;
@@ -173,6 +173,7 @@ function ReturnDialog({
   /** The version that the change made, instead of the one before it. */
   isRestore: boolean;
   text: string;
+  encryptedDataKey: string;
 }) {
   const act = async () => {
     await change("POST", `nacre/admin/configs/${isRestore ? "restore" : "rollback"}`, {
@@ -188,8 +189,17 @@ function ReturnDialog({
       undo,
     );
   };
+  const proposal = toPublish({
+    key,
+    content: text,
+    encryptedDataKey,
+    audience: { kind: "all" },
+    replaces: version?.md5 ?? "",
+  });
   return (
-    <Ask
+    <AskOrSubmit
+      proposals={[proposal]}
+      command={`nacre configs ${isRestore ? "restore" : "undo"} ${quoted(key.dataId)} ${id}${optionsFor(key.namespace, key.group)}`}
       title={sentence("Go back to this version of {0} in {1}?", key.dataId, key.namespace)}
       confirm={t("Go back")}
       isWide
@@ -203,9 +213,6 @@ function ReturnDialog({
         nextTitle={t("afterwards")}
         isFirst
       />
-      <Command
-        text={`nacre configs ${isRestore ? "restore" : "undo"} ${quoted(key.dataId)} ${id}${optionsFor(key.namespace, key.group)}`}
-      />
-    </Ask>
+    </AskOrSubmit>
   );
 }

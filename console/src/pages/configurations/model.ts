@@ -117,6 +117,8 @@ export interface HistoryRow {
   message: string | null;
   srcUser: string | null;
   srcIp: string;
+  /** Only if the change comes from a draft. */
+  approvedBy?: string;
   createTime: number;
 }
 
