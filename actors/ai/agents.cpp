@@ -289,8 +289,8 @@ std::variant<std::string, error> versions_of_agent(node_context& node, const age
 agent_list list_agents(node_context& node, const std::string& namespace_id, const std::string& name,
                        bool is_part, std::size_t offset, std::size_t limit) {
   std::vector<std::pair<std::string, config_key>> all;
-  node.configs.table.for_each([&](const config_entry_ptr& x) {
-    if (x->key.group != agents_group || x->key.namespace_id != namespace_id)
+  node.configs.table.for_each_in_group(agents_group, [&](const config_entry_ptr& x) {
+    if (x->key.namespace_id != namespace_id)
       return true;
     std::string own(x->formal.detail("appName"));
     if (name.empty() || own == name || (is_part && own.find(name) != own.npos))
@@ -349,6 +349,10 @@ void store_agent(const node_context_ptr& node, const agent_release& x,
     return done(no_agent(name.name));
   if (agent && x.what == kind::release && agent->find(version))
     return done({}); // clients release their card at each start
+  // The agent `a` with the version `b-1` has the same dataId as `a-b` with `1`.
+  if (auto other = node->configs.table.find(card_key(name, version));
+      other && other->formal.detail("appName") != name.name && !(agent && agent->find(version)))
+    return done({409, exists, "another agent has the card " + other->key.data_id});
   agent_record next = agent.value_or(agent_record());
   if (!x.registration_type.empty())
     next.registration_type = x.registration_type;
@@ -365,7 +369,11 @@ void store_agent(const node_context_ptr& node, const agent_release& x,
   change_in_order(node,
                   {publish_json(card_key(name, version), x.card, name.name, agent_tag, x.by),
                    list_change(name, std::move(json), next.md5, x.by)},
-                  x.by, std::move(done));
+                  x.by, [node, again = x, done = std::move(done)](const error& failed) mutable {
+                    if (is_conflict(failed) && --again.attempts_left > 0)
+                      return store_agent(node, again, done);
+                    done(failed);
+                  });
 }
 
 void remove_agent(const node_context_ptr& node, const agent_name& name, const std::string& version,
@@ -386,7 +394,8 @@ void remove_agent(const node_context_ptr& node, const agent_name& name, const st
         std::max_element(agent->versions.begin(), agent->versions.end(), [](auto& a, auto& b) {
           return is_lower_version(a.version, b.version);
         })->version;
-    json_document card(*read_text(*node, card_key(name, agent->latest)));
+    auto text = read_text(*node, card_key(name, agent->latest));
+    json_document card(text ? std::string_view(*text) : "{}");
     changes.push_back(
       list_change(name, agent_json(card.root(), name.name, *agent), agent->md5, by));
   }

@@ -46,6 +46,7 @@ struct agent_release {
   std::string usual_type = "SERVICE";
   bool becomes_latest = false;
   author by = {};
+  int attempts_left = release_attempts_max;
 };
 void store_agent(const node_context_ptr& node, const agent_release& x,
                  std::function<void(const error&)> done);

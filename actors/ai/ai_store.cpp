@@ -7,6 +7,7 @@
 #include "actors/base/joined_tickets.hpp"
 #include "actors/configs/read_config.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/configs/make_publish.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::ai {
@@ -27,8 +28,11 @@ struct change_run : std::enable_shared_from_this<change_run> {
     auto answer = ticket_for([self = shared_from_this()](const outcome& x) {
       if (x.ok())
         return self->go_on();
-      bool is_conflict = x.code != ec::unavailable && x.code != ec::limit_reached;
-      self->done({is_conflict ? 409 : 503, is_conflict ? exists : server_error, x.text});
+      if (x.code == ec::config_conflict)
+        return self->done({409, exists, x.text});
+      if (x.code == ec::illegal_value)
+        return self->done({400, invalid_parameter, x.text});
+      self->done({503, server_error, x.text});
     });
     send_change(*node, {replicated::change_config{changes[next++]}, by, std::move(answer)});
   }
@@ -41,11 +45,45 @@ std::shared_ptr<const std::string> read_text(node_context& node, const config_ke
   auto entry = node.configs.table.find(key);
   if (!entry || !entry->formal)
     return nullptr;
-  if (auto known = recent_content(node, entry->formal))
-    return known;
-  if (how == patience::none)
+  auto text = recent_content(node, entry->formal);
+  if (!text && how == patience::none)
     throw not_in_memory();
-  return read_content(node, entry->formal);
+  if (!text)
+    text = read_content(node, entry->formal);
+  // Answers contain these texts as they are.
+  return text && json_document(*text).root().is_object() ? text : nullptr;
+}
+
+error check_permission(const node_context& node, const author& by, const access_request& x) {
+  if (by.user.empty() || is_allowed(node.access.table.now().view.find(by.user), x))
+    return {};
+  std::string what = x.needed.what == protection::kind::naming
+                       ? "the service " + std::string(x.group) + "@@" + std::string(x.name)
+                       : '`' + std::string(x.name) + '`';
+  return {403, access_denied,
+          "the user may not " + std::string(x.action == access_action::read ? "read " : "change ")
+            + what};
+}
+
+error check_changes(const node_context& node, const std::vector<configs::change>& changes) {
+  for (auto& change : changes) {
+    auto* x = std::get_if<configs::publish>(&change);
+    if (!x)
+      continue;
+    if (auto limit = node.options.configs.content_bytes_max; x->content.size() > limit)
+      return {400, invalid_parameter,
+              x->key.data_id + " would have more than " + std::to_string(limit)
+                + " bytes (maxContent)"};
+    // As in Nacos, names may have letters of any script, and may be longer than a tag.
+    auto details = x->details;
+    details.erase("config_tags");
+    auto made = configs::make_publish({.key = x->key, .content = x->content, .details = details},
+                                      {.enabled = false});
+    if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
+      return {400, invalid_parameter,
+              "the name or the version can't be stored: " + rejected->detail};
+  }
+  return {};
 }
 
 configs::change publish_json(config_key key, std::string json, const std::string& app,
@@ -61,6 +99,8 @@ configs::change publish_json(config_key key, std::string json, const std::string
 
 void change_in_order(const node_context_ptr& node, std::vector<configs::change> changes,
                      const author& by, std::function<void(const error&)> done) {
+  if (auto refused = check_changes(*node, changes))
+    return done(refused);
   auto run = std::make_shared<change_run>();
   run->node = node;
   run->changes = std::move(changes);

@@ -25,6 +25,7 @@ struct error {
 
 // Nacos' codes.
 inline constexpr int missing_parameter = 10000;
+inline constexpr int access_denied = 10001;
 inline constexpr int invalid_parameter = 20002;
 inline constexpr int is_missing = 20004;
 inline constexpr int exists = 20005;
@@ -38,6 +39,14 @@ struct author {
   std::string text;
 };
 
+/// Refuses what the author may not do besides changing the server or agent that the request names.
+error check_permission(const node_context& node, const author& by, const access_request& x);
+
+/// Whether a release failed because another one changed the list of versions first.
+inline bool is_conflict(const error& x) { return x.status == 409; }
+/// Applications release their versions when they start, often several at the same time.
+inline constexpr int release_attempts_max = 20;
+
 /// A scalar as text. Empty if there is none.
 inline std::string text_of(const json_value& x) { return x.scalar_text().value_or(""); }
 
@@ -45,13 +54,17 @@ inline std::string text_of(const json_value& x) { return x.scalar_text().value_o
 enum class patience : std::uint8_t { none, disk };
 struct not_in_memory {};
 
-/// The content of a configuration. Null if it doesn't exist, or this node doesn't have it yet.
+/// The JSON object in a configuration. Null if it doesn't exist, if this node doesn't have it yet,
+/// or if someone has published another content there.
 std::shared_ptr<const std::string> read_text(node_context& node, const config_key& key,
                                              patience how = patience::disk);
 
 /// A change that publishes JSON. @param tags as Nacos sets them
 configs::change publish_json(config_key key, std::string json, const std::string& app,
                              std::string tags, const author& by);
+
+/// Why one of the changes would be refused. Call this before anything else is changed.
+error check_changes(const node_context& node, const std::vector<configs::change>& changes);
 
 /// Carries out changes one after another, and stops at the first that fails. Readers start with
 /// the last one, so they never find a part without the others.

@@ -23,6 +23,9 @@ constexpr std::string_view endpoints_group = "mcp-endpoints";
 constexpr const char* mark_tag = "nacos.internal.config=mcp";
 constexpr std::string_view name_tag = "mcpServerName=";
 
+/// A content that reaches this node late changes no version, so answers also expire.
+constexpr milliseconds answers_last{10'000};
+
 /// What a specification says about a server, in Nacos' order.
 constexpr std::string_view basic_fields[] = {
   "protocol", "frontProtocol", "description", "repository", "packages", "icons", "websiteUrl"};
@@ -119,9 +122,8 @@ std::optional<config_key> find_list(const node_context& node, const mcp_name& x)
   if (auto entry = table.find(usual); entry && name_in_tags(*entry) == x.name)
     return usual;
   std::optional<config_key> found;
-  table.for_each([&](const config_entry_ptr& entry) {
-    if (entry->key.group == lists_group && entry->key.namespace_id == x.namespace_id
-        && name_in_tags(*entry) == x.name)
+  table.for_each_in_group(lists_group, [&](const config_entry_ptr& entry) {
+    if (entry->key.namespace_id == x.namespace_id && name_in_tags(*entry) == x.name)
       found = entry->key;
     return !found;
   });
@@ -140,6 +142,15 @@ std::variant<server_record, error> find_server(node_context& node, const mcp_nam
 
 // --- addresses ---
 
+/// Null if `ref` names no service.
+service_ref service_named(const std::string& space, const json_value& ref) {
+  auto name = text_of(ref["serviceName"]);
+  if (name.empty())
+    return nullptr;
+  auto group = text_of(ref["groupName"]);
+  return make_service_ref({space, group.empty() ? std::string(default_group) : group, name});
+}
+
 /// The service that `remoteServerConfig` names, or for ordinary APIs the first one for gateways.
 service_ref service_in(const std::string& space, const json_value& server) {
   auto remote = server["remoteServerConfig"];
@@ -150,11 +161,20 @@ service_ref service_in(const std::string& space, const json_value& server) {
         ref = x["endpointData"];
         break;
       }
-  auto name = text_of(ref["serviceName"]);
-  if (name.empty())
-    return nullptr;
-  auto group = text_of(ref["groupName"]);
-  return make_service_ref({space, group.empty() ? std::string(default_group) : group, name});
+  return service_named(space, ref);
+}
+
+/// All services whose addresses the details of a server can show.
+std::vector<service_ref> services_in(const std::string& space, const json_value& server) {
+  auto remote = server["remoteServerConfig"];
+  std::vector<json_value> refs{remote["serviceRef"]};
+  for (auto& x : remote["frontEndpointConfigList"].elements())
+    refs.push_back(x["endpointData"]);
+  std::vector<service_ref> all;
+  for (auto& ref : refs)
+    if (auto service = service_named(space, ref))
+      all.push_back(std::move(service));
+  return all;
 }
 
 struct endpoint {
@@ -195,9 +215,8 @@ void write_frontends(json_writer& out, const node_context& node, const std::stri
     } else if (type == "DIRECT") {
       if (auto address = split_host_port(text_of(x["endpointData"])))
         all.push_back({std::string(address->host), address->port});
-    } else if (auto ref = x["endpointData"]; ref.is_object()) {
-      all = endpoints_of(
-        node, make_service_ref({space, text_of(ref["groupName"]), text_of(ref["serviceName"])}));
+    } else {
+      all = endpoints_of(node, service_named(space, x["endpointData"]));
     }
     auto protocol = text_of(x["protocol"]);
     write_endpoints(out, all, protocol.empty() ? "http" : protocol, text_of(x["path"]), with_nulls);
@@ -261,6 +280,38 @@ std::string write_details(node_context& node, const server_record& of,
   return json;
 }
 
+/// Notes the state before it reads it, so that a change in between makes the answer outdated.
+std::variant<poll_answer, error> render_details(node_context& node, const mcp_query& x) {
+  poll_answer answer;
+  answer.configs_version = node.configs.table.version();
+  answer.expires = node.clock.steady() + answers_last;
+  auto found = find_server(node, x.server, x.waits);
+  if (auto* missing = std::get_if<error>(&found))
+    return *missing;
+  auto& server = std::get<server_record>(found);
+  auto& wanted = x.version.empty() ? server.latest : x.version;
+  auto version = std::find_if(server.versions.begin(), server.versions.end(),
+                              [&](auto& one) { return one.version == wanted; });
+  auto text = version == server.versions.end()
+                ? nullptr
+                : read_text(node, server_key(server.space, server.id, wanted), x.waits);
+  if (!text)
+    return error{404, version_is_missing,
+                 "mcp server `" + server.name + "` version `" + wanted + "` not found"};
+  json_document document(*text);
+  for (auto& service : services_in(server.space, document.root()))
+    answer.services.emplace_back(service, node.naming.directory.find(service->view()));
+  answer.json = write_details(node, server, *version, document.root(), x);
+  return answer;
+}
+
+bool still_applies(const node_context& node, const poll_answer& x) {
+  return x.configs_version == node.configs.table.version() && node.clock.steady() < x.expires
+         && std::all_of(x.services.begin(), x.services.end(), [&](auto& one) {
+              return node.naming.directory.find(one.first->view()) == one.second;
+            });
+}
+
 // --- changes ---
 
 /// What a release stores.
@@ -275,8 +326,13 @@ public:
       server_(server),
       version_(std::move(version)) {}
 
-  /// Why the release is incomplete.
+  /// Why the release is incomplete, or shows services that its author may not see.
   error check() const {
+    json_document stored(server_json());
+    for (auto& x : services_in(server_.space, stored.root()))
+      if (auto refused =
+            check_service_of_mcp_server(node_, release_.by, server_.name, x, access_action::read))
+        return refused;
     if (is_stdio() || endpoint_type().empty())
       return {};
     bool is_direct = endpoint_type() == "DIRECT";
@@ -285,6 +341,9 @@ public:
       if (text_of(endpoint_data()[name]).empty())
         return {400, missing_parameter,
                 "request parameter `endpointSpecification.data." + name + "` is required"};
+    auto port = parse_int32(text_of(endpoint_data()["port"]));
+    if (is_direct && (!port || check_port(*port)))
+      return {400, invalid_parameter, "`endpointSpecification.data.port` is no port number"};
     return {};
   }
 
@@ -445,26 +504,96 @@ void register_address(const node_context_ptr& node, const service_ref& service, 
   send_change(*node, {replicated::create_service{name, unchecked}, by.text, ticket_for(add)});
 }
 
+/// Ids have a fixed length, so that no id and version give the dataId of another server.
+bool is_uuid(std::string_view id) {
+  return id.size() == 36 && id.find_first_not_of("0123456789abcdefABCDEF-") == id.npos;
+}
+
+/// A server without versions. @param id empty to choose one
+std::variant<server_record, error> new_server(const node_context& node, const std::string& space,
+                                              const std::string& name, const std::string& id) {
+  auto is_taken = [&](const std::string& x) { return node.configs.table.find(list_key(space, x)); };
+  if (!id.empty() && !is_uuid(id))
+    return error{400, invalid_parameter, "`serverSpecification.id` is no UUID"};
+  if (!id.empty() && is_taken(id))
+    return error{409, exists, "mcp server with the id `" + id + "` has existed"};
+  server_record x;
+  x.space = space;
+  x.id = id.empty() ? id_for(space, name) : id;
+  while (is_taken(x.id)) // by a server that had this name before
+    x.id = id_for(space, x.id);
+  return x;
+}
+
+/// The server that a release changes or creates, as it is now.
+std::variant<server_record, error> server_for(node_context& node, const mcp_release& x,
+                                              const std::string& name, const std::string& id) {
+  auto& space = x.server.namespace_id;
+  if (x.what != mcp_release::kind::update) {
+    auto found = find_server(node, {space, name});
+    if (std::holds_alternative<error>(found))
+      return new_server(node, space, name, id);
+    if (x.what == mcp_release::kind::create)
+      return error{409, exists,
+                   "mcp server `" + name + "` has existed, please update it rather than create"};
+    return found;
+  }
+  bool has_known_id = !id.empty() && node.configs.table.find(list_key(space, id));
+  auto found = find_server(node, {space, name, has_known_id ? id : x.server.id});
+  if (auto* known = std::get_if<server_record>(&found); known && known->name != name) {
+    if (auto refused =
+          check_permission(node, x.by, {needs_ai, access_action::write, space, {}, known->name}))
+      return refused;
+    if (find_list(node, {space, name}))
+      return error{409, exists, "mcp server `" + name + "` has existed"};
+  }
+  return found;
+}
+
+error check_release(const std::string& name, const std::string& version) {
+  for (auto& [value, field] :
+       {std::pair(&name, "name"), std::pair(&version, "versionDetail.version")})
+    if (value->empty())
+      return {400, missing_parameter,
+              "request parameter `serverSpecification." + std::string(field) + "` is required"};
+  // The name is stored in a list of tags.
+  if (name.find(',') != name.npos)
+    return {400, invalid_parameter, "`serverSpecification.name` contains a comma"};
+  return {};
+}
+
 } // namespace
 
 // --- queries ---
 
+std::string name_of_mcp_server(const node_context& node, const std::string& namespace_id,
+                               const std::string& id) {
+  auto entry = node.configs.table.find(list_key(namespace_id, id));
+  return entry ? std::string(name_in_tags(*entry)) : std::string();
+}
+
+error check_service_of_mcp_server(const node_context& node, const author& by,
+                                  const std::string& name, const service_ref& service,
+                                  access_action action) {
+  if (service->group == endpoints_group && service->name.starts_with(name + "::"))
+    return {};
+  return check_permission(
+    node, by, {needs_naming, action, service->namespace_id, service->group, service->name});
+}
+
 std::variant<std::string, error> describe_mcp_server(node_context& node, const mcp_query& x) {
-  auto found = find_server(node, x.server, x.waits);
-  if (auto* missing = std::get_if<error>(&found))
+  // Neither namespaces nor names contain commas.
+  auto query = x.server.namespace_id + ',' + x.server.name + ',' + x.version;
+  if (auto known = x.for_sdk ? node.configs.mcp_answers.find(query) : nullptr;
+      known && still_applies(node, *known))
+    return known->json;
+  auto made = render_details(node, x);
+  if (auto* missing = std::get_if<error>(&made))
     return *missing;
-  auto& server = std::get<server_record>(found);
-  auto& wanted = x.version.empty() ? server.latest : x.version;
-  auto version = std::find_if(server.versions.begin(), server.versions.end(),
-                              [&](auto& one) { return one.version == wanted; });
-  auto text = version == server.versions.end()
-                ? nullptr
-                : read_text(node, server_key(server.space, server.id, wanted), x.waits);
-  if (!text)
-    return error{404, version_is_missing,
-                 "mcp server `" + server.name + "` version `" + wanted + "` not found"};
-  json_document document(*text);
-  return write_details(node, server, *version, document.root(), x);
+  auto& answer = std::get<poll_answer>(made);
+  if (x.for_sdk)
+    node.configs.mcp_answers.keep(query, answer);
+  return std::move(answer.json);
 }
 
 std::variant<std::vector<service_ref>, error>
@@ -494,8 +623,8 @@ mcp_list list_mcp_servers(node_context& node, const std::string& namespace_id,
                           const std::string& name, bool is_part, std::size_t offset,
                           std::size_t limit) {
   std::vector<std::pair<std::string, config_key>> all;
-  node.configs.table.for_each([&](const config_entry_ptr& x) {
-    if (x->key.group != lists_group || x->key.namespace_id != namespace_id)
+  node.configs.table.for_each_in_group(lists_group, [&](const config_entry_ptr& x) {
+    if (x->key.namespace_id != namespace_id)
       return true;
     auto own = name_in_tags(*x);
     if (name.empty() || own == name || (is_part && own.find(name) != own.npos))
@@ -513,7 +642,7 @@ mcp_list list_mcp_servers(node_context& node, const std::string& namespace_id,
 // --- changes ---
 
 void store_mcp_server(const node_context_ptr& node, const mcp_release& x,
-                      std::function<void(const error&, const std::string& id)> done) {
+                      const std::function<void(const error&, const std::string& id)>& done) {
   json_document document(x.specification);
   auto specification = document.root();
   auto name = text_of(specification["name"]);
@@ -522,36 +651,16 @@ void store_mcp_server(const node_context_ptr& node, const mcp_release& x,
   auto version = text_of(specification["versionDetail"]["version"]);
   if (version.empty())
     version = text_of(specification["version"]);
-  for (auto& [value, field] :
-       {std::pair(&name, "name"), std::pair(&version, "versionDetail.version")})
-    if (value->empty())
-      return done(
-        {400, missing_parameter,
-         "request parameter `serverSpecification." + std::string(field) + "` is required"},
-        {});
-  auto found = find_server(*node, {x.server.namespace_id, name, x.server.id});
-  auto* known = std::get_if<server_record>(&found);
-  using kind = mcp_release::kind;
-  if (known && x.what == kind::create)
-    return done({409, exists,
-                 "mcp server `" + name
-                   + "` has existed, please update it rather than "
-                     "create"},
-                {});
-  if (known && x.what == kind::release && known->has(version))
+  if (auto invalid = check_release(name, version))
+    return done(invalid, {});
+  auto found = server_for(*node, x, name, text_of(specification["id"]));
+  if (auto* refused = std::get_if<error>(&found))
+    return done(*refused, {});
+  auto& next = std::get<server_record>(found);
+  if (x.what == mcp_release::kind::release && next.has(version))
     return done(
       {409, version_exists, "mcp server `" + name + "` version `" + version + "` has existed"}, {});
-  if (!known && x.what == kind::update)
-    return done(std::get<error>(found), {});
-  server_record next;
-  if (known)
-    next = *known;
-  next.space = x.server.namespace_id;
   next.name = name;
-  if (next.id.empty())
-    next.id = text_of(specification["id"]);
-  if (next.id.empty())
-    next.id = id_for(next.space, name);
   if (!next.has(version))
     next.versions.push_back({version, time_text(*node)});
   bool becomes_latest = x.becomes_latest.value_or(
@@ -562,11 +671,18 @@ void store_mcp_server(const node_context_ptr& node, const mcp_release& x,
   new_version made(*node, x, specification, next, version);
   if (auto incomplete = made.check())
     return done(incomplete, {});
-  auto store = [node, changes = made.changes(), by = x.by, id = next.id,
-                done = std::move(done)](const error& failed) {
+  auto changes = made.changes();
+  if (auto refused = check_changes(*node, changes))
+    return done(refused, {});
+  auto finish = [node, again = x, id = next.id, done](const error& failed) mutable {
+    if (is_conflict(failed) && --again.attempts_left > 0)
+      return store_mcp_server(node, again, done);
+    done(failed, id);
+  };
+  auto store = [node, changes, by = x.by, finish, done](const error& failed) {
     if (failed)
       return done(failed, {});
-    change_in_order(node, changes, by, [done, id](const error& problem) { done(problem, id); });
+    change_in_order(node, changes, by, finish);
   };
   if (auto address = made.direct_address())
     register_address(node, made.own_service(), *address, x.by, store);
@@ -606,7 +722,10 @@ void remove_mcp_server(const node_context_ptr& node, const mcp_name& name,
         std::max_element(server.versions.begin(), server.versions.end(), [](auto& a, auto& b) {
           return is_lower_version(a.version, b.version);
         })->version;
-    json_document old(*read_text(*node, list));
+    auto text = read_text(*node, list);
+    if (!text)
+      return done({503, server_error, "the versions of the server have just changed. Try again"});
+    json_document old(*text);
     json_writer out;
     out.begin_object();
     for (auto& [key, value] : old.root().members())

@@ -32,6 +32,16 @@ struct mcp_query {
 /// The details of a version as JSON, or why there are none.
 std::variant<std::string, error> describe_mcp_server(node_context& node, const mcp_query& x);
 
+/// The name of the server with this id. Empty if there is none.
+std::string name_of_mcp_server(const node_context& node, const std::string& namespace_id,
+                               const std::string& id);
+
+/// Refuses a service of an application unless the author has a permission for it. The services that
+/// the registry creates for the server need none.
+error check_service_of_mcp_server(const node_context& node, const author& by,
+                                  const std::string& name, const service_ref& service,
+                                  access_action action);
+
 /// A version to store. All texts are JSON objects, empty if they are missing.
 struct mcp_release {
   enum class kind : std::uint8_t {
@@ -54,11 +64,12 @@ struct mcp_release {
   /// Whether a new version becomes the latest. Nothing: as the specification says.
   std::optional<bool> becomes_latest = {};
   author by = {};
+  int attempts_left = release_attempts_max;
 };
 
 /// @param done receives the id of the server. Called once, on any thread
 void store_mcp_server(const node_context_ptr& node, const mcp_release& x,
-                      std::function<void(const error&, const std::string& id)> done);
+                      const std::function<void(const error&, const std::string& id)>& done);
 
 /// Removes one version, or the whole server if `version` is empty.
 void remove_mcp_server(const node_context_ptr& node, const mcp_name& server,

@@ -9,6 +9,7 @@
 #include "actors/tables/change_ranking.hpp"
 #include "actors/tables/config_contents.hpp"
 #include "actors/tables/config_table.hpp"
+#include "actors/tables/poll_answers.hpp"
 
 namespace nacre {
 
@@ -19,6 +20,7 @@ struct config_part {
   config_table table;
   config_contents contents;
   change_ranking changes;
+  poll_answers mcp_answers;
 
   cell<config_listeners_actor> listeners;
 

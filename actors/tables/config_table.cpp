@@ -33,20 +33,30 @@ config_entry_ptr config_table::find(const config_key& key) const {
 
 std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
   std::unique_lock guard(lock_);
+  ++version_;
   if (entry) {
     auto& known = entries_[key];
     if (!known.entry) {
       ++per_namespace_[key.namespace_id];
-      ++per_group_[key.group];
+      per_group_[key.group].insert(&known);
     }
     known.entry = std::move(entry);
     return ++known.changes;
   }
-  if (entries_.erase(key) > 0) {
+  if (auto known = entries_.find(key); known != entries_.end()) {
     count_down(per_namespace_, key.namespace_id);
-    count_down(per_group_, key.group);
+    auto group = per_group_.find(key.group);
+    group->second.erase(&known->second);
+    if (group->second.empty())
+      per_group_.erase(group);
+    entries_.erase(known);
   }
   return 0;
+}
+
+std::uint64_t config_table::version() const {
+  std::shared_lock guard(lock_);
+  return version_;
 }
 
 std::vector<config_entry_ptr> config_table::all(std::string_view namespace_id) const {
@@ -81,7 +91,8 @@ std::size_t config_table::size_of(const std::string& namespace_id) const {
 
 std::size_t config_table::size_of_group(const std::string& group) const {
   std::shared_lock guard(lock_);
-  return count_of(per_group_, group);
+  auto found = per_group_.find(group);
+  return found == per_group_.end() ? 0 : found->second.size();
 }
 
 std::optional<config_capacity> config_table::capacity(const std::string& of) const {

@@ -7,6 +7,7 @@
 #include <shared_mutex>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <vector>
 
 #include "protocol/configs/config_state.hpp"
@@ -24,6 +25,9 @@ public:
   /// @returns how often it was set since then. 0 after a removal
   std::uint64_t set(const config_key& key, config_entry_ptr entry);
 
+  /// Changes with each call of `set`.
+  std::uint64_t version() const;
+
   /// All entries, or those of one namespace, in the order in which they were created.
   std::vector<config_entry_ptr> all(std::string_view namespace_id = {}) const;
 
@@ -35,6 +39,16 @@ public:
     for (auto& [key, x] : entries_)
       if (!f(x.entry))
         return;
+  }
+
+  /// The same for the entries of one group, in all namespaces.
+  template <class F>
+  void for_each_in_group(std::string_view group, F f) const {
+    std::shared_lock guard(lock_);
+    if (auto found = per_group_.find(group); found != per_group_.end())
+      for (auto* x : found->second)
+        if (!f(x->entry))
+          return;
   }
 
   /// The namespaces that have configurations.
@@ -61,8 +75,9 @@ private:
   };
   std::unordered_map<config_key, counted_entry, key_hash> entries_;
   std::map<std::string, std::size_t> per_namespace_;
-  std::map<std::string, std::size_t> per_group_;
+  std::map<std::string, std::unordered_set<const counted_entry*>, std::less<>> per_group_;
   std::map<std::string, config_capacity> capacities_;
+  std::uint64_t version_ = 0;
 };
 
 } // namespace nacre

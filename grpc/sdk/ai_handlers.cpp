@@ -31,6 +31,15 @@ void require_name(const rpc_call& call, std::string_view response, const ai_requ
     call.refuse(failure(response, 400, "the name is missing"), "the name is missing");
 }
 
+void require_address(const rpc_call& call, std::string_view response, const ai_endpoint& x) {
+  auto wrong = x.address.empty() || x.port == 0 ? complaint("address and port are required")
+                                                : check_port(x.port);
+  if (!wrong)
+    wrong = call.context().checks.names({.ip = x.address});
+  if (wrong)
+    call.refuse(failure(response, 400, *wrong), *wrong);
+}
+
 ai::author author_of(const rpc_call& call) {
   auto& ip = call.client->info.client_ip;
   return {call.user, ip, asked_by(call.user, ip)};
@@ -73,12 +82,10 @@ ticket_ptr endpoint_ticket(const rpc_call& call, std::string_view response, std:
 
 /// Makes these the instances of the connection in the service, like a registration of an
 /// application.
-void publish_endpoints(const rpc_call& call, std::string_view response, const service_ref& service,
-                       std::vector<instance> all, const ticket_ptr& answer) {
+void publish_endpoints(const rpc_call& call, const service_ref& service, std::vector<instance> all,
+                       const ticket_ptr& answer) {
   instance_list checked;
   for (auto& x : all) {
-    if (x.ip.view().empty() || x.port == 0)
-      call.refuse(failure(response, 400, "address and port are required"), "no address");
     x.ephemeral = true;
     if (!set_instance_id(
           x, [&] { return call.context().naming.instance_ids.next(call.context().clock.wall()); }))
@@ -153,14 +160,22 @@ void change_mcp_endpoint(const rpc_call& call, const ai_endpoint_request& x) {
   if (auto* missing = std::get_if<ai::error>(&found))
     call.refuse(refusal_of(mcp_endpoint_response, *missing), missing->text);
   auto& services = std::get<std::vector<service_ref>>(found);
+  if (registers) {
+    require_address(call, mcp_endpoint_response, address);
+    if (services.empty())
+      call.refuse(failure(mcp_endpoint_response, 404, "the server has no endpoint service"),
+                  "no service");
+    if (auto refused = ai::check_service_of_mcp_server(call.context(), author_of(call), x.name,
+                                                       services.front(), access_action::write))
+      call.refuse(refusal_of(mcp_endpoint_response, refused), refused.text);
+  }
   auto answer = endpoint_ticket(call, mcp_endpoint_response, x.type);
   if (registers) {
     instance one;
     one.ip = address.address;
     one.port = static_cast<std::uint16_t>(address.port);
     one.metadata = make_metadata({{"_mcp_server_version", version}});
-    return publish_endpoints(call, mcp_endpoint_response, services.front(), {std::move(one)},
-                             answer);
+    return publish_endpoints(call, services.front(), {std::move(one)}, answer);
   }
   for (auto& service : services)
     withdraw_endpoints(call, service, &service == &services.back() ? answer : nullptr);
@@ -210,14 +225,18 @@ void change_agent_endpoints(const rpc_call& call, const ai_endpoint_request& x) 
                 "no endpoint");
   auto service = ai::service_of_agent({x.namespace_id, x.name}, x.endpoints.front().version);
   bool is_batch = call.type == "BatchAgentEndpointRequest";
+  bool registers = is_batch || x.type != deregister_endpoint;
+  if (registers)
+    for (auto& one : x.endpoints)
+      require_address(call, agent_endpoint_response, one);
   auto answer =
     endpoint_ticket(call, agent_endpoint_response, is_batch ? "batchRegisterEndpoint" : x.type);
-  if (!is_batch && x.type == deregister_endpoint)
+  if (!registers)
     return withdraw_endpoints(call, service, answer);
   std::vector<instance> all;
   for (auto& one : x.endpoints)
     all.push_back(ai::instance_of(one));
-  publish_endpoints(call, agent_endpoint_response, service, std::move(all), answer);
+  publish_endpoints(call, service, std::move(all), answer);
 }
 
 /// Clients send this without asking whether the server has prompts.

@@ -53,11 +53,20 @@ std::optional<reply> remove_a2a(http_call& c) {
   return std::nullopt;
 }
 
-std::string protected_agent(const http_call& c) {
-  auto text = ai_json(c, "agentCard");
-  json_document document(text);
-  auto name = document.root()["name"].string().value_or("");
-  return std::string(name.empty() ? c.optional("agentName") : name);
+ai_request protected_agent(const http_call& c) {
+  return {ai_namespace(c), std::string(c.optional("agentName"))};
+}
+
+/// A search for a part of a name can find any agent.
+ai_request protected_agent_list(const http_call& c) {
+  return is_partial_search(c) ? ai_request{ai_namespace(c), ""} : protected_agent(c);
+}
+
+/// The agent that a card describes, whatever else the request says.
+ai_request agent_of_card(const http_call& c) {
+  json_document document(ai_json(c, "agentCard"));
+  auto name = ai::text_of(document.root()["name"]);
+  return name.empty() ? protected_agent(c) : ai_request{ai_namespace(c), name};
 }
 
 /// Clients of Nacos 3.3 ask this before their first call. The flags describe calls over HTTP.
@@ -71,15 +80,17 @@ std::optional<reply> show_capabilities(http_call& c) {
 std::vector<api_call> agent_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr call_details read{.slow = always, .ai_name = protected_agent};
-  constexpr call_details change{.ai_name = protected_agent};
+  constexpr call_details all{.slow = always, .ai = protected_agent_list};
+  constexpr call_details read{.slow = always, .ai = protected_agent};
+  constexpr call_details change{.ai = agent_of_card};
+  constexpr call_details removal{.ai = protected_agent};
   std::vector<api_call> calls = {{get, "/v3/client/ai/capabilities", show_capabilities, result,
                                   open_to_all, "Which AI resources clients can use over HTTP"}};
   const char* paths[][3] = {
     {"/v3/admin/ai/a2a", "/v3/admin/ai/a2a/list", "/v3/admin/ai/a2a/version/list"},
     {"/v3/console/ai/a2a", "/v3/console/ai/a2a/list", "/v3/console/ai/a2a/version/list"}};
   for (auto& [path, list, versions] : paths) {
-    calls.push_back({get, list, list_a2a, result, needs_ai, "Lists A2A agents", read});
+    calls.push_back({get, list, list_a2a, result, needs_ai, "Lists A2A agents", all});
     calls.push_back(
       {get, versions, list_a2a_versions, result, needs_ai, "Lists the versions of an agent", read});
     calls.push_back({get, path, show_a2a, result, needs_ai, "Shows the card of an agent", read});
@@ -87,7 +98,7 @@ std::vector<api_call> agent_calls() {
     calls.push_back(
       {put, path, store_a2a, result, needs_ai, "Replaces or adds a version of an agent", change});
     calls.push_back(
-      {del, path, remove_a2a, result, needs_ai, "Deletes an agent, or one version", change});
+      {del, path, remove_a2a, result, needs_ai, "Deletes an agent, or one version", removal});
   }
   return calls;
 }

@@ -4,6 +4,7 @@
 #include "http/api/ai_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "protocol/text/copy_json.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -35,16 +36,27 @@ std::optional<reply> show_mcp(http_call& c) {
                                              .with_nulls = true}));
 }
 
+/// The server that a specification describes, whatever else the request says. nacos-mcp-router
+/// names the namespace only there.
+ai_request specified_mcp(const http_call& c) {
+  json_document document(ai_json(c, "serverSpecification"));
+  auto space = ai::text_of(document.root()["namespaceId"]);
+  auto name = ai::text_of(document.root()["name"]);
+  return {space.empty() || !c.optional("namespaceId").empty() ? ai_namespace(c) : space,
+          name.empty() ? std::string(c.optional("mcpName")) : name};
+}
+
 std::optional<reply> store_mcp(http_call& c) {
+  auto named = specified_mcp(c);
   using kind = ai::mcp_release::kind;
   bool is_new = c.request.method == http_method::post;
   ai::mcp_release x{.what = is_new ? kind::create : kind::update,
-                    .server = named_mcp(c),
+                    .server = {named.namespace_id, named.name, std::string(c.optional("mcpId"))},
                     .specification = ai_json(c, "serverSpecification"),
                     .tools = ai_json(c, "toolSpecification"),
                     .resources = ai_json(c, "resourceSpecification"),
                     .endpoint = ai_json(c, "endpointSpecification"),
-                    .becomes_latest = is_new || c.optional("latest", "true") != "false",
+                    .becomes_latest = is_new || !equals_ignore_case(c.optional("latest"), "false"),
                     .by = ai_author(c)};
   if (x.specification.empty())
     c.refuse(result_code::parameter_missing,
@@ -64,12 +76,16 @@ std::optional<reply> remove_mcp(http_call& c) {
   return std::nullopt;
 }
 
-/// The server that a caller changes, whatever else the request says.
-std::string protected_mcp(const http_call& c) {
-  auto text = ai_json(c, "serverSpecification");
-  json_document document(text);
-  auto name = document.root()["name"].string().value_or("");
-  return std::string(name.empty() ? c.optional("mcpName") : name);
+/// The id decides if the request has both an id and a name.
+ai_request protected_mcp(const http_call& c) {
+  auto x = named_mcp(c);
+  return {x.namespace_id,
+          x.id.empty() ? x.name : ai::name_of_mcp_server(c.context(), x.namespace_id, x.id)};
+}
+
+/// A search for a part of a name can find any server.
+ai_request protected_mcp_list(const http_call& c) {
+  return {ai_namespace(c), is_partial_search(c) ? "" : std::string(c.optional("mcpName"))};
 }
 
 } // namespace
@@ -77,18 +93,20 @@ std::string protected_mcp(const http_call& c) {
 std::vector<api_call> mcp_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr call_details one{.slow = always, .ai_name = protected_mcp};
-  constexpr call_details change{.ai_name = protected_mcp};
+  constexpr call_details all{.slow = always, .ai = protected_mcp_list};
+  constexpr call_details one{.slow = always, .ai = protected_mcp};
+  constexpr call_details change{.ai = specified_mcp};
+  constexpr call_details removal{.ai = protected_mcp};
   std::vector<api_call> calls;
   for (auto [path, list] : {std::pair("/v3/admin/ai/mcp", "/v3/admin/ai/mcp/list"),
                             std::pair("/v3/console/ai/mcp", "/v3/console/ai/mcp/list")}) {
-    calls.push_back({get, list, list_mcp, result, needs_ai, "Lists MCP servers", one});
+    calls.push_back({get, list, list_mcp, result, needs_ai, "Lists MCP servers", all});
     calls.push_back({get, path, show_mcp, result, needs_ai, "Shows an MCP server", one});
     calls.push_back({post, path, store_mcp, result, needs_ai, "Creates an MCP server", change});
     calls.push_back({put, path, store_mcp, result, needs_ai,
                      "Replaces or adds a version of an MCP server", change});
     calls.push_back(
-      {del, path, remove_mcp, result, needs_ai, "Deletes an MCP server, or one version", change});
+      {del, path, remove_mcp, result, needs_ai, "Deletes an MCP server, or one version", removal});
   }
   return calls;
 }

@@ -7,6 +7,7 @@
 #include "actors/tables/access_table.hpp"
 #include "http/server/http_call.hpp"
 #include "protocol/access/protection.hpp"
+#include "protocol/nacos/ai_request.hpp"
 
 namespace nacre {
 
@@ -38,7 +39,7 @@ struct call_details {
   /// The configuration that callers need a permission for.
   config_key (*config)(const http_call&) = nullptr;
   /// The MCP server or agent that callers need a permission for.
-  std::string (*ai_name)(const http_call&) = nullptr;
+  ai_request (*ai)(const http_call&) = nullptr;
   /// The call can register an instance. Its refusals are logged, because clients may hide them.
   bool registers = false;
   /// Accepts `Authorization: Basic`, the only login that Prometheus can send. Other calls don't, as

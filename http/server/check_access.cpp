@@ -30,9 +30,9 @@ bool may_send(const http_call& c, const api_call& found, const access_view::user
     return is_allowed(who, x);
   }
   if (who && x.needed.what == protection::kind::ai) {
-    auto name = found.more.ai_name(c);
-    x.namespace_id = c.namespace_id();
-    x.name = name;
+    auto named = found.more.ai(c);
+    x.namespace_id = named.namespace_id;
+    x.name = named.name;
     return is_allowed(who, x);
   }
   if (!who || x.needed.what != protection::kind::naming)

@@ -49,7 +49,7 @@ mcp_release_request parse_mcp_release_request(const parsed_body& body) {
   x.resources = object_text(in, "resourceSpecification");
   x.endpoint = object_text(in, "endpointSpecification");
   // A permission must cover what is changed, whatever the request says besides.
-  if (auto name = in["serverSpecification"]["name"].string(); name && !name->empty())
+  if (auto name = in["serverSpecification"]["name"].scalar_text(); name && !name->empty())
     x.name = *name;
   return x;
 }
@@ -79,7 +79,7 @@ agent_release_request parse_agent_release_request(const parsed_body& body) {
   x.card = object_text(in, "agentCard");
   x.registration_type = in.text("registrationType").value_or("");
   x.becomes_latest = in.boolean("setAsLatest", false);
-  if (auto name = in["agentCard"]["name"].string(); name && !name->empty())
+  if (auto name = in["agentCard"]["name"].scalar_text(); name && !name->empty())
     x.name = *name;
   return x;
 }

@@ -1,9 +1,12 @@
 #include <doctest/doctest.h>
 
 #include <string>
+#include <vector>
 
+#include "actors/ai/agents.hpp"
 #include "actors/ai/mcp_servers.hpp"
 #include "protocol/text/json_reader.hpp"
+#include "tests/kit/access.hpp"
 #include "tests/kit/rpc_node.hpp"
 
 TEST_SUITE_BEGIN("MCP servers and agents over gRPC");
@@ -87,6 +90,72 @@ TEST_CASE("each refusal has the type of its request, so that clients don't recon
   answer prompt(node.call("QueryPromptRequest", R"({"promptKey":"x"})"));
   CHECK(prompt.type == "QueryPromptResponse");
   CHECK(prompt.root["errorCode"].number() == 501);
+}
+
+TEST_CASE("each poll gets the addresses and the version of that moment") {
+  rpc_node node;
+  auto polled = [&] {
+    answer x(node.call("QueryMcpServerRequest", query()));
+    auto detail = x.root["mcpServerDetailInfo"];
+    return std::string(*detail["version"].string()) + " with "
+           + std::to_string(detail["backendEndpoints"].size());
+  };
+  auto change_address = [&](const std::string& type) {
+    node.call("McpServerEndpointRequest",
+              R"({"mcpName":"weather","address":"10.0.0.7","port":80,"type":")" + type + "\"}");
+  };
+  node.call("ReleaseMcpServerRequest", release("1"));
+  CHECK(polled() == "1 with 0");
+  CHECK(polled() == "1 with 0");
+  change_address("registerEndpoint");
+  CHECK(polled() == "1 with 1");
+  change_address("deregisterEndpoint");
+  CHECK(polled() == "1 with 0");
+  node.call("ReleaseMcpServerRequest", release("2"));
+  CHECK(polled() == "2 with 0");
+}
+
+TEST_CASE("versions that are released at the same time are all stored") {
+  rpc_node node;
+  std::vector<std::string> errors;
+  for (std::string version : {"1", "2", "3"}) {
+    ai::store_mcp_server(node.context,
+                         {.server = {"public", "weather"},
+                          .specification = R"({"protocol":"stdio","version":")" + version + "\"}"},
+                         [&](const ai::error& x, const std::string&) { errors.push_back(x.text); });
+    ai::store_agent(node.context,
+                    {.namespace_id = "public",
+                     .card = R"({"name":"a","version":"1","supportedInterfaces":[{"url":"u"}]})"},
+                    [&](const ai::error& x) { errors.push_back(x.text); });
+  }
+  node.settle();
+  CHECK(errors == std::vector<std::string>(6));
+  answer found(node.call("QueryMcpServerRequest", query()));
+  CHECK(found.root["mcpServerDetailInfo"]["allVersions"].size() == 3);
+}
+
+TEST_CASE("an address is only registered with a valid port, and where its user may register") {
+  rpc_node node(with_access(warm()));
+  set_users(node.context->access.table,
+            {{"tools", {{"public:*:ai/*", "rw"}, {"public:G:naming/payments", "r"}}}});
+  auto error_of = [&](std::string_view type, const std::string& body) {
+    auto token = token_of("tools", node.context->clock.wall());
+    return answer(node.call(type, body, {{"accessToken", token}})).root["errorCode"].number();
+  };
+  auto register_in = [&](const std::string& version, const std::string& port) {
+    return error_of("McpServerEndpointRequest",
+                    R"({"mcpName":"weather","type":"registerEndpoint","address":"10.0.0.7",)"
+                    R"("version":")"
+                      + version + R"(","port":)" + port + "}");
+  };
+  CHECK(error_of("ReleaseMcpServerRequest", release("1")) == 0);
+  CHECK(register_in("1", "80") == 0);
+  CHECK(register_in("1", "65616") == 400);
+  CHECK(error_of("ReleaseMcpServerRequest",
+                 release("2", R"(,"endpointSpecification":{"type":"REF",)"
+                              R"("data":{"groupName":"G","serviceName":"payments"}})"))
+        == 0);
+  CHECK(register_in("2", "80") == 403);
 }
 
 TEST_CASE("an agent has the fields of all A2A versions") {
