@@ -7,6 +7,7 @@ push         how soon a change reaches one and 1,000 gRPC subscribers
 million      a million instances over HTTP, and the latency of queries under load
 connections  10,000 gRPC connections, and a million instances over them
 restart      one of three nodes with half a million instances is killed and restarts
+polls        1,000 gRPC clients ask for 10 MCP servers every 10 s, as SDKs do
 bridge       copies 100,000 instances and 10,000 configurations from another node, then rests
 """
 
@@ -31,7 +32,8 @@ from functools import partial
 from grpc_load import Client, load, naming_request, registration, registrations
 from http_load import LIST, METADATA, Fleet, HttpLoad
 from server import CORES, ROOT, SETTINGS, Server, await_ready, running, stop_on_signals
-from processes import PROCESSES, check_equal, cluster, eventually
+from grpc_wire import payload
+from processes import PROCESSES, check, check_equal, cluster, eventually
 
 # The pages for operators that read most.
 PAGES = ("/nacos/v1/ns/catalog/services?pageNo=1&pageSize=10&hasIpCount=true",
@@ -208,6 +210,33 @@ def restart(program: str, services: int) -> None:
             PROCESSES.kill_all()
 
 
+def release_mcp_servers(client: Client, names: list[str]) -> None:
+    schema = {"type": "object", "properties": {"city": {"type": "string", "description": "x" * 100}}}
+    tools = [{"name": f"tool-{i}", "description": "x" * 200, "inputSchema": schema} for i in range(10)]
+    for name in names:
+        server = {"name": name, "protocol": "mcp-sse", "versionDetail": {"version": "1.0.0"}}
+        client.ask("ReleaseMcpServerRequest",
+                   {"serverSpecification": server, "toolSpecification": {"tools": tools}})
+        client.ask("McpServerEndpointRequest",
+                   {"mcpName": name, "type": "registerEndpoint", "address": "10.0.0.1", "port": 80})
+
+
+def polls(program: str, services: int) -> None:
+    names, interval_s, rounds = [f"server-{i}" for i in range(10)], 10, 3
+    with running(program) as server:
+        owner, *clients = (Client(server.port + 1000) for _ in range(1 + services // 100))
+        release_mcp_servers(owner, names)
+        queries = [(x, payload("QueryMcpServerRequest", {"mcpName": name})) for name in names for x in clients]
+        cpu, began = server.cpu_ns(), time.monotonic()
+        for number, (client, query) in enumerate(queries * rounds):
+            time.sleep(max(0, began + number * interval_s / len(queries) - time.monotonic()))
+            client.send([query])
+            check(b"10.0.0.1" in client.finish(), "an answer has the address of its server")
+        cpu, seconds = server.cpu_ns() - cpu, time.monotonic() - began
+        cpu_us = cpu / 1e3 / len(queries) / rounds
+        say("polls", cpu_us=cpu_us, seconds=seconds, percent_of_a_core=cpu_us * len(queries) / interval_s / 1e4)
+
+
 def publish_configs(port: int, count: int) -> None:
     connection = http.client.HTTPConnection("127.0.0.1", port)
     for i in range(count):
@@ -241,7 +270,7 @@ def bridge(program: str, services: int) -> None:
         say("bridge at rest", percent_of_a_core=(server.cpu_ns() - cpu) / 60e7)
 
 
-PARTS = {x.__name__: x for x in (start, memory, push, million, connections, restart, bridge)}
+PARTS = {x.__name__: x for x in (start, memory, push, million, connections, restart, polls, bridge)}
 
 
 def main() -> None:
