@@ -99,7 +99,7 @@ class Java(Kit):
     hears_of_empty_lists = True
 
     def install_commands(self):
-        pom = str(HERE / "java/pom.xml")
+        pom = str(self.inputs[0])
         settings = [f"-Dnacos.client.version={self.version}", f"-Dinterop.build={self.folder}"]
         goals = ["compiler:compile", "dependency:copy-dependencies"]
         yield ["mvn", "-B", "-q", "-f", pom, *settings, *goals]
@@ -146,6 +146,14 @@ class Java31(GrpcJava):
     version = "3.1.1"
     name = f"java {version}"
     registers_batches = True
+
+
+class Java33(GrpcJava):
+    """Only ai_test.py uses it."""
+
+    version = "3.3.0"
+    name = f"java {version}"
+    inputs = (HERE / "java-configs/pom.xml",)
 
 
 class NodeJs(Kit):
@@ -222,6 +230,19 @@ class Python32(Python):
     # It looks every 30 s for what is to be done again.
     is_back_within_s = 40
     repeats_calls = False
+
+
+class McpTools(Python):
+    """nacos-mcp-wrapper and nacos-mcp-router. Only ai_test.py uses them."""
+
+    name = "mcp tools"
+
+    def install_commands(self):
+        yield [sys.executable, "-m", "venv", "venv"]
+        install = ["venv/bin/python", "-m", "pip", "install", "--disable-pip-version-check"]
+        yield [*install, "nacos-mcp-wrapper-python==1.1.0", "mcp==1.30.0", "chromadb", "requests"]
+        # The router asks for Python 3.12, but also runs with that of Debian 12.
+        yield [*install, "--no-deps", "--ignore-requires-python", "nacos-mcp-router==0.2.2"]
 
 
 class Go(Kit):

@@ -1,6 +1,8 @@
 import com.alibaba.nacos.api.ai.AiFactory;
 import com.alibaba.nacos.api.ai.AiService;
+import com.alibaba.nacos.api.ai.listener.AbstractNacosAgentCardListener;
 import com.alibaba.nacos.api.ai.listener.AbstractNacosMcpServerListener;
+import com.alibaba.nacos.api.ai.listener.NacosAgentCardEvent;
 import com.alibaba.nacos.api.ai.listener.NacosMcpServerEvent;
 import com.alibaba.nacos.api.ai.model.a2a.AgentCard;
 import com.alibaba.nacos.api.ai.model.mcp.McpServerBasicInfo;
@@ -8,6 +10,9 @@ import com.alibaba.nacos.api.ai.model.mcp.McpServerRemoteServiceConfig;
 import com.alibaba.nacos.api.ai.model.mcp.McpTool;
 import com.alibaba.nacos.api.ai.model.mcp.McpToolSpecification;
 import com.alibaba.nacos.api.ai.model.mcp.registry.ServerVersionDetail;
+import com.alibaba.nacos.api.exception.NacosException;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,11 +22,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Publishes and finds MCP servers and agents with the Java SDK.
- * Usage: AiDriver ADDRESSES. Ends with exit status 1 if an answer is wrong.
+ * Usage: AiDriver ADDRESSES. Ends with exit status 1 if an answer is wrong. See ai_test.py.
  */
 public class AiDriver {
   private static final String SERVER = "java-tools";
   private static final String AGENT = "java agent";
+  private static final BufferedReader INPUT = new BufferedReader(new InputStreamReader(System.in));
 
   private static void check(Object seen, Object wanted, String what) {
     if (!Objects.equals(seen, wanted)) {
@@ -31,9 +37,25 @@ public class AiDriver {
     System.out.println("ok: " + what);
   }
 
+  /** Waits until the test has done something that SDKs can't do. */
+  private static void ask(String request) throws Exception {
+    System.out.println("do: " + request);
+    INPUT.readLine();
+  }
+
+  /** The code of the error that a call ends with. 0 if it succeeds. */
+  private static int errorOf(Callable<Object> call) throws Exception {
+    try {
+      call.call();
+      return 0;
+    } catch (NacosException e) {
+      return e.getErrCode();
+    }
+  }
+
   private static void eventually(Callable<Object> read, Object wanted, String what)
       throws Exception {
-    for (int i = 0; i < 60 && !Objects.equals(read.call(), wanted); ++i) {
+    for (int i = 0; i < 120 && (errorOf(read) != 0 || !Objects.equals(read.call(), wanted)); ++i) {
       Thread.sleep(500);
     }
     check(read.call(), wanted, what);
@@ -74,15 +96,24 @@ public class AiDriver {
     service.registerMcpServerEndpoint(SERVER, "10.1.0.7", 8000, "1.0.0");
     eventually(() -> service.getMcpServer(SERVER).getBackendEndpoints().size(), 1,
         "its address is registered");
+    ask("restart");
+    eventually(() -> service.getMcpServer(SERVER).getBackendEndpoints().isEmpty(), false,
+        "the address is still there after all nodes have restarted");
     release(service, "1.1.0");
     eventually(() -> versions.isEmpty() ? null : versions.get(versions.size() - 1), "1.1.0",
         "a listener gets the new version");
     service.deregisterMcpServerEndpoint(SERVER, "10.1.0.7", 8000);
     eventually(() -> service.getMcpServer(SERVER, "1.0.0").getBackendEndpoints().size(), 0,
         "the address is gone");
+    ask("remove mcp mcpName=" + SERVER + "&version=1.1.0");
+    eventually(() -> service.getMcpServer(SERVER).getVersionDetail().getVersion(), "1.0.0",
+        "the version that is left is the latest");
+    ask("remove mcp mcpName=" + SERVER);
+    eventually(() -> errorOf(() -> service.getMcpServer(SERVER)), 404, "the server is removed");
   }
 
   private static void useAgents(AiService service) throws Exception {
+    List<String> versions = new CopyOnWriteArrayList<>();
     AgentCard card = new AgentCard();
     card.setName(AGENT);
     card.setVersion("1.0.0");
@@ -97,11 +128,24 @@ public class AiDriver {
     service.deregisterAgentEndpoint(AGENT, "1.0.0", "10.1.0.10", 9001);
     eventually(() -> service.getAgentCard(AGENT).getUrl(), card.getUrl(),
         "without an address, the card has its own");
+    service.subscribeAgentCard(AGENT, new AbstractNacosAgentCardListener() {
+      @Override
+      public void onEvent(NacosAgentCardEvent event) {
+        versions.add(event.getAgentCard().getVersion());
+      }
+    });
+    card.setVersion("1.1.0");
+    service.releaseAgentCard(card, "SERVICE", true);
+    eventually(() -> versions.contains("1.1.0"), true, "a listener gets the new card");
+    ask("remove a2a agentName=" + AGENT);
+    eventually(() -> errorOf(() -> service.getAgentCard(AGENT)), 404, "the agent is removed");
   }
 
   public static void main(String[] arguments) throws Exception {
     Properties properties = new Properties();
     properties.setProperty("serverAddr", arguments[0]);
+    properties.setProperty("username", System.getenv("DRIVER_USER"));
+    properties.setProperty("password", System.getenv("DRIVER_PASSWORD"));
     AiService service = AiFactory.createAiService(properties);
     useMcp(service);
     useAgents(service);

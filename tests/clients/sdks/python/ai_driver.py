@@ -2,16 +2,19 @@
 
 usage: ai_driver.py ADDRESSES FOLDER
 
-Prints a line for each step. Ends with exit status 1 if an answer is wrong."""
+Ends with exit status 1 if an answer is wrong. See ai_test.py."""
 
 import asyncio
+import os
 import sys
 
 from a2a.types import AgentCapabilities, AgentCard, AgentSkill
-from v2.nacos import ClientConfigBuilder
+from ai_steps import ask, check, eventually
+from v2.nacos import ClientConfigBuilder, NacosException
 from v2.nacos.ai.model.ai_param import (
     DeregisterAgentEndpointParam, GetAgentCardParam, GetMcpServerParam, RegisterAgentEndpointParam,
-    RegisterMcpServerEndpointParam, ReleaseAgentCardParam, ReleaseMcpServerParam, SubscribeMcpServerParam,
+    RegisterMcpServerEndpointParam, ReleaseAgentCardParam, ReleaseMcpServerParam, SubscribeAgentCardParam,
+    SubscribeMcpServerParam,
 )
 from v2.nacos.ai.model.mcp.mcp import (
     McpEndpointSpec, McpServerBasicInfo, McpServerRemoteServiceConfig, McpTool, McpToolSpecification,
@@ -20,20 +23,13 @@ from v2.nacos.ai.model.mcp.registry import ServerVersionDetail
 from v2.nacos.ai.nacos_ai_service import NacosAIService
 
 
-def check(seen, wanted, what):
-    if seen != wanted:
-        print(f"wrong: {what}: {seen!r} instead of {wanted!r}", flush=True)
-        sys.exit(1)
-    print(f"ok: {what}", flush=True)
-
-
-async def eventually(read, wanted, what):
-    for _ in range(60):
-        seen = await read()
-        if seen == wanted:
-            break
-        await asyncio.sleep(0.5)
-    check(seen, wanted, what)
+async def error_of(call):
+    """The code of the error that a call ends with. 0 if it succeeds."""
+    try:
+        await call
+    except NacosException as error:
+        return error.error_code
+    return 0
 
 
 def server(version, protocol="mcp-streamable", latest=True):
@@ -70,6 +66,12 @@ async def use_mcp(service):
         return [(x.address, x.port, x.path) for x in detail.backendEndpoints]
 
     await eventually(addresses, [("10.1.0.7", 8000, "/mcp")], "its address is registered")
+    await ask("restart")
+
+    async def distinct_addresses():
+        return set(await addresses())
+
+    await eventually(distinct_addresses, {("10.1.0.7", 8000, "/mcp")}, "and still after all nodes have restarted")
     await service.release_mcp_server(
         ReleaseMcpServerParam(server_spec=server("1.1.0"), tool_spec=tools("forecast", "alerts")))
 
@@ -84,6 +86,9 @@ async def use_mcp(service):
         mcp_endpoint_spec=McpEndpointSpec(type="DIRECT", data={"address": "10.1.0.8", "port": "80"})))
     direct = await service.get_mcp_server(GetMcpServerParam(mcp_name="weather-tools", version="2.0.0"))
     check([x.address for x in direct.backendEndpoints], ["10.1.0.8"], "a version has its own address")
+    await ask("remove mcp mcpName=weather-tools")
+    await eventually(lambda: error_of(service.get_mcp_server(GetMcpServerParam(mcp_name="weather-tools"))), 404,
+                     "the server is removed")
 
 
 async def use_agents(service):
@@ -95,23 +100,39 @@ async def use_agents(service):
     )
     await service.release_agent_card(ReleaseAgentCardParam(agent_card=card))
     await service.release_agent_card(ReleaseAgentCardParam(agent_card=card))
-    ask = GetAgentCardParam(agent_name="travel agent")
-    check((await service.get_agent_card(ask)).url, "http://10.1.0.9:9000/a2a", "the agent is found")
+    query = GetAgentCardParam(agent_name="travel agent")
+    check((await service.get_agent_card(query)).url, "http://10.1.0.9:9000/a2a", "the agent is found")
     endpoint = {"agent_name": "travel agent", "version": "2.0.0", "address": "10.1.0.10", "port": 9001}
     await service.register_agent_endpoint(RegisterAgentEndpointParam(**endpoint, path="/a2a"))
 
     async def url():
-        return (await service.get_agent_card(ask)).url
+        return (await service.get_agent_card(query)).url
 
     await eventually(url, "http://10.1.0.10:9001/a2a", "the registered address replaces that of the card")
     await service.deregister_agent_endpoint(DeregisterAgentEndpointParam(**endpoint))
     await eventually(url, "http://10.1.0.9:9000/a2a", "without an address, the card has its own")
+    versions = []
+
+    async def on_change(_name, changed):
+        versions.append(changed.version)
+
+    async def has_new_version():
+        return "2.1.0" in versions
+
+    await service.subscribe_agent_card(
+        SubscribeAgentCardParam(agent_name="travel agent", subscribe_callback=on_change))
+    card.version = "2.1.0"
+    await service.release_agent_card(ReleaseAgentCardParam(agent_card=card, set_as_latest=True))
+    await eventually(has_new_version, True, "a listener gets the new card")
+    await ask("remove a2a agentName=travel agent")
+    await eventually(lambda: error_of(service.get_agent_card(query)), 404, "the agent is removed")
 
 
 async def main():
     addresses, folder = sys.argv[1:]
-    config = ClientConfigBuilder().server_address(addresses).log_dir(folder).cache_dir(folder).build()
-    service = await NacosAIService.create_ai_service(config)
+    config = ClientConfigBuilder().server_address(addresses).log_dir(folder).cache_dir(folder)
+    config.username(os.environ["DRIVER_USER"]).password(os.environ["DRIVER_PASSWORD"])
+    service = await NacosAIService.create_ai_service(config.build())
     await use_mcp(service)
     await use_agents(service)
     await service.shutdown()
