@@ -139,6 +139,8 @@ std::map<std::string, bridge_sum> sums_of(const std::vector<node_answer>& nodes)
       sum.is_paused = x["paused"].boolean().value_or(false);
       add_services(sum, node.node, x["services"]);
       add_configs(sum, x["configurations"]);
+      if (node.answer["diskFails"].boolean().value_or(false))
+        sum.problems.push_back(node.node + " can't write to its disk. Instances are still copied");
     }
   return sums;
 }
@@ -161,6 +163,20 @@ std::string verdict_of(const bridge_sum& x) {
                            : "applications can move in either direction";
 }
 
+/// Whether Nacos can be stopped.
+std::string stop_verdict_of(call& c, const std::string& name, const bridge_sum& x) {
+  const std::string not_yet = "Nacos can't be stopped yet";
+  if (!x.is_ready())
+    return not_yet;
+  json_document document(c.node().get(std::string(bridges_path) + "/clients", {{"name", name}}));
+  if (auto count = std::ssize(document.root()["clients"].elements()); count > 0)
+    return not_yet + ": it has " + counted(count, "client") + ", see nacre bridge clients";
+  if (auto missing = document.root()["missing"].elements(); !missing.empty())
+    return "Nacos may still have clients: " + printable(cell(missing.front()["server"]))
+           + " doesn't list them";
+  return "Nacos can be stopped after nacre bridge finish";
+}
+
 std::vector<node_answer> ask_all_nodes(call& c, const json_value& root) {
   return answers_of_nodes(root, c.node().name());
 }
@@ -174,7 +190,8 @@ void show_bridges(call& c) {
   if (sums.empty())
     out << "no bridges: see nacre bridge check\n";
   for (auto& [name, x] : sums) {
-    out << printable(name) << " (" << x.servers << "): " << verdict_of(x) << '\n'
+    out << printable(name) << " (" << x.servers << "): " << stop_verdict_of(c, name, x) << '\n'
+        << "  " << verdict_of(x) << '\n'
         << "  registered in Nacos, copied to nacre: " << counted(x.from_nacos, "instance") << '\n'
         << "  registered in nacre, copied to Nacos: " << counted(x.to_nacos, "instance")
         << (x.delay_ms > 0 ? ", the last one after " + x.delay() : "") << '\n'
@@ -358,7 +375,8 @@ void add_bridge_commands(command_table& table) {
   add("add",
       "Copies services and configurations between nacre and a Nacos cluster, in both directions.",
       {servers}, settings, add_bridge);
-  add("status", "Says whether applications can move.", {}, {}, show_bridges);
+  add("status", "Says whether Nacos can be stopped, and applications can move.", {}, {},
+      show_bridges);
   add("diff", "Lists what differs between the two sides.", {bridge}, {}, list_differences);
   add("clients", "Lists the applications that still use Nacos.", {bridge}, {}, list_nacos_clients);
   add("users",

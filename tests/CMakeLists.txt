@@ -194,10 +194,12 @@ add_test(NAME ai COMMAND Python3::Interpreter ${here}/clients/sdks/ai_test.py --
                          --build ${CMAKE_SOURCE_DIR}/build/interop)
 set_tests_properties(ai PROPERTIES LABELS "interop;full" TIMEOUT 900 RUN_SERIAL ON SKIP_RETURN_CODE 77)
 
-# A bridge to Nacos during outages.
+# The commands of docs/migration.md, and a bridge to Nacos during outages.
+add_test(NAME bridge_commands COMMAND Python3::Interpreter ${here}/system/bridge/commands_test.py --nacre
+                                      $<TARGET_FILE:nacre>)
 add_test(NAME bridge_outages COMMAND Python3::Interpreter ${here}/system/bridge/outages_test.py --nacre
                                      $<TARGET_FILE:nacre>)
-set_tests_properties(bridge_outages PROPERTIES LABELS "process;full" TIMEOUT 900 RUN_SERIAL ON)
+set_tests_properties(bridge_commands bridge_outages PROPERTIES LABELS "process;full" TIMEOUT 900 RUN_SERIAL ON)
 
 # Clients that use other gRPC libraries, and h2spec, which tests the HTTP/2 server. Skipped and
 # installed like the SDKs.

@@ -87,7 +87,8 @@ void service_bridge_state::on(const caf::tick_atom&) {
     x->outages.check(x->from_nacos.is_connected(), now);
     if (!x->is_reading && now >= x->next_inventory && x->from_nacos.is_connected())
       read_names(name, *x, now);
-    bool is_copied = x->compared != never || x->from_nacos.waiting() == 0;
+    bool has_names = x->next_inventory != never;
+    bool is_copied = x->compared != never || (has_names && x->from_nacos.waiting() == 0);
     if (is_copied && !x->is_comparing && now >= x->next_comparison && x->from_nacos.is_connected()
         && bridge_duty(*context).leads(name))
       compare(name, *x, now);
@@ -170,10 +171,13 @@ void service_bridge_state::take_comparison(const std::string& link_name, const n
   x.differences.clear();
   std::set_intersection(suspected.begin(), suspected.end(), x.suspected.begin(), x.suspected.end(),
                         std::back_inserter(x.differences));
-  if (x.differences.size() != suspected.size()) // some may only be on their way
+  bool is_unsure = x.differences.size() != suspected.size(); // some may only be on their way
+  if (is_unsure)
     x.next_comparison = now + difference_lasts;
+  // A new bridge must not look complete while other nodes are still copying.
+  if (!is_unsure || x.compared != never || !x.suspected.empty())
+    x.compared = now;
   x.suspected = std::move(suspected);
-  x.compared = now;
 }
 
 /// Clients use the ids of namespaces, so they must be the same on both sides.

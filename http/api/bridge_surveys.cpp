@@ -161,7 +161,9 @@ private:
 
 // --- clients ---
 
-void write_clients(json_writer& out, const nacos_page& page, const std::string& server) {
+/// @param others loses the addresses of these clients
+void write_clients(json_writer& out, const nacos_page& page, const std::string& server,
+                   std::set<std::string>& others) {
   json_document document(page.body);
   for (auto& [id, client] : result_in(document.root()).members()) {
     auto info = client["metaInfo"];
@@ -169,6 +171,7 @@ void write_clients(json_writer& out, const nacos_page& page, const std::string& 
     bool is_bridge = version.starts_with("Nacre-Bridge") || id.starts_with(bridge_prefix);
     if (!info || is_bridge)
       continue;
+    others.erase(text_of(info["clientIp"]));
     out.begin_object()
       .field("server", server)
       .field("ip", text_of(info["clientIp"]))
@@ -179,12 +182,21 @@ void write_clients(json_writer& out, const nacos_page& page, const std::string& 
   }
 }
 
+/// @param registered the addresses of ephemeral instances. Nacos lists no HTTP clients
 void report_clients(const bridge_link& link, const std::vector<nacos_page>& pages,
-                    const ticket_ptr& answer) {
+                    std::set<std::string> registered, const ticket_ptr& answer) {
   json_writer out;
   out.begin_object().key("clients").begin_array();
   for (std::size_t i = 0; i < pages.size(); ++i)
-    write_clients(out, pages[i], link.servers[i]);
+    write_clients(out, pages[i], link.servers[i], registered);
+  for (auto& ip : registered)
+    out.begin_object()
+      .field("server", "")
+      .field("ip", ip)
+      .field("app", "")
+      .field("version", "")
+      .field("uses", "naming")
+      .end_object();
   out.end_array().key("missing").begin_array();
   for (std::size_t i = 0; i < pages.size(); ++i)
     if (auto why = failure_of(pages[i]); !why.empty())
@@ -313,13 +325,32 @@ private:
 
 } // namespace
 
+void for_each_copy(const node_context& node, const bridge_link& link,
+                   const std::function<void(const service_ref&, const instance&)>& f) {
+  auto prefix = std::string(bridge_prefix) + link.name + ':';
+  for (auto& view : node.naming.directory.listed_views())
+    view->publications.for_each([&](const publication_ptr& x) {
+      if (x->lease->client.is_bridge() && x->lease->client.ip.view().starts_with(prefix))
+        for (auto& one : x->instances)
+          f(view->key, one);
+    });
+}
+
 void check_nacos(const node_context_ptr& node, const bridge_link& link, ticket_ptr answer) {
   std::make_shared<nacos_check>(node, link, std::move(answer))->start();
 }
 
 void list_nacos_clients(const node_context_ptr& node, const bridge_link& link, ticket_ptr answer) {
+  std::set<std::string> registered;
+  for_each_copy(*node, link, [&](const service_ref&, const instance& x) {
+    if (x.ephemeral)
+      registered.insert(x.ip.str());
+  });
   read_pages(node->bridges.network->open(link), to_each(link, clients_query),
-             [=](const std::vector<nacos_page>& pages) { report_clients(link, pages, answer); });
+             [link, registered = std::move(registered),
+              answer = std::move(answer)](const std::vector<nacos_page>& pages) {
+               report_clients(link, pages, registered, answer);
+             });
 }
 
 void copy_nacos_users(const node_context_ptr& node, const bridge_link& link, std::string by,

@@ -6,6 +6,10 @@
 /// ticket with JSON on any thread.
 namespace nacre {
 
+/// Calls `f` with each instance that this link has copied from Nacos, on any node.
+void for_each_copy(const node_context& node, const bridge_link& link,
+                   const std::function<void(const service_ref&, const instance&)>& f);
+
 /// What a bridge would copy, and what is missing for it. Changes nothing.
 void check_nacos(const node_context_ptr& node, const bridge_link& link, ticket_ptr answer);
 

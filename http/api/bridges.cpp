@@ -83,10 +83,11 @@ std::optional<reply> list_bridges(http_call& c) {
   for (auto& [name, x] : state->links)
     links.push_back(x);
   auto answer = c.later(report_or_error);
-  auto tickets = joined_tickets(2 * links.size(), [links, answer](const std::vector<outcome>& all) {
+  bool disk_fails = c.context().store.fails;
+  auto tickets = joined_tickets(2 * links.size(), [=](const std::vector<outcome>& all) {
     auto part = [&](std::size_t i) { return all[i].ok() ? std::string_view(all[i].text) : "null"; };
     json_writer out;
-    out.begin_object().key("bridges").begin_array();
+    out.begin_object().field("diskFails", disk_fails).key("bridges").begin_array();
     for (std::size_t i = 0; i < links.size(); ++i) {
       write_settings(out.begin_object(), links[i]);
       out.key("services").raw(part(2 * i)).key("configurations").raw(part(2 * i + 1)).end_object();
@@ -161,16 +162,12 @@ std::optional<reply> copy_users(http_call& c) {
 /// Registers the persistent instances of Nacos in nacre, which then checks their health itself.
 std::optional<reply> take_over(http_call& c) {
   auto state = c.context().bridges.state.get();
-  auto& link = known_link(c, *state);
-  auto prefix = std::string(bridge_prefix) + link.name + ':';
   std::map<std::pair<service_ref, std::string>, instance> found;
-  for (auto& view : c.context().naming.directory.listed_views())
-    view->publications.for_each([&](const publication_ptr& x) {
-      if (x->lease->client.is_bridge() && x->lease->client.ip.view().starts_with(prefix))
-        for (auto& one : x->instances)
-          if (!one.ephemeral)
-            found.emplace(std::pair(view->key, one.metadata_id()), one);
-    });
+  for_each_copy(c.context(), known_link(c, *state),
+                [&](const service_ref& service, const instance& x) {
+                  if (!x.ephemeral)
+                    found.emplace(std::pair(service, x.metadata_id()), x);
+                });
   auto answer = c.later(report_or_error);
   auto tickets = joined_tickets(found.size(), [answer](const std::vector<outcome>& all) {
     auto failed = std::count_if(all.begin(), all.end(), [](auto& x) { return !x.ok(); });
@@ -214,7 +211,7 @@ std::vector<api_call> bridge_calls() {
      "Decides which version of a configuration stays",
      call_details{.parameters = "name, namespaceId, groupName, dataId, outdated"}},
     {get, "/nacre/admin/bridges/clients", list_clients_of_nacos, own, needs_admin,
-     "The gRPC clients that still use Nacos", only_name},
+     "The clients that still use Nacos", only_name},
     {post, "/nacre/admin/bridges/users", copy_users, own, needs_admin,
      "Copies the users of Nacos with their passwords, roles and permissions",
      call_details{.parameters = "name, username, password"}},

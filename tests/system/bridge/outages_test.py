@@ -131,6 +131,7 @@ READY = "applications can move in either direction"
 def a_node_is_killed(site, wanted):
     victim = site.nodes[1]
     victim.kill()
+    site.await_status(f"{victim.address} is missing")
     wanted |= {site.register(site.nodes[0].port), site.register(site.nacos.port)}
     site.await_all(wanted, SETTLED_S, "both sides show what was registered without the node")
     victim.launch(same_data=True)
@@ -163,6 +164,7 @@ def a_disk_is_full(site, wanted):
     node.await_ready()
     wanted |= {site.register(node.port), site.register(site.nacos.port)}
     site.await_all(wanted, SETTLED_S, "both sides show what was registered with the full disk")
+    site.await_status(f"{node.address} can't write to its disk")
     make_room()
     site.await_status(READY, HEALED_S)
     node.stop()

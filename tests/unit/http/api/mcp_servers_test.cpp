@@ -23,13 +23,13 @@ const std::string agents = "/nacos/v3/admin/ai/a2a";
 std::string server(const std::string& name, const std::string& more = "") {
   return "?serverSpecification="
          + url_encoded(R"({"protocol":"mcp-sse","name":")" + name + '"' + more
-                      + R"(,"version":"1"})");
+                       + R"(,"version":"1"})");
 }
 
 std::string card(const std::string& name, const std::string& version) {
   return "?agentCard="
          + url_encoded(R"({"supportedInterfaces":[{"url":"u"}],"name":")" + name
-                      + R"(","version":")" + version + "\"}");
+                       + R"(","version":")" + version + "\"}");
 }
 
 /// The administrator has a server `theirs`. The user `team` may only use `mine`.
