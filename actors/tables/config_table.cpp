@@ -33,6 +33,7 @@ config_entry_ptr config_table::find(const config_key& key) const {
 
 std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
   std::unique_lock guard(lock_);
+  ++version_;
   if (entry) {
     auto [place, is_new] = entries_.try_emplace(key);
     auto& known = place->second;
@@ -51,6 +52,11 @@ std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
     count_down(per_group_, key.group);
   }
   return 0;
+}
+
+std::uint64_t config_table::version() const {
+  std::shared_lock guard(lock_);
+  return version_;
 }
 
 std::vector<config_entry_ptr> config_table::all(std::string_view namespace_id) const {

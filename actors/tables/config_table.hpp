@@ -25,6 +25,9 @@ public:
   /// @returns how often it was set since then. 0 after a removal
   std::uint64_t set(const config_key& key, config_entry_ptr entry);
 
+  /// Changes with each call of `set`.
+  std::uint64_t version() const;
+
   /// All entries, or those of one namespace, in the order in which they were created.
   std::vector<config_entry_ptr> all(std::string_view namespace_id = {}) const;
 
@@ -83,6 +86,7 @@ private:
   std::map<std::string, std::size_t> per_namespace_;
   std::map<std::string, std::size_t> per_group_;
   std::map<std::string, config_capacity> capacities_;
+  std::uint64_t version_ = 0;
 };
 
 } // namespace nacre

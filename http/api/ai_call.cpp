@@ -31,7 +31,8 @@ std::string ai_json(const http_call& c, std::string_view name) {
 }
 
 ai::author ai_author(const http_call& c) {
-  return {c.caller ? c.caller->name : "", c.source_ip(), c.asked_by()};
+  return {c.caller ? c.caller->name : "", c.source_ip(), c.asked_by(),
+          c.caller && !c.caller->is_admin ? c.caller->identity() : ""};
 }
 
 bool is_partial_search(const http_call& c) { return c.optional("search") == "blur"; }

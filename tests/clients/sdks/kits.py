@@ -148,6 +148,14 @@ class Java31(GrpcJava):
     registers_batches = True
 
 
+class Java33(GrpcJava):
+    """Only ai_test.py uses it."""
+
+    version = "3.3.0"
+    name = f"java {version}"
+    inputs = (HERE / "java-configs/pom.xml", *sorted(HERE.glob("java-configs/*.java")))
+
+
 class NodeJs(Kit):
     name = "node 2.6.3"
     language = "node"
@@ -222,6 +230,19 @@ class Python32(Python):
     # It looks every 30 s for what is to be done again.
     is_back_within_s = 40
     repeats_calls = False
+
+
+class McpTools(Python):
+    """nacos-mcp-wrapper and nacos-mcp-router. Only ai_test.py uses them."""
+
+    name = "mcp tools"
+
+    def install_commands(self):
+        yield [sys.executable, "-m", "venv", "venv"]
+        install = ["venv/bin/python", "-m", "pip", "install", "--disable-pip-version-check"]
+        yield [*install, "nacos-mcp-wrapper-python==1.1.0", "mcp==1.30.0", "chromadb", "requests"]
+        # The router asks for Python 3.12, but also runs with that of Debian 12.
+        yield [*install, "--no-deps", "--ignore-requires-python", "nacos-mcp-router==0.2.2"]
 
 
 class Go(Kit):
