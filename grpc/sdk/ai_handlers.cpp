@@ -42,7 +42,8 @@ void require_address(const rpc_call& call, std::string_view response, const ai_e
 
 ai::author author_of(const rpc_call& call) {
   auto& ip = call.client->info.client_ip;
-  bool is_unlimited = call.user == local_administrator().name;
+  bool is_unlimited = call.identity() == local_administrator().name
+                      && !call.context().access.table.find(call.identity());
   return {call.user, ip, asked_by(call.user, ip), is_unlimited ? "" : call.identity()};
 }
 

@@ -1,0 +1,147 @@
+#include "actors/ai/mcp_storage.hpp"
+
+#include "protocol/text/copy_json.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre::ai {
+
+namespace {
+
+std::optional<server_record> read_server(node_context& node, const config_key& key,
+                                         patience waits) {
+  auto entry = node.configs.table.find(key);
+  auto text = read_text(node, key, waits);
+  if (!entry || !text)
+    return std::nullopt;
+  json_document document(*text);
+  auto root = document.root();
+  server_record x;
+  x.space = key.namespace_id;
+  x.id = text_of(root["id"]);
+  x.name = text_of(root["name"]);
+  x.latest = text_of(root["latestPublishedVersion"]);
+  x.md5 = entry->formal.md5;
+  for (auto& one : root["versionDetails"].elements())
+    x.versions.push_back({text_of(one["version"]), text_of(one["release_date"])});
+  return x;
+}
+
+} // namespace
+
+config_key list_key(const std::string& space, const std::string& id) {
+  return {space, std::string(lists_group), id + "-mcp-versions.json"};
+}
+config_key server_key(const std::string& space, const std::string& id, const std::string& version) {
+  return {space, std::string(servers_group), id + '-' + version + "-mcp-server.json"};
+}
+config_key tools_key(const std::string& space, const std::string& id, const std::string& version) {
+  return {space, std::string(tools_group), id + '-' + version + "-mcp-tools.json"};
+}
+config_key resources_key(const std::string& space, const std::string& id,
+                         const std::string& version) {
+  return {space, std::string(resources_group), id + '-' + version + "-mcp-resources.json"};
+}
+
+std::string_view name_in_tags(const config_entry& x) {
+  for (auto tag : split(x.formal.detail("config_tags"), ','))
+    if (tag.starts_with(name_tag))
+      return tag.substr(name_tag.size());
+  return {};
+}
+
+service_ref service_of_version(const server_record& x, const std::string& version) {
+  return make_service_ref({x.space, endpoints_group, x.name + "::" + version});
+}
+
+void write_versions(json_writer& out, const server_record& x) {
+  out.begin_array();
+  for (auto& one : x.versions)
+    out.begin_object()
+      .field("version", one.version)
+      .field("release_date", one.released)
+      .field("is_latest", one.version == x.latest)
+      .end_object();
+  out.end_array();
+}
+
+/// Servers that were copied from Nacos have other ids than those of nacre.
+std::optional<config_key> find_list(const node_context& node, const mcp_name& x) {
+  auto& table = node.configs.table;
+  if (!x.id.empty()) {
+    auto key = list_key(x.namespace_id, x.id);
+    return table.find(key) ? std::optional(key) : std::nullopt;
+  }
+  auto usual = list_key(x.namespace_id, id_for(x.namespace_id, x.name));
+  if (auto entry = table.find(usual); entry && name_in_tags(*entry) == x.name)
+    return usual;
+  for (auto& entry : entries_of(node, x.namespace_id, lists_group))
+    if (name_in_tags(*entry) == x.name)
+      return entry->key;
+  return std::nullopt;
+}
+
+std::variant<server_record, error> find_server(node_context& node, const mcp_name& x,
+                                               patience waits) {
+  auto key = find_list(node, x);
+  auto found = key ? read_server(node, *key, waits) : std::nullopt;
+  if (!found)
+    return error{404, server_is_missing,
+                 "mcp server `" + (x.name.empty() ? x.id : x.name) + "` not found"};
+  return std::move(*found);
+}
+
+void write_field(json_writer& out, std::string_view name, const json_value& x, bool with_nulls) {
+  if (x && !x.is_null())
+    copy_json(out.key(name), x);
+  else if (with_nulls)
+    out.null_field(name);
+}
+
+service_ref service_named(const std::string& space, const json_value& ref) {
+  auto name = text_of(ref["serviceName"]);
+  if (name.empty())
+    return nullptr;
+  auto group = text_of(ref["groupName"]);
+  return make_service_ref({space, group.empty() ? std::string(default_group) : group, name});
+}
+
+service_ref service_in(const std::string& space, const json_value& server) {
+  auto remote = server["remoteServerConfig"];
+  auto ref = remote["serviceRef"];
+  if (auto protocol = text_of(server["protocol"]); protocol == "http" || protocol == "https")
+    for (auto& x : remote["frontEndpointConfigList"].elements())
+      if (text_of(x["endpointType"]) == "REF") {
+        ref = x["endpointData"];
+        break;
+      }
+  return service_named(space, ref);
+}
+
+std::vector<service_ref> services_in(const std::string& space, const json_value& server) {
+  auto remote = server["remoteServerConfig"];
+  std::vector<json_value> refs{remote["serviceRef"]};
+  for (auto& x : remote["frontEndpointConfigList"].elements())
+    refs.push_back(x["endpointData"]);
+  std::vector<service_ref> all;
+  for (auto& ref : refs)
+    if (auto service = service_named(space, ref))
+      all.push_back(std::move(service));
+  return all;
+}
+
+std::string name_of_mcp_server(const node_context& node, const std::string& namespace_id,
+                               const std::string& id) {
+  auto entry = node.configs.table.find(list_key(namespace_id, id));
+  return entry ? std::string(name_in_tags(*entry)) : std::string();
+}
+
+error check_service_of_mcp_server(const node_context& node, const author& by,
+                                  const std::string& name, const service_ref& service,
+                                  access_action action) {
+  if (service->group == endpoints_group && service->name.starts_with(name + "::"))
+    return {};
+  return check_permission(
+    node, by, {needs_naming, action, service->namespace_id, service->group, service->name});
+}
+
+} // namespace nacre::ai

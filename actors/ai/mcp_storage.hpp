@@ -1,0 +1,80 @@
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "actors/ai/mcp_servers.hpp"
+#include "protocol/text/json_writer.hpp"
+
+/// The configurations that an MCP server is stored in. Any thread.
+namespace nacre::ai {
+
+inline constexpr int server_is_missing = 50000;
+inline constexpr int version_is_missing = 50001;
+inline constexpr int version_exists = 50002;
+inline constexpr int has_no_service = 50003;
+
+inline constexpr std::string_view lists_group = "mcp-server-versions";
+inline constexpr std::string_view servers_group = "mcp-server";
+inline constexpr std::string_view tools_group = "mcp-tools";
+inline constexpr std::string_view resources_group = "mcp-resources";
+inline constexpr std::string_view endpoints_group = "mcp-endpoints";
+inline constexpr const char* mark_tag = "nacos.internal.config=mcp";
+inline constexpr std::string_view name_tag = "mcpServerName=";
+
+/// What a specification says about a server, in Nacos' order.
+inline constexpr std::string_view basic_fields[] = {
+  "protocol", "frontProtocol", "description", "repository", "packages", "icons", "websiteUrl"};
+
+struct version_record {
+  std::string version;
+  std::string released;
+};
+
+/// The list of a server's versions, as it is stored.
+struct server_record {
+  std::string space;
+  std::string id;
+  std::string name;
+  std::string latest;
+  std::vector<version_record> versions;
+  /// Of the configuration, to notice changes by others.
+  std::string md5;
+
+  bool has(const std::string& version) const {
+    return std::any_of(versions.begin(), versions.end(),
+                       [&](auto& x) { return x.version == version; });
+  }
+};
+
+config_key list_key(const std::string& space, const std::string& id);
+config_key server_key(const std::string& space, const std::string& id, const std::string& version);
+config_key tools_key(const std::string& space, const std::string& id, const std::string& version);
+config_key resources_key(const std::string& space, const std::string& id,
+                         const std::string& version);
+
+/// The name of the server, from its list of versions.
+std::string_view name_in_tags(const config_entry& x);
+
+/// The key of a server's list of versions.
+std::optional<config_key> find_list(const node_context& node, const mcp_name& x);
+std::variant<server_record, error> find_server(node_context& node, const mcp_name& x,
+                                               patience waits = patience::disk);
+
+void write_versions(json_writer& out, const server_record& x);
+/// Writes a field if it has a value, or if null values are wanted.
+void write_field(json_writer& out, std::string_view name, const json_value& x, bool with_nulls);
+
+/// The service for addresses that are in no other one.
+service_ref service_of_version(const server_record& x, const std::string& version);
+/// Null if `ref` names no service.
+service_ref service_named(const std::string& space, const json_value& ref);
+/// The service that `remoteServerConfig` names, or for ordinary APIs the first one for gateways.
+service_ref service_in(const std::string& space, const json_value& server);
+/// All services whose addresses the details of a server can show.
+std::vector<service_ref> services_in(const std::string& space, const json_value& server);
+
+} // namespace nacre::ai
