@@ -189,6 +189,7 @@ void copy_import::check(steady_time now) {
     follow_known_copies(now);
   if (auto version = duty_.version(); std::exchange(duty_version_, version) != version) {
     budget_.share(duty_.nodes());
+    has_names_ = false; // the node that was responsible before may know newer ones
     for (auto& [service, x] : services_)
       plan(service);
   }

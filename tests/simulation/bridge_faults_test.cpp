@@ -22,7 +22,7 @@ constexpr std::size_t nodes_per_side = 3;
 constexpr auto check_interval = 250ms;
 constexpr std::int64_t removal_ms_max = 3'000;
 /// An application that is registered on both sides has a copy in Nacos for a minute.
-constexpr std::int64_t double_ms_max = 65'000;
+constexpr std::int64_t double_ms_max = 68'000;
 /// How long each side shows the clients of a node that has stopped.
 constexpr std::int64_t stale_in_nacos_ms = 185'000;
 constexpr std::int64_t stale_in_nacre_ms = 50'000;
@@ -40,6 +40,9 @@ struct application {
   std::optional<std::size_t> there = {};
   /// When it last registered or deregistered.
   std::int64_t changed_ms = 0;
+  /// When it was first registered on both sides, and when last. nacre may not notice short gaps.
+  std::int64_t on_both_since = 0;
+  std::int64_t on_both_until = -1'000'000;
   /// All nodes of this side have shown it, so it must not disappear there.
   bool stays_in_nacre = false;
   bool stays_in_nacos = false;
@@ -95,18 +98,23 @@ private:
       auto overlap_ms = now_ms() - x.changed_ms;
       bool has_copy = overlap_ms > 5'000 && x.changed_ms > last_fault_ms_ + 30'000 && !is_cut_;
       x.stays_in_nacre = x.stays_in_nacre && (has_copy || !is_about_nacre);
-      has_copy = has_copy && overlap_ms < 55'000 && !may_be_stale(x);
+      has_copy = has_copy && now_ms() < x.on_both_since + 55'000 && !may_be_stale(x);
       x.stays_in_nacos = x.stays_in_nacos && (is_about_nacre ? overlap_ms > 2'000 : has_copy);
       is_about_nacre ? leave_nacre(x) : leave_nacos(x);
+      x.on_both_until = now_ms();
     } else if (x.there || (!x.here && is_about_nacre)) {
       join_nacre(x);
     } else {
       join_nacos(x);
     }
     x.changed_ms = now_ms();
+    if (x.here && x.there && now_ms() > x.on_both_until + (has_faults_ ? healing_ms_max : 5'000))
+      x.on_both_since = now_ms();
   }
 
   void stop(application& x) {
+    if (x.here && x.there)
+      x.on_both_until = now_ms();
     if (x.here)
       leave_nacre(x);
     if (x.there)

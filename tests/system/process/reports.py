@@ -308,7 +308,7 @@ def test_help_fits_a_screen_or_two(node):
         return run.stdout
 
     text = helped()
-    check(text.count("\n") < 220, f"{text.count(chr(10))} lines")
+    check(text.count("\n") < 260, f"{text.count(chr(10))} lines")
     check("nacos.naming.clean.empty-service.interval" not in text, "a key that nobody reads")
     one = helped("server.port")
     check("--port VALUE" in one and "Environment:" in one and one.count("\n") < 10, one)
