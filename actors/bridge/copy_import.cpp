@@ -137,7 +137,6 @@ void copy_import::on_open(std::size_t reader) {
 void copy_import::plan(const service_ref& service, steady_time at) { agenda_.emplace(at, service); }
 
 void copy_import::set_services(const std::vector<service_ref>& all, steady_time now) {
-  has_names_ = true;
   for (auto& [service, x] : services_)
     x.is_listed = false;
   for (auto& service : all) {
@@ -185,11 +184,11 @@ void copy_import::check(steady_time now) {
   client_.check();
   if (is_paused_)
     return;
-  if ((!has_names_ || !is_connected()) && now >= next_search_)
+  if ((now < handover_until_ || !is_connected()) && now >= next_search_)
     follow_known_copies(now);
   if (auto version = duty_.version(); std::exchange(duty_version_, version) != version) {
     budget_.share(duty_.nodes());
-    has_names_ = false; // the node that was responsible before may know newer ones
+    handover_until_ = now + bridge_handover;
     for (auto& [service, x] : services_)
       plan(service);
   }

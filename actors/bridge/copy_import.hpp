@@ -127,8 +127,8 @@ private:
 
   /// The connection for a service, which is created if there is none.
   std::size_t reader_of(const service_key& service);
-  /// Learns names from the copies of other nodes, so that this node can take them over while Nacos
-  /// can't be asked.
+  /// Learns names from the copies of other nodes, so that this node can take them over before it
+  /// has read them from Nacos.
   void follow_known_copies(steady_time now);
   void on_open(std::size_t reader);
   void on_push(std::size_t reader, const std::string& type, const std::string& body);
@@ -173,7 +173,7 @@ private:
   std::string refusal_;
   std::uint64_t duty_version_ = 0;
   bool is_paused_ = false;
-  bool has_names_ = false;
+  steady_time handover_until_ = never;
   steady_time next_search_ = never;
   steady_time now_ = never;
   /// Answers that arrive after the link was removed find out by this.

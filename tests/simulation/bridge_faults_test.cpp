@@ -21,8 +21,9 @@ namespace {
 constexpr std::size_t nodes_per_side = 3;
 constexpr auto check_interval = 250ms;
 constexpr std::int64_t removal_ms_max = 3'000;
-/// An application that is registered on both sides has a copy in Nacos for a minute.
-constexpr std::int64_t double_ms_max = 68'000;
+/// An application that is registered on both sides has a copy in Nacos for a minute after nacre has
+/// read the name of its service.
+constexpr std::int64_t double_ms_max = 85'000;
 /// How long each side shows the clients of a node that has stopped.
 constexpr std::int64_t stale_in_nacos_ms = 185'000;
 constexpr std::int64_t stale_in_nacre_ms = 50'000;

@@ -99,7 +99,9 @@ TEST_CASE("a target that refuses connections is unhealthy after one probe") {
   probing_node node;
   node.prober->says["10.0.0.1"] = scripted_prober::refused();
   node.put("10.0.0.1");
-  node.advance(2'100ms);
+  // The first probe comes at a random time within 2 s.
+  for (int i = 0; i < 21 && node.shown("p") != "10.0.0.1-"; ++i)
+    node.advance(100ms);
   CHECK(node.prober->asked["10.0.0.1"] == 1);
   CHECK(node.shown("p") == "10.0.0.1-");
 }

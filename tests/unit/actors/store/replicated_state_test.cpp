@@ -1,6 +1,9 @@
 // The effects of the store's commands, and the encoding of the state.
 #include <doctest/doctest.h>
 
+#include <array>
+#include <numeric>
+
 #include <limits>
 
 #include "actors/store/replicated_state.hpp"
@@ -451,6 +454,7 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     change_config{configs::remove{{"public", "G", "a"}, "beta", "ann", "10.0.0.1"}},
     change_config{configs::add_part{7, 1, "part"}},
     change_config{configs::set_capacity{"group|G", {0, 7, 0, 0, 0}}},
+    change_config{configs::set_details{{"public", "G", "a"}, {{"desc", "d"}}, "ann"}},
     change_bridge{bridges::put_link{{}, "12345678"}},
     change_bridge{bridges::remove_link{"old"}},
     change_bridge{bridges::pause_link{"old", true}},
@@ -463,12 +467,12 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     change_review{reviews::withdraw{1, "ann"}},
     change_review{reviews::publish_due{1, "full"}},
   };
-  REQUIRE(
-    std::size(all)
-    == std::variant_size_v<command> - 4
-         + std::variant_size_v<
-           reviews::
-             change> + std::variant_size_v<access::change> + std::variant_size_v<configs::change> + std::variant_size_v<bridges::change>);
+  // These commands contain a list of changes.
+  const std::array nested = {
+    std::variant_size_v<access::change>, std::variant_size_v<configs::change>,
+    std::variant_size_v<bridges::change>, std::variant_size_v<reviews::change>};
+  auto plain = std::variant_size_v<command> - nested.size();
+  REQUIRE(std::size(all) == std::accumulate(nested.begin(), nested.end(), plain));
   for (auto& x : all) {
     request sent{3, 4, 2, "10.0.0.9", 77, x};
     auto bytes = encode_request(sent);
