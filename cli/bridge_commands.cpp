@@ -165,7 +165,7 @@ std::string verdict_of(const bridge_sum& x) {
 
 /// Whether Nacos can be stopped.
 std::string stop_verdict_of(call& c, const std::string& name, const bridge_sum& x) {
-  const std::string not_yet = "Nacos can't be stopped yet";
+  std::string not_yet = "Nacos can't be stopped yet";
   if (!x.is_ready())
     return not_yet;
   json_document document(c.node().get(std::string(bridges_path) + "/clients", {{"name", name}}));

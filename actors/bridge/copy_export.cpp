@@ -14,6 +14,8 @@ constexpr std::size_t instances_per_carrier = 500;
 /// An instance that is registered on both sides keeps its copy in Nacos this long, so that an
 /// application that moves is never missing.
 constexpr milliseconds move_takes{60'000};
+/// A new registration in Nacos can end a doubt before all servers of Nacos show it.
+constexpr milliseconds registration_spreads{5'000};
 
 /// Longer if there are thousands of services, so that an idle bridge costs little.
 constexpr milliseconds export_scan_interval{250};
@@ -105,7 +107,7 @@ void copy_export::look_at(const service_view& view, exported& x, steady_time now
 
 copy_export::json_map copy_export::wanted_of(const service_view& view, exported& x,
                                              steady_time now) {
-  x.is_doubtful = copies_.has_doubts(view.key);
+  bool was_doubtful = std::exchange(x.is_doubtful, copies_.has_doubts(view.key));
   std::map<std::string, steady_time> on_both_sides;
   json_map wanted;
   std::map<std::string, instance> natives;
@@ -123,6 +125,8 @@ copy_export::json_map copy_export::wanted_of(const service_view& view, exported&
       continue;
     auto known = x.on_both_sides.find(id);
     auto since = known == x.on_both_sides.end() ? now : known->second;
+    if (was_doubtful)
+      since = std::max(since, now - move_takes + registration_spreads);
     on_both_sides[id] = since;
     if (x.is_doubtful)
       continue;

@@ -2,9 +2,8 @@
 #include <doctest/doctest.h>
 
 #include <array>
-#include <numeric>
-
 #include <limits>
+#include <numeric>
 
 #include "actors/store/replicated_state.hpp"
 #include "protocol/model/override_change.hpp"
