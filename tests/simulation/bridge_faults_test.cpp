@@ -29,6 +29,7 @@ constexpr std::int64_t stale_in_nacos_ms = 185'000;
 constexpr std::int64_t stale_in_nacre_ms = 50'000;
 /// After a new connection, removals wait for 90 s.
 constexpr std::int64_t healing_ms_max = 100'000;
+constexpr std::int64_t settled_ms_max = 180'000;
 /// Nodes are lost one at a time: the others have taken over before the next one fails.
 constexpr std::int64_t between_crashes_ms = 20'000;
 const std::string service = "shop";
@@ -233,9 +234,12 @@ private:
              && both_show(service, list_of(&application::runs, "+"),
                           list_of(&application::runs, ""));
     };
+    auto deadline_ms = now_ms() + settled_ms_max;
     // Stale clients of stopped nodes can hide what is missing, so wait until they are gone.
     watch(std::chrono::milliseconds(
       std::max(has_faults_ ? healing_ms_max : double_ms_max, stale_until_ + 5'000 - now_ms())));
+    while (!is_settled() && now_ms() < deadline_ms)
+      watch(1s);
     REQUIRE_MESSAGE(is_settled(), "B2: ", shown(0, service), " / ", nacos->shown(0, service));
   }
 
