@@ -114,9 +114,10 @@ public:
     auto [path, parameters] = query(nacos_api::v2);
     for (auto& [key, value] : parameters)
       path += (path.find('?') == path.npos ? '?' : '&') + key + '=' + value;
-    model_.later(10, [this, server, path = path, done] {
-      bool responds = !model_.is_cut_ && model_.servers_[server].is_up;
-      done(responds ? model_.page(server, path) : nacos_page{"connection refused", 0, {}});
+    // This client may have crashed by then.
+    model_.later(10, [&model = model_, server, path = path, done] {
+      bool responds = !model.is_cut_ && model.servers_[server].is_up;
+      done(responds ? model.page(server, path) : nacos_page{"connection refused", 0, {}});
     });
   }
 

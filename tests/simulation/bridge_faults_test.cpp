@@ -21,9 +21,10 @@ namespace {
 constexpr std::size_t nodes_per_side = 3;
 constexpr auto check_interval = 250ms;
 constexpr std::int64_t removal_ms_max = 3'000;
-/// An application that is registered on both sides has a copy in Nacos for a minute after nacre has
-/// read the name of its service.
-constexpr std::int64_t double_ms_max = 85'000;
+/// Until nacre has read the name of a new service.
+constexpr std::int64_t new_name_ms = 25'000;
+/// An application that is registered on both sides has a copy in Nacos for a minute.
+constexpr std::int64_t double_ms_max = new_name_ms + 60'000;
 /// How long each side shows the clients of a node that has stopped.
 constexpr std::int64_t stale_in_nacos_ms = 185'000;
 constexpr std::int64_t stale_in_nacre_ms = 50'000;
@@ -94,11 +95,14 @@ private:
   /// One step of a start or a move: registers on a side, or leaves one of two.
   void move(application& x) {
     bool is_about_nacre = chance(50);
+    if (list_of(&application::runs, "").empty())
+      name_is_known_ms_ = now_ms() + new_name_ms;
     if (x.here && x.there) {
       // Its copy on the side that it leaves is only certain after the bridge has had time for it,
       // and until Nacos no longer needs one.
       auto overlap_ms = now_ms() - x.changed_ms;
-      bool has_copy = overlap_ms > 5'000 && x.changed_ms > last_fault_ms_ + 30'000 && !is_cut_;
+      bool has_copy = overlap_ms > 5'000 && x.changed_ms > last_fault_ms_ + 30'000 && !is_cut_
+                      && now_ms() > name_is_known_ms_;
       x.stays_in_nacre = x.stays_in_nacre && (has_copy || !is_about_nacre);
       has_copy = has_copy && now_ms() < x.on_both_since + 55'000 && !may_be_stale(x);
       x.stays_in_nacos = x.stays_in_nacos && (is_about_nacre ? overlap_ms > 2'000 : has_copy);
@@ -394,6 +398,7 @@ private:
   std::int64_t last_cut_ms_ = 0;
   std::int64_t last_restart_ms_ = 0;
   std::int64_t stale_until_ = 0;
+  std::int64_t name_is_known_ms_ = 0;
   /// For the md5 of each version, that of the version that its author saw.
   std::map<std::string, std::string> edited_from_;
   /// The last md5 on each node of nacre, and in Nacos.
