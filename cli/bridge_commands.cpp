@@ -139,9 +139,12 @@ std::map<std::string, bridge_sum> sums_of(const std::vector<node_answer>& nodes)
       sum.is_paused = x["paused"].boolean().value_or(false);
       add_services(sum, node.node, x["services"]);
       add_configs(sum, x["configurations"]);
-      if (node.answer["diskFails"].boolean().value_or(false))
-        sum.problems.push_back(node.node + " can't write to its disk. Instances are still copied");
     }
+  // Such a node may not even know the bridges.
+  for (auto& node : nodes)
+    if (node.answer["diskFails"].boolean().value_or(false))
+      for (auto& [name, sum] : sums)
+        sum.problems.push_back(node.node + " can't write to its disk, so its copies may be late");
   return sums;
 }
 

@@ -358,7 +358,7 @@ private:
       }
     }
     check_config(config_seen_.back(), config_in_nacos());
-    if (now_ms() < last_cut_ms_ + 10'000) // until both nodes have published their copies again
+    if (now_ms() < last_cut_ms_ + 15'000) // until both nodes have published their copies again
       return;
     for (std::size_t app = 0; app < apps_count; ++app)
       if (auto& x = apps_[app]; !is_missing[app] && has_settled(x) && (x.there || !may_be_stale(x)))

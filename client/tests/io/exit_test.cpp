@@ -31,9 +31,15 @@ void hang(served_connection& x) {
 
 /// Returns how long a process with a client needs to exit.
 steady::duration exit_time(const std::string& servers, bool is_registered_first) {
-  int ends[2];
+  static int ends[2];
+  static steady::time_point start;
   REQUIRE(::pipe(ends) == 0);
   CHECK(in_child([&] {
+          // Runs after the destructors, and skips the search for leaks, which can take seconds.
+          std::atexit([] {
+            auto took = steady::now() - start;
+            std::_Exit(::write(ends[1], &took, sizeof took) == sizeof took ? 3 : 1);
+          });
           static client registry(client_options(servers).log_to([](log_level, auto) {}));
           static auto shop = registry.register_instance("shop", 8080);
           static auto stock = registry.subscribe("stock", [](const service_change&) {});
@@ -41,17 +47,15 @@ steady::duration exit_time(const std::string& servers, bool is_registered_first)
           auto request = registry.get_config("limits");
           if (shop.wait(is_registered_first ? 5s : 50ms) && is_registered_first)
             return 1;
-          auto start = steady::now();
-          if (::write(ends[1], &start, sizeof start) != sizeof start)
-            return 1;
+          start = steady::now();
           std::exit(3);
         })
         == 3);
-  steady::time_point start;
-  REQUIRE(::read(ends[0], &start, sizeof start) == sizeof start);
+  steady::duration took{};
+  REQUIRE(::read(ends[0], &took, sizeof took) == sizeof took);
   ::close(ends[0]);
   ::close(ends[1]);
-  return steady::now() - start;
+  return took;
 }
 
 } // namespace
