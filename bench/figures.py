@@ -221,20 +221,31 @@ def release_mcp_servers(client: Client, names: list[str]) -> None:
                    {"mcpName": name, "type": "registerEndpoint", "address": "10.0.0.1", "port": 80})
 
 
+def poll_in_turns(turns: list[tuple[Client, list[bytes]]], seconds: int) -> int:
+    """Spreads the turns evenly over this time. Returns the number of responses."""
+    began = time.monotonic()
+    for number, (client, requests) in enumerate(turns):
+        time.sleep(max(0, began + number * seconds / len(turns) - time.monotonic()))
+        for request in requests:
+            client.send([request])
+            check(b'"resultCode":200' in client.finish(), "a poll succeeds")
+    return sum(len(requests) for _, requests in turns)
+
+
 def polls(program: str, services: int) -> None:
-    names, interval_s, rounds = [f"server-{i}" for i in range(10)], 10, 3
+    names, interval_s = [f"server-{i}" for i in range(10)], 10
+    queries = [payload("QueryMcpServerRequest", {"mcpName": name}) for name in names]
     with running(program) as server:
         owner, *clients = (Client(server.port + 1000) for _ in range(1 + services // 100))
         release_mcp_servers(owner, names)
-        queries = [(x, payload("QueryMcpServerRequest", {"mcpName": name})) for name in names for x in clients]
-        cpu, began = server.cpu_ns(), time.monotonic()
-        for number, (client, query) in enumerate(queries * rounds):
-            time.sleep(max(0, began + number * interval_s / len(queries) - time.monotonic()))
-            client.send([query])
-            check(b"10.0.0.1" in client.finish(), "an answer has the address of its server")
-        cpu, seconds = server.cpu_ns() - cpu, time.monotonic() - began
-        cpu_us = cpu / 1e3 / len(queries) / rounds
-        say("polls", cpu_us=cpu_us, seconds=seconds, percent_of_a_core=cpu_us * len(queries) / interval_s / 1e4)
+        # A client that subscribes to all servers at its start also polls them one after another.
+        for name, turns in (
+            ("polls, per client", [(x, queries) for x in clients]),
+            ("polls, each alone", [(x, [query]) for query in queries for x in clients]),
+            ("empty, each alone", [(x, [payload("HealthCheckRequest", {})]) for x in clients] * len(names)),
+        ):
+            cost = server.cost_of(partial(poll_in_turns, turns, interval_s))
+            say(name, cpu_us=cost.cpu_us, percent_of_a_core=cost.cpu_us * cost.per_second / 1e4)
 
 
 def publish_configs(port: int, count: int) -> None:

@@ -27,7 +27,12 @@ class Pages:
         revision: list[tuple[str, str]] = []
         while not self.stopped.is_set():
             connection.request("GET", "/nacre/admin/live?" + urllib.parse.urlencode(parts + revision))
-            answer = json.load(connection.getresponse())
+            try:
+                answer = json.load(connection.getresponse())
+            except ConnectionError:
+                if self.stopped.is_set():  # the node has ended before this request
+                    return
+                raise
             revision = [("revision", answer["revision"])]
             self.answers += 1
 
