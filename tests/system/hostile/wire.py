@@ -132,7 +132,10 @@ def take_answer(data, to_head):
     answer.body = rest[:size]
     is_json = headers.get(b"content-type", b"").startswith(b"application/json")
     # Users decide what a configuration contains, whatever type they give it.
-    if answer.body and is_json and b"config-type" not in headers:
+    is_content = b"config-type" in headers
+    # Nacos calls this text JSON too.
+    is_missing_config = answer.body == b"config data not exist\n"
+    if answer.body and is_json and not is_content and not is_missing_config:
         answer.json()
     return answer, rest[size:]
 
