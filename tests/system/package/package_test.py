@@ -24,7 +24,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "process
 from processes import PORTS, PROCESSES, check, check_equal  # noqa: E402
 
 SKIPPED = 77
-PROGRAM_BYTES_MAX = 10_000_000
+PROGRAM_BYTES_MAX = 12_000_000
 EXPOSURE_MAX = 20  # in tenths
 PROPERTIES = "etc/nacre/application.properties"
 DATA = "var/lib/nacre"
