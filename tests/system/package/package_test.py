@@ -89,7 +89,9 @@ class Machine:
                 ["chroot", "--userspec=nacre:nacre", self.root, *shlex.split(command)],
                 env={"PATH": os.environ["PATH"], "NOTIFY_SOCKET": "/run/notify"},
             )
-            check_equal(manager.recv(999), b"READY=1\nSTATUS=ready", "what systemd would receive")
+            while (message := manager.recv(999)).startswith(b"EXTEND_TIMEOUT_USEC="):
+                pass  # the node is still starting
+            check_equal(message, b"READY=1\nSTATUS=ready", "what systemd would receive")
 
     def stop(self):
         check_equal(PROCESSES.end(self.node, 15, 30), 0, "exit status of the node")
