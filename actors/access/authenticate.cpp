@@ -142,7 +142,7 @@ bool is_for_ldap(const node_context& node, std::string_view user) {
 
 authenticated by_ldap(const node_context& node, const credentials& x) {
   auto name = x.user.substr(x.user.starts_with(ldap_prefix) ? ldap_prefix.size() : 0);
-  // A node that starts can't tell yet who is a local user.
+  // A starting node doesn't know the local users yet.
   if (!node.store.is_shown || !is_valid_outside_name(name)
       || !is_possible_ldap_password(x.password))
     return refused(no_login);

@@ -10,7 +10,7 @@ namespace nacre::ai {
 
 namespace {
 
-/// What a release stores.
+/// The configurations and the address of a release.
 class new_version {
 public:
   new_version(const node_context& node, const mcp_release& x, const json_value& specification,
@@ -331,7 +331,7 @@ void remove_mcp_server(const node_context_ptr& node, const mcp_name& name,
   } else {
     server.versions.clear();
   }
-  // The list of versions changes first, so that nobody looks for a version that is gone.
+  // The list of versions changes first, so that no reader looks for a removed version.
   auto list = list_key(server.space, server.id);
   if (server.versions.empty()) {
     remove(list);

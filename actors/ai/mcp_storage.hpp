@@ -25,7 +25,7 @@ inline constexpr std::string_view endpoints_group = "mcp-endpoints";
 inline constexpr const char* mark_tag = "nacos.internal.config=mcp";
 inline constexpr std::string_view name_tag = "mcpServerName=";
 
-/// What a specification says about a server, in Nacos' order.
+/// The fields of a specification that describe a server, in Nacos' order.
 inline constexpr std::string_view basic_fields[] = {
   "protocol", "frontProtocol", "description", "repository", "packages", "icons", "websiteUrl"};
 
@@ -41,7 +41,7 @@ struct server_record {
   std::string name;
   std::string latest;
   std::vector<version_record> versions;
-  /// Of the configuration, to notice changes by others.
+  /// The md5 of the stored list. It reveals concurrent changes.
   std::string md5;
 
   bool has(const std::string& version) const {

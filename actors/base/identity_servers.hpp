@@ -10,7 +10,7 @@
 
 namespace nacre {
 
-/// What an LDAP server knows about a name and a password.
+/// The result of a login at an LDAP server.
 struct ldap_answer {
   enum class kind : std::uint8_t {
     accepted,

@@ -7,7 +7,7 @@
 #include "actors/node_context.hpp"
 #include "protocol/text/json_reader.hpp"
 
-/// What clients report about their copies of a configuration (Nacos `ClientMetricsController`). Any
+/// Asks clients about their copies of a configuration (Nacos `ClientMetricsController`). Any
 /// thread.
 namespace nacre {
 

@@ -11,7 +11,7 @@
 
 namespace nacre {
 
-/// What is known about the OIDC provider. Equal pointers mean equal keys.
+/// The endpoints and keys of the OIDC provider. Equal pointers mean equal keys.
 struct provider_version {
   std::shared_ptr<const provider_view> view = std::make_shared<const provider_view>();
 };

@@ -1,4 +1,4 @@
-// What clients report about their copies of a configuration (Nacos `ClientMetricsController`).
+// Reports of clients about their copies of a configuration (Nacos `ClientMetricsController`).
 #include "actors/configs/client_metrics.hpp"
 #include "actors/distro/read_survey.hpp"
 #include "http/api/api_topics.hpp"

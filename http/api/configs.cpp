@@ -94,7 +94,7 @@ std::string required_gray_name(const http_call& c) {
   return std::string(name);
 }
 
-/// Who sees a version, as JSON text (Nacos `ConfigGrayPersistInfo`).
+/// The rule of a gray version, as JSON text (Nacos `ConfigGrayPersistInfo`).
 std::string gray_rule_text(const gray_version& x) {
   constexpr auto highest = std::numeric_limits<std::int32_t>::max();
   json_writer out;

@@ -4,7 +4,7 @@
 
 #include "http/server/http_call.hpp"
 
-/// What the calls about reviews and drafts have in common.
+/// Checks and errors that the calls about reviews and drafts share.
 namespace nacre {
 
 /// Refuses the request with `{"error":…}`.

@@ -7,7 +7,7 @@
 
 #include "protocol/access/public_key.hpp"
 
-/// What an OIDC provider publishes about itself. Pure, any thread.
+/// The discovery document and the keys of an OIDC provider. Pure, any thread.
 namespace nacre {
 
 /// From the discovery document. A provider that only serves machines has only `keys_url`.

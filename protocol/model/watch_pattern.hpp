@@ -15,7 +15,7 @@ namespace nacre {
 /// bytes, a group 128, and a service 512 characters of up to three bytes.
 inline constexpr std::size_t watch_text_bytes_max = 2'048;
 
-/// What a fuzzy watch reports.
+/// The kind of keys that a fuzzy watch reports.
 enum class watch_kind : std::uint8_t { services, configs };
 
 /// Identifies a fuzzy watch of a connection.
@@ -32,7 +32,7 @@ struct watch_id {
 struct watch_pattern {
   std::string namespace_id;
   std::string group;
-  /// Of a service, or a data id.
+  /// A service name or a data id.
   std::string name;
   watch_kind kind = watch_kind::services;
   /// The namespace as the client writes it, since it compares the text.

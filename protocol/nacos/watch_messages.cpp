@@ -10,7 +10,7 @@ namespace nacre {
 
 namespace {
 
-/// What differs between the messages about services and those about configurations.
+/// The names that differ between messages about services and about configurations.
 struct watch_words {
   std::string_view sync_request;
   std::string_view key_field;

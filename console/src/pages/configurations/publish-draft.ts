@@ -27,6 +27,10 @@ export interface DraftToPublish {
   message?: string;
 }
 
+/** The audience with its addresses in the form that is stored. */
+export const normalAudience = (x: Audience): Audience =>
+  x.kind === "addresses" ? { ...x, clients: normalList(x.clients) } : x;
+
 /** Publishes a draft for some clients. Returns the way back. */
 async function publishGray(
   { configKey: key, draft, message }: DraftToPublish,
@@ -45,10 +49,7 @@ async function publishGray(
     key,
     content: draft.text,
     details: draft.details,
-    audience:
-      audience.kind === "addresses"
-        ? { ...audience, clients: normalList(audience.clients) }
-        : audience,
+    audience: normalAudience(audience),
     replaces: replaced?.md5 ?? "",
     message,
   });

@@ -8,7 +8,6 @@ import { optionsFor, quoted, State } from "../../parts/basics";
 import { phrase, plural, sentence, t } from "../../words/language";
 import { toPublish } from "../review/proposals";
 import { AskOrSubmit } from "../review/submit";
-import { normalList } from "./addresses";
 import { AudienceFields, isComplete } from "./audience";
 import { grayNameOf, type Audience } from "./changes";
 import { detailNames } from "./details";
@@ -16,7 +15,7 @@ import { writeDraft } from "./drafts";
 import { everywhere, stateFields } from "./listeners";
 import { mistakeText } from "./mistake-text";
 import { detailsOf, type ConfigState, type Details } from "./model";
-import { publishDraft, type DraftToPublish } from "./publish-draft";
+import { normalAudience, publishDraft, type DraftToPublish } from "./publish-draft";
 
 /** Changes besides the text. */
 function DetailChanges({ old, next }: { old: Details; next: Details }) {
@@ -62,10 +61,7 @@ export function PublishDialog(props: DraftToPublish) {
     key,
     content: draft.text,
     details: draft.details,
-    audience:
-      audience.kind === "addresses"
-        ? { ...audience, clients: normalList(audience.clients) }
-        : audience,
+    audience: normalAudience(audience),
     replaces: replaced?.md5 ?? "",
   });
   return (
