@@ -445,9 +445,11 @@ bool copy_import::has_doubts(const service_ref& service) const {
   auto& x = found->second;
   if (x.is_ours && x.is_current)
     return x.doubt != removal_rules::doubt::none;
-  // The responsible node probably lost its connection at the same time.
+  // The responsible node has doubts while its connection is new. It probably lost that at the same
+  // time as this node, or has opened it after the duties changed.
   auto& channel = *readers_[x.reader].channel;
-  return !channel.is_open() || now_ < channel.open_since() + removal_rules::connection_settles;
+  auto opened = std::max(channel.open_since(), handover_until_);
+  return !channel.is_open() || now_ < opened + removal_rules::connection_settles;
 }
 
 std::vector<copy_import::doubtful> copy_import::doubtful_removals() const {
