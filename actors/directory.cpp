@@ -43,6 +43,7 @@ void directory::publish(const service_view_ptr& view) {
     if (i == part.services.end())
       return;
     old = std::exchange(i->second.view, view);
+    ++part.version;
     was_listed = old && old->listed;
   }
   if (view->listed && !was_listed)
@@ -69,6 +70,15 @@ std::vector<service_view_ptr> directory::listed_views(std::string_view namespace
         result.push_back(x.view);
   }
   return result;
+}
+
+std::uint64_t directory::version() const {
+  std::uint64_t sum = 0;
+  for (auto& part : stripes_) {
+    std::shared_lock guard(part.lock);
+    sum += part.version;
+  }
+  return sum;
 }
 
 void directory::list(const service_ref& key) {

@@ -73,6 +73,7 @@ public:
     if (i == part.services.end() || !condition())
       return false;
     part.services.erase(i);
+    ++part.version;
     --size_;
     unlist(name); // under the lock, as a new service of this name may be listed right after it
     return true;
@@ -96,6 +97,9 @@ public:
   /// The views of all listed services, or of those of one namespace, in no particular order. Much
   /// faster than `for_each`.
   std::vector<service_view_ptr> listed_views(std::string_view namespace_id = {}) const;
+
+  /// Changes whenever a view is published or a service is removed.
+  std::uint64_t version() const;
 
   /// Number of services. Takes no lock.
   std::size_t size() const { return size_; }
@@ -157,6 +161,7 @@ private:
   struct stripe {
     mutable std::shared_mutex lock;
     std::unordered_map<service_ref, entry, service_ref_hash, service_ref_equal> services;
+    std::uint64_t version = 0;
   };
 
   /// Sorts the services' key objects by name, so that the names are not stored twice.

@@ -17,7 +17,7 @@ constexpr std::size_t channels_count = 4;
 constexpr std::size_t listened_at_once = 500;
 constexpr std::size_t saved_at_once = 500;
 
-/// Longer if there are thousands of configurations, so that an idle bridge costs little.
+/// Longer if there are thousands of configurations, so that constant changes cost little.
 constexpr milliseconds config_scan_interval{500};
 /// New configurations in Nacos are noticed this late, or later if Nacos takes long for the list.
 constexpr milliseconds names_interval{30'000};
@@ -223,7 +223,8 @@ void config_exchange::read(const config_key& key) {
 // --- changes in nacre ---
 
 void config_exchange::find_changes_here() {
-  if (!has_names_)
+  auto version = node_->configs.table.version();
+  if (!has_names_ || std::exchange(scanned_version_, version) == version)
     return;
   std::vector<config_key> changed;
   std::ptrdiff_t unchanged = 0;

@@ -104,6 +104,8 @@ private:
   std::string problem_;
   steady_time next_names_ = never;
   steady_time next_scan_ = never;
+  /// The version of nacre's configurations at the last scan.
+  std::uint64_t scanned_version_ = 0;
   steady_time now_ = never;
   std::shared_ptr<const bridge_state> decisions_;
   const std::shared_ptr<const bool> alive_ = std::make_shared<const bool>();

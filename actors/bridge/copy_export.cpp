@@ -17,7 +17,7 @@ constexpr milliseconds move_takes{60'000};
 /// A new registration in Nacos can end a doubt before all servers of Nacos show it.
 constexpr milliseconds registration_spreads{5'000};
 
-/// Longer if there are thousands of services, so that an idle bridge costs little.
+/// Longer if there are thousands of services, so that constant changes cost little.
 constexpr milliseconds export_scan_interval{250};
 constexpr milliseconds publish_retry_delay{2'000};
 constexpr milliseconds delay_counts_for{60'000};
@@ -46,7 +46,7 @@ void copy_export::check(steady_time now) {
   now_ = now;
   for (auto& x : carriers_)
     x.channel->check(now);
-  if (now >= next_scan_) {
+  if (now >= next_scan_ && needs_scan()) {
     scan(now);
     next_scan_ = now + std::max(export_scan_interval, milliseconds(services_.size() / 8));
   }
@@ -60,8 +60,14 @@ void copy_export::check(steady_time now) {
 
 // --- what should be published ---
 
+bool copy_export::needs_scan() const {
+  return has_unsettled_ || duty_version_ != duty_.version()
+         || directory_version_ != node_->naming.directory.version();
+}
+
 void copy_export::scan(steady_time now) {
   ++scans_;
+  directory_version_ = node_->naming.directory.version();
   auto version = duty_.version();
   bool has_new_duties = std::exchange(duty_version_, version) != version;
   for (auto& view : node_->naming.directory.listed_views()) {
@@ -76,14 +82,17 @@ void copy_export::scan(steady_time now) {
     x.revision = view->revision;
     look_at(*view, x, now);
   }
+  has_unsettled_ = false;
   for (auto i = services_.begin(); i != services_.end();) {
     auto& [service, x] = *i;
-    if (x.scan != scans_) { // the service was removed
+    bool is_removed = x.scan != scans_;
+    if (is_removed) {
       x.revision = 0;
       set_wanted(service, x, {});
     }
-    bool is_gone = x.scan != scans_ && x.parts.empty();
-    i = is_gone ? services_.erase(i) : std::next(i);
+    if (is_removed || x.look_again != never || !x.on_both_sides.empty())
+      has_unsettled_ = true;
+    i = is_removed && x.parts.empty() ? services_.erase(i) : std::next(i);
   }
 }
 
@@ -316,7 +325,7 @@ milliseconds copy_export::delay(steady_time now) const {
 std::size_t copy_export::published() const {
   std::size_t count = 0;
   for (auto& [service, x] : services_)
-    if (duty_.rank(*service) == 0)
+    if (!x.parts.empty() && duty_.rank(*service) == 0)
       for (auto& part : x.parts)
         count += part.confirmed.size();
   return count;

@@ -78,6 +78,7 @@ private:
   };
   using json_map = std::map<std::string, nacos::json_ptr>;
 
+  bool needs_scan() const;
   void scan(steady_time now);
   void look_at(const service_view& view, exported& x, steady_time now);
   json_map wanted_of(const service_view& view, exported& x, steady_time now);
@@ -107,7 +108,11 @@ private:
   milliseconds last_delay_{0};
   steady_time last_confirmed_ = never;
   std::uint64_t scans_ = 0;
+  // The state at the last scan.
   std::uint64_t duty_version_ = 0;
+  std::uint64_t directory_version_ = 0;
+  /// Some service needs another look even if nothing changes.
+  bool has_unsettled_ = false;
   steady_time next_scan_ = never;
   steady_time now_ = never;
 };
