@@ -69,17 +69,12 @@ struct agent_record {
 
 std::optional<agent_record> read_agent(node_context& node, const agent_name& name,
                                        patience waits = patience::disk) {
-  auto key = agent_key(name);
-  auto entry = node.configs.table.find(key);
-  auto text = read_text(node, key, waits);
-  if (!entry || !text)
+  auto stored = read_object(node, agent_key(name), waits);
+  if (!stored)
     return std::nullopt;
-  json_document document(*text);
-  auto root = document.root();
-  agent_record x{text_of(root["latestPublishedVersion"]),
-                 text_of(root["registrationType"]),
-                 {},
-                 entry->formal.md5};
+  auto root = stored->root();
+  agent_record x{
+    text_of(root["latestPublishedVersion"]), text_of(root["registrationType"]), {}, stored->md5};
   for (auto& one : root["versionDetails"].elements())
     x.versions.push_back(
       {text_of(one["version"]), text_of(one["createdAt"]), text_of(one["updatedAt"])});
@@ -248,11 +243,11 @@ std::variant<std::string, error> describe_agent(node_context& node, const agent_
   if (!agent)
     return no_agent(x.agent.name);
   auto& version = x.version.empty() ? agent->latest : x.version;
-  auto text = agent->find(version) ? read_text(node, card_key(x.agent, version), x.waits) : nullptr;
-  if (!text)
+  auto stored =
+    agent->find(version) ? read_object(node, card_key(x.agent, version), x.waits) : nullptr;
+  if (!stored)
     return no_card(x.agent.name, version);
-  json_document document(*text);
-  auto card = document.root();
+  auto card = stored->root();
   auto all = interfaces_in(card);
   auto first = all.front();
   auto type = x.registration_type.empty() ? agent->registration_type : x.registration_type;
@@ -297,8 +292,8 @@ agent_list list_agents(node_context& node, const std::string& namespace_id, cons
   std::sort(all.begin(), all.end());
   agent_list found{{}, all.size()};
   for (auto i = offset; i < std::min(all.size(), offset + limit); ++i)
-    if (auto text = read_text(node, all[i].second))
-      found.items.push_back(*text);
+    if (auto stored = read_object(node, all[i].second))
+      found.items.push_back(*stored->text);
   return found;
 }
 
@@ -391,10 +386,9 @@ void remove_agent(const node_context_ptr& node, const agent_name& name, const st
         std::max_element(agent->versions.begin(), agent->versions.end(), [](auto& a, auto& b) {
           return is_lower_version(a.version, b.version);
         })->version;
-    auto text = read_text(*node, card_key(name, agent->latest));
-    json_document card(text ? std::string_view(*text) : "{}");
-    changes.push_back(
-      list_change(name, agent_json(card.root(), name.name, *agent), agent->md5, by));
+    auto stored = read_object(*node, card_key(name, agent->latest));
+    auto card = stored ? stored->root() : json_value();
+    changes.push_back(list_change(name, agent_json(card, name.name, *agent), agent->md5, by));
   }
   for (auto& x : gone)
     changes.emplace_back(configs::remove{card_key(name, x.version), "", by.user, by.ip});

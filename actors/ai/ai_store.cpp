@@ -43,8 +43,7 @@ struct change_run : std::enable_shared_from_this<change_run> {
 
 } // namespace
 
-std::shared_ptr<const std::string> read_text(node_context& node, const config_key& key,
-                                             patience how) {
+stored_object_ptr read_object(node_context& node, const config_key& key, patience how) {
   auto entry = node.configs.table.find(key);
   if (!entry || !entry->formal)
     return nullptr;
@@ -53,8 +52,11 @@ std::shared_ptr<const std::string> read_text(node_context& node, const config_ke
     throw not_in_memory();
   if (!text)
     text = read_content(node, entry->formal);
+  if (!text)
+    return nullptr;
+  auto stored = std::make_unique<const stored_object>(std::move(text), entry->formal.md5);
   // Answers contain these texts as they are.
-  return text && json_document(*text).root().is_object() ? text : nullptr;
+  return stored->root().is_object() ? std::move(stored) : nullptr;
 }
 
 error check_permission(const node_context& node, const author& by, const access_request& x) {

@@ -56,10 +56,23 @@ inline std::string text_of(const json_value& x) { return x.scalar_text().value_o
 enum class patience : std::uint8_t { none, disk };
 struct not_in_memory {};
 
-/// The JSON object in a configuration. Null if it doesn't exist, if this node doesn't have it yet,
-/// or if someone has published another content there.
-std::shared_ptr<const std::string> read_text(node_context& node, const config_key& key,
-                                             patience how = patience::disk);
+/// The JSON object in a configuration.
+struct stored_object {
+  stored_object(std::shared_ptr<const std::string> content, std::string content_md5)
+    : text(std::move(content)), md5(std::move(content_md5)), document(*text) {}
+
+  json_value root() const { return document.root(); }
+
+  const std::shared_ptr<const std::string> text;
+  const std::string md5;
+  const json_document document;
+};
+using stored_object_ptr = std::unique_ptr<const stored_object>;
+
+/// Null if the configuration doesn't exist, if this node doesn't have its content yet, or if that
+/// is no JSON object.
+stored_object_ptr read_object(node_context& node, const config_key& key,
+                              patience how = patience::disk);
 
 /// The configurations of one group.
 std::vector<config_entry_ptr> entries_of(const node_context& node, const std::string& namespace_id,

@@ -341,13 +341,12 @@ void remove_mcp_server(const node_context_ptr& node, const mcp_name& name,
         std::max_element(server.versions.begin(), server.versions.end(), [](auto& a, auto& b) {
           return is_lower_version(a.version, b.version);
         })->version;
-    auto text = read_text(*node, list);
-    if (!text)
+    auto old = read_object(*node, list);
+    if (!old)
       return done({503, server_error, "the versions of the server have just changed. Try again"});
-    json_document old(*text);
     json_writer out;
     out.begin_object();
-    for (auto& [key, value] : old.root().members())
+    for (auto& [key, value] : old->root().members())
       if (key == "latestPublishedVersion")
         out.field(key, server.latest);
       else if (key == "versionDetails")

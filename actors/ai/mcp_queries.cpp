@@ -59,13 +59,13 @@ void write_frontends(json_writer& out, const node_context& node, const std::stri
 
 // --- details ---
 
-/// Adds a field to a JSON object. These parts are long, and most clients poll, so this only copies.
-void add_part(std::string& object, std::string_view name,
-              const std::shared_ptr<const std::string>& json, bool with_nulls) {
-  if (!json && !with_nulls)
+/// Adds a field to a JSON object. These parts are long, so their text is copied as it is.
+void add_part(std::string& object, std::string_view name, const stored_object_ptr& part,
+              bool with_nulls) {
+  if (!part && !with_nulls)
     return;
   object.pop_back();
-  object.append(",\"").append(name).append("\":").append(json ? *json : "null").append("}");
+  object.append(",\"").append(name).append("\":").append(part ? *part->text : "null").append("}");
 }
 
 std::string write_details(node_context& node, const server_record& of,
@@ -99,7 +99,7 @@ std::string write_details(node_context& node, const server_record& of,
   out.end_array();
   write_versions(out.key("allVersions"), of);
   auto json = out.end_object().take();
-  auto read = [&](const config_key& key) { return read_text(node, key, x.waits); };
+  auto read = [&](const config_key& key) { return read_object(node, key, x.waits); };
   add_part(json, "toolSpec", read(tools_key(of.space, of.id, version.version)), x.with_nulls);
   add_part(json, "resourceSpec", read(resources_key(of.space, of.id, version.version)),
            x.with_nulls);
@@ -118,16 +118,15 @@ std::variant<poll_answer, error> render_details(node_context& node, const mcp_qu
   auto& wanted = x.version.empty() ? server.latest : x.version;
   auto version = std::find_if(server.versions.begin(), server.versions.end(),
                               [&](auto& one) { return one.version == wanted; });
-  auto text = version == server.versions.end()
-                ? nullptr
-                : read_text(node, server_key(server.space, server.id, wanted), x.waits);
-  if (!text)
+  auto stored = version == server.versions.end()
+                  ? nullptr
+                  : read_object(node, server_key(server.space, server.id, wanted), x.waits);
+  if (!stored)
     return error{404, version_is_missing,
                  "mcp server `" + server.name + "` version `" + wanted + "` not found"};
-  json_document document(*text);
-  for (auto& service : services_in(server.space, document.root()))
+  for (auto& service : services_in(server.space, stored->root()))
     answer.services.emplace_back(service, node.naming.directory.find(service->view()));
-  answer.json = write_details(node, server, *version, document.root(), x);
+  answer.json = write_details(node, server, *version, stored->root(), x);
   return answer;
 }
 
@@ -164,11 +163,9 @@ services_of_mcp_server(node_context& node, const mcp_name& name, const std::stri
   std::vector<service_ref> services;
   for (auto& x : server.versions)
     if (version.empty() || x.version == version)
-      if (auto text = read_text(node, server_key(server.space, server.id, x.version))) {
-        json_document document(*text);
-        if (auto service = service_in(server.space, document.root()))
+      if (auto stored = read_object(node, server_key(server.space, server.id, x.version)))
+        if (auto service = service_in(server.space, stored->root()))
           services.push_back(std::move(service));
-      }
   if (services.empty() && !version.empty())
     return server.has(version)
              ? error{404, has_no_service,
@@ -190,8 +187,8 @@ mcp_list list_mcp_servers(node_context& node, const std::string& namespace_id,
   std::sort(all.begin(), all.end());
   mcp_list found{{}, all.size()};
   for (auto i = offset; i < std::min(all.size(), offset + limit); ++i)
-    if (auto text = read_text(node, all[i].second))
-      found.items.push_back(*text);
+    if (auto stored = read_object(node, all[i].second))
+      found.items.push_back(*stored->text);
   return found;
 }
 

@@ -9,18 +9,16 @@ namespace {
 
 std::optional<server_record> read_server(node_context& node, const config_key& key,
                                          patience waits) {
-  auto entry = node.configs.table.find(key);
-  auto text = read_text(node, key, waits);
-  if (!entry || !text)
+  auto stored = read_object(node, key, waits);
+  if (!stored)
     return std::nullopt;
-  json_document document(*text);
-  auto root = document.root();
+  auto root = stored->root();
   server_record x;
   x.space = key.namespace_id;
   x.id = text_of(root["id"]);
   x.name = text_of(root["name"]);
   x.latest = text_of(root["latestPublishedVersion"]);
-  x.md5 = entry->formal.md5;
+  x.md5 = stored->md5;
   for (auto& one : root["versionDetails"].elements())
     x.versions.push_back({text_of(one["version"]), text_of(one["release_date"])});
   return x;
