@@ -28,23 +28,23 @@ private:
 
 } // namespace
 
-copy_client::copy_client(caf::actor_system& system, node_context_ptr node, const std::string& link)
-  : system_(system),
-    node_(std::move(node)),
-    link_(link),
-    prefix_(std::string(bridge_prefix) + link + ':') {
-  check();
+bool is_copy_client(const client_id& client, std::string_view link) {
+  if (!client.is_bridge())
+    return false;
+  auto name = client.ip.view().substr(bridge_prefix.size());
+  return name.substr(0, name.find(':')) == link;
 }
 
-bool copy_client::owns(const client_id& client) const {
-  return is_connection(client.kind) && client.ip.view().starts_with(prefix_);
+copy_client::copy_client(caf::actor_system& system, node_context_ptr node, const std::string& link)
+  : system_(system), node_(std::move(node)), link_(link) {
+  check();
 }
 
 bool copy_client::check() {
   if (connection_ && !connection_->ended)
     return true;
   connection_info info;
-  info.id = prefix_ + std::to_string(node_->run_id);
+  info.id = std::string(bridge_prefix) + link_ + ':' + std::to_string(node_->run_id);
   connection_ = node_->connections.table.find(info.id);
   if (connection_ && !connection_->ended)
     return true; // from an actor that has failed

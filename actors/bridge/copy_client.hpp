@@ -6,6 +6,9 @@
 
 namespace nacre {
 
+/// Whether `client` owns copies of the link with this name, on any node.
+bool is_copy_client(const client_id& client, std::string_view link);
+
 /// The client that owns a link's copies on this node. The rest of the node treats it like the gRPC
 /// connection of an application: it replicates what the client publishes, and removes it some time
 /// after the node is lost. Outlives a failure of the actor that uses it.
@@ -15,7 +18,7 @@ public:
   copy_client(caf::actor_system& system, node_context_ptr node, const std::string& link);
 
   /// Whether `client` is that of this link, on any node.
-  bool owns(const client_id& client) const;
+  bool owns(const client_id& client) const { return is_copy_client(client, link_); }
 
   /// Replaces the copies of a service.
   void publish(const service_ref& service, instance_list copies, ticket_ptr answer);
@@ -30,8 +33,6 @@ private:
   caf::actor_system& system_;
   const node_context_ptr node_;
   const std::string link_;
-  /// The start of the ids of this link's clients.
-  const std::string prefix_;
   connection_ptr connection_;
 };
 

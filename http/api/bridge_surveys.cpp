@@ -4,6 +4,7 @@
 
 #include "actors/base/joined_tickets.hpp"
 #include "actors/bridge/config_requests.hpp"
+#include "actors/bridge/copy_client.hpp"
 #include "actors/bridge/nacos_catalog.hpp"
 #include "actors/bridge/nacos_inventory.hpp"
 #include "actors/bridge/page_run.hpp"
@@ -331,10 +332,9 @@ private:
 
 void for_each_copy(const node_context& node, const bridge_link& link,
                    const std::function<void(const service_ref&, const instance&)>& f) {
-  auto prefix = std::string(bridge_prefix) + link.name + ':';
   for (auto& view : node.naming.directory.listed_views())
     view->publications.for_each([&](const publication_ptr& x) {
-      if (x->lease->client.is_bridge() && x->lease->client.ip.view().starts_with(prefix))
+      if (is_copy_client(x->lease->client, link.name))
         for (auto& one : x->instances)
           f(view->key, one);
     });

@@ -211,7 +211,7 @@ std::vector<api_call> bridge_calls() {
      "Decides which version of a configuration stays",
      call_details{.parameters = "name, namespaceId, groupName, dataId, outdated"}},
     {get, "/nacre/admin/bridges/clients", list_clients_of_nacos, own, needs_admin,
-     "The clients that still use Nacos", only_name},
+     "The clients that still use Nacos", call_details{.slow = always, .parameters = "name"}},
     {post, "/nacre/admin/bridges/users", copy_users, own, needs_admin,
      "Copies the users of Nacos with their passwords, roles and permissions",
      call_details{.parameters = "name, username, password"}},
