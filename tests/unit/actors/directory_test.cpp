@@ -60,6 +60,22 @@ std::vector<std::string> read(const directory& all, const directory::name_range&
 
 } // namespace
 
+TEST_CASE("the version changes with each published view and removed service, but not with reads") {
+  listed_services services;
+  auto& all = services.all;
+  std::set<std::uint64_t> seen{all.version()};
+  services.add("public", "g", "s");
+  CHECK(seen.insert(all.version()).second);
+  auto name = services.keys.front()->view();
+  all.publish(all.find(name));
+  CHECK(seen.insert(all.version()).second);
+  CHECK(all.listed_views().size() == 1);
+  CHECK_FALSE(all.remove_if(name, [] { return false; }));
+  CHECK(seen.contains(all.version()));
+  CHECK(all.remove_if(name, [] { return true; }));
+  CHECK(seen.insert(all.version()).second);
+}
+
 TEST_CASE("a range of names has the same order and content as a loop over all names") {
   listed_services services;
   for (std::string group : {"a", "ab", "b", "c"})
