@@ -32,6 +32,8 @@ void http_request::set_header(std::string_view name, std::string_view value) {
     {"Long-Pulling-Timeout", &http_request::poll_timeout},
     {"Long-Pulling-Timeout-No-Hangup", &http_request::poll_without_waiting},
   };
+  // Unrolled, each row costs one comparison with a constant length.
+#pragma GCC unroll 32
   for (auto& [known, field] : headers)
     if (equals_ignore_case(name, known)) {
       if ((this->*field).empty())

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "http/server/multipart.hpp"
 #include "protocol/text/text.hpp"
@@ -23,81 +24,82 @@ constexpr auto hex_digits = [] {
 /// The characters that end or escape a part of a form. All others stand for themselves.
 constexpr auto special = [] {
   std::array<bool, 256> result{};
-  for (unsigned char c : {'&', '=', '+', '%'})
+  for (unsigned char c : {'&', '=', '+', '%', '\0'})
     result[c] = true;
   return result;
 }();
 
-bool is_ascii(std::string_view text) {
-  return std::all_of(text.begin(), text.end(), [](unsigned char c) { return c < 0x80; });
-}
+/// Decodes a form in place. A null character follows it, so that the loops need not look for its
+/// end.
+struct form_decoder {
+  const char* in;
+  const char* end;
+  char* out;
+  /// False after an invalid escape.
+  bool is_valid = true;
 
-/// Decodes `%XX` and `+` up to the next `&` or `stop`, and removes what it has read from `from`.
-/// @param is_valid becomes false if there is an invalid escape
-/// @returns the end of the result in `out`, which is never longer than the text
-char* decode(std::string_view& from, char stop, char* out, bool& is_valid) {
-  const auto text = from; // a copy is faster, as `out` could point to the original
-  auto digit = [&](std::size_t at) {
-    return at < text.size() ? hex_digits[static_cast<unsigned char>(text[at])] : -1;
-  };
-  std::size_t i = 0;
-  for (; i < text.size(); ++i) {
-    char c = text[i];
-    if (!special[static_cast<unsigned char>(c)]) {
-      *out++ = c;
-      continue;
-    }
-    if (c == '&' || c == stop)
-      break;
-    if (c == '+') {
-      c = ' ';
-    } else if (c == '%') {
-      auto high = digit(i + 1);
-      auto low = digit(i + 2);
-      if (high < 0 || low < 0) {
-        is_valid = false;
-        continue;
-      }
-      c = static_cast<char>(high * 16 + low);
-      i += 2;
-    }
-    *out++ = c;
+  /// Removes `c` if it comes next.
+  bool skip(char c) {
+    if (*in != c)
+      return false;
+    ++in;
+    return true;
   }
-  from.remove_prefix(i);
-  return out;
-}
+
+  /// Decodes `%XX` and `+` up to the next `&` or `stop`.
+  std::string_view decode(char stop) {
+    auto* from = in; // copies are faster, as a write could change the members
+    auto* to = out;
+    for (;; ++from) {
+      while (!special[static_cast<unsigned char>(*from)])
+        *to++ = *from++;
+      if (*from == '%') {
+        auto high = hex_digits[static_cast<unsigned char>(from[1])];
+        auto low = high < 0 ? high : hex_digits[static_cast<unsigned char>(from[2])];
+        if (low < 0) {
+          is_valid = false;
+          continue;
+        }
+        *to++ = static_cast<char>(high * 16 + low);
+        from += 2;
+      } else if (*from == '&' || *from == stop || from == end) {
+        break;
+      } else {
+        *to++ = *from == '+' ? ' ' : *from;
+      }
+    }
+    in = from;
+    return {std::exchange(out, to), to};
+  }
+};
 
 } // namespace
 
 bool parameters::add_urlencoded(std::string_view text) {
   auto known = entries_.size();
   auto begin = storage_.size();
-  storage_.resize(begin + text.size());
-  auto* out = storage_.data() + begin;
-  while (!text.empty()) {
-    if (text.starts_with('&')) {
-      text.remove_prefix(1);
+  storage_ += text;
+  form_decoder form{&storage_[begin], storage_.data() + storage_.size(), &storage_[begin]};
+  while (form.in != form.end) {
+    if (form.skip('&'))
       continue;
-    }
     if (entries_.size() == count_max) {
       entries_.resize(known);
       storage_.resize(begin);
       return false;
     }
-    bool is_valid = true;
-    auto* key_end = decode(text, '=', out, is_valid);
-    if (text.starts_with('='))
-      text.remove_prefix(1);
-    auto* value_end = decode(text, '&', key_end, is_valid);
-    if (!is_valid)
+    auto key = form.decode('=');
+    form.skip('=');
+    auto value = form.decode('&');
+    if (!std::exchange(form.is_valid, true))
       continue;
-    auto key_size = static_cast<std::uint32_t>(key_end - out);
-    auto value_size = static_cast<std::uint32_t>(value_end - key_end);
+    auto key_size = static_cast<std::uint32_t>(key.size());
+    auto value_size = static_cast<std::uint32_t>(value.size());
+    auto value_begin = offset_of(value.data());
     entries_.push_back(
-      {offset_of(out), key_size, offset_of(key_end), value_size, offset_of(key_end), value_size});
-    out = value_end;
+      {offset_of(key.data()), key_size, value_begin, value_size, value_begin, value_size});
   }
-  storage_.resize(offset_of(out));
+  storage_.resize(offset_of(form.out));
   if (!is_ascii(std::string_view(storage_).substr(begin)))
     for (auto i = known; i < entries_.size(); ++i) {
       auto& x = entries_[i];
@@ -105,8 +107,13 @@ bool parameters::add_urlencoded(std::string_view text) {
       make_valid(x.value_begin, x.value_size);
     }
   for (auto i = known; i < entries_.size(); ++i)
-    signs_ |= sign_of(key_of(entries_[i]));
+    index(i);
   return true;
+}
+
+void parameters::index(std::size_t i) {
+  if (auto& first = first_of_bucket_[bucket_of(key_of(entries_[i]))]; first == 0)
+    first = static_cast<std::uint16_t>(i + 1);
 }
 
 void parameters::make_valid(std::uint32_t& begin, std::uint32_t& size) {
@@ -132,8 +139,8 @@ void parameters::add(std::string_view key, std::string_view value) {
   x.sent_size = x.value_size;
   make_valid(x.key_begin, x.key_size);
   make_valid(x.value_begin, x.value_size);
-  signs_ |= sign_of(key_of(x));
   entries_.push_back(x);
+  index(entries_.size() - 1);
 }
 
 bool parameters::add_multipart(std::string_view body, std::string_view boundary) {
@@ -148,10 +155,11 @@ bool parameters::add_multipart(std::string_view body, std::string_view boundary)
   return true;
 }
 
-const parameters::entry* parameters::search(std::string_view key) const {
-  auto found = std::find_if(entries_.begin(), entries_.end(),
-                            [&](const entry& x) { return key_of(x) == key; });
-  return found == entries_.end() ? nullptr : &*found;
+const parameters::entry* parameters::search(std::string_view key, std::size_t from) const {
+  for (auto i = from; i < entries_.size(); ++i)
+    if (key_of(entries_[i]) == key)
+      return &entries_[i];
+  return nullptr;
 }
 
 std::optional<std::string_view> parameters::find_bytes(std::string_view key) const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -47,17 +48,21 @@ private:
     std::uint32_t sent_begin, sent_size;
   };
 
-  /// One of 64 bits. Handlers look up many more keys than a request has, and few of the missing
-  /// ones share a bit with those that it has.
-  static std::uint64_t sign_of(std::string_view key) {
+  static constexpr std::size_t buckets = 64;
+
+  /// Handlers look up many more keys than a request has. Few of the usual ones share a bucket.
+  static std::size_t bucket_of(std::string_view key) {
     auto first = key.empty() ? std::size_t{0} : static_cast<unsigned char>(key.front());
-    return std::uint64_t{1} << ((first ^ key.size() * 5) % 64);
+    return (first ^ key.size() * 5) % buckets;
   }
   /// The first parameter with this key, or null.
   const entry* first(std::string_view key) const {
-    return (signs_ & sign_of(key)) != 0 ? search(key) : nullptr;
+    std::size_t number = first_of_bucket_[bucket_of(key)];
+    return number == 0 ? nullptr : search(key, number - 1);
   }
-  const entry* search(std::string_view key) const;
+  const entry* search(std::string_view key, std::size_t from) const;
+  /// Lets `first` find the entry at `i`.
+  void index(std::size_t i);
 
   /// If a part of `storage_` is not UTF-8, appends a corrected copy and refers to that.
   void make_valid(std::uint32_t& begin, std::uint32_t& size);
@@ -75,8 +80,8 @@ private:
   /// The decoded keys and values.
   std::string storage_;
   boost::container::small_vector<entry, 16> entries_;
-  /// The signs of all keys.
-  std::uint64_t signs_ = 0;
+  /// The first entry of each bucket, counted from 1. 0 if it has none.
+  std::array<std::uint16_t, buckets> first_of_bucket_{};
 };
 
 } // namespace nacre

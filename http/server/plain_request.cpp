@@ -1,6 +1,7 @@
 #include "http/server/plain_request.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <cstdint>
 #include <cstring>
@@ -33,11 +34,12 @@ bool is_printable(std::string_view text) {
 /// Removes the next line from `rest`. Returns nothing if it is incomplete, or contains anything but
 /// printable ASCII.
 std::optional<std::string_view> take_line(std::string_view& rest) {
-  auto line = rest.substr(0, rest.find('\r'));
-  if (!rest.substr(line.size()).starts_with("\r\n") || !is_printable(line))
+  auto end = rest.find('\n');
+  if (end == rest.npos || end == 0 || rest[end - 1] != '\r')
     return std::nullopt;
-  rest.remove_prefix(line.size() + 2);
-  return line;
+  std::string_view line(rest.data(), end - 1);
+  rest.remove_prefix(end + 1);
+  return is_printable(line) ? std::optional(line) : std::nullopt;
 }
 
 /// @returns false if the line is not plain
@@ -71,11 +73,13 @@ bool needs_parser(std::string_view name, std::string_view value) {
                      [name](auto known) { return equals_ignore_case(name, known); });
 }
 
-bool is_name(std::string_view text) {
-  return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-';
-  });
-}
+constexpr auto name_characters = [] {
+  std::array<bool, 256> result{};
+  for (unsigned c = 0; c < result.size(); ++c)
+    result[c] =
+      (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-';
+  return result;
+}();
 
 /// @returns false if the text is not a plain number
 bool read_length(std::string_view text, std::size_t& length) {
@@ -86,11 +90,12 @@ bool read_length(std::string_view text, std::size_t& length) {
 /// @param length the value of `Content-Length`, if it has been read
 /// @returns false if the line is not plain
 bool read_header(std::string_view line, http_request& x, std::optional<std::size_t>& length) {
-  auto colon = line.find(':');
-  auto name = line.substr(0, colon);
-  if (colon == line.npos || !is_name(name))
+  auto colon =
+    std::find_if_not(line.begin(), line.end(), [](unsigned char c) { return name_characters[c]; });
+  if (colon == line.begin() || colon == line.end() || *colon != ':')
     return false;
-  auto value = trim(line.substr(colon + 1));
+  std::string_view name(line.begin(), colon);
+  auto value = trim({colon + 1, line.end()});
   if (equals_ignore_case(name, "Content-Length"))
     return !length && read_length(value, length.emplace());
   x.set_header(name, value);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdlib>
+#include <cstring>
 #include <limits>
 
 namespace nacre {
@@ -10,9 +11,6 @@ namespace nacre {
 using namespace std::string_view_literals;
 
 namespace {
-
-// Like Java's Character.isWhitespace, but only for ASCII. Valid names contain no other white space.
-bool is_space(char c) { return c == ' ' || (c >= '\t' && c <= '\r'); }
 
 char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; }
 
@@ -32,14 +30,6 @@ std::optional<Number> parse_whole(std::string_view text) {
 
 } // namespace
 
-std::string_view trim(std::string_view text) {
-  while (!text.empty() && is_space(text.front()))
-    text.remove_prefix(1);
-  while (!text.empty() && is_space(text.back()))
-    text.remove_suffix(1);
-  return text;
-}
-
 bool equal_letters(std::string_view a, std::string_view b) {
   return std::equal(a.begin(), a.end(), b.begin(), b.end(),
                     [](char x, char y) { return x == y || lower(x) == lower(y); });
@@ -55,8 +45,6 @@ std::size_t find_ignore_case(std::string_view text, std::string_view part) {
   return at == text.end() && !part.empty() ? text.npos
                                            : static_cast<std::size_t>(at - text.begin());
 }
-
-bool is_blank(std::string_view text) { return std::all_of(text.begin(), text.end(), is_space); }
 
 std::vector<std::string_view> split(std::string_view text, char separator) {
   std::vector<std::string_view> parts;
@@ -200,7 +188,20 @@ std::optional<std::string> url_decoded(std::string_view text) {
   return result;
 }
 
+bool is_ascii(std::string_view text) {
+  std::uint64_t bits = 0;
+  for (std::uint64_t word = 0; text.size() >= sizeof word; text.remove_prefix(sizeof word)) {
+    std::memcpy(&word, text.data(), sizeof word);
+    bits |= word;
+  }
+  for (unsigned char c : text)
+    bits |= c;
+  return (bits & 0x8080808080808080) == 0;
+}
+
 std::size_t utf16_length(std::string_view text) {
+  if (is_ascii(text))
+    return text.size();
   std::size_t n = 0;
   for (unsigned char c : text)
     n += (c & 0xC0u) == 0x80u ? 0 : (c >= 0xF0u ? 2 : 1);

@@ -10,7 +10,17 @@
 /// thread.
 namespace nacre {
 
-std::string_view trim(std::string_view text);
+/// Like Java's `Character.isWhitespace`, but only for ASCII. Valid names contain no other white
+/// space.
+inline bool is_space(char c) { return c == ' ' || (c >= '\t' && c <= '\r'); }
+
+inline std::string_view trim(std::string_view text) {
+  while (!text.empty() && is_space(text.front()))
+    text.remove_prefix(1);
+  while (!text.empty() && is_space(text.back()))
+    text.remove_suffix(1);
+  return text;
+}
 
 bool equal_letters(std::string_view a, std::string_view b);
 
@@ -26,7 +36,7 @@ bool starts_with_ignore_case(std::string_view text, std::string_view prefix);
 std::size_t find_ignore_case(std::string_view text, std::string_view part);
 
 /// Whether `text` contains only white space.
-bool is_blank(std::string_view text);
+inline bool is_blank(std::string_view text) { return trim(text).empty(); }
 
 /// Returns the parts between separators. An empty text has no parts.
 std::vector<std::string_view> split(std::string_view text, char separator);
@@ -69,6 +79,8 @@ std::optional<std::string> url_decoded(std::string_view text);
 
 /// Encodes a text for a URL, like Java's `URLEncoder`.
 std::string url_encoded(std::string_view text);
+
+bool is_ascii(std::string_view text);
 
 /// The number of UTF-16 units in a UTF-8 text, which is its length in Java.
 std::size_t utf16_length(std::string_view text);

@@ -71,6 +71,7 @@ TEST_CASE("values are decoded like in a servlet container") {
   CHECK(decoded("k=%E4%B8%AD%E6%96%87") == "中文");
   CHECK(decoded("k=中") == "中");
   CHECK(decoded("k=%00") == "\0"sv);
+  CHECK(decoded("\0&k=a\0b\0"sv) == "a\0b\0"sv);
   CHECK(decoded("k=G%40%40s%2Ft") == "G@@s/t");
   CHECK(decoded("&&k=v&&") == "v");
   CHECK(decoded("K=v") == "(none)");

@@ -338,6 +338,14 @@ TEST_CASE("lengths count UTF-16 units (Java String.length)") {
   CHECK(utf16_length("a😀中é") == 5);
 }
 
+TEST_CASE("a byte that is not ASCII is found at each position") {
+  for (std::size_t size = 0; size < 20; ++size) {
+    CHECK(is_ascii(std::string(size, '\x7F')));
+    for (std::size_t i = 0; i < size; ++i)
+      CHECK_FALSE(is_ascii(std::string(size, 'a').replace(i, 1, "\x80")));
+  }
+}
+
 TEST_CASE("hashes are computed over UTF-16 units (Java String.hashCode)") {
   struct row {
     std::string_view tag;
