@@ -104,13 +104,21 @@ public:
 
   template <class K>
   place locate(const K& key) const {
+    return empty() ? place() : locate_in(chunk_for(key), key);
+  }
+
+  /// Like `locate`, but faster if `key` is the very object that `Key` returns for an item:
+  /// comparing addresses reads no other keys, which may be spread over the memory.
+  template <class K>
+  place locate_by_address(const K& key) const {
     if (empty())
       return {};
     auto at = chunk_for(key);
     auto& items = chunks_[at];
-    auto i = std::lower_bound(items.begin(), items.end(), key,
-                              [](const Item& item, const K& k) { return Key{}(item) < k; });
-    return {at, static_cast<std::size_t>(i - items.begin()), i != items.end() && Key{}(*i) == key};
+    auto i = std::find_if(items.begin(), items.end(), [&](auto& x) { return &Key{}(x) == &key; });
+    if (i == items.end())
+      return locate_in(at, key);
+    return {at, static_cast<std::size_t>(i - items.begin()), true};
   }
 
   /// @returns null if no item is there
@@ -174,6 +182,14 @@ private:
     auto after = std::upper_bound(chunks_.begin() + 1, chunks_.end(), key,
                                   [](const K& k, const chunk& part) { return k < Key{}(part[0]); });
     return static_cast<std::size_t>(after - chunks_.begin()) - 1;
+  }
+
+  template <class K>
+  place locate_in(std::size_t at, const K& key) const {
+    auto& items = chunks_[at];
+    auto i = std::lower_bound(items.begin(), items.end(), key,
+                              [](const Item& item, const K& k) { return Key{}(item) < k; });
+    return {at, static_cast<std::size_t>(i - items.begin()), i != items.end() && Key{}(*i) == key};
   }
 
   shared_array<chunk> chunks_;

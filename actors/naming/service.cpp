@@ -128,7 +128,7 @@ void service_state::on_conflict(const client_register_service& msg) {
 }
 
 void service_state::remember(change_kind what, const change_cause& cause, const lease_ptr& who,
-                             shared_text about) {
+                             std::string about) {
   context->naming.history.add(
     table->key(), {context->clock.wall(), who, cause.by, what, cause.why, std::move(about)});
 }
@@ -138,7 +138,7 @@ void service_state::remember_change(const publication* before, const publication
   auto& lease = (now ? now : before)->lease;
   if (is_connection(lease->client.kind)) { // only connections can publish several instances
     for (auto& x : instance_changes(before, now))
-      remember(x.what, cause, lease, x.about);
+      remember(x.what, cause, lease, std::move(x.about));
     return;
   }
   auto what = !now      ? change_kind::removed

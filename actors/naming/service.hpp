@@ -69,7 +69,7 @@ private:
   void drop_connection(const client_id& client);
   void send_check(const connection& x);
   void remember(change_kind what, const change_cause& cause, const lease_ptr& who,
-                shared_text about = {});
+                std::string about = {});
   /// Its share of the node's counters: instances, unhealthy ones, publications, those of
   /// connections, subscribers, and connections among them.
   using share = std::array<std::uint32_t, 6>;

@@ -79,7 +79,8 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now) {
   auto kind = x->ephemeral() ? service_kind::ephemeral : service_kind::persistent;
   if (!is_copy(*x) && !view_->takes(kind)) // copies fit into services of either kind
     return {publish_result::conflict};
-  auto place = view_->publications.locate(x->lease->client);
+  // A changed publication usually has the lease of the one that it replaces.
+  auto place = view_->publications.locate_by_address(x->lease->client);
   auto known = view_->publications.at(place);
   auto before = known ? *known : nullptr;
   if (before && same_publication(*before, *x))

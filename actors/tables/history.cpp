@@ -64,7 +64,7 @@ std::string instances_of(const change_event& x) {
     return {};
   bool is_subscription = x.what == change_kind::subscribed || x.what == change_kind::unsubscribed;
   if (is_subscription || !x.who || is_connection(x.who->client.kind))
-    return x.about.str();
+    return x.about;
   return x.who->client.address(); // its only instance
 }
 
@@ -73,7 +73,7 @@ history_book::stored_event::stored_event(change_event x)
     what(static_cast<std::int8_t>(x.what)),
     why(static_cast<std::int8_t>(x.why)),
     who(std::move(x.who)),
-    details(x.about.empty() ? std::move(x.by) : shared_text(x.by.str() + '\n' + x.about.str())) {}
+    details(x.about.empty() ? std::move(x.by) : shared_text(x.by.str() + '\n' + x.about)) {}
 
 change_event history_book::stored_event::event() const {
   change_event x{wall_time(milliseconds(at_ms)), who, details, static_cast<change_kind>(what),

@@ -83,7 +83,7 @@ struct change_event {
   change_reason why = change_reason::request;
   /// Addresses of the instances, separated by commas. For `cluster_changed`, the name of the
   /// cluster. Empty for an ip:port client, whose only instance has its address.
-  shared_text about = {};
+  std::string about = {};
 };
 
 /// Whether an operator has made this change, and not a client or a node.

@@ -36,7 +36,7 @@ void write_line(std::string& to, const service_ref& service, const change_event&
   if (!x.by.empty())
     out.field("by", x.by.str());
   if (!x.about.empty())
-    out.field("about", x.about.str());
+    out.field("about", x.about);
   out.end_object();
   to.append(out.view()).append("\n");
 }

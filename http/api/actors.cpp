@@ -78,7 +78,7 @@ void write(json_writer& out, const change_event& x) {
     .field("reason", to_string(x.why))
     .field("client", x.who ? x.who->client.to_string() : std::string());
   if (x.what == change_kind::cluster_changed) {
-    out.field("cluster", x.about.str());
+    out.field("cluster", x.about);
   } else if (auto instances = instances_of(x); !instances.empty()) {
     out.key("instances").begin_array();
     for (auto address : split(instances, ','))

@@ -8,6 +8,7 @@
 #include <numeric>
 #include <random>
 #include <string>
+#include <tuple>
 #include <vector>
 
 TEST_SUITE_BEGIN("persistent set");
@@ -126,6 +127,23 @@ TEST_CASE("a change creates a new set and leaves the old one unchanged") {
   check_same(less, {{1, 11}});
   CHECK(empty.empty());
   check_same(empty.with({3, 30}), {{3, 30}});
+}
+
+TEST_CASE(
+  "a search by address finds the same place for an item's own key, a copy and a missing key") {
+  item_set set;
+  CHECK_FALSE(set.locate_by_address(1).taken);
+  for (int key = 0; key < 400; key += 2)
+    set = set.with({key, 0});
+  auto check = [&](const int& key) {
+    auto expected = set.locate(key);
+    auto found = set.locate_by_address(key);
+    CHECK(std::tie(found.chunk, found.item, found.taken)
+          == std::tie(expected.chunk, expected.item, expected.taken));
+  };
+  set.for_each([&](const item& x) { check(x.key); });
+  for (int key = -1; key <= 400; ++key)
+    check(key);
 }
 
 TEST_CASE("removing a missing item returns the same set without a copy") {

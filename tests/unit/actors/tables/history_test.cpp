@@ -39,7 +39,7 @@ using ms = std::vector<std::int64_t>;
 std::vector<std::string> told(const node_context& node, const std::string& service) {
   std::vector<std::string> result;
   for (auto& x : node.naming.history.events({default_namespace, default_group, service})) {
-    auto instances = x.about.empty() && x.who ? x.who->client.address() : x.about.str();
+    auto instances = x.about.empty() && x.who ? x.who->client.address() : x.about;
     result.push_back(std::string(to_string(x.what)) + " (" + std::string(to_string(x.why)) + ") "
                      + instances + (x.by.empty() ? "" : " by " + x.by.str()));
   }
