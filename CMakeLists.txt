@@ -36,6 +36,8 @@ include(CheckCXXCompilerFlag)
 if(NOT NACRE_SANITIZE AND NOT NACRE_FUZZ)
   # CMAKE_POSITION_INDEPENDENT_CODE would compile libraries with -fPIC, which is slower.
   add_compile_options(-fPIE -fstack-protector)
+  # All symbols are resolved at the start, so calls of libraries need no jump through the PLT.
+  add_compile_options(-fno-plt)
   check_cxx_compiler_flag(-fcf-protection HAS_CF_PROTECTION)
   if(HAS_CF_PROTECTION)
     add_compile_options(-fcf-protection)
