@@ -28,6 +28,7 @@ import urllib.request
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from itertools import cycle
 
 from grpc_load import Client, load, naming_request, registration, registrations
 from http_load import LIST, METADATA, Fleet, HttpLoad
@@ -246,6 +247,10 @@ def polls(program: str, services: int) -> None:
         ):
             cost = server.cost_of(partial(poll_in_turns, turns, interval_s))
             say(name, cpu_us=cost.cpu_us, percent_of_a_core=cost.cpu_us * cost.per_second / 1e4)
+        # If a thread has other work too, polls don't have to wake it.
+        cost = server.cost_of(partial(load, server, clients, [cycle(queries) for _ in clients], 5))
+        say("polls, busy core", cpu_us=cost.cpu_us,
+            percent_of_a_core=cost.cpu_us * len(clients) * len(queries) / interval_s / 1e4)
 
 
 def publish_configs(port: int, count: int) -> None:
