@@ -64,8 +64,9 @@ void add_part(std::string& object, std::string_view name, const stored_object_pt
               bool with_nulls) {
   if (!part && !with_nulls)
     return;
+  auto json = part ? std::string_view(*part->text) : "null";
   object.pop_back();
-  object.append(",\"").append(name).append("\":").append(part ? *part->text : "null").append("}");
+  object.append(",\"").append(name).append("\":").append(json).append("}");
 }
 
 std::string write_details(node_context& node, const server_record& of,

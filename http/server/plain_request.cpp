@@ -73,6 +73,7 @@ bool needs_parser(std::string_view name, std::string_view value) {
                      [name](auto known) { return equals_ignore_case(name, known); });
 }
 
+/// The characters of a plain header name.
 constexpr auto name_characters = [] {
   std::array<bool, 256> result{};
   for (unsigned c = 0; c < result.size(); ++c)

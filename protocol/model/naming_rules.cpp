@@ -43,8 +43,10 @@ bool all_are(std::string_view text, unsigned allowed) {
   return std::all_of(text.begin(), text.end(), [=](char c) { return class_of(c) & allowed; });
 }
 
-/// Whether the `cjk_lead` at `i` starts a CJK character (U+4E00 to U+9FA5).
+/// Whether a CJK character (U+4E00 to U+9FA5) starts at `i`.
 bool is_cjk(std::string_view s, std::size_t i) {
+  if (class_of(s[i]) != cjk_lead)
+    return false;
   auto byte = [&](std::size_t k) { return k < s.size() ? static_cast<unsigned char>(s[k]) : 0u; };
   auto code = ((byte(i) & 15u) << 12) | ((byte(i + 1) & 63u) << 6) | (byte(i + 2) & 63u);
   return code >= 0x4E00 && code <= 0x9FA5;
@@ -53,8 +55,7 @@ bool is_cjk(std::string_view s, std::size_t i) {
 /// Whether the text matches `[^\u4E00-\u9FA5\s]*` from byte `from` on.
 bool has_no_cjk_or_blank(std::string_view text, std::size_t from = 0) {
   for (auto i = from; i < text.size(); ++i)
-    if (auto found = class_of(text[i]) & (blank | cjk_lead);
-        found && (found == blank || is_cjk(text, i)))
+    if (class_of(text[i]) == blank || is_cjk(text, i))
       return false;
   return true;
 }
