@@ -123,9 +123,9 @@ function Event({ of: { event: x, addresses }, withService }: { of: Line; withSer
   );
 }
 
-/** The newest first. */
+/** Reversed first, because a node lists the events of one millisecond from old to new. */
 export const newestFirst = (events: readonly Happening[]): Happening[] =>
-  [...events].sort((a, b) => b.at - a.at);
+  [...events].reverse().sort((a, b) => b.at - a.at);
 
 /** @param withService for events of several services */
 export const Events = ({
