@@ -30,14 +30,14 @@ bool is_about(std::string_view instances, std::string_view address) {
   return false;
 }
 
-history_row row_of(const service_ref& service, const change_event& x, std::string instances) {
+history_row row_of(const service_ref& service, const change_event& x) {
   return {to_ms(x.at),
           service->namespace_id,
           service->grouped_name(),
           std::string(to_string(x.what)),
           std::string(to_string(x.why)),
           x.who ? x.who->client.to_string() : std::string(),
-          std::move(instances),
+          instances_of(x),
           x.by.str()};
 }
 
@@ -75,21 +75,21 @@ private:
 std::vector<history_row> history_here(const node_context& context, const history_filter& wanted) {
   auto& history = context.naming.history;
   std::vector<history_row> rows;
-  auto consider = [&](const service_ref& service, const change_event& x) {
-    if (!wanted.namespace_id.empty() && service->namespace_id != wanted.namespace_id)
-      return;
-    if (auto instances = instances_of(x); is_about(instances, wanted.address))
-      rows.push_back(row_of(service, x, std::move(instances)));
+  auto is_wanted = [&](const service_ref& service, const change_event& x) {
+    return (wanted.namespace_id.empty() || service->namespace_id == wanted.namespace_id)
+           && is_about(instances_of(x), wanted.address);
   };
   if (wanted.service.empty()) {
-    history.for_each(consider);
+    for (auto& [service, x] : history.find(is_wanted))
+      rows.push_back(row_of(service, x));
   } else {
     auto service = make_service_ref({wanted.namespace_id, wanted.group, wanted.service});
     for (auto& x : history.events(service->view()))
-      consider(service, x);
+      if (is_wanted(service, x))
+        rows.push_back(row_of(service, x));
   }
-  std::sort(rows.begin(), rows.end());
-  rows.erase(std::unique(rows.begin(), rows.end()), rows.end());
+  // Changes of the same millisecond must stay in the order in which they happened.
+  std::stable_sort(rows.begin(), rows.end(), [](auto& a, auto& b) { return a.at_ms < b.at_ms; });
   if (rows.size() > history_rows_max)
     rows.erase(rows.begin(), rows.end() - history_rows_max);
   return rows;

@@ -1,6 +1,7 @@
 #include "actors/tables/history.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 namespace nacre {
@@ -115,6 +116,7 @@ void history_book::add(const service_ref& service, change_event event) {
   } else {
     auto& oldest = x.ring[x.next];
     earlier_.push_back({known->first, std::exchange(oldest, std::move(stored))});
+    ++earlier_added_;
     if (earlier_.size() > earlier_max_)
       earlier_.pop_front();
     x.next = (x.next + 1) % events_max;
@@ -181,23 +183,42 @@ std::vector<std::pair<service_ref, change_event>> history_book::take_new() {
   return events_in(std::move(taken));
 }
 
-void history_book::for_each(
-  const std::function<void(const service_ref&, const change_event&)>& f) const {
+std::vector<std::pair<service_ref, change_event>>
+history_book::find(const event_filter& is_wanted) const {
   std::vector<service_ref> services;
   {
     std::lock_guard guard(lock_);
     services.assign(services_.begin(), services_.end());
   }
+  std::vector<std::pair<service_ref, change_event>> latest;
+  // The value of `earlier_added_` when the ring of each service was read.
+  std::unordered_map<const service_key*, std::uint64_t> read_at;
   for (auto& service : services) {
     std::lock_guard guard(lock_);
-    if (auto known = entries_.find(service); known != entries_.end())
-      for (auto& x : known->second.ring)
-        f(service, x.event());
+    auto known = entries_.find(service);
+    if (known == entries_.end())
+      continue;
+    auto& x = known->second;
+    read_at.emplace(known->first.get(), earlier_added_);
+    for (std::size_t i = 0; i < x.ring.size(); ++i)
+      if (auto event = x.ring[(x.next + i) % x.ring.size()].event(); is_wanted(service, event))
+        latest.emplace_back(service, std::move(event));
   }
-  // Events move from the rings to this list, so reading it last can't miss any.
+  // Events move from the rings to `earlier_`, so reading that list last can't miss any.
+  std::vector<std::pair<service_ref, change_event>> result;
   std::lock_guard guard(lock_);
-  for (auto& x : earlier_)
-    f(x.service, x.event.event());
+  auto number = earlier_added_ - earlier_.size();
+  for (auto& x : earlier_) {
+    if (auto event = x.event.event(); is_wanted(x.service, event)) {
+      auto read = read_at.find(x.service.get());
+      bool has_moved_since = read != read_at.end() && number >= read->second;
+      if (!has_moved_since)
+        result.emplace_back(x.service, std::move(event));
+    }
+    ++number;
+  }
+  std::move(latest.begin(), latest.end(), std::back_inserter(result));
+  return result;
 }
 
 } // namespace nacre

@@ -125,9 +125,11 @@ public:
   /// Returns what was added since the last call.
   std::vector<std::pair<service_ref, change_event>> take_new();
 
-  /// Calls `f` with each service and event, in no particular order, and some of them twice. Takes
-  /// long, but blocks other threads only briefly.
-  void for_each(const std::function<void(const service_ref&, const change_event&)>& f) const;
+  using event_filter = std::function<bool(const service_ref&, const change_event&)>;
+
+  /// The matching events of all services. Those of one service are in the order in which they were
+  /// added. Takes long, but blocks other threads only briefly.
+  std::vector<std::pair<service_ref, change_event>> find(const event_filter& is_wanted) const;
 
 private:
   /// A compact `change_event`.
@@ -166,6 +168,8 @@ private:
   std::unordered_map<service_ref, entry, service_ref_hash, service_ref_equal> entries_;
   /// Changes that no longer fit into the `ring` of their service.
   std::deque<service_event> earlier_;
+  /// How many changes were ever added to `earlier_`.
+  std::uint64_t earlier_added_ = 0;
   /// Copies, for `take_new`.
   std::deque<service_event> new_;
   /// Copies, for `by_operators`.

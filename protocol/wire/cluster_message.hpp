@@ -319,7 +319,7 @@ struct history_row {
   std::string by;
 
   auto fields() { return std::tie(at_ms, namespace_id, service, what, why, client, instances, by); }
-  friend auto operator<=>(const history_row&, const history_row&) = default;
+  friend bool operator==(const history_row&, const history_row&) = default;
 };
 
 struct history_query {

@@ -43,6 +43,28 @@ TEST_CASE("an instance that a restarted node loads again was not registered agai
   CHECK(merged == std::vector{first, removed, again});
 }
 
+TEST_CASE("changes of the same millisecond are all reported, in the order in which they happened") {
+  test::node_fixture node;
+  std::vector<std::string> happened;
+  for (std::size_t i = 0; i < history_book::events_max; ++i) { // more than a service keeps itself
+    node.register_instance("s", "10.0.0.1");
+    node.settle();
+    node.deregister("s", "10.0.0.1");
+    node.settle();
+    happened.insert(happened.end(), {"registered", "removed"});
+  }
+  for (auto& wanted : {history_filter{"public", "DEFAULT_GROUP", "s", ""},
+                       history_filter{"", "", "", "10.0.0.1"}}) {
+    auto rows = merged_history({{"a", "", history_here(*node.context, wanted)}});
+    std::vector<std::string> reported;
+    for (auto& x : rows) {
+      reported.push_back(x.what);
+      CHECK(x.at_ms == rows.front().at_ms);
+    }
+    CHECK(reported == happened);
+  }
+}
+
 TEST_CASE("a question about the history can be sent to other nodes") {
   for (const cluster_message& x :
        {cluster_message(history_query{7, {"public", "g", "s", "1.1.1.1"}}),

@@ -4,11 +4,14 @@
 #include "actors/naming/history_entries.hpp"
 #include "tests/kit/simulated_cluster.hpp"
 
+#include <atomic>
 #include <deque>
 #include <list>
 #include <memory>
+#include <numeric>
 #include <random>
 #include <string>
+#include <thread>
 #include <vector>
 
 TEST_SUITE_BEGIN("history");
@@ -119,6 +122,29 @@ TEST_CASE("more events are kept while there is room, whichever service they belo
   CHECK(times(book, 2).size() == 36);
   CHECK(times(book, 1).size() == 46);
   CHECK(times(book, 1).back() == 60);
+}
+
+TEST_CASE("a search finds each event once and in order, while more are added") {
+  history_book book;
+  constexpr std::int64_t count = 3'000;
+  std::atomic<std::int64_t> added = 0;
+  std::thread writer([&] {
+    for (std::int64_t i = 1; i <= count; ++i) {
+      for (int n : {1, 2, 3})
+        book.add(service(n), at(i));
+      added = i;
+    }
+  });
+  for (std::int64_t before = 0; before < count;) {
+    before = added;
+    ms found;
+    for (auto& [key, x] : book.find([](auto&key, auto&) { return key->name == "2"; }))
+      found.push_back(to_ms(x.at));
+    ms expected(std::max(found.size(), static_cast<std::size_t>(before)));
+    std::iota(expected.begin(), expected.end(), 1);
+    CHECK(found == expected);
+  }
+  writer.join();
 }
 
 TEST_CASE("the latest changes by operators are found, however much clients change") {
