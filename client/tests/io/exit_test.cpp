@@ -51,10 +51,10 @@ steady::duration exit_time(const std::string& servers, bool is_registered_first)
           std::exit(3);
         })
         == 3);
+  ::close(ends[1]); // or reading would never end if the child has written nothing
   steady::duration took{};
   REQUIRE(::read(ends[0], &took, sizeof took) == sizeof took);
   ::close(ends[0]);
-  ::close(ends[1]);
   return took;
 }
 
