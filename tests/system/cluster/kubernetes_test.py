@@ -67,6 +67,11 @@ class Pod(NodeProcess):
         if await asyncio.wait_for(process.wait(), PATIENCE_S) != 0:
             raise Failed(f"{self.name} can't be drained")
 
+    async def nodes_for_clients(self):
+        """How many nodes are ready for clients. A node learns this from the others' heartbeats."""
+        answer = json.loads(await self.get("/nacre/admin/connections") or "{}")
+        return sum(x["takesClients"] for x in answer.get("nodes", []))
+
     async def store(self):
         return json.loads(await self.get("/nacre/admin/store") or "{}")
 
@@ -122,6 +127,8 @@ class StatefulSet:
         for pod in self.pods:
             if not await pod.ready():
                 return f"{pod.name} is not ready"
+            if await pod.nodes_for_clients() < len(self.pods):
+                return f"{pod.name} does not know that all others are ready"
             body = json.loads(await pod.get(LIST) or "{}")
             found = sorted(x["ip"] for x in body.get("hosts", []))
             if found != sorted(self.written):
