@@ -60,8 +60,9 @@ class Application:
 
 
 def state_of(node):
-    bridges = node.get("/nacre/admin/bridges", node="all")["nodes"]
-    return [x["answer"]["bridges"][0]["services"] for x in bridges]
+    """The state of the bridge on each node. None for a follower that doesn't have it yet."""
+    nodes = node.get("/nacre/admin/bridges", node="all")["nodes"]
+    return [next((y["services"] for y in x["answer"]["bridges"]), None) for x in nodes]
 
 
 def is_settled(node):
