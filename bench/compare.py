@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Compares the CPU time and the context switches per request of two builds of nacre.
 
 Both run on the first core, and the load generator on the last one. Short rounds of both alternate,
@@ -13,10 +12,10 @@ from contextlib import ExitStack
 from functools import partial
 from itertools import cycle
 
-from grpc_load import Client, load, query, registrations
-from http_load import CONNECTIONS, Fleet, HttpLoad, check_lists
-from pages import Pages
-from server import ROOT, Cost, Server, running, stop_on_signals
+from bench.grpc_load import Client, load, query, registrations
+from bench.http_load import CONNECTIONS, Fleet, HttpLoad, check_lists
+from bench.pages import Pages
+from bench.server import ROOT, Cost, Server, running, stop_on_signals
 
 Loads = dict[str, Callable[[], int]]  # by case. Each returns the number of responses
 

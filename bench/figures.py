@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Measures the figures of docs/performance.md that compare.py does not measure.
 
 start        how soon a node is ready, and its memory
@@ -30,11 +29,13 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from itertools import cycle
 
-from grpc_load import Client, load, naming_request, registration, registrations
-from http_load import LIST, METADATA, Fleet, HttpLoad
-from server import CORES, ROOT, SETTINGS, Server, await_ready, running, stop_on_signals
-from grpc_wire import payload
-from processes import PROCESSES, check, check_equal, cluster, eventually
+from bench.grpc_load import Client, load, naming_request, registration, registrations
+from bench.http_load import LIST, METADATA, Fleet, HttpLoad
+from bench.server import CORES, ROOT, SETTINGS, Server, await_ready, running, stop_on_signals
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.grpc_wire import payload
+from tests.harness.nodes import cluster
+from tests.harness.processes import PROCESSES
 
 # The pages for operators that read most.
 PAGES = ("/nacos/v1/ns/catalog/services?pageNo=1&pageSize=10&hasIpCount=true",

@@ -9,10 +9,24 @@ import struct
 import time
 from collections.abc import Iterator
 
-from http_load import Fleet
-from server import Server  # adds the folder of grpc_wire
-from grpc_wire import (ACK, CALL_PATH, DATA, END_HEADERS, END_STREAM, HEADERS, PREFACE, SETTINGS,
-                       SETUP, STREAM_PATH, WINDOW, WINDOW_UPDATE, frame, payload)
+from bench.http_load import Fleet
+from bench.server import Server  # adds the folder of grpc_wire
+from tests.harness.grpc_wire import (
+    ACK,
+    CALL_PATH,
+    DATA,
+    END_HEADERS,
+    END_STREAM,
+    HEADERS,
+    PREFACE,
+    SETTINGS,
+    SETUP,
+    STREAM_PATH,
+    WINDOW,
+    WINDOW_UPDATE,
+    frame,
+    payload,
+)
 
 
 def text(value: bytes) -> bytes:

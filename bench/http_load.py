@@ -8,7 +8,7 @@ import urllib.parse
 import urllib.request
 from dataclasses import dataclass, field
 
-from server import Server
+from bench.server import Server
 
 SCRIPT = str(pathlib.Path(__file__).with_suffix(".lua"))
 LIST = "/nacos/v1/ns/instance/list?serviceName="

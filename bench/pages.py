@@ -6,7 +6,7 @@ import threading
 import urllib.parse
 from types import TracebackType
 
-from server import Server
+from bench.server import Server
 
 # What the start page and a list of services ask for.
 PARTS = ("status", "status?node=all", "namespaces", "changes?limit=10", "charts", "services?limit=100")

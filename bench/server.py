@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
-sys.path += [str(ROOT / "tests/system/process"), str(ROOT / "tests/system/hostile")]
 
-from processes import PROCESSES, Node, memory_kib  # noqa: E402
+from tests.harness.nodes import Node
+from tests.harness.processes import PROCESSES, memory_kib
 
 CORES = sorted(os.sched_getaffinity(0))
 # Clients don't prove that they are alive while another server is measured.

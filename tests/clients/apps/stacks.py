@@ -6,8 +6,9 @@ import subprocess
 import threading
 import time
 
-from kits import Kit
-from processes import PROCESSES, check
+from tests.clients.sdks.kits import Kit
+from tests.harness.checks import check
+from tests.harness.processes import PROCESSES
 
 HERE = pathlib.Path(__file__).resolve().parent
 GROUP = "DEFAULT_GROUP"

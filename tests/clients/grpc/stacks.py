@@ -3,7 +3,7 @@
 import pathlib
 import shutil
 
-import kits
+from tests.clients.sdks import kits
 
 HERE = pathlib.Path(__file__).resolve().parent
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Real SDKs and tools publish, find and follow MCP servers and A2A agents on three nodes with logins.
 
 usage: ai_test.py --nacre PATH [--build FOLDER] [--only NAME]
@@ -18,13 +17,13 @@ import threading
 import urllib.parse
 from pathlib import Path
 
-sys.dont_write_bytecode = True
 HERE = Path(__file__).resolve().parent
-sys.path.append(str(HERE.parents[1] / "system" / "process"))
 
-import kits  # noqa: E402
-from access import AUTH_ON, log_in, set_password  # noqa: E402
-from processes import PROCESSES, Failed, check_equal, cluster, eventually  # noqa: E402
+from tests.clients.sdks import kits
+from tests.harness.checks import Failed, check_equal, eventually
+from tests.harness.nodes import cluster
+from tests.harness.processes import PROCESSES
+from tests.system.process.access import AUTH_ON, log_in, set_password
 
 SKIPPED = 77
 PATIENCE_S = 400

@@ -7,7 +7,8 @@ import subprocess
 import threading
 import time
 
-from processes import PROCESSES, Failed, check, check_equal
+from tests.harness.checks import Failed, check, check_equal
+from tests.harness.processes import PROCESSES
 
 # A JVM or a node that starts needs a core; many at the same time would spoil the times of other
 # tests.

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Java clients use the newer features of configurations on three nodes: fuzzy watches, gray versions by labels,
 metrics, and queries that leave out an unchanged content.
 
@@ -14,12 +13,12 @@ import sys
 import tempfile
 from pathlib import Path
 
-sys.dont_write_bytecode = True
 HERE = Path(__file__).resolve().parent
-sys.path.append(str(HERE.parents[1] / "system" / "process"))
 
-import kits  # noqa: E402
-from processes import PROCESSES, Failed, Node, check, check_equal, cluster, eventually  # noqa: E402
+from tests.clients.sdks import kits
+from tests.harness.checks import Failed, check, check_equal, eventually
+from tests.harness.nodes import Node, cluster
+from tests.harness.processes import PROCESSES
 
 SKIPPED = 77
 PATIENCE_S = 90

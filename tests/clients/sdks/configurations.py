@@ -4,8 +4,8 @@ import dataclasses
 import hashlib
 import time
 
-from processes import check, check_equal, eventually
-from scenarios import add_user, for_a_while, start_with_administrator
+from tests.clients.sdks.scenarios import add_user, for_a_while, start_with_administrator
+from tests.harness.checks import check, check_equal, eventually
 
 # Most SDKs send their first listen request immediately, some after 5 s.
 LISTENS_WITHIN_S = 6.0

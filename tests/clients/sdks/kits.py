@@ -8,7 +8,7 @@ import subprocess
 import sys
 import time
 
-from processes import PORTS
+from tests.harness.ports import PORTS
 
 HERE = pathlib.Path(__file__).resolve().parent
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Applications with real SDKs move from one cluster to another one by one, and back. A bridge connects
 the two; the old one is a second nacre cluster, which speaks Nacos' protocols. No application may be
 missing from the lists of either side, at any time.
@@ -13,13 +12,18 @@ import tempfile
 import time
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-
-from upgrade_test import (  # noqa: E402
-    GROUP, SERVICE, SKIPPED, Watch, make_members, parse_arguments, usable_kits,
+from tests.clients.sdks.clients import Client
+from tests.clients.sdks.upgrade_test import (
+    GROUP,
+    SERVICE,
+    SKIPPED,
+    Watch,
+    make_members,
+    parse_arguments,
+    usable_kits,
 )
-from clients import Client  # noqa: E402
-from processes import PROCESSES, Failed, check, eventually  # noqa: E402
+from tests.harness.checks import Failed, check, eventually
+from tests.harness.processes import PROCESSES
 
 COPIED_WITHIN_S = 30
 # The application is ready on the new side before the old process ends.

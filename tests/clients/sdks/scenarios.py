@@ -7,9 +7,10 @@ import pathlib
 import tempfile
 import time
 
-from clients import STARTS, Client
-from processes import Failed, Node, check, check_equal, cluster, eventually
-from watch import MOVED_WITHIN_S, Watch
+from tests.clients.sdks.clients import STARTS, Client
+from tests.clients.sdks.watch import MOVED_WITHIN_S, Watch
+from tests.harness.checks import Failed, check, check_equal, eventually
+from tests.harness.nodes import Node, cluster
 
 PUSH_WITHIN_S = 1.0
 # From the end of a client's connection to the last one who hears of it.

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Replaces the three nodes of a cluster one after another, while real SDKs use it: first by another
 program, as in an upgrade, then by the same one after draining each node. No call of an SDK may fail,
 and nothing that a client registered or published may be missing.
@@ -20,13 +19,14 @@ import threading
 import time
 from pathlib import Path
 
-sys.dont_write_bytecode = True
 TESTS = Path(__file__).resolve().parents[2]
-sys.path.append(str(TESTS / "system" / "process"))
 
-import kits  # noqa: E402
-from clients import Client  # noqa: E402
-from processes import PORTS, PROCESSES, Failed, Node, check, eventually  # noqa: E402
+from tests.clients.sdks import kits
+from tests.clients.sdks.clients import Client
+from tests.harness.checks import Failed, check, eventually
+from tests.harness.nodes import Node
+from tests.harness.ports import PORTS
+from tests.harness.processes import PROCESSES
 
 SKIPPED = 77
 SERVICE, GROUP = "upgraded", "DEFAULT_GROUP"

@@ -5,7 +5,7 @@ import json
 import threading
 import time
 
-from processes import check
+from tests.harness.checks import check
 
 # After a node's death: until a client is elsewhere and can be asked again.
 MOVED_WITHIN_S = 4.0

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """An operator moves from Nacos to nacre with the commands of docs/migration.md. Another nacre plays Nacos.
 
 usage: commands_test.py --nacre PATH
@@ -10,10 +9,9 @@ import sys
 import tempfile
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-
-from outages_test import HEALED_S, READY, SETTLED_S, UNHEALTHY, Site, add_bridge  # noqa: E402
-from processes import PROCESSES, Failed, check, check_equal, eventually  # noqa: E402
+from tests.harness.checks import Failed, check, check_equal, eventually
+from tests.harness.processes import PROCESSES
+from tests.system.bridge.outages_test import HEALED_S, READY, SETTLED_S, UNHEALTHY, Site, add_bridge
 
 CONFIGS = "/nacos/v1/cs/configs"
 KEY = {"dataId": "app.yaml", "group": "DEFAULT_GROUP"}

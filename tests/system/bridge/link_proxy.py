@@ -3,7 +3,7 @@
 import asyncio
 import threading
 
-from processes import PORTS
+from tests.harness.ports import PORTS
 
 GRPC_OFFSET = 1000
 

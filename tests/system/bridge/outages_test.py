@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A bridge between nacre and Nacos while something fails: a killed node of nacre, a cut link, a full disk,
 a revoked permission. `nacre bridge status` has to explain each fault, and afterwards both sides have to
 show the same. Nacos is a second nacre cluster, or a real one.
@@ -16,13 +15,12 @@ import tempfile
 import time
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-sys.path.append(str(Path(__file__).resolve().parent.parent / "process"))
-
-from access import AUTH_ON, log_in, set_password  # noqa: E402
-from link_proxy import LinkProxy  # noqa: E402
-from processes import PROCESSES, Failed, Node, check, cluster, eventually  # noqa: E402
-from store import on_full_disk  # noqa: E402
+from tests.harness.checks import Failed, check, eventually
+from tests.harness.nodes import Node, cluster
+from tests.harness.processes import PROCESSES
+from tests.system.bridge.link_proxy import LinkProxy
+from tests.system.process.access import AUTH_ON, log_in, set_password
+from tests.system.process.store import on_full_disk
 
 SETTLED_S = 30
 HEALED_S = 150

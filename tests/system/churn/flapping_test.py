@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Connections that come and go all the time, and what readers see of them: whoever lives is in
 every list, whoever went is soon in none.
 
@@ -13,17 +12,13 @@ import argparse
 import asyncio
 import collections
 import os
-import pathlib
 import random
 import re
 import sys
 import time
 
-sys.dont_write_bytecode = True
-sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "hostile"))
-
-from grpc_wire import CallFailed, connect_sdk, registration, subscription  # noqa: E402
-from node import Node  # noqa: E402
+from tests.harness.grpc_wire import CallFailed, connect_sdk, registration, subscription
+from tests.system.hostile.node import Node
 
 SERVICES = 20
 BEATING_SERVICES = 5

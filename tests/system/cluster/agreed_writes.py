@@ -5,8 +5,8 @@ import asyncio
 import json
 import time
 
-from clients import Beating
-from member import FAILURES
+from tests.system.cluster.clients import Beating
+from tests.system.cluster.member import FAILURES
 
 PAUSE_S = 0.2
 ANSWER_S = 10.0

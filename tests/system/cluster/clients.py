@@ -5,8 +5,8 @@ import asyncio
 import collections
 import time
 
-from grpc_wire import CallFailed, connect_sdk, registration
-from member import FAILURES, PATIENCE_S
+from tests.harness.grpc_wire import CallFailed, connect_sdk, registration
+from tests.system.cluster.member import FAILURES, PATIENCE_S
 
 SERVICES = 20
 BEAT_EVERY_S = 5.0

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A cluster of three real processes, each on a host of its own, while nodes are killed, frozen and
 restarted and the network between them is cut or loses packets. Clients of both kinds live on all
 nodes, as SDKs do; all lists are read from all nodes all the time. Whoever lives is in every list,
@@ -20,16 +19,15 @@ import sys
 import time
 from pathlib import Path
 
-sys.dont_write_bytecode = True
 SYSTEM_TESTS = Path(__file__).resolve().parent.parent
-sys.path += [str(SYSTEM_TESTS / "hostile"), str(SYSTEM_TESTS / "process")]
 
-from clients import Beating, Connected  # noqa: E402
-from grpc_wire import connect_sdk, registration  # noqa: E402
-from member import PORT, Member  # noqa: E402
-from network import Network, Unavailable  # noqa: E402
-from scene import Interrupted, Scene, show_logs  # noqa: E402
-from watch import BEATS_GONE_S, DEAD_NODE_GONE_S, Watch  # noqa: E402
+from tests.harness.checks import Unavailable
+from tests.harness.grpc_wire import connect_sdk, registration
+from tests.harness.network import Network
+from tests.system.cluster.clients import Beating, Connected
+from tests.system.cluster.member import PORT, Member
+from tests.system.cluster.scene import Interrupted, Scene, show_logs
+from tests.system.cluster.watch import BEATS_GONE_S, DEAD_NODE_GONE_S, Watch
 
 SKIPPED = 77
 NODES = 3

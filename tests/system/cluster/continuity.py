@@ -5,8 +5,8 @@ import asyncio
 import json
 import time
 
-from member import FAILURES
-from watch import ask_history
+from tests.system.cluster.member import FAILURES
+from tests.system.cluster.watch import ask_history
 
 ROUND_S = 0.5
 VISIBLE_S = 2.0  # from the moment a node accepts an instance until all show it

@@ -6,7 +6,7 @@ import asyncio
 import json
 import time
 
-from pod import Pod
+from tests.system.cluster.pod import Pod
 
 READY_S = 60.0
 TOLD_S = 3.0  # until the reason is of interest

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Nodes find each other in Kubernetes, through the names that a headless service gives them or
 through the file that Nacos' peer-finder writes. No restart costs a node its vote or any data.
 
@@ -16,14 +15,13 @@ import tempfile
 import time
 from pathlib import Path
 
-sys.dont_write_bytecode = True
 SYSTEM_TESTS = Path(__file__).resolve().parent.parent
-sys.path += [str(SYSTEM_TESTS / "hostile"), str(SYSTEM_TESTS / "process")]
 
-from member import FAILURES, PORT, NodeProcess  # noqa: E402
-from name_server import RESOLVER, NameServer  # noqa: E402
-from names import replace_files  # noqa: E402
-from network import Network, Unavailable  # noqa: E402
+from tests.harness.checks import Unavailable
+from tests.harness.network import Network
+from tests.system.cluster.member import FAILURES, PORT, NodeProcess
+from tests.system.cluster.name_server import RESOLVER, NameServer
+from tests.system.cluster.names import replace_files
 
 SKIPPED = 77
 PATIENCE_S = 60.0

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Checks deploy/kubernetes and deploy/helm against the schemas of Kubernetes, and that both have the
 same result.
 

@@ -10,8 +10,8 @@ import tempfile
 import time
 from pathlib import Path
 
-from grpc_wire import CallFailed
-from processes import memory_kib
+from tests.harness.grpc_wire import CallFailed
+from tests.harness.processes import memory_kib
 
 PORT = 8848
 PATIENCE_S = 3.0  # of SDKs

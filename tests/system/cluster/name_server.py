@@ -5,7 +5,7 @@ import asyncio
 import socket
 import struct
 
-from network import ROUTER
+from tests.harness.network import ROUTER
 
 TYPE_A, CLASS_IN = 1, 1
 ANSWER, NOT_FOUND = 0x8580, 3

@@ -5,7 +5,7 @@ import os
 import tempfile
 from pathlib import Path
 
-from network import Unavailable, system_call
+from tests.harness.network import Unavailable, system_call
 
 CLONE_NEWNS = 0x00020000
 MS_BIND, MS_REC, MS_PRIVATE = 0x1000, 0x4000, 0x40000

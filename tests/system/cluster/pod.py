@@ -6,7 +6,7 @@ import shutil
 import signal
 import time
 
-from member import FAILURES, PORT, NodeProcess
+from tests.system.cluster.member import FAILURES, PORT, NodeProcess
 
 DOMAIN = "nacre.test"
 PROBE_EVERY_S = 0.2

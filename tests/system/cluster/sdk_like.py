@@ -4,9 +4,9 @@ import asyncio
 import collections
 import time
 
-from clients import HEARD_MAX, Connected
-from grpc_wire import CallFailed, subscription
-from member import FAILURES, PATIENCE_S
+from tests.harness.grpc_wire import CallFailed, subscription
+from tests.system.cluster.clients import HEARD_MAX, Connected
+from tests.system.cluster.member import FAILURES, PATIENCE_S
 
 REGISTER_CHECK_S = 30.0
 

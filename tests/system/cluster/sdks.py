@@ -3,19 +3,18 @@ of a service that they all share, another one subscribes to it."""
 
 import asyncio
 import importlib.util
-import sys
 import tempfile
 import time
 from pathlib import Path
 
-from member import PORT
-from pod import host_name
-from processes import PROCESSES, Failed
+from tests.harness.checks import Failed
+from tests.harness.processes import PROCESSES
+from tests.system.cluster.member import PORT
+from tests.system.cluster.pod import host_name
 
 SDKS = Path(__file__).resolve().parents[2] / "clients" / "sdks"
-sys.path.append(str(SDKS))
 
-import kits  # noqa: E402
+from tests.clients.sdks import kits
 
 # Not by its name, which a file of this folder has, too.
 _spec = importlib.util.spec_from_file_location("interop_clients", SDKS / "clients.py")

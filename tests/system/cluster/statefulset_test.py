@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The life of a Kubernetes StatefulSet with real nodes: pods start one by one, are replaced at the
 pace of readiness and get new addresses, with and without volumes, while clients use them. No ready
 node may miss an instance that lives, no subscriber may hear that one is gone, nothing that the
@@ -16,21 +15,20 @@ import sys
 import time
 from pathlib import Path
 
-sys.dont_write_bytecode = True
 SYSTEM_TESTS = Path(__file__).resolve().parent.parent
-sys.path += [str(SYSTEM_TESTS / "hostile"), str(SYSTEM_TESTS / "process")]
 
-import sdks  # noqa: E402
-from agreed_writes import AgreedWrites  # noqa: E402
-from clients import Beating, Connected  # noqa: E402
-from complaints import Complaints  # noqa: E402
-from continuity import Continuity  # noqa: E402
-from controller import Controller, NeverReady  # noqa: E402
-from fair_clock import FairClock  # noqa: E402
-from names import Names  # noqa: E402
-from network import Network, Unavailable  # noqa: E402
-from scene import Interrupted, Scene, show_logs  # noqa: E402
-from sdk_like import Subscriber, Unhurried  # noqa: E402
+from tests.harness.checks import Unavailable
+from tests.harness.network import Network
+from tests.system.cluster import sdks
+from tests.system.cluster.agreed_writes import AgreedWrites
+from tests.system.cluster.clients import Beating, Connected
+from tests.system.cluster.complaints import Complaints
+from tests.system.cluster.continuity import Continuity
+from tests.system.cluster.controller import Controller, NeverReady
+from tests.system.cluster.fair_clock import FairClock
+from tests.system.cluster.names import Names
+from tests.system.cluster.scene import Interrupted, Scene, show_logs
+from tests.system.cluster.sdk_like import Subscriber, Unhurried
 
 SKIPPED = 77
 CLIENTS = {Beating: 40, Connected: 20, Unhurried: 10}

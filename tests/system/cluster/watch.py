@@ -6,8 +6,8 @@ import dataclasses
 import json
 import time
 
-from clients import SERVICES, Beating, ago
-from member import FAILURES
+from tests.system.cluster.clients import SERVICES, Beating, ago
+from tests.system.cluster.member import FAILURES
 
 ROUND_S = 0.5
 READ_S = 2.0

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A browser uses the web console of real nodes. The tests themselves are in console/tests/browser/.
 
 usage: console_test.py --nacre PATH --build FOLDER [--full] [--screenshots FOLDER] [TEXT...]
@@ -20,15 +19,15 @@ import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve().parent
 CONSOLE = HERE.parents[2] / "console"
-sys.path.append(str(HERE.parent / "process"))
 
-import access  # noqa: E402
-import contents  # noqa: E402
-from processes import PROCESSES, Node, cluster, eventually  # noqa: E402
-from sdks import connect_sdks  # noqa: E402
+from tests.harness.checks import eventually
+from tests.harness.nodes import Node, cluster
+from tests.harness.processes import PROCESSES
+from tests.system.console import contents
+from tests.system.console.sdks import connect_sdks
+from tests.system.process import access
 
 SKIPPED = 77
 SERVICES = 100_000

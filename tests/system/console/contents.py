@@ -4,7 +4,7 @@ import json
 import socket
 import threading
 
-from processes import check, eventually
+from tests.harness.checks import check, eventually
 
 # Everybody can choose such names and texts, so each page must show them as text.
 STRANGE = """<img src=x onerror=alert(1)> "it's" 张伟"""

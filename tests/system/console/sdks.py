@@ -1,13 +1,9 @@
 """Clients of a node that behave like SDKs, so that the pages have somebody to show."""
 
 import asyncio
-import pathlib
-import sys
 import threading
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "hostile"))
-
-from grpc_wire import CallFailed, connect, subscription  # noqa: E402
+from tests.harness.grpc_wire import CallFailed, connect, subscription
 
 HEALTH_CHECK_S = 3.0
 CONFIG = {"dataId": "gateway.yaml", "group": "DEFAULT_GROUP", "tenant": ""}

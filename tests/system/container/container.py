@@ -7,7 +7,7 @@ import shutil
 import socket
 import subprocess
 
-from network import system_call
+from tests.harness.network import system_call
 
 CLONE_NEWNS, CLONE_NEWUTS = 0x00020000, 0x04000000
 MS_READ_ONLY, MS_REMOUNT = 0x1, 0x20

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Starts nacre like the container image does, with the variables, mounts and probes that the examples
 for Nacos' image use: Compose files, Kubernetes manifests, the Helm chart and the operator.
 
@@ -19,14 +18,12 @@ import socket
 import sys
 import tempfile
 
-sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve().parent
 REPOSITORY = HERE.parent.parent.parent
-sys.path += [str(HERE.parent / "cluster"), str(HERE.parent / "process")]
 
-from container import NACOS_ID, START, Container  # noqa: E402
-from network import Network, Unavailable  # noqa: E402
-from processes import Failed, check, check_equal, eventually  # noqa: E402
+from tests.harness.checks import Failed, Unavailable, check, check_equal, eventually
+from tests.harness.network import Network
+from tests.system.container.container import NACOS_ID, START, Container
 
 SKIPPED = 77
 READY_WITHIN_S = 300

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs the commands in the guides of docs/ on three machines, and compares their output.
 
 usage: guides_test.py --nacre PATH [--show] [PAGE...]     all guides if no page is given
@@ -29,12 +28,11 @@ import sys
 import tempfile
 import time
 
-sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
-sys.path.insert(0, str(HERE.parent / "cluster"))
 
-from network import Network, Unavailable  # noqa: E402
+from tests.harness.checks import Unavailable
+from tests.harness.network import Network
 
 SKIPPED = 77
 # The pages use these addresses for their machines.

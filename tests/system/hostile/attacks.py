@@ -4,8 +4,8 @@ import json
 from dataclasses import dataclass
 from urllib.parse import quote
 
-from routes import GOOD_VALUES, METHODS, parameter_names, paths
-from wire import LAST_REQUEST, LIVENESS, request
+from tests.harness.wire import LAST_REQUEST, LIVENESS, request
+from tests.system.hostile.routes import GOOD_VALUES, METHODS, parameter_names, paths
 
 REGISTER = "/nacos/v1/ns/instance"
 BODY_MAX = 2 * 1024 * 1024

@@ -9,11 +9,22 @@ import socket
 import struct
 from urllib.parse import quote
 
-from grpc_wire import (
-    CALL_HEADERS, DATA, END_HEADERS, END_STREAM, HEADERS, OPENING, PREFACE, RST_STREAM, SETTINGS,
-    STREAM_HEADERS, connect_sdk, frame, payload,
+from tests.harness.grpc_wire import (
+    CALL_HEADERS,
+    DATA,
+    END_HEADERS,
+    END_STREAM,
+    HEADERS,
+    OPENING,
+    PREFACE,
+    RST_STREAM,
+    SETTINGS,
+    STREAM_HEADERS,
+    connect_sdk,
+    frame,
+    payload,
 )
-from wire import ask, request
+from tests.harness.wire import ask, request
 
 NS = "/nacos/v1/ns"
 # Of services that lists are long of.

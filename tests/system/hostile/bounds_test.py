@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """One machine that wants to stop a node: each attack beside a client that lives from it. None may
 make the node grow by more than 64 MB, keep that client waiting, or be felt 10 s later.
 
@@ -8,22 +7,23 @@ import argparse
 import asyncio
 import json
 import multiprocessing
-import os
 import resource
 import socket
 import sys
 import time
-from pathlib import Path
 from urllib.parse import quote
 
-sys.dont_write_bytecode = True
-sys.path.append(str(Path(__file__).resolve().parent))
-
-from bounds_attacks import (  # noqa: E402
-    ATTACKS, BIG, MIDDLE, NS, fill, idle_connections, instances_without_end,
+from tests.harness.wire import ask, request
+from tests.system.hostile.bounds_attacks import (
+    ATTACKS,
+    BIG,
+    MIDDLE,
+    NS,
+    fill,
+    idle_connections,
+    instances_without_end,
 )
-from node import Node  # noqa: E402
-from wire import ask, request  # noqa: E402
+from tests.system.hostile.node import Node
 
 GROWTH_KIB_MAX = 64 * 1024
 P99_MS_MAX = 50

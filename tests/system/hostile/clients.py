@@ -5,9 +5,9 @@ import json
 import socket
 import struct
 
-from attacks import REGISTER, beat_json, form
-from routes import GOOD_VALUES
-from wire import LIVENESS, all_answers, ask, connect, exchange, in_time, receive, request
+from tests.harness.wire import LIVENESS, all_answers, ask, connect, exchange, in_time, receive, request
+from tests.system.hostile.attacks import REGISTER, beat_json, form
+from tests.system.hostile.routes import GOOD_VALUES
 
 RESET_ON_CLOSE = struct.pack("ii", 1, 0)
 

@@ -3,7 +3,7 @@
 import json
 import struct
 
-from grpc_wire import (
+from tests.harness.grpc_wire import (
     CALL_HEADERS,
     DATA,
     END_HEADERS,

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Throws at a node's gRPC port what no client sends: other protocols, broken HTTP/2, broken bodies,
 connections that are slow or deaf or come and go by the thousand. Checks that well-behaved clients
 notice nothing, that nothing is left of the others, and that memory stays bounded.
@@ -14,12 +13,11 @@ import sys
 import time
 import traceback
 
-sys.dont_write_bytecode = True
-
-import grpc_attacks
-from grpc_wire import SETUP, CallFailed, connect, connect_sdk, registration, subscription
-from node import Node
-from wire import ask, connect as connect_raw
+from tests.harness.grpc_wire import SETUP, CallFailed, connect, connect_sdk, registration, subscription
+from tests.harness.wire import ask
+from tests.harness.wire import connect as connect_raw
+from tests.system.hostile import grpc_attacks
+from tests.system.hostile.node import Node
 
 MUTATED = 1500
 MUTATED_BODIES = 3000

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Throws malformed and badly sent requests at a node and checks that it answers all, stays in
 step with its clients, grows no memory or descriptors, serves at once afterwards and ends cleanly.
 """
@@ -13,10 +12,9 @@ import sys
 import time
 import traceback
 
-import attacks
-import clients
-from node import Node
-from wire import Malformed, all_answers, ask, exchange
+from tests.harness.wire import Malformed, all_answers, ask, exchange
+from tests.system.hostile import attacks, clients
+from tests.system.hostile.node import Node
 
 WORKERS = 16
 SHOWN_MAX = 30

@@ -7,13 +7,11 @@ import shutil
 import signal
 import socket
 import subprocess
-import sys
 import tempfile
 import time
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).resolve().parent.parent / "process"))
-from processes import is_sanitized, memory_kib  # noqa: E402
+from tests.harness.processes import is_sanitized, memory_kib
 
 LOG_LINE = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}\S+ \w+ \S")
 FAILURES = re.compile(r"(handler|actor|service|node|accept)-failed")

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """All attacks together, again and again, on a node that runs on this host.
 
 usage: siege.py --port PORT --pid PID --seconds N --seed N
@@ -11,14 +10,10 @@ import argparse
 import asyncio
 import collections
 import random
-import sys
 import time
 from pathlib import Path
 
-sys.dont_write_bytecode = True
-sys.path.append(str(Path(__file__).resolve().parent))
-
-from bounds_attacks import ATTACKS, BIG, MIDDLE, fill  # noqa: E402
+from tests.system.hostile.bounds_attacks import ATTACKS, BIG, MIDDLE, fill
 
 PAUSE_S = (0.0, 10.0)
 ATTACK_MAX_S = 60

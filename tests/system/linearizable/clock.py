@@ -8,7 +8,7 @@ import time
 from datetime import datetime
 from pathlib import Path
 
-from member import FAILURES
+from tests.system.cluster.member import FAILURES
 
 SOURCE = Path(__file__).resolve().parent / "stepped_clock.c"
 ROUNDED_S = 0.01  # what is shown

@@ -4,7 +4,7 @@ import asyncio
 import shutil
 import signal
 
-from network import Network
+from tests.harness.network import Network
 
 TWO_AT_ONCE = 0.3
 REST_S = (0.5, 2.0)

@@ -4,7 +4,7 @@ import json
 import subprocess
 from pathlib import Path
 
-from kits import Kit
+from tests.clients.sdks.kits import Kit
 
 HERE = Path(__file__).resolve().parent
 ABSENT = 0  # the value of a key that was never written, or deleted last

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A cluster of three real processes, each on a host of its own, while nodes are killed, frozen and
 restarted, lose their disk, have their wall clock stepped, and the network between them is cut.
 Clients write, delete and read keys at all nodes; porcupine judges whether all that they were
@@ -26,20 +25,16 @@ import time
 import traceback
 from pathlib import Path
 
-sys.dont_write_bytecode = True
 TESTS = Path(__file__).resolve().parents[2]
-sys.path += [
-    str(TESTS / x)
-    for x in ("system/cluster", "system/hostile", "system/process", "clients/sdks")
-]
 
-from clock import Clock, built_library  # noqa: E402
-from faults import next_fault  # noqa: E402
-from history import Checker, History, with_a_stale_read, wrong_verdicts  # noqa: E402
-from load import SUBJECTS, Load  # noqa: E402
-from member import Member  # noqa: E402
-from network import Network, Unavailable  # noqa: E402
-from processes import is_sanitized  # noqa: E402
+from tests.harness.checks import Unavailable
+from tests.harness.network import Network
+from tests.harness.processes import is_sanitized
+from tests.system.cluster.member import Member
+from tests.system.linearizable.clock import Clock, built_library
+from tests.system.linearizable.faults import next_fault
+from tests.system.linearizable.history import Checker, History, with_a_stale_read, wrong_verdicts
+from tests.system.linearizable.load import SUBJECTS, Load
 
 SKIPPED = 77
 NODES = 3

@@ -10,8 +10,8 @@ import random
 import time
 from urllib.parse import quote
 
-from history import ABSENT
-from member import FAILURES, Http
+from tests.system.cluster.member import FAILURES, Http
+from tests.system.linearizable.history import ABSENT
 
 INSTANCE = "/nacos/v1/ns/instance"
 CONFIG = "/nacos/v1/cs/configs"

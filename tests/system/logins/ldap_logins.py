@@ -3,13 +3,14 @@
 import asyncio
 import concurrent.futures
 
-import grpc_wire
-from access import log_in
-from certificates import Authority
-from ldap_server import BASE, ODD_NAME, READER_PASSWORD, LdapServer, password_of
-from permissions import check_permissions, error_of
-from processes import PORTS, check, check_equal
-from site_of_company import THIS_HOST, bearer, caller, refusal
+from tests.harness import grpc_wire
+from tests.harness.checks import check, check_equal
+from tests.harness.ports import PORTS
+from tests.system.logins.certificates import Authority
+from tests.system.logins.ldap_server import BASE, ODD_NAME, READER_PASSWORD, LdapServer, password_of
+from tests.system.logins.permissions import check_permissions, error_of
+from tests.system.logins.site_of_company import THIS_HOST, bearer, caller, refusal
+from tests.system.process.access import log_in
 
 
 def start_server(site, identity=None, name="slapd"):

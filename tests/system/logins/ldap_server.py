@@ -6,7 +6,9 @@ import signal
 import socket
 import subprocess
 
-from processes import PORTS, PROCESSES, eventually
+from tests.harness.checks import eventually
+from tests.harness.ports import PORTS
+from tests.harness.processes import PROCESSES
 
 SLAPD = shutil.which("slapd", path=f"{os.environ['PATH']}:/usr/sbin")
 BASE = "dc=example,dc=org"

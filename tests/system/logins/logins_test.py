@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Logins at a real OpenLDAP and at an OIDC provider, next to local users.
 
 usage: logins_test.py --nacre PATH --build FOLDER [--screenshots FOLDER] [TEXT...]
@@ -14,13 +13,11 @@ import tempfile
 import time
 import traceback
 
-sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path += [str(HERE.parent / x) for x in ("process", "console", "hostile")]
 
-from ldap_server import SLAPD  # noqa: E402
-from processes import PROCESSES  # noqa: E402
-from site_of_company import Site  # noqa: E402
+from tests.harness.processes import PROCESSES
+from tests.system.logins.ldap_server import SLAPD
+from tests.system.logins.site_of_company import Site
 
 SKIPPED = 77
 

@@ -12,12 +12,14 @@ import threading
 import time
 import urllib.parse
 
-import console_test
-from certificates import Authority
-from permissions import check_permissions
-from processes import PORTS, PROCESSES, check, check_equal, eventually
-from provider import SECRET, Key, Provider, encoded, unsigned
-from site_of_company import PATIENCE_S, THIS_HOST, bearer, caller, refusal
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.ports import PORTS
+from tests.harness.processes import PROCESSES
+from tests.system.console import console_test
+from tests.system.logins.certificates import Authority
+from tests.system.logins.permissions import check_permissions
+from tests.system.logins.provider import SECRET, Key, Provider, encoded, unsigned
+from tests.system.logins.site_of_company import PATIENCE_S, THIS_HOST, bearer, caller, refusal
 
 CALLBACK = "/nacos/v1/auth/oidc/callback"
 

@@ -4,9 +4,9 @@ import asyncio
 import json
 import time
 
-import grpc_wire
-from processes import check, check_equal, eventually
-from site_of_company import PATIENCE_S, bearer, caller
+from tests.harness import grpc_wire
+from tests.harness.checks import check, check_equal, eventually
+from tests.system.logins.site_of_company import PATIENCE_S, bearer, caller
 
 SERVICES, CONFIGS = "public:DEFAULT_GROUP:naming/mine*", "public:DEFAULT_GROUP:config/mine*"
 INSTANCE, CONFIG = "/nacos/v1/ns/instance", "/nacos/v1/cs/configs"

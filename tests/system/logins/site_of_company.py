@@ -2,10 +2,10 @@
 
 import json
 
-import access
-import commands
-from certificates import Authority
-from processes import Node, check, check_equal, cluster, eventually
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import Node, cluster
+from tests.system.logins.certificates import Authority
+from tests.system.process import access, commands
 
 PATIENCE_S = 120
 ADMIN_PASSWORD = "password-of-the-local-administrator"

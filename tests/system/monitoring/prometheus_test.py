@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A real Prometheus scrapes three nodes with the files of deploy/, and raises the right alert within
 a minute for a full disk, a wrong cluster secret, a killed node and a missing leader. Also checks that
 the panels of the dashboard find data.
@@ -23,13 +22,14 @@ import urllib.parse
 import urllib.request
 from pathlib import Path
 
-sys.dont_write_bytecode = True
 SYSTEM_TESTS = Path(__file__).resolve().parent.parent
 DEPLOY = SYSTEM_TESTS.parent.parent / "deploy"
-sys.path += [str(SYSTEM_TESTS / "hostile"), str(SYSTEM_TESTS / "process")]
 
-from grpc_wire import connect_sdk, registration, subscription  # noqa: E402
-from processes import PORTS, PROCESSES, Failed, check, check_equal, cluster, eventually  # noqa: E402
+from tests.harness.checks import Failed, check, check_equal, eventually
+from tests.harness.grpc_wire import connect_sdk, registration, subscription
+from tests.harness.nodes import cluster
+from tests.harness.ports import PORTS
+from tests.harness.processes import PROCESSES
 
 SKIPPED = 77
 ALERT_WITHIN_S = 60

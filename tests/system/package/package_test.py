@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Installs the Debian package in a new Debian 12 system, then uses, upgrades, removes and purges it.
 
 usage: package_test.py --build FOLDER    the folder of a build that contains nacre
@@ -18,10 +17,9 @@ import tempfile
 import urllib.parse
 import urllib.request
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "process"))
-
-from processes import PORTS, PROCESSES, check, check_equal  # noqa: E402
+from tests.harness.checks import check, check_equal
+from tests.harness.ports import PORTS
+from tests.harness.processes import PROCESSES
 
 SKIPPED = 77
 PROGRAM_BYTES_MAX = 12_000_000

@@ -10,7 +10,8 @@ import stat
 import subprocess
 import termios
 
-from processes import PROCESSES, check, check_equal, eventually
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.processes import PROCESSES
 
 AUTH_ON = "nacos.core.auth.enabled=true"
 

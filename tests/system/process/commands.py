@@ -7,7 +7,9 @@ import re
 import stat
 import subprocess
 
-from processes import PROCESSES, check, check_equal, cluster, eventually
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import cluster
+from tests.harness.processes import PROCESSES
 
 AUTH_ON = "nacos.core.auth.enabled=true"
 

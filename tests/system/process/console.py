@@ -5,7 +5,7 @@ import http.client
 import re
 import urllib.parse
 
-from processes import check, check_equal
+from tests.harness.checks import check, check_equal
 
 
 def load(node, path, **headers):

@@ -7,7 +7,10 @@ import shlex
 import signal
 import subprocess
 
-from processes import PORTS, PROCESSES, Node, check, check_equal, eventually, is_free
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import Node
+from tests.harness.ports import PORTS, is_free
+from tests.harness.processes import PROCESSES
 
 SCRIPT = pathlib.Path(__file__).resolve().parents[3] / "scripts" / "cluster"
 

@@ -4,7 +4,7 @@ import pathlib
 import re
 import subprocess
 
-from processes import check
+from tests.harness.checks import check
 
 ROOT = next(x for x in pathlib.Path(__file__).resolve().parents if (x / "scripts").is_dir())
 

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A target whose packets get lost on the way to it. To be started in an empty network namespace.
 
 usage: dropped_packets.py NACRE FOLDER"""
@@ -7,10 +6,10 @@ import pathlib
 import subprocess
 import sys
 
-sys.dont_write_bytecode = True
-
-from health import Target, becomes, last_result, put
-from processes import PROCESSES, Node, check_equal
+from tests.harness.checks import check_equal
+from tests.harness.nodes import Node
+from tests.harness.processes import PROCESSES
+from tests.system.process.health import Target, becomes, last_result, put
 
 TARGET = "10.231.9.2"
 

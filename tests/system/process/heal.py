@@ -4,8 +4,9 @@ and heals within a second. Needs the test node, which has a hook that kills acto
 import threading
 import time
 
-from processes import check, check_equal, cluster, eventually
-from sdk_clients import SdkClients
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import cluster
+from tests.system.process.sdk_clients import SdkClients
 
 SERVICES = 40
 INSTANCES = 5

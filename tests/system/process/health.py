@@ -13,11 +13,12 @@ import sys
 import threading
 import time
 
-from processes import (
-    PORTS, PROCESSES, check, check_equal, cluster, eventually, is_sanitized, memory_kib
-)
-from sdk_clients import SdkClients
-from udp_push import ALL_BACK, Subscriber
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import cluster
+from tests.harness.ports import PORTS
+from tests.harness.processes import PROCESSES, is_sanitized, memory_kib
+from tests.system.process.sdk_clients import SdkClients
+from tests.system.process.udp_push import ALL_BACK, Subscriber
 
 INSTANCE = "/nacos/v1/ns/instance"
 CLUSTER = "/nacos/v1/ns/cluster"

@@ -5,7 +5,8 @@ import pathlib
 import pty
 import subprocess
 
-from processes import PROCESSES, check, check_equal
+from tests.harness.checks import check, check_equal
+from tests.harness.processes import PROCESSES
 
 PACKAGING = pathlib.Path(__file__).resolve().parents[3] / "packaging"
 PROPERTIES = "/etc/nacre/application.properties"

@@ -16,8 +16,9 @@ import threading
 import time
 import urllib.parse
 
-from processes import PROCESSES, check, check_equal, eventually, is_sanitized
-from sdk_clients import SdkClients
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.processes import PROCESSES, is_sanitized
+from tests.system.process.sdk_clients import SdkClients
 
 
 def test_ready_soon_after_start(node):

@@ -2,8 +2,8 @@
 
 import json
 
-from processes import check, check_equal, eventually
-from sdk_clients import SdkClients
+from tests.harness.checks import check, check_equal, eventually
+from tests.system.process.sdk_clients import SdkClients
 
 JSON = "nacre.log.format=json"
 

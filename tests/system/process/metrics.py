@@ -3,8 +3,8 @@
 import json
 import re
 
-from documentation import ROOT
-from processes import check_equal, eventually
+from tests.harness.checks import check_equal, eventually
+from tests.system.process.documentation import ROOT
 
 METRICS = "/nacos/actuator/prometheus"
 

@@ -5,7 +5,8 @@ import pathlib
 import shutil
 import time
 
-from processes import Node, check, cluster, eventually
+from tests.harness.checks import check, eventually
+from tests.harness.nodes import Node, cluster
 
 DATA = pathlib.Path(__file__).resolve().parents[2] / "data"
 

@@ -2,8 +2,9 @@
 
 import json
 
-from commands import register, run
-from processes import check, check_equal, cluster, eventually
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import cluster
+from tests.system.process.commands import register, run
 
 
 def consumers_get(node, service):

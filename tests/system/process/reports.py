@@ -9,8 +9,10 @@ import tempfile
 import time
 import urllib.parse
 
-from processes import PROCESSES, cluster, check, check_equal, eventually
-from sdk_clients import SdkClients
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import cluster
+from tests.harness.processes import PROCESSES
+from tests.system.process.sdk_clients import SdkClients
 
 NS = "/nacos/v1/ns"
 SWITCHES = f"{NS}/operator/switches"

@@ -1,15 +1,10 @@
 """gRPC clients of a node, each with one instance, that live until told to end."""
 
 import asyncio
-import pathlib
-import sys
 import threading
 
-from processes import check
-
-sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "hostile"))
-
-from grpc_wire import connect_sdk, registration, subscription  # noqa: E402
+from tests.harness.checks import check
+from tests.harness.grpc_wire import connect_sdk, registration, subscription
 
 HEALTH_CHECK_S = 5.0
 

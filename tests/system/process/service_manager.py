@@ -3,8 +3,7 @@
 import contextlib
 import socket
 
-from processes import check, check_equal
-
+from tests.harness.checks import check, check_equal
 
 MORE_TIME = b"EXTEND_TIMEOUT_USEC=600000000\nSTATUS="
 

@@ -11,8 +11,9 @@ import subprocess
 import threading
 import time
 
-from lifecycle import start_and_fail
-from processes import Node, check, check_equal, eventually
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import Node
+from tests.system.process.lifecycle import start_and_fail
 
 # How often the node is killed while clients write.
 KILLS = int(os.environ.get("KILLS", "15"))

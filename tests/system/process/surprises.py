@@ -4,8 +4,9 @@ import os
 import pty
 import subprocess
 
-from commands import AUTH_ON, register, run
-from processes import PROCESSES, check, check_equal, eventually
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.processes import PROCESSES
+from tests.system.process.commands import AUTH_ON, register, run
 
 
 def run_on_terminal(node, *words, answer):

@@ -6,7 +6,7 @@ import pathlib
 import socket
 import time
 
-from processes import check, check_equal
+from tests.harness.checks import check, check_equal
 
 VECTORS = pathlib.Path(__file__).resolve().parents[1] / "recorded" / "nacos-2.5.1" / "udp"
 AGENT = {"User-Agent": "Nacos-Java-Client:v1.4.2"}

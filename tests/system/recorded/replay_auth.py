@@ -18,7 +18,7 @@ import secrets
 import time
 import urllib.parse
 
-from replay import check
+from tests.system.recorded.replay import check
 
 TOKEN_KEY = b"only-for-the-recorded-scenarios-0"
 ADMIN_PASSWORD = "Vector-admin-1"

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Reviews of configurations on three real nodes with logins: the commands, a killed leader, restarts
 from snapshots, and a backup.
 
@@ -10,19 +9,16 @@ import os
 import pathlib
 import pty
 import re
-import sys
 import tempfile
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
 
-sys.dont_write_bytecode = True
-sys.path.append(str(pathlib.Path(__file__).resolve().parent.parent / "process"))
-
-import access  # noqa: E402
-import commands  # noqa: E402
-from processes import PROCESSES, Node, check, check_equal, cluster, eventually  # noqa: E402
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import Node, cluster
+from tests.harness.processes import PROCESSES
+from tests.system.process import access, commands
 
 PATIENCE_S = 120
 DELAY_S = 15

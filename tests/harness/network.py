@@ -4,7 +4,6 @@ pass packets from one host to another, in one direction, or lose some of them.""
 
 import asyncio
 import collections
-import ctypes
 import fcntl
 import os
 import signal
@@ -13,42 +12,23 @@ import struct
 import subprocess
 import time
 
-CLONE_NEWUSER, CLONE_NEWNET, CLONE_NEWUTS = 0x10000000, 0x40000000, 0x04000000
-PR_SET_PDEATHSIG = 1
+from tests.harness.checks import Unavailable
+from tests.harness.linux import (
+    CLONE_NEWNET,
+    CLONE_NEWUTS,
+    PR_SET_PDEATHSIG,
+    leave_the_machines_network,
+    system_call,
+    write_text,
+)
+
 TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x400454CA, 0x0001, 0x1000
 ROUTER = "10.231.0.254"
 LOSSY_TABLE = "77"
 
-libc = ctypes.CDLL(None, use_errno=True)
-
-
-class Unavailable(Exception):
-    """This machine can't do it."""
-
-
-def system_call(name, *arguments):
-    if getattr(libc, name)(*arguments) != 0:
-        number = ctypes.get_errno()
-        raise Unavailable(f"{name}: {os.strerror(number)}")
-
 
 def own_namespace():
     return os.open("/proc/thread-self/ns/net", os.O_RDONLY | os.O_CLOEXEC)
-
-
-def write_text(path, text):
-    with open(path, "w", encoding="ascii") as file:
-        file.write(text)
-
-
-def leave_the_machines_network():
-    """From now on this program is in a network of its own; without root it is root there only."""
-    uid, gid = os.geteuid(), os.getegid()
-    system_call("unshare", CLONE_NEWNET | (CLONE_NEWUSER if uid else 0))
-    if uid:
-        write_text("/proc/self/setgroups", "deny")
-        write_text("/proc/self/uid_map", f"0 {uid} 1")
-        write_text("/proc/self/gid_map", f"0 {gid} 1")
 
 
 class Host:
@@ -78,9 +58,8 @@ class Network:
 
     def __init__(self, count):
         try:
-            leave_the_machines_network()
+            leave_the_machines_network(as_root=True)
             self.router = own_namespace()
-            self.ip("link", "set", "lo", "up")
             self.ip("address", "add", f"{ROUTER}/32", "dev", "lo")
             write_text("/proc/sys/net/ipv4/ip_forward", "1")
             self.hosts = []

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs real SDKs of Nacos against nodes of nacre: see README.md.
 
 Ends with 0 if nothing failed, with 77 (what ctest takes for skipped) if nothing could be run."""
@@ -16,13 +15,9 @@ import threading
 import time
 import traceback
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "system" / "process"))
-
-import configurations
-import kits
-import scenarios
-from processes import PROCESSES, Failed
+from tests.clients.sdks import configurations, kits, scenarios
+from tests.harness.checks import Failed
+from tests.harness.processes import PROCESSES
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 SKIPPED = 77

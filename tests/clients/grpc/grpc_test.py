@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs clients of other gRPC stacks, and h2spec, against net/http2: see README.md.
 
 Ends with 0 if nothing failed, with 77 (what ctest takes for skipped) if nothing could be run."""
@@ -16,15 +15,13 @@ import sys
 import threading
 import time
 
-sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve().parent
-for folder in ("system/process", "clients/sdks"):
-    sys.path.insert(0, str(HERE.parents[1] / folder))
 
-import h2spec_cases
-import stacks
-from frame_relay import PING, FrameRelay
-from processes import PROCESSES, Failed, Node, check, check_equal
+from tests.clients.grpc import h2spec_cases, stacks
+from tests.clients.grpc.frame_relay import PING, FrameRelay
+from tests.harness.checks import Failed, check, check_equal
+from tests.harness.nodes import Node
+from tests.harness.processes import PROCESSES
 
 ROOT = HERE.parents[2]
 SKIPPED = 77

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs Spring Cloud and Dubbo applications against a node of nacre: see README.md.
 
 Ends with 0 if nothing failed, with 77 (what ctest takes for skipped) without java or mvn."""
@@ -13,12 +12,13 @@ import sys
 import time
 import traceback
 
-sys.dont_write_bytecode = True
 TESTS = pathlib.Path(__file__).resolve().parents[2]
-sys.path[1:1] = [str(TESTS / "system" / "process"), str(TESTS / "clients" / "sdks")]
 
-import stacks
-from processes import PORTS, PROCESSES, Failed, Node, check, check_equal, eventually
+from tests.clients.apps import stacks
+from tests.harness.checks import Failed, check, check_equal, eventually
+from tests.harness.nodes import Node
+from tests.harness.ports import PORTS
+from tests.harness.processes import PROCESSES
 
 ROOT = TESTS.parent
 SKIPPED = 77

@@ -1,131 +1,17 @@
-"""Real processes for tests, nodes first of all. All are ended by their ids."""
+"""Real nacre nodes, alone or as a cluster."""
 
 import http.client
 import json
-import mmap
 import os
 import pathlib
-import random
-import re
 import secrets
 import signal
-import socket
 import subprocess
-import threading
-import time
 import urllib.parse
 
-
-class Failed(Exception):
-    """A test found something else than it has to find."""
-
-
-def check(condition, message):
-    if not condition:
-        raise Failed(message)
-
-
-def check_equal(seen, wanted, what):
-    check(seen == wanted, f"{what}:\n  seen   {seen}\n  wanted {wanted}")
-
-
-def eventually(probe, within_s, what):
-    """The first truth `probe` returns. It may raise ConnectionError while a node is away."""
-    deadline = time.monotonic() + within_s
-    while True:
-        try:
-            result = probe()
-        except ConnectionError:
-            result = None
-        if result:
-            return result
-        check(time.monotonic() < deadline, f"not within {within_s} s: {what}")
-        time.sleep(0.02)
-
-
-def is_sanitized(program):
-    """Whether the program at this path is built with AddressSanitizer."""
-    with open(program, "rb") as file:
-        with mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as image:
-            return image.find(b"__asan_init") >= 0
-
-
-def memory_kib(pid, name="VmRSS"):
-    """A figure of the process as its kernel keeps it."""
-    text = pathlib.Path("/proc", str(pid), "status").read_text()
-    return int(re.search(name + r":\s*(\d+)", text)[1])
-
-
-class Processes:
-    """All that run, so that none outlives this program."""
-
-    def __init__(self):
-        self.lock = threading.Lock()
-        self.running = set()
-
-    def start(self, command, **options):
-        with self.lock:
-            process = subprocess.Popen(command, **options)
-            self.running.add(process)
-            return process
-
-    def end(self, process, number=signal.SIGKILL, within_s=10):
-        """Sends the signal and waits. @returns the exit status"""
-        process.send_signal(number)
-        return self.wait(process, within_s)
-
-    def wait(self, process, within_s):
-        try:
-            status = process.wait(within_s)
-        except subprocess.TimeoutExpired:
-            process.kill()
-            process.wait()
-            raise Failed(f"process {process.args[0]} did not end within {within_s} s") from None
-        finally:
-            with self.lock:
-                self.running.discard(process)
-        return status
-
-    def kill_all(self):
-        with self.lock:
-            for process in self.running:
-                process.kill()
-                process.wait()
-            self.running.clear()
-
-
-PROCESSES = Processes()
-
-
-class Ports:
-    """Main ports below those the system gives to outgoing connections, so that a node that was
-    killed finds its port free again."""
-
-    def __init__(self):
-        self.lock = threading.Lock()
-        self.given = set()
-
-    def take(self):
-        with self.lock:
-            while True:
-                port = random.randrange(20_000, 31_000)
-                # A node also owns port + 1000 and port + 1001.
-                if port not in self.given and all(map(is_free, (port, port + 1000, port + 1001))):
-                    self.given.update((port - 1001, port - 1000, port - 1))
-                    self.given.update((port, port + 1, port + 1000, port + 1001))
-                    return port
-
-
-def is_free(port):
-    with socket.socket() as probe:
-        try:
-            probe.bind(("0.0.0.0", port))
-        except OSError:
-            return False
-        return True
-
-
-PORTS = Ports()
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.ports import PORTS
+from tests.harness.processes import PROCESSES
 
 
 class Node:

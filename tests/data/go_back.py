@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Does an older version still open the data that this version wrote, if no new feature was used?
 
 usage: go_back --nacre PATH --old PATH [ARCHIVE...]    for example store-1-lone; by default all
@@ -11,11 +10,10 @@ import pathlib
 import sys
 import tempfile
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "system" / "process"))
-
-from old_data import DATA, contains, start_together, stored_folders, unpack
-from processes import PROCESSES, Failed, Node, check, cluster, eventually
+from tests.harness.checks import Failed, check, eventually
+from tests.harness.nodes import Node, cluster
+from tests.harness.processes import PROCESSES
+from tests.system.process.old_data import DATA, contains, start_together, stored_folders, unpack
 
 INSTANCE = "/nacos/v1/ns/instance"
 V3 = "/nacos/v3/admin/ns/instance"

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Plays recorded scenarios against nodes of its own, which have default settings.
 
 usage: play [--config] [--restarts stop|kill | --nodes N | --auth] NACRE FILE_OR_FOLDER...
@@ -24,13 +23,11 @@ import tempfile
 import time
 
 HERE = pathlib.Path(__file__).resolve().parent
-sys.dont_write_bytecode = True
-sys.path[:0] = [str(HERE), str(HERE.parent / "process")]
 
-import replay
-import replay_auth
-import replay_config
-from processes import PROCESSES, Node, cluster, eventually
+from tests.harness.checks import eventually
+from tests.harness.nodes import Node, cluster
+from tests.harness.processes import PROCESSES
+from tests.system.recorded import replay, replay_auth, replay_config
 
 READ_PATIENCE_S = 1.0
 WRITE_PAUSE_S = 0.5

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Tests of the real process: start and stop, recorded UDP pushes, what must be kept, healing of killed actors.
 
 usage: run --nacre PATH [--test-node PATH] [NAME...]    all tests if no name is given
@@ -12,27 +11,28 @@ import sys
 import tempfile
 import traceback
 
-sys.dont_write_bytecode = True
-
-import access
-import commands
-import console
-import demo_cluster
-import documentation
-import heal
-import health
-import installed
-import lifecycle
-import logs
-import metrics
-import old_data
-import operators
-import reports
-import service_manager
-import store
-import surprises
-import udp_push
-from processes import PROCESSES, Node
+from tests.harness.nodes import Node
+from tests.harness.processes import PROCESSES
+from tests.system.process import (
+    access,
+    commands,
+    console,
+    demo_cluster,
+    documentation,
+    heal,
+    health,
+    installed,
+    lifecycle,
+    logs,
+    metrics,
+    old_data,
+    operators,
+    reports,
+    service_manager,
+    store,
+    surprises,
+    udp_push,
+)
 
 TESTS = {
     test.__name__: test

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Compares the C++ client with Nacos' Go SDK: see README.md."""
 
 import argparse
@@ -15,12 +14,13 @@ from contextlib import ExitStack, contextmanager
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-sys.path.insert(0, str(ROOT / "bench"))
 
-from grpc_load import Client, load, registration, registrations  # noqa: E402
-from http_load import Fleet  # noqa: E402
-from server import SETTINGS, running, stop_on_signals  # noqa: E402
-from processes import PROCESSES, Failed, Node, cluster, eventually, memory_kib  # noqa: E402
+from bench.grpc_load import Client, load, registration, registrations
+from bench.http_load import Fleet
+from bench.server import SETTINGS, running, stop_on_signals
+from tests.harness.checks import Failed, eventually
+from tests.harness.nodes import Node, cluster
+from tests.harness.processes import PROCESSES, memory_kib
 
 FLEET = Fleet(1_000, 10_000)
 PUBLISHERS = 10  # each registers one instance of every service

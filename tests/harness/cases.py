@@ -1,0 +1,44 @@
+"""Programs with many tests: functions whose names start with `test_`."""
+
+import concurrent.futures
+import traceback
+
+from tests.harness.checks import Unavailable, check
+
+
+def add_names(parser):
+    parser.add_argument("names", nargs="*", metavar="NAME", help="only the tests whose names contain this")
+
+
+def cases_of(*modules, names=()):
+    """The tests that these modules define, in their order."""
+    return [
+        case
+        for module in modules
+        for name, case in vars(module).items()
+        if name.startswith("test_") and getattr(case, "__module__", "") == module.__name__
+        and (not names or any(x in name for x in names))
+    ]
+
+
+def run_cases(cases, play, at_a_time=1):
+    """Calls `play(case)` for each, also after a failure. Raises `Failed` at the end if any has failed."""
+
+    def outcome(case):
+        try:
+            play(case)
+        except Unavailable as reason:
+            return "skipped", f": {reason}"
+        except Exception:
+            return "failed", "\n" + traceback.format_exc()
+        return "passed", ""
+
+    check(cases, "no test has such a name")
+    verdicts = []
+    with concurrent.futures.ThreadPoolExecutor(at_a_time) as pool:
+        for case, (verdict, details) in zip(cases, pool.map(outcome, cases)):
+            print(f"{verdict} {case.__name__}{details}")
+            verdicts.append(verdict)
+    check("failed" not in verdicts, f"{verdicts.count('failed')} of {len(cases)} tests")
+    if "passed" not in verdicts:
+        raise Unavailable("all tests were skipped")

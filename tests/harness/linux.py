@@ -1,0 +1,39 @@
+"""System calls that Python doesn't offer."""
+
+import ctypes
+import fcntl
+import os
+import socket
+import struct
+
+from tests.harness.checks import Unavailable
+
+CLONE_NEWUSER, CLONE_NEWNET, CLONE_NEWUTS = 0x10000000, 0x40000000, 0x04000000
+PR_SET_PDEATHSIG, PR_SET_CHILD_SUBREAPER = 1, 36
+SIOCSIFFLAGS, IFF_UP = 0x8914, 0x1
+
+libc = ctypes.CDLL(None, use_errno=True)
+
+
+def system_call(name, *arguments):
+    if getattr(libc, name)(*arguments) != 0:
+        number = ctypes.get_errno()
+        raise Unavailable(f"{name}: {os.strerror(number)}")
+
+
+def write_text(path, text):
+    with open(path, "w", encoding="ascii") as file:
+        file.write(text)
+
+
+def leave_the_machines_network(as_root=False):
+    """Moves this program, which must have only one thread, to a new network that has only loopback.
+    With `as_root`, an ordinary user becomes root there, so that commands can change the network."""
+    uid, gid = os.geteuid(), os.getegid()
+    system_call("unshare", CLONE_NEWNET | (CLONE_NEWUSER if uid else 0))
+    if uid:
+        write_text("/proc/self/setgroups", "deny")
+        write_text("/proc/self/uid_map", f"{0 if as_root else uid} {uid} 1")
+        write_text("/proc/self/gid_map", f"{0 if as_root else gid} {gid} 1")
+    with socket.socket() as handle:
+        fcntl.ioctl(handle, SIOCSIFFLAGS, struct.pack("16sH22x", b"lo", IFF_UP))
