@@ -28,6 +28,8 @@ class Node:
         self.address = f"127.0.0.1:{self.port}"
         self.starts = 0
         self.process = None
+        # A command that runs the program, such as a profiler.
+        self.runner = []
         # What makes it a member of a cluster.
         self.options = []
         # Addresses in most tests are made up: whether anybody listens there is no matter of theirs.
@@ -45,7 +47,7 @@ class Node:
     def launch(self, same_data=False, settings=(), **process):
         self.starts += not same_data
         data = self.folder / f"node-data-{self.starts}"
-        command = [self.binary, "--port", str(self.port), "--data-dir", str(data), *self.options]
+        command = [*self.runner, self.binary, "--port", str(self.port), "--data-dir", str(data), *self.options]
         command += ["--set", f"nacre.health.denied-networks={self.unprobed}"]
         for setting in settings:
             command += ["--set", setting]
