@@ -13,6 +13,7 @@ PR_SET_PDEATHSIG, PR_SET_CHILD_SUBREAPER = 1, 36
 SIOCSIFFLAGS, IFF_UP = 0x8914, 0x1
 
 libc = ctypes.CDLL(None, use_errno=True)
+MACHINES_NETWORK = os.readlink("/proc/self/ns/net")
 
 
 def system_call(name, *arguments):
@@ -37,3 +38,7 @@ def leave_the_machines_network(as_root=False):
         write_text("/proc/self/gid_map", f"{0 if as_root else gid} {gid} 1")
     with socket.socket() as handle:
         fcntl.ioctl(handle, SIOCSIFFLAGS, struct.pack("16sH22x", b"lo", IFF_UP))
+
+
+def has_own_network():
+    return os.readlink("/proc/self/ns/net") != MACHINES_NETWORK
