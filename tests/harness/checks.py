@@ -2,6 +2,9 @@
 
 import time
 
+# For events whose time is not the subject of a test. It only ends a test that would hang.
+TIMEOUT_S = 60
+
 
 class Failed(Exception):
     """A test found something else than it has to find."""
@@ -32,3 +35,8 @@ def eventually(probe, within_s, what):
             return result
         check(time.monotonic() < deadline, f"not within {within_s} s: {what}")
         time.sleep(0.02)
+
+
+def wait_for(probe, what):
+    """`eventually`, for events whose time is not the subject of the test."""
+    return eventually(probe, TIMEOUT_S, what)

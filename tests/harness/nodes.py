@@ -9,7 +9,7 @@ import signal
 import subprocess
 import urllib.parse
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 
@@ -17,8 +17,8 @@ from tests.harness.processes import PROCESSES
 class Node:
     """A nacre on a free port."""
 
-    # For its start, and for each request.
-    patience_s = 10
+    # For its start, its stop, and each request.
+    patience_s = TIMEOUT_S
 
     def __init__(self, binary, folder, log):
         self.binary = binary
@@ -72,7 +72,7 @@ class Node:
         PROCESSES.end(self.process, signal.SIGKILL)
 
     def stop(self):
-        check_equal(PROCESSES.end(self.process, signal.SIGTERM), 0, "exit status of the node")
+        check_equal(PROCESSES.end(self.process, signal.SIGTERM, self.patience_s), 0, "exit status of the node")
 
     def request(self, method, path, headers=None, **parameters):
         """@returns status and text"""

@@ -38,6 +38,8 @@ class Ports:
 
 def is_free(port):
     with socket.socket() as probe:
+        # A child that another thread forks keeps this socket for a moment. That must not block the port.
+        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
             probe.bind(("0.0.0.0", port))
         except OSError:

@@ -9,7 +9,7 @@ import signal
 import subprocess
 import threading
 
-from tests.harness.checks import Failed
+from tests.harness.checks import TIMEOUT_S, Failed
 from tests.harness.linux import PR_SET_CHILD_SUBREAPER, system_call
 
 
@@ -39,7 +39,7 @@ class Processes:
             self.running.add(process)
             return process
 
-    def end(self, process, number=signal.SIGKILL, within_s=10):
+    def end(self, process, number=signal.SIGKILL, within_s=TIMEOUT_S):
         """Sends the signal and waits. @returns the exit status"""
         process.send_signal(number)
         return self.wait(process, within_s)
