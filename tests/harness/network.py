@@ -6,6 +6,7 @@ import asyncio
 import collections
 import fcntl
 import os
+import shutil
 import signal
 import socket
 import struct
@@ -31,6 +32,27 @@ def own_namespace():
     return os.open("/proc/thread-self/ns/net", os.O_RDONLY | os.O_CLOEXEC)
 
 
+def become_a_host():
+    """Moves this program to a network without other hosts, in which it has an address and a default route.
+    SDKs look for the address of their machine, and some fail if it has only loopback."""
+    if not shutil.which("ip"):
+        raise Unavailable("not installed: ip")
+    try:
+        leave_the_machines_network(as_root=True)
+    except Unavailable as reason:
+        print(f"the test shares the machine's network: {reason}")
+        return
+    # The machine's name may lead to an address that doesn't exist here.
+    system_call("unshare", CLONE_NEWUTS)
+    socket.sethostname("localhost")
+    Network.ip("link", "add", "eth0", "type", "veth", "peer", "name", "unused")
+    Network.ip("address", "add", f"{ROUTER}/32", "dev", "eth0")
+    for device in ("eth0", "unused"):
+        Network.ip("link", "set", device, "up")
+    # Requests to other addresses fail immediately, instead of waiting for a neighbour.
+    Network.ip("route", "add", "default", "dev", "lo", "src", ROUTER)
+
+
 class Host:
     """`number` counts from 1."""
 
@@ -54,7 +76,8 @@ class Host:
 
 
 class Network:
-    """Hosts are known by their index. Must be made before this program has any other thread."""
+    """Hosts are known by their index. Must be made before this program has any other thread.
+    It leaves the machine's network itself, so `main` needs `own_network=False`."""
 
     def __init__(self, count):
         try:
@@ -65,7 +88,7 @@ class Network:
             self.hosts = []
             for _ in range(count):
                 self.add_host()
-        except (Unavailable, OSError, subprocess.CalledProcessError) as error:
+        except (Unavailable, OSError) as error:
             raise Unavailable(f"no network of its own: {error}") from error
         # (from, to) -> [begin, end]s; `None` is this program.
         self.cuts = collections.defaultdict(list)

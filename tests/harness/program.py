@@ -47,8 +47,14 @@ class Run:
         logs = [self.log(f"{name}-{number + 1}") for number in range(count)]
         return nodes.cluster(self.nacre, self.new_folder(name), logs)
 
+    @staticmethod
+    def close_logs(logs):
+        """For a part of the test that has passed: closed logs aren't printed."""
+        for log in logs:
+            log.close()
+
     def show_logs(self):
-        for log in self.logs:
+        for log in (x for x in self.logs if not x.closed):
             log.flush()
             path = pathlib.Path(log.name)
             if end := path.read_bytes()[-SHOWN_LOG_BYTES:]:
