@@ -80,6 +80,7 @@ def main(test, description, add_options=None, install=None, own_network=True):
     machine's network can still be reached. `own_network` may be a function of the options."""
     sys.stdout.reconfigure(line_buffering=True)
     options = parse_options(description, add_options)
+    hide_variables_of_tests()
     raise_file_limit()
     adopt_orphans()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
@@ -121,6 +122,12 @@ def parse_options(description, add_options):
     if add_options:
         add_options(parser)
     return parser.parse_args()
+
+
+def hide_variables_of_tests():
+    """A node warns of each unknown variable that starts with its name."""
+    for name in [x for x in os.environ if x.startswith("NACRE_TEST_NACOS")]:
+        del os.environ[name]
 
 
 def raise_file_limit():
