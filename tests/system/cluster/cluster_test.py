@@ -1,40 +1,31 @@
 """A cluster of three real processes, each on a host of its own, while nodes are killed, frozen and
 restarted and the network between them is cut or loses packets. Clients of both kinds live on all
 nodes, as SDKs do; all lists are read from all nodes all the time. Whoever lives is in every list,
-whoever is dead goes, and all nodes agree soon after a fault.
+whoever is dead goes, and all nodes agree soon after a fault."""
 
-usage: cluster_test.py --nacre PATH [--full] [--seed N] [--faults NAME,...] [--siege MINUTES]
-
-`--siege` attacks all nodes for that long instead, with all of `hostile/bounds_attacks.py` at once.
-
-Ends with exit status 1 if anything was seen wrong, 77 if this machine gives it no network."""
-
-import argparse
 import asyncio
 import json
-import os
 import signal
 import subprocess
 import sys
 import time
-from pathlib import Path
 
-SYSTEM_TESTS = Path(__file__).resolve().parent.parent
-
-from tests.harness.checks import Unavailable
+from tests.harness.checks import TIMEOUT_S, Unavailable
 from tests.harness.grpc_wire import connect_sdk, registration
 from tests.harness.network import Network
+from tests.harness.program import ROOT, main
 from tests.system.cluster.clients import Beating, Connected
+from tests.system.cluster.fair_clock import FairClock
 from tests.system.cluster.member import PORT, Member
-from tests.system.cluster.scene import Interrupted, Scene, show_logs
+from tests.system.cluster.scene import Scene, add_seed, conclude, play_to_end, some_of
 from tests.system.cluster.watch import BEATS_GONE_S, DEAD_NODE_GONE_S, Watch
 
-SKIPPED = 77
 NODES = 3
 READY_S = 20.0
 UP_S = 10.0
 CALM_S = 6.0
-LATE_S = 0.5
+# Nodes collect the changes of a client for less than this before they send them.
+SENT_S = 2.0
 LOSS = 0.2
 FIGURES = 20
 FOUND_MAX_S = 0.5  # the median, on a busy machine; the figures are printed
@@ -47,15 +38,15 @@ CHURN = {Beating: 4, Connected: 2}
 class World(Scene):
     """All nodes and all clients."""
 
-    def __init__(self, network, options):
-        super().__init__(options.seed)
-        self.network, self.options = network, options
-        self.nodes = [Member(options.nacre, network.hosts, i) for i in range(NODES)]
+    def __init__(self, run, network):
+        super().__init__(run.options.seed)
+        self.network, self.options = network, run.options
+        self.nodes = [Member(run, network.hosts, i) for i in range(NODES)]
+        self.clock = FairClock(lambda: self.nodes)
         self.watch = Watch(self)
         self.fault = "start"
         self.calm_since = None
         self.unknown_before = 0
-        self.latest_s = 0.0
         self.sums = []
 
     def fail(self, what, text):
@@ -87,8 +78,7 @@ class World(Scene):
         """Seconds it took; complains once if it is late."""
         began = time.monotonic()
         while not await probe():
-            self.go_on_only_if_wanted()
-            if time.monotonic() - began > within_s:
+            if self.clock.since(began) > within_s:
                 self.fail("late", f"{what}: not within {within_s} s")
                 return within_s
             await asyncio.sleep(0.02)
@@ -105,6 +95,16 @@ class World(Scene):
 
     async def all_up(self):
         return all(await asyncio.gather(*(x.sees_all_up(NODES) for x in self.nodes)))
+
+    async def all_born(self):
+        return all(x.born for x in self.clients)
+
+    async def until_listed(self, service, wanted):
+        async def probe():
+            seen = [await self.watch.read(x, service, TIMEOUT_S) for x in self.nodes]
+            return all(x is not None and x.keys() == wanted for x in seen)
+
+        await self.until(TIMEOUT_S, f"all nodes list {sorted(wanted)} for {service}", probe)
 
     async def heal(self, what):
         """Nothing is broken any more, and clients notice nothing; a calm time follows."""
@@ -123,16 +123,6 @@ class World(Scene):
         self.calm_since, self.fault = None, text
         self.unknown_before = self.count["beats of unknown instances"]
         self.say(f"fault: {text}")
-
-    async def feel_own_pulse(self):
-        """How late this program itself is: it shares the machine with the nodes."""
-        while not self.stopping:
-            began = time.monotonic()
-            await asyncio.sleep(0.05)
-            late_s = time.monotonic() - began - 0.05
-            self.latest_s = max(self.latest_s, late_s)
-            if late_s > LATE_S:
-                self.say(f"this program was {late_s:.1f} s late: the machine is busy with others")
 
 
 # --- faults: each begins and ends itself ---
@@ -249,12 +239,11 @@ async def siege(world):
     """Attackers on every node's host; its clients notice nothing, and it keeps to its memory."""
     seconds = int(world.options.siege * 60)
     world.begin_fault(f"siege of all nodes for {seconds} s")
-    program = SYSTEM_TESTS / "hostile" / "siege.py"
     attackers = [
         await asyncio.create_subprocess_exec(
-            sys.executable, program, "--port", str(PORT), "--pid", str(node.process.pid),
+            sys.executable, "-m", "tests.system.hostile.siege", "--port", str(PORT), "--pid", str(node.process.pid),
             "--seconds", str(seconds), "--seed", str(world.rng.randrange(1 << 30)),
-            stdout=subprocess.PIPE, stderr=subprocess.PIPE, preexec_fn=node.host.enter,
+            cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.PIPE, preexec_fn=node.host.enter,
         )
         for node in world.nodes
     ]
@@ -273,8 +262,8 @@ async def siege(world):
     await world.heal("siege")
 
 
-SHORT = (kill, isolate, restart)
-FULL = (kill, freeze, link, one_way, isolate, cut_off, loss, restart)
+FAULTS = {x.__name__: x for x in (kill, freeze, link, one_way, isolate, cut_off, loss, restart)}
+SHORT = ("kill", "isolate", "restart")
 
 
 # --- figures of a calm cluster ---
@@ -285,19 +274,19 @@ async def found_after(world, number):
     node, service = world.rng.choice(world.nodes), f"found-{number}"
     began = time.monotonic()
     query = f"serviceName={service}&ip=13.0.0.{number}&port=80"
-    await node.http.ask("POST", "/nacos/v1/ns/instance?" + query)
+    await node.http.ask("POST", "/nacos/v1/ns/instance?" + query, TIMEOUT_S)
     missing = list(world.nodes)
     while missing and time.monotonic() - began < 10:
         missing = [x for x in missing if not await world.watch.read(x, service)]
-    took = time.monotonic() - began
-    await node.http.ask("DELETE", "/nacos/v1/ns/instance?" + query)
+    took = world.clock.since(began)
+    await node.http.ask("DELETE", "/nacos/v1/ns/instance?" + query, TIMEOUT_S)
     return took
 
 
 async def records_sent(world):
     total = 0
     for node in world.nodes:
-        members = json.loads(await node.get("/nacre/admin/cluster"))["members"]
+        members = json.loads(await node.get("/nacre/admin/cluster", TIMEOUT_S))["members"]
         total += sum(x["peer"]["recordsSent"] for x in members if "peer" in x)
     return total
 
@@ -309,25 +298,28 @@ async def sent_for_the_same(world):
 
     async def register():
         for node in world.nodes:
-            await node.http.ask("POST", query)
+            await node.http.ask("POST", query, TIMEOUT_S)
         await x.call("InstanceRequest", registration("same", "14.0.0.2"))
 
     before = await records_sent(world)
     await register()
-    await asyncio.sleep(2)
+    await world.until_listed("same", {"14.0.0.1", "14.0.0.2"})
+    await world.clock.sleep(SENT_S)
     first = await records_sent(world)
     for _ in range(FIGURES):
         await register()
-    await asyncio.sleep(2)
+    await world.clock.sleep(SENT_S)
     again = await records_sent(world)
     x.close()
-    await world.nodes[0].http.ask("DELETE", query)
+    await world.nodes[0].http.ask("DELETE", query, TIMEOUT_S)
     return first - before, again - first
 
 
 async def figures(world):
     found = sorted([await found_after(world, i) for i in range(FIGURES)])
-    await asyncio.sleep(2)  # till the ends of those are told
+    for i in range(FIGURES):
+        await world.until_listed(f"found-{i}", set())
+    await world.clock.sleep(SENT_S)
     text = f"an instance was found on all nodes after {found[FIGURES // 2] * 1000:.1f} ms in the"
     world.sums.append(f"{text} median of {FIGURES}, {found[-1] * 1000:.1f} ms at most")
     world.say(world.sums[-1])
@@ -348,16 +340,16 @@ async def figures(world):
 
 async def play(world, faults):
     settings = [f"nacre.limits.memory-bytes={SIEGE_MEMORY}"] if world.options.siege else []
+    clock = asyncio.create_task(world.clock.run(lambda: world.stopping))
     for node in world.nodes:
         node.start(settings)
     for node in world.nodes:
         await world.until(READY_S, f"{node.name} is ready", node.ready)
     await world.until(UP_S, "all members are up", world.all_up)
-    pulse = asyncio.create_task(world.feel_own_pulse())
     await figures(world)
     for kind, count in ((Beating, 300), (Connected, 100)):
         world.add(kind, count if world.options.full else count // 3)
-    await asyncio.sleep(world.spread_s + 1)
+    await world.until(TIMEOUT_S, "all clients have registered", world.all_born)
     watchers = [asyncio.create_task(world.watch.watch(x)) for x in world.nodes]
     await world.heal("start")
     world.say(f"{len(world.living(Beating))} instances beat, {len(world.living(Connected))} are"
@@ -367,14 +359,15 @@ async def play(world, faults):
     world.say("waits until all who died have to be gone")
     left = max(x.ended or 0 for x in world.clients) + BEATS_GONE_S
     left = max(left, world.calm_since + BEATS_GONE_S) - time.monotonic()
-    await asyncio.sleep(max(left, 0) + 2)
+    await world.clock.sleep(max(left, 0) + 2)
     await judge_end(world)
     await asyncio.gather(*world.watch.questions)
     world.stop()
-    tasks = pulse, *watchers, *world.tasks
+    tasks = clock, *watchers, *world.tasks
     for outcome in await asyncio.gather(*tasks, return_exceptions=True):
         if isinstance(outcome, BaseException):
             world.fail("the test itself", repr(outcome))
+    await end_nodes(world)
 
 
 async def judge_end(world):
@@ -383,7 +376,7 @@ async def judge_end(world):
     for service, clients in world.by_service.items():
         wanted = sorted(ip for ip, x in clients.items() if x.lives())
         for node in world.nodes:
-            seen = await world.watch.read(node, service)
+            seen = await world.watch.read(node, service, TIMEOUT_S)
             if seen is None or sorted(seen) != wanted:
                 seen = sorted(seen or [])
                 world.fail("end", f"{service} at {node.name}: {seen} instead of {wanted}")
@@ -399,12 +392,6 @@ async def end_nodes(world):
             world.fail("log", f"{node.name} has {len(bad)} bad lines, such as {bad[:3]}")
 
 
-async def run(world, faults):
-    world.end_on_signals()
-    await play(world, faults)
-    await end_nodes(world)
-
-
 def show_sums(world):
     watch = world.watch
     for text in world.sums:
@@ -414,45 +401,31 @@ def show_sums(world):
     print(", ".join(f"{n} {x}" for x, n in world.count.items()))
     print(
         f"{watch.reads} lists with {watch.instances_read} instances were read, the slowest in"
-        f" {watch.slowest_s:.2f} s; this program was late by at most {world.latest_s:.2f} s"
+        f" {watch.slowest_s:.2f} s; processes waited {world.clock.lost_s:.1f} s for a processor"
     )
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--nacre", required=True, help="the node's program")
-    parser.add_argument("--full", action="store_true")
-    parser.add_argument("--seed", type=int, default=int.from_bytes(os.urandom(4), "big"))
-    parser.add_argument("--siege", type=float, default=0, metavar="MINUTES")
-    names = {x.__name__: x for x in FULL}
-    parser.add_argument("--faults", help=f"some of {','.join(names)}")
-    options = parser.parse_args()
-    print(f"seed {options.seed}", flush=True)
-    faults = FULL if options.full else SHORT
-    if options.siege:
-        faults = (siege,)
-    if options.faults:
-        faults = [names[x] for x in options.faults.split(",")]
-    try:
-        network = Network(NODES)
-    except Unavailable as error:
-        print(f"skipped: {error}")
-        return SKIPPED
-    world = World(network, options)
-    try:
-        asyncio.run(run(world, faults))
-        if world.watch.complaints:
-            show_logs(world.nodes)
-    except (asyncio.CancelledError, Interrupted):
-        world.fail("the test itself", "it was interrupted")
-    finally:
-        for node in world.nodes:
-            node.kill()
-            node.remove()
+def add_options(parser):
+    parser.add_argument("--full", action="store_true", help="all faults, and more clients")
+    parser.add_argument("--faults", type=some_of(FAULTS), metavar="NAME,...", help=f"some of {','.join(FAULTS)}")
+    parser.add_argument("--siege", type=float, default=0, metavar="MINUTES",
+                        help="instead of faults, all attacks of hostile/bounds_attacks.py on all nodes")
+    add_seed(parser)
+
+
+def chosen_faults(options):
+    if options.siege and not options.faults:
+        return [siege]
+    return [FAULTS[x] for x in options.faults or (FAULTS if options.full else SHORT)]
+
+
+def test(run):
+    print(f"seed {run.options.seed}")
+    world = World(run, Network(NODES))
+    play_to_end(play(world, chosen_faults(run.options)))
     show_sums(world)
-    print(f"seed {options.seed}, {world.watch.complaints} complaints")
-    return 1 if world.watch.complaints else 0
+    conclude(run, world.watch.complaints)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main(test, __doc__, add_options, own_network=False)

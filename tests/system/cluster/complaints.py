@@ -5,6 +5,8 @@ import dataclasses
 import time
 
 SHOWN_MAX = 4  # of each kind during each step
+# A busy machine explains none of these.
+NEVER_EXCUSED = frozenset({"the test itself", "bad log", "bad end", "ended by itself", "never ready", "never back"})
 
 
 @dataclasses.dataclass
@@ -29,7 +31,7 @@ class Complaints:
         key = what, who, place
         if key in self.running:
             return False
-        if what in self.tolerated or self.clock.is_busy():
+        if what in self.tolerated or (what not in NEVER_EXCUSED and self.clock.is_busy()):
             self.not_judged[what] += 1
             return False
         self.count += 1

@@ -94,7 +94,6 @@ class Continuity:
         """Waits until all nodes show all clients, which register again by themselves."""
         began = time.monotonic()
         while absent := await self.absent():
-            self.scene.go_on_only_if_wanted()
             if self.scene.clock.between(began, time.monotonic()) > within_s:
                 self.scene.complaints.add("never back", text=f"{len(absent)}, as {absent[:5]}")
                 return

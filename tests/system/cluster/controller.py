@@ -79,7 +79,6 @@ class Controller:
             return
         began = time.monotonic()
         while not pod.is_up():
-            self.scene.go_on_only_if_wanted()
             await asyncio.sleep(0.02)
             waited = self.scene.clock.between(began, time.monotonic())
             if patience_s and waited > patience_s:

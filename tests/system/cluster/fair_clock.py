@@ -38,18 +38,19 @@ def longest(before, after):
 
 
 class FairClock:
-    def __init__(self, pids):
-        """`pids` returns the processes that count."""
-        self.pids = pids
+    def __init__(self, nodes):
+        """`nodes` returns the nodes that count."""
+        self.nodes = nodes
         self.lost = collections.deque()  # (when, seconds)
         self.lost_s = 0.0
 
     async def run(self, ended):
-        before, last = {}, time.monotonic()
+        before, last = waits(os.getpid()), time.monotonic()
         while not ended():
             await asyncio.sleep(TICK_S)
             now = time.monotonic()
-            after = {k: v for pid in (*self.pids(), os.getpid()) for k, v in waits(pid).items()}
+            pids = [x.process.pid for x in self.nodes() if x.runs()]
+            after = {k: v for pid in (*pids, os.getpid()) for k, v in waits(pid).items()}
             self.note(now, min(max(longest(before, after), now - last - 2 * TICK_S), now - last))
             before, last = after, now
 
@@ -62,7 +63,19 @@ class FairClock:
 
     def between(self, begin, end):
         """Seconds that all could use."""
-        return end - begin - sum(x for at, x in self.lost if begin < at <= end + TICK_S)
+        return end - begin - self.lost_between(begin, end)
+
+    def lost_between(self, begin, end):
+        return sum(x for at, x in self.lost if begin < at <= end + TICK_S)
+
+    def since(self, begin):
+        return self.between(begin, time.monotonic())
+
+    async def sleep(self, seconds):
+        """Returns when all could use so many seconds."""
+        began = time.monotonic()
+        while self.since(began) < seconds:
+            await asyncio.sleep(TICK_S)
 
     def is_busy(self):
         """Whether the machine has too much else to do for any verdict."""

@@ -1,30 +1,21 @@
 """Nodes find each other in Kubernetes, through the names that a headless service gives them or
-through the file that Nacos' peer-finder writes. No restart costs a node its vote or any data.
+through the file that Nacos' peer-finder writes. No restart costs a node its vote or any data."""
 
-usage: kubernetes_test.py --nacre PATH [--scenarios NAME,...]
-
-Ends with exit status 1 if anything was wrong, 77 if this machine gives it no network."""
-
-import argparse
 import asyncio
 import json
 import shutil
 import signal
-import sys
-import tempfile
 import time
-from pathlib import Path
 
-SYSTEM_TESTS = Path(__file__).resolve().parent.parent
-
-from tests.harness.checks import Unavailable
+from tests.harness.checks import TIMEOUT_S, Failed, check
 from tests.harness.network import Network
-from tests.system.cluster.member import FAILURES, PORT, NodeProcess
+from tests.harness.program import main
+from tests.harness.report import Report
+from tests.system.cluster.member import PORT, NodeProcess
 from tests.system.cluster.name_server import RESOLVER, NameServer
 from tests.system.cluster.names import replace_files
+from tests.system.cluster.scene import some_of
 
-SKIPPED = 77
-PATIENCE_S = 60.0
 GRACE_S = 60.0
 SERVICE, NAMESPACE, DOMAIN = "nacre-headless", "registry", "cluster.test"
 INSTANCES = "/nacos/v1/ns/instance?serviceName=db&port=1&ephemeral=false&ip="
@@ -36,13 +27,16 @@ def dns_name(ordinal):
     return f"nacre-{ordinal}.{SERVICE}.{NAMESPACE}.svc.{DOMAIN}"
 
 
-class Failed(Exception):
-    """Something was not as it should be."""
+async def until(what, probe):
+    deadline = time.monotonic() + TIMEOUT_S
+    while not await probe():
+        check(time.monotonic() < deadline, f"not within {TIMEOUT_S} s: {what}")
+        await asyncio.sleep(0.2)
 
 
 class Pod(NodeProcess):
-    def __init__(self, program, ordinal):
-        super().__init__(program, f"nacre-{ordinal}")
+    def __init__(self, run, ordinal):
+        super().__init__(run, f"nacre-{ordinal}")
         self.ordinal = ordinal
         self.member_file = self.folder / "cluster.conf"
 
@@ -62,13 +56,16 @@ class Pod(NodeProcess):
         """What Kubernetes runs before it stops the pod."""
         command = [self.program, "drain", "--wait"]
         process = await asyncio.create_subprocess_exec(*command, preexec_fn=self.host.enter)
-        if await asyncio.wait_for(process.wait(), PATIENCE_S) != 0:
+        if await asyncio.wait_for(process.wait(), TIMEOUT_S) != 0:
             raise Failed(f"{self.name} can't be drained")
 
     async def nodes_for_clients(self):
         """How many nodes are ready for clients. A node learns this from the others' heartbeats."""
         answer = json.loads(await self.get("/nacre/admin/connections") or "{}")
         return sum(x["takesClients"] for x in answer.get("nodes", []))
+
+    async def has_seen_old_addresses(self):
+        return any("returns an old address" in x for x in self.log_lines())
 
     async def store(self):
         return json.loads(await self.get("/nacre/admin/store") or "{}")
@@ -77,8 +74,8 @@ class Pod(NodeProcess):
 class StatefulSet:
     """Pods that find each other by DNS. With `has_peer_finder`, each has a file with the members."""
 
-    def __init__(self, network, program, has_peer_finder):
-        self.network, self.program, self.has_peer_finder = network, program, has_peer_finder
+    def __init__(self, run, network, has_peer_finder):
+        self.run, self.network, self.has_peer_finder = run, network, has_peer_finder
         self.names = NameServer()
         self.pods, self.all_pods, self.written = [], [], []
 
@@ -92,7 +89,7 @@ class StatefulSet:
         pod.start(host, environment)
 
     def add(self):
-        pod = Pod(self.program, len(self.pods))
+        pod = Pod(self.run, len(self.pods))
         self.pods.append(pod)
         self.all_pods.append(pod)
         return pod
@@ -114,7 +111,7 @@ class StatefulSet:
         """Writes an instance that the nodes keep on their disks."""
         ip = f"10.9.0.{len(self.written) + 1}"
         pod = self.pods[len(self.written) % len(self.pods)]
-        status, body = await pod.http.ask("POST", INSTANCES + ip, 10)
+        status, body = await pod.http.ask("POST", INSTANCES + ip, TIMEOUT_S)
         if status != 200:
             raise Failed(f"{pod.name} refused a write: {body.decode()}")
         self.written.append(ip)
@@ -138,9 +135,9 @@ class StatefulSet:
 
     async def until_complete(self):
         """Waits until all nodes are ready, vote and have all data."""
-        until = time.monotonic() + PATIENCE_S
+        deadline = time.monotonic() + TIMEOUT_S
         while problem := await self.problem():
-            if time.monotonic() > until:
+            if time.monotonic() > deadline:
                 raise Failed(problem)
             await asyncio.sleep(0.2)
         await self.write()
@@ -187,15 +184,12 @@ async def reused_address(cluster):
     cluster.start(first)
     for pod in others:
         cluster.names.addresses[dns_name(pod.ordinal)] = first.host.address
-    await asyncio.sleep(3)
+    await asyncio.gather(asyncio.sleep(3), until(f"{first.name} notices it", first.has_seen_old_addresses))
     for pod in others:
         cluster.names.addresses[dns_name(pod.ordinal)] = pod.host.address
     await cluster.until_complete()
     for pod in cluster.pods:
-        if not await pod.sees_all_up(3):
-            raise Failed(f"{pod.name} does not see all nodes")
-    if not any("returns an old address" in x for x in first.log_lines()):
-        raise Failed(f"{first.name} did not notice that the addresses were old")
+        await until(f"{pod.name} sees all nodes", lambda: pod.sees_all_up(3))
 
 
 async def peer_finder(cluster):
@@ -238,25 +232,17 @@ async def lost_disk(cluster):
 SCENARIOS = {x.__name__: x for x in (restart, reused_address, peer_finder, scale, lost_disk)}
 
 
-async def play(network, program, scenario):
-    """@returns whether all was well"""
-    cluster = StatefulSet(network, program, scenario is peer_finder)
-    began = time.monotonic()
+async def play(run, network, scenario):
+    cluster = StatefulSet(run, network, scenario is peer_finder)
     await cluster.names.start()
     try:
         await scenario(cluster)
-        print(f"{scenario.__name__}: ok after {time.monotonic() - began:.0f} s", flush=True)
-        return True
-    except (Failed, *FAILURES) as error:
-        print(f"{scenario.__name__}: {error!r}")
-        for pod in cluster.all_pods:
-            print(f"--- {pod.name}", *pod.log_lines()[-60:], sep="\n")
-        return False
     finally:
+        # The next scenario has the same names.
         cluster.names.transport.close()
         for pod in cluster.all_pods:
             pod.kill()
-            pod.remove()
+    run.close_logs(x.log for x in cluster.all_pods)
 
 
 def use_own_names(folder):
@@ -264,28 +250,23 @@ def use_own_names(folder):
     files = {"hosts": "127.0.0.1 localhost\n", "resolv.conf": RESOLVER,
              "nsswitch.conf": "passwd: files\ngroup: files\nhosts: files dns\n"}
     for name, text in files.items():
-        Path(folder, name).write_text(text, encoding="ascii")
-    replace_files({f"/etc/{name}": Path(folder, name) for name in files})
+        (folder / name).write_text(text, encoding="ascii")
+    replace_files({f"/etc/{name}": folder / name for name in files})
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--nacre", required=True, help="the node's program")
-    parser.add_argument("--scenarios", default=",".join(SCENARIOS), help="some of them")
-    options = parser.parse_args()
-    with tempfile.TemporaryDirectory(prefix="nacre-names-") as folder:
-        try:
-            network = Network(0)
-            use_own_names(folder)
-        except Unavailable as error:
-            print(f"skipped: {error}")
-            return SKIPPED
-        results = [
-            asyncio.run(play(network, options.nacre, SCENARIOS[x]))
-            for x in options.scenarios.split(",")
-        ]
-    return 0 if all(results) else 1
+def add_options(parser):
+    parser.add_argument("--scenarios", type=some_of(SCENARIOS), default=list(SCENARIOS), metavar="NAME,...",
+                        help=f"some of {','.join(SCENARIOS)}")
+
+
+def test(run):
+    network = Network(0)
+    use_own_names(run.new_folder("names"))
+    report = Report()
+    for name in run.options.scenarios:
+        report.attempt(name, asyncio.run, play(run, network, SCENARIOS[name]))
+    report.conclude()
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main(test, __doc__, add_options, own_network=False)

@@ -3,10 +3,8 @@
 import asyncio
 import re
 import secrets
-import shutil
 import signal
 import subprocess
-import tempfile
 import time
 from pathlib import Path
 
@@ -66,12 +64,12 @@ class NodeProcess:
     secret = secrets.token_hex(16)
     sdk_port = PORT + 1000
 
-    def __init__(self, program, name):
-        self.program = str(Path(program).resolve())
+    def __init__(self, run, name):
+        self.program = run.nacre
         self.name = name
         self.host = self.http = None
-        self.folder = Path(tempfile.mkdtemp(prefix=f"nacre-cluster-{name.replace(' ', '-')}-"))
-        self.log = self.folder / "log"
+        self.folder = run.new_folder(name.replace(" ", "-"))
+        self.log = run.log(name.replace(" ", "-"))
         self.environment = {}  # beside what it needs
         self.process = None
         self.lives = []  # [begin, end]s in which it ran and was not frozen
@@ -91,11 +89,10 @@ class NodeProcess:
             "NACOS_AUTH_IDENTITY_KEY": "nacre-peer", "NACOS_AUTH_IDENTITY_VALUE": self.secret,
             **self.environment,
         }
-        with self.log.open("ab") as log:
-            self.process = subprocess.Popen(
-                [self.program, *options], env=environment, stdin=subprocess.DEVNULL, stdout=log,
-                stderr=log, preexec_fn=self.enter_host,
-            )
+        self.process = subprocess.Popen(
+            [self.program, *options], env=environment, stdin=subprocess.DEVNULL, stdout=self.log,
+            stderr=self.log, preexec_fn=self.enter_host,
+        )
         self.started = time.monotonic()
         self.lives.append([self.started, None])
 
@@ -134,10 +131,10 @@ class NodeProcess:
         except FAILURES:
             return False
 
-    async def get(self, target):
+    async def get(self, target, timeout_s=PATIENCE_S):
         """The body, empty if there is no good answer."""
         try:
-            status, body = await self.http.ask("GET", target)
+            status, body = await self.http.ask("GET", target, timeout_s)
         except FAILURES:
             return b""
         return body if status == 200 else b""
@@ -150,7 +147,7 @@ class NodeProcess:
         return 1024 * memory_kib(self.process.pid)
 
     def log_lines(self):
-        return self.log.read_text(errors="replace").splitlines()
+        return Path(self.log.name).read_text(errors="replace").splitlines()
 
     def bad_log_lines(self):
         return [x for x in self.log_lines() if FAILED_INSIDE.search(x)]
@@ -160,15 +157,12 @@ class NodeProcess:
             self.process.kill()
             self.process.wait()
 
-    def remove(self):
-        shutil.rmtree(self.folder, ignore_errors=True)
-
 
 class Member(NodeProcess):
     """The node with index `i`, which all nodes know by its address."""
 
-    def __init__(self, program, hosts, i):
-        super().__init__(program, f"node {i + 1}")
+    def __init__(self, run, hosts, i):
+        super().__init__(run, f"node {i + 1}")
         self.i = i
         self.list = ",".join(f"{x.address}:{PORT}" for x in hosts)
         self.move_to(hosts[i])

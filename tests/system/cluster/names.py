@@ -2,10 +2,9 @@
 gives them: they are in a private copy of `/etc/hosts`, and nothing else is asked."""
 
 import os
-import tempfile
-from pathlib import Path
 
-from tests.harness.network import Unavailable, system_call
+from tests.harness.checks import Unavailable
+from tests.harness.linux import system_call
 
 CLONE_NEWNS = 0x00020000
 MS_BIND, MS_REC, MS_PRIVATE = 0x1000, 0x4000, 0x40000
@@ -27,10 +26,9 @@ def replace_files(files):
 class Names:
     """Must be made after `Network`, and before this program has any other thread."""
 
-    def __init__(self):
-        self.folder = tempfile.TemporaryDirectory(prefix="nacre-names-")
+    def __init__(self, folder):
         self.known = {}
-        hosts, order = (Path(self.folder.name, x) for x in ("hosts", "nsswitch.conf"))
+        hosts, order = folder / "hosts", folder / "nsswitch.conf"
         self.file = os.open(hosts, os.O_WRONLY | os.O_CREAT | os.O_CLOEXEC, 0o644)
         order.write_text("passwd: files\ngroup: files\nhosts: files\n", encoding="ascii")
         self.write()

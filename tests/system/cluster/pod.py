@@ -23,7 +23,7 @@ def host_name(ordinal):
 
 class Pod(NodeProcess):
     def __init__(self, scene, ordinal):
-        super().__init__(scene.controller.template[0], f"nacre-{ordinal}")
+        super().__init__(scene.run, f"nacre-{ordinal}")
         self.scene, self.ordinal = scene, ordinal
         self.host_name = host_name(ordinal)
         self.template = None  # (program, number of members), as it was started

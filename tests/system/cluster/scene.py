@@ -1,19 +1,27 @@
-"""What tests with real nodes and clients share: who is there, what was said, and how it ends."""
+"""What tests with real nodes and clients share: who is there, what was said, and the verdict."""
 
+import argparse
 import asyncio
 import collections
 import random
-import shutil
-import signal
-import tempfile
 import time
-from pathlib import Path
 
-LOG_LINES_MAX = 80
+from tests.harness.checks import Failed
 
 
-class Interrupted(Exception):
-    """A signal ends the test."""
+def add_seed(parser):
+    parser.add_argument("--seed", type=int, default=random.getrandbits(32), metavar="N", help="default: a random one")
+
+
+def some_of(names):
+    """The type of an option that has some of these names, separated by commas."""
+
+    def parse(text):
+        if unknown := [x for x in text.split(",") if x not in names]:
+            raise argparse.ArgumentTypeError(f"{unknown[0]} is none of {','.join(names)}")
+        return text.split(",")
+
+    return parse
 
 
 class Scene:
@@ -33,26 +41,6 @@ class Scene:
         self.stopping = True
         for x in self.clients:
             x.ended = x.ended or time.monotonic()
-
-    def go_on_only_if_wanted(self):
-        if self.stopping:
-            raise Interrupted
-
-    def end_on_signals(self):
-        """Cancels the task that calls this."""
-        loop, task = asyncio.get_running_loop(), asyncio.current_task()
-
-        def interrupt():
-            self.stop()
-            task.cancel()
-
-        def on_signal(*_):
-            if not loop.is_closed():
-                loop.call_soon_threadsafe(interrupt)
-
-        # Not the loop's own handlers: after its end a second signal would end the cleaning up.
-        for number in (signal.SIGTERM, signal.SIGINT):
-            signal.signal(number, on_signal)
 
     # --- words ---
 
@@ -80,13 +68,14 @@ class Scene:
         ]
 
 
-def show_logs(nodes):
-    """The last lines of all nodes by time, and where all of them are."""
-    lines = [(x, node.name) for node in nodes for x in node.log_lines()]
-    telling = [x for x in sorted(lines) if " connection-" not in x[0]]
-    for line, name in telling[-LOG_LINES_MAX:]:
-        print(f"  {name} {line}")
-    folder = Path(tempfile.mkdtemp(prefix="nacre-cluster-logs-"))
-    for node in nodes:
-        shutil.copy(node.log, folder / f"{node.name.replace(' ', '-')}.log")
-    print(f"the logs are kept in {folder}")
+def play_to_end(coroutine):
+    """Unlike `asyncio.run`, it doesn't wait for the other tasks after an exception or a signal.
+    Their cancellation can get lost in `wait_for`."""
+    return asyncio.new_event_loop().run_until_complete(coroutine)
+
+
+def conclude(run, complaints):
+    """A seed repeats the faults but not their timing, so the files of a failed run are kept."""
+    if complaints:
+        run.options.keep = True
+        raise Failed(f"{complaints} complaints with seed {run.options.seed}")

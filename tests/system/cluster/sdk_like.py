@@ -6,7 +6,7 @@ import time
 
 from tests.harness.grpc_wire import CallFailed, subscription
 from tests.system.cluster.clients import HEARD_MAX, Connected
-from tests.system.cluster.member import FAILURES, PATIENCE_S
+from tests.system.cluster.member import FAILURES
 
 REGISTER_CHECK_S = 30.0
 
@@ -19,6 +19,7 @@ class Unhurried(Connected):
         super().__init__(number, world)
         self.ip = self.ip.replace("12.", "13.", 1)
         self.registered = collections.deque(maxlen=HEARD_MAX)
+        self.registered_on = None
         self.next_check = 0.0
 
     async def introduce(self):
@@ -27,7 +28,9 @@ class Unhurried(Connected):
             self.next_check = time.monotonic() + REGISTER_CHECK_S
 
     async def register(self):
+        connection = self.connection
         await super().introduce()
+        self.registered_on = connection
         self.registered.append(time.monotonic())
 
     async def until_lost(self, node):
@@ -37,14 +40,12 @@ class Unhurried(Connected):
 
     async def register_at_next_check(self, connection):
         """Needed on each new connection but the first."""
-        is_missing = self.registered[-1] < self.held[-1][0] - PATIENCE_S
-        while is_missing and not connection.lost.done():
+        while self.registered_on is not connection and not connection.lost.done():
             while time.monotonic() > self.next_check:
                 self.next_check += REGISTER_CHECK_S
             await asyncio.sleep(self.next_check - time.monotonic())
             try:
                 await self.register()
-                is_missing = False
             except FAILURES:
                 pass
 

@@ -2,42 +2,16 @@
 of a service that they all share, another one subscribes to it."""
 
 import asyncio
-import importlib.util
-import tempfile
 import time
-from pathlib import Path
-
-from tests.harness.checks import Failed
-from tests.harness.processes import PROCESSES
-from tests.system.cluster.member import PORT
-from tests.system.cluster.pod import host_name
-
-SDKS = Path(__file__).resolve().parents[2] / "clients" / "sdks"
 
 from tests.clients.sdks import kits
-
-# Not by its name, which a file of this folder has, too.
-_spec = importlib.util.spec_from_file_location("interop_clients", SDKS / "clients.py")
-interop_clients = importlib.util.module_from_spec(_spec)
-_spec.loader.exec_module(interop_clients)
+from tests.clients.sdks.clients import Client
+from tests.system.cluster.member import PORT
+from tests.system.cluster.pod import host_name
 
 KITS = (kits.Java14, kits.Java25, kits.Python32, kits.Go)
 SERVICE, GROUP = "sdks", "DEFAULT_GROUP"
 LISTED = 3  # The pods that are always there.
-
-
-def install(build):
-    """Needs the machine's network. @returns kits that can be used"""
-    usable = []
-    (build / "logs").mkdir(parents=True, exist_ok=True)
-    for kit in (x(build) for x in KITS):
-        if tool := kit.missing_tool():
-            print(f"skipped: {kit.name}, there is no {tool}", flush=True)
-            continue
-        with open(build / "logs" / f"{kit.name.replace(' ', '-')}-install.log", "wb") as log:
-            kit.install(log)
-        usable.append(kit)
-    return usable
 
 
 class Provider:
@@ -74,20 +48,19 @@ class Provider:
 
 
 class Sdks:
-    def __init__(self, scene, installed, logs):
-        self.scene, self.kits, self.logs = scene, installed, logs
-        self.work = tempfile.TemporaryDirectory(prefix="nacre-sdks-")
+    def __init__(self, scene, installed):
+        self.scene, self.kits = scene, installed
         self.providers, self.subscribers = [], []
         self.heard = 0
 
     async def start(self):
-        logs = Path(tempfile.mkdtemp(prefix=f"{self.scene.complaints.step}-", dir=self.logs))
+        folder = self.scene.run.new_folder("sdks")
         address = ",".join(f"{host_name(i)}:{PORT}" for i in range(LISTED))
 
         def begin(kit, role):
             name = f"{kit.name.replace(' ', '-')}-{role}"
-            client = interop_clients.Client(open(logs / f"{name}.log", "wb"))
-            client.start(kit, address, "public", Path(self.work.name, name))
+            client = Client(self.scene.run.log(name))
+            client.start(kit, address, "public", folder / name)
             return client
 
         for number, kit in enumerate(self.kits):
@@ -122,9 +95,4 @@ class Sdks:
 
     def end(self):
         for client in [x[0] for x in self.providers + self.subscribers]:
-            try:
-                client.kill()
-            except (OSError, Failed):
-                pass
-        PROCESSES.kill_all()
-        self.work.cleanup()
+            client.kill()

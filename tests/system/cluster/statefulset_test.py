@@ -1,24 +1,16 @@
 """The life of a Kubernetes StatefulSet with real nodes: pods start one by one, are replaced at the
 pace of readiness and get new addresses, with and without volumes, while clients use them. No ready
 node may miss an instance that lives, no subscriber may hear that one is gone, nothing that the
-nodes agreed on gets lost, and a node that is ready stays so.
+nodes agreed on gets lost, and a node that is ready stays so."""
 
-usage: statefulset_test.py --nacre PATH [--from PATH] [--full] [--sdks] [--seed N]
-                           [--scenarios NAME,...] [--steps NAME,...]
-
-Ends with exit status 1 if anything was seen wrong, 77 if this machine gives it no network."""
-
-import argparse
 import asyncio
 import os
-import sys
 import time
-from pathlib import Path
 
-SYSTEM_TESTS = Path(__file__).resolve().parent.parent
-
+from tests.clients.sdks import kits
 from tests.harness.checks import Unavailable
 from tests.harness.network import Network
+from tests.harness.program import absolute, main
 from tests.system.cluster import sdks
 from tests.system.cluster.agreed_writes import AgreedWrites
 from tests.system.cluster.clients import Beating, Connected
@@ -27,10 +19,9 @@ from tests.system.cluster.continuity import Continuity
 from tests.system.cluster.controller import Controller, NeverReady
 from tests.system.cluster.fair_clock import FairClock
 from tests.system.cluster.names import Names
-from tests.system.cluster.scene import Interrupted, Scene, show_logs
+from tests.system.cluster.scene import Scene, add_seed, conclude, play_to_end, some_of
 from tests.system.cluster.sdk_like import Subscriber, Unhurried
 
-SKIPPED = 77
 CLIENTS = {Beating: 40, Connected: 20, Unhurried: 10}
 SUBSCRIBERS = 5
 # All clients are back after so long when all nodes were away; the Python SDK looks every 30 s.
@@ -46,15 +37,15 @@ OF_OLD_NODES = frozenset({"missing", "unhealthy", "told to be gone", "list refus
 class Cluster(Scene):
     """One StatefulSet and all its clients."""
 
-    def __init__(self, network, names, options, scenario, kits):
-        super().__init__(f"{options.seed} {scenario}")
-        self.network, self.names, self.options = network, names, options
-        self.clock = FairClock(lambda: [x.process.pid for x in self.nodes if not x.stopping])
+    def __init__(self, run, network, names, scenario):
+        super().__init__(f"{run.options.seed} {scenario}")
+        self.run, self.network, self.names, self.options = run, network, names, run.options
+        self.clock = FairClock(lambda: self.nodes)
         self.complaints = Complaints(self.say, self.clock)
         self.watch = Continuity(self)
         self.writes = AgreedWrites(self)
         self.controller = Controller(self, keeps_volumes=scenario != "without_volumes")
-        self.sdks = sdks.Sdks(self, kits, options.logs) if kits else None
+        self.sdks = sdks.Sdks(self, run.options.kits) if run.options.kits else None
         self.all_pods = []
         self.names_all_members = scenario == "upgrade"
 
@@ -73,7 +64,7 @@ class Cluster(Scene):
     async def add_clients(self):
         for kind, count in CLIENTS.items():
             self.add(kind, count)
-        await asyncio.sleep(self.spread_s + 1)
+        await self.clock.sleep(self.spread_s + 1)
         self.add(Subscriber, SUBSCRIBERS)
         self.tasks.append(asyncio.create_task(self.writes.run()))
         if self.sdks:
@@ -83,8 +74,7 @@ class Cluster(Scene):
     async def calm(self, seconds=CALM_S):
         """Nothing happens for a while, in which everything has to be as it should."""
         changed = self.controller.changed
-        while self.clock.between(changed, time.monotonic()) < seconds:
-            self.go_on_only_if_wanted()
+        while self.clock.since(changed) < seconds:
             await asyncio.sleep(0.1)
 
 
@@ -130,7 +120,7 @@ STEPS = {x.__name__: x for x in (restart, grow, shrink, late_names, shutdown)}
 async def life(cluster):
     """Start and all steps."""
     await start(cluster, cluster.options.nacre)
-    for name in cluster.options.steps:
+    for name in cluster.options.steps or (STEPS if cluster.options.full else SHORT):
         if name == "shutdown" and not cluster.controller.keeps_volumes:
             continue
         cluster.begin(name)
@@ -176,7 +166,6 @@ SHORT = ("restart", "grow", "shrink")
 
 
 async def play(cluster, scenario):
-    cluster.end_on_signals()
     cluster.tasks.append(asyncio.create_task(cluster.clock.run(lambda: cluster.stopping)))
     try:
         await SCENARIOS[scenario](cluster)
@@ -195,25 +184,17 @@ async def play(cluster, scenario):
             cluster.complaints.add("bad log", text=f"{pod.name}: {len(bad)} lines, as {bad[:3]}")
 
 
-def run(scenario, network, names, options, kits):
+def run_scenario(run, network, names, scenario):
     """@returns how many complaints there are"""
-    cluster = Cluster(network, names, options, scenario, kits)
+    earlier_logs = len(run.logs)
+    cluster = Cluster(run, network, names, scenario)
     cluster.say(f"scenario: {scenario}")
-    try:
-        asyncio.run(play(cluster, scenario))
-        if cluster.complaints.count:
-            show_logs(cluster.all_pods)
-    except (asyncio.CancelledError, Interrupted):
-        cluster.complaints.count += 1
-        print("interrupted")
-        raise SystemExit(1) from None
-    finally:
-        if cluster.sdks:
-            cluster.sdks.end()
-        for pod in cluster.all_pods:
-            pod.kill()
-            pod.remove()
+    play_to_end(play(cluster, scenario))
+    if cluster.sdks:
+        cluster.sdks.end()
     show_sums(cluster)
+    if not cluster.complaints.count:
+        run.close_logs(run.logs[earlier_logs:])
     return cluster.complaints.count
 
 
@@ -230,54 +211,41 @@ def show_sums(cluster):
     )
 
 
-def parse_arguments():
-    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--nacre", required=True, help="the node's program")
+def add_options(parser):
     parser.add_argument(
-        "--from", dest="previous", default=os.environ.get("NACRE_PREVIOUS"), metavar="PATH",
-        help="the program of the previous release, for the upgrade (default: $NACRE_PREVIOUS)",
+        "--from", dest="previous", type=absolute, default=os.environ.get("NACRE_PREVIOUS") or None, metavar="PROGRAM",
+        help="the previous release, for the upgrade (default: $NACRE_PREVIOUS)",
     )
     parser.add_argument("--full", action="store_true", help="everything, with real SDKs")
     parser.add_argument("--sdks", action="store_true", help="with real SDKs")
-    parser.add_argument(
-        "--build", type=Path, default=SYSTEM_TESTS.parents[1] / "build/interop",
-        help="where SDKs are installed and logs written (default: build/interop)",
-    )
-    parser.add_argument("--seed", type=int, default=int.from_bytes(os.urandom(4), "big"))
-    parser.add_argument("--scenarios", help=f"some of {','.join(SCENARIOS)}")
-    parser.add_argument("--steps", help=f"some of {','.join(STEPS)}, in this order")
-    options = parser.parse_args()
-    options.scenarios = (
-        options.scenarios.split(",") if options.scenarios
-        else list(SCENARIOS) if options.full else ["without_volumes"]
-    )
-    options.steps = (
-        options.steps.split(",") if options.steps else list(STEPS) if options.full else SHORT
-    )
-    for name in {*options.scenarios, *options.steps} - {*SCENARIOS, *STEPS}:
-        parser.error(f"there is no {name}")
-    options.build = options.build.resolve()
-    options.logs = options.build / "logs"
-    if "upgrade" in options.scenarios and not options.previous:
+    parser.add_argument("--scenarios", type=some_of(SCENARIOS), metavar="NAME,...",
+                        help=f"some of {','.join(SCENARIOS)}")
+    parser.add_argument("--steps", type=some_of(STEPS), metavar="NAME,...",
+                        help=f"some of {','.join(STEPS)}, in this order")
+    add_seed(parser)
+
+
+def install(options):
+    options.kits = kits.install_usable(sdks.KITS, options) if options.full or options.sdks else []
+
+
+def chosen_scenarios(options):
+    scenarios = options.scenarios or (list(SCENARIOS) if options.full else ["without_volumes"])
+    if "upgrade" in scenarios and not options.previous:
         print("skipped: upgrade, there is no program to upgrade from (--from)")
-        options.scenarios.remove("upgrade")
-    return options
+        scenarios.remove("upgrade")
+    if not scenarios:
+        raise Unavailable("no scenario is left")
+    return scenarios
 
 
-def main():
-    options = parse_arguments()
-    print(f"seed {options.seed}", flush=True)
-    kits = sdks.install(options.build) if options.full or options.sdks else []
-    try:
-        network = Network(0)
-        names = Names()
-    except Unavailable as error:
-        print(f"skipped: {error}")
-        return SKIPPED
-    complaints = sum(run(x, network, names, options, kits) for x in options.scenarios)
-    print(f"seed {options.seed}, {complaints} complaints")
-    return 1 if complaints else 0
+def test(run):
+    print(f"seed {run.options.seed}")
+    scenarios = chosen_scenarios(run.options)
+    network = Network(0)
+    names = Names(run.new_folder("names"))
+    conclude(run, sum(run_scenario(run, network, names, x) for x in scenarios))
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main(test, __doc__, add_options, install, own_network=False)

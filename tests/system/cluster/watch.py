@@ -7,7 +7,7 @@ import json
 import time
 
 from tests.system.cluster.clients import SERVICES, Beating, ago
-from tests.system.cluster.member import FAILURES
+from tests.system.cluster.member import FAILURES, PATIENCE_S
 
 ROUND_S = 0.5
 READ_S = 2.0
@@ -38,7 +38,7 @@ class Tally:
 
 class Watch:
     def __init__(self, world):
-        self.world = world
+        self.world, self.clock = world, world.clock
         self.shown = [set() for _ in world.nodes]  # per node, since it started
         self.starts = [0 for _ in world.nodes]
         self.troubles = {}  # (ip, node, what) -> since when
@@ -50,11 +50,11 @@ class Watch:
 
     # --- reading ---
 
-    async def read(self, node, service):
+    async def read(self, node, service, timeout_s=READ_S):
         """(ip -> healthy), or None."""
         target = f"/nacos/v1/ns/instance/list?serviceName={service}"
         try:
-            status, body = await node.http.ask("GET", target, READ_S)
+            status, body = await node.http.ask("GET", target, timeout_s)
         except FAILURES:
             return None
         if status != 200:
@@ -83,7 +83,7 @@ class Watch:
             self.starts[node.i] = node.starts
             self.shown[node.i].clear()
         clients = self.world.by_service[service]
-        if not seen and any(x.lives() and x.born < began - RELAY_S for x in clients.values()):
+        if not seen and any(x.lives() and self.clock.between(x.born, began) > RELAY_S for x in clients.values()):
             self.complain(("", node, f"empty list of {service}"), "", now)
         for ip in seen.keys() - clients.keys():
             self.complain((ip, node, "never was"), f"in {service}", now)
@@ -106,7 +106,7 @@ class Watch:
             return
         # A node that starts holds what the others held before it is ready.
         known = x.ip in self.shown[node.i] or (
-            node.starts > 1 and x.born + 5 < node.started and self.world.linked_at_start(node)
+            node.starts > 1 and self.clock.between(x.born, node.started) > 5 and self.world.linked_at_start(node)
         )
         if known and self.has_to_know(x, node, now):
             self.complain((x.ip, node, "missing"), f"{where}; {x.describe(now)}", now)
@@ -114,12 +114,18 @@ class Watch:
     def has_to_know(self, x, node, now):
         if isinstance(x, Beating):
             return self.heard_within(x, node, now, HEARD_TERM_S)
-        return now - x.last_sign() < LOST_TERM_S
+        return self.age_at_most(x.last_sign(), now) < LOST_TERM_S
+
+    def age_at_most(self, noted, now):
+        """This program notes an event later than the node does, if it waits for a processor."""
+        return now - noted + self.clock.lost_between(noted - PATIENCE_S, noted)
 
     def heard_within(self, x, node, now, term_s):
         # What others heard before it started it is told then.
         return any(
-            RELAY_S < now - at < term_s and (at < node.started or self.reaches(by, node, at))
+            self.clock.between(at, now) > RELAY_S
+            and self.age_at_most(at, now) < term_s
+            and (at < node.started or self.reaches(by, node, at))
             for at, by in reversed(x.heard)
         )
 
@@ -128,7 +134,7 @@ class Watch:
         if a is b:
             return True
         nodes, passes = self.world.nodes, self.world.network.passes
-        until = at + RELAY_S
+        until = at + RELAY_S + self.clock.lost_between(at, at + RELAY_S)
         if not (a.ran(at, until) and b.ran(at, until)):
             return False
         if passes(a.i, b.i, at - 1, until):
@@ -169,7 +175,7 @@ class Watch:
         if x.ended is None or x.born is None:
             return
         deadline = x.gone_by or self.deadline(x)
-        if deadline is not None and began > deadline:
+        if deadline is not None and began > deadline + self.clock.lost_between(x.ended, began):
             what = f"died {ago(began, x.ended)}, {ago(began, deadline)} it had to be gone; "
             self.complain((x.ip, node, "dead"), what + x.describe(began), began)
 
@@ -193,10 +199,9 @@ class Watch:
         late = False
         while True:
             complaint = await self.disagreement()
-            took = time.monotonic() - began
+            took = self.clock.since(began)
             if complaint is None:
                 return took
-            self.world.go_on_only_if_wanted()
             if took > AGREE_S and not late:
                 late = True
                 self.complain(("", None, "no agreement"), complaint, time.monotonic())

@@ -1,5 +1,5 @@
 """A container without a container engine: a process with its own network, host name, home folder and
-files in /etc. It needs a `Host` of ../cluster/network.py."""
+files in /etc. It needs a `Host` of tests/harness/network.py."""
 
 import os
 import pathlib
@@ -7,9 +7,9 @@ import shutil
 import socket
 import subprocess
 
-from tests.harness.network import system_call
+from tests.harness.linux import CLONE_NEWUTS, system_call
 
-CLONE_NEWNS, CLONE_NEWUTS = 0x00020000, 0x04000000
+CLONE_NEWNS = 0x00020000
 MS_READ_ONLY, MS_REMOUNT = 0x1, 0x20
 MS_BIND, MS_REC, MS_PRIVATE = 0x1000, 0x4000, 0x40000
 # A mount must keep the restrictions of the file system that it shows.
@@ -30,11 +30,11 @@ def make_read_only(target):
 class Container:
     """`folder` must be empty. Its subfolder `home` becomes /home, and `etc` has files of /etc."""
 
-    def __init__(self, host, name, folder, program, startup):
+    def __init__(self, host, name, folder, log, program, startup):
         self.host, self.name, self.program = host, name, program
         self.folder = pathlib.Path(folder)
         self.home = self.folder / "home/nacos"
-        self.log = self.folder / "log"
+        self.log = log
         self.user = None
         self.read_only = False
         self.process = None
@@ -94,15 +94,17 @@ class Container:
 
     def start(self, command, variables):
         self.variables = self.environment(variables)
-        with open(self.log, "w") as log:
-            self.process = subprocess.Popen(
-                command,
-                env=self.variables,
-                stdin=subprocess.DEVNULL,
-                stdout=log,
-                stderr=log,
-                preexec_fn=self.enter,
-            )
+        self.process = subprocess.Popen(
+            command,
+            env=self.variables,
+            stdin=subprocess.DEVNULL,
+            stdout=self.log,
+            stderr=self.log,
+            preexec_fn=self.enter,
+        )
+
+    def output(self):
+        return pathlib.Path(self.log.name).read_text(errors="replace")
 
     def execute(self, command):
         """What `docker exec` does. @returns the output"""

@@ -1,40 +1,34 @@
 """Starts nacre like the container image does, with the variables, mounts and probes that the examples
 for Nacos' image use: Compose files, Kubernetes manifests, the Helm chart and the operator.
+examples.json has the values."""
 
-usage: container_test.py --nacre PATH [--keep] [NAME...]     only examples that contain one of the names
-
-examples.json has the values. Ends with exit status 1 if any example fails, and 77 if this machine
-doesn't allow network namespaces."""
-
-import argparse
 import http.client
 import json
 import os
 import pathlib
 import re
-import shutil
 import signal
 import socket
-import sys
-import tempfile
 
-HERE = pathlib.Path(__file__).resolve().parent
-REPOSITORY = HERE.parent.parent.parent
-
-from tests.harness.checks import Failed, Unavailable, check, check_equal, eventually
+from tests.harness.cases import add_names
+from tests.harness.checks import check, check_equal, eventually
 from tests.harness.network import Network
+from tests.harness.program import ROOT, main
+from tests.harness.report import Report
 from tests.system.container.container import NACOS_ID, START, Container
 
-SKIPPED = 77
-READY_WITHIN_S = 300
+EXAMPLES = pathlib.Path(__file__).with_name("examples.json")
+STARTUP = ROOT / "packaging/container/docker-startup.sh"
+TIMEOUT_S = 300
 # The tests register addresses that don't exist.
 OPTIONS = ["--set", "nacre.health.denied-networks=0.0.0.0/0,::/0"]
 SERVICE = "/nacos/v1/ns/instance"
+READINESS = "/nacos/v1/console/health/readiness"
 
 
 def request(address, port, method, path):
     """@returns status and text"""
-    connection = http.client.HTTPConnection(address, port, timeout=10)
+    connection = http.client.HTTPConnection(address, port, timeout=TIMEOUT_S)
     try:
         connection.request(method, path)
         answer = connection.getresponse()
@@ -46,19 +40,13 @@ def request(address, port, method, path):
 class Example:
     """The containers of one example."""
 
-    def __init__(self, name, values, network, options, folder):
-        self.name, self.values = name, values
+    def __init__(self, run, network, name, values):
+        self.run, self.name, self.values = run, name, values
         self.containers = []
         for index, host_name in enumerate(values["hosts"]):
-            self.containers.append(
-                Container(
-                    network.add_host(),
-                    host_name,
-                    folder / re.sub(r"\W+", "-", f"{name} {index}"),
-                    options.nacre.resolve(),
-                    REPOSITORY / "packaging/container/docker-startup.sh",
-                )
-            )
+            label = re.sub(r"\W+", "-", f"{name} {index}")
+            folder, log = run.new_folder(label), run.log(label)
+            self.containers.append(Container(network.add_host(), host_name, folder, log, run.options.nacre, STARTUP))
         self.addresses = {x.name: x.host.address for x in self.containers}
 
     def start(self):
@@ -87,31 +75,35 @@ class Example:
 
     def check(self):
         if "stops" in self.values:
-            return self.check_refusal()
+            self.check_refusal()
+        else:
+            self.check_service()
+        self.run.close_logs(x.log for x in self.containers)
+
+    def check_service(self):
         for container in self.containers:
             for probe in self.values["probes"]:
-                eventually(lambda: self.answers(container, probe), READY_WITHIN_S, probe)
+                eventually(lambda: self.answers(container, probe), TIMEOUT_S, probe)
             for port in self.values.get("closed", ()):
                 self.check_closed(container, port)
         self.check_registration()
         for container in self.containers:
             if "logs" in self.values.get("mounts", ()):
-                check((container.home / "logs/nacre.log").stat().st_size > 0, "the log is empty")
-            log = container.log.read_text()
-            check(re.search(self.values.get("log", ""), log), f"the log lacks {self.values.get('log')}")
+                eventually(lambda: (container.home / "logs/nacre.log").stat().st_size, TIMEOUT_S, "the log has lines")
+            wanted = self.values.get("log", "")
+            eventually(lambda: re.search(wanted, container.output()), TIMEOUT_S, f"the log has {wanted}")
             # Commands know the variables of the container, but not those of the start script.
             services = container.execute(["nacre", "services"])
             check(re.search(r"^s\b", services, re.M), f"nacre services: {services}")
             self.check_owner(container)
             container.process.send_signal(signal.SIGTERM)
         for container in self.containers:
-            check_equal(container.process.wait(60), 0, "exit status")
-        return None
+            check_equal(container.process.wait(TIMEOUT_S), 0, "exit status")
 
     def check_refusal(self):
         for container in self.containers:
-            check(container.process.wait(60) != 0, "the container must stop with an error")
-            text = container.log.read_text().strip()
+            check(container.process.wait(TIMEOUT_S) != 0, "the container must stop with an error")
+            text = container.output().strip()
             last = text.splitlines()[-1] if text else ""
             check(re.search(self.values["stops"], last), f"the last line is {last!r}")
 
@@ -131,6 +123,9 @@ class Example:
         """An instance that registers at the first node is visible on all."""
         port = int(self.values["probes"][-1].split("/")[0])
         port = 8848 if port == 8080 else port
+        # A probe for liveness also succeeds while the node starts.
+        for container in self.containers:
+            eventually(lambda: self.answers(container, f"{port}{READINESS}"), TIMEOUT_S, f"{container.name} is ready")
         instance = f"{SERVICE}?serviceName=s&ip=10.9.9.9&port=80"
         first = self.containers[0].host.address
         check_equal(request(first, port, "POST", instance), (200, "ok"), "registration")
@@ -138,7 +133,7 @@ class Example:
             address = container.host.address
             eventually(
                 lambda: "10.9.9.9" in request(address, port, "GET", f"{SERVICE}/list?serviceName=s")[1],
-                READY_WITHIN_S,
+                TIMEOUT_S,
                 f"the instance on {container.name}",
             )
 
@@ -151,64 +146,23 @@ class Example:
             check_equal(seen, wanted, "user of the node")
             check_equal((container.home / "data").stat().st_uid, wanted, "owner of data")
 
-    def end(self):
-        for container in self.containers:
-            if container.process and container.process.poll() is None:
-                container.process.kill()
-                container.process.wait()
 
-
-def play(examples):
-    """All examples at the same time, as a cluster needs some seconds to start. @returns failures"""
-    failed = 0
-    try:
-        for example in examples:
-            example.start()
-        for example in examples:
-            try:
-                example.check()
-                print("passed", example.name, flush=True)
-            except (Failed, OSError, http.client.HTTPException) as error:
-                failed += 1
-                print("failed", example.name, error, flush=True)
-                for container in example.containers:
-                    print(f"--- {container.name}\n{container.log.read_text()[-3000:]}")
-    finally:
-        for example in examples:
-            example.end()
-    return failed
-
-
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", type=pathlib.Path, required=True)
-    parser.add_argument("--keep", action="store_true", help="keep the folders of the containers")
-    parser.add_argument("names", nargs="*")
-    options = parser.parse_args()
-    all_values = json.loads((HERE / "examples.json").read_text())
-    chosen = {
-        name: values
-        for name, values in all_values.items()
-        if not options.names or any(part in name for part in options.names)
-    }
-    try:
-        network = Network(0)
-    except Unavailable as error:
-        print(f"skipped: {error}")
-        return SKIPPED
-    folder = pathlib.Path(tempfile.mkdtemp(prefix="nacre-container-"))
-    folder.chmod(0o755)
-    try:
-        examples = [Example(name, values, network, options, folder) for name, values in chosen.items()]
-        failed = play(examples)
-    finally:
-        if options.keep:
-            print(f"kept: {folder}")
-        else:
-            shutil.rmtree(folder)
-    print(f"{len(examples) - failed} passed, {failed} failed")
-    return 1 if failed else 0
+def test(run):
+    network = Network(0)
+    examples = [
+        Example(run, network, name, values)
+        for name, values in json.loads(EXAMPLES.read_text()).items()
+        if not run.options.names or any(x in name for x in run.options.names)
+    ]
+    check(examples, "no example has such a name")
+    # All start together, as a cluster needs some seconds.
+    for example in examples:
+        example.start()
+    report = Report()
+    for example in examples:
+        report.attempt(example.name, example.check)
+    report.conclude()
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main(test, __doc__, add_names, own_network=False)
