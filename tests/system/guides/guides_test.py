@@ -1,7 +1,5 @@
 """Runs the commands in the guides of docs/ on three machines, and compares their output.
 
-usage: guides_test.py --nacre PATH [--show] [PAGE...]     all guides if no page is given
-
 Each machine is a network namespace with its own /etc and /var/lib. `sudo` and `systemctl` are
 replaced by the scripts in `commands/`. HTML comments in a page say what to do with the next block:
 
@@ -15,7 +13,6 @@ cron is run as a command.
 Lines after a command are its expected output. `…` stands for any text, and each number for any other.
 With --show, the output is printed, to write it into a page."""
 
-import argparse
 import collections
 import concurrent.futures
 import os
@@ -24,17 +21,14 @@ import re
 import secrets
 import shutil
 import subprocess
-import sys
-import tempfile
 import time
 
-HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parents[2]
-
-from tests.harness.checks import Unavailable
+from tests.harness.checks import check
 from tests.harness.network import Network
+from tests.harness.program import ROOT, main, require
+from tests.harness.report import Report
 
-SKIPPED = 77
+COMMANDS = pathlib.Path(__file__).resolve().with_name("commands")
 # The pages use these addresses for their machines.
 DOCUMENTED = "10.0.0."
 PORT, OTHER_PORT = ":8848", ":18848"
@@ -47,14 +41,16 @@ GUIDES = ("first-cluster.md", "backup.md", "upgrading.md", "troubleshooting.md",
 # Commands read it from the standard input.
 PASSWORD = "a-password"
 # Some changes take this long, for example until an instance without heartbeats is removed.
-PATIENCE_S = 90
+TIMEOUT_S = 90
 # What a program needs in /etc to resolve names and to load libraries.
 ETC = ("alternatives", "group", "hosts", "ld.so.cache", "nsswitch.conf", "passwd", "ssl")
 
 
 class Machine:
-    def __init__(self, host, folder, nacre, port):
+    def __init__(self, host, name, folder, log, nacre, port):
         self.host = host
+        self.name = name
+        self.log = log
         self.folder = folder
         self.port = port
         for name in ("etc/nacre", "lib", "backups", "bin", "home"):
@@ -73,7 +69,7 @@ class Machine:
             properties += f"server.port={port[1:]}\n"
         (folder / "etc" / "nacre" / "application.properties").write_text(properties)
         (folder / "home" / ".curlrc").write_text("silent\nshow-error\n")  # as on a terminal
-        for command in (HERE / "commands").iterdir():
+        for command in COMMANDS.iterdir():
             (folder / "bin" / command.name).symlink_to(command)
         (folder / "bin" / "nacre").symlink_to(nacre)
 
@@ -83,7 +79,7 @@ class Machine:
                  f"mount --bind {self.folder}/lib /var/lib && mount --bind {self.folder}/backups /var/backups && "
         environment = {"PATH": f"{self.folder}/bin:{os.environ['PATH']}", "HOME": str(self.folder / "home"),
                        "MACHINE": str(self.folder), "UNIT": str(ROOT / "packaging" / "nacre.service"),
-                       "PORT": self.port[1:], "LANG": "C.UTF-8", "TZ": "UTC"}
+                       "LOG": self.log.name, "PORT": self.port[1:], "LANG": "C.UTF-8", "TZ": "UTC"}
         done = subprocess.run(["unshare", "--mount", "sh", "-c", mounts + 'exec bash -c "$0"', script],
                               preexec_fn=self.host.enter, env=environment, cwd=self.folder / "home",
                               input=PASSWORD + "\n", stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
@@ -163,7 +159,7 @@ class Tester:
         for number, x in enumerate(self.machines, 1):
             script = script.replace(f"{DOCUMENTED}{number}{PORT}", f"{DOCUMENTED}{number}{x.port}")
         script = script.replace(DOCUMENTED, network).replace("SECRET", self.secret)
-        end = time.monotonic() + PATIENCE_S
+        end = time.monotonic() + TIMEOUT_S
         while True:
             status, output = machine.run(script)
             output = output.replace(network, DOCUMENTED)
@@ -172,40 +168,43 @@ class Tester:
                 break
             time.sleep(0.5)
         if self.shows:
-            print(f"--- {page}, {machine.folder.name}\n{command}{output}")
+            print(f"--- {page}, {machine.name}\n{command}{output}")
         if is_right:
             return
         self.failures += 1
-        print(f"failed: {page}, {machine.folder.name}: exit status {status}\n{command}{output}\nexpected:\n{expected}")
+        print(f"failed: {page}, {machine.name}: exit status {status}\n{command}{output}\nexpected:\n{expected}")
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", type=pathlib.Path, required=True)
-    parser.add_argument("--show", action="store_true")
-    parser.add_argument("pages", nargs="*", default=GUIDES)
-    options = parser.parse_args()
+def run_guide(run, network, page):
+    machines = []
+    for number, host in enumerate(network.hosts, 1):
+        name = f"machine{number}"
+        log = run.log(f"{pathlib.Path(page).stem}-{name}")
+        machines.append(Machine(host, name, run.new_folder(name), log, run.nacre, OTHER_PORT if number == 1 else PORT))
+    tester = Tester(machines, run.options.show)
     try:
-        network = Network(3)
-    except Unavailable as reason:
-        print("skipped:", reason)
-        sys.exit(SKIPPED)
-    failures = 0
-    for page in options.pages:
-        with tempfile.TemporaryDirectory() as folder:
-            machines = [Machine(host, pathlib.Path(folder, f"machine{number}"), options.nacre.resolve(),
-                                OTHER_PORT if number == 1 else PORT)
-                        for number, host in enumerate(network.hosts, 1)]
-            tester = Tester(machines, options.show)
-            try:
-                tester.run_page(page)
-            finally:
-                for machine in machines:
-                    machine.stop()
-        print("failed" if tester.failures else "passed", page, flush=True)
-        failures += tester.failures
-    sys.exit(1 if failures else 0)
+        tester.run_page(page)
+    finally:
+        # The next page has the same hosts.
+        for machine in machines:
+            machine.stop()
+    check(not tester.failures, f"{tester.failures} commands")
+    run.close_logs(x.log for x in machines)
+
+
+def add_options(parser):
+    parser.add_argument("--show", action="store_true", help="print the output of each command")
+    parser.add_argument("pages", nargs="*", default=GUIDES, metavar="PAGE", help="default: all guides")
+
+
+def test(run):
+    require("curl", "mount", "unshare")
+    network = Network(3)
+    report = Report()
+    for page in run.options.pages:
+        report.attempt(page, run_guide, run, network, page)
+    report.conclude()
 
 
 if __name__ == "__main__":
-    main()
+    main(test, __doc__, add_options, own_network=False)

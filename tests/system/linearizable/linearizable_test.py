@@ -3,40 +3,30 @@ restarted, lose their disk, have their wall clock stepped, and the network betwe
 Clients write, delete and read keys at all nodes; porcupine judges whether all that they were
 answered is linearizable.
 
-usage: linearizable_test.py --nacre PATH [--build FOLDER] [--seconds N] [--seed N] [--clients N]
-                            [--keys N] [--reads linearizable|local]
-
 With `--reads local` reads while faults happen are load only; only the last ones of all keys at all
-nodes, after everything healed, are judged. Ends with exit status 1 if anything was seen wrong, 77
-if this machine gives it no network or has no Go."""
+nodes, after everything healed, are judged."""
 
-import argparse
 import asyncio
 import collections
 import json
-import os
 import random
-import shutil
 import signal
-import subprocess
-import sys
-import tempfile
 import time
 import traceback
-from pathlib import Path
 
-TESTS = Path(__file__).resolve().parents[2]
-
-from tests.harness.checks import Unavailable
+from tests.clients.sdks.kits import install_usable
+from tests.harness.checks import Unavailable, check
 from tests.harness.network import Network
 from tests.harness.processes import is_sanitized
+from tests.harness.program import main
+from tests.system.cluster.fair_clock import FairClock
 from tests.system.cluster.member import Member
+from tests.system.cluster.scene import add_seed, conclude, play_to_end
 from tests.system.linearizable.clock import Clock, built_library
 from tests.system.linearizable.faults import next_fault
 from tests.system.linearizable.history import Checker, History, with_a_stale_read, wrong_verdicts
 from tests.system.linearizable.load import SUBJECTS, Load
 
-SKIPPED = 77
 NODES = 3
 READY_S = 20.0
 AGREE_S = 10.0
@@ -55,10 +45,11 @@ class Stuck(Exception):
 
 
 class World:
-    def __init__(self, network, options, library):
-        self.network, self.options = network, options
-        self.rng = random.Random(options.seed)
-        self.nodes = [Member(options.nacre, network.hosts, i) for i in range(NODES)]
+    def __init__(self, run, network, library):
+        self.network, self.options = network, run.options
+        self.rng = random.Random(run.options.seed)
+        self.nodes = [Member(run, network.hosts, i) for i in range(NODES)]
+        self.fair_clock = FairClock(lambda: self.nodes)
         self.clocks = {x: Clock(x, library) for x in self.nodes} if library else {}
         self.began = time.monotonic()
         self.history = History()
@@ -67,7 +58,6 @@ class World:
         self.count = collections.Counter()  # of faults
         self.complaints = 0
         self.silence_s, self.silent_at = 0.0, 0.0
-        self.latest_s = 0.0
         self.last_stores = []
         self.tasks = []
 
@@ -109,7 +99,7 @@ class World:
         """Seconds it took; complains once if it is late, and gives up much later."""
         began, is_late = time.monotonic(), False
         while not await probe():
-            took = time.monotonic() - began
+            took = self.fair_clock.since(began)
             if took > within_s and not is_late:
                 is_late = True
                 self.complain(f"late, not within {within_s} s: {what}")
@@ -173,12 +163,9 @@ class World:
     async def feel_pulse(self):
         """How long nobody's writes are acknowledged though they could; who died by himself."""
         dead, well_since = set(), None
-        began = time.monotonic()
         while not self.load.stopping:
             await asyncio.sleep(PULSE_S)
             now = time.monotonic()
-            self.latest_s = max(self.latest_s, now - began - PULSE_S)
-            began = now
             for node in self.nodes:
                 if node.runs() and node.process.poll() is not None and node.process not in dead:
                     dead.add(node.process)
@@ -186,7 +173,7 @@ class World:
                     self.complain(f"{node.name} died with status {node.process.returncode}")
             well_since = (well_since or now) if self.majority_is_well() else None
             if well_since is not None:
-                silence_s = now - max(well_since, self.load.last_acknowledged)
+                silence_s = self.fair_clock.between(max(well_since, self.load.last_acknowledged), now)
                 if silence_s > SILENCE_MAX_S >= self.silence_s:
                     self.complain("nothing is acknowledged though a majority is well")
                     await self.show_stores()
@@ -222,12 +209,12 @@ async def read_last(world):
     """All keys at all nodes; nothing changes any more."""
 
     async def read(node, key):
-        end = time.monotonic() + LAST_READ_S
+        began = time.monotonic()
         while True:
             value = await world.load.read_last(world.options.clients + 1 + node.i, node, key)
             if value is not None:
                 return value
-            if time.monotonic() > end:
+            if world.fair_clock.since(began) > LAST_READ_S:
                 raise Stuck(f"{node.name} does not answer what {key} has")
 
     async def read_all(node, keys):
@@ -241,10 +228,8 @@ async def read_last(world):
     world.say(f"{len(keys)} keys were read at all nodes")
 
 
-async def run(world):
-    task = asyncio.current_task()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        asyncio.get_running_loop().add_signal_handler(number, task.cancel)
+async def play_and_stop(world):
+    world.tasks.append(asyncio.create_task(world.fair_clock.run(lambda: False)))
     try:
         await play(world)
     except Stuck as error:
@@ -255,8 +240,6 @@ async def run(world):
             await world.end(node, signal.SIGTERM)
         if bad := node.bad_log_lines():
             world.complain(f"{node.name} has {len(bad)} bad lines, such as {bad[:3]}")
-    for x in world.tasks:
-        x.cancel()
 
 
 def judge(world, checker, folder):
@@ -277,14 +260,13 @@ def is_fine(found):
     return not found["illegal"] and not found["undecided"]
 
 
-def judge_doctored(world, checker):
+def judge_doctored(world, checker, folder):
     """What was played has to be refused if only one read is another."""
     key, doctored = with_a_stale_read(world.history) or (None, None)
     if key is None:
         return world.complain("no read saw an acknowledged write")
-    with tempfile.TemporaryDirectory() as folder:
-        if checker.judge(doctored, folder)["illegal"] != [key]:
-            return world.complain(f"a stale read of {key} that was put in was not found")
+    if checker.judge(doctored, folder)["illegal"] != [key]:
+        return world.complain(f"a stale read of {key} that was put in was not found")
     print(f"the same with a stale read of {key} put in is refused")
 
 
@@ -296,36 +278,24 @@ def show_sums(world):
     print(f"faults: {listed(world.count)}")
     print(
         f"no write was acknowledged for {world.silence_s:.2f} s at most, until"
-        f" {world.silent_at:.1f} s, while a majority was well; this program was late by at most"
-        f" {world.latest_s:.2f} s"
+        f" {world.silent_at:.1f} s, while a majority was well; processes waited"
+        f" {world.fair_clock.lost_s:.1f} s for a processor"
     )
 
 
-def parse_arguments():
-    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--nacre", required=True, help="the node's program")
-    build = TESTS.parent / "build/linearizable"
-    parser.add_argument("--build", type=Path, default=build, help="where porcupine is installed")
+def add_options(parser):
     parser.add_argument("--seconds", type=float, default=45)
-    parser.add_argument("--seed", type=int, default=int.from_bytes(os.urandom(4), "big"))
     parser.add_argument("--clients", type=int, default=12)
     parser.add_argument("--keys", type=int, help="at a time")
     parser.add_argument("--subject", choices=SUBJECTS, default="instances", help="what a key is")
     parser.add_argument("--reads", choices=("linearizable", "local"), default="linearizable")
-    options = parser.parse_args()
-    options.keys = options.keys or KEYS[options.reads]
-    return options
+    add_seed(parser)
 
 
-def installed_checker(build):
-    """None if this machine has no Go."""
-    checker = Checker(build.resolve())
-    if checker.missing_tool():
-        return None
-    build.mkdir(parents=True, exist_ok=True)
-    with open(build / "install.log", "wb") as log:
-        checker.install(log)
-    return checker
+def install(options):
+    options.kits = install_usable([Checker], options)
+    if not options.kits:
+        raise Unavailable("porcupine can't be built")
 
 
 def clock_library(options, folder):
@@ -337,57 +307,23 @@ def clock_library(options, folder):
     return library
 
 
-def keep(world, folder):
-    for node in world.nodes:
-        shutil.copy(node.log, folder / f"node-{node.i + 1}.log")
-    (folder / "stores.json").write_text(json.dumps(world.last_stores, indent=1))
-    print(f"the logs and the history are kept in {folder}")
-
-
-def main():
-    options = parse_arguments()
-    print(f"seed {options.seed}", flush=True)
-    # While there is a network to fetch it from.
+def test(run):
+    options, [checker] = run.options, run.options.kits
+    options.keys = options.keys or KEYS[options.reads]
+    print(f"seed {options.seed}")
+    wrong = wrong_verdicts(checker, run.new_folder("known-histories"))
+    check(not wrong, f"the checker is wrong about: {', '.join(wrong)}")
+    world = World(run, Network(NODES), clock_library(options, run.folder))
     try:
-        checker = installed_checker(options.build)
-    except (OSError, subprocess.SubprocessError) as error:
-        print(f"FAILED porcupine is not installed: {error}; see {options.build / 'install.log'}")
-        return 1
-    if checker is None:
-        print("skipped: no go here")
-        return SKIPPED
-    with tempfile.TemporaryDirectory() as folder:
-        if wrong := wrong_verdicts(checker, folder):
-            print(f"FAILED the checker is wrong about: {', '.join(wrong)}")
-            return 1
-    try:
-        network = Network(NODES)
-    except Unavailable as error:
-        print(f"skipped: {error}")
-        return SKIPPED
-    folder = Path(tempfile.mkdtemp(prefix="nacre-linearizable-"))
-    world = World(network, options, clock_library(options, folder))
-    try:
-        try:
-            asyncio.run(run(world))
-        except asyncio.CancelledError:
-            world.complain("the test was interrupted")
-        except Exception:
-            world.complain(f"the test itself: {traceback.format_exc()}")
-        if judge(world, checker, folder) and not world.complaints:
-            judge_doctored(world, checker)
-        show_sums(world)
-        if world.complaints:
-            keep(world, folder)
-        else:
-            shutil.rmtree(folder)
-    finally:
-        for node in world.nodes:
-            node.kill()
-            node.remove()
-    print(f"seed {options.seed}, {world.complaints} complaints")
-    return 1 if world.complaints else 0
+        play_to_end(play_and_stop(world))
+    except Exception:  # the history until then may show the reason
+        world.complain(f"the test itself: {traceback.format_exc()}")
+    (run.folder / "stores.json").write_text(json.dumps(world.last_stores, indent=1))
+    if judge(world, checker, run.folder) and not world.complaints:
+        judge_doctored(world, checker, run.new_folder("stale-read"))
+    show_sums(world)
+    conclude(run, world.complaints)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main(test, __doc__, add_options, install, own_network=False)

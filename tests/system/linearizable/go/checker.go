@@ -72,6 +72,21 @@ var register = porcupine.Model{
 	},
 }
 
+// Go 1.19, which Debian 12 has, lacks min and max.
+func min(a, b int64) int64 {
+	if a < b {
+		return a
+	}
+	return b
+}
+
+func max(a, b int64) int64 {
+	if a > b {
+		return a
+	}
+	return b
+}
+
 // The operations of one key as porcupine wants them. One of which nobody knows the outcome may take
 // effect at any later time:
 //   - If no read saw what it leaves, it can as well be the last of all: it is left out.
