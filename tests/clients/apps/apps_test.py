@@ -1,27 +1,17 @@
-"""Runs Spring Cloud and Dubbo applications against a node of nacre: see README.md.
+"""Runs Spring Cloud and Dubbo applications against a node of nacre: see README.md."""
 
-Ends with 0 if nothing failed, with 77 (what ctest takes for skipped) without java or mvn."""
-
-import argparse
-import os
 import pathlib
-import shutil
 import signal
-import subprocess
-import sys
 import time
-import traceback
-
-TESTS = pathlib.Path(__file__).resolve().parents[2]
 
 from tests.clients.apps import stacks
-from tests.harness.checks import Failed, check, check_equal, eventually
-from tests.harness.nodes import Node
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.network import become_a_host
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
+from tests.harness.program import main, require
+from tests.harness.report import Report
 
-ROOT = TESTS.parent
-SKIPPED = 77
 # What a change may take to be listed, and to be heard by the consumer.
 SHORT_S = 5
 # A JVM that starts on a busy machine.
@@ -35,13 +25,12 @@ WATCH_S = 2
 class Case:
     """A node, two providers, a consumer."""
 
-    def __init__(self, stack, arguments):
+    def __init__(self, run, stack):
+        self.run = run
         self.stack = stack
-        self.logs = arguments.logs
         self.name = stack.label.replace(", ", "-").replace(" ", "-")
-        self.work = arguments.build / "work" / self.name
-        self.work.mkdir(parents=True)
-        self.node = Node(str(arguments.nacre), self.work, self.open_log("node"))
+        self.work = run.new_folder(self.name)
+        self.node = run.node(f"{self.name}-node")
         if stack.variant == "persistent":
             self.node.unprobed = ""
         self.providers = [
@@ -51,7 +40,7 @@ class Case:
         self.consumer = stacks.Consumer(self.work / "consumer", self.open_log("consumer"))
 
     def open_log(self, name):
-        return open(self.logs / f"{self.name}-{name}.log", "ab")
+        return self.run.log(f"{self.name}-{name}")
 
     def start_node(self):
         """With the data of its last run."""
@@ -295,85 +284,37 @@ def checks_of(stack):
     return (*checks, configure) if stack.language == "spring" else checks
 
 
-def run_stack(stack, arguments, report):
-    try:
-        with open(arguments.logs / f"{stack.folder.name}-build.log", "ab") as log:
-            stack.install(log)
-    except (OSError, subprocess.SubprocessError) as failure:
-        report("failed", f"{stack.label}: not built: {failure}; see {log.name}")
-        return
-    case = Case(stack, arguments)
-    try:
-        for function in checks_of(stack):
-            label = f"{stack.label}: {function.__doc__}"
-            try:
-                report("passed", f"{label}: {function(case)}")
-            except Exception as failure:
-                known = isinstance(failure, Failed)
-                report("failed", f"{label}: {failure if known else traceback.format_exc()}")
-                if function is both_serve:
-                    break
-    finally:
-        PROCESSES.kill_all()
+def run_stack(run, stack, report):
+    earlier_logs, earlier_failures = len(run.logs), report.counts["failed"]
+    case = Case(run, stack)
+    for function in checks_of(stack):
+        if not report.attempt(f"{stack.label}: {function.__doc__}", function, case) and function is both_serve:
+            break
+    PROCESSES.kill_all()  # the next stack has its own node
+    if report.counts["failed"] == earlier_failures:
+        run.close_logs(run.logs[earlier_logs:])
 
 
-def parse_arguments():
-    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument(
-        "--nacre",
-        type=pathlib.Path,
-        default=ROOT / "build/release/nacre",
-        help="the program to test (default: build/release/nacre)",
-    )
-    parser.add_argument(
-        "--build",
-        type=pathlib.Path,
-        default=ROOT / "build/stacks",
-        help="where applications are built and logs written (default: build/stacks)",
-    )
-    parser.add_argument("--only", default="", help="stacks with this text in their names")
-    arguments = parser.parse_args()
-    arguments.nacre = arguments.nacre.resolve()
-    arguments.build = arguments.build.resolve()
-    arguments.logs = arguments.build / "logs"
-    return arguments
+def add_options(parser):
+    parser.add_argument("--only", default="", metavar="TEXT", help="stacks with this text in their names")
 
 
-def main():
-    arguments = parse_arguments()
-    chosen = [kind(arguments.build, variant) for kind, variant in stacks.ALL]
-    chosen = [stack for stack in chosen if arguments.only in stack.label]
-    if not chosen:
-        sys.exit(f"no stack has {arguments.only} in its name")
-    tool = chosen[0].missing_tool()
-    if tool:
-        print(f"skipped: no {tool} here")
-        return SKIPPED
-    if not os.access(arguments.nacre, os.X_OK):
-        sys.exit(f"no program at {arguments.nacre}")
-    for folder in (arguments.logs, arguments.build / "work"):
-        shutil.rmtree(folder, ignore_errors=True)
-        folder.mkdir(parents=True)
-
-    def end(number, _):
-        PROCESSES.kill_all()
-        os._exit(128 + number)
-
-    for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, end)
-
-    outcomes = []
-
-    def report(outcome, text):
-        outcomes.append(outcome)
-        print(f"{outcome} {text}", flush=True)
-
-    for stack in chosen:
-        run_stack(stack, arguments, report)
-    if "failed" not in outcomes:
-        return 0
-    print(f"logs: {arguments.logs}")
-    return 1
+def install(options):
+    require(*stacks.Stack.tools)
+    every = (kind(options.downloads / "sdks", variant) for kind, variant in stacks.ALL)
+    options.stacks = [x for x in every if options.only in x.label]
+    check(options.stacks, f"no stack has {options.only} in its name")
+    for stack in options.stacks:
+        stack.install()
 
 
-sys.exit(main())
+def test(run):
+    become_a_host()
+    report = Report()
+    for stack in run.options.stacks:
+        run_stack(run, stack, report)
+    report.conclude()
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_options, install, own_network=False)

@@ -1,6 +1,7 @@
 """The stacks: how each is built, how its processes are started and what its consumer tells."""
 
 import collections
+import contextlib
 import pathlib
 import subprocess
 import threading
@@ -21,7 +22,7 @@ Call = collections.namedtuple("Call", "at port text")
 class Stack(Kit):
     """A framework with default settings, or in a variant: see README.md."""
 
-    tools = ("java", "mvn")
+    tools = ("java", "javac", "mvn")
     versions = {}
 
     def __init__(self, build, variant=""):
@@ -192,8 +193,8 @@ class App:
     def read(self, output):
         for line in output:
             self.hear(line)
-            self.log.write(line.encode())
-            self.log.flush()
+            with contextlib.suppress(ValueError):  # the log is closed when its stack has passed
+                print(line, end="", file=self.log, flush=True)
 
     def hear(self, line):
         pass

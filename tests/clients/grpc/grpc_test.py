@@ -1,50 +1,29 @@
-"""Runs clients of other gRPC stacks, and h2spec, against net/http2: see README.md.
+"""Runs clients of other gRPC stacks, and h2spec, against net/http2: see README.md."""
 
-Ends with 0 if nothing failed, with 77 (what ctest takes for skipped) if nothing could be run."""
-
-import argparse
 import concurrent.futures
-import os
-import pathlib
-import shutil
-import signal
 import socket
 import ssl
 import subprocess
-import sys
 import threading
 import time
 
-HERE = pathlib.Path(__file__).resolve().parent
-
 from tests.clients.grpc import h2spec_cases, stacks
 from tests.clients.grpc.frame_relay import PING, FrameRelay
-from tests.harness.checks import Failed, check, check_equal
-from tests.harness.nodes import Node
+from tests.clients.sdks.kits import install_usable
+from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal
+from tests.harness.network import become_a_host
 from tests.harness.processes import PROCESSES
+from tests.harness.program import ROOT, absolute, main, require
+from tests.harness.report import Report
 
-ROOT = HERE.parents[2]
-SKIPPED = 77
+KITS = (*stacks.CLIENTS, stacks.H2Spec)
+CLIENT_TIMEOUT_S = 300
 # What each client has to say something of.
 CHECKS = (
     "sizes too_large stream server_stream client_stream many_calls failures unknown deadline"
     " cancel cancel_stream slow_reader gzip metadata leave pings tls"
 ).split()
 MIB = 1 << 20
-
-
-class Report:
-    def __init__(self):
-        self.lock = threading.Lock()
-        self.counts = {"passed": 0, "failed": 0, "skipped": 0}
-
-    def line(self, outcome, text):
-        with self.lock:
-            self.counts[outcome] += 1
-            print(f"{outcome:7} {text}", flush=True)
-
-    def summary(self):
-        return ", ".join(f"{count} {outcome}" for outcome, count in self.counts.items())
 
 
 class EchoServer:
@@ -65,12 +44,12 @@ class EchoServer:
 
     def __exit__(self, *_):
         self.process.stdin.close()
-        status = PROCESSES.wait(self.process, 10)
+        status = PROCESSES.wait(self.process, TIMEOUT_S)
         check_equal(status, 0, "exit status of the echo server")
 
     def await_silence(self):
         """Until it has no connection and no call."""
-        deadline = time.monotonic() + 10
+        deadline = time.monotonic() + TIMEOUT_S
         while True:
             self.process.stdin.write("\n")
             self.process.stdin.flush()
@@ -79,15 +58,6 @@ class EchoServer:
                 return
             check(time.monotonic() < deadline, f"connections and calls are left: {left}")
             time.sleep(0.05)
-
-
-def attempt(report, text, function, *arguments):
-    """@returns what the function does, None if it failed"""
-    try:
-        note = function(*arguments)
-        report.line("passed", f"{text}{f' ({note})' if note else ''}")
-    except (Failed, OSError, ValueError, subprocess.SubprocessError) as failure:
-        report.line("failed", f"{text}: {failure}")
 
 
 # --- the stacks ---
@@ -118,7 +88,7 @@ def run_client(kit, server, identity, node, log):
     client = PROCESSES.start(
         [*kit.command(), *told], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=log
     )
-    alarm = threading.Timer(100, client.kill)
+    alarm = threading.Timer(CLIENT_TIMEOUT_S, client.kill)
     alarm.start()
     said = {}
     for line in client.stdout:
@@ -127,37 +97,36 @@ def run_client(kit, server, identity, node, log):
         if outcome in ("passed", "failed"):
             said[name] = "" if outcome == "passed" else why or "failed"
     alarm.cancel()
-    PROCESSES.wait(client, 10)
+    PROCESSES.wait(client, TIMEOUT_S)
     for relay in relays:
         relay.close()
     return said, relays
 
 
-def try_stack(kit, arguments, identity, node, report):
-    log_path = arguments.logs / f"{kit.folder.name}.log"
-    with open(log_path, "wb") as log, EchoServer(arguments.echo_server, identity, log) as server:
+def try_stack(run, kit, identity, node, report):
+    log = run.log(kit.folder.name)
+    with EchoServer(run.options.echo_server, identity, log) as server:
         said, (gzip, pings) = run_client(kit, server, identity, node, log)
         for name in CHECKS:
-            why = said.get(name, f"nothing is said; see {log_path}")
+            why = said.get(name, "the client has not reported it")
             text = f"{kit.name}: {name}"
             report.line("failed" if why else "passed", f"{text}: {why}" if why else text)
-        attempt(report, f"{kit.name}: gzip on the wire", check_gzip, gzip)
-        attempt(report, f"{kit.name}: pings on the wire", check_pings, pings)
-        attempt(report, f"{kit.name}: nothing is left of it", server.await_silence)
+        report.attempt(f"{kit.name}: gzip on the wire", check_gzip, gzip)
+        report.attempt(f"{kit.name}: pings on the wire", check_pings, pings)
+        report.attempt(f"{kit.name}: nothing is left of it", server.await_silence)
 
 
-def try_h2spec(kit, arguments, identity, report):
-    log_path = arguments.logs / f"{kit.folder.name}.log"
+def try_h2spec(run, kit, identity, report):
+    log = run.log(kit.folder.name)
 
     def judge():
-        wrong, passed = h2spec_cases.judge(kit, server.port, log)
-        check(not wrong, f"see {log_path}\n  " + "\n  ".join(wrong))
+        wrong, passed = h2spec_cases.judge(kit, server.port, run.new_folder("h2spec"), log)
+        check(not wrong, "\n  ".join(wrong))
         return f"{passed} of {h2spec_cases.CASES} cases, not {len(h2spec_cases.KNOWN)} known ones"
 
     silent = 1_000_000
-    with open(log_path, "wb") as log:
-        with EchoServer(arguments.echo_server, identity, log, silent) as server:
-            attempt(report, kit.name, judge)
+    with EchoServer(run.options.echo_server, identity, log, silent) as server:
+        report.attempt(kit.name, judge)
 
 
 # --- what is no gRPC ---
@@ -165,7 +134,7 @@ def try_h2spec(kit, arguments, identity, report):
 
 def answer_to_http1(connection):
     connection.sendall(b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")
-    connection.settimeout(10)
+    connection.settimeout(TIMEOUT_S)
     answer = b""
     while chunk := connection.recv(4096):
         answer += chunk
@@ -204,33 +173,15 @@ def try_alpn(port, identity):
         raise Failed("TLS for HTTP/1.1 only is taken")
 
 
-def try_strangers(arguments, identity, report):
-    with open(arguments.logs / "strangers.log", "wb") as log:
-        with EchoServer(arguments.echo_server, identity, log) as server:
-            port = server.port
-            attempt(report, "HTTP/1.1 gets an answer", try_http1, port)
-            attempt(report, "HTTP/1.1 over TLS gets an answer", try_http1_over_tls, port, identity)
-            attempt(report, "ALPN: h2 or nothing", try_alpn, port, identity)
-            attempt(report, "nothing is left of them", server.await_silence)
+def try_strangers(run, identity, report):
+    with EchoServer(run.options.echo_server, identity, run.log("strangers")) as server:
+        report.attempt("HTTP/1.1 gets an answer", try_http1, server.port)
+        report.attempt("HTTP/1.1 over TLS gets an answer", try_http1_over_tls, server.port, identity)
+        report.attempt("ALPN: h2 or nothing", try_alpn, server.port, identity)
+        report.attempt("nothing is left of them", server.await_silence)
 
 
 # --- all of it ---
-
-
-def installed(kit, arguments, report):
-    """@returns whether it is"""
-    tool = kit.missing_tool()
-    if tool:
-        report.line("skipped", f"{kit.name} (no {tool} here)")
-        return False
-    log_path = arguments.logs / f"{kit.folder.name}-install.log"
-    try:
-        with open(log_path, "wb") as log:
-            kit.install(log)
-    except (OSError, subprocess.SubprocessError) as failure:
-        report.line("failed", f"{kit.name} (not installed: {failure}; see {log_path})")
-        return False
-    return True
 
 
 def make_identity(folder):
@@ -248,78 +199,44 @@ def make_identity(folder):
     return identity
 
 
-def parse_arguments():
-    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    release = ROOT / "build/release"
-    parser.add_argument("--nacre", type=pathlib.Path, default=release / "nacre")
-    parser.add_argument(
-        "--echo-server", type=pathlib.Path, default=release / "tests/grpc_echo_server"
-    )
-    parser.add_argument(
-        "--build",
-        type=pathlib.Path,
-        default=ROOT / "build/grpc_stacks",
-        help="where stacks are installed and logs written (default: build/grpc_stacks)",
-    )
-    languages = [kit.language for kit in (*stacks.CLIENTS, stacks.H2Spec)]
-    parser.add_argument("--only", choices=languages, help="one stack, or h2spec, only")
-    arguments = parser.parse_args()
-    for name in ("nacre", "echo_server", "build"):
-        setattr(arguments, name, getattr(arguments, name).resolve())
-    for program in (arguments.nacre, arguments.echo_server):
-        if not os.access(program, os.X_OK):
-            parser.error(f"no program at {program}")
-    arguments.logs = arguments.build / "logs"
-    return arguments
+def try_all(run, node, report):
+    identity = make_identity(run.folder)
+    if not run.options.only:
+        try_strangers(run, identity, report)
+    pool = concurrent.futures.ThreadPoolExecutor(len(KITS))
+    begun = []
+    for kit in run.options.kits:
+        if isinstance(kit, stacks.H2Spec):
+            begun.append(pool.submit(try_h2spec, run, kit, identity, report))
+        else:
+            begun.append(pool.submit(try_stack, run, kit, identity, node, report))
+    concurrent.futures.wait(begun)
+    for x in begun:
+        x.result()
 
 
-def try_all(kits, arguments, node, report):
-    identity = make_identity(arguments.build / "work")
-    if not arguments.only:
-        try_strangers(arguments, identity, report)
-    with concurrent.futures.ThreadPoolExecutor() as pool:
-        begun = []
-        for kit in kits:
-            if isinstance(kit, stacks.H2Spec):
-                begun.append(pool.submit(try_h2spec, kit, arguments, identity, report))
-            else:
-                begun.append(pool.submit(try_stack, kit, arguments, identity, node, report))
-        for x in begun:
-            x.result()
+def add_options(parser):
+    parser.add_argument("--echo-server", type=absolute, default=ROOT / "build/release/tests/grpc_echo_server",
+                        metavar="PROGRAM", help="default: that of the release build")
+    parser.add_argument("--only", choices=[x.language for x in KITS], help="one stack, or h2spec, only")
 
 
-def main():
-    arguments = parse_arguments()
-    for folder in (arguments.logs, arguments.build / "work"):
-        shutil.rmtree(folder, ignore_errors=True)
-        folder.mkdir(parents=True)
+def install(options):
+    require("openssl")
+    options.kits = install_usable([x for x in KITS if options.only in (None, x.language)], options)
+    if not options.kits:
+        raise Unavailable("no client can run here")
 
-    def end(number, _):
-        PROCESSES.kill_all()
-        os._exit(128 + number)
 
-    for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, end)
-
+def test(run):
+    become_a_host()
     report = Report()
-    chosen = [kit(arguments.build) for kit in (*stacks.CLIENTS, stacks.H2Spec)]
-    chosen = [kit for kit in chosen if arguments.only in (None, kit.language)]
-    # Nothing is built any more when tests begin to look at the clock.
-    kits = [kit for kit in chosen if installed(kit, arguments, report)]
-    if shutil.which("openssl") is None:
-        report.line("skipped", "all of them (no openssl here)")
-    elif kits:
-        with open(arguments.logs / "node.log", "wb") as log:
-            node = Node(arguments.nacre, arguments.build / "work", log)
-            node.start()
-            try:
-                try_all(kits, arguments, node, report)
-            finally:
-                node.stop()
-    print(report.summary())
-    if report.counts["failed"]:
-        return 1
-    return 0 if report.counts["passed"] else SKIPPED
+    node = run.node()
+    node.start()
+    try_all(run, node, report)
+    node.stop()
+    report.conclude()
 
 
-sys.exit(main())
+if __name__ == "__main__":
+    main(test, __doc__, add_options, install, own_network=False)

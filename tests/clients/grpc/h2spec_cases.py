@@ -40,10 +40,8 @@ KNOWN = {
 CASES = 145
 
 
-def outcomes_of(kit, port, name, arguments, log):
+def outcomes_of(kit, port, report, arguments, log):
     """@returns whether it passed, by section and title"""
-    report = kit.folder / f"{name}.xml"
-    report.unlink(missing_ok=True)
     address = ["-h", "127.0.0.1", "-p", str(port)]
     command = [*kit.command(), *address, "-o", "1", "-j", str(report), *arguments]
     subprocess.run(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, timeout=100)
@@ -51,11 +49,11 @@ def outcomes_of(kit, port, name, arguments, log):
     return {(x.get("package"), x.get("classname")): len(x) == 0 for x in cases}
 
 
-def judge(kit, port, log):
+def judge(kit, port, folder, log):
     """@returns lines of what is not as it should be, and how many cases passed"""
     passed = {}
     for name, arguments in RUNS:
-        for case, outcome in outcomes_of(kit, port, name, arguments, log).items():
+        for case, outcome in outcomes_of(kit, port, folder / f"{name}.xml", arguments, log).items():
             passed[case] = outcome or passed.get(case, False)
     wrong = [f"{len(passed)} cases, not {CASES}"] if len(passed) != CASES else []
     for (section, title), outcome in passed.items():

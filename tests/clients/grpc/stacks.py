@@ -11,7 +11,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 class GrpcJava(kits.Kit):
     name = "grpc-java 1.85.1"
     language = "java"
-    tools = ("java", "mvn")
+    tools = ("java", "javac", "mvn")
     inputs = (HERE / "java/pom.xml", HERE / "java/Client.java")
 
     def install_commands(self):
@@ -29,6 +29,7 @@ class GrpcGo(kits.Kit):
     name = "grpc-go 1.85.0"
     language = "go"
     tools = ("go",)
+    tool_versions = {"go": (1, 26)}
     inputs = (HERE / "go/go.mod", HERE / "go/client.go")
 
     def install_commands(self):
@@ -54,6 +55,7 @@ class Tonic(kits.Kit):
     name = "tonic 0.14.9"
     language = "rust"
     tools = ("cargo",)
+    tool_versions = {"cargo": (1, 85)}
     inputs = (HERE / "rust/Cargo.toml", HERE / "rust/src/main.rs")
 
     def install_commands(self):

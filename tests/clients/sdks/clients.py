@@ -7,7 +7,7 @@ import subprocess
 import threading
 import time
 
-from tests.harness.checks import Failed, check, check_equal
+from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal
 from tests.harness.processes import PROCESSES
 
 # A JVM or a node that starts needs a core; many at the same time would spoil the times of other
@@ -46,7 +46,7 @@ class Client:
             )
             self.reader = threading.Thread(target=self.read, daemon=True)
             self.reader.start()
-            check_equal(self.answer(60), {"answer": "ready"}, "first word of the client")
+            check_equal(self.answer(TIMEOUT_S), {"answer": "ready"}, "first word of the client")
 
     def read(self):
         try:
@@ -67,8 +67,7 @@ class Client:
 
     def note(self, text):
         """Long contents are cut."""
-        self.log.write(f"{text[:5000]}\n".encode())
-        self.log.flush()
+        os.write(self.log.fileno(), f"{text[:5000]}\n".encode())
 
     def answer(self, within_s):
         with self.news:
@@ -88,7 +87,7 @@ class Client:
     def ask(self, do, x=None, **more):
         """@returns `{"answer": …}` or `{"error": …}`"""
         self.send(do, x, **more)
-        return self.answer(15)
+        return self.answer(TIMEOUT_S)
 
     def call(self, do, x=None, **more):
         """@returns what the SDK returned"""
@@ -127,5 +126,5 @@ class Client:
 
     def quit(self):
         check_equal(self.call("quit"), "bye", "last word of the client")
-        check_equal(PROCESSES.wait(self.process, 15), 0, "exit status of the client")
+        check_equal(PROCESSES.wait(self.process, TIMEOUT_S), 0, "exit status of the client")
         self.reader.join()

@@ -1,59 +1,45 @@
 """Java clients use the newer features of configurations on three nodes: fuzzy watches, gray versions by labels,
-metrics, and queries that leave out an unchanged content.
+metrics, and queries that leave out an unchanged content."""
 
-usage: configs_test.py --nacre PATH [--build FOLDER]
-
-Ends with exit status 1 if anything was wrong, 77 if Java is missing."""
-
-import argparse
 import json
 import select
 import subprocess
-import sys
-import tempfile
 from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
-
 from tests.clients.sdks import kits
-from tests.harness.checks import Failed, check, check_equal, eventually
-from tests.harness.nodes import Node, cluster
+from tests.harness.checks import Unavailable, check, check_equal, eventually
+from tests.harness.network import become_a_host
 from tests.harness.processes import PROCESSES
+from tests.harness.program import main
 
-SKIPPED = 77
-PATIENCE_S = 90
+TIMEOUT_S = 90
 CONFIG = "/nacos/v3/admin/cs/config"
 
 
-class ConfigJava(kits.Java):
-    inputs = (HERE / "java-configs/pom.xml", *sorted(HERE.glob("java-configs/*.java")))
-
-    def __init__(self, build, version):
-        self.version = version
-        self.name = f"java configs {version}"
-        super().__init__(build)
+class ConfigJava31(kits.Java31):
+    name = f"java configs {kits.Java31.version}"
+    inputs = kits.Java33.inputs
 
 
 class Client:
     """A process with `ConfigDriver`. It only knows one node."""
 
-    def __init__(self, kit, folder, node, labels):
-        home = Path(tempfile.mkdtemp(dir=folder))
-        self.log = home / "log"
+    def __init__(self, run, kit, node, labels):
+        home, log = run.new_folder(kit.folder.name), run.log(kit.folder.name)
+        self.log = Path(log.name)
         path = f"{kit.folder}/classes:{kit.folder}/dependency/*"
         options = ["-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", f"-Duser.home={home}"]
-        with self.log.open("w") as log:
-            command = ["java", *options, "-cp", path, "ConfigDriver", node.address, labels]
-            self.process = PROCESSES.start(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True)
+        command = ["java", *options, "-cp", path, "ConfigDriver", node.address, labels]
+        self.process = PROCESSES.start(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True)
 
     def ask(self, command):
         print(command, file=self.process.stdin, flush=True)
-        answer = self.process.stdout.readline() if select.select([self.process.stdout], [], [], PATIENCE_S)[0] else ""
-        check(answer, f"no answer to {command}:\n{self.log.read_text()[-5000:]}")
+        answer = self.process.stdout.readline() if select.select([self.process.stdout], [], [], TIMEOUT_S)[0] else ""
+        check(answer, f"no answer to {command}")
         return answer.strip()
 
     def await_answer(self, command, wanted):
-        eventually(lambda: self.ask(command) == wanted, PATIENCE_S, f"{command} is {wanted}")
+        eventually(lambda: self.ask(command) == wanted, TIMEOUT_S, f"{command} is {wanted}")
 
 
 def change(node, method, data_id, path="", **more):
@@ -64,14 +50,14 @@ def change(node, method, data_id, path="", **more):
         check(status in (200, 503), f"{method} {data_id}: {status} {text}")
         return status == 200
 
-    eventually(is_done, PATIENCE_S, f"{method} {data_id}")
+    eventually(is_done, TIMEOUT_S, f"{method} {data_id}")
 
 
 def await_config(node, data_id, content):
     def is_there():
         return node.request("GET", "/nacos/v1/cs/configs", dataId=data_id, group="G") == (200, content)
 
-    eventually(is_there, PATIENCE_S, f"{data_id} is at the node of the client")
+    eventually(is_there, TIMEOUT_S, f"{data_id} is at the node of the client")
 
 
 def watches(client, own, other, prefix):
@@ -140,19 +126,21 @@ def keeps_unchanged_content(client, own, name):
         check(read(content), "an unchanged content gets 304")
 
 
-def run_clients(options, folder, log):
-    usable = [ConfigJava(options.build, version) for version in ("3.1.1", "3.3.0")]
-    if usable[0].missing_tool():
-        sys.exit(SKIPPED)
-    Node.patience_s = PATIENCE_S
-    nodes = cluster(str(options.nacre), folder, [log] * 3)
+def install(options):
+    options.kits = kits.install_usable((ConfigJava31, kits.Java33), options)
+    if not options.kits:
+        raise Unavailable("no client can run here")
+
+
+def test(run):
+    become_a_host()
+    nodes = run.cluster()
     for node in nodes:
         node.launch()
     for node in nodes:
         node.await_ready()
-    for kit, own in zip(usable, nodes):
-        kit.install(log)
-        client = Client(kit, folder, own, "zone=a,app=web")
+    for kit, own in zip(run.options.kits, nodes):
+        client = Client(run, kit, own, "zone=a,app=web")
         watches(client, own, nodes[2], f"app{kit.version}")
         sees_its_gray_version(client, own, nodes[2], f"gray{kit.version}")
         reports_metrics(kit.version, own, nodes[2], f"gray{kit.version}")
@@ -162,24 +150,5 @@ def run_clients(options, folder, log):
         print(f"{kit.name}: passed", flush=True)
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", type=Path, required=True)
-    parser.add_argument("--build", type=Path, default=HERE.parents[2] / "build/interop")
-    options = parser.parse_args()
-    options.nacre, options.build = options.nacre.resolve(), options.build.resolve()
-    failed = False
-    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as log:
-        try:
-            run_clients(options, Path(folder), log)
-        except Failed as problem:
-            failed = True
-            log.seek(0)
-            print(f"failed: {problem}\n{log.read()[-5000:]}")
-        finally:
-            PROCESSES.kill_all()
-    sys.exit(1 if failed else 0)
-
-
 if __name__ == "__main__":
-    main()
+    main(test, __doc__, install=install, own_network=False)

@@ -5,10 +5,8 @@ import hashlib
 import time
 
 from tests.clients.sdks.scenarios import add_user, for_a_while, start_with_administrator
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 
-# Most SDKs send their first listen request immediately, some after 5 s.
-LISTENS_WITHIN_S = 6.0
 # Without a push, an SDK notices a change after 5 s at the earliest.
 PUSHED_WITHIN_S = 3.0
 RIVALS = 3
@@ -90,12 +88,11 @@ def listen(case, client, key):
     client.ask("get", key)
     client.do("listen", key)
     if case.kit.reports_current_config:
-        eventually(lambda: received(client, key), 5, f"the first call of the listener of {key}")
+        wait_for(lambda: received(client, key), f"the first call of the listener of {key}")
     if case.kit.protocol == "grpc":
         path = "/nacos/v1/cs/configs/listener"
-        eventually(
+        wait_for(
             lambda: case.node.get(path, **key.command())["lisentersGroupkeyStatus"],
-            LISTENS_WITHIN_S,
             f"the node knows a listener of {key}",
         )
     time.sleep(case.kit.starts_to_listen_within_s)
@@ -162,7 +159,7 @@ def replaces_what_it_knows(case):
         contents = [f"round {number}, client {i}" for i in range(RIVALS)]
         for client, content in zip(clients, contents, strict=True):
             client.send("compare-and-set", ORDERS, content=content, md5=md5(current))
-        lines = [client.answer(15) for client in clients]
+        lines = [client.answer(TIMEOUT_S) for client in clients]
         winners = [i for i, line in enumerate(lines) if line == {"answer": "ok"}]
         check(len(winners) == 1, f"one of {RIVALS} clients should win round {number}: {lines}")
         current = contents[winners[0]]

@@ -1,19 +1,40 @@
 """The SDKs: how each is installed with the client of its registry, and how its driver is run."""
 
-import hashlib
-import json
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
-import time
 
+from tests.harness.downloads import fetch, installed
 from tests.harness.ports import PORTS
 
 HERE = pathlib.Path(__file__).resolve().parent
 
+VERSION_OPTIONS = {"go": "version", "cargo": "--version"}
+
+
+def install_usable(kinds, options):
+    """Installs the kits whose tools are here. Needs the machine's network. @returns these kits"""
+    usable = []
+    for kit in (kind(options.downloads / "sdks") for kind in kinds):
+        if tool := kit.missing_tool():
+            print(f"skipped: {kit.name}, there is no {tool}")
+            continue
+        kit.install()
+        usable.append(kit)
+    return usable
+
+
+def version_of(tool):
+    text = subprocess.run([tool, VERSION_OPTIONS[tool]], capture_output=True, text=True, check=False).stdout
+    found = re.search(r"(\d+)\.(\d+)", text)
+    return (int(found[1]), int(found[2])) if found else (0, 0)
+
 
 class Kit:
+    # The oldest versions of its tools that can build it.
+    tool_versions = {}
     # What it keeps its instances by: "http" by beats, "grpc" by a connection.
     protocol = "http"
     # Whether the node pushes to it; else it polls.
@@ -57,44 +78,27 @@ class Kit:
         return line == {"answer": self.missing_config}
 
     def missing_tool(self):
-        return next((tool for tool in self.tools if shutil.which(tool) is None), None)
+        for tool in self.tools:
+            if shutil.which(tool) is None:
+                return tool
+            if (oldest := self.tool_versions.get(tool)) and version_of(tool) < oldest:
+                return f"{tool} {oldest[0]}.{oldest[1]} or newer"
+        return None
 
-    def install(self, log):
-        """Installs what is not there yet."""
-        recipe = hashlib.sha256(
-            json.dumps([str(self.folder), self.name, *map(str, self.inputs)]).encode()
-        )
-        for path in self.inputs:
-            recipe.update(path.read_bytes())
-        stamp = self.folder / "installed"
-        if stamp.exists() and stamp.read_text() == recipe.hexdigest():
-            return
-        shutil.rmtree(self.folder, ignore_errors=True)
-        self.folder.mkdir(parents=True)
-        for command in self.install_commands():
-            self.fetch(command, log)
-        stamp.write_text(recipe.hexdigest())
+    def install(self, log=None):
+        """Installs what is not there yet. Without `log`, the tools write to the output of this program."""
 
-    def fetch(self, command, log):
-        """A registry that does not answer for a moment is none of our business: asked again."""
-        for pause in (5, 20, None):
-            done = subprocess.run(
-                command,
-                cwd=self.folder,
-                stdin=subprocess.DEVNULL,
-                stdout=log,
-                stderr=log,
-                check=pause is None,
-                timeout=900,
-            )
-            if done.returncode == 0:
-                return
-            time.sleep(pause)
+        def run_commands(folder):
+            print(f"installing {self.name}", flush=True)
+            for command in self.install_commands():
+                fetch(command, folder, log)
+
+        installed(self.folder, [self.name, *map(str, self.inputs), *self.inputs], run_commands)
 
 
 class Java(Kit):
     language = "java"
-    tools = ("java", "mvn")
+    tools = ("java", "javac", "mvn")
     inputs = tuple(HERE / "java" / name for name in ("pom.xml", "Driver.java", "Configs.java"))
     hears_of_empty_lists = True
 
@@ -249,6 +253,7 @@ class Go(Kit):
     name = "go 2.3.5"
     language = "go"
     tools = ("go",)
+    tool_versions = {"go": (1, 21)}
     inputs = tuple(HERE / "go" / name for name in ("go.mod", "driver.go", "configs.go"))
     protocol = "grpc"
     registers_batches = True
@@ -270,6 +275,7 @@ class Rust(Kit):
     name = "rust 0.8.0"
     language = "rust"
     tools = ("cargo",)
+    tool_versions = {"cargo": (1, 85)}
     inputs = tuple(HERE / "rust" / x for x in ("Cargo.toml", "src/main.rs", "src/configs.rs"))
     protocol = "grpc"
     registers_batches = True
@@ -303,6 +309,7 @@ class Cpp(Kit):
     name = "cpp"
     language = "cpp"
     tools = ("g++", "cmake", "ninja")
+    inputs = (HERE / "cpp/CMakeLists.txt",)
     protocol = "grpc"
     registers_batches = True
     meets_clusters = True
@@ -313,12 +320,14 @@ class Cpp(Kit):
     def is_missing_config(self, line):
         return line.get("error", "").startswith("not found")
 
-    def install(self, log):
-        """Compiles what has changed."""
-        self.folder.mkdir(parents=True, exist_ok=True)
-        configure = ["cmake", "-S", str(HERE / "cpp"), "-B", ".", "-G", "Ninja"]
-        for command in (configure, ["cmake", "--build", "."]):
-            subprocess.run(command, cwd=self.folder, stdout=log, stderr=log, check=True)
+    def install_commands(self):
+        yield ["cmake", "-S", str(HERE / "cpp"), "-B", ".", "-G", "Ninja"]
+
+    def install(self, log=None):
+        """Also compiles what has changed. Other test programs may do so at the same time."""
+        super().install(log)
+        build = ["flock", "build.lock", "cmake", "--build", "."]
+        subprocess.run(build, cwd=self.folder, stdout=log, stderr=log, check=True)
 
     def command(self, _, address, namespace):
         return [str(self.folder / "driver"), address, namespace], {}

@@ -4,13 +4,11 @@ import contextlib
 import dataclasses
 import json
 import pathlib
-import tempfile
 import time
 
 from tests.clients.sdks.clients import STARTS, Client
 from tests.clients.sdks.watch import MOVED_WITHIN_S, Watch
-from tests.harness.checks import Failed, check, check_equal, eventually
-from tests.harness.nodes import Node, cluster
+from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal, eventually, wait_for
 
 PUSH_WITHIN_S = 1.0
 # From the end of a client's connection to the last one who hears of it.
@@ -93,74 +91,60 @@ NEIGHBOUR = Instance(ip="10.20.30.41", weight=1.0, metadata=PATIENT)
 class Case:
     """One run of one test: its nodes, its clients, their files."""
 
-    def __init__(self, kit, nacre, build, label, size=1):
+    def __init__(self, run, kit, label, size=1):
+        self.run = run
         self.kit = kit
-        self.nacre = nacre
-        self.build = pathlib.Path(build)
         self.label = label
         self.size = size
+        self.folder = run.new_folder(label)
         self.clients = []
-        self.nodes = []
-
-    def __enter__(self):
-        with contextlib.ExitStack() as stack:
-            folder = tempfile.TemporaryDirectory(prefix=self.label, dir=self.build / "work")
-            self.folder = pathlib.Path(stack.enter_context(folder))
-            stack.callback(self.kill_what_runs)
-            self.stack = stack
-            self.make_nodes()
-            with STARTS:
-                for node in self.nodes:
-                    node.launch()
-                for node in self.nodes:
-                    node.await_ready()
-            self.stack = stack.pop_all()
-        return self
-
-    def make_nodes(self):
-        if self.size == 1:
-            self.nodes = [Node(self.nacre, self.folder, self.log("nacre"))]
-        else:
-            logs = [self.log(f"nacre-{number}") for number in range(1, self.size + 1)]
-            self.nodes = cluster(self.nacre, self.folder, logs)
+        self.nodes = [run.node(f"{label}-node")] if size == 1 else run.cluster(size, f"{label}-node")
 
     @property
     def node(self):
         return self.nodes[0]
 
-    def __exit__(self, kind, error, _):
-        with self.stack:
-            try:
-                if error is None:
-                    for client in self.clients:
-                        if client.process.poll() is None:
-                            client.quit()
-                    for node in self.nodes:
-                        node.stop()
-                else:
-                    self.note_histories()
-            finally:
-                # While their logs are open.
-                self.kill_what_runs()
+    def play(self, function):
+        """Its processes end with it, because other cases need the processors. @returns the function's note"""
+        try:
+            self.start_nodes()
+            note = function(self)
+            self.stop()
+        except Exception:
+            self.note_histories()
+            raise
+        finally:
+            self.kill_what_runs()
+        self.run.close_logs(x.log for x in (*self.clients, *self.nodes))
+        return note
+
+    def start_nodes(self):
+        with STARTS:
+            for node in self.nodes:
+                node.launch()
+            for node in self.nodes:
+                node.await_ready()
+
+    def stop(self):
+        for client in self.clients:
+            if client.process.poll() is None:
+                client.quit()
+        for node in self.nodes:
+            node.stop()
 
     def note_histories(self):
         for node in self.nodes:
-            if node.process.poll() is None:
+            if node.process and node.process.poll() is None:
                 with contextlib.suppress(OSError):
-                    node.log.write(f"history: {node.history(SHOP)}\n".encode())
+                    print(f"history: {node.history(SHOP)}", file=node.log, flush=True)
 
     def kill_what_runs(self):
         for x in (*self.clients, *self.nodes):
             if x.process and x.process.poll() is None:
                 x.kill()
 
-    def log(self, role):
-        path = self.build / "logs" / f"{self.label}-{role}.log"
-        # Appended to by the process and by this program.
-        return self.stack.enter_context(open(path, "ab", buffering=0))
-
     def client(self, role, namespace="public", user=None):
-        x = Client(self.log(role))
+        x = Client(self.run.log(f"{self.label}-{role}"))
         self.clients.append(x)
         addresses = ",".join(node.address for node in self.nodes)
         x.start(self.kit, addresses, namespace, self.folder / role, user)
@@ -172,7 +156,7 @@ class Case:
         before = time.monotonic()
         subscriber.do("subscribe", x, poll_every_s=POLL_EVERY_S)
         if self.kit.is_pushed_to:
-            subscriber.hears("changed", lambda e: seen(e, x), before, 5, "the list as it is")
+            subscriber.hears("changed", lambda e: seen(e, x), before, TIMEOUT_S, "the list as it is")
             if self.size == 1:
                 check_equal(len(self.node.subscribers(x)), 1, "subscribers the node knows")
         return subscriber
@@ -245,7 +229,7 @@ def hears_by_push(case):
     subscriber = case.subscriber(NEIGHBOUR)
     # The client asks 1 s after it subscribed, then 10 s later: time for changes between. Answers
     # come within milliseconds; a slow one would let the test fail, not pass.
-    eventually(lambda: len(subscriber.heard("query")) == 2, 5, "the second query of the client")
+    wait_for(lambda: len(subscriber.heard("query")) == 2, "the second query of the client")
     time.sleep(0.2)
     times = []
 
@@ -305,7 +289,7 @@ def let_beat(client):
     """Waits for a moment at which the client beats as it will from now on and no beat is under
     way: the last one was 1 s ago, the next is 4 s away."""
     since = time.monotonic()
-    eventually(lambda: any(e.get("light", True) for e in client.heard("beat", since)), 20, "a beat")
+    wait_for(lambda: any(e.get("light", True) for e in client.heard("beat", since)), "a beat")
     time.sleep(1)
 
 
@@ -338,7 +322,7 @@ def outlives_client_and_node(case):
     client = case.client("client")
     client.do("register", x)
     for node in case.nodes:
-        eventually(lambda n=node: n.hosts(x) == [x.host()], 2, f"it is listed by {node.address}")
+        wait_for(lambda n=node: n.hosts(x) == [x.host()], f"it is listed by {node.address}")
     client.kill()
     for node in case.nodes:
         node.kill()
@@ -350,7 +334,7 @@ def outlives_client_and_node(case):
     again = case.client("again")
     again.do("deregister", x)
     for node in case.nodes:
-        eventually(lambda n=node: n.hosts(x) == [], 2, f"it is gone at {node.address}")
+        wait_for(lambda n=node: n.hosts(x) == [], f"it is gone at {node.address}")
     return f"{len(case.nodes)} nodes"
 
 
@@ -360,10 +344,10 @@ def operators_word_holds(case):
     client.do("register", SHOP)
     weighed = SHOP.with_(weight=7.0)
     for node in case.nodes:
-        eventually(lambda n=node: n.hosts(SHOP) == [SHOP.host()], 5, "it is listed")
+        wait_for(lambda n=node: n.hosts(SHOP) == [SHOP.host()], "it is listed")
     case.nodes[-1].write("PUT", weighed)
     for node in case.nodes:
-        eventually(lambda n=node: n.hosts(SHOP) == [weighed.host()], 2, "the weight is shown")
+        wait_for(lambda n=node: n.hosts(SHOP) == [weighed.host()], "the weight is shown")
     for node in case.nodes:
         node.kill()
     for node in case.nodes:
@@ -459,7 +443,7 @@ def updates_outlast_beats(case):
         check_equal(node.hosts(SHOP), [changed.host()], "list while beats tell the old weight")
         return len(client.heard("beat", since)) >= 4
 
-    eventually(is_changed, 10, "four more beats")
+    wait_for(is_changed, "four more beats")
     detail = {
         "service": SHOP.grouped_name(),
         "ip": SHOP.ip,
@@ -489,7 +473,7 @@ def omitted_cluster_is_named_none(case):
         check_equal(node.hosts(SHOP), [SHOP.with_(cluster="None").host()], "list")
         return len(client.heard("beat")) >= 4
 
-    eventually(is_unmoved, 10, "four beats")
+    wait_for(is_unmoved, "four beats")
 
 
 BLUE = "interop-blue"
@@ -774,13 +758,12 @@ def start_with_administrator(node):
         node.kill()
         node.start(settings=["nacos.core.auth.enabled=true"])
         code = node.folder / f"node-data-{node.starts}" / "first-admin-code"
-        eventually(code.exists, 5, "the code for the first administrator")
+        wait_for(code.exists, "the code for the first administrator")
         name, password = ADMIN
         post_auth(node, "users/admin", code=code.read_text().strip(), password=password)
         # The node has just started, and first needs a key for tokens.
-        login = eventually(
+        login = wait_for(
             lambda: post_auth(node, "users/login", username=name, password=password),
-            5,
             "the administrator's login",
         )
     node.token = login["accessToken"]

@@ -1,43 +1,30 @@
 """Replaces the three nodes of a cluster one after another, while real SDKs use it: first by another
 program, as in an upgrade, then by the same one after draining each node. No call of an SDK may fail,
-and nothing that a client registered or published may be missing.
+and nothing that a client registered or published may be missing."""
 
-usage: upgrade_test.py --nacre PATH [--from PATH] [--build FOLDER] [--only LANGUAGE,...]
-                       [--steps upgrade,drain]
-
-Ends with exit status 1 if anything was wrong, 77 if no SDK can run here."""
-
-import argparse
 import http.client
 import json
 import os
 import secrets
-import signal
-import sys
-import tempfile
 import threading
 import time
-from pathlib import Path
-
-TESTS = Path(__file__).resolve().parents[2]
 
 from tests.clients.sdks import kits
 from tests.clients.sdks.clients import Client
-from tests.harness.checks import Failed, check, eventually
+from tests.harness.checks import Failed, Unavailable, check, eventually, wait_for
+from tests.harness.network import become_a_host
 from tests.harness.nodes import Node
 from tests.harness.ports import PORTS
-from tests.harness.processes import PROCESSES
+from tests.harness.program import absolute, main
 
-SKIPPED = 77
 SERVICE, GROUP = "upgraded", "DEFAULT_GROUP"
-READY_WITHIN_S = 60
 DRAINED_WITHIN_S = 90
 # All SDKs have registered again at another node; Python looks every 30 s.
 SETTLED_AFTER_S = 40
 # The previous release can't be drained, so it interrupts calls when it stops.
 INTERRUPTED_FOR_S = 5
-# Instances of other clients than the asked one may reach a node this much later.
-KNOWN_WITHIN_S = 5
+# How long the lists are watched after the last node has returned.
+WATCHED_AFTER_S = 5
 
 
 class Member(Node):
@@ -49,7 +36,7 @@ class Member(Node):
         self.address = f"{self.ip}:{port}"
 
     def request(self, method, path, headers=None, **parameters):
-        connection = http.client.HTTPConnection(self.ip, self.port, timeout=10)
+        connection = http.client.HTTPConnection(self.ip, self.port, timeout=self.patience_s)
         try:
             target = f"{path}?{'&'.join(f'{key}={value}' for key, value in parameters.items())}"
             connection.request(method, target, headers=headers or {})
@@ -58,8 +45,9 @@ class Member(Node):
         finally:
             connection.close()
 
-    def await_ready(self):
-        eventually(self.is_ready, READY_WITHIN_S, f"{self.address} is ready")
+    def listed(self):
+        hosts = self.get("/nacos/v1/ns/instance/list", serviceName=SERVICE, groupName=GROUP)["hosts"]
+        return {x["ip"] for x in hosts}
 
     def drain(self):
         status, text = self.request("POST", "/nacre/admin/drain")
@@ -93,12 +81,12 @@ def make_members(program, folder, logs, numbers=(1, 2, 3)):
 class User(threading.Thread):
     """A process with an SDK that keeps an instance registered and calls the nodes all the time."""
 
-    def __init__(self, kit, number, members, folder, logs):
+    def __init__(self, run, kit, number, members):
         super().__init__(daemon=True)
         self.kit, self.ip = kit, f"10.1.1.{number}"
-        name = kit.name.replace(" ", "-")
-        self.client = Client(open(logs / f"upgrade-{name}.log", "wb"))
-        self.client.start(kit, ",".join(x.address for x in members), "public", folder / name)
+        name = kit.folder.name
+        self.client = Client(run.log(name))
+        self.client.start(kit, ",".join(x.address for x in members), "public", run.folder / name)
         self.ended = threading.Event()
         self.interrupted_until = 0.0
         self.calls, self.longest_s, self.wrong, self.published = 0, 0.0, [], None
@@ -148,7 +136,7 @@ class User(threading.Thread):
 
     def stop(self):
         self.ended.set()
-        self.join(30)
+        self.join()
         self.client.kill()
 
 
@@ -210,29 +198,34 @@ def run_steps(options, members, users, watch):
             check(node.get("/nacre/admin/connections")["found"] == 0, "it still has clients")
             replace(node, options.nacre, watch)
             print(f"drained in {took_s:.1f} s and restarted {node.address}", flush=True)
-        time.sleep(KNOWN_WITHIN_S)
+        time.sleep(WATCHED_AFTER_S)
 
 
 def check_published(node, users):
-    for x in users:
-        if x.published:
-            status, text = node.request("GET", "/nacos/v1/cs/configs", dataId=x.ip, group=GROUP)
-            if text != x.published:
-                yield f"{node.address} has {status} {text} of {x.kit.name}, not {x.published}"
+    for x in (x for x in users if x.published):
+        try:
+            wait_for(
+                lambda: node.request("GET", "/nacos/v1/cs/configs", dataId=x.ip, group=GROUP) == (200, x.published),
+                f"{node.address} has {x.published} of {x.kit.name}",
+            )
+        except Failed as failure:
+            yield str(failure)
 
 
-def play(options, installed, folder):
+def play(run):
+    options = run.options
     first = options.previous if "upgrade" in options.steps else options.nacre
-    members = make_members(first, folder, options.logs)
+    members = make_members(first, run.folder, run.folder)
+    run.logs += [x.log for x in members]
     for x in members:
         x.launch()
     for x in members:
         x.await_ready()
-    users = [User(kit, n, members, folder, options.logs) for n, kit in enumerate(installed, 1)]
+    users = [User(run, kit, n, members) for n, kit in enumerate(options.kits, 1)]
     for x in users:
         x.register()
-    time.sleep(KNOWN_WITHIN_S)
     watch = Watch(members, users)
+    wait_for(lambda: all(x.listed() >= watch.wanted for x in members), "all nodes list all instances")
     for x in (*users, watch):
         x.start()
     wrong = []
@@ -253,63 +246,38 @@ def play(options, installed, folder):
 
 
 def usable_kits(options):
-    """Installs the SDKs that can run here."""
-    usable = []
-    for kit in (x(options.build) for x in kits.ALL):
-        if options.only and not {kit.language, kit.protocol, kit.name} & set(options.only):
-            continue
-        if tool := kit.missing_tool():
-            print(f"skipped: {kit.name}, there is no {tool}", flush=True)
-            continue
-        with open(options.logs / f"{kit.name.replace(' ', '-')}-install.log", "wb") as log:
-            kit.install(log)
-        usable.append(kit)
-    return usable
+    """Installs the chosen SDKs that can run here."""
+    chosen = [x for x in kits.ALL if not options.only or {x.language, x.protocol, x.name} & set(options.only)]
+    return kits.install_usable(chosen, options)
 
 
-def parse_arguments():
-    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--nacre", required=True, help="the node's program")
+def words(text):
+    return text.split(",")
+
+
+def add_options(parser):
     parser.add_argument(
-        "--from", dest="previous", default=os.environ.get("NACRE_PREVIOUS"), metavar="PATH",
-        help="the program of the previous release (default: $NACRE_PREVIOUS)",
+        "--from", dest="previous", type=absolute, default=os.environ.get("NACRE_PREVIOUS") or None, metavar="PROGRAM",
+        help="the previous release (default: $NACRE_PREVIOUS)",
     )
-    parser.add_argument(
-        "--build", type=Path, default=TESTS.parent / "build/interop",
-        help="where SDKs are installed and logs written (default: build/interop)",
-    )
-    parser.add_argument("--only", help="SDKs of these languages, separated by commas")
-    parser.add_argument("--steps", default="upgrade,drain", help="upgrade, drain, or both")
-    options = parser.parse_args()
-    options.build = options.build.resolve()
-    options.logs = options.build / "logs"
-    options.logs.mkdir(parents=True, exist_ok=True)
-    options.steps = options.steps.split(",")
-    options.only = options.only and options.only.split(",")
-    if "upgrade" in options.steps and not options.previous:
+    parser.add_argument("--only", type=words, metavar="LANGUAGE,...", help="the SDKs of these languages")
+    parser.add_argument("--steps", type=words, default="upgrade,drain", help="upgrade, drain, or both")
+
+
+def install(options):
+    options.kits = usable_kits(options)
+    if not options.kits:
+        raise Unavailable("no SDK can run here")
+
+
+def test(run):
+    if "upgrade" in run.options.steps and not run.options.previous:
         print("skipped: the upgrade, there is no program to upgrade from (--from)")
-        options.steps.remove("upgrade")
-    return options
-
-
-def main():
-    options = parse_arguments()
-    for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, lambda *_: sys.exit(1))
-    installed = usable_kits(options)
-    if not installed:
-        return SKIPPED
-    try:
-        with tempfile.TemporaryDirectory(prefix="nacre-upgrade-") as folder:
-            wrong = play(options, installed, Path(folder))
-            PROCESSES.kill_all()
-    finally:
-        PROCESSES.kill_all()
-    for text in wrong[:50]:
-        print(text[:1000])
-    print(f"{len(wrong)} complaints; logs: {options.logs}")
-    return 1 if wrong else 0
+        run.options.steps.remove("upgrade")
+    become_a_host()
+    wrong = play(run)
+    check(not wrong, "\n  ".join([f"{len(wrong)} complaints", *(x[:1000] for x in wrong[:50])]))
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main(test, __doc__, add_options, install, own_network=False)
