@@ -1,0 +1,55 @@
+"""Nodes of nacre that contain the sample."""
+
+import secrets
+
+from tests.harness.checks import wait_for
+from tests.harness.sample import comparison, loader, mall
+from tests.harness.sample.server import Server
+
+ADMIN = "nacos"
+
+
+class Site:
+    """With `has_logins`, `servers` and the requests of the nodes have the administrator's token."""
+
+    def __init__(self, nodes, has_logins, settings=()):
+        self.nodes, self.has_logins = nodes, has_logins
+        self.settings = [*settings, *(["nacos.core.auth.enabled=true"] if has_logins else [])]
+        self.sample = mall.generate()
+        self.servers = [Server(x.address) for x in nodes]
+        self.passwords = {}
+
+    def start(self):
+        """Loads the sample into the first node, and waits until all nodes return it."""
+        for node in self.nodes:
+            node.launch(settings=self.settings)
+        for node in self.nodes:
+            node.await_ready()
+        if self.has_logins:
+            self.add_admin()
+            self.passwords |= loader.load_users(self.servers[0], self.sample)
+        loader.load(self.servers[0], self.sample)
+        self.await_sample(self.sample)
+
+    def await_sample(self, sample):
+        for server in self.servers:
+            comparison.await_sample(server, sample)
+            if self.has_logins:
+                comparison.await_users(server, sample)
+
+    def as_user(self, name, node=0):
+        return self.servers[node].as_user(name, self.passwords[name])
+
+    def add_admin(self):
+        code_file = data_folder(self.nodes[0]) / "first-admin-code"
+        code = wait_for(lambda: code_file.exists() and code_file.read_text().strip(),
+                        "the node has written the code for its first administrator")
+        self.passwords[ADMIN] = secrets.token_hex(8)
+        self.servers[0].change("POST", "v3/auth/user/admin", code=code, password=self.passwords[ADMIN])
+        self.servers = [self.as_user(ADMIN, x) for x in range(len(self.nodes))]
+        for node, server in zip(self.nodes, self.servers):
+            node.token = server.token
+
+
+def data_folder(node):
+    return node.folder / f"node-data-{node.starts}"
