@@ -10,7 +10,7 @@ import stat
 import subprocess
 import termios
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.processes import PROCESSES
 
 AUTH_ON = "nacos.core.auth.enabled=true"
@@ -23,7 +23,7 @@ def data_folder(node):
 def read_secret(node, name):
     """The text of a file that only its owner may read."""
     file = data_folder(node) / name
-    eventually(file.exists, 5, f"there is a file {name}")
+    wait_for(lambda: file.exists() and file.read_text(), f"there is a file {name}")
     check_equal(stat.S_IMODE(file.stat().st_mode), 0o600, f"permissions of {name}")
     return file.read_text().strip()
 
@@ -34,7 +34,8 @@ def command_of(node, user):
 
 def set_password(node, user, password):
     """@returns exit status and output"""
-    run = subprocess.run(command_of(node, user), input=password + "\n", capture_output=True, text=True, timeout=30)
+    run = subprocess.run(command_of(node, user), input=password + "\n", capture_output=True, text=True,
+                         timeout=TIMEOUT_S)
     return run.returncode, run.stdout + run.stderr
 
 
@@ -48,7 +49,7 @@ def test_passwords_are_set_through_the_running_node(node):
     read_secret(node, "first-admin-code")
     check_equal(set_password(node, "nacos", "first"), (0, "administrator created: nacos\n"), "first password")
     code_file = data_folder(node) / "first-admin-code"
-    eventually(lambda: not code_file.exists(), 5, "the code is removed")
+    wait_for(lambda: not code_file.exists(), "the code is removed")
     token = log_in(node, "nacos", "first")
     bearer = {"Authorization": f"Bearer {token}"}
     check_equal(node.request("GET", "/nacre/admin/store", bearer)[0], 200, "status with the token")
@@ -88,10 +89,10 @@ def test_a_terminal_does_not_show_the_new_password(node):
         while not question.endswith(b": "):
             question += os.read(terminal, 1000)
         # The question can appear before the terminal stops showing what is typed.
-        eventually(lambda: not termios.tcgetattr(terminal)[3] & termios.ECHO, 5, "the input is hidden")
+        wait_for(lambda: not termios.tcgetattr(terminal)[3] & termios.ECHO, "the input is hidden")
         os.write(terminal, b"unseen\n")
         output += question
-    status = PROCESSES.wait(process, 10)
+    status = PROCESSES.wait(process, TIMEOUT_S)
     output += os.read(terminal, 1000)
     os.close(terminal)
     check_equal(status, 0, f"exit status with {output}")
@@ -109,14 +110,14 @@ def test_passwords_can_be_set_with_tls(node):
     node.environment = files
     node.launch(settings=["server.ssl.client-auth=need", f"server.ssl.trust-certificate={certificate}"])
     read_secret(node, "local-credential")
-    run = eventually(lambda: run_with_tls(node, files), 10, "the password is set")
+    run = wait_for(lambda: run_with_tls(node, files), "the password is set")
     check_equal(run.stdout, "administrator created: nacos\n", "output")
 
 
 def run_with_tls(node, files):
     run = subprocess.run(
         command_of(node, "nacos"), env={**os.environ, **files}, input="secret", capture_output=True, text=True,
-        timeout=30,
+        timeout=TIMEOUT_S,
     )
     if "Connection refused" in run.stderr:
         return None  # the node is still starting
@@ -163,7 +164,7 @@ def test_no_secret_is_shown(node):
 
     seen = answers_of(node, bearer)
     store = data_folder(node)
-    shown = subprocess.run([node.binary, "store", "show", store], capture_output=True, check=True, timeout=30)
+    shown = subprocess.run([node.binary, "store", "show", store], capture_output=True, check=True, timeout=TIMEOUT_S)
     seen["nacre store show"] = shown.stdout + shown.stderr
     node.stop()
     stored = {file: file.read_bytes() for file in pathlib.Path(store).rglob("*") if file.is_file()}

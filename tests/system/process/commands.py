@@ -3,11 +3,10 @@
 import json
 import os
 import pty
-import re
 import stat
 import subprocess
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import cluster
 from tests.harness.processes import PROCESSES
 
@@ -19,13 +18,20 @@ def run(node, *words, text=None, status=0, server=True):
     command = [node.binary, *words] + (["--server", str(node.port)] if server else [])
     environment = {**os.environ, "HOME": str(node.folder), "XDG_CONFIG_HOME": "", "TZ": "UTC"}
     done = subprocess.run(command, input=text, env=environment, cwd=node.folder, capture_output=True,
-                          text=True, timeout=60)
+                          text=True, timeout=TIMEOUT_S)
     check_equal(done.returncode, status, f"exit status of {words}: {done.stdout}{done.stderr}")
     if status in (0, 10):
         return done.stdout
     check_equal(done.stderr.count("\n"), 1, f"lines of the error: {done.stderr}")
     check(done.stderr.startswith("nacre: "), done.stderr)
     return done.stderr
+
+
+def await_lines(node, count, *words):
+    """Repeats a command until it prints that many lines. @returns them"""
+    lines = wait_for(lambda: len(x := run(node, *words).splitlines()) >= count and x, f"{count} lines of {words}")
+    check_equal(len(lines), count, f"lines of {words}")
+    return lines
 
 
 def register(node, service, ip, **more):
@@ -62,7 +68,7 @@ def test_commands_list_what_a_node_has(node):
     check("messagesHandled" in run(node, "actors", actors[1].split()[0]), "one actor")
     check("leader" in run(node, "store"), "the store")
     check("REQUEST" in run(node, "top", "--interval", "0.5"), "top")
-    check("POST /nacos/v1/ns/instance" in run(node, "audit", "--result", "ok"), "the audit log")
+    wait_for(lambda: "POST /nacos/v1/ns/instance" in run(node, "audit", "--result", "ok"), "the audit log")
     check("APPLICATION" in run(node, "connections", "--apps"), "clients by application")
     run(node, "cluster", status=1)
     run(node, "diff", status=1)
@@ -79,8 +85,7 @@ def test_commands_change_configurations(node):
     check_equal(listed[1].split()[:2], ["app.yaml", "yaml"], "list of configurations")
     (node.folder / "new.yaml").write_text("greeting: bye\n")
     run(node, "configs", "publish", "app.yaml", "new.yaml", "--message", "say goodbye")
-    history = run(node, "configs", "history", "app.yaml").splitlines()
-    check_equal(len(history), 3, "lines of the history")
+    history = await_lines(node, 3, "configs", "history", "app.yaml")
     check(history[1].endswith("formal   say goodbye") and history[2].endswith("-"), f"messages in {history}")
     run(node, "-n", "staging", "configs", "publish", "app.yaml", text=content)
     check("app.yaml  content" in run(node, "configs", "compare", "public", "staging", status=10), "contents differ")
@@ -139,23 +144,21 @@ def test_commands_show_a_cluster(node):
         for x in nodes:
             x.launch()
         for x in nodes:
-            eventually(x.is_ready, 30, "the node is ready")
-        healthy = eventually(lambda: is_healthy(nodes[0]), 30, "the cluster is healthy")
-        check_equal(len(re.findall(" UP ", healthy)), 3, f"members that are up in {healthy}")
+            wait_for(x.is_ready, "the node is ready")
+        wait_for(lambda: (is_healthy(nodes[0]) or "").count(" UP ") == 3, "a healthy cluster with three members")
         check_equal(len(run(nodes[0], "cluster").splitlines()), 4, "members")
         register(nodes[1], "shop", "10.0.0.1")
         for x in nodes:
-            eventually(lambda x=x: "10.0.0.1" in x.request("GET", "/nacos/v1/ns/instance/list", serviceName="shop")[1], 10,
-                       "the instance is on all nodes")
+            wait_for(lambda: "10.0.0.1" in x.request("GET", "/nacos/v1/ns/instance/list", serviceName="shop")[1],
+                     "the instance is on all nodes")
         check("10.0.0.1:80" in run(nodes[2], "instances", "shop"), "another node lists the instance")
         check_equal(run(nodes[0], "diff", "shop").count("yes"), 2, "nodes with the same instances")
         check_equal(run(nodes[0], "diff"), "No service differs.\n", "services that differ")
-        leader = next(x for x in nodes if x.address in leader_of(nodes[0]))
-        run(leader, "store", "transfer")
-        leader = next(x for x in nodes if x.address in leader_of(nodes[0]))
+        wait_for(lambda: transfers(leader_of(nodes)), "the leader hands its role over")
+        leader = leader_of(nodes)
         other = next(x for x in nodes if x is not leader)
         leader.kill()
-        report = eventually(lambda: unhealthy_report(other, leader), 30, "the missing node is reported")
+        report = wait_for(lambda: unhealthy_report(other, leader), "the missing node is reported")
         check("The cluster is NOT healthy." in report, report)
     finally:
         for x in nodes:
@@ -163,8 +166,8 @@ def test_commands_show_a_cluster(node):
                 PROCESSES.end(x.process)
 
 
-def is_healthy(node):
-    done = subprocess.run([node.binary, "status", "--server", str(node.port)], capture_output=True, text=True)
+def is_healthy(node, *options):
+    done = subprocess.run([node.binary, "status", *options, "--server", str(node.port)], capture_output=True, text=True)
     return done.stdout if done.returncode == 0 else None
 
 
@@ -173,9 +176,18 @@ def unhealthy_report(node, missing):
     return done.stdout if done.returncode == 10 and f"error: {missing.address}" in done.stdout else None
 
 
-def leader_of(node):
-    return eventually(lambda: next((x for x in run(node, "store").splitlines() if " leader " in x), None), 10,
-                      "there is a leader")
+def leader_of(nodes):
+    def named():
+        lines = [x for x in run(nodes[0], "store").splitlines() if " leader " in x]
+        return next((x for x in nodes if lines and x.address in lines[0]), None)
+
+    return wait_for(named, "there is a leader")
+
+
+def transfers(leader):
+    """A leader gives up if its successor is slow to answer."""
+    command = [leader.binary, "store", "transfer", "--server", str(leader.port)]
+    return subprocess.run(command, stdout=leader.log, stderr=leader.log).returncode == 0
 
 
 def test_a_terminal_gets_no_control_characters_of_strangers(node):
@@ -184,6 +196,6 @@ def test_a_terminal_gets_no_control_characters_of_strangers(node):
     terminal, its_end = pty.openpty()
     process = PROCESSES.start([node.binary, "configs", "get", "app", "--server", str(node.port)], stdout=its_end)
     os.close(its_end)
-    check_equal(PROCESSES.wait(process, 60), 0, "exit status")
+    check_equal(PROCESSES.wait(process, TIMEOUT_S), 0, "exit status")
     check_equal(os.read(terminal, 1000), b"a?]0;title?b\r\n", "output on the terminal")
     os.close(terminal)

@@ -5,12 +5,12 @@ import http.client
 import re
 import urllib.parse
 
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import TIMEOUT_S, check, check_equal
 
 
 def load(node, path, **headers):
     """@returns the response and its body"""
-    connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=10)
+    connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
     try:
         connection.request("GET", path, headers={"Accept-Encoding": "gzip, deflate, br", **headers})
         answer = connection.getresponse()

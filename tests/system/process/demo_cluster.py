@@ -7,19 +7,20 @@ import shlex
 import signal
 import subprocess
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import Node
 from tests.harness.ports import PORTS, is_free
 from tests.harness.processes import PROCESSES
+from tests.harness.program import ROOT
 
-SCRIPT = pathlib.Path(__file__).resolve().parents[3] / "scripts" / "cluster"
+SCRIPT = ROOT / "scripts" / "cluster"
 
 
 def free_ports():
     """The script uses every tenth port."""
     while True:
         first = PORTS.take()
-        if all(is_free(first + port) for port in (10, 20, 1010, 1011, 1020, 1021)):
+        if all(PORTS.claim(first + x) and is_free(first + x) for x in (10, 20, 1010, 1011, 1020, 1021)):
             return first
 
 
@@ -40,10 +41,11 @@ def test_the_demo_cluster_prints_how_to_start_a_killed_node_again(node):
         commands = re.findall(r"start it again with: (.*)", text)
         check_equal((len(pids), len(commands)), (3, 3), text)
         os.kill(pids[1], signal.SIGKILL)
+        wait_for(lambda: not pathlib.Path("/proc", str(pids[1])).exists(), "the killed node has ended")
         again = Node(node.binary, node.folder, node.log)
         again.port = first + 10
         again.process = PROCESSES.start(shlex.split(commands[1]), stdout=node.log, stderr=node.log)
-        eventually(again.is_ready, 40, "the node that was killed is ready")
+        wait_for(again.is_ready, "the node that was killed is ready")
         start_file = pathlib.Path(shlex.split(commands[1])[-1])
         secret = re.search(r"VALUE=(\w+)", start_file.read_text())[1]
         check_equal(start_file.stat().st_mode & 0o077, 0, "what others may do with the secret")
@@ -51,5 +53,5 @@ def test_the_demo_cluster_prints_how_to_start_a_killed_node_again(node):
         check(secret not in command, "the secret is in a command line")
         again.stop()
     finally:
-        PROCESSES.end(script, signal.SIGTERM, 20)
+        PROCESSES.end(script, signal.SIGTERM)
     check((data / str(first) / "store.db").exists(), "DATA keeps the data")

@@ -1,12 +1,10 @@
 """The parts of the documentation that follow from the program."""
 
-import pathlib
 import re
 import subprocess
 
 from tests.harness.checks import check
-
-ROOT = next(x for x in pathlib.Path(__file__).resolve().parents if (x / "scripts").is_dir())
+from tests.harness.program import ROOT
 
 
 def test_the_documentation_lists_all_options(node):

@@ -4,9 +4,10 @@ and heals within a second. Needs the test node, which has a hook that kills acto
 import threading
 import time
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.nodes import cluster
 from tests.system.process.sdk_clients import SdkClients
+from tests.system.process.timed import timed
 
 SERVICES = 40
 INSTANCES = 5
@@ -14,7 +15,7 @@ CLIENTS = 10
 HEAL_S = 1.0
 VERIFY_S = 5.0
 MANY = 4
-# Of a node with gRPC clients: `tests/actor_tree_test.cpp` compares the kinds with the sources.
+# Of a node with gRPC clients: `tests/simulation/actor_tree_test.cpp` compares the kinds with the sources.
 KINDS_ALONE = 24
 KINDS_IN_CLUSTER = 30
 
@@ -97,6 +98,7 @@ def victims_of(node, kinds):
     return [row for rows in by_kind.values() for row in rows[:MANY]]
 
 
+@timed
 def test_killing_any_actor_loses_nothing(node):
     node.start()
     fill(node)
@@ -106,6 +108,7 @@ def test_killing_any_actor_loses_nothing(node):
     node.stop()
 
 
+@timed
 def test_killing_any_actor_of_a_cluster_loses_nothing(node):
     nodes = cluster(node.binary, node.folder, [node.log] * 3)
     for each in nodes:
@@ -159,15 +162,12 @@ def test_writes_go_on_while_actors_are_killed(node):
     try:
         for number in range(SERVICES):
             for last in range(INSTANCES):
-                eventually(
-                    lambda: register(node, f"s{number}", f"10.0.{number}.{last}"), 10, "register"
-                )
+                wait_for(lambda: register(node, f"s{number}", f"10.0.{number}.{last}"), "register")
     finally:
         stop.set()
         killer.join()
-    eventually(
+    wait_for(
         lambda: all(hosts_of(node, number) == expected(number) for number in range(SERVICES)),
-        2,
         "all registrations are there",
     )
     for number in range(SERVICES):

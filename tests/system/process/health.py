@@ -3,7 +3,6 @@
 import contextlib
 import json
 import os
-import pathlib
 import selectors
 import shutil
 import signal
@@ -13,35 +12,38 @@ import sys
 import threading
 import time
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import Unavailable, check, check_equal, eventually, wait_for
 from tests.harness.nodes import cluster
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES, is_sanitized, memory_kib
+from tests.harness.program import ROOT, SKIPPED
 from tests.system.process.sdk_clients import SdkClients
+from tests.system.process.timed import timed
 from tests.system.process.udp_push import ALL_BACK, Subscriber
 
 INSTANCE = "/nacos/v1/ns/instance"
 CLUSTER = "/nacos/v1/ns/cluster"
 HEALTH = "/nacre/admin/health"
-# Three failures of a target that answers late, at the intervals that follow from it.
-TURNS_S = 20
 ASKS_HTTP = {"type": "HTTP", "path": "/"}
 
 
 class Target:
     """A TCP server that plays what it is told: an answer, or None to say nothing."""
 
-    def __init__(self, answer=None, port=0, address="127.0.0.1"):
+    def __init__(self, answer=None, port=None, address="127.0.0.1"):
         self.answer = answer
         self.asked = []
-        self.listener = socket.create_server((address, port))
-        self.port = self.listener.getsockname()[1]
+        self.connections = 0
+        # A reserved port stays free while the target is down.
+        self.port = port or PORTS.take()
+        self.listener = socket.create_server((address, self.port))
         threading.Thread(target=self.accept, daemon=True).start()
 
     def accept(self):
         with contextlib.suppress(OSError):
             while True:
                 connection, _ = self.listener.accept()
+                self.connections += 1
                 threading.Thread(target=self.serve, args=(connection,), daemon=True).start()
 
     def serve(self, connection):
@@ -100,13 +102,16 @@ def is_healthy(node, service):
                     cluster=host["clusterName"])["healthy"]
 
 
-def becomes(node, service, healthy, within_s=TURNS_S):
-    eventually(lambda: is_healthy(node, service) == healthy, within_s,
-               f"{service} is {'healthy' if healthy else 'unhealthy'}")
+def becomes(node, service, healthy):
+    wait_for(lambda: is_healthy(node, service) == healthy, f"{service} is {'healthy' if healthy else 'unhealthy'}")
 
 
 def last_result(node, service):
-    return node.get(HEALTH, service=service)["list"][0].get("lastResult", "")
+    return row_of(node, service).get("lastResult", "")
+
+
+def gets_result(node, service, result):
+    wait_for(lambda: last_result(node, service) == result, f"{service}: {result}")
 
 
 def test_a_tcp_target_goes_down_and_comes_back(node):
@@ -114,11 +119,11 @@ def test_a_tcp_target_goes_down_and_comes_back(node):
     node.start()
     target = Target()
     put(node, "tcp", target.port)
-    eventually(lambda: last_result(node, "tcp") == "connected", 5, "it is probed")
+    gets_result(node, "tcp", "connected")
     check(is_healthy(node, "tcp"), "open")
     target.close()
     becomes(node, "tcp", False)
-    check_equal(last_result(node, "tcp"), "refused", "the reason")
+    gets_result(node, "tcp", "refused")
     dead = node.get(HEALTH, dead_for="0s")
     check_equal([x["service"] for x in dead["list"]], ["DEFAULT_GROUP@@tcp"], "the dead")
     check_equal(node.get(HEALTH, dead_for="7d")["found"], 0, "dead for a week")
@@ -128,8 +133,8 @@ def test_a_tcp_target_goes_down_and_comes_back(node):
     back = Target(port=target.port)
     becomes(node, "tcp", True)
     back.close()
-    check([x["what"] for x in node.get(
-        "/nacre/admin/services/DEFAULT_GROUP@@tcp/history")["events"]][-1] == "healthy", "history")
+    history = "/nacre/admin/services/DEFAULT_GROUP@@tcp/history"
+    wait_for(lambda: [x["what"] for x in node.get(history)["events"]][-1:] == ["healthy"], "the history ends with it")
 
 
 def start_cluster(node, settings=()):
@@ -148,12 +153,15 @@ def row_of(node, service):
 
 def owner_of(nodes, service):
     """The node that probes its one instance."""
-    asking = eventually(lambda: [x for x in nodes if "lastResult" in row_of(x, service)], 10,
-                        "one of them probes it")
-    check_equal([x.address for x in asking], [row_of(nodes[0], service)["owner"]], "who probes it")
-    return asking[0]
+
+    def only_one():
+        asking = [x for x in nodes if "lastResult" in row_of(x, service)]
+        return [x.address for x in asking] == [row_of(nodes[0], service).get("owner")] and asking[0]
+
+    return wait_for(only_one, "its owner probes it, and no other node")
 
 
+@timed
 def test_all_hear_of_it_within_two_intervals(node):
     nodes = start_cluster(node, (ALL_BACK,))
     once = {"entry": "healthCheckTimes", "value": "1"}
@@ -193,20 +201,19 @@ def test_the_targets_of_a_killed_node_are_probed_by_another(node):
     owner.kill()
     target.close()
     for x in nodes:
-        eventually(lambda: not is_healthy(x, "s"), 10, "another one finds that it is dead")
-    check_equal(len([x for x in nodes if "lastResult" in row_of(x, "s")]), 1, "who probe it")
+        wait_for(lambda: not is_healthy(x, "s"), "another one finds that it is dead")
+    owner_of(nodes, "s")
     for x in nodes:
         x.stop()
 
 
 def test_a_target_that_drops_packets(node):
     """In a network of its own, where a packet can get lost."""
-    here = pathlib.Path(__file__).resolve().parent
-    enter = ["unshare", "--net"] + (["--user", "--map-root-user"] if os.geteuid() else [])
-    done = subprocess.run([*enter, sys.executable, here / "dropped_packets.py", node.binary,
-                           node.folder], stdin=subprocess.DEVNULL, stdout=node.log,
-                          stderr=node.log, timeout=120, check=False)
-    check_equal(done.returncode, 0, "exit status of dropped_packets.py")
+    command = [sys.executable, "-m", "tests.system.process.dropped_packets", "--nacre", node.binary]
+    done = subprocess.run(command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, check=False)
+    if done.returncode == SKIPPED:
+        raise Unavailable(done.stdout.strip())
+    check(done.returncode == 0, done.stdout)
 
 
 def test_http_targets_are_judged_by_their_answers(node):
@@ -221,7 +228,7 @@ def test_http_targets_are_judged_by_their_answers(node):
         "busy": (Target(status(503)), False, "status 503"),
         "moved": (Target(status(302, f"Location: http://127.0.0.1:{steal.port}/\r\n")), False,
                   "status 302"),
-        "lures": (Target(status(307, "Location: http://169.254.169.254/latest/meta-data\r\n")),
+        "lures": (Target(status(307, f"Location: http://127.0.0.1:{steal.port}/secret\r\n")),
                   False, "status 307"),
         "gone": (Target(status(404)), False, "status 404"),
         "garbage": (Target(b"220 smtp\r\n\r\n"), False, "not HTTP"),
@@ -232,7 +239,7 @@ def test_http_targets_are_judged_by_their_answers(node):
         checker = {"type": "HTTP", "path": "/ready?x=1", "headers": "x-a:b|x-c:d"}
         check_equal(configure(node, service, checker), (200, "ok"), f"{service} configured")
     for service, (_, healthy, why) in rows.items():
-        eventually(lambda: last_result(node, service) == why, 5, f"{service}: {why}")
+        gets_result(node, service, why)
         becomes(node, service, healthy)
     check_equal(steal.asked, [], "redirects that were followed")
     asked = rows["well"][0].asked[-1]
@@ -279,6 +286,7 @@ class SilentTargets:
             key.fileobj.close()
 
 
+@timed
 def test_a_thousand_silent_targets_delay_no_other(node):
     node.unprobed = ""
     node.start(settings=("nacre.health.suspicious-percent=100",))
@@ -315,12 +323,12 @@ def test_a_name_is_asked_where_it_led_first(node):
     target = Target()
     put(node, "s", target.port, ip="localhost")
     put(node, "own", node.port, ip="localhost")
-    put(node, "nowhere", 80, ip="nobody.invalid")
-    eventually(lambda: last_result(node, "s") == "connected", 10, "it is probed")
+    put(node, "nowhere", 80, ip="n" * 64 + ".invalid")  # too long for a request to a name server
+    gets_result(node, "s", "connected")
     check_equal(row_of(node, "s")["address"], "127.0.0.1", "where")
     why = {"own": "it is a port of this node", "nowhere": "its host name does not resolve"}
     for service, text in why.items():
-        eventually(lambda: row_of(node, service).get("notProbed") == text, 30, text)
+        wait_for(lambda: row_of(node, service).get("notProbed") == text, text)
     target.close()
     becomes(node, "s", False)
 
@@ -328,10 +336,11 @@ def test_a_name_is_asked_where_it_led_first(node):
 def test_what_nobody_may_have_asked_is_refused(node):
     node.unprobed = ""
     node.start()
-    put(node, "s", 80, ip="169.254.169.254")
+    target = Target()
+    put(node, "s", target.port, ip="0.0.0.0")  # leads to this machine, and is closed like link-local addresses
     put(node, "s", node.port)
     put(node, "s", node.port + 1000)
-    put(node, "s", 80, ip="localhost.example")
+    put(node, "s", target.port, ip="localhost")
     for checker in (
         {"type": "HTTP", "path": "/x\r\nHost: y"}, {"type": "HTTP", "path": "http://10.0.0.1/"},
         {"type": "HTTP", "path": "/", "headers": "a:b\r\nc:d"},
@@ -339,9 +348,10 @@ def test_what_nobody_may_have_asked_is_refused(node):
     ):
         code, text = configure(node, "s", checker)
         check(code == 400 and "healthChecker" in text, f"{checker}: {code} {text}")
-    eventually(lambda: all("notProbed" in x for x in node.get(HEALTH)["list"]), 5, "none is probed")
+    wait_for(lambda: sum("notProbed" in x for x in node.get(HEALTH)["list"]) == 4, "none is probed")
     check_equal(node.get(HEALTH)["found"], 4, "targets")
-    time.sleep(1)
+    time.sleep(1)  # for a probe that must not come
+    check_equal(target.connections, 0, "connections to the target")
     hosts = node.get(f"{INSTANCE}/list", serviceName="s")["hosts"]
     check(all(x["healthy"] for x in hosts), "as they were registered")
 
@@ -349,8 +359,9 @@ def test_what_nobody_may_have_asked_is_refused(node):
 def test_health_is_set_by_hand_where_nothing_is_checked(node):
     node.unprobed = ""
     node.start()
-    put(node, "s", 80, ip="10.0.0.1")
-    by_hand = {"serviceName": "s", "ip": "10.0.0.1", "port": 80, "healthy": "false"}
+    target = Target()
+    put(node, "s", target.port)
+    by_hand = {"serviceName": "s", "ip": "127.0.0.1", "port": target.port, "healthy": "false"}
     code, text = node.request("PUT", "/nacos/v1/ns/health/instance", **by_hand)
     check(code == 400 and "health check is still working" in text, f"{code} {text}")
     check_equal(configure(node, "s", {"type": "NONE"}), (200, "ok"), "NONE")
@@ -364,7 +375,7 @@ def test_health_is_set_by_hand_where_nothing_is_checked(node):
 def test_passwords_of_checks_are_not_shown(node):
     node.unprobed = ""
     node.start()
-    put(node, "db", 1, ip="10.255.255.1")
+    put(node, "db", Target().port)
     secret = "s3cret-of-the-check"
     checker = {"type": "MYSQL", "user": "probe", "pwd": secret, "cmd": "select 1"}
     check_equal(configure(node, "db", checker), (200, "ok"), "configured")
@@ -400,7 +411,7 @@ class MariaDb:
             )
 
     def stop(self):
-        PROCESSES.end(self.process, signal.SIGTERM, within_s=30)
+        PROCESSES.end(self.process, signal.SIGTERM)
 
 
 def test_a_database_is_well_as_long_as_it_takes_writes(node):
@@ -413,18 +424,18 @@ def test_a_database_is_well_as_long_as_it_takes_writes(node):
     checker = {"type": "MYSQL", "user": "probe", "pwd": "s3cret",
                "cmd": "show global variables where variable_name='read_only'"}
     check_equal(configure(node, "db", checker), (200, "ok"), "configured")
-    eventually(lambda: last_result(node, "db") == "answered", 30, "the master is asked")
+    gets_result(node, "db", "answered")
     becomes(node, "db", True)
     database.stop()
     becomes(node, "db", False)
-    check_equal(last_result(node, "db"), "refused", "without a server")
+    gets_result(node, "db", "refused")
     database.start("--read-only")
-    eventually(lambda: last_result(node, "db") == "it is read-only (a replica)", 30, "a replica")
+    gets_result(node, "db", "it is read-only (a replica)")
     check(not is_healthy(node, "db"), "a replica")
     database.stop()
     database.start()
-    becomes(node, "db", True, 30)
+    becomes(node, "db", True)
     check_equal(configure(node, "db", {**checker, "pwd": "wrong"}), (200, "ok"), "configured")
     becomes(node, "db", False)
-    check("1045" in last_result(node, "db"), last_result(node, "db"))
+    wait_for(lambda: "1045" in last_result(node, "db"), "the reason is the refused login")
     database.stop()

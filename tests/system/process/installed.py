@@ -1,14 +1,15 @@
 """Commands on a machine where nacre runs as a service, with another port than the usual one."""
 
 import os
-import pathlib
 import pty
 import subprocess
 
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import TIMEOUT_S, check, check_equal
 from tests.harness.processes import PROCESSES
+from tests.harness.program import ROOT
+from tests.system.process.programs import write_program
 
-PACKAGING = pathlib.Path(__file__).resolve().parents[3] / "packaging"
+PACKAGING = ROOT / "packaging"
 PROPERTIES = "/etc/nacre/application.properties"
 
 
@@ -21,13 +22,10 @@ def install(node):
     (etc / "systemd/system/nacre.service").write_text(unit)
     properties = etc / "nacre/application.properties"
     properties.write_text(f"server.port={node.port}\n")
-    program = node.folder / "nacre"
-    program.write_text(f"""#!/bin/sh
+    node.binary = write_program(node.folder / "nacre", f"""#!/bin/sh
 exec unshare --user --map-root-user --mount $UNSHARE sh -c '
   mount --bind {etc} /etc && mount --bind {lib} /var/lib && exec $WITH {node.binary} "$@"' sh "$@"
-""")
-    program.chmod(0o755)
-    node.binary = str(program)
+""".encode())
     node.options = ["--config", PROPERTIES, "--data-dir", "/var/lib/nacre"]
     return properties
 
@@ -37,7 +35,7 @@ def run(node, *words, text=None, environment=None):
     (node.folder / "home").mkdir(exist_ok=True)
     done = subprocess.run([node.binary, *words], input=text or "", stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                           env={**os.environ, "HOME": str(node.folder / "home"), **(environment or {})},
-                          cwd=node.folder / "home", text=True, timeout=60)
+                          cwd=node.folder / "home", text=True, timeout=TIMEOUT_S)
     return done.returncode, done.stdout
 
 
@@ -73,7 +71,7 @@ def test_a_restore_asks_before_it_replaces_data(node):
             question += os.read(terminal, 1000)
         check(question.startswith(b"/var/lib/nacre has data"), question)
         os.write(terminal, answer)
-        check_equal(PROCESSES.wait(process, 30), status, f"exit status after {answer}")
+        check_equal(PROCESSES.wait(process, TIMEOUT_S), status, f"exit status after {answer}")
         os.close(terminal)
 
 
@@ -104,6 +102,6 @@ def test_the_program_alone_explains_itself_on_a_terminal(node):
 def test_wrong_usage_has_a_status_of_its_own(node):
     for words in (["backup"], ["restore", "--nonsense", "x"], ["store", "check"], ["password"],
                   ["backup", "x", "--port", "y"], ["status", "--port", "y"]):
-        done = subprocess.run([node.binary, *words], cwd=node.folder, capture_output=True, text=True, timeout=30)
+        done = subprocess.run([node.binary, *words], cwd=node.folder, capture_output=True, text=True, timeout=TIMEOUT_S)
         check_equal(done.returncode, 2, f"exit status of {words}: {done.stderr}")
         check_equal(done.stderr.count("\n"), 1, f"lines of the error: {done.stderr}")

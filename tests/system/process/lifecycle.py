@@ -4,9 +4,9 @@ import fcntl
 import http.client
 import json
 import os
+import pathlib
 import pty
 import resource
-import shutil
 import signal
 import socket
 import stat
@@ -16,11 +16,14 @@ import threading
 import time
 import urllib.parse
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, eventually, wait_for
 from tests.harness.processes import PROCESSES, is_sanitized
+from tests.system.process.programs import write_program
 from tests.system.process.sdk_clients import SdkClients
+from tests.system.process.timed import timed
 
 
+@timed
 def test_ready_soon_after_start(node):
     """Ready within a second: the best of five starts, since the machine may be busy."""
     times = []
@@ -47,12 +50,11 @@ def test_sigterm_finishes_what_runs(node):
     threads = [threading.Thread(target=ask) for _ in range(8)]
     for thread in threads:
         thread.start()
-    time.sleep(0.3)  # load to be interrupted, not a wait for something
+    wait_for(lambda: len(answers) > 200, "there is load to interrupt")
     node.stop()
     stop.set()
     for thread in threads:
         thread.join()
-    check(len(answers) > 20, f"only {len(answers)} answers")
     statuses = {status for status, _ in answers}
     check(statuses <= {200, 503}, f"statuses {statuses}")
 
@@ -75,7 +77,7 @@ def start_and_fail(node, *options, folder=None):
         stderr=subprocess.PIPE,
         text=True,
     )
-    check_equal(PROCESSES.wait(process, 10), 1, f"exit status with {options}")
+    check_equal(PROCESSES.wait(process, TIMEOUT_S), 1, f"exit status with {options}")
     return process.stderr.read()
 
 
@@ -105,7 +107,7 @@ def test_a_node_whose_name_does_not_resolve_waits_until_it_is_stopped(node):
     node.environment = {"NACOS_AUTH_IDENTITY_KEY": "x-node", "NACOS_AUTH_IDENTITY_VALUE": "x" * 24}
     node.options = ["--members", f"{name}:{node.port},127.0.0.1:1"]
     node.launch()
-    eventually(lambda: "own-name-unresolved" in log_of(node), 10, "a log line with the reason")
+    wait_for(lambda: "own-name-unresolved" in log_of(node), "a log line with the reason")
     time.sleep(1.5)  # further attempts are not logged
     node.stop()
     check_equal(log_of(node).count("own-name-unresolved"), 1, "log lines")
@@ -115,7 +117,7 @@ def test_members_without_a_secret_leave_a_node_standalone(node):
     node.options = ["--members", f"127.0.0.1:{node.port},127.0.0.1:1"]
     node.start()
     check_equal(node.get("/nacre/admin/cluster")["mode"], "standalone", "the mode")
-    check("members-ignored" in log_of(node), "the log explains it")
+    wait_for(lambda: "members-ignored" in log_of(node), "the log explains it")
     check_equal(problems_of(node), [("members-ignored", "error")], "problems")
 
 
@@ -128,7 +130,7 @@ def test_a_standalone_node_notices_a_member_list_that_is_written_later(node):
     check_equal(problems_of(node), [], "problems")
     (node.folder / "conf").mkdir(exist_ok=True)
     (node.folder / "conf/cluster.conf").write_text(f"127.0.0.1:{node.port}\n127.0.0.1:1\n")
-    eventually(lambda: problems_of(node) == [("members-ignored", "error")], 30, "the list is reported")
+    wait_for(lambda: problems_of(node) == [("members-ignored", "error")], "the list is reported")
     check(node.is_ready(), "the node is still ready")
 
 
@@ -147,9 +149,9 @@ def test_a_bad_tls_file_is_one_clear_line(node):
 def test_a_node_that_gets_too_few_threads_ends(node):
     """However few: an orchestrator starts again what ended, not what hangs."""
     if is_sanitized(node.binary):
-        return  # it needs a thread of its own to end
+        raise Unavailable("a sanitizer needs a thread of its own to end")
     node.folder.chmod(0o777)
-    program = shutil.copy(node.binary, node.folder)  # where anybody may run it
+    program = write_program(node.folder / "nacre", pathlib.Path(node.binary).read_bytes())  # anybody may run it there
     for threads in range(2, 20):
         node.process = PROCESSES.start(
             [program, "--port", str(node.port), "--data-dir", f"{node.folder}/with-{threads}"],
@@ -157,10 +159,10 @@ def test_a_node_that_gets_too_few_threads_ends(node):
             preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NPROC, (threads, threads)),
             stdin=subprocess.DEVNULL, stdout=node.log, stderr=node.log,
         )
-        eventually(
+        wait_for(
             lambda: node.process.poll() is not None
             or node.request("GET", "/nacos/v1/console/health/readiness")[0] == 200,
-            40, f"a node with {threads} threads ends or serves",
+            f"a node with {threads} threads ends or serves",
         )
         if node.process.poll() is None:
             node.stop()
@@ -188,7 +190,7 @@ def slow_reader(node):
     """@returns a connection whose answer, 8 MB, stays on its way"""
     form = {"serviceName": "long", "ip": "10.0.0.1", "port": 80,
             "metadata": json.dumps({"k": "x" * 8_000_000})}
-    writer = http.client.HTTPConnection("127.0.0.1", node.port, timeout=10)
+    writer = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
     writer.request("POST", "/nacos/v1/ns/instance", urllib.parse.urlencode(form),
                    {"Content-Type": "application/x-www-form-urlencoded"})
     check_equal(writer.getresponse().read(), b"ok", "a long instance")
@@ -207,6 +209,7 @@ def is_refused(port):
     return False
 
 
+@timed
 def test_a_node_that_stops_serves_sdks_until_it_sends_them_away(node):
     """Also while somebody takes his time to read an answer of HTTP."""
     node.start(settings=["nacos.naming.service.metadata.length=9000000",
@@ -218,23 +221,24 @@ def test_a_node_that_stops_serves_sdks_until_it_sends_them_away(node):
             kind, body = clients.run(clients.clients[0].call("HealthCheckRequest", {}))
             check_equal(kind, "HealthCheckResponse", body)
             check_equal(clients.lost(), 0, "streams that ended before HTTP did")
-        check_equal(PROCESSES.wait(node.process, 10), 0, "exit status")
-        eventually(lambda: clients.lost() == 1, 1, "the stream ended")
+        check_equal(PROCESSES.wait(node.process, TIMEOUT_S), 0, "exit status")
+        wait_for(lambda: clients.lost() == 1, "the stream ended")
 
 
 def test_two_signals_end_it_only_once(node):
     node.start()
     node.process.send_signal(signal.SIGINT)
     node.process.send_signal(signal.SIGTERM)
-    check_equal(PROCESSES.wait(node.process, 10), 0, "exit status")
+    check_equal(PROCESSES.wait(node.process, TIMEOUT_S), 0, "exit status")
 
 
+@timed
 def test_a_client_that_waits_for_a_change_does_not_delay_the_stop(node):
     """It gets the answer "nothing has changed", after which all SDKs ask again."""
     node.start()
     form = urllib.parse.urlencode({"Listening-Configs": "x\2G\2\1"})
     headers = {"Long-Pulling-Timeout": "30000", "Content-Type": "application/x-www-form-urlencoded"}
-    client = http.client.HTTPConnection("127.0.0.1", node.port, timeout=10)
+    client = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
     client.request("POST", "/nacos/v1/cs/configs/listener", form, headers)
     eventually(lambda: node.get("/nacos/v1/cs/configs/listener", dataId="x", group="G")["lisentersGroupkeyStatus"],
                5, "the client waits")
@@ -266,5 +270,5 @@ def test_a_node_stops_in_order_when_its_terminal_is_closed(node):
     os.close(its_end)
     node.await_ready()
     os.close(terminal)
-    check_equal(PROCESSES.wait(node.process, 10), 0, "exit status")
+    check_equal(PROCESSES.wait(node.process, TIMEOUT_S), 0, "exit status")
     check(f"node-stopping on signal {int(signal.SIGHUP)}" in log_of(node), "the log has the reason")

@@ -2,7 +2,7 @@
 
 import json
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import check, check_equal, wait_for
 from tests.system.process.sdk_clients import SdkClients
 
 JSON = "nacre.log.format=json"
@@ -33,7 +33,7 @@ def test_a_full_disk_for_logs_does_not_stop_a_node(node):
     full.symlink_to("/dev/full")
     node.start(settings=["nacre.log.file=/dev/full", f"nacre.log.access-file={full}"])
     node.log.seek(0)
-    eventually(lambda: node.log.seek(0) == 0 and "log-file-failed" in node.log.read(), 5, "the log reports it")
+    wait_for(lambda: node.log.seek(0) == 0 and "log-file-failed" in node.log.read(), "the log reports it")
     check(node.is_ready(), "the node is ready")
     node.stop()
 
@@ -44,5 +44,9 @@ def test_levels_can_be_changed_at_run_time(node):
     check_equal((status, json.loads(text)["levels"]["store"]), (200, "debug"), "the new level")
     check_equal(node.get("/nacre/admin/log")["levels"]["cluster"], "info", "another level")
     check_equal(node.request("PUT", "/nacre/admin/log", subject="store", level="loud")[0], 400, "a wrong level")
-    entries = node.get("/nacre/admin/audit", action="/nacre/admin/log")["entries"]
-    check_equal([x["result"] for x in entries], ["refused", "ok"], "the audit log")
+
+    def results():
+        return [x["result"] for x in node.get("/nacre/admin/audit", action="/nacre/admin/log")["entries"]]
+
+    wait_for(lambda: len(results()) >= 2, "the audit log has both requests")
+    check_equal(results(), ["refused", "ok"], "the audit log")

@@ -3,8 +3,8 @@
 import json
 import re
 
-from tests.harness.checks import check_equal, eventually
-from tests.system.process.documentation import ROOT
+from tests.harness.checks import check_equal, wait_for
+from tests.harness.program import ROOT
 
 METRICS = "/nacos/actuator/prometheus"
 
@@ -20,7 +20,7 @@ def test_the_dashboard_the_alerts_and_the_documentation_use_series_that_exist(no
     node.start()
     # Some series only exist with a bridge. This one leads to the node itself.
     node.request("POST", "/nacre/admin/bridges", servers=f"http://{node.address}")
-    eventually(lambda: "nacre_bridge_differences" in families(node), 30, "the bridge compares both sides")
+    wait_for(lambda: "nacre_bridge_differences" in families(node), "the bridge compares both sides")
     known = families(node) | {"nacre_certificate_expiry_timestamp_seconds"}  # only with TLS
     # Only in a cluster:
     known |= {"nacre_member_state", "nacre_member_drained", "nacre_member_refuses", "nacre_replication_lag_seconds"}

@@ -5,7 +5,7 @@ import pathlib
 import shutil
 import time
 
-from tests.harness.checks import check, eventually
+from tests.harness.checks import check, wait_for
 from tests.harness.nodes import Node, cluster
 
 DATA = pathlib.Path(__file__).resolve().parents[2] / "data"
@@ -67,7 +67,7 @@ def check_answers(node, folder):
     """Each user gets what they got from the version that wrote the folder."""
     protected = read(folder / "protected.json")
     tokens = {
-        user: eventually(lambda: log_in(node, user, password), 10, f"{folder.name}: {user} logs in")
+        user: wait_for(lambda: log_in(node, user, password), f"{folder.name}: {user} logs in")
         for user, password in protected.get("passwords", {}).items()
     }
     expected = {**read(folder / "expected.json"), **protected.get("requests", {})}
@@ -80,7 +80,7 @@ def check_answers(node, folder):
                 return status == wanted["status"]
             return contains(json.loads(text), without_ended(wanted["json"]))
 
-        eventually(answers_alike, 10, f"{folder.name}: the old answer to '{name}'")
+        wait_for(answers_alike, f"{folder.name}: the old answer to '{name}'")
 
 
 def start_together(nodes, settings=()):
@@ -88,7 +88,7 @@ def start_together(nodes, settings=()):
     for node in nodes:
         node.launch(same_data=True, settings=settings)
     for node in nodes:
-        eventually(node.is_ready, 40, "the node is ready")
+        wait_for(node.is_ready, "the node is ready")
 
 
 def open_folders(nodes, folder):

@@ -1,10 +1,11 @@
 """Operators take instances out of service, and find out why one is missing."""
 
 import json
+import time
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import cluster
-from tests.system.process.commands import register, run
+from tests.system.process.commands import await_lines, is_healthy, register, run
 
 
 def consumers_get(node, service):
@@ -20,15 +21,20 @@ def register_two(node, service):
 def test_an_instance_is_offline_for_a_while_even_if_the_node_restarts(node):
     node.start()
     register_two(node, "shop")
-    done = run(node, "offline", "shop", "10.0.0.1:80", "--for", "6s", "--reason", "new disk")
+    done = run(node, "offline", "shop", "10.0.0.1:80", "--for", "1h", "--reason", "new disk")
     check("\nshop: 1 available (before: 2)\n" in done, done)
     check_equal(consumers_get(node, "shop"), ["10.0.0.2"], "instances")
     check("new disk" in run(node, "overrides"), "the reason is listed")
     node.kill()
     node.start(same_data=True)
     check_equal(consumers_get(node, "shop"), ["10.0.0.2"], "instances after a restart")
-    eventually(lambda: len(consumers_get(node, "shop")) == 2, 15, "the instance is back")
-    check("override ended" in run(node, "why", "10.0.0.1:80"), "the history says why")
+    end = time.time() + 6
+    run(node, "offline", "shop", "10.0.0.1:80", "--for", "6s")
+    node.kill()
+    node.start(same_data=True)
+    wait_for(lambda: len(consumers_get(node, "shop")) == 2, "the instance is back")
+    check(time.time() >= end, "the instance is back too early")
+    wait_for(lambda: "override ended" in run(node, "why", "10.0.0.1:80"), "the history says why")
     check_equal(len(run(node, "overrides").splitlines()), 1, "lines of an empty list")
 
 
@@ -62,8 +68,7 @@ def test_operators_find_what_is_where_and_who_changed_it(node):
     check("nacre configs get -n test shop.yaml\n" in found, found)
     check_equal(run(node, "find", "10.0.0.", "-o", "name"), "10.0.0.1\n10.0.0.2\n", "addresses")
     check("no name contains 'cart'" in run(node, "find", "cart", status=3), "nothing is found")
-    changes = run(node, "changes").splitlines()
-    check_equal(len(changes), 3, "a header and two changes")
+    changes = await_lines(node, 3, "changes")  # a header and two changes
     check("offline" in changes[1] and "new disk" in changes[1], changes[1])
     check("test: shop.yaml" in changes[2], changes[2])
     check_equal(run(node, "changes", "10.0.0.1", "-o", "name"), "shop\n", "changes of an address")
@@ -75,21 +80,24 @@ def test_each_node_explains_what_others_remember(node):
     for member in nodes:
         member.launch()
     for member in nodes:
-        eventually(member.is_ready, 40, "the node is ready")
+        wait_for(member.is_ready, "the node is ready")
     register_two(nodes[0], "shop")
     run(nodes[1], "offline", "shop", "10.0.0.1", "--for", "1h", "--reason", "new disk")
     nodes[2].stop()
     nodes[2].start(same_data=True)
-    answer = json.loads(run(nodes[2], "why", "10.0.0.1", "-o", "json"))
+    wait_for(lambda: consumers_get(nodes[2], "shop") == ["10.0.0.2"], "the restarted node has the override")
+
+    def complete_answer():
+        answer = json.loads(run(nodes[2], "why", "10.0.0.1", "-o", "json"))
+        return not answer["missingNodes"] and answer
+
+    answer = wait_for(complete_answer, "all nodes answer")
     check_equal([x["state"] for x in answer["instances"]], ["offline"], "state")
     check_equal([x["what"] for x in answer["history"]], ["registered", "offline"], "history")
-    check_equal(answer["missingNodes"], [], "missing nodes")
-    status = json.loads(run(nodes[2], "status", "-o", "json"))
+    status = json.loads(wait_for(lambda: is_healthy(nodes[2], "-o", "json"), "the cluster is healthy"))
     check_equal((status["healthy"], len(status["members"])), (True, 3), "status")
     nodes[0].kill()
-    eventually(
-        lambda: "member-down" in nodes[1].request("GET", "/nacre/admin/status")[1], 15, "the lost node is reported"
-    )
+    wait_for(lambda: "member-down" in nodes[1].request("GET", "/nacre/admin/status")[1], "the lost node is reported")
     run(nodes[1], "status", status=10)
     for member in nodes[1:]:
         member.stop()

@@ -1,16 +1,10 @@
 """Tests of the real process: start and stop, recorded UDP pushes, what must be kept, healing of killed actors.
 
-usage: run --nacre PATH [--test-node PATH] [NAME...]    all tests if no name is given
+Each test has a node of its own."""
 
-Each test has a node of its own. Ends with `N passed, N failed` and exit status 1 if any failed."""
-
-import argparse
-import concurrent.futures
-import pathlib
-import sys
-import tempfile
-import traceback
-
+from tests.harness import program
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import Unavailable
 from tests.harness.nodes import Node
 from tests.harness.processes import PROCESSES
 from tests.system.process import (
@@ -33,55 +27,42 @@ from tests.system.process import (
     surprises,
     udp_push,
 )
+from tests.system.process.timed import is_timed
 
-TESTS = {
-    test.__name__: test
-    for module in (lifecycle, udp_push, reports, store, old_data, demo_cluster, documentation, health, installed,
-                   access, commands, console, surprises, operators, metrics, service_manager, logs, heal)
-    for test in vars(module).values()
-    if callable(test) and getattr(test, "__module__", "") == module.__name__
-    and test.__name__.startswith("test_")
-}
+MODULES = (lifecycle, udp_push, reports, store, old_data, demo_cluster, documentation, health, installed, access,
+           commands, console, surprises, operators, metrics, service_manager, logs, heal)
+AT_A_TIME = 8
 
 
-def play(test, options):
-    binary = options.test_node if test.__module__ == "heal" else options.nacre
-    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as log:
-        node = Node(str(binary.resolve()), folder, log)
-        try:
-            test(node)
-        except Exception:
-            log.seek(0)
-            return traceback.format_exc() + "the node's log:\n" + log.read()[-4000:]
-        finally:
-            if node.process and node.process.poll() is None:
-                PROCESSES.end(node.process)
-    return None
+def add_options(parser):
+    parser.add_argument("--test-node", type=program.absolute, metavar="PROGRAM",
+                        help="a node with a hook that kills actors. Without it, the tests of healing are skipped")
+    parser.add_argument("--timed", choices=("only", "skip"),
+                        help="the tests that judge wall-clock time (default: they run with the others)")
+    add_names(parser)
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", type=pathlib.Path, required=True)
-    parser.add_argument("--test-node", type=pathlib.Path)
-    parser.add_argument("names", nargs="*")
-    options = parser.parse_args()
-    chosen = [
-        test
-        for name, test in TESTS.items()
-        if (not options.names or name in options.names)
-        and (options.test_node or test.__module__ != "heal")
-    ]
-    failed = 0
-    with concurrent.futures.ThreadPoolExecutor(8) as pool:
-        for test, trouble in zip(chosen, pool.map(lambda test: play(test, options), chosen)):
-            print("failed" if trouble else "passed", test.__name__, flush=True)
-            if trouble:
-                failed += 1
-                print(trouble)
-    PROCESSES.kill_all()
-    print(f"{len(chosen) - failed} passed, {failed} failed")
-    sys.exit(1 if failed else 0)
+def play(run, case):
+    binary = run.options.test_node if case.__module__ == heal.__name__ else run.nacre
+    if not binary:
+        raise Unavailable("needs --test-node")
+    # The name of the folder is short, because it contains Unix sockets.
+    node = Node(str(binary), run.new_folder("node"), run.log(case.__name__))
+    try:
+        case(node)
+    finally:
+        if node.process and node.process.poll() is None:
+            PROCESSES.end(node.process)
+    run.logs.remove(node.log)  # only those of failed tests are printed
+
+
+def test(run):
+    cases = cases_of(*MODULES, names=run.options.names)
+    if run.options.timed:
+        cases = [x for x in cases if is_timed(x) == (run.options.timed == "only")]
+    run.folder.chmod(0o711)  # one test starts its node as another user
+    run_cases(cases, lambda case: play(run, case), AT_A_TIME)
 
 
 if __name__ == "__main__":
-    main()
+    program.main(test, __doc__, add_options)

@@ -5,14 +5,16 @@ import json
 import pathlib
 import socket
 import subprocess
-import tempfile
 import time
 import urllib.parse
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import cluster
 from tests.harness.processes import PROCESSES
+from tests.system.process.old_data import start_together
 from tests.system.process.sdk_clients import SdkClients
+from tests.system.process.timed import timed
+from tests.system.process.udp_push import Subscriber
 
 NS = "/nacos/v1/ns"
 SWITCHES = f"{NS}/operator/switches"
@@ -26,7 +28,7 @@ def register(node, service="s", ip="10.0.0.1", port=80, **more):
 
 def raw(port, text, host="127.0.0.1"):
     """All that comes back for the bytes of `text`."""
-    with socket.create_connection((host, port), timeout=10) as sock:
+    with socket.create_connection((host, port), timeout=TIMEOUT_S) as sock:
         sock.sendall(text.encode())
         received = b""
         while chunk := sock.recv(65536):
@@ -68,6 +70,7 @@ def test_the_param_check_can_be_switched_off(node):
     check_equal((status, text), (200, "ok"), "a cluster of 100 characters")
 
 
+@timed
 def test_a_beat_renews_what_is_there_whatever_it_says_of_itself(node):
     node.start(settings=("nacre.limits.services=100",))
     terms = {"preserved.heart.beat.timeout": "1000", "preserved.ip.delete.timeout": "2000",
@@ -106,7 +109,7 @@ def test_both_families_are_served(node):
 def test_a_configured_user_gets_a_token_while_authentication_is_off(node):
     node.start()
     for path in ("/nacos/v1/auth/login", "/nacos/v1/auth/users/login", "/nacos/v3/auth/user/login"):
-        connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=10)
+        connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
         form = urllib.parse.urlencode({"password": "p"})
         headers = {"Content-Type": "application/x-www-form-urlencoded"}
         connection.request("POST", f"{path}?username=u", form, headers)
@@ -138,15 +141,14 @@ def test_head_works_wherever_get_does(node):
 def test_pages_below_the_first_are_the_first(node):
     node.start()
     register(node)
-    agent = {"User-Agent": "Nacos-Java-Client:v1.4.2"}
-    node.request("GET", f"{NS}/instance/list", agent, serviceName="s", clientIP="127.0.0.1",
-                 udpPort=40_000)
+    subscriber = Subscriber(node, "s", acknowledges=False)
 
     def subscribed():
         found = node.get(f"{NS}/service/subscribers", serviceName="s", pageNo=1, pageSize=10)
         return found if found["count"] == 1 else None
 
-    one = eventually(subscribed, 5, "the subscriber is listed")
+    one = wait_for(subscribed, "the subscriber is listed")
+    check_equal(one["subscribers"][0]["port"], subscriber.port, "its port")
     for page in (0, -1, -2_147_483_648):
         paged = {"pageNo": page, "pageSize": 10}
         check_equal(node.get(f"{NS}/service/subscribers", serviceName="s", **paged), one, page)
@@ -187,6 +189,7 @@ def test_multipart_names_need_no_quotes(node):
 def test_connections_of_one_program_are_one_subscriber(node):
     node.start()
     with SdkClients(node.port + 1000, "shop", 3):
+        wait_for(lambda: node.get(f"{NS}/service/subscribers", serviceName="shop")["count"], "it is listed")
         for path in (f"{NS}/service/subscribers", "/nacos/v3/admin/ns/service/subscribers"):
             answer = node.get(path, serviceName="shop", pageNo=1, pageSize=10)
             answer = answer.get("data", answer)
@@ -195,35 +198,24 @@ def test_connections_of_one_program_are_one_subscriber(node):
 
 
 def test_subscribers_of_all_nodes_are_listed(node):
-    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as log:
-        nodes = cluster(node.binary, folder, [log] * 3)
-        try:
-            for x in nodes:
-                x.start()
-            agent = {"User-Agent": "Nacos-Java-Client:v1.4.2"}
-            for number, x in enumerate(nodes):
-                x.request("GET", f"{NS}/instance/list", agent, serviceName="s",
-                          clientIP="127.0.0.1", udpPort=40_001 + number)
-            first = nodes[0]
+    nodes = cluster(node.binary, node.folder, [node.log] * 3)
+    start_together(nodes)
+    subscribers = [Subscriber(x, "s", acknowledges=False) for x in nodes]
+    ports = [x.port for x in subscribers]
+    first = nodes[0]
 
-            def listed_ports(**more):
-                found = first.get(f"{NS}/service/subscribers", serviceName="s", **more)
-                return sorted(x["port"] for x in found["subscribers"]), found.get("incomplete")
+    def listed_ports(**more):
+        found = first.get(f"{NS}/service/subscribers", serviceName="s", **more)
+        return sorted(x["port"] for x in found["subscribers"]), found.get("incomplete")
 
-            def all_are_listed():
-                return listed_ports() == ([40_001, 40_002, 40_003], None)
-
-            eventually(all_are_listed, 10, "all nodes' subscribers are listed")
-            check_equal(listed_ports(aggregation="false"), ([40_001], None), "this node's alone")
-            found = first.get("/nacos/v3/admin/ns/service/subscribers", serviceName="s")["data"]
-            check_equal(found["totalCount"], 3, "v3")
-            nodes[2].kill()
-            ports, incomplete = listed_ports()
-            check_equal((ports, incomplete), ([40_001, 40_002], [nodes[2].address]), "who is missing")
-        finally:
-            for x in nodes:
-                if x.process and x.process.poll() is None:
-                    PROCESSES.end(x.process)
+    wait_for(lambda: listed_ports() == (sorted(ports), None), "all nodes' subscribers are listed")
+    check_equal(listed_ports(aggregation="false"), (ports[:1], None), "this node's alone")
+    v3 = "/nacos/v3/admin/ns/service/subscribers"
+    wait_for(lambda: first.get(v3, serviceName="s")["data"]["totalCount"] == 3, "v3 lists them too")
+    nodes[2].kill()
+    wait_for(lambda: listed_ports() == (sorted(ports[:2]), [nodes[2].address]), "the killed node is named as missing")
+    for x in nodes[:2]:
+        x.kill()
 
 
 def test_nothing_is_claimed_that_is_not_there(node):
@@ -269,17 +261,12 @@ def snowflake_worker(node, service):
 def test_snowflake_ids_have_a_worker_of_their_own(node):
     node.start(settings=("nacos.core.snowflake.worker-id=77",))
     check_equal(snowflake_worker(node, "s"), 77, "the worker that was configured")
-    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as log:
-        nodes = cluster(node.binary, folder, [log] * 3)
-        try:
-            for x in nodes:
-                x.start()
-            workers = [snowflake_worker(x, f"s{i}") for i, x in enumerate(nodes)]
-            check_equal(len(set(workers)), 3, f"different workers: {workers}")
-        finally:
-            for x in nodes:
-                if x.process and x.process.poll() is None:
-                    PROCESSES.end(x.process)
+    nodes = cluster(node.binary, node.folder, [node.log] * 3)
+    start_together(nodes)
+    workers = [snowflake_worker(x, f"s{i}") for i, x in enumerate(nodes)]
+    check_equal(len(set(workers)), 3, f"different workers: {workers}")
+    for x in nodes:
+        x.kill()
 
 
 def start_text(node, *settings):
@@ -290,7 +277,7 @@ def start_text(node, *settings):
     process = PROCESSES.start(
         command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
     )
-    check_equal(PROCESSES.wait(process, 10), 1, f"exit status with {settings}")
+    check_equal(PROCESSES.wait(process, TIMEOUT_S), 1, f"exit status with {settings}")
     return process.stderr.read()
 
 

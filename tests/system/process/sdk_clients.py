@@ -3,10 +3,22 @@
 import asyncio
 import threading
 
-from tests.harness.checks import check
+from tests.harness.checks import TIMEOUT_S, check
 from tests.harness.grpc_wire import connect_sdk, registration, subscription
 
 HEALTH_CHECK_S = 5.0
+
+
+async def connect_and_await_setup(port):
+    """A node refuses requests if it is slow to process the setup. SDKs repeat them."""
+    client = await connect_sdk(port)
+
+    async def ask_until_known():
+        while (await client.call("HealthCheckRequest", {}))[0] != "HealthCheckResponse":
+            await asyncio.sleep(0.02)
+
+    await asyncio.wait_for(ask_until_known(), TIMEOUT_S)
+    return client
 
 
 class SdkClients:
@@ -32,12 +44,12 @@ class SdkClients:
         self.thread.join()
 
     def run(self, coroutine):
-        return asyncio.run_coroutine_threadsafe(coroutine, self.loop).result(30)
+        return asyncio.run_coroutine_threadsafe(coroutine, self.loop).result(TIMEOUT_S)
 
     async def connect(self):
         clients = []
         for number in range(self.count):
-            client = await connect_sdk(self.port)
+            client = await connect_and_await_setup(self.port)
             if self.registers:
                 form = registration(self.service, f"10.8.0.{number}")
                 kind, body = await client.call("InstanceRequest", form)

@@ -3,7 +3,7 @@
 import contextlib
 import socket
 
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import TIMEOUT_S, check, check_equal
 
 MORE_TIME = b"EXTEND_TIMEOUT_USEC=600000000\nSTATUS="
 
@@ -13,7 +13,7 @@ def manager_of(node, heartbeats_within_us=None):
     """A socket that receives what the node reports."""
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
         manager.bind(str(node.folder / "notify"))
-        manager.settimeout(10)
+        manager.settimeout(TIMEOUT_S)
         node.environment = {**node.environment, "NOTIFY_SOCKET": manager.getsockname()}
         if heartbeats_within_us:
             node.environment["WATCHDOG_USEC"] = str(heartbeats_within_us)
@@ -24,7 +24,9 @@ def test_systemd_learns_when_a_node_is_ready_and_alive(node):
     with manager_of(node, heartbeats_within_us=500_000) as manager:
         node.start()
         check_equal(manager.recv(999), MORE_TIME + b"starting", "the first message")
-        check_equal(manager.recv(999), b"READY=1\nSTATUS=ready", "the next message")
+        while (message := manager.recv(999)).startswith(MORE_TIME) or message == b"WATCHDOG=1":
+            pass  # the node is still starting
+        check_equal(message, b"READY=1\nSTATUS=ready", "the message after the start")
         for _ in range(3):
             check_equal(manager.recv(999), b"WATCHDOG=1", "a heartbeat")
         node.stop()

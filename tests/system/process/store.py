@@ -11,9 +11,11 @@ import subprocess
 import threading
 import time
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import Node
-from tests.system.process.lifecycle import start_and_fail
+from tests.system.process.lifecycle import log_of, start_and_fail
+from tests.system.process.programs import write_program
+from tests.system.process.timed import timed
 
 # How often the node is killed while clients write.
 KILLS = int(os.environ.get("KILLS", "15"))
@@ -105,6 +107,8 @@ def test_no_acknowledged_write_is_lost_by_kill_9(node):
         writer.start()
     try:
         for _ in range(KILLS):
+            before = len(acknowledged)
+            wait_for(lambda: len(acknowledged) > before, "the node acknowledges writes")
             time.sleep(random.uniform(0.02, 0.25))  # anywhere in the stream of writes
             node.kill()
             with lock:
@@ -120,7 +124,6 @@ def test_no_acknowledged_write_is_lost_by_kill_9(node):
         stop.append(True)
         for writer in writers:
             writer.join()
-    check(len(acknowledged) > KILLS, f"only {len(acknowledged)} writes were acknowledged")
 
 
 def test_a_folder_that_cant_be_used_is_one_clear_line(node):
@@ -142,24 +145,38 @@ def test_a_folder_that_cant_be_used_is_one_clear_line(node):
     check_equal(len(hosts_of(node, "kept")), 1, "what the mended folder has")
 
 
-def test_a_full_disk_stops_only_what_must_be_kept(node):
-    node.start()
-    ask(node, "POST", INSTANCE, **persistent("kept", "10.0.0.1"))
+def forbid_writes(node):
+    """@returns the limits that it had"""
     limits = resource.prlimit(node.process.pid, resource.RLIMIT_FSIZE)
     resource.prlimit(node.process.pid, resource.RLIMIT_FSIZE, (1, limits[1]))
+    return limits
+
+
+@timed
+def test_a_full_disk_keeps_no_client_waiting(node):
+    node.start()
+    ask(node, "POST", INSTANCE, **persistent("kept", "10.0.0.1"))
+    forbid_writes(node)
     began = time.monotonic()
     status, text = node.request("POST", INSTANCE, **persistent("kept", "10.0.0.2"))
     check_equal(status, 503, text)
     check(time.monotonic() - began < 4, "refused within 3 s")
+
+
+def test_a_full_disk_stops_only_what_must_be_kept(node):
+    node.start()
+    ask(node, "POST", INSTANCE, **persistent("kept", "10.0.0.1"))
+    limits = forbid_writes(node)
+    status, text = node.request("POST", INSTANCE, **persistent("kept", "10.0.0.2"))
+    check_equal(status, 503, text)
     ask(node, "POST", INSTANCE, serviceName="beats", ip="10.0.0.3", port=80)
     readiness = node.request("GET", "/nacos/v1/console/health/readiness")
     check_equal(readiness[0], 200, "readiness")
     check("disk" in readiness[1], readiness[1])
     check(node.get("/nacre/admin/store")["disk"]["failing"], "the admin endpoint says why")
     resource.prlimit(node.process.pid, resource.RLIMIT_FSIZE, limits)
-    eventually(
+    wait_for(
         lambda: node.request("POST", INSTANCE, **persistent("kept", "10.0.0.4"))[0] == 200,
-        5,
         "writes after the disk has room again",
     )
     node.kill()
@@ -172,17 +189,13 @@ def on_full_disk(node):
     function that makes room"""
     disk = node.folder / "disk"
     disk.mkdir()
-    script = node.folder / "with-full-disk"
-    script.write_text(
-        f"""#!/bin/sh
+    script = f"""#!/bin/sh
 exec unshare --user --map-root-user --mount sh -c '
   mount -t tmpfs -o size=1M tmpfs {disk} && mkdir -m 700 {disk}/data
   cat /dev/zero >{disk}/filler 2>/dev/null
   exec {node.binary} "$@"' sh "$@"
 """
-    )
-    script.chmod(0o755)
-    node.binary = str(script)
+    node.binary = write_program(node.folder / "with-full-disk", script.encode())
     node.options = ["--data-dir", f"{disk}/data"]
     return lambda: pathlib.Path(f"/proc/{node.process.pid}/root{disk}/filler").unlink()
 
@@ -197,12 +210,10 @@ def test_a_new_node_starts_with_a_full_disk(node):
     readiness = node.request("GET", "/nacos/v1/console/health/readiness")
     check_equal(readiness[0], 200, "readiness")
     check("can't write to its disk" in readiness[1], readiness[1])
-    node.log.seek(0)
-    check("store-disk-failed" in node.log.read(), "the log reports it")
+    wait_for(lambda: "store-disk-failed" in log_of(node), "the log reports it")
     make_room()
-    eventually(
+    wait_for(
         lambda: node.request("POST", INSTANCE, **persistent("kept", "10.0.0.2"))[0] == 200,
-        5,
         "writes after the disk has room again",
     )
     check_equal(hosts_of(node, "kept"), ["10.0.0.2"], "persistent instances")
@@ -212,7 +223,7 @@ def run_task(node, *words):
     """Another run of the program, for the node's folder: its exit code and what it said."""
     done = subprocess.run(
         [node.binary, *words], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-        timeout=60, check=False, cwd=node.folder,
+        timeout=TIMEOUT_S, check=False, cwd=node.folder,
     )
     return done.returncode, done.stdout
 
@@ -339,7 +350,7 @@ def test_a_copy_is_of_the_folder_that_was_named(node):
             check_equal((code, said), (0, f"written: {copy}\n"), "backup")
             instances = int(re.search(r"(\d+) instances", sound(node, copy))[1])
             check(instances >= before, f"{instances} of {before} instances are in the copy")
-            eventually(lambda: sum(acknowledged) > before + 300, 20, "many writes between copies")
+            wait_for(lambda: sum(acknowledged) > before + 300, "many writes between copies")
     finally:
         stop.append(True)
         for writer in writers:

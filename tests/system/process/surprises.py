@@ -4,7 +4,7 @@ import os
 import pty
 import subprocess
 
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.processes import PROCESSES
 from tests.system.process.commands import AUTH_ON, register, run
 
@@ -16,9 +16,9 @@ def run_on_terminal(node, *words, answer):
     process = PROCESSES.start([node.binary, *words, "--server", str(node.port)], stdin=its_end,
                               stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
     os.close(its_end)
-    output, errors = process.communicate(timeout=60)
+    output, errors = process.communicate(timeout=TIMEOUT_S)
     os.close(terminal)
-    return PROCESSES.wait(process, 60), output, errors
+    return PROCESSES.wait(process, TIMEOUT_S), output, errors
 
 
 def publish(node, name, *contents):
@@ -30,7 +30,7 @@ def publish(node, name, *contents):
         found = [x.split()[0] for x in run(node, "configs", "history", name).splitlines()[:0:-1]]
         return found if len(found) == len(contents) else None
 
-    return eventually(changes, 10, "the history is complete")
+    return wait_for(changes, "the history is complete")
 
 
 def test_a_configuration_is_only_removed_on_request(node):
@@ -58,12 +58,13 @@ def test_a_configuration_is_only_removed_on_request(node):
 def test_each_version_of_a_configuration_can_be_restored(node):
     node.start()
     first, second = publish(node, "app.yaml", "a: 1\n", "a: 2\n")
-    check_equal(run(node, "configs", "restore", "app.yaml", first), f"restored the content of change {first}\n", "output")
+    check_equal(run(node, "configs", "restore", "app.yaml", first), f"restored the content of change {first}\n",
+                "output")
     check_equal(run(node, "configs", "get", "app.yaml"), "a: 1\n", "the first version")
     run(node, "configs", "remove", "app.yaml")
     run(node, "configs", "restore", "app.yaml", second)
     check_equal(run(node, "configs", "get", "app.yaml"), "a: 2\n", "the second version")
-    removal = eventually(lambda: removal_of(node, "app.yaml"), 10, "the removal is in the history")
+    removal = wait_for(lambda: removal_of(node, "app.yaml"), "the removal is in the history")
     check("removed the configuration" in run(node, "configs", "restore", "app.yaml", removal, status=1), "no content")
 
 

@@ -6,7 +6,8 @@ import pathlib
 import socket
 import time
 
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import TIMEOUT_S, check, check_equal
+from tests.system.process.timed import timed
 
 VECTORS = pathlib.Path(__file__).resolve().parents[1] / "recorded" / "nacos-2.5.1" / "udp"
 AGENT = {"User-Agent": "Nacos-Java-Client:v1.4.2"}
@@ -21,6 +22,7 @@ class Subscriber:
     def __init__(self, node, service, acknowledges):
         self.socket = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
         self.socket.bind(("127.0.0.1", 0))
+        self.port = self.socket.getsockname()[1]
         self.acknowledges = acknowledges
         self.node = node
         self.service = service
@@ -29,7 +31,7 @@ class Subscriber:
             "/nacos/v1/ns/instance/list",
             headers=AGENT,
             serviceName=service,
-            udpPort=self.socket.getsockname()[1],
+            udpPort=self.port,
             clientIP="127.0.0.1",
         )
         check_equal(status, 200, "the subscribing query")
@@ -66,6 +68,7 @@ def register(node, service, ip, metadata):
 
 
 def play(node, name):
+    """@returns how many milliseconds the first push took, the recorded pushes, and the subscriber"""
     recorded = json.loads((VECTORS / f"{name}.json").read_text())
     node.start(settings=[ALL_BACK])
     # Nothing beats here: an instance that turned unhealthy would be one more push.
@@ -76,20 +79,20 @@ def play(node, name):
     metadata = {host["ip"]: host["metadata"] for host in last_hosts}
     subscriber = Subscriber(node, name, recorded["acked"])
     began = time.monotonic()
-    first = subscriber.receive(0.5)
+    first = subscriber.receive(TIMEOUT_S)
+    took_ms = (time.monotonic() - began) * 1000
     check(first is not None, "no push after subscribing")
     check_equal(ordered(first[2]), ordered(pushes[0]["datagram"]), "first push")
-    check((time.monotonic() - began) * 1000 < pushes[0]["at_ms"], "the first push came late")
     for row in recorded["log"]:
         if "register" in row:
             register(node, name, row["register"], metadata.get(row["register"]))
-    return recorded, pushes, subscriber
+    return took_ms, pushes, subscriber
 
 
-def last_push(subscriber, pushes):
+def last_push(subscriber, pushes, within_s=TIMEOUT_S):
     """Receives until the recorded end state is told; never an older list after a newer one."""
     wanted = ordered([row for row in pushes if "datagram" in row][-1]["datagram"])
-    deadline = time.monotonic() + 2
+    deadline = time.monotonic() + within_s
     newest = 0
     while True:
         got = subscriber.receive(deadline - time.monotonic())
@@ -99,6 +102,15 @@ def last_push(subscriber, pushes):
         newest = ref_time
         if ordered(got[2]) == wanted:
             return got
+
+
+@timed
+def test_udp_pushes_come_sooner_than_recorded(node):
+    for name in ("udp-acked", "udp-burst", "udp-large", "udp-unacked"):
+        took_ms, pushes, subscriber = play(node, name)
+        check(took_ms < 500, f"{name}: the first push came after {took_ms:.0f} ms")  # Nacos' delay
+        last_push(subscriber, pushes, within_s=2)
+        node.stop()
 
 
 def test_udp_acked(node):
@@ -121,6 +133,7 @@ def test_udp_large(node):
     check(packed and len(raw) < len(datagram["data"]), "a list over 1 kB is compressed")
 
 
+@timed
 def test_udp_unacked(node):
     """Sent again after 10 s, once; of two lists only the newer one."""
     _, pushes, subscriber = play(node, "udp-unacked")
