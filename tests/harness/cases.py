@@ -35,10 +35,13 @@ def run_cases(cases, play, at_a_time=1):
 
     check(cases, "no test has such a name")
     verdicts = []
-    with concurrent.futures.ThreadPoolExecutor(at_a_time) as pool:
+    pool = concurrent.futures.ThreadPoolExecutor(at_a_time)
+    try:
         for case, (verdict, details) in zip(cases, pool.map(outcome, cases)):
             print(f"{verdict} {case.__name__}{details}")
             verdicts.append(verdict)
+    finally:
+        pool.shutdown(wait=False, cancel_futures=True)  # after a signal, a running test may never end
     check("failed" not in verdicts, f"{verdicts.count('failed')} of {len(cases)} tests")
     if "passed" not in verdicts:
         raise Unavailable("all tests were skipped")

@@ -9,7 +9,7 @@ import signal
 import subprocess
 import threading
 
-from tests.harness.checks import TIMEOUT_S, Failed
+from tests.harness.checks import TIMEOUT_S, Failed, check
 from tests.harness.linux import PR_SET_CHILD_SUBREAPER, system_call
 
 
@@ -32,9 +32,12 @@ class Processes:
     def __init__(self):
         self.lock = threading.Lock()
         self.running = set()
+        # Threads of an interrupted test still run while the program ends.
+        self.is_ending = False
 
     def start(self, command, **options):
         with self.lock:
+            check(not self.is_ending, "the program is ending")
             process = subprocess.Popen(command, **options)
             self.running.add(process)
             return process

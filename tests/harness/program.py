@@ -13,7 +13,7 @@ import traceback
 from tests.harness import nodes
 from tests.harness.checks import Failed, Unavailable
 from tests.harness.linux import leave_the_machines_network
-from tests.harness.processes import adopt_orphans, kill_descendants
+from tests.harness.processes import PROCESSES, adopt_orphans, kill_descendants
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PASSED, FAILED, SKIPPED = 0, 1, 77
@@ -102,6 +102,7 @@ def main(test, description, add_options=None, install=None, own_network=True):
         traceback.print_exc(file=sys.stdout)
         print(f"failed {error if isinstance(error, Failed) else repr(error)}")
     finally:
+        PROCESSES.is_ending = True
         kill_descendants()
         if options.keep:
             print(f"data and logs are in {folder}")
