@@ -1,6 +1,7 @@
 /** Namespaces, users, roles and logins. */
 import assert from "node:assert/strict";
 import { ask, becomes, button, change, changes, open, plan, test } from "./kit.mjs";
+import { production, strange, users } from "./sample.mjs";
 
 const row = (page, name) => page.getByRole("row", { name });
 
@@ -14,12 +15,12 @@ const namespace = id => async () => {
 test("a namespace is created, changed and removed", async page => {
   await open(page, "namespaces", "table");
   const create = () =>
-    change(page, "Create a namespace…", "Create", { Name: "test", Description: plan.strange });
-  await changes(page, namespace("test"), create, ["test", plan.strange]);
+    change(page, "Create a namespace…", "Create", { Name: "test", Description: strange });
+  await changes(page, namespace("test"), create, ["test", strange]);
   await create();
   const test = row(page, /^test /);
-  const edit = () => change(page, "Change…", "Change", { "Shown name": plan.strange }, test);
-  await changes(page, namespace("test"), edit, [plan.strange, plan.strange]);
+  const edit = () => change(page, "Change…", "Change", { "Shown name": strange }, test);
+  await changes(page, namespace("test"), edit, [strange, strange]);
   const remove = () => change(page, "Remove…", "Remove", {}, test);
   await changes(page, namespace("test"), remove, undefined);
 });
@@ -48,7 +49,7 @@ async function logIn(page, user, password) {
   await button(page, "Log in").click();
 }
 
-const name = `${plan.strange} 2`;
+const name = `${strange} 2`;
 
 test("a user is added, gets permissions and another password, and is removed", async page => {
   await open(page, "users", "table");
@@ -57,11 +58,11 @@ test("a user is added, gets permissions and another password, and is removed", a
   const user = page.getByRole("row").filter({ has: page.getByText(name, { exact: true }) });
   const allow = async () => {
     await button(user, "Permissions…").click();
-    await page.getByRole("dialog").getByLabel("Namespace").selectOption("production");
+    await page.getByRole("dialog").getByLabel("Namespace").selectOption(production.id);
     await button(page.getByRole("dialog"), "Allow").click();
     await button(page.getByRole("dialog"), "Save").click();
   };
-  await changes(page, permissions(name), allow, ["production:*:* r"]);
+  await changes(page, permissions(name), allow, [`${production.id}:*:* r`]);
   await change(page, "Password…", "Change", { Password: "second" }, user);
   await becomes(accepts(name, "second"), true);
   assert.equal(await accepts(name, "first")(), false);
@@ -74,7 +75,7 @@ test("a role is added, changed and removed", async page => {
   await button(page, "Add a role…").click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Name").fill("auditors");
-  await dialog.getByLabel("reader", { exact: true }).check();
+  await dialog.getByLabel(users.reader, { exact: true }).check();
   await button(dialog, "Add").click();
   const role = row(page, /^auditors /);
   const allow = async () => {
@@ -83,31 +84,31 @@ test("a role is added, changed and removed", async page => {
     await button(dialog, "Allow").click();
     await button(dialog, "Save").click();
   };
-  const before = ["production:*:* r"];
-  const after = ["production:*:* r", "public:*:naming/* r"];
-  await changes(page, permissions("reader"), allow, after);
+  const before = [`${production.id}:*:* r`];
+  const after = [`${production.id}:*:* r`, "public:*:naming/* r"];
+  await changes(page, permissions(users.reader), allow, after);
   await role.getByText("nothing").waitFor();
   await allow();
   await role.getByText("read all services in public").waitFor();
   const remove = () => change(page, "Remove…", "Remove", {}, role);
-  await changes(page, permissions("reader"), remove, before);
+  await changes(page, permissions(users.reader), remove, before);
   await remove();
-  await becomes(permissions("reader"), before);
+  await becomes(permissions(users.reader), before);
 });
 
 test(
   "a login ends with the page, and a password can be changed",
   async page => {
     // This user has no rights, so the pages are nearly empty.
-    await open(page, "services?ns=production");
-    await logIn(page, plan.strange, "wrong");
+    await open(page, `services?ns=${production.id}`);
+    await logIn(page, strange, "wrong");
     await page.getByText("This user and password don't belong together").waitFor();
-    await logIn(page, plan.strange, plan.passwords[plan.strange]);
-    await button(page, plan.strange).click();
+    await logIn(page, strange, plan.passwords[strange]);
+    await button(page, strange).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("New password").fill("changed");
     await button(dialog, "Change").click();
-    await becomes(accepts(plan.strange, "changed"), true);
+    await becomes(accepts(strange, "changed"), true);
     await button(page, "Log out").click();
     await button(page, "Log in").waitFor();
   },

@@ -1,5 +1,6 @@
 /** Nodes that are taken out of service, and clients that move. */
 import { ask, becomes, change, changes, open, plan, test } from "./kit.mjs";
+import { orders } from "./sample.mjs";
 
 const last = plan.nodes.at(-1);
 const nodeRow = page => page.getByRole("row").filter({ hasText: last });
@@ -24,7 +25,7 @@ test("clients are spread over all nodes", async page => {
 
 test("a service is compared on all nodes", async page => {
   await open(page, "cluster", "table");
-  await page.getByLabel("Service", { exact: true }).fill("orders");
+  await page.getByLabel("Service", { exact: true }).fill(orders.name);
   await page.getByRole("button", { name: "Compare nodes" }).click();
-  await page.getByText("All nodes have the same 4 clients").waitFor();
+  await page.getByText(`All nodes have the same ${orders.instances.length} clients`).waitFor();
 });

@@ -1,7 +1,17 @@
 /** Changes of configurations, from the editor to the history. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { ask, becomes, button, change, changes, open, plan, test } from "./kit.mjs";
+import { ask, becomes, button, change, changes, open, test } from "./kit.mjs";
+import {
+  gateway,
+  limit,
+  limitLine,
+  notes,
+  onlyInStaging,
+  production,
+  staging,
+  strange,
+} from "./sample.mjs";
 
 const keyOf = (dataId, namespaceId) => ({ dataId, groupName: "DEFAULT_GROUP", namespaceId });
 
@@ -26,7 +36,7 @@ const gray =
 const publish = (dataId, text) =>
   ask(
     "v3/console/cs/config",
-    { ...keyOf(dataId, "staging"), type: "text", content: text },
+    { ...keyOf(dataId, staging.id), type: "text", content: text },
     { method: "POST", node: 0 },
   );
 
@@ -40,70 +50,70 @@ test("a new configuration is published", async page => {
   await open(page, "configurations/~new?ns=public", ".cm-content");
   const publish = async () => {
     await page.getByLabel("Data id").fill("new.txt");
-    await write(page, plan.strange);
+    await write(page, strange);
     await change(page, "Publish…", "Publish");
   };
-  await changes(page, content("new.txt"), publish, plan.strange);
-  await page.locator(".cm-content").getByText(plan.strange).waitFor(); // the draft is back
+  await changes(page, content("new.txt"), publish, strange);
+  await page.locator(".cm-content").getByText(strange).waitFor(); // the draft is back
 });
 
 test("a change is published to all clients", async page => {
-  await open(page, "configurations/gateway.yaml?ns=public", ".cm-content");
+  await open(page, `configurations/${gateway}?ns=public`, ".cm-content");
   const publish = async () => {
     await write(page, "port: 1");
     await change(page, "Publish…", "Publish");
   };
-  await changes(page, content("gateway.yaml"), publish, "port: 1");
+  await changes(page, content(gateway), publish, "port: 1");
 });
 
 test("a change is published to some clients first, then to others, and to all", async page => {
-  await open(page, "configurations/notes.txt?ns=public", ".cm-content");
+  await open(page, `configurations/${notes}?ns=public`, ".cm-content");
   const toSome = async () => {
     await write(page, "gray");
     const fields = { "Some addresses first": true, "Which addresses?": "10.20.5.7" };
     await change(page, "Publish…", "Publish", fields);
   };
-  await changes(page, gray("notes.txt"), toSome, [["beta", "10.20.5.7"]]);
-  await open(page, "configurations/notes.txt?ns=public", ".cm-content >> text=gray");
+  await changes(page, gray(notes), toSome, [["beta", "10.20.5.7"]]);
+  await open(page, `configurations/${notes}?ns=public`, ".cm-content >> text=gray");
   await toSome();
-  await open(page, "configurations/notes.txt?ns=public&tab=gray", "table");
+  await open(page, `configurations/${notes}?ns=public&tab=gray`, "table");
   const widen = () =>
     change(page, "Other clients…", "Change", { "Which addresses?": "10.20.5.7, 10.20.6.0/24" });
-  await changes(page, gray("notes.txt"), widen, [["beta", "10.20.5.7,10.20.6.0/24"]]);
+  await changes(page, gray(notes), widen, [["beta", "10.20.5.7,10.20.6.0/24"]]);
   const toAll = () => change(page, "Publish to all…", "Publish to all");
-  await changes(page, content("notes.txt"), toAll, "gray");
-  await open(page, "configurations/notes.txt?ns=public&tab=gray", "table");
-  await changes(page, gray("notes.txt"), () => change(page, "Remove…", "Remove"), []);
+  await changes(page, content(notes), toAll, "gray");
+  await open(page, `configurations/${notes}?ns=public&tab=gray`, "table");
+  await changes(page, gray(notes), () => change(page, "Remove…", "Remove"), []);
 });
 
 test("a change is published to clients with a tag", async page => {
-  await open(page, "configurations/gateway.yaml?ns=staging", ".cm-content");
+  await open(page, `configurations/${gateway}?ns=${staging.id}`, ".cm-content");
   const publish = async () => {
     await write(page, "port: 1");
     const fields = { "Clients with a tag first": true, "Which tag?": "canary" };
     await change(page, "Publish…", "Publish", fields);
   };
-  const read = async () => (await gray("gateway.yaml", "staging")()).map(([name]) => name);
+  const read = async () => (await gray(gateway, staging.id)()).map(([name]) => name);
   await changes(page, read, publish, ["tag_canary"]);
 });
 
 test("the history shows the message of a publish", async page => {
   await publish("explained.txt", "old");
-  await open(page, "configurations/explained.txt?ns=staging", ".cm-content");
+  await open(page, `configurations/explained.txt?ns=${staging.id}`, ".cm-content");
   await write(page, "new");
   await change(page, "Publish…", "Publish", { "Message for the history": "a good reason" });
-  await open(page, "configurations/explained.txt?ns=staging&tab=history", "table");
+  await open(page, `configurations/explained.txt?ns=${staging.id}&tab=history`, "table");
   await page.getByRole("table").getByText("a good reason").waitFor();
 });
 
 test("a gray version for labels is shown, removed and restored with its rule", async page => {
-  const key = { ...keyOf("labelled.txt", "staging"), grayName: "canary" };
+  const key = { ...keyOf("labelled.txt", staging.id), grayName: "canary" };
   const version = { ...key, content: "gray", grayRuleExp: "zone=a && app=web", grayPriority: 3 };
   await publish(key.dataId, "formal");
   await ask("v3/console/cs/config/gray", version, { method: "POST", node: 0 });
   const rule = async () => (await ask("v3/console/cs/config/gray", key))?.data.grayRule;
   await becomes(async () => !!(await rule()), true);
-  await open(page, "configurations/labelled.txt?ns=staging&tab=gray", "table");
+  await open(page, `configurations/labelled.txt?ns=${staging.id}&tab=gray`, "table");
   await page.getByText("zone=a && app=web (canary, priority 3)").first().waitFor();
   await button(page, "Publish to all…").waitFor(); // its content has been read
   await changes(page, rule, () => change(page, "Remove…", "Remove"), undefined);
@@ -111,51 +121,51 @@ test("a gray version for labels is shown, removed and restored with its rule", a
 
 test("a draft is kept while somebody else publishes", async page => {
   await publish("draft.txt", "first");
-  await open(page, "configurations/draft.txt?ns=staging", ".cm-content >> text=first");
+  await open(page, `configurations/draft.txt?ns=${staging.id}`, ".cm-content >> text=first");
   await write(page, "my draft");
   await publish("draft.txt", "second");
   await change(page, "Compare…", "Continue with this draft");
   await change(page, "Publish…", "Publish");
-  await becomes(content("draft.txt", "staging"), "my draft");
+  await becomes(content("draft.txt", staging.id), "my draft");
   await write(page, "nonsense");
   await button(page, "Discard the draft").click();
   await page.locator(".cm-content >> text=my draft").waitFor();
 });
 
 test("values are taken from another namespace", async page => {
-  await open(page, "compare?ns=production&to=staging&config=gateway.yaml", "table");
-  const before = await content("gateway.yaml", "production")();
+  await open(page, `compare?ns=${production.id}&to=${staging.id}&config=${gateway}`, "table");
+  const before = await content(gateway, production.id)();
   const take = async () => {
-    await button(page, "Use this for limits.anonymous").click();
+    await button(page, `Use this for ${limit.key}`).click();
     await change(page, "Publish…", "Publish");
   };
-  const wanted = before.replace("anonymous: 20", "anonymous: 500");
-  await changes(page, content("gateway.yaml", "production"), take, wanted);
+  const wanted = before.replace(limitLine(limit.production), limitLine(limit.staging));
+  await changes(page, content(gateway, production.id), take, wanted);
 });
 
 test("a configuration is copied to the namespace that lacks it", async page => {
-  await open(page, "compare?ns=production&to=staging", "table");
-  const row = page.getByRole("row", { name: /^only-here/ });
-  const copy = () => change(page, "Copy to production…", "Copy", {}, row);
-  await changes(page, content("only-here.properties", "production"), copy, "a=1\n");
+  await open(page, `compare?ns=${production.id}&to=${staging.id}`, "table");
+  const row = page.getByRole("row", { name: onlyInStaging.dataId });
+  const copy = () => change(page, `Copy to ${production.id}…`, "Copy", {}, row);
+  await changes(page, content(onlyInStaging.dataId, production.id), copy, onlyInStaging.content);
 });
 
 test("an earlier version comes back", async page => {
   for (const text of ["first", "second"]) await publish("history.txt", text);
-  await open(page, "configurations/history.txt?ns=staging&tab=history", "table");
+  await open(page, `configurations/history.txt?ns=${staging.id}&tab=history`, "table");
   const goBack = () => change(page, "Go back to before this change…", "Go back");
-  await changes(page, content("history.txt", "staging"), goBack, "first");
+  await changes(page, content("history.txt", staging.id), goBack, "first");
 });
 
 test("configurations are exported and imported", async page => {
-  await open(page, "configurations?ns=production", "table");
+  await open(page, `configurations?ns=${production.id}`, "table");
   const [archive] = await Promise.all([
     page.waitForEvent("download"),
     button(page, "Export all").click(),
   ]);
-  const names = ["gateway.yaml", "notes.txt"];
-  const wanted = await contents(names, "production")();
-  await open(page, "configurations?ns=staging", "table");
+  const names = [gateway, notes];
+  const wanted = await contents(names, production.id)();
+  await open(page, `configurations?ns=${staging.id}`, "table");
   const importAll = async () => {
     await button(page, "Import…").click();
     const dialog = page.getByRole("dialog");
@@ -165,11 +175,11 @@ test("configurations are exported and imported", async page => {
     await dialog.getByRole("radio", { name: "They are replaced" }).check();
     await button(dialog, "Import").click();
   };
-  await changes(page, contents(names, "staging"), importAll, wanted);
+  await changes(page, contents(names, staging.id), importAll, wanted);
 });
 
 test("several configurations are copied and removed", async page => {
-  const names = ["gateway.yaml", "notes.txt"];
+  const names = [gateway, notes];
   const wanted = await contents(names, "public")();
   assert.ok(wanted.every(x => x));
   await open(page, "configurations?ns=public", "table");
@@ -180,7 +190,7 @@ test("several configurations are copied and removed", async page => {
     await choose();
     await change(page, "Copy…", "Copy", { "They are replaced": true });
   };
-  await changes(page, contents(names, "production"), copy, wanted);
+  await changes(page, contents(names, production.id), copy, wanted);
   const remove = async () => {
     await choose();
     await change(page, "Remove…", "Remove");

@@ -4,6 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { open, plan, test } from "./kit.mjs";
+import { gateway } from "./sample.mjs";
 
 const kB = 1000;
 
@@ -30,7 +31,7 @@ test("the first page is small, and the editor not large", async page => {
   assert.ok(first <= 80 * kB || plan.console, `${first} bytes`);
   await open(page, "configurations?ns=public", "table");
   const [before, without] = await read();
-  await open(page, "configurations/gateway.yaml?ns=public", ".cm-content");
+  await open(page, `configurations/${gateway}?ns=public`, ".cm-content");
   const [after, all] = await read();
   console.log(`editor: ${after - before} more requests, ${all - without} more bytes`);
   assert.ok(all - without <= 200 * kB || plan.console, `${all - without} bytes`);

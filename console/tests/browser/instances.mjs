@@ -1,75 +1,79 @@
 /** Changes of instances. Each is seen at another node, and taken back. */
-import { ask, change, changes, open, plan, test } from "./kit.mjs";
+import { ask, change, changes, open, test } from "./kit.mjs";
+import { database, orders, payments, production, strange } from "./sample.mjs";
 
-const reason = { Reason: plan.strange };
+const reason = { Reason: strange };
+
+/** An operator has changed the weight of the last one. */
+const [first, second, third, changed] = orders.instances;
 
 /** What callers get of an instance, and why. */
-async function seen(service, ip, namespaceId = "public") {
-  const why = await ask("nacre/admin/why", { service, instance: `${ip}:8080`, namespaceId });
+async function seen({ name: service }, { address }, namespaceId = "public") {
+  const why = await ask("nacre/admin/why", { service, instance: address, namespaceId });
   const found = why.instances[0];
   return found && [found.state, found.consumers?.weight, found.override?.reason];
 }
 
-async function choose(page, service, ip) {
-  await open(page, `services/${service}?ns=public`);
-  await page.getByLabel(`Choose ${ip}:8080`).check();
+async function choose(page, service, { address }) {
+  await open(page, `services/${service.name}?ns=public`);
+  await page.getByLabel(`Choose ${address}`).check();
 }
 
 test("an instance is taken offline", async page => {
-  await choose(page, "orders", "10.20.3.1");
+  await choose(page, orders, first);
   await changes(
     page,
-    () => seen("orders", "10.20.3.1"),
+    () => seen(orders, first),
     () => change(page, "Take offline…", "Take offline", { ...reason, "15 min": true }),
-    ["offline", undefined, plan.strange],
+    ["offline", undefined, strange],
   );
 });
 
 test("an instance is put online that its client registered as offline", async page => {
-  await choose(page, "payments", "10.20.3.9");
+  await choose(page, payments, payments.instances[0]);
   await changes(
     page,
-    () => seen("payments", "10.20.3.9"),
+    () => seen(payments, payments.instances[0]),
     () => change(page, "Put online…", "Put online", reason),
-    ["available", 1, plan.strange],
+    ["available", 1, strange],
   );
 });
 
 test("the weight of all instances is changed", async page => {
-  await open(page, "services/orders?ns=public");
-  await page.getByRole("button", { name: "Choose all 4" }).click();
+  await open(page, `services/${orders.name}?ns=public`);
+  await page.getByRole("button", { name: `Choose all ${orders.instances.length}` }).click();
   await changes(
     page,
-    () => Promise.all([1, 2, 3, 4].map(x => seen("orders", `10.20.3.${x}`))),
+    () => Promise.all(orders.instances.map(x => seen(orders, x))),
     () => change(page, "Set weight…", "Set weight", { Weight: "0.25", ...reason }),
-    Array.from({ length: 4 }, () => ["available", 0.25, plan.strange]),
+    orders.instances.map(() => ["available", 0.25, strange]),
   );
 });
 
 test("the metadata of an instance is changed", async page => {
   const read = async () => {
-    const why = await ask("nacre/admin/why", { service: "orders", instance: "10.20.3.2:8080" });
+    const why = await ask("nacre/admin/why", { service: orders.name, instance: second.address });
     return why.instances[0].consumers.metadata.zone;
   };
-  await choose(page, "orders", "10.20.3.2");
-  const fields = { Key: "zone", Value: plan.strange, ...reason };
-  await changes(page, read, () => change(page, "Metadata…", "Change", fields), plan.strange);
+  await choose(page, orders, second);
+  const fields = { Key: "zone", Value: strange, ...reason };
+  await changes(page, read, () => change(page, "Metadata…", "Change", fields), strange);
 });
 
 test("a change is ended", async page => {
-  await choose(page, "orders", "10.20.3.4");
+  await choose(page, orders, changed);
   await changes(
     page,
-    () => seen("orders", "10.20.3.4"),
+    () => seen(orders, changed),
     () => change(page, "End the change…", "End the change"),
     ["available", 1, undefined],
   );
 });
 
 test("everything at an address is taken offline, and put back", async page => {
-  const read = () => Promise.all(["public", "production"].map(x => seen("orders", "10.20.3.3", x)));
-  const offline = ["offline", undefined, plan.strange];
-  await open(page, "address/10.20.3.3?ns=public");
+  const read = () => Promise.all(["public", production.id].map(x => seen(orders, third, x)));
+  const offline = ["offline", undefined, strange];
+  await open(page, `address/${third.ip}?ns=public`);
   const takeOffline = () => change(page, "Take offline everywhere…", "Take offline", reason);
   await changes(page, read, takeOffline, [offline, offline]);
   await takeOffline();
@@ -80,7 +84,7 @@ test("everything at an address is taken offline, and put back", async page => {
 });
 
 test("a persistent instance is removed", async page => {
-  await choose(page, "db", "10.20.4.1");
-  const read = () => seen("db", "10.20.4.1");
+  await choose(page, database, database.instances[0]);
+  const read = () => seen(database, database.instances[0]);
   await changes(page, read, () => change(page, "Remove…", "Remove"), undefined);
 });

@@ -7,15 +7,15 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual, stripVTControlCharacters } from "node:util";
 import { chromium } from "playwright-core";
 
-/** The nodes and users that the caller has prepared: see tests/system/console/console_test.py. */
+/** The nodes and users that the caller has prepared: see tests/system/console/. */
 export const plan = JSON.parse(process.env.CONSOLE_PLAN);
 
 /** Nothing takes this long, not even on a machine that does many other things. */
-const patienceMs = 120_000;
+const timeoutMs = 120_000;
 
 const browser = await chromium.launch({
   executablePath: plan.chromium,
-  timeout: patienceMs,
+  timeout: timeoutMs,
   args: [
     "--disable-background-networking",
     "--disable-component-update",
@@ -60,7 +60,7 @@ export async function ask(path, fields = {}, { method = "GET", node = 1 } = {}) 
 
 /** Waits until `read` returns `wanted`: nodes receive the changes of others a moment later. */
 export async function becomes(read, wanted) {
-  const deadline = Date.now() + patienceMs;
+  const deadline = Date.now() + timeoutMs;
   for (;;) {
     const seen = await read();
     if (isDeepStrictEqual(seen, wanted)) return;
@@ -139,7 +139,7 @@ export async function arrive({
     colorScheme: theme,
     locale: language,
   });
-  context.setDefaultTimeout(patienceMs);
+  context.setDefaultTimeout(timeoutMs);
   if (plan.console) await replaceFiles(context);
   const complaints = watch(context, plan.nodes[node]);
   const token = await tokenOf(user);

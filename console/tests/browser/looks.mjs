@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { open, plan, visit } from "./kit.mjs";
-import { pagesForAdmins, pagesForUsers, pagesOf } from "./pages.mjs";
+import { open, visit } from "./kit.mjs";
+import { allPages } from "./pages.mjs";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
@@ -17,9 +17,8 @@ async function faults(page) {
     .flatMap(x => x.nodes.map(y => `${x.id}: ${y.html}\n${y.failureSummary}`));
 }
 
-const pages = [...pagesOf("public"), ...pagesForAdmins, ...(plan.admin ? pagesForUsers : [])];
 for (const theme of ["light", "dark"])
-  for (const x of pages)
+  for (const x of allPages)
     visit(
       `page ${x.name}, ${theme}`,
       async page => {
@@ -30,7 +29,7 @@ for (const theme of ["light", "dark"])
     );
 
 for (const language of ["en-GB", "zh-CN"])
-  for (const x of pages)
+  for (const x of allPages)
     visit(
       `page ${x.name} on a phone, ${language}`,
       async page => {

@@ -1,13 +1,14 @@
 /** Nodes that are killed while their pages are open. */
 import assert from "node:assert/strict";
 import { arrive, button, open, order, test } from "./kit.mjs";
+import { orders } from "./sample.mjs";
 
 test(
   "pages say why they are old or can't change anything, until the nodes are back",
   async page => {
-    await open(page, "services?ns=public", "text=orders");
+    await open(page, "services?ns=public", `text=${orders.name}`);
     const { context, page: other, complaints: others } = await arrive({ node: 1 });
-    await open(other, "services?ns=public", "text=orders");
+    await open(other, "services?ns=public", `text=${orders.name}`);
 
     await order("kill", 0);
     const lost = page.getByText("No answer from");
@@ -15,7 +16,7 @@ test(
     await open(other, "cluster", "text=1 of 3 nodes are down");
 
     await order("kill", 2);
-    await open(other, "services?ns=public", "text=orders");
+    await open(other, "services?ns=public", `text=${orders.name}`);
     const stuck = other.getByText("nothing can be changed");
     await stuck.waitFor();
     assert.ok(await button(other, "Create a service…").isDisabled());

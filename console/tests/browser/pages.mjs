@@ -1,7 +1,23 @@
 /** All pages, with a namespace in which each of them has something to show. */
 import { plan } from "./kit.mjs";
+import {
+  agent,
+  awkwardConfigs,
+  database,
+  dubbo,
+  finance,
+  gateway,
+  limit,
+  limitLine,
+  onlyInStaging,
+  orders,
+  production,
+  staging,
+  uncreated,
+} from "./sample.mjs";
 
 const isCluster = plan.nodes.length > 1;
+const [instance] = orders.instances;
 
 /**
  * `place` is the address below `#/`. `content` selects something that is only there when the node
@@ -11,63 +27,75 @@ export const pagesOf = namespace => {
   const here = `ns=${namespace}`;
   return [
     { name: "find", place: "", content: ".events a" },
-    { name: "services", place: `services?${here}`, content: "text=orders" },
-    { name: "service", place: `services/orders?${here}`, content: "text=10.20.3.1:8080" },
+    { name: "services", place: `services?${here}`, content: `text=${orders.name}` },
+    {
+      name: "service",
+      place: `services/${orders.name}?${here}`,
+      content: `text=${instance.address}`,
+    },
     {
       name: "service-history",
-      place: `services/orders?${here}&tab=history`,
+      place: `services/${orders.name}?${here}&tab=history`,
       content: ".events li",
     },
     {
       name: "service-subscribers",
-      place: `services/orders?${here}&tab=subscribers`,
+      place: `services/${orders.name}?${here}&tab=subscribers`,
       content: "section.stack :is(p, table)",
     },
     {
       name: "service-nodes",
-      place: `services/orders?${here}&tab=nodes`,
+      place: `services/${orders.name}?${here}&tab=nodes`,
       content: isCluster ? "section table" : ".tabs + p",
     },
-    { name: "service-settings", place: `services/db?${here}&tab=settings`, content: "text=TCP" },
+    {
+      name: "service-settings",
+      place: `services/${database.name}?${here}&tab=settings`,
+      content: "text=TCP",
+    },
     { name: "service-missing", place: `services/nothing?${here}`, content: ".blank" },
-    { name: "configurations", place: `configurations?${here}`, content: "text=gateway.yaml" },
+    { name: "configurations", place: `configurations?${here}`, content: `text=${gateway}` },
     {
       name: "configuration",
-      place: `configurations/gateway.yaml?${here}`,
-      content: ".cm-content >> text=anonymous",
+      place: `configurations/${gateway}?${here}`,
+      content: `.cm-content >> text=${limitLine(limit.production)}`,
     },
     {
       name: "configuration-clients",
-      place: `configurations/gateway.yaml?${here}&tab=clients`,
+      place: `configurations/${gateway}?${here}&tab=clients`,
       content: ".airy, .tabs ~ p, .stack + section p",
     },
     {
       name: "configuration-gray",
-      place: `configurations/gateway.yaml?${here}&tab=gray`,
+      place: `configurations/${gateway}?${here}&tab=gray`,
       content: "section.stack p",
     },
     {
       name: "configuration-history",
-      place: `configurations/gateway.yaml?${here}&tab=history`,
+      place: `configurations/${gateway}?${here}&tab=history`,
       content: ".cm-content",
     },
     { name: "configuration-new", place: `configurations/~new?${here}`, content: ".cm-content" },
     { name: "configuration-missing", place: `configurations/nothing?${here}`, content: ".blank" },
     {
       name: "compare",
-      place: "compare?ns=production&to=staging",
-      content: "text=only-here.properties",
+      place: `compare?ns=${production.id}&to=${staging.id}`,
+      content: `text=${onlyInStaging.dataId}`,
     },
     {
       name: "compare-keys",
-      place: "compare?ns=production&to=staging&config=gateway.yaml",
-      content: "text=limits.anonymous",
+      place: `compare?ns=${production.id}&to=${staging.id}&config=${gateway}`,
+      content: `text=${limit.key}`,
     },
     { name: "drafts", place: `drafts?${here}`, content: ".answer" },
-    { name: "ai", place: `ai?${here}`, content: "text=travel agent" },
-    { name: "address", place: `address/10.20.3.1?${here}`, content: "table >> text=orders" },
+    { name: "ai", place: `ai?${here}`, content: `text=${agent}` },
+    {
+      name: "address",
+      place: `address/${instance.ip}?${here}`,
+      content: `table >> text=${orders.name}`,
+    },
     { name: "address-unknown", place: `address/10.99.99.99?${here}`, content: ".answer" },
-    { name: "namespaces", place: "namespaces", content: "table >> text=production" },
+    { name: "namespaces", place: "namespaces", content: `table >> text=${production.name}` },
     { name: "cluster", place: "cluster", content: ".figures" },
     { name: "node", place: "node", content: ".charts" },
     { name: "actors", place: "actors", content: ".actors li li" },
@@ -76,17 +104,50 @@ export const pagesOf = namespace => {
   ];
 };
 
+/** Pages with long names and awkward contents, in namespaces whose id is a UUID. */
+const awkwardPages = [
+  { name: "services-dubbo", place: `services?ns=${production.id}`, content: `text=${dubbo.name}` },
+  {
+    name: "service-dubbo",
+    place: `services/${dubbo.name}?ns=${production.id}`,
+    content: `text=${dubbo.instances[0].address}`,
+  },
+  {
+    name: "services-uncreated",
+    place: `services?ns=${uncreated.id}`,
+    content: `text=${orders.name}`,
+  },
+  {
+    name: "configurations-dubbo",
+    place: `configurations?ns=${production.id}`,
+    content: `text=${awkwardConfigs["long-name"].dataId}`,
+  },
+  ...Object.entries(awkwardConfigs).map(([kind, x]) => ({
+    name: `configuration-${kind}`,
+    place: `configurations/${x.group}@@${x.dataId}?ns=${production.id}`,
+    content: `.cm-content >> text=${x.start}`,
+  })),
+];
+
 /** Pages that only administrators can use. */
-export const pagesForAdmins = [
+const pagesForAdmins = [
   { name: "clients", place: "clients", content: ".columns" },
   { name: "bridges", place: "bridges", content: ".answer" },
   { name: "audit", place: "audit", content: "table" },
 ];
 
 /** Pages that need a login, also if everything else works without one. */
-export const pagesForUsers = [
+const pagesForUsers = [
   { name: "users-table", place: "users", content: "table" },
-  { name: "drafts-table", place: "drafts?ns=vault", content: "table" },
-  { name: "draft", place: "drafts/1?ns=vault", content: ".cm-content" },
+  { name: "drafts-table", place: `drafts?ns=${finance.id}`, content: "table" },
+  { name: "draft", place: `drafts/1?ns=${finance.id}`, content: ".cm-content" },
   { name: "roles", place: "users?tab=roles", content: "table" },
+];
+
+/** What an administrator can open. */
+export const allPages = [
+  ...pagesOf("public"),
+  ...awkwardPages,
+  ...pagesForAdmins,
+  ...(plan.admin ? pagesForUsers : []),
 ];

@@ -1,9 +1,8 @@
 /** Saves a picture of every page. */
 import { join } from "node:path";
 import { open, plan, test } from "./kit.mjs";
-import { pagesForAdmins, pagesForUsers, pagesOf } from "./pages.mjs";
+import { allPages } from "./pages.mjs";
 
-const pages = [...pagesOf("public"), ...pagesForAdmins, ...(plan.admin ? pagesForUsers : [])];
 for (const theme of ["light", "dark"])
   for (const width of [1440, 390])
     for (const language of ["en-GB", "zh-CN"]) {
@@ -11,7 +10,7 @@ for (const theme of ["light", "dark"])
       test(
         `pictures ${kind}`,
         async page => {
-          for (const x of pages) {
+          for (const x of allPages) {
             await open(page, x.place, x.content);
             const path = join(plan.pictures, `${x.name}-${kind}.png`);
             await page.screenshot({ path, fullPage: true });

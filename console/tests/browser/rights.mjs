@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { open, test } from "./kit.mjs";
 import { pagesOf } from "./pages.mjs";
+import { orders, production, users } from "./sample.mjs";
 
 /** Fills in and confirms the dialog that a button has opened, and takes the change back. */
 async function confirm(page, dialog) {
@@ -51,13 +52,13 @@ async function pressAll(page, x, mayChange) {
 
 test(
   "a user starts in a namespace that the user may read",
-  page => open(page, "services", "text=orders"),
-  { user: "reader" },
+  page => open(page, "services", `text=${orders.name}`),
+  { user: users.reader },
 );
 
 // The buttons of all actors have figures in their names, which change all the time.
 const without = /^(compare|actors)/;
-const pages = pagesOf("production").filter(x => !without.test(x.name));
-for (const user of ["reader", "editor"])
+const pages = pagesOf(production.id).filter(x => !without.test(x.name));
+for (const user of [users.reader, users.editor])
   for (const x of pages)
-    test(`${user} on page ${x.name}`, page => pressAll(page, x, user === "editor"), { user });
+    test(`${user} on page ${x.name}`, page => pressAll(page, x, user === users.editor), { user });

@@ -1,8 +1,9 @@
 /** Changes of services and their settings. */
 import { ask, change, changes, open, test } from "./kit.mjs";
+import { database, empty, strangeService } from "./sample.mjs";
 
 /** Names of services may contain everything but blanks and Chinese characters. */
-const name = `<img/src=x/onerror=alert(1)>"it's"`;
+const { name } = strangeService;
 
 /** What another node knows about a service. */
 const settings = serviceName => async () => {
@@ -17,24 +18,24 @@ test("a service is created", async page => {
 });
 
 test("the settings of a service are changed", async page => {
-  await open(page, "services/empty?ns=public&tab=settings");
+  await open(page, `services/${empty.name}?ns=public&tab=settings`);
   const fields = { "Protection threshold": "0.5", Value: "other" };
   const edit = () => change(page, "Change…", "Change", fields);
-  await changes(page, settings("empty"), edit, [0.5, { note: "other" }]);
+  await changes(page, settings(empty.name), edit, [0.5, { note: "other" }]);
 });
 
 test("a service is removed", async page => {
-  await open(page, "services/empty?ns=public&tab=settings");
+  await open(page, `services/${empty.name}?ns=public&tab=settings`);
   const remove = () => change(page, "Remove the service…", "Remove");
-  await changes(page, settings("empty"), remove, undefined);
+  await changes(page, settings(empty.name), remove, undefined);
 });
 
 test("a health check is changed", async page => {
   const read = async () => {
-    const { data } = await ask("v3/admin/ns/service", { serviceName: "db" });
+    const { data } = await ask("v3/admin/ns/service", { serviceName: database.name });
     return data.clusterMap.DEFAULT.healthChecker.type;
   };
-  await open(page, "services/db?ns=public&tab=settings");
+  await open(page, `services/${database.name}?ns=public&tab=settings`);
   const fields = { HTTP: true, Path: "/health?a=<b>" };
   await changes(page, read, () => change(page, "Change…", "Change", fields), "HTTP");
 });

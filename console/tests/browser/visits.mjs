@@ -1,6 +1,5 @@
 /** Every page once. */
 import { open, visit } from "./kit.mjs";
-import { pagesForAdmins, pagesOf } from "./pages.mjs";
+import { allPages } from "./pages.mjs";
 
-for (const x of [...pagesOf("public"), ...pagesForAdmins])
-  visit(`page ${x.name}`, page => open(page, x.place, x.content));
+for (const x of allPages) visit(`page ${x.name}`, page => open(page, x.place, x.content));

@@ -4,9 +4,10 @@ import asyncio
 import threading
 
 from tests.harness.grpc_wire import CallFailed, connect, subscription
+from tests.harness.sample import mall
 
 HEALTH_CHECK_S = 3.0
-CONFIG = {"dataId": "gateway.yaml", "group": "DEFAULT_GROUP", "tenant": ""}
+CONFIG = {"dataId": mall.GATEWAY, "group": "DEFAULT_GROUP", "tenant": ""}
 
 
 class Sdk:
@@ -33,7 +34,7 @@ class Sdk:
             x.open_stream()
             labels = {"source": "sdk", "module": "naming,config", "AppName": self.app}
             x.write("ConnectionSetupRequest", {"clientVersion": "Nacos-Java-Client:v2.5.1", "labels": labels})
-            await x.call("SubscribeServiceRequest", {**subscription("orders"), "headers": self.headers})
+            await x.call("SubscribeServiceRequest", {**subscription(mall.ORDERS), "headers": self.headers})
             while not self.is_leaving and not x.lost.done():
                 await self.listen(x)
                 try:

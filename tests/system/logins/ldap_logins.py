@@ -140,6 +140,6 @@ def test_users_of_ldap_log_in_without_an_account_for_searches(site):
     [node] = site.start([
         *server.settings(), f"nacos.plugin.auth.ldap.url={server.url}", "nacos.plugin.auth.ldap.password=",
         f"nacos.plugin.auth.ldap.user-dn=uid={{0}},ou=people,{BASE}", "nacos.core.auth.ldap.case.sensitive=false"])
-    for user, password, wanted in (("Bob", None, "ldap:bob"), (ODD_NAME, None, f"ldap:{ODD_NAME}"), ("guest", None, 403),
-                                   ("alice", "", 403), ("alice", "wrong", 403)):
+    for user, password, wanted in (("Bob", None, "ldap:bob"), (ODD_NAME, None, f"ldap:{ODD_NAME}"),
+                                   ("guest", None, 403), ("alice", "", 403), ("alice", "wrong", 403)):
         check_equal(name_after_login(node, user, password), wanted, f"the login of {user!r} with {password!r}")

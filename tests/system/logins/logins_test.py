@@ -1,65 +1,52 @@
 """Logins at a real OpenLDAP and at an OIDC provider, next to local users.
 
-usage: logins_test.py --nacre PATH --build FOLDER [--screenshots FOLDER] [TEXT...]
+It is skipped without slapd or Python's package cryptography. One test also needs chromium and npm."""
 
-TEXT selects tests by a part of their names. Ends with exit status 1 if anything failed, and 77 if
-slapd or Python's package cryptography is missing."""
-
-import argparse
+import contextlib
 import importlib.util
-import pathlib
-import sys
-import tempfile
-import time
-import traceback
 
-HERE = pathlib.Path(__file__).resolve().parent
-
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import Unavailable
 from tests.harness.processes import PROCESSES
+from tests.harness.program import Run, main
+from tests.system.console import browser
+from tests.system.logins import ldap_logins
 from tests.system.logins.ldap_server import SLAPD
 from tests.system.logins.site_of_company import Site
 
-SKIPPED = 77
+
+def add_options(parser):
+    browser.add_options(parser)
+    add_names(parser)
 
 
-def run(name, test, options):
-    """@returns whether the test has passed"""
-    start = time.monotonic()
-    with tempfile.TemporaryDirectory() as folder:
-        site = Site(options, pathlib.Path(folder))
+def install(options):
+    if not SLAPD or not importlib.util.find_spec("cryptography"):
+        raise Unavailable("slapd or Python's package cryptography is missing")
+    with contextlib.suppress(Unavailable):  # only the browser's test is skipped
+        browser.install(options)
+
+
+def test(run):
+    from tests.system.logins import oidc_logins  # needs cryptography
+
+    def play(case):
+        # Tests search the logs and files of their nodes, so each has its own.
+        own = Run(run.options, run.new_folder("site"))
         try:
-            test(site)
+            site = Site(own)
+            case(site)
             site.stop()
+        except Unavailable:
+            raise
         except Exception:
-            print(f"failed {name}\n{traceback.format_exc()}\n{site.log_text()[-3000:]}", flush=True)
-            return False
+            own.show_logs()
+            raise
         finally:
             PROCESSES.kill_all()
-    print(f"passed {name}, {time.monotonic() - start:.1f} s", flush=True)
-    return True
 
-
-def path(text):
-    return pathlib.Path(text).resolve()
-
-
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--nacre", type=path, required=True)
-    parser.add_argument("--build", type=path, required=True, help="folder for npm packages")
-    parser.add_argument("--screenshots", type=path, metavar="FOLDER")
-    parser.add_argument("texts", nargs="*", metavar="TEXT")
-    options = parser.parse_args()
-    if not SLAPD or not importlib.util.find_spec("cryptography"):
-        print("skipped: slapd or Python's package cryptography is missing")
-        return SKIPPED
-    tests = {name: test for module in ("ldap_logins", "oidc_logins")
-             for name, test in vars(importlib.import_module(module)).items()
-             if name.startswith("test_") and any(x in name for x in options.texts or [""])}
-    results = [run(name, test, options) for name, test in tests.items()]
-    print(f"{results.count(True)} passed, {results.count(False)} failed")
-    return 0 if results and all(results) else 1
+    run_cases(cases_of(ldap_logins, oidc_logins, names=run.options.names), play)
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main(test, __doc__, add_options, install)

@@ -5,21 +5,17 @@ import hmac
 import http.client
 import http.server
 import json
-import os
-import shutil
-import subprocess
 import threading
 import time
 import urllib.parse
 
 from tests.harness.checks import check, check_equal, eventually
 from tests.harness.ports import PORTS
-from tests.harness.processes import PROCESSES
-from tests.system.console import console_test
+from tests.system.console import browser
 from tests.system.logins.certificates import Authority
 from tests.system.logins.permissions import check_permissions
 from tests.system.logins.provider import SECRET, Key, Provider, encoded, unsigned
-from tests.system.logins.site_of_company import PATIENCE_S, THIS_HOST, bearer, caller, refusal
+from tests.system.logins.site_of_company import TIMEOUT_S, THIS_HOST, bearer, caller, refusal
 
 CALLBACK = "/nacos/v1/auth/oidc/callback"
 
@@ -77,7 +73,8 @@ def test_a_code_only_works_for_its_own_login(site):
     for provider.changes, why in (({"nonce": "other"}, "token belongs to another login"),
                                   ({"aud": "other"}, "token has another audience")):
         check_equal(finish(log_in_at_provider(provider, node, "carol")), (403, why), "a wrong ID token")
-    check_equal(node.request("POST", "/nacos/v1/auth/oidc/login", redirectUri="javascript:x")[0], 400, "a wrong address")
+    check_equal(node.request("POST", "/nacos/v1/auth/oidc/login", redirectUri="javascript:x")[0], 400,
+                "a wrong address")
 
 
 def test_wrong_tokens_of_a_provider_are_refused(site):
@@ -112,8 +109,8 @@ def test_wrong_tokens_of_a_provider_are_refused(site):
         token = provider.token("carol", exp=int(time.time()) + 2)
         return token if refusal(node, token) is None else None
 
-    token = eventually(accepted_token, PATIENCE_S, "a token with a short life is accepted")
-    eventually(lambda: refusal(node, token) == "token expired!", PATIENCE_S, "the token expires")
+    token = eventually(accepted_token, TIMEOUT_S, "a token with a short life is accepted")
+    eventually(lambda: refusal(node, token) == "token expired!", TIMEOUT_S, "the token expires")
 
 
 def test_a_provider_changes_its_keys(site):
@@ -128,7 +125,7 @@ def test_a_provider_changes_its_keys(site):
     token = provider.token("carol")
     check_equal(refusal(node, token), None, "a key that is still valid")
     provider.keys = [Key("ES256")]
-    eventually(lambda: refusal(node, token), PATIENCE_S, "the key expires without a token of a new one")
+    eventually(lambda: refusal(node, token), TIMEOUT_S, "the key expires without a token of a new one")
     token = provider.token("carol")
     provider.stop()
     site.await_log("oidc-fails")
@@ -151,7 +148,7 @@ class Prefix(http.server.BaseHTTPRequestHandler):
     """A reverse proxy that shows a node below /tools."""
 
     def do_GET(self):
-        connection = http.client.HTTPConnection("127.0.0.1", self.server.node.port, timeout=PATIENCE_S)
+        connection = http.client.HTTPConnection("127.0.0.1", self.server.node.port, timeout=TIMEOUT_S)
         body = self.rfile.read(int(self.headers["Content-Length"] or 0))
         if not self.path.startswith("/tools/"):
             return self.send_error(404)
@@ -173,8 +170,7 @@ class Prefix(http.server.BaseHTTPRequestHandler):
 
 
 def test_chromium_logs_in_at_a_provider(site):
-    if not shutil.which("chromium") or not shutil.which("npm"):
-        return print("skipped: chromium or npm is missing")
+    browser.require_programs()
     provider, console_port = Provider(), PORTS.take()
     [node] = site.start([*provider.settings(), f"nacos.console.port={console_port}"])
     check_equal(refusal(node, provider.token("first")), None, "the first token")
@@ -185,9 +181,5 @@ def test_chromium_logs_in_at_a_provider(site):
                  "on the console port": f"http://127.0.0.1:{console_port}/",
                  "behind a prefix": f"http://127.0.0.1:{proxy.server_port}/tools/nacos/"}
     provider.redirect_uris = {f"{x}v1/auth/oidc/callback" for x in addresses.values()}
-    build = site.options.build
-    plan = {"chromium": shutil.which("chromium"), "nodes": [node.address], "addresses": addresses,
-            "failures": str(build / "failures"), "pictures": str(site.options.screenshots or "")}
-    browser = PROCESSES.start(["node", "run.mjs", "provider", "--"], cwd=console_test.install(build),
-                              env={**os.environ, "CONSOLE_PLAN": json.dumps(plan)}, stdin=subprocess.PIPE)
-    check_equal(PROCESSES.wait(browser, 900), 0, "exit status of the browser's tests")
+    plan = {"nodes": [node.address], "addresses": addresses}
+    check(browser.browse(site.run, ["provider"], plan), "tests in the browser")

@@ -6,7 +6,7 @@ import time
 
 from tests.harness import grpc_wire
 from tests.harness.checks import check, check_equal, eventually
-from tests.system.logins.site_of_company import PATIENCE_S, bearer, caller
+from tests.system.logins.site_of_company import TIMEOUT_S, bearer, caller
 
 SERVICES, CONFIGS = "public:DEFAULT_GROUP:naming/mine*", "public:DEFAULT_GROUP:config/mine*"
 INSTANCE, CONFIG = "/nacos/v1/ns/instance", "/nacos/v1/cs/configs"
@@ -14,7 +14,7 @@ INSTANCE, CONFIG = "/nacos/v1/ns/instance", "/nacos/v1/cs/configs"
 
 def await_permissions(site, token, count):
     for node in site.nodes:
-        eventually(lambda: len(caller(node, token)["permissions"]) == count, PATIENCE_S, f"{count} permissions")
+        eventually(lambda: len(caller(node, token)["permissions"]) == count, TIMEOUT_S, f"{count} permissions")
 
 
 def statuses(node, token, name):
@@ -50,17 +50,17 @@ def check_relays(site, token, name):
         return {x for x in ("mine", "foreign") if x in text}
 
     for node in others:
-        eventually(lambda: found(site.admin, node) == {"mine", "foreign"}, PATIENCE_S, "both services are listed")
+        eventually(lambda: found(site.admin, node) == {"mine", "foreign"}, TIMEOUT_S, "both services are listed")
         check_equal(found(token, node), {"mine"}, f"the services that {node.address} lists")
     # Each node has recorded the publish that it got.
     for node in site.nodes:
         eventually(lambda: any(x["result"] == "ok" for x in first.get(
             "/nacre/admin/audit", accessToken=site.admin, node=node.address, user=name, action=CONFIG)["entries"]),
-            PATIENCE_S, "the audit log names the user")
+            TIMEOUT_S, "the audit log names the user")
 
 
 async def error_of(sdk, kind, body, headers):
-    deadline = time.monotonic() + PATIENCE_S
+    deadline = time.monotonic() + TIMEOUT_S
     while True:
         code = (await sdk.call(kind, {**body, "headers": headers}))[1]["errorCode"]
         if code != 301 or time.monotonic() > deadline:  # 301: the setup of the connection is under way
@@ -89,9 +89,9 @@ async def check_grpc(site, token, holder):
 
 
 async def until(condition, what):
-    deadline = time.monotonic() + PATIENCE_S
+    deadline = time.monotonic() + TIMEOUT_S
     while not condition():
-        check(time.monotonic() < deadline, f"not within {PATIENCE_S} s: {what}")
+        check(time.monotonic() < deadline, f"not within {TIMEOUT_S} s: {what}")
         await asyncio.sleep(0.05)
 
 
@@ -99,7 +99,7 @@ def check_permissions(site, token, name, holder):
     """@param name the user of the token
     @param holder the existing entry that gets the permissions: the user, or one of its groups"""
     for node in site.nodes:
-        eventually(lambda: caller(node, token)["user"], PATIENCE_S, "the node accepts the token")
+        eventually(lambda: caller(node, token)["user"], TIMEOUT_S, "the node accepts the token")
         check_equal(statuses(node, token, "mine"), [403] * 4, "requests of a new user")
     site.command("users", "allow", holder, SERVICES, "rw")
     site.command("users", "allow", holder, CONFIGS, "rw")

@@ -1,13 +1,13 @@
 """Nodes with authentication, their local administrator, and the servers that they trust."""
 
 import json
+import pathlib
 
 from tests.harness.checks import check, check_equal, eventually
-from tests.harness.nodes import Node, cluster
 from tests.system.logins.certificates import Authority
 from tests.system.process import access, commands
 
-PATIENCE_S = 120
+TIMEOUT_S = 120
 ADMIN_PASSWORD = "password-of-the-local-administrator"
 THIS_HOST = "IP:127.0.0.1"
 
@@ -28,34 +28,28 @@ def refusal(node, token):
 
 
 class Site:
-    def __init__(self, options, folder):
-        self.options, self.folder = options, folder
-        self.authority = Authority(folder, "company")
+    def __init__(self, run):
+        self.run, self.folder = run, run.folder
+        self.authority = Authority(run.folder, "company")
         self.nodes = []
-        self.logs = []
 
     def start(self, settings, count=1):
         """Replaces the nodes by new ones. @returns them"""
         self.stop()
-        home = self.folder / f"nodes-{len(self.logs)}"
-        home.mkdir()
-        logs = [open(home / f"{number}.log", "a") for number in range(count)]
-        self.logs += logs
-        nacre = self.options.nacre
-        self.nodes = cluster(nacre, home, logs) if count > 1 else [Node(nacre, home, logs[0])]
+        self.nodes = self.run.cluster(count, "node") if count > 1 else [self.run.node("node")]
         self.settings = [access.AUTH_ON, f"nacre.auth.trust-file={self.authority.file}", "nacre.log.level=debug",
                          "nacre.grpc.rebalance=false", *settings]
         for node in self.nodes:
-            node.patience_s = PATIENCE_S
+            node.patience_s = TIMEOUT_S
             node.launch(settings=self.settings)
         for node in self.nodes:
             node.await_ready()
         first = self.nodes[0]
         form = {"code": access.read_secret(first, "first-admin-code"), "password": ADMIN_PASSWORD}
-        eventually(lambda: first.request("POST", "/nacos/v1/auth/users/admin", **form)[0] == 200, PATIENCE_S,
+        eventually(lambda: first.request("POST", "/nacos/v1/auth/users/admin", **form)[0] == 200, TIMEOUT_S,
                    "the administrator is created")
         for node in self.nodes:
-            eventually(lambda: caller(node, self.log_in_admin(node))["user"], PATIENCE_S, "the administrator logs in")
+            eventually(lambda: caller(node, self.log_in_admin(node))["user"], TIMEOUT_S, "the administrator logs in")
         self.admin = self.log_in_admin(first)
         return self.nodes
 
@@ -81,15 +75,19 @@ class Site:
     def command(self, *words):
         commands.run(self.nodes[0], *words, text="")
 
+    def log_files(self):
+        return [pathlib.Path(x.name) for x in self.run.logs]
+
     def log_text(self):
-        return "".join(open(x.name).read() for x in self.logs)
+        return "".join(x.read_text(errors="replace") for x in self.log_files())
 
     def await_log(self, text):
-        eventually(lambda: text in self.log_text(), PATIENCE_S, f"the log contains {text}")
+        eventually(lambda: text in self.log_text(), TIMEOUT_S, f"the log contains {text}")
 
     def check_hidden(self, *secrets):
-        """Neither logs nor the answers for administrators contain the secrets."""
+        """Neither logs, data folders nor the answers for administrators contain the secrets."""
         seen = access.answers_of(self.nodes[0], bearer(self.admin))
-        seen |= {str(x): x.read_bytes() for x in self.folder.glob("nodes-*/**/*") if x.is_file()}
+        files = [*self.log_files(), *(x for node in self.nodes for x in node.folder.rglob("*"))]
+        seen |= {str(x): x.read_bytes() for x in files if x.is_file()}
         leaks = [f"{x} in {place}" for place, text in seen.items() for x in secrets if x.encode() in text]
         check(not leaks, "\n".join(leaks))
