@@ -1,0 +1,19 @@
+"""The harness itself: what it promises for test programs, and the faults of its proxy."""
+
+import asyncio
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.program import main
+from tests.system.harness import programs, proxy_faults
+
+
+def test(run):
+    def play(case):
+        if asyncio.iscoroutine(started := case(run)):
+            asyncio.run(started)
+
+    run_cases(cases_of(programs, proxy_faults, names=run.options.names), play)
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_names)

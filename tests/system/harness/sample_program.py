@@ -1,0 +1,83 @@
+"""A test program that does what harness_test.py asks for. It prints its findings as one line of JSON."""
+
+import json
+import os
+import pathlib
+import random
+import subprocess
+import sys
+
+from tests.harness.cases import run_cases
+from tests.harness.checks import check
+from tests.harness.ports import PORTS
+from tests.harness.program import main, require
+
+
+def report(**findings):
+    print(json.dumps(findings))
+
+
+def start_processes(run):
+    node = run.node()
+    node.start()
+    daemon = subprocess.check_output(["setsid", "sh", "-c", "sleep 600 >/dev/null 2>&1 & echo $!"])
+    report(pids=[node.process.pid, int(daemon)], folder=str(run.folder))
+
+
+def succeed(run):
+    start_processes(run)
+    print("a line of the log", file=run.log("sample"))
+
+
+def fail(run):
+    succeed(run)
+    check(False, "as requested")
+
+
+def crash(run):
+    succeed(run)
+    raise KeyError("as requested")
+
+
+def skip(run):
+    succeed(run)
+    require("a-program-that-nobody-has")
+
+
+def wait(run):
+    succeed(run)
+    sys.stdin.read()
+
+
+def wait_in_a_case(run):
+    run_cases([wait], lambda case: case(run))
+
+
+def fail_in_a_case(run):
+    run_cases([fail, skip, succeed], lambda case: case(run))
+
+
+def show_network(_):
+    routes = pathlib.Path("/proc/net/route").read_text().splitlines()[1:]
+    addresses = {x.split()[1] for x in pathlib.Path("/proc/net/fib_trie").read_text().splitlines() if "|--" in x}
+    report(network=os.readlink("/proc/self/ns/net"), routes=routes, addresses=sorted(addresses))
+
+
+def take_ports(_):
+    random.seed(1)  # each program tries the same ports
+    report(ports=[PORTS.take() for _ in range(20)])
+    sys.stdin.read()
+
+
+ACTIONS = {
+    x.__name__: x
+    for x in (succeed, fail, crash, skip, wait, wait_in_a_case, fail_in_a_case, show_network, take_ports)
+}
+
+if __name__ == "__main__":
+    main(
+        lambda run: ACTIONS[run.options.action](run),
+        __doc__,
+        lambda parser: parser.add_argument("action", choices=ACTIONS),
+        own_network=lambda options: options.action != "take_ports",
+    )
