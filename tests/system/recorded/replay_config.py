@@ -89,18 +89,16 @@ def call(address, request):
     message = urllib.request.Request(
         f"http://{address}{target}", data=body, method=request["method"], headers=headers
     )
-    begin = time.monotonic()
     try:
         with urllib.request.urlopen(message, timeout=60) as response:
             status, received, content = response.status, response.headers, response.read()
     except urllib.error.HTTPError as error:
         status, received, content = error.code, error.headers, error.read()
     except (OSError, http.client.HTTPException) as error:
-        return {"status": 0, "headers": {}, "text": str(error), "seconds": 0, "json": None}
+        return {"status": 0, "headers": {}, "text": str(error), "json": None}
     response = {
         "status": status,
         "headers": {name.lower(): value for name, value in received.items()},
-        "seconds": time.monotonic() - begin,
         "json": None,
     }
     if content.startswith(b"PK"):
@@ -224,9 +222,11 @@ def play(address, step, values):
     others = [
         threading.Thread(target=play_meanwhile, args=[x]) for x in step["request"].get("during", ())
     ]
+    begin = time.monotonic()  # before the others start to wait, or the request could seem too short
     for x in others:
         x.start()
     response = call(address, request)
+    response["seconds"] = time.monotonic() - begin
     for x in others:
         x.join()
     for name, path in step.get("capture", {}).items():

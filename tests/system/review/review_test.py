@@ -1,26 +1,20 @@
 """Reviews of configurations on three real nodes with logins: the commands, a killed leader, restarts
-from snapshots, and a backup.
+from snapshots, and a backup."""
 
-usage: review_test.py --nacre PATH"""
-
-import argparse
 import json
 import os
-import pathlib
 import pty
 import re
-import tempfile
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
 
-from tests.harness.checks import check, check_equal, eventually
-from tests.harness.nodes import Node, cluster
+from tests.harness import program
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.processes import PROCESSES
 from tests.system.process import access, commands
 
-PATIENCE_S = 120
 DELAY_S = 15
 SETTINGS = [access.AUTH_ON]
 DRAFTS = "/nacre/admin/drafts"
@@ -33,10 +27,6 @@ def key(name, group="DEFAULT_GROUP"):
     return {"namespaceId": "prod", "groupName": group, "dataId": name}
 
 
-def wait_for(probe, what):
-    return eventually(probe, PATIENCE_S, what)
-
-
 class Site:
     def __init__(self, nodes):
         self.nodes = nodes
@@ -45,7 +35,6 @@ class Site:
 
     def start(self, nodes, same_data=True):
         for node in nodes:
-            node.patience_s = PATIENCE_S
             node.launch(same_data, SETTINGS)
         for node in nodes:
             node.await_ready()
@@ -135,7 +124,7 @@ def approve_on_terminal(site, number):
     process = PROCESSES.start([site.home.binary, "drafts", "approve", number, "--context", "bob"], env=environment,
                               stdin=its_end, stdout=its_end, stderr=its_end)
     os.write(terminal, b"y\n")
-    check_equal(PROCESSES.wait(process, PATIENCE_S), 0, "exit status")
+    check_equal(PROCESSES.wait(process, TIMEOUT_S), 0, "exit status")
     os.write(its_end, b"\0")
     text = b""
     while not text.endswith(b"\0"):
@@ -165,7 +154,7 @@ def use_the_commands(site):
     text = approve_on_terminal(site, "1")
     check("+ b: 2" in text and "publish app.yaml in the namespace prod now?" in text, text)
     check_equal(site.run("ann", "configs", "get", "app.yaml"), "a: 1\nb: 2\n", "content after the approval")
-    check("ann, approved by bob" in site.run("ann", "configs", "history", "app.yaml"), "the history")
+    wait_for(lambda: "ann, approved by bob" in site.run("ann", "configs", "history", "app.yaml"), "the history")
     wait_for(lambda: re.search(r'"author": ?"ann",\s*"approvedBy": ?"bob"',
                                site.send(site.home, "nacos", "GET", "/nacre/admin/audit")), "the audit log")
 
@@ -187,7 +176,7 @@ def write_until_snapshot(site, nodes):
         form = urllib.parse.urlencode({**key("filler", "mapping"), "content": f"{number}" + "x" * 1_000_000})
         request = urllib.request.Request(f"http://{nodes[0].address}{CONFIGS}", form.encode(), site.logins["ann"])
         try:
-            urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=PATIENCE_S).close()
+            urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=TIMEOUT_S).close()
         except urllib.error.HTTPError as refused:
             check_equal(refused.code, BUSY, "status of a long publish")
     wait_for(lambda: all(map(has_snapshot, nodes)), "the nodes have written snapshots")
@@ -234,30 +223,19 @@ def restore_a_backup(site, restored):
     site.run("ann", "configs", "publish", "other", text="direct")
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", type=pathlib.Path, required=True)
-    binary = str(parser.parse_args().nacre.resolve())
-    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("a+") as log:
-        try:
-            site = Site(cluster(binary, folder, [log] * 3))
-            site.start(site.nodes, same_data=False)
-            site.add_users()
-            use_the_commands(site)
-            print("passed: commands", flush=True)
-            late = kill_the_leader_before_the_time(site)
-            print("passed: killed leader", flush=True)
-            restart_from_snapshots(site, late)
-            print("passed: restart from snapshots", flush=True)
-            restore_a_backup(site, Node(binary, folder, log))
-            print("passed: backup", flush=True)
-        except Exception:
-            log.seek(0)
-            print("the log of the nodes:\n" + log.read()[-6000:])
-            raise
-        finally:
-            PROCESSES.kill_all()
+def test(run):
+    site = Site(run.cluster())
+    site.start(site.nodes, same_data=False)
+    site.add_users()
+    use_the_commands(site)
+    print("passed: commands")
+    late = kill_the_leader_before_the_time(site)
+    print("passed: killed leader")
+    restart_from_snapshots(site, late)
+    print("passed: restart from snapshots")
+    restore_a_backup(site, run.node("restored"))
+    print("passed: backup")
 
 
 if __name__ == "__main__":
-    main()
+    program.main(test, __doc__)
