@@ -30,8 +30,8 @@ WATCHED_AFTER_S = 5
 class Member(Node):
     """A node with an address of its own, because SDKs that are moved tell servers apart by it."""
 
-    def __init__(self, number, port, program, folder, log):
-        super().__init__(program, folder, log)
+    def __init__(self, run, number, port, program):
+        super().__init__(program, run.new_folder(f"node-{number}"), run.log(f"node-{number}"))
         self.ip, self.port = f"127.0.1.{number}", port
         self.address = f"{self.ip}:{port}"
 
@@ -60,14 +60,9 @@ class Member(Node):
         return time.monotonic() - start
 
 
-def make_members(program, folder, logs, numbers=(1, 2, 3)):
+def make_members(run, program):
     port = PORTS.take()
-    members = []
-    for number in numbers:
-        home = folder / f"node-{number}"
-        home.mkdir()
-        log = open(logs / f"upgrade-node-{number}.log", "ab", buffering=0)
-        members.append(Member(number, port, program, home, log))
+    members = [Member(run, number, port, program) for number in (1, 2, 3)]
     secret = secrets.token_hex(16)
     for x in members:
         x.options = ["--mode", "cluster", "--members", ",".join(y.address for y in members)]
@@ -215,8 +210,7 @@ def check_published(node, users):
 def play(run):
     options = run.options
     first = options.previous if "upgrade" in options.steps else options.nacre
-    members = make_members(first, run.folder, run.folder)
-    run.logs += [x.log for x in members]
+    members = make_members(run, first)
     for x in members:
         x.launch()
     for x in members:
@@ -245,12 +239,6 @@ def play(run):
     return wrong + watch.wrong
 
 
-def usable_kits(options):
-    """Installs the chosen SDKs that can run here."""
-    chosen = [x for x in kits.ALL if not options.only or {x.language, x.protocol, x.name} & set(options.only)]
-    return kits.install_usable(chosen, options)
-
-
 def words(text):
     return text.split(",")
 
@@ -265,7 +253,8 @@ def add_options(parser):
 
 
 def install(options):
-    options.kits = usable_kits(options)
+    chosen = [x for x in kits.ALL if not options.only or {x.language, x.protocol, x.name} & set(options.only)]
+    options.kits = kits.install_usable(chosen, options)
     if not options.kits:
         raise Unavailable("no SDK can run here")
 

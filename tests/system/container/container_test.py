@@ -37,6 +37,11 @@ def request(address, port, method, path):
         connection.close()
 
 
+def has_several_users():
+    """An ordinary user is root in the test's namespace too, but no other user exists there."""
+    return pathlib.Path("/proc/self/uid_map").read_text().split()[2::3] != ["1"]
+
+
 class Example:
     """The containers of one example."""
 
@@ -62,7 +67,7 @@ class Example:
             for path, text in self.values.get("files", {}).items():
                 container.mount(path, text)
             container.read_only = self.values.get("read_only", False)
-            if self.values.get("user") and os.geteuid() == 0:
+            if self.values.get("user") and has_several_users():
                 container.user = self.values["user"]
                 self.give_to_user(container)
             command = self.values.get("command", ["bash", START])
@@ -139,8 +144,7 @@ class Example:
 
     @staticmethod
     def check_owner(container):
-        """Without root, the container's users are all the same."""
-        if os.geteuid() == 0:
+        if has_several_users():
             wanted = NACOS_ID if container.user is None else container.user
             seen = os.stat(f"/proc/{container.process.pid}").st_uid
             check_equal(seen, wanted, "user of the node")

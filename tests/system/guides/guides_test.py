@@ -35,8 +35,8 @@ PORT, OTHER_PORT = ":8848", ":18848"
 CRON = re.compile(r"^0 3 \* \* \* root ")
 PROGRAMS = ("nacre", "curl", "sudo", "systemctl", "openssl", "cat", "cp", "rm", "mv", "ls", "for", "while", "sleep",
             "export", "echo", "tar", "cd")
-# These can be repeated until the output is right.
-QUERIES = ("nacre status", "nacre why", "nacre instances")
+# These depend on what a node has learned from the others, so they are repeated until the output is right.
+REPEATABLE = ("nacre status", "nacre why", "nacre instances", "nacre connections", "nacre diff", "nacre drain")
 GUIDES = ("first-cluster.md", "backup.md", "upgrading.md", "troubleshooting.md", "security.md")
 # Commands read it from the standard input.
 PASSWORD = "a-password"
@@ -164,7 +164,7 @@ class Tester:
             status, output = machine.run(script)
             output = output.replace(network, DOCUMENTED)
             is_right = status in (0, 10) and (not expected or matches(output, expected))
-            if is_right or not command.startswith(QUERIES) or time.monotonic() > end:
+            if is_right or not command.startswith(REPEATABLE) or time.monotonic() > end:
                 break
             time.sleep(0.5)
         if self.shows:
