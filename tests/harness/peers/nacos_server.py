@@ -17,6 +17,11 @@ from tests.harness.program import require
 SOURCES = pathlib.Path(__file__).resolve().parent / "nacos_build"
 ADMIN = "nacos"
 OPENED_PACKAGES = ("java.lang", "java.lang.reflect", "java.util")
+# By default, Nacos gives up its start if its database or the election of a leader takes a few seconds.
+SLOW_START = {
+    "db.pool.config.connectionTimeout": TIMEOUT_S * 1000,
+    "nacos.namespace.migrate.retry.times": TIMEOUT_S,
+}
 
 
 def install(downloads):
@@ -59,23 +64,23 @@ class Nacos(NacosApi, Peer):
         NacosApi.__init__(self, f"127.0.0.1:{PORTS.take()}", ADMIN, password)
         self.words = command
         self.properties = dict(properties)
-        (self.folder / "conf").mkdir()
-        (self.folder / "logs").mkdir()
-        (self.folder / "logs/nacos.log").symlink_to(self.log.name)
+        # Without a logging configuration, Nacos writes its detailed logs to nacos/logs in the user's folder.
+        self.home = self.folder / "nacos"
+        (self.home / "conf").mkdir(parents=True)
 
     def command(self):
         return self.words
 
     def launch(self):
         is_alone = len(self.members) == 1
-        properties = {"server.port": self.port, "nacos.server.main.port": self.port, **self.properties}
-        (self.folder / "conf/application.properties").write_text("".join(f"{k}={v}\n" for k, v in properties.items()))
+        properties = {"server.port": self.port, "nacos.server.main.port": self.port, **SLOW_START, **self.properties}
+        (self.home / "conf/application.properties").write_text("".join(f"{k}={v}\n" for k, v in properties.items()))
         if not is_alone:
-            (self.folder / "conf/cluster.conf").write_text("".join(f"{x.address}\n" for x in self.members))
+            (self.home / "conf/cluster.conf").write_text("".join(f"{x.address}\n" for x in self.members))
         options = [
             *java.jvm_options(self.folder),
-            f"-Dnacos.home={self.folder}",
-            f"-Dspring.config.additional-location=file:{self.folder}/conf/",
+            f"-Dnacos.home={self.home}",
+            f"-Dspring.config.additional-location=file:{self.home}/conf/",
             "-Dnacos.standalone=true" if is_alone else "-DembeddedStorage=true",
             "-Dnacos.deployment.type=server",
             "-Dnacos.inetutils.ip-address=127.0.0.1",
@@ -85,7 +90,7 @@ class Nacos(NacosApi, Peer):
         self.environment = {
             "JAVA_TOOL_OPTIONS": shlex.join(options),
             "JDK_JAVA_OPTIONS": " ".join(f"--add-opens=java.base/{x}=ALL-UNNAMED" for x in OPENED_PACKAGES),
-            "NACOS_HOME": str(self.folder),
+            "NACOS_HOME": str(self.home),
             "NACOS_PORT": str(self.port),
         }
         super().launch()
