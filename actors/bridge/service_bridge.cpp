@@ -9,6 +9,7 @@ namespace {
 
 /// Names are read this often, or less often if Nacos takes long for them.
 constexpr milliseconds inventory_interval{2'000};
+constexpr milliseconds inventory_interval_max{30'000};
 constexpr milliseconds comparison_interval{60'000};
 /// Reading from Nacos is followed by a pause that is this many times as long.
 constexpr int pause_factor = 200;
@@ -132,7 +133,8 @@ void service_bridge_state::take_inventory(const std::string& link_name,
   auto& x = *links.at(link_name);
   auto now = context->clock.steady();
   x.is_reading = false;
-  x.next_inventory = now + std::max(inventory_interval, pause_factor * (now - started));
+  auto pause = std::min(pause_factor * (now - started), inventory_interval_max);
+  x.next_inventory = now + std::max(inventory_interval, pause);
   if (x.problem != found.problem && !found.problem.empty())
     logs::bridge.warn("bridge-refused {}: {}", link_name, found.problem);
   x.problem = found.problem;

@@ -115,7 +115,7 @@ public:
     for (auto& [key, value] : parameters)
       path += (path.find('?') == path.npos ? '?' : '&') + key + '=' + value;
     // This client may have crashed by then.
-    model_.later(10, [&model = model_, server, path = path, done] {
+    model_.later(model_.page_delay_ms, [&model = model_, server, path = path, done] {
       bool responds = !model.is_cut_ && model.servers_[server].is_up;
       done(responds ? model.page(server, path) : nacos_page{"connection refused", 0, {}});
     });

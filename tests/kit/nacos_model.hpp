@@ -37,6 +37,8 @@ public:
   }
   /// While it is cut, nothing reaches Nacos, and its connections break.
   void cut(bool is_cut);
+  /// How long an answer over HTTP takes.
+  std::int64_t page_delay_ms = 10;
   /// Nacos refuses an instance with this address, and the whole request that contains it.
   std::string refused_ip;
   /// The instance with this address is unhealthy. If Nacos hides that, its lists say so.

@@ -116,6 +116,17 @@ TEST_CASE("if all servers of Nacos restart, copies stay until the applications a
   CHECK(site.all_show("shop", "10.2.0.1+"));
 }
 
+TEST_CASE("after a slow answer of Nacos, a new service is still found within half a minute") {
+  linked_site site;
+  auto usual_ms = std::exchange(site.nacos->page_delay_ms, 1'500);
+  site.run(30s);
+  site.nacos->page_delay_ms = usual_ms;
+  site.run(5s);
+  site.nacos->register_instance(0, "shop", "10.2.0.1");
+  site.run(35s);
+  CHECK(site.all_show("shop", "10.2.0.1+"));
+}
+
 TEST_CASE("an instance that Nacos refuses does not keep others from being copied") {
   linked_site site;
   site.nacos->refused_ip = "10.3.0.2";
