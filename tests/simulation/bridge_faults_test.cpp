@@ -1,13 +1,15 @@
 // A bridge while applications come, move and go, configurations change on both sides, and nodes and
-// links fail. actors/bridge/README.md lists the invariants.
+// links fail. actors/bridge/README.md lists the invariants, and each exception that is made here.
 #include <doctest/doctest.h>
 
 #include <array>
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "protocol/access/crypto.hpp"
+#include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 #include "tests/kit/linked_site.hpp"
 
@@ -25,6 +27,10 @@ constexpr std::int64_t removal_ms_max = 3'000;
 constexpr std::int64_t new_name_ms = 25'000;
 /// An application that is registered on both sides has a copy in Nacos for a minute.
 constexpr std::int64_t double_ms_max = new_name_ms + 60'000;
+/// A move is only safe if the application is registered on both sides for this long.
+constexpr std::int64_t overlap_ms_min = 5'000;
+/// After a fault, the bridge may need this long until it copies again.
+constexpr std::int64_t recovery_ms = 30'000;
 /// How long each side shows the clients of a node that has stopped.
 constexpr std::int64_t stale_in_nacos_ms = 185'000;
 constexpr std::int64_t stale_in_nacre_ms = 50'000;
@@ -63,13 +69,17 @@ std::size_t count_in(const std::string& list, const std::string& ip) {
   return count;
 }
 
+enum class faults { none, random };
+
 class migration : public test::linked_site {
 public:
-  /// A quarter of all seeds have no faults, because some time limits only apply then.
-  explicit migration(std::uint64_t seed)
-    : linked_site(seed, seed % 4 == 0 ? 100s : 5s), has_faults_(seed % 4 != 0) {}
+  /// Without faults, the play starts when removals no longer wait, so that time limits apply.
+  migration(std::uint64_t seed, faults kind)
+    : linked_site(seed, kind == faults::none ? 100s : 5s), has_faults_(kind != faults::none) {}
 
   void play() {
+    if (!has_faults_)
+      reach_time_limits();
     for (int step = 0; step < 24; ++step) {
       auto& app = apps_[pick(apps_.size())];
       if (has_faults_ && chance(35))
@@ -79,11 +89,12 @@ public:
       else if (app.runs() && chance(20))
         stop(app);
       else
-        move(app);
+        move(app, chance(50));
       watch(check_interval * (1 + pick(chance(10) ? 280 : 16)));
     }
     heal();
     check_rest();
+    check_configs_agree();
     change(bridges::remove_link{"old"});
     run(5s);
     CHECK(both_show(service, list_of(&application::here, "+"), list_of(&application::there, "")));
@@ -92,17 +103,29 @@ public:
 private:
   // --- applications ---
 
+  /// Gives B4 and B5 something to check, whatever the seed: an application in nacre, one in Nacos
+  /// and one on both sides run for long, and stop.
+  void reach_time_limits() {
+    move(apps_[0], true);
+    move(apps_[1], false);
+    move(apps_[2], true);
+    move(apps_[2], false);
+    watch(std::chrono::milliseconds(double_ms_max) + 1s);
+    for (auto& x : apps_)
+      stop(x);
+    watch(std::chrono::milliseconds(removal_ms_max) + 1s);
+  }
+
   /// One step of a start or a move: registers on a side, or leaves one of two.
-  void move(application& x) {
-    bool is_about_nacre = chance(50);
+  void move(application& x, bool is_about_nacre) {
     if (list_of(&application::runs, "").empty())
       name_is_known_ms_ = now_ms() + new_name_ms;
     if (x.here && x.there) {
       // Its copy on the side that it leaves is only certain after the bridge has had time for it,
       // and until Nacos no longer needs one.
       auto overlap_ms = now_ms() - x.changed_ms;
-      bool has_copy = overlap_ms > 5'000 && x.changed_ms > last_fault_ms_ + 30'000 && !is_cut_
-                      && now_ms() > name_is_known_ms_;
+      bool has_copy = overlap_ms > overlap_ms_min && x.changed_ms > last_fault_ms_ + recovery_ms
+                      && !is_cut_ && now_ms() > name_is_known_ms_;
       x.stays_in_nacre = x.stays_in_nacre && (has_copy || !is_about_nacre);
       has_copy = has_copy && now_ms() < x.on_both_since + 55'000 && !may_be_stale(x);
       x.stays_in_nacos = x.stays_in_nacos && (is_about_nacre ? overlap_ms > 2'000 : has_copy);
@@ -284,6 +307,20 @@ private:
     return md5 == older;
   }
 
+  /// What operators see: the md5 in nacre and in Nacos of each conflict, as `nacre/Nacos`.
+  std::string reported_conflicts() {
+    std::string all;
+    for (auto& x : nodes) {
+      test::pending_write answer;
+      caf::anon_send(x.context->bridges.configs.get(), describe_bridge{"old", answer.ticket()});
+      settle();
+      json_document status(answer.results->at(0).text);
+      for (auto& one : status.root()["conflicts"].elements())
+        all.append(*one["nacre"].string()).append("/").append(*one["nacos"].string());
+    }
+    return all;
+  }
+
   // --- invariants ---
 
   void watch(std::chrono::milliseconds span) {
@@ -381,11 +418,27 @@ private:
     auto writes = nacos->writes;
     watch(15s);
     CHECK_MESSAGE(nacos->writes == writes, "B1: a bridge at rest changes nothing");
+  }
+
+  /// Both sides are equal, or the bridge reports their versions as a conflict until it is decided.
+  void check_configs_agree() {
     auto ours = config_in_nacre(0);
     auto theirs = config_in_nacos();
-    bool is_conflict = !follows(ours, theirs) && !follows(theirs, ours);
-    // After a fault, the bridge may not know that its copy has arrived, and reports a conflict.
-    CHECK((ours == theirs || is_conflict || has_faults_));
+    auto kept = ours;
+    if (ours != theirs) {
+      note("the configuration differs");
+      REQUIRE_MESSAGE(reported_conflicts() == ours + '/' + theirs, "B9: an unreported difference");
+      // After a fault, the bridge may not know that its last copy has arrived.
+      if (!has_faults_)
+        CHECK_MESSAGE(!(follows(ours, theirs) || follows(theirs, ours)), "B9: a needless conflict");
+      auto outdated = chance(50) ? theirs : std::exchange(kept, theirs);
+      change(bridges::note_synced{"old", {{key_of(data_id), outdated}}});
+      run(5s);
+    }
+    for (std::size_t i = 0; i < nodes_per_side; ++i)
+      CHECK_MESSAGE(config_in_nacre(i) == kept, "B9: another version on node ", i);
+    CHECK_MESSAGE(config_in_nacos() == kept, "B9: another version in Nacos");
+    CHECK(reported_conflicts() == "");
   }
 
   static constexpr std::size_t apps_count = 4;
@@ -407,8 +460,12 @@ private:
 
 } // namespace
 
+TEST_CASE("simulation: a bridge keeps its invariants and time limits while applications move") {
+  test::under_seeds([](std::uint64_t seed) { migration(seed, faults::none).play(); }, 10);
+}
+
 TEST_CASE("simulation: a bridge keeps its invariants while applications move and nodes fail") {
-  test::under_seeds([](std::uint64_t seed) { migration(seed).play(); }, 20);
+  test::under_seeds([](std::uint64_t seed) { migration(seed, faults::random).play(); }, 20);
 }
 
 TEST_SUITE_END();
