@@ -1,152 +1,96 @@
 """Applications with real SDKs move from one cluster to another one by one, and back. A bridge connects
 the two; the old one is a second nacre cluster, which speaks Nacos' protocols. No application may be
-missing from the lists of either side, at any time.
+missing from the lists of either side, at any time."""
 
-usage: migration_test.py --nacre PATH [--from PATH] [--build FOLDER] [--only LANGUAGE,...]
-
-Ends with exit status 1 if anything was wrong, 77 if no SDK can run here."""
-
-import signal
-import sys
-import tempfile
+import os
 import time
-from pathlib import Path
 
 from tests.clients.sdks.clients import Client
-from tests.clients.sdks.upgrade_test import (
-    GROUP,
-    SERVICE,
-    SKIPPED,
-    Watch,
-    make_members,
-    parse_arguments,
-    usable_kits,
-)
-from tests.harness.checks import Failed, check, eventually
-from tests.harness.processes import PROCESSES
+from tests.clients.sdks.upgrade_test import GROUP, SERVICE, Watch, install, words
+from tests.harness.checks import check, wait_for
+from tests.harness.network import become_a_host
+from tests.harness.program import absolute, main
 
-COPIED_WITHIN_S = 30
-# The application is ready on the new side before the old process ends.
-BOTH_FOR_S = 3
-AFTER_MOVE_S = 5
+# How long the lists are watched after each move.
+WATCHED_AFTER_S = 5
 
 
 class Application:
     """A service with an SDK. While it moves, it runs on both sides."""
 
-    def __init__(self, kit, number, folder, logs):
-        self.kit, self.ip, self.folder, self.logs = kit, f"10.1.1.{number}", folder, logs
-        self.name = kit.name.replace(" ", "-")
-        self.moves, self.client = 0, None
-
-    def place(self):
-        return {
-            "service": SERVICE, "group": GROUP, "ip": self.ip, "port": 8080, "cluster": "DEFAULT",
-            "weight": 1.0, "healthy": True, "metadata": {"app": self.name},
-        }
+    def __init__(self, run, kit, number):
+        self.run, self.kit, self.ip = run, kit, f"10.1.1.{number}"
+        self.name = kit.folder.name
+        self.client, self.side = None, None
 
     def call(self, client, do):
-        line = client.ask(do, **self.place())
-        check("answer" in line, f"{self.name} can't {do}: {line}")
+        client.call(
+            do, service=SERVICE, group=GROUP, ip=self.ip, port=8080, cluster="DEFAULT",
+            weight=1.0, healthy=True, metadata={"app": self.name},
+        )
 
-    def move_to(self, members):
-        self.moves += 1
-        log = open(self.logs / f"migration-{self.name}-{self.moves}.log", "wb")
-        client = Client(log)
-        addresses = ",".join(x.address for x in members)
-        client.start(self.kit, addresses, "public", self.folder / f"{self.name}-{self.moves}")
-        self.call(client, "register")
-        before, self.client = self.client, client
-        if before:
-            time.sleep(BOTH_FOR_S)
-            self.call(before, "deregister")
-            before.kill()
+    def publishers(self, node):
+        """The ids of the clients that have registered its address: its own, and those of the bridge."""
+        path = "/nacos/v3/admin/ns/client/service/publisher/list"
+        found = node.get(path, serviceName=SERVICE, groupName=GROUP, ip=self.ip, port=8080)["data"]
+        return {x["clientId"] for x in found}
 
+    def start_on(self, side):
+        copies = set().union(*map(self.publishers, side))
+        self.client, self.side = Client(self.run.log(self.name)), side
+        addresses = ",".join(x.address for x in side)
+        self.client.start(self.kit, addresses, "public", self.run.new_folder(self.name) / "home")
+        self.call(self.client, "register")
+        wait_for(lambda: all(self.publishers(x) - copies for x in side), f"all nodes know of {self.name}")
 
-def state_of(node):
-    """The state of the bridge on each node. None for a follower that doesn't have it yet."""
-    nodes = node.get("/nacre/admin/bridges", node="all")["nodes"]
-    return [next((y["services"] for y in x["answer"]["bridges"]), None) for x in nodes]
-
-
-def is_settled(node):
-    return all(
-        x and x["connected"] and x["waitingLists"] + x["waitingPublications"] == 0
-        for x in state_of(node)
-    )
+    def move_to(self, side):
+        old_client, old_side = self.client, self.side
+        self.start_on(side)
+        wait_for(lambda: all(len(self.publishers(x)) > 1 for x in old_side), f"{self.name} has a copy")
+        self.call(old_client, "deregister")
+        old_client.kill()
 
 
-def connect(new, old):
+def connect(new, old, applications):
     servers = ",".join(f"http://{x.address}" for x in old)
     status, text = new[0].request("POST", "/nacre/admin/bridges", servers=servers)
     check(status == 200, f"the bridge can't be added: {text}")
-    eventually(lambda: is_settled(new[0]), COPIED_WITHIN_S, "the bridge copies")
+    wait_for(lambda: all(x.publishers(node) for x in applications for node in new), "the bridge has copied all")
 
 
-def shows_all(members, applications):
-    wanted = {x.ip for x in applications}
-    for node in members:
-        watch = Watch([node], [])
-        watch.wanted = wanted
-        watch.look_at(node)
-        if watch.wrong:
-            return False
-    return True
-
-
-def play(options, installed, folder):
-    old = make_members(options.previous or options.nacre, folder, options.logs)
-    (folder / "new").mkdir()
-    new = make_members(options.nacre, folder / "new", options.logs, (4, 5, 6))
+def test(run):
+    become_a_host()
+    old, new = run.cluster(name="old"), run.cluster(name="new")
+    for x in old:
+        x.binary = run.options.previous or x.binary
     for x in old + new:
         x.launch()
     for x in old + new:
         x.await_ready()
-    applications = [
-        Application(kit, n, folder, options.logs) for n, kit in enumerate(installed, 1)
-    ]
+    applications = [Application(run, kit, n) for n, kit in enumerate(run.options.kits, 1)]
     for x in applications:
-        x.move_to(old)
-    connect(new, old)
-    eventually(
-        lambda: shows_all(old + new, applications), COPIED_WITHIN_S, "both sides show all"
-    )
+        x.start_on(old)
+    connect(new, old, applications)
     watch = Watch(old + new, applications)
     watch.start()
-    wrong = []
-    try:
-        for side in (new, old):
-            for x in applications:
-                x.move_to(side)
-                print(f"{x.name} has moved {'to nacre' if side is new else 'back'}", flush=True)
-                time.sleep(AFTER_MOVE_S)
-    except Failed as failure:
-        wrong.append(str(failure))
+    for side in (new, old):
+        for x in applications:
+            x.move_to(side)
+            print(f"{x.name} has moved {'to nacre' if side is new else 'back'}")
+            time.sleep(WATCHED_AFTER_S)
+    check(watch.is_alive(), "the watch has ended early")
     watch.stop()
-    for x in applications:
-        x.client.kill()
     print(f"{watch.lists} lists of nodes were read")
-    return wrong + watch.wrong
+    check(not watch.wrong, "\n  ".join([f"{len(watch.wrong)} complaints", *(x[:1000] for x in watch.wrong[:50])]))
 
 
-def main():
-    options = parse_arguments()
-    for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, lambda *_: sys.exit(1))
-    installed = usable_kits(options)
-    if not installed:
-        return SKIPPED
-    try:
-        with tempfile.TemporaryDirectory(prefix="nacre-migration-") as folder:
-            wrong = play(options, installed, Path(folder))
-            PROCESSES.kill_all()
-    finally:
-        PROCESSES.kill_all()
-    for text in wrong[:50]:
-        print(text[:1000])
-    print(f"{len(wrong)} complaints; logs: {options.logs}")
-    return 1 if wrong else 0
+def add_options(parser):
+    parser.add_argument(
+        "--from", dest="previous", type=absolute, default=os.environ.get("NACRE_PREVIOUS") or None, metavar="PROGRAM",
+        help="the program of the old cluster (default: $NACRE_PREVIOUS, or the same as that of the new one)",
+    )
+    parser.add_argument("--only", type=words, metavar="LANGUAGE,...", help="the SDKs of these languages")
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main(test, __doc__, add_options, install, own_network=False)
