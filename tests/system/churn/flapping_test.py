@@ -1,22 +1,18 @@
 """Connections that come and go all the time, and what readers see of them: whoever lives is in
 every list, whoever went is soon in none.
 
-usage: flapping_test.py --nacre PATH [--full] [--seed N]
-
 Clients connect over gRPC, register one instance, live 1 to 5 s and drop, in one of five ways; next
 to them instances beat over HTTP. Lists are read all the time. A client counts as living from the
-answer to its registration until it begins to drop. --full: 2000 clients, 1000 beating instances and
-a minute; without it 200, 200 and 10 s. Ends with exit status 1 if anything was seen wrong."""
+answer to its registration until it begins to drop."""
 
-import argparse
 import asyncio
 import collections
-import os
 import random
 import re
-import sys
 import time
 
+from tests.harness import program
+from tests.harness.checks import TIMEOUT_S, check
 from tests.harness.grpc_wire import CallFailed, connect_sdk, registration, subscription
 from tests.system.hostile.node import Node
 
@@ -24,6 +20,11 @@ SERVICES = 20
 BEATING_SERVICES = 5
 BEAT_EVERY_S = 5.0
 TERM_S = 2.0  # how long an instance may be seen after its connection began to end
+# The term is counted in ticks: a pause, then a write that the node answers. They slow down with the machine.
+TICK_S = 0.05
+TERM_TICKS = round(TERM_S / TICK_S)
+# Clients send their first request without waiting for the setup, and don't repeat it.
+SETTINGS = [f"nacre.grpc.setup-patience-ms={TIMEOUT_S * 1000}"]
 SHOWN_MAX = 20
 IP = re.compile(rb'"ip":"([\d.]+)"')
 UNHEALTHY = re.compile(rb'"healthy":false')
@@ -39,22 +40,22 @@ class Http:
 
     async def ask(self, method, target):
         self.writer.write(f"{method} {target} HTTP/1.1\r\nHost: localhost\r\n\r\n".encode())
-        head = await asyncio.wait_for(self.reader.readuntil(b"\r\n\r\n"), 10)
+        head = await asyncio.wait_for(self.reader.readuntil(b"\r\n\r\n"), TIMEOUT_S)
         size = int(re.search(rb"(?i)content-length: (\d+)", head)[1])
         return await self.reader.readexactly(size)
 
 
-class Test:
+class Churn:
     def __init__(self, node, options, rng):
         self.node, self.options, self.rng = node, options, rng
         self.living = [set() for _ in range(SERVICES)]
-        self.gone = {}  # ip -> when it began to drop
+        self.gone = {}  # ip -> when it began to drop: time and ticks
         self.begun = set()  # registration sent, and not yet known to be done
         self.last_push = {}
-        self.lives = 0
+        self.lives = self.ticks = self.registered_beating = 0
         self.count = collections.Counter()
         self.complaints = []
-        self.longest_ghost_s = self.latest_beat_s = self.latest_loop_s = 0.0
+        self.longest_ghost_s = self.latest_beat_s = 0.0
         self.stopping = asyncio.Event()
 
     def complain(self, text):
@@ -71,6 +72,13 @@ class Test:
             return True
         return False
 
+    async def until(self, condition):
+        """Whether it comes true."""
+        deadline = time.monotonic() + TIMEOUT_S
+        while not condition() and time.monotonic() < deadline:
+            await asyncio.sleep(0.02)
+        return condition()
+
     # --- those that come and go ---
 
     async def flap(self):
@@ -82,7 +90,7 @@ class Test:
                 await self.live_once(ip, self.lives % SERVICES)
             except (CallFailed, OSError, asyncio.TimeoutError) as error:
                 self.complain(f"life of {ip}: {error!r}")
-                self.gone[ip] = time.monotonic()
+                self.gone[ip] = time.monotonic(), self.ticks
 
     async def live_once(self, ip, service):
         self.begun.add(ip)
@@ -97,7 +105,7 @@ class Test:
         if x.lost.done() or x.stream_end.done():
             self.complain(f"{ip}: the node ended its connection")
         self.living[service].discard(ip)
-        self.gone[ip] = time.monotonic()
+        self.gone[ip] = time.monotonic(), self.ticks
         way = self.rng.choice(WAYS)
         self.count[way] += 1
         if way == "deregister":
@@ -123,6 +131,7 @@ class Test:
             answer = await http.ask("POST", "/nacos/v1/ns/instance?" + self.beating(i))
             if answer != b"ok":
                 self.complain(f"registration of a beating instance: {answer[:200]}")
+            self.registered_beating += 1
         due = time.monotonic()
         while True:
             for i in mine:
@@ -152,7 +161,7 @@ class Test:
     # --- those that look ---
 
     async def sample(self, http, service):
-        began = time.monotonic()
+        began, ticks = time.monotonic(), self.ticks
         must = set(self.living[service])
         seen = await http.ask("GET", f"/nacos/v1/ns/instance/list?serviceName=flap-{service}")
         seen = {x.decode() for x in IP.findall(seen)}
@@ -161,12 +170,12 @@ class Test:
         for ip in (must & self.living[service]) - seen:
             self.complain(f"flap-{service}: {ip} lives and is missing")
         for ip in seen - must - self.living[service] - self.begun:
-            went = self.gone.get(ip)
-            if went is None:
+            if ip not in self.gone:
                 self.complain(f"flap-{service}: {ip} never was")
                 continue
+            went, went_ticks = self.gone[ip]
             self.longest_ghost_s = max(self.longest_ghost_s, began - went)
-            if began - went > TERM_S:
+            if ticks - went_ticks > TERM_TICKS or (self.options.full and began - went > TERM_S):
                 self.complain(f"flap-{service}: {ip} went {began - went:.2f} s ago")
 
     async def watch_flapping(self):
@@ -188,27 +197,27 @@ class Test:
             await x.call("SubscribeServiceRequest", subscription(f"flap-{service}"))
         return x
 
-    async def feel_own_pulse(self):
-        """How late this program itself is: it shares the machine with the node."""
-        while not self.stopping.is_set():
-            began = time.monotonic()
-            await asyncio.sleep(0.05)
-            self.latest_loop_s = max(self.latest_loop_s, time.monotonic() - began - 0.05)
+    async def keep_time(self):
+        x = await connect_sdk(self.node.sdk_port)
+        while True:
+            await asyncio.sleep(TICK_S)
+            await x.call("InstanceRequest", registration("clock", "12.0.0.1", 1 + self.ticks % 2))
+            self.ticks += 1
 
     # --- all together ---
 
     async def run(self):
         subscriber = await self.subscribe()
+        clock = asyncio.create_task(self.keep_time())
         memory = self.node.memory_kib()
         share = self.options.beating // 10
         tasks = [
             *(self.beat(range(i * share, (i + 1) * share)) for i in range(10)),
             self.watch_flapping(),
-            self.feel_own_pulse(),
             *(self.flap() for _ in range(self.options.clients)),
         ]
         tasks = [asyncio.create_task(x) for x in tasks]
-        await asyncio.sleep(2)  # by now all that beat are registered
+        check(await self.until(lambda: self.registered_beating == self.options.beating), "all instances register")
         tasks.append(asyncio.create_task(self.watch_beating()))
         await asyncio.sleep(self.options.seconds)
         self.count["most at once"] = sum(map(len, self.living))
@@ -216,7 +225,10 @@ class Test:
         for outcome in await asyncio.gather(*tasks, return_exceptions=True):
             if isinstance(outcome, BaseException):
                 self.complain(f"{outcome!r}")
-        await asyncio.sleep(TERM_S)
+        end = self.ticks + TERM_TICKS
+        check(await self.until(lambda: self.ticks > end), "the node still answers writes")
+        clock.cancel()
+        await self.until(lambda: not any(self.last_push.values()))
         http = await Http().open(self.node.port)
         for service in range(SERVICES):
             await self.sample(http, service)
@@ -226,39 +238,31 @@ class Test:
         print(f"memory: {memory} KiB at first, {self.node.memory_kib()} KiB at the end")
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", required=True, help="the node's program")
-    parser.add_argument("--full", action="store_true")
+def add_options(parser):
+    parser.add_argument("--full", action="store_true",
+                        help="2000 clients and 1000 instances with heartbeats for a minute, on an idle machine "
+                             "(default: 200 of each for 12 s)")
     parser.add_argument("--clients", type=int)
-    parser.add_argument("--seed", type=int, default=int.from_bytes(os.urandom(4), "big"))
-    options = parser.parse_args()
+    parser.add_argument("--seed", type=int, default=random.getrandbits(32), help="repeats a run (default: random)")
+
+
+def test(run):
+    options = run.options
     options.clients = options.clients or (2000 if options.full else 200)
     options.beating = 1000 if options.full else 200
-    options.seconds = 60 if options.full else 10
+    options.seconds = 60 if options.full else 12
     print(f"seed {options.seed}")
-    node = Node(options.nacre)
-
-    async def run():
-        test = Test(node, options, random.Random(options.seed))
-        await test.run()
-        return test
-
-    try:
-        test = asyncio.run(run())
-        if node.stop() != 0:
-            test.complain("the node does not end well")
-        if bad := node.bad_log_lines():
-            test.complain(f"{len(bad)} bad lines in the log, such as {bad[:3]}")
-    finally:
-        node.remove()
-    print(f"{test.lives} lives; " + ", ".join(f"{n} {x}" for x, n in test.count.items()))
-    print(
-        f"an instance stayed at most {test.longest_ghost_s:.2f} s after its end began; this program"
-        f" was late by at most {test.latest_loop_s:.2f} s, its beats by {test.latest_beat_s:.2f} s"
-    )
-    return 1 if test.complaints else 0
+    node = Node(run, SETTINGS)
+    churn = Churn(node, options, random.Random(options.seed))
+    asyncio.run(churn.run())
+    node.stop()
+    if bad := node.bad_log_lines():
+        churn.complain(f"{len(bad)} bad lines in the log, such as {bad[:3]}")
+    print(f"{churn.lives} lives; " + ", ".join(f"{n} {x}" for x, n in churn.count.items()))
+    print(f"an instance stayed at most {churn.longest_ghost_s:.2f} s after its end began;"
+          f" heartbeats were late by at most {churn.latest_beat_s:.2f} s")
+    check(not churn.complaints, f"{churn.count['complaints']} complaints with seed {options.seed}")
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    program.main(test, __doc__, add_options)

@@ -1,18 +1,15 @@
 """One machine that wants to stop a node: each attack beside a client that lives from it. None may
-make the node grow by more than 64 MB, keep that client waiting, or be felt 10 s later.
+make the node grow by more than 64 MB, keep that client waiting, or be felt 10 s later."""
 
-usage: bounds_test.py --nacre PATH [--attacks NAME,...]"""
-
-import argparse
 import asyncio
 import json
 import multiprocessing
-import resource
 import socket
-import sys
 import time
 from urllib.parse import quote
 
+from tests.harness import program
+from tests.harness.checks import check
 from tests.harness.wire import ask, request
 from tests.system.hostile.bounds_attacks import (
     ATTACKS,
@@ -112,30 +109,28 @@ def play(node, attack):
     return not complaints
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", required=True)
-    parser.add_argument("--attacks", default="")
-    arguments = parser.parse_args()
-    wanted = arguments.attacks.split(",") if arguments.attacks else None
-    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
-    resource.setrlimit(resource.RLIMIT_NOFILE, (4096 if hard < 0 else min(4096, hard), hard))
-    failed = 0
-    for attack in ATTACKS:
-        if wanted and attack.__name__ not in wanted:
-            continue
+def add_options(parser):
+    parser.add_argument("--attacks", default="", metavar="NAME,...", help="default: all")
+
+
+def test(run):
+    wanted = run.options.attacks.split(",") if run.options.attacks else None
+    attacks = [x for x in ATTACKS if not wanted or x.__name__ in wanted]
+    check(attacks, "no attack has such a name")
+    failed = []
+    for attack in attacks:
         files_max = 1024 if attack is idle_connections else None
-        node = Node(arguments.nacre, ["nacre.push.warm-up-ms=0", *SETTINGS.get(attack, [])], files_max)
-        try:
-            asyncio.run(ask(node.port, "POST", f"{NS}/instance?serviceName=bystander&ip=10.0.0.1&port=80"))
-            fill(node, "big", BIG)
-            fill(node, "middle", MIDDLE)
-            failed += not play(node, attack)
-        finally:
-            node.remove()
-    print(f"{failed} failed")
-    sys.exit(1 if failed else 0)
+        node = Node(run, ["nacre.push.warm-up-ms=0", *SETTINGS.get(attack, [])], files_max, attack.__name__)
+        asyncio.run(ask(node.port, "POST", f"{NS}/instance?serviceName=bystander&ip=10.0.0.1&port=80"))
+        fill(node, "big", BIG)
+        fill(node, "middle", MIDDLE)
+        if play(node, attack):
+            run.logs.remove(node.log)
+        else:
+            failed.append(attack.__name__)
+        node.kill()
+    check(not failed, ", ".join(failed))
 
 
 if __name__ == "__main__":
-    main()
+    program.main(test, __doc__, add_options)

@@ -1,18 +1,15 @@
 """Throws at a node's gRPC port what no client sends: other protocols, broken HTTP/2, broken bodies,
 connections that are slow or deaf or come and go by the thousand. Checks that well-behaved clients
-notice nothing, that nothing is left of the others, and that memory stays bounded.
+notice nothing, that nothing is left of the others, and that memory stays bounded."""
 
-usage: grpc_hostile_test.py --nacre PATH [--seed N] [--connects N]"""
-
-import argparse
 import asyncio
 import collections
-import os
 import random
-import sys
 import time
 import traceback
 
+from tests.harness import program
+from tests.harness.checks import check
 from tests.harness.grpc_wire import SETUP, CallFailed, connect, connect_sdk, registration, subscription
 from tests.harness.wire import ask
 from tests.harness.wire import connect as connect_raw
@@ -274,9 +271,9 @@ async def metrics(node):
     return (await ask(node.port, "GET", "/nacos/v1/ns/operator/metrics?onlyStatus=false")).json()
 
 
-async def nothing_left(node, patience_s=3.0):
+async def nothing_left(node, timeout_s=3.0):
     """A complaint if there is more than the bystander and its two instances by then."""
-    until = time.monotonic() + patience_s
+    until = time.monotonic() + timeout_s
     while True:
         x = await metrics(node)
         left = (x["connectionBasedClientCount"], x["instanceCount"])
@@ -346,7 +343,7 @@ async def floods(node, verdicts):
         verdicts.note("memory of floods", f"{peak} KiB" if peak > FLOOD_PEAK_MAX_KIB else None)
 
 
-async def run(node, rng, options, verdicts):
+async def play(node, rng, options, verdicts):
     bystander = Bystander(node, verdicts)
     await bystander.start()
     await held(node, verdicts)  # first, as memory that others left would hide what it keeps
@@ -381,31 +378,29 @@ async def run(node, rng, options, verdicts):
     )
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", required=True, help="the node's program")
-    parser.add_argument("--seed", type=int, default=int.from_bytes(os.urandom(4), "big"))
-    parser.add_argument("--connects", type=int, default=10_000)
-    options = parser.parse_args()
-    print(f"seed {options.seed}", flush=True)
-    node, verdicts = Node(options.nacre, SETTINGS), Verdicts()
+def add_options(parser):
+    parser.add_argument("--seed", type=int, default=random.getrandbits(32), help="repeats a run (default: random)")
+    parser.add_argument("--connects", type=int, default=10_000, help="connections that come and go (default: 10000)")
+
+
+def test(run):
+    options = run.options
+    print(f"seed {options.seed}")
+    node, verdicts = Node(run, SETTINGS), Verdicts()
     try:
-        try:
-            asyncio.run(run(node, random.Random(options.seed), options, verdicts))
-        except Exception:
-            verdicts.note("attack", traceback.format_exc())
-        code = node.stop() if node.alive() else f"before its time: {node.process.returncode}"
-        verdicts.note("ends on SIGTERM", None if code == 0 else f"exit code {code}")
-        bad = node.bad_log_lines()
-        verdicts.note("log", f"{len(bad)} lines, such as {bad[:3]}" if bad else None)
-    finally:
-        node.remove()
+        asyncio.run(play(node, random.Random(options.seed), options, verdicts))
+    except Exception:
+        verdicts.note("attack", traceback.format_exc())
+    check(node.alive(), f"the node ended with status {node.process.returncode}")
+    node.stop()
+    bad = node.bad_log_lines()
+    verdicts.note("log", f"{len(bad)} lines, such as {bad[:3]}" if bad else None)
     for kind, count in verdicts.kinds.items():
         failed = verdicts.failed[kind]
         print(f"{count:6} {kind}" + (f", {failed} FAILED" if failed else ""))
     print(f"seed {options.seed}, {sum(verdicts.failed.values())} failed")
-    return 1 if verdicts.failed else 0
+    check(not verdicts.failed, f"{list(verdicts.failed)} with seed {options.seed}")
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    program.main(test, __doc__, add_options)

@@ -2,16 +2,15 @@
 step with its clients, grows no memory or descriptors, serves at once afterwards and ends cleanly.
 """
 
-import argparse
 import asyncio
 import collections
-import os
 import random
 import re
-import sys
 import time
 import traceback
 
+from tests.harness import program
+from tests.harness.checks import check
 from tests.harness.wire import Malformed, all_answers, ask, exchange
 from tests.system.hostile import attacks, clients
 from tests.system.hostile.node import Node
@@ -196,7 +195,7 @@ async def open_files_above(node, baseline):
     return f"{left} more than the {baseline} at the start"
 
 
-async def run(node, rng, verdicts):
+async def play(node, rng, verdicts):
     port = node.port
     verdicts.note("serves before", await lives(port, "before"))
     memory, files = node.memory_kib(), node.open_files()
@@ -220,31 +219,28 @@ async def run(node, rng, verdicts):
     verdicts.note("memory", bound if grown > MEMORY_GROWTH_MAX_KIB else None)
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", required=True, help="the node's program")
-    parser.add_argument("--seed", type=int, default=int.from_bytes(os.urandom(4), "big"))
-    arguments = parser.parse_args()
-    print(f"seed {arguments.seed}")
+def add_options(parser):
+    parser.add_argument("--seed", type=int, default=random.getrandbits(32), help="repeats a run (default: random)")
+
+
+def test(run):
+    seed = run.options.seed
+    print(f"seed {seed}")
     began = time.monotonic()
-    node, verdicts = Node(arguments.nacre, SETTINGS), Verdicts()
-    try:
-        asyncio.run(run(node, random.Random(arguments.seed), verdicts))
-        code = node.stop()
-        verdicts.note("ends on SIGTERM", None if code == 0 else f"exit code {code}")
-        bad = node.bad_log_lines()
-        verdicts.note("log", f"{len(bad)} lines, such as {bad[:3]}" if bad else None)
-    finally:
-        node.remove()
+    node, verdicts = Node(run, SETTINGS), Verdicts()
+    asyncio.run(play(node, random.Random(seed), verdicts))
+    node.stop()
+    bad = node.bad_log_lines()
+    verdicts.note("log", f"{len(bad)} lines, such as {bad[:3]}" if bad else None)
     for kind, count in verdicts.kinds.items():
         print(
             f"{count:6} {kind}"
             + (f", {verdicts.failed[kind]} FAILED" * bool(verdicts.failed[kind]))
         )
-    print(f"{time.monotonic() - began:.0f} s, seed {arguments.seed}")
+    print(f"{time.monotonic() - began:.0f} s, seed {seed}")
     print(f"{verdicts.passed} passed, {verdicts.failures()} failed")
-    return 1 if verdicts.failures() else 0
+    check(not verdicts.failures(), f"{list(verdicts.failed)} with seed {seed}")
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    program.main(test, __doc__, add_options)

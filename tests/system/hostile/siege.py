@@ -1,6 +1,6 @@
 """All attacks together, again and again, on a node that runs on this host.
 
-usage: siege.py --port PORT --pid PID --seconds N --seed N
+usage: python3 -m tests.system.hostile.siege --port PORT --pid PID --seconds N --seed N
 
 At the end it prints how often each attack ran, was turned away (an exception, such as a connection
 that the node refuses or ends), or found something wrong. An attack alone may find what several at a

@@ -1,54 +1,45 @@
 """A real Prometheus scrapes three nodes with the files of deploy/, and raises the right alert within
 a minute for a full disk, a wrong cluster secret, a killed node and a missing leader. Also checks that
-the panels of the dashboard find data.
+the panels of the dashboard find data."""
 
-usage: prometheus_test.py --nacre PATH
-
-Ends with exit status 1 if anything was seen wrong, 77 if Prometheus or mount namespaces are missing."""
-
-import argparse
-import asyncio
 import contextlib
 import json
-import os
-import re
 import shutil
 import subprocess
-import sys
-import tempfile
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
 from pathlib import Path
 
-SYSTEM_TESTS = Path(__file__).resolve().parent.parent
-DEPLOY = SYSTEM_TESTS.parent.parent / "deploy"
-
-from tests.harness.checks import Failed, check, check_equal, eventually
-from tests.harness.grpc_wire import connect_sdk, registration, subscription
-from tests.harness.nodes import cluster
+from tests.harness import program
+from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal, eventually, wait_for
+from tests.harness.linux import system_call
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
+from tests.system.process.sdk_clients import SdkClients
 
-SKIPPED = 77
+DEPLOY = program.ROOT / "deploy"
 ALERT_WITHIN_S = 60
 DISK_BYTES = 48 << 20
 # These panels are empty if nothing is wrong, or without TLS.
 MAY_BE_EMPTY = {"Failed requests", "Refused at a limit", "Members that are not up", "Certificates"}
-IN_NAMESPACE = "TEST_IS_IN_MOUNT_NAMESPACE"
+# Rates need several scrapes, and so do alerts that would fire without a reason.
+SCRAPES = 3
+CLONE_NEWNS, MS_REC, MS_PRIVATE, MNT_DETACH = 0x20000, 0x4000, 0x40000, 2
 
 
-def enter_mount_namespace():
-    """Restarts this program where it may mount a file system that nobody else sees."""
-    if os.environ.pop(IN_NAMESPACE, None):
-        return
-    for way in (["unshare", "--mount"], ["unshare", "--map-root-user", "--mount"]):
-        if subprocess.run([*way, "true"], capture_output=True).returncode == 0:
-            environment = {**os.environ, IN_NAMESPACE: "1"}
-            os.execvpe(way[0], [*way, sys.executable, *sys.argv], environment)
-    print("skipped: this machine allows no mount namespaces")
-    sys.exit(SKIPPED)
+@contextlib.contextmanager
+def small_disk(folder):
+    """Mounts a file system that only this program and its children see. An ordinary user may do that
+    in the namespace of the test's own network."""
+    system_call("unshare", CLONE_NEWNS)
+    system_call("mount", None, b"/", None, MS_REC | MS_PRIVATE, None)
+    system_call("mount", b"nacre-test", bytes(folder), b"tmpfs", 0, f"size={DISK_BYTES}".encode())
+    try:
+        yield folder
+    finally:
+        system_call("umount2", bytes(folder), MNT_DETACH)
 
 
 class Prometheus:
@@ -71,7 +62,7 @@ class Prometheus:
     def get(self, path, **parameters):
         url = f"http://{self.address}/api/v1/{path}?{urllib.parse.urlencode(parameters)}"
         try:
-            with urllib.request.urlopen(url, timeout=10) as answer:
+            with urllib.request.urlopen(url, timeout=TIMEOUT_S) as answer:
                 return json.load(answer)["data"]
         except urllib.error.HTTPError as error:
             if error.code == 503:
@@ -110,13 +101,15 @@ def fill(disk):
     return file
 
 
-async def use(node):
-    """A client registers an instance and gets a push."""
-    client = await connect_sdk(node.port + 1000)
-    await client.call("SubscribeServiceRequest", subscription("s"))
-    await client.call("InstanceRequest", registration("s", "10.0.0.1"))
-    await asyncio.sleep(1)
-    client.close()
+def use(node):
+    """A client gets a push after another one has registered an instance."""
+    with SdkClients(node.port + 1000, "s", 2) as clients:
+        wait_for(lambda: len(clients.pushed()[0] or ()) == 2, "a client gets a push")
+
+
+def scrapes(prometheus):
+    """How often the node with the fewest scrapes was scraped."""
+    return min(int(x["value"][1]) for x in prometheus.query("count_over_time(nacre_ready[1h])"))
 
 
 def check_dashboard(prometheus):
@@ -124,8 +117,8 @@ def check_dashboard(prometheus):
     for panel in dashboard["panels"]:
         for target in panel.get("targets", ()):
             expression = target["expr"].replace("$instance", ".*").replace("$__rate_interval", "1m")
-            found = prometheus.query(expression)
-            check(found or panel["title"] in MAY_BE_EMPTY, f"{panel['title']}: {expression}")
+            wait_for(lambda: prometheus.query(expression) or panel["title"] in MAY_BE_EMPTY,
+                     f"{panel['title']}: {expression}")
 
 
 def play(prometheus, nodes, disk):
@@ -134,9 +127,11 @@ def play(prometheus, nodes, disk):
     def scraped():
         return len(prometheus.query("nacre_raft_has_leader == 1")) == 3
 
-    eventually(scraped, 60, "Prometheus has scraped all nodes")
-    asyncio.run(use(first))
-    time.sleep(30)  # rates need several scrapes
+    wait_for(scraped, "Prometheus has scraped all nodes")
+    use(first)
+    before = scrapes(prometheus)
+    for count in range(before, before + SCRAPES):
+        wait_for(lambda: scrapes(prometheus) > count, "the next scrape")
     prometheus.expect_calm()
     check_dashboard(prometheus)
 
@@ -163,39 +158,16 @@ def play(prometheus, nodes, disk):
     prometheus.expect("NacreNoLeader", instance=first.address)
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", type=Path, required=True)
-    options = parser.parse_args()
-    if not shutil.which("prometheus") or not shutil.which("promtool"):
-        print("skipped: Prometheus is not installed")
-        sys.exit(SKIPPED)
-    enter_mount_namespace()
-    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as log:
-        nodes = cluster(str(options.nacre.resolve()), folder, [log] * 3)
-        disk = nodes[0].folder
-        subprocess.run(
-            ["mount", "-t", "tmpfs", "-o", f"size={DISK_BYTES}", "nacre-test", disk], check=True
-        )
-        try:
-            for node in nodes:
-                node.launch()
-            for node in nodes:
-                node.await_ready()
-            monitoring = Path(folder, "prometheus")
-            monitoring.mkdir()
-            with Path(folder, "prometheus.log").open("w") as prometheus_log:
-                play(Prometheus(monitoring, nodes, prometheus_log), nodes, disk)
-        except Exception:
-            log.seek(0)
-            text = re.sub(r"(?m)^.*debug.*\n", "", log.read())
-            print("the nodes' log:", text[-6000:], sep="\n")
-            raise
-        finally:
-            PROCESSES.kill_all()
-            subprocess.run(["umount", disk], check=True)
-    print("passed")
+def test(run):
+    program.require("prometheus", "promtool")
+    nodes = run.cluster()
+    with small_disk(nodes[0].folder) as disk:
+        for node in nodes:
+            node.launch()
+        for node in nodes:
+            node.await_ready()
+        play(Prometheus(run.new_folder("prometheus"), nodes, run.log("prometheus")), nodes, disk)
 
 
 if __name__ == "__main__":
-    main()
+    program.main(test, __doc__)
