@@ -1,17 +1,11 @@
 """Does an older version still open the data that this version wrote, if no new feature was used?
 
-usage: go_back --nacre PATH --old PATH [ARCHIVE...]    for example store-1-lone; by default all
+Run it by hand, as the old program has to be built first. It can open only formats that it knows. Each
+change is made on a copy of the data next to this file. The test fails if the old version refuses any
+of them, or shows something else."""
 
-By hand, as the old program has to be built first. It can open only formats that it knows. Each change is made on a copy of the data next to this file. Ends with exit status 1 if the old
-version refuses any of them, or shows something else."""
-
-import argparse
-import pathlib
-import sys
-import tempfile
-
-from tests.harness.checks import Failed, check, eventually
-from tests.harness.nodes import Node, cluster
+from tests.harness import program
+from tests.harness.checks import Failed, check, wait_for
 from tests.harness.processes import PROCESSES
 from tests.system.process.old_data import DATA, contains, start_together, stored_folders, unpack
 
@@ -99,46 +93,39 @@ def go_back(nodes, options, name, change):
     for node in nodes:
         node.stop()
     start(nodes, options.old, name)
-    eventually(lambda: contains(shown(nodes[0], name), before), 10, "the old version shows the same")
+    wait_for(lambda: contains(shown(nodes[0], name), before), "the old version shows the same")
     for node in nodes:
         node.stop()
 
 
-def play(name, change, options):
-    with tempfile.TemporaryDirectory() as home, tempfile.TemporaryFile("w+") as log:
-        stored = stored_folders(unpack(DATA / f"{name}.tar.xz", pathlib.Path(home)))
-        if len(stored) > 1:
-            nodes = cluster(options.nacre, home, [log] * len(stored))
-        else:
-            nodes = [Node(options.nacre, home, log)]
-        for node, data in zip(nodes, stored):
-            data.rename(node.folder / "node-data-0")
-        try:
-            go_back(nodes, options, name, change)
-        except Failed as failed:
-            log.seek(0)
-            errors = [line for line in log if line.startswith("nacre: ")]
-            return f"{failed} {''.join(errors[:1])}".strip()
-        finally:
-            PROCESSES.kill_all()
-    return None
+def passes(run, name, change):
+    stored = stored_folders(unpack(DATA / f"{name}.tar.xz", run.new_folder(name)))
+    title = f"{name}-{change[0]}"
+    nodes = run.cluster(len(stored), title) if len(stored) > 1 else [run.node(title)]
+    for node, data in zip(nodes, stored):
+        data.rename(node.folder / "node-data-0")
+    try:
+        go_back(nodes, run.options, name, change)
+    except Failed as failed:
+        print(f"failed {name}, {change[0]}: {failed}")
+        PROCESSES.kill_all()
+        return False
+    print(f"passed {name}, {change[0]}")
+    for node in nodes:
+        run.logs.remove(node.log)
+    return True
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--nacre", type=pathlib.Path, required=True)
-    parser.add_argument("--old", type=pathlib.Path, required=True)
-    parser.add_argument("archives", nargs="*", default=list(ARCHIVES), metavar="ARCHIVE")
-    options = parser.parse_args()
-    options.nacre, options.old = options.nacre.resolve(), options.old.resolve()
-    failed = 0
-    for name in options.archives:
-        for change in changes(name):
-            trouble = play(name, change, options)
-            failed += trouble is not None
-            print(f"{'failed' if trouble else 'passed'} {name}, {change[0]}: {trouble or ''}", flush=True)
-    sys.exit(1 if failed else 0)
+def test(run):
+    verdicts = [passes(run, name, change) for name in run.options.archives for change in changes(name)]
+    check(all(verdicts), f"{verdicts.count(False)} of {len(verdicts)} changes")
+
+
+def add_options(parser):
+    parser.add_argument("--old", type=program.absolute, required=True, metavar="PROGRAM", help="the older version")
+    parser.add_argument("archives", nargs="*", default=list(ARCHIVES), metavar="ARCHIVE",
+                        help="such as store-1-lone (default: all)")
 
 
 if __name__ == "__main__":
-    main()
+    program.main(test, __doc__, add_options)

@@ -1,41 +1,36 @@
 """Installs the Debian package in a new Debian 12 system, then uses, upgrades, removes and purges it.
 
-usage: package_test.py --build FOLDER    the folder of a build that contains nacre
+Needs root and mmdebstrap."""
 
-Needs root and mmdebstrap. Ends with exit status 77 without them."""
-
-import argparse
 import contextlib
 import os
-import pathlib
 import shlex
 import shutil
+import signal
 import socket
 import subprocess
-import sys
-import tempfile
 import urllib.parse
 import urllib.request
 
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
+from tests.harness.program import ROOT, absolute, main, require
 
-SKIPPED = 77
 PROGRAM_BYTES_MAX = 12_000_000
 EXPOSURE_MAX = 20  # in tenths
 PROPERTIES = "etc/nacre/application.properties"
 DATA = "var/lib/nacre"
 
 
-def run(*command, **more):
+def execute(*command, **more):
     done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **more)
     check(done.returncode == 0, f"{shlex.join(map(str, command))} failed:\n{done.stdout}")
     return done.stdout
 
 
 def make_package(build, version, folder):
-    run("cpack", "--config", build / "CPackConfig.cmake", "-G", "DEB", "-R", version, "-B", folder)
+    execute("cpack", "--config", build / "CPackConfig.cmake", "-G", "DEB", "-R", version, "-B", folder)
     return folder / f"nacre_{version}_amd64.deb"
 
 
@@ -43,26 +38,27 @@ def make_package(build, version, folder):
 def debian(folder):
     """A new system in a folder. `apt` can download packages in it."""
     root = folder / "root"
-    run("mmdebstrap", "--variant=apt", "--skip=cleanup/apt/lists", "--dpkgopt=force-unsafe-io", "bookworm", root)
+    execute("mmdebstrap", "--variant=apt", "--skip=cleanup/apt/lists", "--dpkgopt=force-unsafe-io", "bookworm", root)
     shutil.copy("/etc/resolv.conf", root / "etc/resolv.conf")
-    run("mount", "-t", "proc", "proc", root / "proc")
+    execute("mount", "-t", "proc", "proc", root / "proc")
     try:
         yield root
     finally:
-        run("umount", root / "proc")
+        execute("umount", root / "proc")
 
 
 class Machine:
     """The system with the package. systemd doesn't run in it, so this class starts the service."""
 
-    def __init__(self, root):
+    def __init__(self, root, log):
+        self.log = log
         self.root = root
         self.port = PORTS.take()
         self.node = None
 
     def run(self, *command):
         environment = {**os.environ, "DEBIAN_FRONTEND": "noninteractive"}
-        return run("chroot", self.root, *command, env=environment)
+        return execute("chroot", self.root, *command, env=environment)
 
     def install(self, package):
         shutil.copy(package, self.root / "tmp")
@@ -70,7 +66,8 @@ class Machine:
 
     def configure(self):
         with (self.root / PROPERTIES).open("a") as file:
-            file.write(f"server.port={self.port}\nnacre.health.denied-networks=0.0.0.0/0,::/0\n")
+            file.write(f"server.port={self.port}\nnacre.http.address=127.0.0.1\n")
+            file.write("nacre.health.denied-networks=0.0.0.0/0,::/0\n")
 
     def start(self):
         """As the unit says. Returns when the node has reported that it is ready."""
@@ -82,21 +79,21 @@ class Machine:
             path.unlink(missing_ok=True)
             manager.bind(str(path))
             path.chmod(0o777)
-            manager.settimeout(30)
+            manager.settimeout(TIMEOUT_S)
             self.node = PROCESSES.start(
                 ["chroot", "--userspec=nacre:nacre", self.root, *shlex.split(command)],
-                env={"PATH": os.environ["PATH"], "NOTIFY_SOCKET": "/run/notify"},
+                env={"PATH": os.environ["PATH"], "NOTIFY_SOCKET": "/run/notify"}, stdout=self.log, stderr=self.log,
             )
             while (message := manager.recv(999)).startswith(b"EXTEND_TIMEOUT_USEC="):
                 pass  # the node is still starting
             check_equal(message, b"READY=1\nSTATUS=ready", "what systemd would receive")
 
     def stop(self):
-        check_equal(PROCESSES.end(self.node, 15, 30), 0, "exit status of the node")
+        check_equal(PROCESSES.end(self.node, signal.SIGTERM), 0, "exit status of the node")
 
     def ask(self, method, path, **parameters):
         url = f"http://127.0.0.1:{self.port}/nacos/v1/ns/{path}?{urllib.parse.urlencode(parameters)}"
-        with urllib.request.urlopen(urllib.request.Request(url, method=method), timeout=10) as answer:
+        with urllib.request.urlopen(urllib.request.Request(url, method=method), timeout=TIMEOUT_S) as answer:
             return answer.read().decode()
 
 
@@ -126,11 +123,15 @@ def check_backup(machine):
     check_equal(machine.run("nacre", "restore", "/tmp/copy", "--replace"), f"restored to /{DATA}\n", "restore")
 
 
-def test(build, folder):
+def test(run):
+    if os.geteuid() != 0:
+        raise Unavailable("needs root")
+    require("mmdebstrap")
+    build, folder = run.options.build, run.folder
     first = make_package(build, "0.1.0+1", folder)
     second = make_package(build, "0.2.0~dev+1", folder)
     with debian(folder) as root:
-        machine = Machine(root)
+        machine = Machine(root, run.log("node"))
         warning = "everyone who can reach port 8848"
         check(warning in machine.install(first), "the installation says that nobody needs a login")
         check_files(machine)
@@ -154,20 +155,10 @@ def test(build, folder):
         check(not (root / DATA).exists() and not (root / "etc/nacre").exists(), "purging deletes the data")
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--build", type=pathlib.Path, required=True)
-    options = parser.parse_args()
-    if os.geteuid() != 0 or not shutil.which("mmdebstrap"):
-        print("skipped: needs root and mmdebstrap")
-        sys.exit(SKIPPED)
-    with tempfile.TemporaryDirectory() as folder:
-        try:
-            test(options.build.resolve(), pathlib.Path(folder))
-        finally:
-            PROCESSES.kill_all()
-    print("1 passed, 0 failed")
+def add_options(parser):
+    parser.add_argument("--build", type=absolute, default=ROOT / "build/release", metavar="FOLDER",
+                        help="CMake's build folder, from which the package is made (default: build/release)")
 
 
 if __name__ == "__main__":
-    main()
+    main(test, __doc__, add_options, own_network=False)

@@ -1,0 +1,27 @@
+"""Clones the repository from a local URL, installs nacre, and uses it without the clone."""
+
+import shutil
+import subprocess
+
+from tests.harness import program
+from tests.system.process import lifecycle, store
+
+
+def test(run):
+    clone, installed = run.folder / "clone", run.folder / "installed"
+    subprocess.run(["git", "clone", "-q", f"file://{run.options.repository}", clone], check=True)
+    subprocess.run([clone / "scripts/build", "node"], check=True)
+    subprocess.run(["cmake", "--install", clone / "build/release", "--prefix", installed], check=True)
+    shutil.rmtree(clone)
+    run.nacre = str(installed / "bin/nacre")
+    program.isolate()  # only the build downloads
+    lifecycle.test_the_log_names_the_address_that_is_listened_on(run.node())
+    store.test_what_was_said_outlives_the_process(run.node())
+
+
+def add_options(parser):
+    parser.add_argument("repository", nargs="?", type=program.absolute, default=program.ROOT, help="default: this one")
+
+
+if __name__ == "__main__":
+    program.main(test, __doc__, add_options, own_network=False)
