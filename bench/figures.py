@@ -15,7 +15,6 @@ import http.client
 import json
 import os
 import re
-import resource
 import socket
 import statistics
 import struct
@@ -36,6 +35,7 @@ from tests.harness.checks import check, check_equal, eventually
 from tests.harness.grpc_wire import payload
 from tests.harness.nodes import cluster
 from tests.harness.processes import PROCESSES
+from tests.harness.program import raise_file_limit
 
 # The pages for operators that read most.
 PAGES = ("/nacos/v1/ns/catalog/services?pageNo=1&pageSize=10&hasIpCount=true",
@@ -302,8 +302,7 @@ def main() -> None:
     if unknown := set(options.parts) - set(PARTS):
         parser.error(f"no such part: {', '.join(unknown)}")
     stop_on_signals()
-    files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
-    resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))  # nodes inherit it
+    raise_file_limit()  # nodes inherit it
     for part in options.parts or PARTS:
         PARTS[part](options.nacre, options.services)
 

@@ -10,7 +10,7 @@ import time
 from collections.abc import Iterator
 
 from bench.http_load import Fleet
-from bench.server import Server  # adds the folder of grpc_wire
+from bench.server import Server
 from tests.harness.grpc_wire import (
     ACK,
     CALL_PATH,
@@ -33,7 +33,7 @@ def text(value: bytes) -> bytes:
     return bytes([len(value)]) + value
 
 
-PATIENCE_S = 10
+TIMEOUT_S = 10
 OPENING = (PREFACE + frame(SETTINGS, 0, 0, struct.pack(">HI", 4, WINDOW))
            + frame(WINDOW_UPDATE, 0, 0, struct.pack(">I", WINDOW - 65535)))
 # The headers of the Java client. The first call adds them to HPACK's table, and others refer to it.
@@ -51,7 +51,7 @@ class Client:
     def __init__(self, port: int) -> None:
         self.succeeded = 0  # calls with code 200 in their response
         self.rest = b""  # an incomplete frame
-        self.socket = socket.create_connection(("127.0.0.1", port), PATIENCE_S)
+        self.socket = socket.create_connection(("127.0.0.1", port), TIMEOUT_S)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.socket.sendall(OPENING + frame(HEADERS, END_HEADERS, 1, FIRST_HEADERS)
                             + frame(DATA, END_STREAM, 1, payload("ServerCheckRequest", {})))
@@ -157,7 +157,7 @@ def load(server: Server, clients: list[Client], requests: list[Iterator[bytes]],
             poll.register(client.socket, select.EPOLLIN)
     end = time.monotonic() + seconds
     while active and time.monotonic() < end:
-        for number, _ in poll.poll(PATIENCE_S):
+        for number, _ in poll.poll(TIMEOUT_S):
             client, mine = active[number]
             client.receive()
             if client.in_progress < in_progress:

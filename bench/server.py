@@ -11,11 +11,10 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import NamedTuple
 
-ROOT = pathlib.Path(__file__).resolve().parents[1]
-
 from tests.harness.nodes import Node
 from tests.harness.processes import PROCESSES, memory_kib
 
+ROOT = pathlib.Path(__file__).resolve().parents[1]
 CORES = sorted(os.sched_getaffinity(0))
 # Clients don't prove that they are alive while another server is measured.
 SETTINGS = ["nacre.http.address=127.0.0.1", "nacre.grpc.detect-after-ms=900000"]

@@ -12,16 +12,14 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 
-HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
-
 from bench.grpc_load import Client, load, registration, registrations
 from bench.http_load import Fleet
-from bench.server import SETTINGS, running, stop_on_signals
+from bench.server import ROOT, SETTINGS, running, stop_on_signals
 from tests.harness.checks import Failed, eventually
 from tests.harness.nodes import Node, cluster
 from tests.harness.processes import PROCESSES, memory_kib
 
+HERE = pathlib.Path(__file__).resolve().parent
 FLEET = Fleet(1_000, 10_000)
 PUBLISHERS = 10  # each registers one instance of every service
 Figures = dict[str, float]
@@ -206,7 +204,7 @@ def main() -> None:
     clients = build(options.build.resolve())
     for name, compare in PARTS.items():
         if options.only in (None, name):
-            compare(str(options.nacre), clients, options.rounds)
+            compare(os.path.abspath(options.nacre), clients, options.rounds)
 
 
 if __name__ == "__main__":
