@@ -1,5 +1,5 @@
 /** Nodes that are taken out of service, and clients that move. */
-import { ask, becomes, change, changes, open, plan, test } from "./kit.mjs";
+import { ask, becomes, button, change, changes, open, plan, test } from "./kit.mjs";
 import { orders } from "./sample.mjs";
 
 const last = plan.nodes.at(-1);
@@ -9,7 +9,11 @@ const isDraining = async () => (await ask("nacre/admin/drain", { node: last })).
 
 test("a node is taken out of service, and put back", async page => {
   await open(page, "cluster", "table");
-  const drain = () => change(page, "Drain…", "Drain", {}, nodeRow(page));
+  const drain = async () => {
+    await change(page, "Drain…", "Drain", {}, nodeRow(page));
+    // A later update of the row would replace the button that is pressed next.
+    await button(nodeRow(page), "Put back…").waitFor();
+  };
   await changes(page, isDraining, drain, true);
   await drain();
   await becomes(isDraining, true);
