@@ -73,8 +73,11 @@ target_link_libraries(nacre_http2 PRIVATE nacre_client_flags)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/*.cpp)
 add_library(nacre_client_objects OBJECT ${sources})
 target_link_libraries(nacre_client_objects PRIVATE nacre_client_flags)
-set_target_properties(nacre_http2 nacre_client_objects PROPERTIES UNITY_BUILD OFF
-                                                                  VISIBILITY_INLINES_HIDDEN ON)
+set_target_properties(nacre_http2 nacre_client_objects PROPERTIES VISIBILITY_INLINES_HIDDEN ON)
+
+include(group_by_folder.cmake)
+group_by_folder(nacre_http2)
+group_by_folder(nacre_client_objects)
 
 # --- libraries ---
 

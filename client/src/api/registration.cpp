@@ -29,7 +29,7 @@ struct registration::state : sdk::registration_events, std::enable_shared_from_t
   sdk::registration_report report = {};
 };
 
-static error check(const service_key& service, const instance& self) {
+static error check_registration(const service_key& service, const instance& self) {
   if (auto problem = sdk::check(service))
     return problem;
   if (!self.ephemeral)
@@ -47,7 +47,7 @@ void registration::state::on_report(const sdk::registration_report& x) {
 void registration::state::update(instance changed) {
   if (changed.cluster.empty())
     changed.cluster = core->options.cluster.empty() ? "DEFAULT" : core->options.cluster;
-  auto invalid_now = check(service, changed);
+  auto invalid_now = check_registration(service, changed);
   if (invalid_now)
     core->log(log_level::error, "can't register " + service.name + ": " + invalid_now.message);
   bool is_new = false;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "protocol/text/json_writer.hpp"
+#include "session/nacos_codes.hpp"
 
 namespace nacre::sdk {
 
@@ -10,14 +11,13 @@ namespace {
 
 constexpr milliseconds failover_interval{5000};
 constexpr milliseconds closing_check{10};
-constexpr int config_is_missing = 300;
 
 error unreadable(const std::string& what) {
   return {error_code::server_error, "the server sent " + what + " that can't be read"};
 }
 
 result<config> read_answer(const config_key& key, const answer& x) {
-  if (x.server_code == config_is_missing && x.type == "ConfigQueryResponse")
+  if (x.server_code == nacos_code::config_is_missing && x.type == "ConfigQueryResponse")
     return error{error_code::not_found, key.data_id + " does not exist in group " + key.group};
   if (x.problem)
     return x.problem;

@@ -1,5 +1,7 @@
 #include "core/line.hpp"
 
+#include "session/nacos_codes.hpp"
+
 #include <utility>
 
 namespace nacre::sdk {
@@ -16,13 +18,11 @@ constexpr int health_attempts = 2;
 constexpr int unreadable_max = 3;
 constexpr std::size_t in_turn_max = 64;
 
-constexpr int server_is_starting = 300;
-constexpr int connection_is_unregistered = 301;
-
 /// Whether another server should be used. Other answers have the same codes with other meanings.
 bool is_sent_away(const answer& x) {
   return x.type == "ErrorResponse"
-         && (x.server_code == server_is_starting || x.server_code == connection_is_unregistered);
+         && (x.server_code == nacos_code::server_is_starting
+             || x.server_code == nacos_code::connection_is_unregistered);
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/names.hpp"
+#include "session/nacos_codes.hpp"
 
 namespace nacre::sdk {
 
@@ -11,7 +12,6 @@ namespace {
 constexpr std::size_t keys_per_request = 3000;
 /// Finds changes whose notice was lost.
 constexpr milliseconds refresh_time{180'000};
-constexpr int config_is_missing = 300;
 
 } // namespace
 
@@ -130,7 +130,8 @@ void line_listeners::take_listen(item& x, bool succeeded, bool has_changed) {
 error line_listeners::take_query(item& x, const answer& got) {
   auto name = text_of(x.key);
   timers_.soon(alive_.guard([this, name] { all_.report(name); }));
-  bool is_missing = got.server_code == config_is_missing && got.type == "ConfigQueryResponse";
+  bool is_missing =
+    got.server_code == nacos_code::config_is_missing && got.type == "ConfigQueryResponse";
   if (got.problem && !is_missing) {
     if (got.problem.code != error_code::unavailable && !std::exchange(x.is_problem_logged, true))
       outside_.log(log_level::warning,

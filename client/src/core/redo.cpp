@@ -1,5 +1,7 @@
 #include "core/redo.hpp"
 
+#include "session/nacos_codes.hpp"
+
 namespace nacre::sdk {
 
 namespace {
@@ -7,11 +9,10 @@ namespace {
 constexpr milliseconds patience{3000};
 /// A server that is this late has probably dropped the request.
 constexpr milliseconds late_patience{5000};
-constexpr int invalid_request = 400;
 
 bool is_refused(const error& problem, const answer& x) {
   return problem.code == error_code::access_denied || problem.code == error_code::invalid_argument
-         || x.server_code == invalid_request;
+         || x.server_code == nacos_code::invalid_request;
 }
 
 } // namespace

@@ -165,10 +165,10 @@ private:
 };
 
 /// Belongs to a link, and outlives it until none of its functions is running any more.
-class connection {
+class server_connection {
 public:
-  connection(const io_context& io, login& login, const std::string& address,
-             const std::optional<stream_target>& target, link_events& events)
+  server_connection(const io_context& io, login& login, const std::string& address,
+                    const std::optional<stream_target>& target, link_events& events)
     : server_(io, login, address, target.value_or(stream_target()),
               [this](std::string_view x) { return session_.receive_datagram(x); }),
       session_(server_, address, events) {
@@ -214,7 +214,7 @@ private:
 
 class connected_link final : public http_link {
 public:
-  connected_link(poll_loop& loop, std::shared_ptr<connection> connection)
+  connected_link(poll_loop& loop, std::shared_ptr<server_connection> connection)
     : loop_(loop), connection_(std::move(connection)) {}
 
   ~connected_link() override {
@@ -230,7 +230,7 @@ public:
 
 private:
   poll_loop& loop_;
-  const std::shared_ptr<connection> connection_;
+  const std::shared_ptr<server_connection> connection_;
 };
 
 } // namespace
@@ -239,7 +239,8 @@ std::unique_ptr<http_link> open_http_link(const io_context& io, const server_lis
                                           login& login, const std::string& server,
                                           link_events& events) {
   return std::make_unique<connected_link>(
-    io.loop, std::make_shared<connection>(io, login, server, servers.http_of(server), events));
+    io.loop,
+    std::make_shared<server_connection>(io, login, server, servers.http_of(server), events));
 }
 
 } // namespace nacre::sdk

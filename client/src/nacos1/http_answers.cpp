@@ -4,13 +4,13 @@
 
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
+#include "session/nacos_codes.hpp"
 
 namespace nacre::sdk {
 
 namespace {
 
 constexpr std::size_t shown_bytes_max = 300;
-constexpr int server_is_starting = 300;
 
 error_code meaning_of(int status) {
   switch (status) {
@@ -52,7 +52,8 @@ answer failed_answer(std::string type, const std::string& server,
   auto text =
     server + ": " + reason_in(*got) + " (HTTP status " + std::to_string(got->status) + ")";
   if (is_starting(*got))
-    return refused_answer("ErrorResponse", server_is_starting, {error_code::unavailable, text});
+    return refused_answer("ErrorResponse", nacos_code::server_is_starting,
+                          {error_code::unavailable, text});
   return refused_answer(std::move(type), got->status, {meaning_of(got->status), text});
 }
 

@@ -8,6 +8,7 @@
 #include "nacos1/http_answers.hpp"
 #include "protocol/text/text.hpp"
 #include "session/message_fields.hpp"
+#include "session/nacos_codes.hpp"
 
 namespace nacre::sdk {
 
@@ -19,8 +20,6 @@ constexpr auto usual_interval = 5000ms;
 constexpr auto shortest_interval = 500ms;
 constexpr auto longest_interval = 60'000ms;
 constexpr auto heartbeat_patience = 3s;
-/// The server does not know the instance, for example because it was restarted.
-constexpr int instance_is_unknown = 20404;
 
 milliseconds interval_of(std::optional<std::int64_t> ms) {
   return ms ? std::clamp(milliseconds(*ms), shortest_interval, longest_interval) : usual_interval;
@@ -137,7 +136,7 @@ void http_instances::on_heartbeat(const std::string& name, const result<http_res
     return;
   auto& x = found->second;
   message_fields fields(is_accepted(got) ? std::string_view(got->body) : std::string_view());
-  bool is_unknown = fields.integer("code") == instance_is_unknown;
+  bool is_unknown = fields.integer("code") == nacos_code::instance_is_unknown;
   // Otherwise, the caller of `set` tries again.
   if (is_unknown && !x.is_accepted)
     return;

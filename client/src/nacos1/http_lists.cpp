@@ -15,10 +15,10 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr auto poll_patience = 3s;
-constexpr milliseconds usual_interval = 3000ms;
-constexpr milliseconds shortest_interval = 1000ms;
-constexpr milliseconds longest_interval = 60'000ms;
+constexpr auto list_timeout = 3s;
+constexpr milliseconds usual_poll_interval = 3000ms;
+constexpr milliseconds shortest_poll_interval = 1000ms;
+constexpr milliseconds longest_poll_interval = 60'000ms;
 /// At least the time between two polls due to notices.
 constexpr milliseconds notice_interval = 200ms;
 
@@ -74,10 +74,12 @@ std::string http_lists::to_push(const service_key& service, std::int64_t number,
 /// want to be asked less often, but the notices may not arrive.
 milliseconds http_lists::interval_after(const result<http_response>& x, int failures) const {
   message_fields fields(is_accepted(x) ? std::string_view(x->body) : std::string_view());
-  auto interval = milliseconds(fields.integer("cacheMillis").value_or(usual_interval.count()));
-  auto longest = gets_notices_ || server_.push_port() == 0 ? longest_interval : usual_interval;
-  return std::min(std::clamp(interval, shortest_interval, longest) * (1 << std::min(failures, 5)),
-                  longest_interval);
+  auto interval = milliseconds(fields.integer("cacheMillis").value_or(usual_poll_interval.count()));
+  auto longest =
+    gets_notices_ || server_.push_port() == 0 ? longest_poll_interval : usual_poll_interval;
+  return std::min(std::clamp(interval, shortest_poll_interval, longest)
+                    * (1 << std::min(failures, 5)),
+                  longest_poll_interval);
 }
 
 void http_lists::plan_poll(const std::string& name, const result<http_response>& last) {
@@ -105,7 +107,7 @@ void http_lists::poll(const std::string& name) {
   auto& x = items_.at(name);
   x.last_poll = server_.now();
   x.has_notice = false;
-  read(x.service, true, server_.now() + poll_patience,
+  read(x.service, true, server_.now() + list_timeout,
        [this, name](auto& got, const std::string& list) {
          if (!items_.count(name))
            return;

@@ -8,6 +8,7 @@
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "protocol/text/text.hpp"
+#include "session/nacos_codes.hpp"
 
 namespace nacre::sdk {
 
@@ -18,11 +19,6 @@ namespace {
 constexpr auto start_patience = 3s;
 /// A server that has responded since then needs no health check.
 constexpr auto silence_max = 5s;
-
-// Nacos' error codes.
-constexpr int config_is_missing = 300;
-constexpr int has_no_handler = 302;
-constexpr int internal_error = 500;
 
 http_call health_call() { return {"GET", "/v1/ns/operator/metrics"}; }
 
@@ -197,7 +193,7 @@ void http_session::handle(const request& x, steady_time deadline, const done& do
   else if (x.type == "HealthCheckRequest")
     check_health(deadline, done);
   else
-    done(refused_answer("ErrorResponse", has_no_handler,
+    done(refused_answer("ErrorResponse", nacos_code::has_no_handler,
                         {error_code::server_error, "HTTP has no call for " + x.type}));
 }
 
@@ -249,7 +245,7 @@ void http_session::query_config(const json_value& body, steady_time deadline, co
     constexpr const char* type = "ConfigQueryResponse";
     // Another text comes from a proxy.
     if (got && got->status == 404 && got->body.find("not exist") != std::string::npos)
-      return done(refused_answer(type, config_is_missing,
+      return done(refused_answer(type, nacos_code::config_is_missing,
                                  {error_code::not_found, "the configuration does not exist"}));
     if (!is_accepted(got))
       return done(failed_answer(type, address_, got));
@@ -275,7 +271,7 @@ void http_session::publish_config(const json_value& body, steady_time deadline, 
     return change(std::move(publish), type, deadline, done);
   check_cas(deadline, [=, this, publish = std::move(publish)](const error& problem) {
     if (problem)
-      done(refused_answer(type, internal_error, problem));
+      done(refused_answer(type, nacos_code::internal_error, problem));
     else
       change(publish, type, deadline, done);
   });
@@ -312,7 +308,7 @@ void http_session::change(http_call x, const char* type, steady_time deadline, c
     if (!is_accepted(got))
       done(failed_answer(type, address_, got));
     else if (trim(got->body) == "false")
-      done(refused_answer(type, internal_error,
+      done(refused_answer(type, nacos_code::internal_error,
                           {error_code::server_error, address_ + " refused the change"}));
     else
       done(accepted_answer(type));

@@ -7,6 +7,7 @@
 #include "protocol/text/text.hpp"
 #include "session/envelope.hpp"
 #include "session/message_fields.hpp"
+#include "session/nacos_codes.hpp"
 
 namespace nacre::sdk {
 
@@ -27,21 +28,14 @@ constexpr auto setup_time = 100ms;
 constexpr int unreadable_max = 3;
 constexpr std::size_t shown_bytes_max = 300;
 
-constexpr int success = 200;
-constexpr int internal_error = 500;
-// Nacos' error codes (`NacosException`).
-constexpr int server_is_starting = 300;
-constexpr int connection_is_unregistered = 301;
-constexpr int has_no_handler = 302;
-
 nacre::steady_time http2_time(steady_time x) {
   return nacre::steady_time(std::chrono::duration_cast<milliseconds>(x.time_since_epoch()));
 }
 
 error_code meaning_of(const answer& x) {
   switch (x.server_code) {
-    case server_is_starting:
-    case connection_is_unregistered:
+    case nacos_code::server_is_starting:
+    case nacos_code::connection_is_unregistered:
       // Other types of answers use these numbers for something else.
       return x.type == "ErrorResponse" ? error_code::unavailable : error_code::server_error;
     case 400:
@@ -213,7 +207,7 @@ void grpc_session::try_batches() {
            return;
          if (x.problem.code == error_code::timeout || x.problem.code == error_code::unavailable)
            return end(x.problem);
-         finish_introduction(x.server_code != has_no_handler);
+         finish_introduction(x.server_code != nacos_code::has_no_handler);
        });
 }
 
@@ -290,9 +284,9 @@ std::optional<answer> grpc_session::read_answer(std::string_view bytes) const {
     return std::nullopt;
   answer x{{}, 0, std::string(message->type), std::string(message->body)};
   auto code = static_cast<int>(fields.integer("errorCode").value_or(0));
-  if (fields.integer("resultCode").value_or(success) == success)
+  if (fields.integer("resultCode").value_or(nacos_code::success) == nacos_code::success)
     return x;
-  x.server_code = code != 0 ? code : internal_error;
+  x.server_code = code != 0 ? code : nacos_code::internal_error;
   auto reason = shortened(fields.text("message").value_or("error"), shown_bytes_max);
   x.problem = {meaning_of(x),
                options_.server + ": " + reason + " (" + std::to_string(x.server_code) + ")"};
@@ -363,7 +357,10 @@ void grpc_session::on_stream_message(std::string_view bytes) {
 
 void grpc_session::acknowledge(std::string_view request, const std::string& request_id) {
   json_writer out;
-  out.begin_object().field("resultCode", success).field("errorCode", 0).field("success", true);
+  out.begin_object()
+    .field("resultCode", nacos_code::success)
+    .field("errorCode", 0)
+    .field("success", true);
   auto body = out.field("requestId", request_id).end_object().take();
   stream_->send_envelope({response_type(request), body, {}, options_.local_ip});
 }
