@@ -12,7 +12,7 @@ constexpr milliseconds outage_min{10'000};
 constexpr milliseconds probe_interval{5'000};
 /// Per call of `check`.
 constexpr std::size_t probes_at_once = 50;
-constexpr int failures_max = 3;
+constexpr int failures_until_down = 3;
 
 std::vector<std::string> members_of(const node_context& node) {
   std::vector<std::string> all;
@@ -86,12 +86,12 @@ void outage_checks::judge(const probe_answer& x) {
     return; // Nacos is back
   auto& [service, id, ip, port] = found.mapped();
   auto& known = records_[service->full_name() + ' ' + id];
-  bool was_down = known.failures >= failures_max;
+  bool was_down = known.failures >= failures_until_down;
   if (x.what == probe_answer::kind::ok)
     known = {true, 0};
   else if (known.was_open)
     ++known.failures;
-  bool is_down = known.failures >= failures_max;
+  bool is_down = known.failures >= failures_until_down;
   if (is_down == was_down)
     return;
   logs::bridge.info("copy-{} {} of {}: {}, while Nacos can't be reached",

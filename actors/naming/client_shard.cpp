@@ -19,7 +19,7 @@ constexpr milliseconds tick_interval_min{1};
 
 /// If more time than this passed between two ticks, the process was paused and may have missed
 /// heartbeats. So every lease is renewed.
-constexpr milliseconds standstill{5'000};
+constexpr milliseconds tick_gap_max{5'000};
 
 /// Size of the sample that estimates how many clients are silent.
 constexpr std::size_t silence_sample = 1'000;
@@ -301,7 +301,7 @@ void client_shard_state::on(const caf::tick_atom&) {
 
 bool client_shard_state::check_leases() {
   auto now = context->clock.steady();
-  if (now - last_tick > standstill) {
+  if (now - last_tick > tick_gap_max) {
     logs::clients.warn("process-paused for {} ms: renewing all leases of shard {}",
                        to_ms(now - last_tick), index);
     renewed_at_least = now;

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 namespace {
 
 /// How long a caller waits for a write or a read.
-constexpr milliseconds patience{3'000};
+constexpr milliseconds request_timeout{3'000};
 
 /// A request must fit into a frame of 16 MiB together with the rest of the message.
 constexpr std::size_t request_bytes_max = 8 * 1024 * 1024;
@@ -65,7 +65,7 @@ void store_state::on(propose& msg) {
                     {ec::limit_reached, "the write has " + std::to_string(request.size())
                                           + " bytes, which is more than the limit of "
                                           + std::to_string(request_bytes_max)});
-  writes.add(std::move(request), std::move(msg.answer), context->clock.steady() + patience);
+  writes.add(std::move(request), std::move(msg.answer), context->clock.steady() + request_timeout);
   work_later();
 }
 
@@ -132,7 +132,7 @@ void store_state::expire(steady_time now) {
 void store_state::on(confirm_reads& msg) {
   if (reads.is_full())
     return complete(msg.answer, {ec::unavailable, "too many reads are waiting for the leader"});
-  auto& [id, x] = reads.add(std::move(msg.answer), context->clock.steady() + patience);
+  auto& [id, x] = reads.add(std::move(msg.answer), context->clock.steady() + request_timeout);
   ask_leader(id, x);
   work_later();
 }
@@ -296,7 +296,7 @@ void store_state::on(remove_member& msg) {
   if (!at)
     return complete(msg.answer,
                     {ec::unavailable, "another member is being added or removed, try again"});
-  removing = {std::move(msg.answer), context->clock.steady() + patience, who, *at};
+  removing = {std::move(msg.answer), context->clock.steady() + request_timeout, who, *at};
   work_later();
 }
 

@@ -17,7 +17,7 @@ namespace {
 constexpr milliseconds tick{100};
 
 /// How long a request waits for a change.
-constexpr milliseconds patience{25'000};
+constexpr milliseconds wait_max{25'000};
 
 /// Minimum time between two reads of a part, and between two answers to a page.
 constexpr milliseconds interval_min{1'000};
@@ -163,7 +163,7 @@ bool live_reads::add(const router& routes, live_request& x) {
   auto now = node_->clock.steady();
   page added;
   added.from = now;
-  added.until = now + patience;
+  added.until = now + wait_max;
   if (x.known) {
     auto since = node_->clock.wall() - wall_time(milliseconds(x.known->at_ms));
     added.from += interval_min - std::clamp(since, milliseconds(0), interval_min);

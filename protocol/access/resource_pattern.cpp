@@ -1,5 +1,7 @@
 #include "protocol/access/resource_pattern.hpp"
 
+#include "protocol/model/service_key.hpp"
+
 #include <algorithm>
 
 namespace nacre {
@@ -7,8 +9,6 @@ namespace nacre {
 namespace {
 
 constexpr std::string_view public_namespace = "public";
-/// Of all MCP servers and agents.
-constexpr std::string_view default_group = "DEFAULT_GROUP";
 constexpr std::size_t resource_chars_max = 512;
 
 std::string_view namespace_or_public(std::string_view id) {
@@ -23,6 +23,7 @@ std::string_view type_of(const protection& x) {
 /// `<group>:<type>/<name>`, as Nacos writes resources.
 std::string resource_in_namespace(const access_request& x) {
   auto or_all = [](std::string_view text) { return text.empty() ? "*" : text; };
+  // All MCP servers and agents are in the default group.
   std::string text(x.needed.what == protection::kind::ai ? default_group : or_all(x.group));
   text.append(type_of(x.needed)).append(or_all(x.name));
   return text;
