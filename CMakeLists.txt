@@ -12,7 +12,7 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 # Large units compile common headers and templates less often. This only affects unity builds.
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 16)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 32)
 
 set(NACRE_SANITIZE "" CACHE STRING "sanitizers to build with, e.g. address,undefined")
 option(NACRE_FUZZ "build the coverage-guided fuzzers (clang only)" OFF)
@@ -22,7 +22,7 @@ option(NACRE_FUZZ "build the coverage-guided fuzzers (clang only)" OFF)
 find_program(CCACHE ccache)
 if(CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER
-      ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
+      ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
       CCACHE_SLOPPINESS=pch_defines,time_macros,locale ${CCACHE})
 endif()
 
@@ -132,6 +132,8 @@ target_compile_options(nacre_flags INTERFACE -Wall -Wextra -Wpedantic
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # g++ 12 wrongly reports uninitialised shared pointers in aggregates.
   target_compile_options(nacre_flags INTERFACE -Wno-maybe-uninitialized)
+  # By default, g++ collects its garbage many times for each unit, and frees little.
+  target_compile_options(nacre_flags INTERFACE --param=ggc-min-heapsize=655360)
   if(CMAKE_UNITY_BUILD)
     # g++ takes anonymous namespaces of the combined files for those of headers.
     target_compile_options(nacre_flags INTERFACE -Wno-subobject-linkage)
@@ -148,14 +150,15 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_compile_options(nacre_flags INTERFACE "SHELL:-Xclang -fno-pch-timestamp")
 endif()
 
+include(optimization.cmake)
+
 # Each folder is a library that links only libraries below it.
 function(nacre_library name)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${name}/*.cpp)
-  add_library(nacre_${name} STATIC ${sources})
+  # It is compiled a second time for tests, with a hook.
+  list(REMOVE_ITEM sources ${CMAKE_SOURCE_DIR}/app/main.cpp)
+  add_optimized_library(nacre_${name} ${sources})
   target_link_libraries(nacre_${name} PUBLIC nacre_flags ${ARGN})
-  if(EXISTS ${CMAKE_SOURCE_DIR}/${name}/pch.hpp AND NOT NACRE_FUZZ)
-    target_precompile_headers(nacre_${name} PRIVATE <${name}/pch.hpp>)
-  endif()
 endfunction()
 
 # The only file that depends on the commit, so that ccache can reuse all others.
@@ -204,13 +207,14 @@ nacre_library(grpc nacre_actors nacre_net nacre_wire)
 
 # Bridges speak Nacos' protocol like the C++ client, and share its sessions.
 file(GLOB session_sources CONFIGURE_DEPENDS client/src/session/*.cpp client/src/nacos1/*.cpp)
-add_library(
-  nacre_session STATIC
+add_optimized_library(
+  nacre_session
   ${session_sources} client/src/api/naming_values.cpp client/src/core/config_messages.cpp
   client/src/core/names.cpp client/src/core/naming_messages.cpp client/src/core/service_list.cpp
   client/src/io/http_response.cpp)
 target_link_libraries(nacre_session PUBLIC nacre_net)
-set_target_properties(nacre_session PROPERTIES UNITY_BUILD OFF) # as in client/
+include(client/group_by_folder.cmake)
+group_by_folder(nacre_session)
 target_include_directories(nacre_session SYSTEM PUBLIC client/include client/src)
 nacre_library(bridge nacre_actors nacre_net nacre_session Boost::headers)
 # The client has types with the same names as the node.
@@ -225,22 +229,17 @@ if(NOT NACRE_SANITIZE)
   target_link_libraries(nacre_node INTERFACE ${JEMALLOC})
 endif()
 
-# Everything in app/ except main.cpp, which is compiled a second time for tests, with a hook.
-file(GLOB app_sources CONFIGURE_DEPENDS app/*.cpp)
-list(REMOVE_ITEM app_sources ${CMAKE_SOURCE_DIR}/app/main.cpp)
-add_library(nacre_app STATIC ${app_sources})
 add_subdirectory(http/console console)
-target_link_libraries(nacre_app PUBLIC nacre_node nacre_cli nacre_console)
-
-# These folders include CAF too, so they use the same precompiled header as actors/.
-if(NOT NACRE_FUZZ)
-  foreach(name http grpc app)
-    target_precompile_headers(nacre_${name} REUSE_FROM nacre_actors)
-  endforeach()
-endif()
+nacre_library(app nacre_node nacre_cli nacre_console)
 
 add_executable(nacre app/main.cpp)
 target_link_libraries(nacre PRIVATE nacre_app)
+link_frequent_code_first(nacre)
+
+if(NOT NACRE_FUZZ)
+  share_precompiled_header(protocol nacre_protocol)
+  share_precompiled_header(actors nacre_actors nacre_http nacre_grpc nacre_app nacre)
+endif()
 
 add_subdirectory(packaging)
 
@@ -263,7 +262,7 @@ if(BUILD_TESTING)
   add_subdirectory(tests)
   add_subdirectory(bench)
 
-  # The client library for C++, which nacre itself does not use.
+  # The client library for C++. The node only uses its sessions, as nacre_session.
   option(NACRE_CLIENT "build the C++ client library with its tests and examples" ON)
   if(NACRE_CLIENT)
     set(NACRE_CLIENT_TESTS ON)

@@ -14,4 +14,5 @@
 
 #include <caf/all.hpp>
 
+#include "actors/actor_base.hpp"
 #include "logging/logs.hpp"

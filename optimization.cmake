@@ -1,0 +1,91 @@
+# Spends the compiler's time on the code that frequent requests run. docs/architecture.md has the
+# reasons, and bench/instructions.py shows the effect of a change.
+
+# These folders and files get -O1, because no frequent request runs them...
+set(rare_code
+    actors/access/ actors/ai/ actors/bridge/ actors/node/ actors/review/ actors/store/
+    "actors/connections/(client_shares|connection_balancer|connection_metrics|connection_moves|draining)"
+    "actors/distro/([a-z]+_survey|cluster_report|distro_load|member_table|membership)"
+    bridge/ client/ http/api/ http/metrics/ probe/
+    "net/(choose_mode|http_client|member_lookup|own_address|stateful_set)"
+    "protocol/(bridge/|identity/|review/|wire/store_codec)")
+# ...except for these, which get -O2 like all that is in no list.
+set(frequent_code
+    "actors/access/(audit_log|authenticate)" "actors/ai/(ai_store|mcp_queries)"
+    "http/api/(beat|config_call|config_query|configs|instance_form|instances|service_lookup|spring_parameters)"
+    http/metrics/request_metrics)
+# These libraries only start a node, or wait for other programs, and get -Og.
+set(waiting_libraries nacre_app nacre_cli nacre_config nacre_identity)
+
+# add_optimized_library(TARGET SOURCE...)
+# Adds a static library. If it has both kinds of code, TARGET_rare compiles the rare one.
+function(add_optimized_library target)
+  if(NOT CMAKE_BUILD_TYPE STREQUAL RelWithDebInfo OR NACRE_FUZZ)
+    add_library(${target} STATIC ${ARGN})
+    return()
+  endif()
+  split_by_use(${ARGN})
+  if(target IN_LIST waiting_libraries)
+    add_library(${target} STATIC ${ARGN})
+    target_compile_options(${target} PRIVATE -Og -g0)
+  elseif(NOT frequent)
+    add_library(${target} STATIC ${rare})
+    target_compile_options(${target} PRIVATE -O1 -g0)
+  else()
+    add_library(${target} STATIC ${frequent})
+    # In large units, g++ would stop inlining before it reaches all small functions.
+    target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=70>)
+    set_property(GLOBAL APPEND PROPERTY frequent_objects $<TARGET_OBJECTS:${target}>)
+    if(rare)
+      add_library(${target}_rare OBJECT ${rare})
+      target_compile_options(${target}_rare PRIVATE -O1 -g0)
+      target_link_libraries(${target}_rare PRIVATE $<TARGET_PROPERTY:${target},LINK_LIBRARIES>)
+      target_sources(${target} PRIVATE $<TARGET_OBJECTS:${target}_rare>)
+    endif()
+  endif()
+endfunction()
+
+# Divides these sources into the variables `rare` and `frequent`.
+function(split_by_use)
+  list(JOIN rare_code | rare_expression)
+  list(JOIN frequent_code | frequent_expression)
+  set(rare)
+  set(frequent)
+  foreach(source ${ARGN})
+    cmake_path(ABSOLUTE_PATH source)
+    cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE path)
+    if(path MATCHES "^(${rare_expression})" AND NOT path MATCHES "^(${frequent_expression})\\.cpp")
+      list(APPEND rare ${source})
+    else()
+      list(APPEND frequent ${source})
+    endif()
+  endforeach()
+  set(rare ${rare} PARENT_SCOPE)
+  set(frequent ${frequent} PARENT_SCOPE)
+endfunction()
+
+# Of the copies of an inline function or a template, the linker keeps the first one.
+function(link_frequent_code_first program)
+  get_property(objects GLOBAL PROPERTY frequent_objects)
+  target_sources(${program} PRIVATE ${objects})
+endfunction()
+
+# share_precompiled_header(FOLDER TARGET...)
+# The targets use the file pch.hpp of this folder.
+function(share_precompiled_header folder)
+  set(owner nacre_${folder}_pch)
+  file(CONFIGURE OUTPUT generated/empty.cpp CONTENT "")
+  add_library(${owner} OBJECT ${CMAKE_BINARY_DIR}/generated/empty.cpp)
+  # Only the options of the folder: its library is built later.
+  foreach(property COMPILE_DEFINITIONS COMPILE_OPTIONS INCLUDE_DIRECTORIES)
+    set_property(TARGET ${owner} PROPERTY ${property} $<TARGET_PROPERTY:nacre_${folder},${property}>)
+  endforeach()
+  target_precompile_headers(${owner} PRIVATE <${folder}/pch.hpp>)
+  foreach(target ${ARGN})
+    foreach(part ${target} ${target}_rare)
+      if(TARGET ${part})
+        target_precompile_headers(${part} REUSE_FROM ${owner})
+      endif()
+    endforeach()
+  endforeach()
+endfunction()
