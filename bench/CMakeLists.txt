@@ -4,9 +4,11 @@ target_link_libraries(memory_parts PRIVATE nacre_node)
 # Runs each benchmark with small sizes, so that a change can't break it unnoticed.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME bench_memory_parts COMMAND memory_parts)
-add_test(NAME bench_compare COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/compare.py
-                                    --nacre $<TARGET_FILE:nacre> --rounds 1 --services 100)
-add_test(NAME bench_figures COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/figures.py
-                                    --nacre $<TARGET_FILE:nacre> --services 1000)
-set_tests_properties(bench_memory_parts bench_compare bench_figures
-                     PROPERTIES LABELS "bench;full" TIMEOUT 300)
+add_test(NAME bench_compare COMMAND Python3::Interpreter -m bench.compare --nacre $<TARGET_FILE:nacre> --rounds 1
+                                    --services 100)
+add_test(NAME bench_figures COMMAND Python3::Interpreter -m bench.figures --nacre $<TARGET_FILE:nacre>
+                                    --services 1000)
+add_test(NAME bench_instructions COMMAND Python3::Interpreter -m bench.instructions --nacre $<TARGET_FILE:nacre>
+                                         --rounds 1)
+set_tests_properties(bench_memory_parts bench_compare bench_figures bench_instructions
+                     PROPERTIES LABELS bench TIMEOUT 300 RUN_SERIAL ON WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
