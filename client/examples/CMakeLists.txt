@@ -10,7 +10,7 @@ add_example(consumer)
 add_example(config_watch)
 add_example(unit_test)
 add_test(NAME client_example COMMAND example_unit_test)
-set_tests_properties(client_example PROPERTIES LABELS "client;full")
+set_tests_properties(client_example PROPERTIES LABELS client)
 
 find_package(gRPC QUIET)
 if(gRPC_FOUND)

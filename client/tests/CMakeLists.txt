@@ -1,9 +1,10 @@
 # Unit tests, which also use internal code.
 file(GLOB sources CONFIGURE_DEPENDS core/*.cpp io/*.cpp nacos1/*.cpp)
-add_executable(nacre_client_tests ${sources})
+add_executable(nacre_client_tests)
+include(${root}/tests/groups.cmake)
+add_test_groups(nacre_client_tests client ${sources})
 target_include_directories(nacre_client_tests PRIVATE .. .)
 target_link_libraries(nacre_client_tests PRIVATE nacre_client_flags nacre_client_static)
-set_target_properties(nacre_client_tests PROPERTIES UNITY_BUILD OFF)
 if(TARGET nacre_wire)
   # In the root project, envelopes are compared with protobuf's.
   target_link_libraries(nacre_client_tests PRIVATE nacre_wire protobuf::libprotobuf-lite)
@@ -11,8 +12,9 @@ if(TARGET nacre_wire)
 endif()
 # With ccache, the paths of source files are relative to this folder.
 add_test(NAME client_unit COMMAND nacre_client_tests WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
+set_tests_properties(client_unit PROPERTIES LABELS "client;unit" TIMEOUT 1800)
 
 # Builds the library several times, and installs packages in a new system.
 find_package(Python3 3.10 REQUIRED COMPONENTS Interpreter)
 add_test(NAME client_users COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/users/run)
-set_tests_properties(client_unit client_users PROPERTIES LABELS "client;full" TIMEOUT 3600)
+set_tests_properties(client_users PROPERTIES LABELS client TIMEOUT 1800)

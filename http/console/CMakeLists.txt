@@ -67,6 +67,8 @@ if(files AND NOT inputs)
     DEPENDS ${source_files} build.cmake
     COMMENT "Building the web console"
     VERBATIM)
+  # build.cmake installs the packages there, which the console's unit tests need too.
+  set(NACRE_CONSOLE_COPY ${CMAKE_CURRENT_BINARY_DIR}/source PARENT_SCOPE)
 endif()
 
 set(embedded ${CMAKE_CURRENT_BINARY_DIR}/console_files.cpp)

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "tests/kit/actor_tree.hpp"
+#include "tests/kit/repository.hpp"
 #include "tests/kit/simulated_cluster.hpp"
 
 TEST_SUITE_BEGIN("actor tree");
@@ -23,7 +24,7 @@ namespace fs = std::filesystem;
 std::set<std::string> names_in_sources() {
   const std::regex line("constexpr const char\\* name = \"([a-z-]+)\";");
   std::set<std::string> names;
-  for (auto& file : fs::recursive_directory_iterator(fs::path(NACRE_SOURCE_DIR) / "actors")) {
+  for (auto& file : fs::recursive_directory_iterator(repository() / "actors")) {
     if (file.path().extension() != ".hpp")
       continue;
     std::ifstream in(file.path());

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "config/version.hpp"
+#include "tests/kit/repository.hpp"
 
 TEST_SUITE_BEGIN("tidy");
 
@@ -134,7 +135,7 @@ source make_source(std::string path, std::string text) {
 
 std::vector<source> read_sources(const names& folders) {
   std::vector<source> found;
-  const fs::path root = NACRE_SOURCE_DIR;
+  const fs::path root = nacre::test::repository();
   for (auto& folder : folders)
     for (auto& file : fs::recursive_directory_iterator(root / folder))
       if (auto kind = file.path().extension(); kind == ".cpp" || kind == ".hpp") {
@@ -281,7 +282,7 @@ std::vector<log_event> logged_events() {
 /// The events in docs/log-events.md. Each subject is a heading, followed by a table.
 std::vector<log_event> explained_events() {
   std::vector<log_event> found;
-  std::ifstream in(fs::path(NACRE_SOURCE_DIR) / "docs/log-events.md");
+  std::ifstream in(nacre::test::repository() / "docs/log-events.md");
   std::string subject;
   for (std::string line; std::getline(in, line);) {
     if (line.starts_with("## "))
@@ -358,7 +359,7 @@ TEST_CASE("every message has a description") {
 
 TEST_CASE("the files for Kubernetes name this version") {
   auto text_of = [](const char* path) {
-    std::ifstream in(fs::path(NACRE_SOURCE_DIR) / path);
+    std::ifstream in(nacre::test::repository() / path);
     return std::string(std::istreambuf_iterator<char>(in), {});
   };
   auto chart = text_of("deploy/helm/nacre/Chart.yaml");

@@ -49,14 +49,14 @@ public:
     REQUIRE(!steps_.empty());
   }
 
-  steady_time now() const override { return steady_time() + 1h; }
+  sdk::steady_time now() const override { return sdk::steady_time() + 1h; }
   double random() override { return 0; }
   std::string own_ip() const override { return "127.0.0.1"; }
   std::uint16_t push_port() override { return 0; }
-  std::shared_ptr<void> at(steady_time, std::function<void()>) override { return {}; }
+  std::shared_ptr<void> at(sdk::steady_time, std::function<void()>) override { return {}; }
   void cancel(std::uint64_t) override {}
 
-  std::uint64_t call(http_call x, steady_time, done done) override {
+  std::uint64_t call(http_call x, sdk::steady_time, done done) override {
     if (!x.is_long_poll)
       waiting_.emplace_back(std::move(x), std::move(done));
     return 1;

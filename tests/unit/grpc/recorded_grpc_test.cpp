@@ -10,6 +10,7 @@
 #include "actors/configs/client_metrics.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "tests/kit/access.hpp"
+#include "tests/kit/repository.hpp"
 #include "tests/kit/sdk_client.hpp"
 
 TEST_SUITE_BEGIN("recorded grpc");
@@ -211,7 +212,7 @@ template <class F>
 std::size_t for_each_recording(const std::string& folder, F f) {
   std::size_t files = 0;
   for (auto& file : std::filesystem::directory_iterator(
-         std::filesystem::path(NACRE_SOURCE_DIR) / "tests/system/recorded/nacos-2.5.1" / folder)) {
+         repository() / "tests/system/recorded/nacos-2.5.1" / folder)) {
     CAPTURE(file.path().filename().string());
     std::ifstream in(file.path());
     std::stringstream text;

@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "raft/core.hpp"
+#include "tests/kit/repository.hpp"
 #include "tests/kit/times.hpp"
 
 TEST_SUITE_BEGIN("raft scenarios");
@@ -207,7 +208,7 @@ std::string played(std::istream& scenario) {
 
 TEST_CASE("the scenarios show what the members of a group do") {
   for (auto& file :
-       std::filesystem::directory_iterator(NACRE_SOURCE_DIR "/tests/unit/raft/scenarios")) {
+       std::filesystem::directory_iterator(repository() / "tests/unit/raft/scenarios")) {
     CAPTURE(file.path());
     std::ifstream in(file.path());
     auto all = played(in);

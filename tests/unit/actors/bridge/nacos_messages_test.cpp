@@ -7,6 +7,7 @@
 
 #include "protocol/nacos/naming_request.hpp"
 #include "tests/kit/json_text.hpp"
+#include "tests/kit/repository.hpp"
 
 TEST_SUITE_BEGIN("messages of bridges");
 
@@ -72,8 +73,7 @@ TEST_CASE("one unreadable instance does not hide the others") {
 TEST_CASE("the lists that Nacos has sent in recorded sessions are complete") {
   std::size_t lists = 0;
   for (auto version : {"nacos-2.5.1", "nacos-3.0.3"}) {
-    auto folder =
-      std::filesystem::path(NACRE_SOURCE_DIR) / "tests/system/recorded" / version / "grpc";
+    auto folder = test::repository() / "tests/system/recorded" / version / "grpc";
     if (!std::filesystem::exists(folder))
       continue;
     for (auto& file : std::filesystem::directory_iterator(folder)) {

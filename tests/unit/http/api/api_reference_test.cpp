@@ -1,4 +1,5 @@
 #include "http/server/api_table.hpp"
+#include "tests/kit/repository.hpp"
 
 #include <doctest/doctest.h>
 
@@ -76,7 +77,7 @@ std::string reference() {
 
 // With UPDATE_DOCS=1 in the environment, this writes the page instead.
 TEST_CASE("docs/http-api.md lists all calls") {
-  const std::string path = NACRE_SOURCE_DIR "/docs/http-api.md";
+  const std::string path = test::repository() / "docs/http-api.md";
   std::ifstream in(path);
   std::string page{std::istreambuf_iterator<char>(in), {}};
   auto begin = page.find("\n## ");

@@ -1,0 +1,91 @@
+# Tests that start real processes. README.md describes them.
+find_package(Python3 3.10 REQUIRED COMPONENTS Interpreter)
+
+# add_program(NAME MODULE STAGE [QUICK] [ALONE] [TIMEOUT SECONDS] [OPTIONS OPTION...])
+# Runs a module of this folder in a stage of scripts/test. QUICK: also in the stage `quick`.
+# ALONE: it judges time or memory, so no other test runs at the same time.
+function(add_program name module stage)
+  cmake_parse_arguments(PARSE_ARGV 3 test "QUICK;ALONE" TIMEOUT OPTIONS)
+  add_test(NAME ${name} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+           COMMAND Python3::Interpreter -m tests.${module} --nacre $<TARGET_FILE:nacre> ${test_OPTIONS})
+  if(test_QUICK)
+    list(APPEND stage quick)
+  endif()
+  if(NOT test_TIMEOUT)
+    set(test_TIMEOUT 600)
+  endif()
+  set_tests_properties(${name} PROPERTIES LABELS "${stage}" TIMEOUT ${test_TIMEOUT} RUN_SERIAL ${test_ALONE}
+                                          SKIP_RETURN_CODE 77)
+endfunction()
+
+# --- process ---
+
+# ctest starts tests in this order, so the long ones come first.
+set(test_node --test-node $<TARGET_FILE:nacre_test_node>)
+add_program(cluster system.cluster.cluster_test process QUICK)
+add_program(bridge_commands system.bridge.commands_test process QUICK TIMEOUT 900)
+add_program(statefulset system.cluster.statefulset_test process QUICK)
+add_program(process system.process.process_test process QUICK OPTIONS ${test_node} --timed skip)
+add_program(review system.review.review_test process QUICK)
+add_program(container system.container.container_test process QUICK)
+add_program(sample system.sample.sample_test process QUICK)
+add_program(harness system.harness.harness_test process QUICK)
+add_program(bridge_outages system.bridge.outages_test process TIMEOUT 900)
+add_program(prometheus system.monitoring.prometheus_test process TIMEOUT 900)
+add_program(kubernetes system.cluster.kubernetes_test process)
+add_program(logins system.logins.logins_test process TIMEOUT 1200)
+add_program(guides system.guides.guides_test process)
+add_program(flapping system.churn.flapping_test process)
+add_program(linearizable system.linearizable.linearizable_test process OPTIONS --reads linearizable)
+add_program(linearizable_configs system.linearizable.linearizable_test process OPTIONS --subject configs)
+add_program(process_timed system.process.process_test process QUICK ALONE OPTIONS ${test_node} --timed only)
+add_program(hostile system.hostile.hostile_test process QUICK ALONE)
+add_program(hostile_grpc system.hostile.grpc_hostile_test process ALONE)
+add_program(bounds system.hostile.bounds_test process ALONE)
+
+set(v2 tests/system/recorded/nacos-2.5.1)
+set(v3 tests/system/recorded/nacos-3.0.3)
+set(naming ${v2}/v1 ${v2}/v2 ${v3}/v3)
+set(configs --config ${v2}/config-v1 ${v2}/config-v2 ${v3}/config-v3)
+set(play system.recorded.play process)
+add_program(recorded_http ${play} QUICK OPTIONS ${naming})
+add_program(recorded_stops ${play} OPTIONS --restarts stop ${naming})
+add_program(recorded_kills ${play} QUICK OPTIONS --restarts kill ${naming})
+add_program(recorded_cluster ${play} QUICK OPTIONS --nodes 3 ${naming})
+add_program(recorded_auth ${play} QUICK OPTIONS --auth ${v2}/auth ${v2}/auth-off ${v3}/auth ${v3}/auth-default)
+add_program(recorded_metrics ${play} QUICK OPTIONS ${v2}/metrics ${v3}/metrics)
+add_program(recorded_configs ${play} QUICK OPTIONS ${configs})
+add_program(recorded_configs_kills ${play} QUICK OPTIONS --restarts kill ${configs})
+add_program(recorded_configs_cluster ${play} QUICK OPTIONS --nodes 3 ${configs})
+
+# --- console ---
+
+add_program(console system.console.console_test console QUICK)
+add_program(console_full system.console.console_test console ALONE TIMEOUT 2400 OPTIONS --full)
+if(NACRE_CONSOLE_COPY)
+  add_test(NAME console_unit COMMAND ${NPM} test WORKING_DIRECTORY ${NACRE_CONSOLE_COPY})
+  set_tests_properties(console_unit PROPERTIES LABELS "console;quick" TIMEOUT 300)
+endif()
+
+# --- sdks ---
+
+add_program(interop clients.sdks.sdks_test sdks ALONE TIMEOUT 1200)
+add_program(statefulset_full system.cluster.statefulset_test sdks TIMEOUT 1800 OPTIONS --full)
+add_program(upgrade clients.sdks.upgrade_test sdks ALONE TIMEOUT 1200)
+add_program(migration clients.sdks.migration_test sdks TIMEOUT 1200)
+add_program(ai clients.sdks.ai_test sdks TIMEOUT 900)
+add_program(java_configs clients.sdks.configs_test sdks TIMEOUT 900)
+add_program(grpc_stacks clients.grpc.grpc_test sdks ALONE TIMEOUT 900
+            OPTIONS --echo-server $<TARGET_FILE:grpc_echo_server>)
+
+# --- peers ---
+
+# Two programs, because the first one stays in the machine's network if it is to use another Nacos.
+add_program(nacos system.peers.peers_test peers TIMEOUT 1800 OPTIONS nacos)
+add_program(other_peers system.peers.peers_test peers TIMEOUT 1800 OPTIONS keycloak samba nginx)
+
+# --- packages ---
+
+add_program(package system.package.package_test packages TIMEOUT 1800 OPTIONS --build ${CMAKE_BINARY_DIR})
+add_program(manifests system.cluster.manifests_test packages TIMEOUT 900)
+add_program(clone system.package.clone_test packages TIMEOUT 1800)
