@@ -57,6 +57,8 @@ if(NACRE_CLIENT_TESTS)
   # Only the node uses a member in json_reader.hpp, which clang notices.
   target_compile_options(nacre_client_flags INTERFACE -Wall -Wextra -Wpedantic -Werror
                                                       $<$<CXX_COMPILER_ID:Clang>:-Wno-unused-private-field>)
+  # RapidJSON adds offsets to null pointers, which clang's UBSan reports.
+  target_compile_options(nacre_client_flags INTERFACE $<$<CXX_COMPILER_ID:Clang>:-fno-sanitize=pointer-overflow>)
 endif()
 
 # The code that a node uses too.
