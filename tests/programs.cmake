@@ -1,5 +1,5 @@
 # Tests that start real processes. README.md describes them.
-find_package(Python3 3.10 REQUIRED COMPONENTS Interpreter)
+find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
 # add_program(NAME MODULE STAGE [QUICK] [ALONE] [TIMEOUT SECONDS] [OPTIONS OPTION...])
 # Runs a module of this folder in a stage of scripts/test. QUICK: also in the stage `quick`.
