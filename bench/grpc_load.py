@@ -7,7 +7,7 @@ import select
 import socket
 import struct
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from bench.http_load import Fleet
 from bench.server import Server
@@ -64,7 +64,7 @@ class Client:
         while b"HealthCheckResponse" not in self.ask("HealthCheckRequest", {}):
             time.sleep(0.01)  # the server is still processing the setup
 
-    def answer(self, kind: str, body: dict[str, object]) -> None:
+    def answer(self, kind: str, body: Mapping[str, object]) -> None:
         """Sends a message on the connection's stream."""
         self.socket.sendall(frame(DATA, 0, self.stream, payload(kind, body)))
 
