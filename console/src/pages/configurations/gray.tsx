@@ -73,8 +73,11 @@ function Differences({ old, next, type }: { old: string; next: string; type: str
 export function GrayPart(props: Omit<GrayProps, "gray" | "content" | "state">) {
   const { configKey: key, canChange } = props;
   const known = useLive<AllNodes<ConfigState>>("nacre/admin/configs", stateFields(key));
-  const state = everywhere(known);
-  if (!state) return <Waiting of={known} />;
+  // The contents come from this node, and another one may get a new version earlier.
+  const own = useLive<ConfigState>("nacre/admin/configs", { ...stateFields(key), node: undefined });
+  const all = everywhere(known);
+  if (!all || !own.answer) return <Waiting of={all ? own : known} />;
+  const state = { ...all, grayVersions: own.answer.grayVersions };
   return (
     <section class="stack">
       <p class="soft">
