@@ -19,25 +19,20 @@ set_source_files_properties(main.cpp kit/repository.cpp PROPERTIES SKIP_PRECOMPI
 set_source_files_properties(kit/repository.cpp PROPERTIES COMPILE_DEFINITIONS
                                                           NACRE_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 
-# Sets `result` to the files that have a line with this regular expression.
-function(files_with result expression)
-  set(found)
-  foreach(file ${ARGN})
-    file(STRINGS ${file} lines REGEX ${expression} LIMIT_COUNT 1)
-    if(lines)
-      list(APPEND found ${file})
-    endif()
-  endforeach()
-  set(${result} ${found} PARENT_SCOPE)
-endfunction()
-
 # These tests use grpc++, which takes long to compile.
 set(grpc_tests unit/grpc/link/cluster_link_test.cpp unit/grpc/grpc_hostile_test.cpp unit/net/http2_connection_test.cpp
                unit/grpc/recorded_grpc_test.cpp unit/grpc/sdk/password_login_test.cpp unit/net/http2/tls_test.cpp)
 file(GLOB_RECURSE unit_tests CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
      unit/*_test.cpp simulation/*_test.cpp)
 list(REMOVE_ITEM unit_tests ${grpc_tests})
-set(NACRE_ONLY_TESTS "" CACHE STRING "regular expression: only the test files that match it are compiled")
+set(seed_tests)
+foreach(file ${unit_tests})
+  file(STRINGS ${file} uses_seeds REGEX under_seeds LIMIT_COUNT 1)
+  if(uses_seeds)
+    list(APPEND seed_tests ${file})
+  endif()
+endforeach()
+set(NACRE_ONLY_TESTS "" CACHE STRING "regular expression: nacre_tests has only the files that match it")
 if(NACRE_ONLY_TESTS)
   list(FILTER unit_tests INCLUDE REGEX ${NACRE_ONLY_TESTS})
 endif()
@@ -62,7 +57,6 @@ target_link_libraries(nacre_grpc_tests PRIVATE nacre_test_kit nacre_services)
 add_test_groups(nacre_grpc_tests grpc ${grpc_tests})
 
 # Only the files that play random seeds, for long runs without sanitizers.
-files_with(seed_tests under_seeds ${unit_tests})
 add_executable(nacre_seed_tests)
 target_link_libraries(nacre_seed_tests PRIVATE nacre_test_kit protobuf::libprotobuf-lite)
 target_precompile_headers(nacre_seed_tests REUSE_FROM nacre_test_kit)
