@@ -155,7 +155,7 @@ include(optimization.cmake)
 # Each folder is a library that links only libraries below it.
 function(nacre_library name)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${name}/*.cpp)
-  # It is compiled a second time for tests, with a hook.
+  # main.cpp is compiled a second time for tests, with a hook.
   list(REMOVE_ITEM sources ${CMAKE_SOURCE_DIR}/app/main.cpp)
   add_optimized_library(nacre_${name} ${sources})
   target_link_libraries(nacre_${name} PUBLIC nacre_flags ${ARGN})

@@ -9,7 +9,7 @@ set(rare_code
     bridge/ client/ http/api/ http/metrics/ probe/
     "net/(choose_mode|http_client|member_lookup|own_address|stateful_set)"
     "protocol/(bridge/|identity/|review/|wire/store_codec)")
-# ...except for these, which get -O2 like all that is in no list.
+# ...except for these, which get -O2 like all unlisted code.
 set(frequent_code
     "actors/access/(audit_log|authenticate)" "actors/ai/(ai_store|mcp_queries)"
     "http/api/(beat|config_call|config_query|configs|instance_form|instances|service_lookup|spring_parameters)"
@@ -18,7 +18,7 @@ set(frequent_code
 set(waiting_libraries nacre_app nacre_cli nacre_config nacre_identity)
 
 # add_optimized_library(TARGET SOURCE...)
-# Adds a static library. If it has both kinds of code, TARGET_rare compiles the rare one.
+# Adds a static library. If it has both kinds of code, TARGET_rare compiles the rare code.
 function(add_optimized_library target)
   if(NOT CMAKE_BUILD_TYPE STREQUAL RelWithDebInfo OR NACRE_FUZZ)
     add_library(${target} STATIC ${ARGN})

@@ -307,7 +307,7 @@ private:
     return md5 == older;
   }
 
-  /// What operators see: the md5 in nacre and in Nacos of each conflict, as `nacre/Nacos`.
+  /// The conflicts in the bridge's status, each as `<md5 in nacre>/<md5 in Nacos>`.
   std::string reported_conflicts() {
     std::string all;
     for (auto& x : nodes) {

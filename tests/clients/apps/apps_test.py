@@ -12,7 +12,7 @@ from tests.harness.processes import PROCESSES
 from tests.harness.program import main, require
 from tests.harness.report import Report
 
-# What a change may take to be listed, and to be heard by the consumer.
+# The time limit for a change to appear in the list, and to reach the consumer.
 SHORT_S = 5
 # A JVM that starts on a busy machine.
 START_S = 300
