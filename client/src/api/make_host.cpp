@@ -38,7 +38,6 @@ static connection_options connection_options_of(const option_values& x) {
     if (!is_blank(server))
       result.servers.push_back(without_context_path(trim(server), result.context_path));
   result.grpc_port_offset = x.grpc_port_offset;
-
   result.namespace_id = x.namespace_id;
   result.username = x.username;
   result.password = x.password;
@@ -53,6 +52,7 @@ static connection_options connection_options_of(const option_values& x) {
   result.tls_ca = x.tls_ca;
   result.tls_certificate = x.tls_certificate;
   result.tls_key = x.tls_key;
+  result.tls_key_password = x.tls_key_password;
   result.timeout = x.timeout;
   result.app_name = x.app_name;
   return result;

@@ -38,6 +38,7 @@ struct option_values {
   std::string protocol = {};
   std::string app_name = {};
   std::string own_ip = {};
+  std::string tls_key_password = {};
   std::string context_path = "nacos";
   int grpc_port_offset = 1000;
   bool keeps_last_instances = false;

@@ -93,7 +93,8 @@ client_options& client_options::set(std::string_view name, std::string value) {
     {"nacre.protocol", &values::protocol}, // only here
     {"nacos.remote.client.rpc.tls.trustCollectionChainPath", &values::tls_ca},
     {"nacos.remote.client.rpc.tls.certChainFile", &values::tls_certificate},
-    {"nacos.remote.client.rpc.tls.certPrivateKey", &values::tls_key}};
+    {"nacos.remote.client.rpc.tls.certPrivateKey", &values::tls_key},
+    {"nacos.remote.client.rpc.tls.certPrivateKeyPassword", &values::tls_key_password}};
   // Not needed here.
   static constexpr std::string_view ignored[] = {"encode",
                                                  "maxRetry",
@@ -127,7 +128,7 @@ client_options& client_options::set(std::string_view name, std::string value) {
   else if (name == "namingPushEmptyProtection")
     values_->keeps_last_instances = parse_lenient_bool(value);
   else if (auto number = parse_int32(trim(value)); name == "configRequestTimeout" && number)
-    values_->timeout = std::chrono::milliseconds(*number);
+    timeout(std::chrono::milliseconds(*number));
   else if (name == "nacos.server.grpc.port.offset" && number)
     values_->grpc_port_offset = std::clamp(*number, -65'535, 65'535);
   else if (!std::count(std::begin(ignored), std::end(ignored), name))

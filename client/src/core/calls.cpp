@@ -9,14 +9,14 @@ namespace nacre::sdk {
 namespace {
 
 constexpr int attempts_max = 3;
-/// Until a server has stored a configuration.
-constexpr milliseconds publish_takes{50};
+/// After an answer that came too early.
+constexpr milliseconds repeat_delay{50};
 
 } // namespace
 
-void calls::ask(request x, std::function<void(answer)> done) {
-  auto added =
-    std::make_shared<call>(call{std::move(x), std::move(done), outside_.now() + patience_});
+void calls::ask(request x, std::function<void(answer)> done, answer_test is_too_early) {
+  auto added = std::make_shared<call>(
+    call{std::move(x), std::move(done), std::move(is_too_early), outside_.now() + patience_});
   added->limit = timers_.at(added->deadline, [this, added = std::weak_ptr(added)] {
     if (auto late = added.lock())
       on_deadline(late);
@@ -55,10 +55,10 @@ void calls::send(const call_ptr& x) {
 }
 
 void calls::on_answer(const call_ptr& x, answer got) {
-  if (is_being_published(got)) {
-    --x->attempts;
+  if (x->is_too_early && x->is_too_early(got)) {
+    --x->attempts; // only the deadline limits these attempts
     x->is_sent = false;
-    x->again = timers_.after(publish_takes, [this, waiting = std::weak_ptr(x)] {
+    x->again = timers_.after(repeat_delay, [this, waiting = std::weak_ptr(x)] {
       if (auto again = waiting.lock(); again && !again->is_sent)
         send(again);
     });

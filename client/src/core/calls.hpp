@@ -18,8 +18,11 @@ public:
         std::function<line*()> current)
     : outside_(outside), timers_(timers), patience_(patience), current_(std::move(current)) {}
 
+  using answer_test = std::function<bool(const answer&)>;
+
   /// `done` is called once, and never inside this function.
-  void ask(request x, std::function<void(answer)> done);
+  /// @param is_too_early if it is true for an answer, the request is repeated while there is time
+  void ask(request x, std::function<void(answer)> done, answer_test is_too_early = {});
 
   /// Sends the requests that wait for a connection.
   void on_open();
@@ -35,6 +38,7 @@ private:
   struct call {
     request what;
     std::function<void(answer)> done;
+    answer_test is_too_early;
     steady_time deadline;
     int attempts = 0;
     bool is_sent = false;

@@ -16,6 +16,7 @@ constexpr auto move_check = 20ms;
 constexpr auto outage_log_interval = 60s;
 constexpr auto server_list_interval = 5s;
 constexpr auto no_servers_delay = 500ms;
+
 std::string host_of(const std::string& address) { return address.substr(0, address.rfind(':')); }
 
 } // namespace

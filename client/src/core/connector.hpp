@@ -87,8 +87,8 @@ private:
   std::size_t refusals_ = 0;
   std::string recommended_;
   retry_delay delay_{milliseconds(50), milliseconds(5000)};
-
   retry_delay refused_delay_ = delay_after_refusal;
+
   timer reconnect_;
   timer stable_;
   timer move_;

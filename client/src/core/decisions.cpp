@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/mistakes.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "session/nacos_codes.hpp"
 
@@ -109,8 +110,10 @@ void decisions::set_persistent(const service_key& service, instance x, bool is_r
 }
 
 void decisions::query(const config_key& key, std::function<void(result<config>)> done) {
-  calls_.ask(configs_.query(key),
-             [key, done = std::move(done)](const answer& x) { done(read_answer(key, x)); });
+  calls_.ask(
+    configs_.query(key),
+    [key, done = std::move(done)](const answer& x) { done(read_answer(key, x)); },
+    is_being_published);
 }
 
 void decisions::get(const config_key& key, std::function<void(result<config>)> done) {
@@ -150,9 +153,18 @@ void decisions::on_refused(const config_key& key, const config& previous, const 
                    : error{error_code::conflict, "another client has changed " + key.data_id};
   if (refusal.problem.message.find("md5 may have changed") != std::string::npos)
     return done(changed);
-  query(key, [=, other = refusal.problem](const result<config>& now) {
-    done(now && now->md5 != previous.md5 ? changed : other);
-  });
+  auto has_changed = [key, md5 = previous.md5](const answer& x) {
+    auto now = read_answer(key, x);
+    return now && now->md5 != md5;
+  };
+  // Queries read a cache, which may not have the version of the rival yet.
+  auto is_too_early = [=, must_wait = is_unexplained(refusal)](const answer& x) {
+    return is_being_published(x) || (must_wait && !x.problem && !has_changed(x));
+  };
+  auto explain = [=, other = refusal.problem](const answer& x) {
+    done(has_changed(x) ? changed : other);
+  };
+  calls_.ask(configs_.query(key), explain, is_too_early);
 }
 
 void decisions::remove(const config_key& key, std::function<void(error)> done) {

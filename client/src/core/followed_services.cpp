@@ -129,8 +129,10 @@ void followed_services::take(std::uint64_t line, sent_list list, bool is_answer)
 bool followed_services::is_doubtful(service& x, const sent_list& list) {
   if (!list.instances.empty() || !x.known || x.known->begin() == x.known->end())
     return false;
-  if (keeps_last_instances_ || x.is_known_there)
-    return keeps_last_instances_;
+  if (keeps_last_instances_)
+    return true;
+  if (x.is_known_there)
+    return false;
   auto now = outside_.now();
   if (!x.doubtful_since) {
     x.doubtful_since = now;

@@ -29,7 +29,6 @@ public:
 
   using done = std::function<void(answer)>;
 
-  /// @param patience see `patience`
   line(surroundings& outside, timers& timers, std::string address, milliseconds patience,
        events& events);
   ~line() override;
@@ -38,7 +37,7 @@ public:
   const std::string& address() const { return address_; }
   const server_info& server() const { return server_; }
   bool is_open() const { return is_open_; }
-  /// How long the answer to a request may take that is repeated until it succeeds.
+  /// How long each attempt of a `redo` may take.
   milliseconds patience() const { return patience_; }
 
   /// Sends a request immediately. `done` is called once, also if the line is lost or closed.

@@ -136,7 +136,7 @@ void line_listeners::start_if_needed() {
 
 /// Servers refuse a whole request because of one key.
 void line_listeners::take_refusal(const error& why) {
-  if (!is_asked_to_listen_) { // notices that nobody wants do no harm
+  if (!is_asked_to_listen_) { // the client ignores notices for these keys
     for (auto& name : asked_)
       leaving_.erase(name);
     return;
@@ -178,7 +178,7 @@ error line_listeners::take_query(item& x, const answer& got) {
   bool is_missing =
     got.server_code == nacos_code::config_is_missing && got.type == "ConfigQueryResponse";
   if (got.problem && !is_missing) {
-    if (is_being_published(got))
+    if (is_being_published(got)) // `redo` asks again soon, and `wait` continues to wait
       return {error_code::unavailable, got.problem.message};
     if (got.problem.code != error_code::unavailable && !std::exchange(x.is_problem_logged, true))
       outside_.log(log_level::warning,

@@ -58,6 +58,7 @@ void line_publications::send(const service_key& service) {
   found->second.sending->start();
 }
 
+/// A change that has to wait is replaced by the version that the server has confirmed, if any.
 line_publications::batch line_publications::next_batch(const item& x) const {
   batch next;
   for (auto& one : wanted(text_of(x.service))) {
@@ -124,8 +125,9 @@ void line_publications::take_refusal(item& x, const error& why) {
   if (x.sent.changed.size() > 1)
     return;
   auto& invalid = x.sent.changed.front();
-  if (std::erase_if(x.refused, [&](auto& each) { return is_same_version(each.what, invalid); })
-      == 0)
+  bool was_logged =
+    std::erase_if(x.refused, [&](auto& each) { return is_same_version(each.what, invalid); }) > 0;
+  if (!was_logged)
     outside_.log(log_level::warning, "can't register " + x.service.name + " "
                                        + invalid.self.address() + " yet: " + why.message);
   x.refused.push_back({invalid, why});

@@ -19,6 +19,11 @@ inline bool is_being_published(const answer& x) {
              || x.problem.message.find("is being modified") != std::string::npos);
 }
 
+/// Over HTTP, Nacos 3.1 refuses a change with the text `false`, whatever the reason.
+inline bool is_unexplained(const answer& x) {
+  return x.problem.message.find(": false (HTTP status 500)") != std::string::npos;
+}
+
 /// Whether the server finds something in the request invalid.
 inline bool is_invalid(const answer& x) {
   return !is_being_published(x)

@@ -42,6 +42,8 @@ struct connection_options {
   std::string tls_ca = {};
   std::string tls_certificate = {};
   std::string tls_key = {};
+  /// If `tls_key` is encrypted.
+  std::string tls_key_password = {};
 
   /// For one request.
   std::chrono::milliseconds timeout{3000};

@@ -22,7 +22,12 @@ void require(int result, const std::string& what) {
   throw std::runtime_error("can't use " + what + (reason ? std::string(": ") + reason : ""));
 }
 
-void use_certificate(SSL_CTX* context, const std::string& certificate, const std::string& key) {
+void use_certificate(SSL_CTX* context, const connection_options& options) {
+  auto& certificate = options.tls_certificate;
+  auto& key = options.tls_key.empty() ? certificate : options.tls_key;
+  // Also if it is empty. Otherwise, OpenSSL would ask on the terminal, and block the I/O thread.
+  SSL_CTX_set_default_passwd_cb_userdata(context,
+                                         const_cast<char*>(options.tls_key_password.c_str()));
   require(SSL_CTX_use_certificate_chain_file(context, certificate.c_str()),
           "the certificate in " + certificate);
   require(SSL_CTX_use_PrivateKey_file(context, key.c_str(), SSL_FILETYPE_PEM), "the key in " + key);
@@ -39,8 +44,7 @@ tls_context make_context(const connection_options& options) {
     require(SSL_CTX_load_verify_locations(x.get(), options.tls_ca.c_str(), nullptr),
             "the certificates in " + options.tls_ca);
   if (!options.tls_certificate.empty())
-    use_certificate(x.get(), options.tls_certificate,
-                    options.tls_key.empty() ? options.tls_certificate : options.tls_key);
+    use_certificate(x.get(), options);
   return x;
 }
 

@@ -31,9 +31,11 @@ bool is_refusal(const http_response& x) {
 }
 
 /// A gateway that doesn't know a path may refuse it too, with a text of its own.
-bool is_about_the_user(const http_response& x) {
-  return x.body.find("user") != x.body.npos || x.body.find("User") != x.body.npos
-         || x.body.find("password") != x.body.npos;
+bool is_about_the_user(std::string text, std::string_view path) {
+  for (auto at = text.find(path); at != text.npos; at = text.find(path, at))
+    text.erase(at, path.size()); // it contains "user"
+  return text.find("user") != text.npos || text.find("User") != text.npos
+         || text.find("password") != text.npos;
 }
 
 /// Version 3 returns an object, and the others a text.
@@ -104,7 +106,7 @@ void login::on_response(const attempt& x, const result<http_response>& got) {
     return finish({});
   }
   bool has_other_path = !attempts_.empty() && attempts_.back().server == x.server;
-  if (got && is_refusal(*got) && (is_about_the_user(*got) || !has_other_path)) {
+  if (got && is_refusal(*got) && (is_about_the_user(got->body, x.path) || !has_other_path)) {
     return finish(
       {error_code::access_denied,
        x.server + " refuses the login of " + io_.options.username + ": " + reason_in(got->body)});
@@ -145,7 +147,6 @@ void login::finish(const error& problem) {
     renew_at(now() + renew_interval);
   else
     refused_delay_.reset();
-
   for (auto& done : std::exchange(waiting_, {}))
     done(problem);
 }

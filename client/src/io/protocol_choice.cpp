@@ -69,6 +69,7 @@ private:
       side_ = std::make_unique<side_link>(owner_.io_, owner_.servers_, owner_.login_, server_);
     return side_->get();
   }
+
   void note_end(const error& why) {
     if (!std::exchange(is_over_, true))
       owner_.on_grpc_closed(server_, is_open_, why);

@@ -35,6 +35,9 @@ std::string name_of(const http_service& service, const instance& x) {
   return service.namespace_id + ' ' + text_of(service.key) + ' ' + x.address() + ' ' + x.cluster;
 }
 
+/// A server refuses even to deregister an instance with an invalid name, which it can't have.
+bool is_invalid_instance(const result<http_response>& got) { return got && got->status == 400; }
+
 } // namespace
 
 struct http_instances::change {
@@ -45,9 +48,9 @@ struct http_instances::change {
   std::size_t calls_left = 0;
   answer first_failure = {};
 
-  void note(const std::string& server, const result<http_response>& got) {
+  void note(const std::string& server, const result<http_response>& got, bool has_succeeded) {
     --calls_left;
-    if (!is_accepted(got) && !first_failure.problem)
+    if (!has_succeeded && !first_failure.problem)
       first_failure = failed_answer("InstanceResponse", server, got);
   }
 };
@@ -70,10 +73,11 @@ void http_instances::set(const http_service& service, const std::vector<instance
     each.next_heartbeat.reset();
     server_.call(deregister_call(service, each.self), deadline,
                  [this, x, name](const result<http_response>& got) {
+                   bool is_gone = is_accepted(got) || is_invalid_instance(got);
                    if (auto found = items_.find(name);
-                       is_accepted(got) && found != items_.end() && found->second.is_leaving)
+                       is_gone && found != items_.end() && found->second.is_leaving)
                      items_.erase(found);
-                   x->note(address_, got);
+                   x->note(address_, got, is_gone);
                    if (x->calls_left == 0)
                      register_all(x);
                  });
@@ -99,7 +103,7 @@ void http_instances::register_all(const std::shared_ptr<change>& x) {
     items_.insert_or_assign(name, item{x->service, each});
     server_.call(register_call(x->service, each), x->deadline,
                  [this, x, name](const result<http_response>& got) {
-                   x->note(address_, got);
+                   x->note(address_, got, is_accepted(got));
                    on_registered(name, is_accepted(got));
                    if (x->calls_left == 0)
                      x->done(x->first_failure.problem ? x->first_failure

@@ -39,6 +39,17 @@ std::vector<known_version> versions_in(const json_value& contexts) {
   return versions;
 }
 
+/// Where servers report their version: before Nacos 3, and since then.
+constexpr const char* old_state_path = "/v1/console/server/state";
+constexpr const char* new_state_path = "/v3/admin/core/state";
+
+/// Empty if the response has none.
+std::string version_in(const http_response& x) {
+  json_document document(x.body);
+  auto root = document.root();
+  return text_of(root["data"].is_object() ? root["data"]["version"] : root["version"]);
+}
+
 /// Whether a version of Nacos, such as `2.3.0`, compares before it publishes.
 bool has_cas(const std::string& version) {
   auto parts = split(version, '.');
@@ -317,12 +328,18 @@ void http_session::change(http_call x, const char* type, steady_time deadline, c
 
 void http_session::check_cas(steady_time deadline, const std::function<void(const error&)>& use) {
   if (!version_) {
-    call({"GET", "/v1/console/server/state"}, deadline,
-         [this, deadline, use](const result<http_response>& got) {
-           if (!is_accepted(got))
-             return use(failed_answer("", address_, got).problem);
-           version_ = text_of(json_document(got->body).root()["version"]);
-           check_cas(deadline, use);
+    auto take = [this, deadline, use](const result<http_response>& got) {
+      if (!is_accepted(got))
+        return use(failed_answer("", address_, got).problem);
+      version_ = version_in(*got);
+      check_cas(deadline, use);
+    };
+    call({"GET", old_state_path}, deadline,
+         [this, deadline, take](const result<http_response>& got) {
+           if (got && got->status == 404)
+             call({"GET", new_state_path}, deadline, take);
+           else
+             take(got);
          });
     return;
   }

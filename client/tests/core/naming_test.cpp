@@ -142,7 +142,7 @@ TEST_CASE("an empty list is doubted only if its server has never listed an insta
   }
 }
 
-TEST_CASE("a client can keep the last instances of a service for good") {
+TEST_CASE("a client can keep the last instances of a service forever") {
   cluster servers;
   servers.data.set_instances("DEFAULT_GROUP@@stock", {make_instance("10.1.0.1")});
   virtual_client client(servers, {.keeps_last_instances = true});

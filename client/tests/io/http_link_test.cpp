@@ -247,4 +247,25 @@ TEST_CASE("with gRPC alone, HTTP is not tried") {
   CHECK(server.count("") == 0);
 }
 
+TEST_CASE("persistent instances go over HTTP to servers that have no such request") {
+  std::atomic<int> registrations = 0;
+  loopback_server server(serve_both(
+    [](const message& x) {
+      return x.type == "PersistentInstanceRequest"
+               ? scripted_server::error_response(302, "RequestHandler Not Found")
+               : scripted_server::usual_answer(x);
+    },
+    [&](const std::string& x) {
+      bool registers = x.starts_with("POST /nacos/v1/ns/instance?");
+      registrations += registers;
+      return http_response_of(200, registers ? "ok" : R"({"status":"UP"})");
+    }));
+  connected_client client(options_for(server.address()));
+  REQUIRE(client.opens());
+  auto body = R"({"type":"registerInstance","serviceName":"db","groupName":"G",)"
+              R"("instance":{"ip":"10.0.0.1","port":80}})";
+  CHECK(!client.ask("PersistentInstanceRequest", body).problem);
+  CHECK(registrations == 1);
+}
+
 TEST_SUITE_END();

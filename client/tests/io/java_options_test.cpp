@@ -1,11 +1,13 @@
 // Options as users of Nacos' Java client write them, with a server on loopback.
 #include <doctest/doctest.h>
 
+#include <atomic>
 #include <csignal>
 #include <future>
 #include <nacre/client.hpp>
 
 #include "tests/io/loopback_server.hpp"
+#include "tests/io/server_context.hpp"
 
 TEST_SUITE_BEGIN("options of real clients");
 
@@ -52,7 +54,10 @@ TEST_CASE_FIXTURE(noting_server, "addresses and context paths can be written as 
   auto chosen = options(server.address());
   std::string path = "/nacos";
   SUBCASE("with a slash") { chosen.set("contextPath", "/nacos/"); }
-  SUBCASE("without a path") { chosen.set("contextPath", "/"), path = ""; }
+  SUBCASE("without a path") {
+    chosen.set("contextPath", "/");
+    path = "";
+  }
   SUBCASE("with semicolons") {
     chosen.set("serverAddr", server.address() + ';' + server.address());
   }
@@ -62,21 +67,47 @@ TEST_CASE_FIXTURE(noting_server, "addresses and context paths can be written as 
   CHECK(noted() == "POST " + path + "/v3/auth/user/login");
 }
 
+TEST_CASE("the key of a certificate can have a password") {
+  nacre::test::scratch_files files;
+  nacre::test::tls_identity authority, identity(&authority);
+  auto context = server_context(files, identity);
+  loopback_server server(serve_both(scripted_server::usual_answer), context.get());
+  client_options chosen(server.address());
+  chosen.set("nacos.server.grpc.port.offset", "0").timeout(std::chrono::minutes(1));
+  chosen.tls_ca(files.write("ca.pem", authority.certificate()));
+  chosen.tls_certificate(files.write("client.pem", identity.certificate()),
+                         files.write("key.pem", identity.locked_key("secret")));
+  auto expected = error_code::invalid_argument;
+  SUBCASE("right") {
+    chosen.set("nacos.remote.client.rpc.tls.certPrivateKeyPassword", "secret");
+    expected = error_code::none;
+  }
+  SUBCASE("wrong") { chosen.set("nacos.remote.client.rpc.tls.certPrivateKeyPassword", "other"); }
+  SUBCASE("missing") {}
+  auto problem = client(chosen).remove_config("a").wait();
+  CHECK_MESSAGE(problem.code == expected, problem.message);
+}
+
 TEST_CASE_FIXTURE(noting_server, "persistent instances are in the cluster of the client") {
   client registry(options(server.address()).cluster("zone-a"));
   CHECK(!registry.register_persistent("db", {"10.0.0.1", 80}).wait());
   CHECK(noted().find(R"("clusterName":"zone-a")") != std::string::npos);
 }
 
-TEST_CASE_FIXTURE(noting_server,
-                  "a log that throws does no harm, and crashes in callbacks are reported") {
-  std::promise<sigset_t> mask;
-  client registry(options(server.address()).log_to([](log_level, std::string_view) {
+TEST_CASE_FIXTURE(noting_server, "a log that throws does no harm") {
+  std::atomic<int> lines = 0;
+  client registry(options(server.address()).log_to([&](log_level, std::string_view) {
+    ++lines;
     throw std::runtime_error("the disk is full");
   }));
-  auto watch = registry.remove_config("a");
-  CHECK(!watch.wait());
-  watch.then([&](const error&) {
+  CHECK(!registry.remove_config("a").wait());
+  CHECK(lines > 0);
+}
+
+TEST_CASE_FIXTURE(noting_server, "callbacks block all signals except those of a crash") {
+  std::promise<sigset_t> mask;
+  client registry(options(server.address()));
+  registry.remove_config("a").then([&](const error&) {
     sigset_t blocked;
     pthread_sigmask(SIG_BLOCK, nullptr, &blocked);
     mask.set_value(blocked);

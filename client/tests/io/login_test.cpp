@@ -20,8 +20,8 @@ struct guarded_server {
     std::lock_guard guard(lock);
     auto path = request.substr(5, request.find(' ', 5) - 5);
     logins.push_back(path);
-    if (path == "/nacos/v3/auth/user/login" && version < 3)
-      return http_response_of(version == 2 ? 404 : version == 1 ? 500 : 403, "");
+    if (path == "/nacos/v3/auth/user/login" && v3_status != 200)
+      return http_response_of(v3_status, R"({"path":")" + path + "\"}");
     if (refused_logins-- > 0 || !request.ends_with("\r\n\r\nusername=shop&password=a%26b"))
       return http_response_of(403, "user not found!");
     return http_response_of(200, R"({"accessToken":")" + token + R"(","tokenTtl":)"
@@ -45,7 +45,8 @@ struct guarded_server {
   }
 
   std::mutex lock;
-  int version = 3;
+  /// Of the login path of version 3.
+  int v3_status = 200;
   int lifetime_s = 18'000;
   std::string token = "first";
   std::vector<std::string> logins;
@@ -70,9 +71,9 @@ TEST_CASE("clients log in with the path of version 3, then with that of earlier 
   guarded_server server;
   texts expected{"/nacos/v3/auth/user/login", "/nacos/v1/auth/users/login"};
   SUBCASE("3.0") { expected.pop_back(); }
-  SUBCASE("2.5") { server.version = 2; }
-  SUBCASE("3.1.0, which fails") { server.version = 1; }
-  SUBCASE("a gateway that refuses the path") { server.version = 0; }
+  SUBCASE("2.5") { server.v3_status = 404; }
+  SUBCASE("3.1.0, which fails") { server.v3_status = 500; }
+  SUBCASE("a gateway that refuses the path") { server.v3_status = 403; }
   connected_client client(server.options());
   REQUIRE(client.opens());
   CHECK(!client.ask("InstanceRequest").problem);
@@ -192,27 +193,6 @@ TEST_CASE("addresses are read as users write them") {
   for (auto bad :
        {"", ":80", "a:", "a:0", "a:65536", "a b", "[::1", "[]", "a@b", "[::1]80", "http://"})
     CHECK_MESSAGE(text(bad) == "", bad);
-}
-
-TEST_CASE("persistent instances go over HTTP to servers that have no such request") {
-  std::atomic<int> registrations = 0;
-  loopback_server server(serve_both(
-    [](const message& x) {
-      return x.type == "PersistentInstanceRequest"
-               ? scripted_server::error_response(302, "RequestHandler Not Found")
-               : scripted_server::usual_answer(x);
-    },
-    [&](const std::string& x) {
-      bool registers = x.starts_with("POST /nacos/v1/ns/instance?");
-      registrations += registers;
-      return http_response_of(200, registers ? "ok" : R"({"status":"UP"})");
-    }));
-  connected_client client(options_for(server.address()));
-  REQUIRE(client.opens());
-  auto body = R"({"type":"registerInstance","serviceName":"db","groupName":"G",)"
-              R"("instance":{"ip":"10.0.0.1","port":80}})";
-  CHECK(!client.ask("PersistentInstanceRequest", body).problem);
-  CHECK(registrations == 1);
 }
 
 TEST_SUITE_END();

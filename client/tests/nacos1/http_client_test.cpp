@@ -264,6 +264,68 @@ TEST_CASE("a configuration is replaced only by servers that compare versions") {
     CHECK(replace("3") == error_code::conflict);
     CHECK(world.a.calls["GET /v1/console/server/state"] == 1);
   }
+  SUBCASE("3.1, which has its version at another path") {
+    world.a.version = "3.1.0";
+    CHECK(replace("2") == error_code::none);
+    CHECK(replace("3") == error_code::conflict);
+  }
+  SUBCASE("3.1, which refuses without a reason, and still has the old version in its cache") {
+    world.a.version = "3.1.0";
+    world.a.instead = [](const http_call& x) {
+      return x.method == "POST" ? std::optional(http_response{500, "false"}) : std::nullopt;
+    };
+    world.client->replace("shop", **known.value, "2", done.take());
+    world.time.pass(1s);
+    auto expected = error_code::server_error;
+    SUBCASE("a rival was faster") {
+      world.a.set_config("shop", "3");
+      expected = error_code::conflict;
+    }
+    SUBCASE("the server has a fault") {}
+    world.time.pass(2100ms);
+    CHECK(done.value.value().code == expected);
+  }
+  SUBCASE("a gateway hides the version") {
+    world.a.instead = [](const http_call& x) {
+      return x.path.ends_with("state") ? std::optional(http_response{404, ""}) : std::nullopt;
+    };
+    CHECK(replace("2") == error_code::server_error);
+    CHECK(world.a.calls["POST /v1/cs/configs"] == 0);
+  }
+}
+
+TEST_CASE("a configuration that is being published is queried again") {
+  http_world world;
+  world.a.set_config("shop", "1");
+  int status = 0, refusals = 2;
+  SUBCASE("as a conflict") { status = 409; }
+  SUBCASE("as an invalid request") { status = 400; }
+  world.a.instead = [&](const http_call&) -> std::optional<http_response> {
+    if (refusals-- > 0)
+      return http_response{status, "requested file is being modified, please try later."};
+    return {};
+  };
+  received<result<config>> found;
+  world.client->get("shop", found.take());
+  world.time.pass(1s);
+  REQUIRE((found.value && *found.value));
+  CHECK((*found.value)->content == "1");
+}
+
+TEST_CASE("an instance that can't even be deregistered doesn't affect the other ports") {
+  http_world world;
+  auto invalid = make_instance("10.0.0.9", 81);
+  invalid.cluster = "no cluster";
+  auto bad = world.add("shop", invalid);
+  auto good = world.add("shop", make_instance("10.0.0.9"));
+  world.time.pass(300ms);
+  CHECK(bad->last.problem.code == error_code::invalid_argument);
+  CHECK(!good->last.problem);
+  CHECK(world.a.registered("shop") == "10.0.0.9:80");
+  world.client->registered().remove("shop", *good);
+  world.time.pass(300ms);
+  CHECK(good->last.is_gone);
+  CHECK(world.a.registered("shop") == "");
 }
 
 TEST_CASE("services are listed, and persistent instances registered") {

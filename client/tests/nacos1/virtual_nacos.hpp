@@ -120,8 +120,13 @@ private:
     expire();
     if (name == "GET /v1/ns/operator/metrics")
       return {200, R"({"status":"UP"})"};
+    auto state = R"({"standalone_mode":"standalone","version":")" + version + "\"}";
     if (name == "GET /v1/console/server/state")
-      return {200, R"({"standalone_mode":"standalone","version":")" + version + "\"}"};
+      return version < "3" ? http_response{200, state} : http_response{404, "Not Found"};
+    if (name == "GET /v3/admin/core/state" && version >= "3")
+      return {200, R"({"code":0,"data":)" + state + "}"};
+    if (given["clusterName"].find(' ') != std::string::npos)
+      return {400, "Param 'cluster' is illegal"};
     if (name == "POST /v1/ns/instance") {
       bool is_ephemeral = given["ephemeral"] == "true";
       instances_[given["serviceName"]][address] = {time_.now() + (is_ephemeral ? 0h : 24h), given};
