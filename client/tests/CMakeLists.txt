@@ -14,6 +14,10 @@ endif()
 add_test(NAME client_unit COMMAND nacre_client_tests WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
 set_tests_properties(client_unit PROPERTIES LABELS "client;unit" TIMEOUT 1800)
 
+# Needs a real Nacos, so tests/system/peers/client_test.py runs it.
+add_executable(nacre_client_scenarios core/main.cpp real/configs.cpp real/connections.cpp real/services.cpp)
+target_link_libraries(nacre_client_scenarios PRIVATE nacre_client_flags nacre_client_static)
+
 # Builds the library several times, and installs packages in a new system.
 find_package(Python3 3.10 REQUIRED COMPONENTS Interpreter)
 add_test(NAME client_users COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/users/run)
