@@ -138,7 +138,7 @@ class Connected(Client):
             others = [x for x in self.world.nodes if x is not node]
             node = self.rng.choice(others or self.world.nodes)
             try:
-                await asyncio.wait_for(self.connect(node), PATIENCE_S)
+                await self.connect(node)
             except FAILURES:
                 self.world.count["connects that failed"] += 1
             else:
@@ -152,15 +152,20 @@ class Connected(Client):
 
     async def connect(self, node):
         self.told_to_leave = asyncio.Event()
-        self.connection = x = await connect_sdk(
-            node.sdk_port, host=node.host.address, on_request=self.on_request
-        )
+        opening = connect_sdk(node.sdk_port, host=node.host.address, on_request=self.on_request)
+        self.connection = x = await asyncio.wait_for(opening, PATIENCE_S)
         self.ports.append(x.transport.get_extra_info("sockname")[1])
-        await self.introduce()
+        await self.answer_of(node, self.introduce(), HEALTH_CHECKS * PATIENCE_S)
         now = time.monotonic()
         self.held.append([now, None, node])
         self.born = self.born or now
         self.world.count["connections"] += 1
+
+    async def answer_of(self, node, call, patience_s):
+        """A busy machine must not make it leave a node that works: closing the connection removes
+        the instance, even if only the answer to its registration is still missing."""
+        wait_for = self.world.clock.wait_for if self.world.is_reachable(node) else asyncio.wait_for
+        return await wait_for(call, patience_s)
 
     async def introduce(self):
         """What it tells a node first."""
@@ -184,7 +189,7 @@ class Connected(Client):
             if time.monotonic() < due:
                 continue
             try:
-                await asyncio.wait_for(x.call("HealthCheckRequest", {}), PATIENCE_S)
+                await self.answer_of(node, x.call("HealthCheckRequest", {}), PATIENCE_S)
                 failed, due = 0, time.monotonic() + HEALTH_CHECK_S
             except FAILURES:
                 failed += 1

@@ -54,6 +54,10 @@ class World(Scene):
 
     # --- clients ---
 
+    def is_reachable(self, node):
+        now = time.monotonic()
+        return node.runs() and self.network.passes(None, node.i, now, now)
+
     def end_some(self):
         """Clients die, and their process tells nobody but by what its kernel says."""
         for kind, count in CHURN.items():

@@ -3,6 +3,7 @@ processor; no deadline counts that time."""
 
 import asyncio
 import collections
+import math
 import os
 import time
 from pathlib import Path
@@ -43,16 +44,19 @@ class FairClock:
         self.nodes = nodes
         self.lost = collections.deque()  # (when, seconds)
         self.lost_s = 0.0
+        self.measured_until = math.inf  # the last tick, while it runs
 
     async def run(self, ended):
         before, last = waits(os.getpid()), time.monotonic()
         while not ended():
+            self.measured_until = last
             await asyncio.sleep(TICK_S)
             now = time.monotonic()
             pids = [x.process.pid for x in self.nodes() if x.runs()]
             after = {k: v for pid in (*pids, os.getpid()) for k, v in waits(pid).items()}
             self.note(now, min(max(longest(before, after), now - last - 2 * TICK_S), now - last))
             before, last = after, now
+        self.measured_until = math.inf
 
     def note(self, now, seconds):
         if seconds > 0:
@@ -76,6 +80,21 @@ class FairClock:
         began = time.monotonic()
         while self.since(began) < seconds:
             await asyncio.sleep(TICK_S)
+
+    async def wait_for(self, coroutine, seconds):
+        """Like `asyncio.wait_for`, but counts only time that all could use."""
+        task = asyncio.create_task(coroutine)
+        began, left = time.monotonic(), seconds
+        try:
+            while left > 0:
+                await asyncio.wait([task], timeout=max(left, TICK_S))
+                if task.done():
+                    return task.result()
+                # After a stall, this task may run before the tick that notes the lost time.
+                left = seconds - self.between(began, min(time.monotonic(), self.measured_until))
+            raise asyncio.TimeoutError
+        finally:
+            task.cancel()
 
     def is_busy(self):
         """Whether the machine has too much else to do for any verdict."""

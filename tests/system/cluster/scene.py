@@ -61,6 +61,10 @@ class Scene:
             self.by_service[x.service][x.ip] = x
             self.tasks.append(asyncio.create_task(x.live()))
 
+    def is_reachable(self, node):
+        """Whether clients can expect an answer from it."""
+        return node.runs()
+
     def living(self, kind, node=None):
         return [
             x for x in self.clients

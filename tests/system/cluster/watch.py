@@ -90,7 +90,7 @@ class Watch:
         shown = self.shown[node.i]
         for x in clients.values():
             if x.ip not in seen:
-                self.judge_missing(x, node, now, "in its list")
+                self.judge_missing(x, node, now, "in its list", began)
                 shown.discard(x.ip)
                 continue
             shown.add(x.ip)
@@ -100,7 +100,8 @@ class Watch:
 
     # --- who must be there ---
 
-    def judge_missing(self, x, node, now, where):
+    def judge_missing(self, x, node, now, where, asked=None):
+        """The node answered between `asked` and `now`."""
         if not x.lives():
             self.is_fine((x.ip, node, "dead"), now)
             return
@@ -108,12 +109,15 @@ class Watch:
         known = x.ip in self.shown[node.i] or (
             node.starts > 1 and self.clock.between(x.born, node.started) > 5 and self.world.linked_at_start(node)
         )
-        if known and self.has_to_know(x, node, now):
+        if known and self.has_to_know(x, node, asked or now, now):
             self.complain((x.ip, node, "missing"), f"{where}; {x.describe(now)}", now)
 
-    def has_to_know(self, x, node, now):
+    def has_to_know(self, x, node, asked, now):
         if isinstance(x, Beating):
             return self.heard_within(x, node, now, HEARD_TERM_S)
+        if len(x.held) > 1 and self.clock.between(x.held[-1][0], asked) <= RELAY_S:
+            # The new registration may still be on its way, so only the previous connection counts.
+            return self.age_at_most(x.held[-2][1], now) < LOST_TERM_S
         return self.age_at_most(x.last_sign(), now) < LOST_TERM_S
 
     def age_at_most(self, noted, now):
