@@ -1,6 +1,7 @@
 """A Nacos server that the test starts: its installation, its settings and its process."""
 
 import base64
+import json
 import pathlib
 import secrets
 import shlex
@@ -8,7 +9,7 @@ import shutil
 import subprocess
 
 from tests.harness.downloads import installed
-from tests.harness.peers import java
+from tests.harness.peers import java, web
 from tests.harness.peers.nacos_api import NacosApi
 from tests.harness.peers.peer import TIMEOUT_S, Peer
 from tests.harness.ports import PORTS
@@ -107,10 +108,20 @@ class Nacos(NacosApi, Peer):
             self.request("POST", path, password=self.password)
             if self.log_in(ADMIN, self.password):
                 return True
-        # Versions before 2.4 come with an administrator whose password is its name.
-        if token := self.log_in(ADMIN, ADMIN):
-            self.request("PUT", "/nacos/v1/auth/users", accessToken=token, username=ADMIN, newPassword=self.password)
+        self.replace_default_password()
         return False
+
+    def replace_default_password(self):
+        """Versions before 2.4 come with an administrator whose password is its name."""
+        login = f"/nacos/v1/auth/users/login?username={ADMIN}&password={ADMIN}"
+        status, text, headers = web.send(self.address, "POST", login)
+        if status != 200:
+            return
+        # Nacos 1.4.8 looks for the user in the session of the login, and ignores the change without it.
+        session = {"Cookie": headers.get("Set-Cookie", "").partition(";")[0]}
+        token = json.loads(text)["accessToken"]
+        self.request("PUT", "/nacos/v1/auth/users", session, accessToken=token, username=ADMIN,
+                     newPassword=self.password)
 
     def await_login(self):
         self.token = self.await_while_running(lambda: self.log_in(ADMIN, self.password), f"a login at {self.name}")
