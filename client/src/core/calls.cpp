@@ -55,7 +55,7 @@ void calls::send(const call_ptr& x) {
 }
 
 void calls::on_answer(const call_ptr& x, answer got) {
-  if (x->is_too_early && x->is_too_early(got)) {
+  if (is_unregistered(got) || (x->is_too_early && x->is_too_early(got))) {
     --x->attempts; // only the deadline limits these attempts
     x->is_sent = false;
     x->again = timers_.after(repeat_delay, [this, waiting = std::weak_ptr(x)] {

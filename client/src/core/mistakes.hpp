@@ -19,6 +19,12 @@ inline bool is_being_published(const answer& x) {
              || x.problem.message.find("is being modified") != std::string::npos);
 }
 
+/// Whether the server has ignored the request. Before Nacos 2.3, a client can't know when its new
+/// connection is registered.
+inline bool is_unregistered(const answer& x) {
+  return x.type == "ErrorResponse" && x.server_code == nacos_code::connection_is_unregistered;
+}
+
 /// Over HTTP, Nacos 3.1 refuses a change with the text `false`, whatever the reason.
 inline bool is_unexplained(const answer& x) {
   return x.problem.message.find(": false (HTTP status 500)") != std::string::npos;

@@ -2,6 +2,8 @@
 #include <csignal>
 
 #include <doctest/doctest.h>
+
+#include <nacre/client.hpp>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -147,6 +149,19 @@ TEST_CASE("a process created by fork does not keep the connection open") {
   CHECK(has_ended);
   ::kill(child, SIGKILL);
   ::waitpid(child, nullptr, 0);
+}
+
+TEST_CASE("a request is repeated until a slow server has registered the connection") {
+  std::atomic<int> refusals = 4;
+  loopback_server server(serve_both([&](const message& x) {
+    return x.type == "ConfigRemoveRequest" && refusals-- > 0
+             ? scripted_server::error_response(301, "Connection is unregistered.")
+             : scripted_server::usual_answer(x);
+  }));
+  nacre::client registry(nacre::client_options(server.address())
+                           .set("nacos.server.grpc.port.offset", "0")
+                           .timeout(std::chrono::minutes(1)));
+  CHECK(registry.remove_config("a").wait().message == "");
 }
 
 TEST_SUITE_END();
