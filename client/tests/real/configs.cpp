@@ -8,7 +8,7 @@ TEST_SUITE_BEGIN("usual work");
 
 namespace {
 
-bool compares_versions() { return !uses_http() || is_at_least(2, 3); }
+bool compares_versions() { return is_at_least(2, 3); }
 
 /// @returns the first error other than a conflict
 nacre::error count_up(const std::string& key, int times) {
@@ -53,7 +53,9 @@ TEST_CASE("a watch sees a configuration come, change and go") {
 TEST_CASE("a refused watch doesn't stop the others") {
   nacre::client registry(options());
   auto bad = registry.watch_config("my app.yaml");
-  CHECK(bad.wait(patience)); // `not_found` if the server doesn't check names
+  // Old servers refuse the name as an internal error, for which `wait` doesn't return early.
+  CHECK(!registry.get_config("my app.yaml").wait());
+  CHECK(bad.wait(1s));
   std::string key;
   SUBCASE("it was destroyed") {
     key = own("after-refused");
@@ -72,13 +74,16 @@ TEST_CASE("of two replacements of one version, the second fails") {
   nacre::client registry(options());
   REQUIRE_OK(registry.publish_config(key, "5").wait());
   auto five = read_when_it_is(registry, key, "5");
-  if (!compares_versions()) {
+  if (!compares_versions() && uses_http()) {
     CHECK_FAILS(server_error, registry.replace_config(key, five, "6").wait());
     return;
   }
   REQUIRE_OK(registry.replace_config(key, five, "6").wait());
-  CHECK_FAILS(conflict, registry.replace_config(key, five, "7").wait());
-  CHECK_FAILS(conflict, registry.replace_config(key, five, "6").wait());
+  for (auto content : {"6", "7"})
+    if (compares_versions())
+      CHECK_FAILS(conflict, registry.replace_config(key, five, content).wait());
+    else // with its embedded database, the server reports success although it writes nothing
+      REQUIRE_OK(registry.replace_config(key, five, content).wait());
   read_when_it_is(registry, key, "6");
 }
 

@@ -32,6 +32,9 @@ inline bool is_at_least(int major, int minor) {
   return version >= std::pair(major, minor);
 }
 
+/// These versions check less, and have faults that docs/cpp-client.md lists.
+inline bool is_early_version_2() { return is_at_least(2, 0) && !is_at_least(2, 3); }
+
 inline bool uses_http() { return variable("PROTOCOL") == "http" || !is_at_least(2, 0); }
 
 inline nacre::client_options options() {
