@@ -107,7 +107,10 @@ void followed_services::take(std::uint64_t line, sent_list list, bool is_answer)
     return ask_again(x);
   }
   x.doubts_clock = false;
-  x.is_known_there = x.is_known_there || !list.instances.empty();
+  bool may_forget = std::any_of(lines_.begin(), lines_.end(), [&](auto each) {
+    return each->number() == line && each->server().may_restart_unnoticed;
+  });
+  x.is_known_there = x.is_known_there || (!list.instances.empty() && !may_forget);
   x.line = line;
   x.last_ref_time = list.last_ref_time;
   if (is_doubtful(x, list))

@@ -79,7 +79,7 @@ private:
     std::int64_t last_ref_time = 0;
     /// A list seemed older than the one before it. The server's clock may have been set back.
     bool doubts_clock = false;
-    /// The server of `line` has listed instances, so it knows the service.
+    /// The server of `line` has listed instances, and can't have restarted since then.
     bool is_known_there = false;
     /// Since when the server says that there are no instances any more.
     std::optional<steady_time> doubtful_since = {};

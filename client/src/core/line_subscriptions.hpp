@@ -28,6 +28,7 @@ public:
   void on_push(const std::string& body);
 
   std::uint64_t number() const { return number_; }
+  const server_info& server() const { return line_.server(); }
 
   /// Whether the server has confirmed all subscriptions.
   bool is_done() const;

@@ -44,6 +44,8 @@ struct server_info {
   std::string local_ip;
   /// Since 2.1.1: one request can register several instances of a service.
   bool takes_batches = true;
+  /// Over HTTP, a server can restart between two calls.
+  bool may_restart_unnoticed = false;
 };
 
 /// Receives what happens on a connection. Nothing is called after its `link` was destroyed.

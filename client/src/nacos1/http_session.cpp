@@ -83,7 +83,7 @@ void http_session::start() {
       end({error_code::unavailable, address_ + " is not ready"});
     } else {
       is_open_ = true;
-      events_->on_open({address_, own_ip(), true});
+      events_->on_open({.address = address_, .local_ip = own_ip(), .may_restart_unnoticed = true});
     }
   });
 }

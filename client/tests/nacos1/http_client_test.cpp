@@ -156,13 +156,25 @@ TEST_CASE("lists are read as often as the server wants, also those of services t
   CHECK(world.a.calls["GET /v1/ns/instance/list"] <= 7);
   CHECK(stock->lists.size() == 2);
   world.a.remove_service("trade@@stock");
-  world.time.pass(15s);
+  world.time.pass(10s + 15s); // the next query, and the doubt about an empty list
   CHECK(stock->addresses() == "");
   world.client->followed().remove("trade@@stock", *stock);
   world.time.pass(10ms);
   world.a.calls.clear();
   world.time.pass(60s);
   CHECK(world.a.calls["GET /v1/ns/instance/list"] == 0);
+}
+
+TEST_CASE("a list stays if the server restarts between two calls") {
+  http_world world;
+  world.a.add("DEFAULT_GROUP@@stock", "10.0.0.1");
+  auto stock = world.follow("stock");
+  world.time.pass(1s);
+  world.a.restart();
+  world.time.pass(10s);
+  world.a.add("DEFAULT_GROUP@@stock", "10.0.0.1");
+  world.time.pass(1min);
+  CHECK(stock->lists.size() == 1);
 }
 
 TEST_CASE("a notice over UDP makes the client query the list, and lets it ask less often") {
