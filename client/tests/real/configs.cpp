@@ -4,7 +4,7 @@
 
 using namespace real;
 
-TEST_SUITE_BEGIN("usual work");
+TEST_SUITE_BEGIN("configurations");
 
 namespace {
 
@@ -29,7 +29,7 @@ nacre::error count_up(const std::string& key, int times) {
 
 } // namespace
 
-TEST_CASE("a watch sees a configuration come, change and go") {
+TEST_CASE_FIXTURE(turn_to_write, "a watch sees a configuration come, change and go") {
   nacre::config_key key(own("shop.yaml"), "trade");
   nacre::client writer(options()), reader(options());
   CHECK_FAILS(not_found, reader.get_config(key).wait().error());
@@ -50,7 +50,7 @@ TEST_CASE("a watch sees a configuration come, change and go") {
   CHECK_FAILS(not_found, reader.get_config(key).wait().error());
 }
 
-TEST_CASE("a refused watch doesn't stop the others") {
+TEST_CASE_FIXTURE(turn_to_write, "a refused watch doesn't stop the others") {
   nacre::client registry(options());
   auto bad = registry.watch_config("my app.yaml");
   // Old servers refuse the name as an internal error, for which `wait` doesn't return early.
@@ -69,7 +69,7 @@ TEST_CASE("a refused watch doesn't stop the others") {
   }
 }
 
-TEST_CASE("of two replacements of one version, the second fails") {
+TEST_CASE_FIXTURE(turn_to_write, "of two replacements of one version, the second fails") {
   auto key = own("version");
   nacre::client registry(options());
   REQUIRE_OK(registry.publish_config(key, "5").wait());
@@ -87,7 +87,7 @@ TEST_CASE("of two replacements of one version, the second fails") {
   read_when_it_is(registry, key, "6");
 }
 
-TEST_CASE("two threads that each add 1 a hundred times end at 200") {
+TEST_CASE_FIXTURE(turn_to_write, "two threads that each add 1 a hundred times end at 200") {
   if (!compares_versions())
     return;
   auto key = own("count");

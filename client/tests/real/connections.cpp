@@ -32,12 +32,12 @@ void restart_server() {
 void check_that_it_works(const nacre::client_options& chosen, const std::string& name) {
   nacre::client registry(chosen);
   REQUIRE_OK(registry.register_instance(own(name), 80).wait(patience));
-  REQUIRE_OK(registry.publish_config(own(name), "1").wait());
+  REQUIRE_OK(publish_in_turn(registry, own(name), "1"));
 }
 
 } // namespace
 
-TEST_SUITE_BEGIN("usual work");
+TEST_SUITE_BEGIN("connections");
 
 TEST_CASE("the client uses HTTP only if it must") {
   std::atomic<int> fallbacks = 0;
@@ -80,7 +80,7 @@ TEST_CASE("consumers keep their instances while the server restarts"
   for (auto& x : pairs)
     REQUIRE(comes_to_list(x.seen, {80}));
   auto& registry = pairs.front().consumer;
-  REQUIRE_OK(registry.publish_config(own("restart"), "before").wait());
+  REQUIRE_OK(publish_in_turn(registry, own("restart"), "before"));
   auto watch = registry.watch_config(own("restart"));
   REQUIRE(comes_to_show(watch, "before"));
 
@@ -96,7 +96,7 @@ TEST_CASE("consumers keep their instances while the server restarts"
     }));
     CHECK(x.losses == 0);
   }
-  REQUIRE_OK(registry.publish_config(own("restart"), "after").wait());
+  REQUIRE_OK(publish_in_turn(registry, own("restart"), "after"));
   CHECK(comes_to_show(watch, "after"));
 }
 

@@ -10,7 +10,10 @@
 #include <utility>
 
 #include <doctest/doctest.h>
+#include <fcntl.h>
 #include <nacre/client.hpp>
+#include <sys/file.h>
+#include <unistd.h>
 
 /// The server that tests/system/peers/client_test.py has started. Variables describe it.
 namespace real {
@@ -47,6 +50,27 @@ inline nacre::client_options options() {
 
 /// Programs that share the server and a namespace have different protocols.
 inline std::string own(const std::string& name) { return variable("PROTOCOL") + "-" + name; }
+
+/// Only one program changes configurations at a time. Nacos' embedded database sometimes fails if
+/// several different ones are stored together.
+class turn_to_write {
+public:
+  turn_to_write() : file_(open(variable("LOCK").c_str(), O_CREAT | O_RDWR, 0600)) {
+    REQUIRE(flock(file_, LOCK_EX) == 0);
+  }
+  ~turn_to_write() { close(file_); }
+  turn_to_write(const turn_to_write&) = delete;
+  turn_to_write& operator=(const turn_to_write&) = delete;
+
+private:
+  const int file_;
+};
+
+inline nacre::error publish_in_turn(nacre::client& registry, const std::string& key,
+                                    const std::string& content) {
+  turn_to_write turn;
+  return registry.publish_config(key, content).wait();
+}
 
 inline bool eventually(const std::function<bool()>& is_true) {
   auto deadline = std::chrono::steady_clock::now() + patience;

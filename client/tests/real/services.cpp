@@ -4,7 +4,7 @@
 
 using namespace real;
 
-TEST_SUITE_BEGIN("usual work");
+TEST_SUITE_BEGIN("services");
 
 TEST_CASE("consumers see an instance come, change and drain") {
   nacre::service_key shop(own("shop"), "trade");

@@ -24,7 +24,8 @@ def test_clients_work_with_logins_and_across_a_restart(run):
     server = nacos.start(run)
     administrator = ("", server.user, server.password)
     developer = add_user_of_one_namespace(server)
-    finish(start_suite(run, server, "usual work", [administrator, developer]))
+    suites = ("services", "configurations", "connections")
+    finish([x for suite in suites for x in start_suite(run, server, suite, [administrator, developer])])
 
     programs = start_suite(run, server, "restart", [developer])
     for x in programs:
@@ -48,7 +49,7 @@ class Scenarios:
         namespace, user, password = login
         self.name = f"{suite}: Nacos {version}, protocol {protocol}, user {user}"
         variables = {"SERVER": address, "VERSION": version, "PROTOCOL": protocol, "NAMESPACE": namespace,
-                     "USER": user, "PASSWORD": password}
+                     "USER": user, "PASSWORD": password, "LOCK": str(run.folder / "writing.lock")}
         self.process = PROCESSES.start(
             [run.options.scenarios, f"--test-suite={suite}", "--no-intro", "--no-colors"], text=True,
             env={**os.environ, **{f"SCENARIO_{name}": value for name, value in variables.items()}},
