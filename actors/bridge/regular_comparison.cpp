@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "actors/bridge/offline_instances.hpp"
+
 namespace nacre {
 
 namespace {
@@ -27,8 +29,6 @@ regular_comparison::regular_comparison(const node_context& node, std::string lin
     pause_(comparison_interval, comparison_interval_max) {}
 
 void regular_comparison::check(const std::vector<std::string>& namespaces, steady_time now) {
-  if (!from_nacos_.is_connected())
-    return;
   settings_.check(from_nacos_.working_server());
   if (is_reading_ || now < next_ || (compared_ == never && from_nacos_.waiting() > 0))
     return;
@@ -71,14 +71,15 @@ void regular_comparison::repair(const nacos_catalog& found) {
       from_nacos_.refresh(last);
       to_nacos_.refresh(last);
     }
+  bool is_leader = leads();
   std::deque<service_ref> with_settings;
   for (auto& x : found.services) {
     from_nacos_.take_health(x);
-    if (leads() && nacos::is_exchanged(*x.service) && !x.hosts.empty())
+    if (is_leader && nacos::is_exchanged(*x.service) && !x.hosts.empty())
       with_settings.push_back(x.service);
   }
   settings_.start(std::move(with_settings));
-  if (leads())
+  if (is_leader)
     copy_offline_instances(node_, found.services, link_);
 }
 

@@ -19,7 +19,7 @@ public:
   regular_comparison(const node_context& node, std::string link, nacos_requests& requests,
                      copy_import& from_nacos, copy_export& to_nacos);
 
-  /// Call this regularly, once the names of the services are known.
+  /// Call this regularly while Nacos is connected, once the names of the services are known.
   /// @param namespaces those in which Nacos may have services
   void check(const std::vector<std::string>& namespaces, steady_time now);
 

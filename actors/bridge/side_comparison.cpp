@@ -10,9 +10,6 @@ namespace nacre {
 
 namespace {
 
-/// Why an instance is offline in nacre. Such an override ends with its reason.
-constexpr std::string_view offline_there = "offline in Nacos";
-
 std::map<std::string, instance> instances_of(const service_view_ptr& view) {
   std::map<std::string, instance> all;
   if (view)
@@ -39,18 +36,6 @@ std::string difference_of(const instance& ours, const catalog_service::host& the
   if (std::abs(ours.weight - theirs.weight) > 1e-9)
     return "weight";
   return has_same_metadata(ours.metadata.map(), theirs.metadata) ? "" : "metadata";
-}
-
-/// Whether a client publishes the instance.
-/// @param as_copy whether that is a copy from Nacos
-bool is_published(const service_view_ptr& view, const std::string& id, bool as_copy) {
-  bool found = false;
-  if (view)
-    view->publications.for_each([&](const publication_ptr& x) {
-      for (auto& one : x->instances)
-        found = found || (x->lease->client.is_bridge() == as_copy && one.metadata_id() == id);
-    });
-  return found;
 }
 
 } // namespace
@@ -86,33 +71,6 @@ std::vector<side_difference> compare_sides(const node_context& node,
           found.push_back({view->key, id, "missing in Nacos"});
   std::sort(found.begin(), found.end());
   return found;
-}
-
-void copy_offline_instances(const node_context& node, const std::vector<catalog_service>& theirs,
-                            const std::string& link) {
-  auto by = "bridge " + link;
-  for (auto& x : theirs) {
-    auto view = node.naming.directory.find(x.service->view());
-    auto name = replicated::name_of(*x.service);
-    auto overrides = node.naming.metadata.overrides(x.service->view());
-    for (auto& host : x.hosts) {
-      auto known = overrides ? overrides->find(host.id) : override_table::const_iterator();
-      bool is_set = overrides && known != overrides->end();
-      // If it is registered here, Nacos shows the copy that nacre has published there.
-      if (view && !host.enabled && !is_set && !is_published(view, host.id, false)) {
-        instance_override offline;
-        offline.weight = host.weight;
-        offline.enabled = false;
-        send_change(node, {replicated::put_limited_overrides{{name, {{host.id, offline}}},
-                                                             {std::string(offline_there), 0}},
-                           by, nullptr});
-      } else if (host.enabled && is_set && known->second->reason == offline_there
-                 && is_published(view, host.id, true)) {
-        send_change(node, {replicated::expire_overrides{name, {{host.id, known->second->set_ms}}},
-                           by, nullptr});
-      }
-    }
-  }
 }
 
 } // namespace nacre

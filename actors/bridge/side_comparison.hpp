@@ -30,10 +30,4 @@ struct side_difference {
 std::vector<side_difference> compare_sides(const node_context& node,
                                            const std::vector<catalog_service>& theirs);
 
-/// Keeps instances that are offline in Nacos offline when they move. Never changes what an operator
-/// has set in nacre.
-/// @param link the name of the link, for histories
-void copy_offline_instances(const node_context& node, const std::vector<catalog_service>& theirs,
-                            const std::string& link);
-
 } // namespace nacre

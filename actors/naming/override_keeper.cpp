@@ -4,6 +4,7 @@
 #include <set>
 
 #include "actors/distro/cluster_context.hpp"
+#include "protocol/bridge/offline_reasons.hpp"
 #include "protocol/nacos/model_json.hpp"
 
 namespace nacre {
@@ -54,10 +55,12 @@ void override_keeper_state::expire_overrides(const service_ref& service) {
     });
   auto now = context->clock.steady();
   auto expired = context->options.cleaning.expired_metadata_expired;
+  bool has_bridge = !context->bridges.state.get()->links.empty();
   replicated::expire_overrides command{name_of(*service), {}};
   for (auto& [id, content] : *overrides) {
     auto mark = std::pair(service, id);
-    if (present.count(id) != 0 || content->until_ms != 0)
+    if (present.count(id) != 0 || content->until_ms != 0
+        || (has_bridge && content->reason == offline_in_nacos))
       absent_since.erase(mark);
     else if (now - absent_since.try_emplace(mark, now).first->second >= expired
              && command.marks.size() < expired_at_once_max)

@@ -195,9 +195,15 @@ std::vector<std::string> nacos_model::hosts(std::size_t at, const std::string& s
   return {all.begin(), all.end()};
 }
 
-std::string nacos_model::with_health(std::string host) const {
+bool nacos_model::is_offline(const std::string& host) const {
+  return !offline_ip.empty() && host.find(offline_ip) != host.npos;
+}
+
+std::string nacos_model::with_state(std::string host) const {
   if (!unhealthy_ip.empty() && host.find(unhealthy_ip) != host.npos)
     host.replace(host.find(R"("healthy":true)"), 14, R"("healthy":false)");
+  if (is_offline(host))
+    host.replace(host.find(R"("enabled":true)"), 14, R"("enabled":false)");
   return host;
 }
 
@@ -207,7 +213,8 @@ std::string nacos_model::list(std::size_t at, const std::string& service) const 
   out.field("groupName", default_group).field("reachProtectionThreshold", hides_health);
   out.key("hosts").begin_array();
   for (auto& host : hosts(at, service))
-    out.raw(hides_health ? host : with_health(host));
+    if (!is_offline(host))
+      out.raw(hides_health ? host : with_state(host));
 
   return out.end_array().end_object().end_object().take();
 }
@@ -388,7 +395,7 @@ std::string nacos_model::catalog(std::size_t at) const {
     out.begin_object().field("serviceName", name).field("groupName", default_group);
     out.key("clusterMap").begin_object().key("DEFAULT").begin_object().key("hosts").begin_array();
     for (auto& host : hosts(at, name))
-      out.raw(with_health(host));
+      out.raw(with_state(host));
     out.end_array().end_object().end_object().end_object();
   }
   return out.end_array().take();

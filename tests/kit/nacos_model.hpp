@@ -54,6 +54,8 @@ public:
   /// The instance with this address is unhealthy. If Nacos hides that, its lists say so.
   std::string unhealthy_ip;
   bool hides_health = false;
+  /// The instance with this address is offline, so only the catalog has it.
+  std::string offline_ip;
 
   // --- applications that are registered in Nacos ---
   /// @param metadata JSON
@@ -102,7 +104,8 @@ private:
   void publish(std::size_t at, const std::string& client, const std::string& service,
                std::vector<std::string> instances);
   std::vector<std::string> hosts(std::size_t at, const std::string& service) const;
-  std::string with_health(std::string host) const;
+  std::string with_state(std::string host) const;
+  bool is_offline(const std::string& host) const;
   std::string list(std::size_t at, const std::string& service) const;
   nacos_answer answer(connection& from, const std::string& type, const std::string& body);
   nacos_page page(std::size_t at, const std::string& path) const;

@@ -149,4 +149,26 @@ TEST_CASE("a request that is sent while its connection breaks is repeated") {
   }
 }
 
+TEST_CASE("an instance that is offline in Nacos has one override, until a while after its end") {
+  linked_site site;
+  auto set_at = [&]() -> std::optional<std::int64_t> {
+    auto all =
+      site.nodes[0].context->naming.metadata.overrides({default_namespace, default_group, "shop"});
+    return all && !all->empty() ? std::optional(all->begin()->second->set_ms) : std::nullopt;
+  };
+  site.nacos->offline_ip = "10.2.0.2";
+  site.nacos->register_instance(1, "shop", "10.2.0.1");
+  site.nacos->register_instance(1, "shop", "10.2.0.2");
+  site.run(70s);
+  auto first = set_at();
+  REQUIRE(first);
+  site.run(200s);
+  CHECK(set_at() == first);
+  site.nacos->deregister("shop", "10.2.0.2");
+  site.run(60s);
+  CHECK(set_at());
+  site.run(90s);
+  CHECK(!set_at());
+}
+
 TEST_SUITE_END();
