@@ -14,8 +14,7 @@ namespace nacre {
 std::string admit_outside_user(const node_context& node, const outside_user& who,
                                bool is_login = true);
 
-/// Call this for each request of a user with `unlinked_entries`. Doesn't read the table of users
-/// again.
+/// Call this for each request of a user with `unlinked_entries`. `who` stays valid.
 void link_new_entries(const node_context& node, const access_view::user& who);
 
 } // namespace nacre

@@ -11,7 +11,9 @@ constexpr milliseconds listen_retry_delay{5'000};
 
 /// Whether Nacos would refuse the request whatever keys it has.
 bool concerns_all_keys(const nacos_answer& x) {
-  return x.refusal == 0 || x.refusal == 300 || x.refusal == 301 || x.is_overloaded();
+  constexpr int server_is_starting = 300, connection_is_unregistered = 301;
+  return x.refusal == 0 || x.refusal == server_is_starting
+         || x.refusal == connection_is_unregistered || x.is_overloaded();
 }
 
 } // namespace

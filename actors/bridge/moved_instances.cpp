@@ -25,16 +25,24 @@ metadata_map added_metadata(const metadata_map& there, const metadata_map& here)
   return added;
 }
 
+/// Those whose client is wanted.
+std::map<std::string, const instance*> instances_by_id(const service_view& view, auto is_wanted) {
+  std::map<std::string, const instance*> found;
+  view.publications.for_each([&](const publication_ptr& x) {
+    if (is_wanted(x->lease->client))
+      for (auto& one : x->instances)
+        found.emplace(one.metadata_id(), &one);
+  });
+  return found;
+}
+
 } // namespace
 
 void moved_instances::look_at(const service_view& view, steady_time now) {
-  std::map<std::string, const instance*> copies, natives;
-  view.publications.for_each([&](const publication_ptr& x) {
-    auto& client = x->lease->client;
-    if (is_copy_client(client, link_) || !client.is_bridge())
-      for (auto& one : x->instances)
-        (client.is_bridge() ? copies : natives).emplace(one.metadata_id(), &one);
-  });
+  auto copies = instances_by_id(view, [&](auto& client) { return is_copy_client(client, link_); });
+  if (copies.empty() && !services_.contains(view.key))
+    return;
+  auto natives = instances_by_id(view, [](auto& client) { return !client.is_bridge(); });
   auto& known = services_[view.key];
   for (auto& [id, x] : known) {
     auto here = natives.find(id);

@@ -16,7 +16,7 @@ catalog_service::host host_of(const json_value& x, std::string_view cluster) {
   host.enabled = x["enabled"].boolean().value_or(true);
   // The two versions call it differently.
   host.healthy = x["healthy"].boolean().value_or(x["valid"].boolean().value_or(true));
-  host.metadata = make_metadata(metadata_of(x["metadata"]).value_or(metadata_map()));
+  host.metadata = metadata_in(x);
   return host;
 }
 

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "actors/base/nacos_network.hpp"
+#include "protocol/model/metadata.hpp"
 #include "protocol/text/json_reader.hpp"
 
 /// Texts in the answers of Nacos' HTTP API.
@@ -10,6 +11,11 @@ namespace nacre {
 
 /// A text, number or boolean as text. Empty if there is none.
 inline std::string text_of(const json_value& x) { return x.scalar_text().value_or(""); }
+
+/// The metadata of a service, a cluster or an instance.
+inline metadata_map metadata_in(const json_value& x) {
+  return make_metadata(metadata_of(x["metadata"]).value_or(metadata_map()));
+}
 
 /// The result in an answer. Newer calls put it into `data`.
 inline json_value result_in(const json_value& root) {

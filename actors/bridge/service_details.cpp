@@ -20,10 +20,6 @@ nacos_query about_service(nacos_api api, const char* v1_path, const char* v3_pat
           {{"namespaceId", x.namespace_id}, {"groupName", x.group}, {"serviceName", x.name}}};
 }
 
-metadata_map metadata_in(const json_value& x) {
-  return make_metadata(metadata_of(x["metadata"]).value_or(metadata_map()));
-}
-
 /// The fields have other names in version 3.
 cluster_metadata cluster_settings_of(const json_value& x) {
   auto either = [&](const char* v3, const char* v1) { return x[v3] ? x[v3] : x[v1]; };
