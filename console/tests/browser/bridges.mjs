@@ -25,3 +25,46 @@ test(
   },
   { expects: /bridges\/clients/ },
 );
+
+/** Lets each node report this about its bridge, which has no Nacos in these tests. */
+async function pretend(page, services) {
+  await page.unrouteAll({ behavior: "ignoreErrors" });
+  await page.route(/admin\/bridges\/clients/, x =>
+    x.fulfill({ json: { clients: [], missing: [] } }),
+  );
+  await page.route(/admin\/live/, async route => {
+    const text = await (await route.fetch()).text();
+    const json = JSON.parse(text, (key, x) => {
+      if (key !== "bridges") return x;
+      const configurations = { equal: 1, ageMs: 0, problem: "", conflicts: [] };
+      return x.map(y => ({
+        ...y,
+        configurations,
+        services: { ...y.services, problem: "", ...services },
+      }));
+    });
+    await route.fulfill({ json });
+  });
+  await page.reload();
+}
+
+test(
+  "a bridge shows the age of its comparison, and removals can be accepted",
+  async page => {
+    await ask(path, { name, servers: "http://127.0.0.1:1" }, { method: "POST" });
+    await open(page, "bridges", "text=Needs attention");
+    const comparedAgo = ageMs => ({ comparison: { found: 0, differences: [], ageMs } });
+    await pretend(page, comparedAgo(41_000));
+    await page.getByText("41 secs ago").waitFor();
+    await page.getByText("Nacos can be stopped").waitFor();
+    await pretend(page, comparedAgo(3_600_000));
+    await page.getByText("Keep Nacos running").waitFor();
+    await pretend(page, { doubtfulRemovals: [{ instances: 7 }] });
+    await change(page, "They were removed…", "Remove the copies");
+    await page.getByText("The copies are removed").waitFor();
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    await ask(path, { name }, { method: "DELETE" });
+    await becomes(bridge, undefined);
+  },
+  { expects: /bridges\/clients/ },
+);

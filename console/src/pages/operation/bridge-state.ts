@@ -35,7 +35,7 @@ export interface Bridges {
       doubtfulRemovals: { instances: number }[];
       refused: { instance: string; why: string }[];
       rejected: string[];
-      comparison: { found: number; differences: Difference[] } | null;
+      comparison: { found: number; ageMs?: number; differences: Difference[] } | null;
     } | null;
     /** Only from the node that copies them. */
     configurations: {
@@ -60,13 +60,27 @@ export interface BridgeState {
   delayMs: number;
   /** Copies that Nacos no longer lists, and that may have to go. */
   held: number;
-  isCompared: boolean;
+  /** The age of the older comparison, of services or configurations. Undefined if one is missing. */
+  ageMs: number | undefined;
+  /** The nodes that have copies which wait. */
+  holdingNodes: string[];
   found: number;
   differences: Difference[];
   equalConfigurations: number | undefined;
   conflicts: Conflict[];
   problems: string[];
 }
+
+/** Comparisons are at most five minutes apart. */
+const ageMsMax = 360_000;
+
+export const isCompared = (x: BridgeState): boolean => x.ageMs !== undefined && x.ageMs <= ageMsMax;
+
+/** Whether a recent comparison has found the same on both sides, and nothing is left to copy. */
+export const isInSync = (x: BridgeState): boolean =>
+  !x.isPaused &&
+  isCompared(x) &&
+  x.problems.length + x.conflicts.length + x.held + x.waiting + x.found === 0;
 
 const sum = (all: number[]): number => all.reduce((x, y) => x + y, 0);
 
@@ -91,7 +105,11 @@ export function bridgesOf(all: AllNodes<Bridges> | undefined): BridgeState[] {
         sum(configurations.map(x => x.waiting ?? 0)),
       delayMs: Math.max(0, ...services.map(x => x.delayMs)),
       held: sum(services.flatMap(x => x.doubtfulRemovals).map(x => x.instances)),
-      isCompared: comparisons.length > 0 && configurations.some(x => x.ageMs !== null),
+      ageMs:
+        comparisons.length > 0 && configurations.some(x => x.ageMs !== null)
+          ? Math.max(...[...comparisons, ...configurations].map(x => x.ageMs ?? 0))
+          : undefined,
+      holdingNodes: parts.filter(x => x.bridge.services?.doubtfulRemovals.length).map(x => x.node),
       found: sum(comparisons.map(x => x.found)),
       differences: comparisons.flatMap(x => x.differences),
       equalConfigurations: configurations[0]?.equal,

@@ -18,8 +18,15 @@ import {
 import { Ask, openDialog, say } from "../../parts/dialog";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
-import { number, phrase, plural, sentence, t } from "../../words/language";
-import { bridgesOf, type Bridges, type BridgeState, type Conflict } from "./bridge-state";
+import { duration, number, phrase, plural, sentence, t } from "../../words/language";
+import {
+  bridgesOf,
+  isCompared,
+  isInSync,
+  type Bridges,
+  type BridgeState,
+  type Conflict,
+} from "./bridge-state";
 
 const path = "nacre/admin/bridges";
 
@@ -33,7 +40,7 @@ const Verdict = ({ of: x }: { of: BridgeState }) => {
         {phrase("Nacos no longer lists {0}. Their copies wait.", plural(x.held, "instance"))}
       </State>
     );
-  if (x.waiting > 0 || !x.isCompared) return <State kind="idle">{t("Copying…")}</State>;
+  if (x.waiting > 0 || !isCompared(x)) return <State kind="idle">{t("Copying…")}</State>;
   if (x.found > 0)
     return (
       <State kind="warns">{phrase("{0} between the sides", plural(x.found, "difference"))}</State>
@@ -127,8 +134,8 @@ interface NacosClients {
   missing: { server: string; why: string }[];
 }
 
-function ClientsOfNacos({ name }: { name: string }) {
-  const known = useRead<NacosClients>(`${path}/clients`, { name });
+function ClientsOfNacos({ of: bridge }: { of: BridgeState }) {
+  const known = useRead<NacosClients>(`${path}/clients`, { name: bridge.name });
   return (
     <Section title={t("Applications that still use Nacos")}>
       {!known.answer ? (
@@ -138,8 +145,8 @@ function ClientsOfNacos({ name }: { name: string }) {
           {known.answer.clients.length > 0 && (
             <Table
               label={t("Applications that still use Nacos")}
-              rows={known.answer.clients}
-              keyOf={x => `${x.server} ${x.ip} ${x.app} ${x.version} ${x.uses}`}
+              rows={known.answer.clients.map((x, index) => ({ ...x, index }))}
+              keyOf={x => String(x.index)}
               columns={[
                 { title: t("Address"), cell: x => <AddressLink address={x.ip} />, by: x => x.ip },
                 {
@@ -157,9 +164,12 @@ function ClientsOfNacos({ name }: { name: string }) {
               {sentence("No answer from {0}.", x.server)} {x.why}
             </p>
           ))}
-          {known.answer.clients.length + known.answer.missing.length === 0 && (
-            <p class="works">{t("None. Nacos can be stopped after nacre bridge finish.")}</p>
-          )}
+          {known.answer.clients.length + known.answer.missing.length === 0 &&
+            (isInSync(bridge) ? (
+              <p class="works">{t("None. Nacos can be stopped after nacre bridge finish.")}</p>
+            ) : (
+              <p>{t("None. Keep Nacos running until both sides are in sync.")}</p>
+            ))}
         </>
       )}
     </Section>
@@ -194,7 +204,9 @@ const Accept = ({ of: x }: { of: BridgeState }) => (
     confirm={t("Remove the copies")}
     kind="harm"
     act={async () => {
-      await change("POST", `${path}/removals`, { name: x.name, node: "all" });
+      // A request can only change one node.
+      for (const node of x.holdingNodes)
+        await change("POST", `${path}/removals`, { name: x.name, node });
       say(t("The copies are removed"));
     }}
   >
@@ -247,6 +259,9 @@ const Bridge = ({ of: x }: { of: BridgeState }) => (
         <Figure name={t("Equal configurations")}>{number(x.equalConfigurations)}</Figure>
       )}
       {x.waiting > 0 && <Figure name={t("Still to copy")}>{number(x.waiting)}</Figure>}
+      {x.ageMs !== undefined && (
+        <Figure name={t("Last compared")}>{sentence("{0} ago", duration(x.ageMs))}</Figure>
+      )}
       {x.delayMs > 0 && (
         <Figure name={t("Delay to Nacos")}>
           {sentence("{0} s", number(Math.ceil(x.delayMs / 100) / 10))}
@@ -260,7 +275,7 @@ const Bridge = ({ of: x }: { of: BridgeState }) => (
     ))}
     {x.conflicts.length > 0 && <Conflicts of={x} />}
     {x.differences.length > 0 && <Differences of={x} />}
-    <ClientsOfNacos name={x.name} />
+    <ClientsOfNacos of={x} />
   </Section>
 );
 

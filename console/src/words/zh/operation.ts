@@ -242,6 +242,10 @@ export const operation: Readonly<Record<string, string>> = {
   "Instances in Nacos from nacre": "同步到 Nacos 的实例",
   "Equal configurations": "一致的配置",
   "Still to copy": "待同步",
+  "Last compared": "上次比对",
+  "{0} ago": "{0}前",
+  "None. Keep Nacos running until both sides are in sync.":
+    "没有。两侧一致之前，请保持 Nacos 运行。",
   "Delay to Nacos": "同步到 Nacos 的延迟",
   "{0} s": "{0} 秒",
 };
