@@ -82,6 +82,7 @@ add_program(grpc_stacks clients.grpc.grpc_test sdks ALONE TIMEOUT 900
 
 # --- peers ---
 
+add_program(nacos_migration system.migration.migration_test peers TIMEOUT 2700)
 # Two programs, because the first one stays in the machine's network if it is to use another Nacos.
 add_program(nacos system.peers.peers_test peers TIMEOUT 1800 OPTIONS nacos)
 add_program(other_peers system.peers.peers_test peers TIMEOUT 1800 OPTIONS keycloak samba nginx)

@@ -157,6 +157,13 @@ class Dubbo(Stack):
         return self.command(folder, role.title(), properties, [registry, *arguments])
 
 
+class DubboOverHttp(Dubbo):
+    """For Nacos 1.4. Only tests/system/migration uses it."""
+
+    name = "dubbo 3.3 over http"
+    versions = {"nacos.version": "1.4.8"}
+
+
 ALL = (
     (Spring2023, ""),
     (Spring2023, "users"),

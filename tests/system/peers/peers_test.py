@@ -8,9 +8,9 @@ from tests.harness.peers import nacos
 from tests.harness.processes import kill_descendants
 from tests.harness.program import main
 from tests.system.console import browser
-from tests.system.peers import with_keycloak, with_migration, with_nacos, with_nginx, with_samba
+from tests.system.peers import with_keycloak, with_nacos, with_nginx, with_samba
 
-MODULES = (with_nacos, with_migration, with_keycloak, with_samba, with_nginx)
+MODULES = (with_nacos, with_keycloak, with_samba, with_nginx)
 
 
 def add_options(parser):
@@ -24,7 +24,7 @@ def is_selected(module, options):
 
 
 def install(options):
-    for module, peer in ((with_nacos, nacos), (with_migration, nacos), (with_keycloak, with_keycloak)):
+    for module, peer in ((with_nacos, nacos), (with_keycloak, with_keycloak)):
         if is_selected(module, options):
             with contextlib.suppress(Unavailable):  # its tests are skipped for the same reason
                 peer.install(options)

@@ -8,6 +8,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <nacos.version>2.5.1</nacos.version>
     <!-- Set by the caller: nothing is built inside the source tree. -->
     <stacks.build>${java.io.tmpdir}/nacre-stacks-dubbo</stacks.build>
   </properties>
@@ -21,7 +22,7 @@
     <dependency>
       <groupId>com.alibaba.nacos</groupId>
       <artifactId>nacos-client</artifactId>
-      <version>2.5.1</version>
+      <version>${nacos.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

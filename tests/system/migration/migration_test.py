@@ -1,0 +1,309 @@
+"""A site moves from real Nacos to nacre with the commands of docs/migration.md, while things fail: see README.md."""
+
+import concurrent.futures
+import itertools
+import os
+import pathlib
+import secrets
+import signal
+import time
+
+from tests.clients.apps import stacks
+from tests.clients.sdks import kits
+from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, eventually, wait_for
+from tests.harness.network import become_a_host
+from tests.harness.peers import nacos, peer
+from tests.harness.program import main
+from tests.harness.proxy import Proxy
+from tests.system.migration import old_data
+from tests.system.migration.admin import Admin, version_of
+from tests.system.migration.applications import DubboPair, Listener, SdkPair
+from tests.system.migration.commands import Operator
+from tests.system.migration.inventory import differences, inventory
+from tests.system.peers.steps import CONFIGS, INSTANCE, content_of, ports_of, publish, register
+from tests.system.process.access import AUTH_ON, log_in, set_password
+
+UNHEALTHY = 10
+TOKEN_KEY = "nacos.core.auth.plugin.nacos.token.secret.key"
+# Longer than Nacos waits for a silent connection.
+FROZEN_S = 40
+# The bridge keeps copies for a while after each new connection, and Nacos checks health slowly.
+SETTLED_S = 300
+
+
+class Site:
+    """Both sides, with a proxy in front of each Nacos server for the bridge."""
+
+    def __init__(self, run):
+        self.run = run
+        self.old = nacos.start_cluster(run, run.options.members, auth=True)
+        self.proxies = [Proxy(x.port, grpc=True) for x in self.old]
+        self.version = version_of(self.old[0])
+        self.lists_clients = self.version >= (2,)
+        self.admin = Admin(self.old[0], self.version)
+        self.new = self.start_nacre()
+        self.operator = Operator(run, self.new[0], self.old[0].user, self.old[0].password)
+        self.bridge_user, self.app_user = ("nacre-bridge", secrets.token_hex(16)), ("shop", secrets.token_hex(16))
+        self.pairs = []
+        self.persistent_instances = 0
+        self.probes = itertools.count(1)
+
+    def start_nacre(self):
+        nodes, first = self.run.cluster(), self.old[0]
+        for node in nodes:
+            node.unprobed = ""  # there is no other host in this network
+            node.launch(settings=[AUTH_ON, f"{TOKEN_KEY}={first.properties[TOKEN_KEY]}"])
+        for node in nodes:
+            node.await_ready()
+        wait_for(lambda: set_password(nodes[0], first.user, first.password)[0] == 0, "nacre has an administrator")
+        for node in nodes:
+            node.token = log_in(nodes[0], first.user, first.password)
+        return nodes
+
+    def for_each_pair(self, action, pairs=None):
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            list(pool.map(action, pairs or self.pairs))
+
+    def await_content(self, server, data_id, content):
+        eventually(lambda: content_of(server, data_id) == content, SETTLED_S, f"{server.address} has {data_id}")
+
+    def await_copies_in_both_directions(self):
+        """A new service and a changed configuration on each side reach the other one."""
+        number = next(self.probes)
+        sides = ((self.old[0], self.new[-1], "app-1.yaml"), (self.new[0], self.old[-1], "app-2.yaml"))
+        for source, target, data_id in sides:
+            service, port = f"probe-{number}-{source.port}", 9000 + number
+            register(source, service, port)
+            publish(source, data_id, f"probe: {number}")
+            eventually(lambda: ports_of(target, service) == [port], TIMEOUT_S, f"{target.address} has {service}")
+            self.await_content(target, data_id, f"probe: {number}")
+            source.request("DELETE", INSTANCE, serviceName=service, ip="127.0.0.1", port=port)
+
+
+# --- the steps, in their order ---
+
+
+def run_on_nacos(site):
+    site.persistent_instances = old_data.fill(site.admin)
+    site.admin.add_user(*site.bridge_user, [("*:*:*", "rw"), ("*", "r")])
+    site.admin.add_user(*site.app_user, [("*:*:*", "rw")])
+    for server in site.old:
+        login = {"accessToken": wait_for(lambda: server.log_in(*site.app_user), "a login of the applications")}
+        wait_for(lambda: server.request("GET", f"{INSTANCE}/list", {"Authorization": ""}, serviceName="db",
+                                        **login)[0] == 200, "the permission of the applications")
+    java_1, java_2, dubbo, dubbo_for_nacos_1 = site.run.options.kits
+    has_grpc = site.version >= (2,)
+    site.pairs = [
+        SdkPair(site.run, "orders", java_1, site.app_user),
+        SdkPair(site.run, "stock", java_2 if has_grpc else java_1, site.app_user),
+        DubboPair(site.run, "dubbo", dubbo if has_grpc else dubbo_for_nacos_1, site.app_user),
+    ]
+    site.for_each_pair(lambda x: x.deploy_provider(site.old))
+    for server, service in itertools.product(site.old, ("orders", "stock", "stack-provider")):
+        eventually(lambda: ports_of(server, service), peer.TIMEOUT_S, f"{server.address} has {service}")
+    site.for_each_pair(lambda x: x.deploy_consumer(site.old))
+
+
+def start_the_bridge(site):
+    operator, (user, password) = site.operator, site.bridge_user
+    link = [",".join(x.url for x in site.proxies), "--user", user]
+    print(operator.type("bridge", "check", *link, typed=password))
+    operator.type("bridge", "add", *link, typed=password)
+    print(operator.await_output("status", "applications can move in either direction"))
+    print(operator.type("bridge", "users", typed=site.old[0].password))
+    operator.type("bridge", "accept")
+    print(operator.type("bridge", "clients"))
+    key = {"tenant": old_data.UNLISTED_NAMESPACE, "dataId": "app.yaml", "group": "DEFAULT_GROUP"}
+    wait_for(lambda: site.new[0].request("GET", CONFIGS, **key)[0] == 200, "a configuration of an unlisted namespace")
+
+
+def resolve_a_conflict(site):
+    operator, old, new = site.operator, site.old[0], site.new[0]
+    operator.type("bridge", "pause")
+    operator.await_output("status", "paused")
+    for server in (old, new):
+        publish(server, "app-3.yaml", f"changed at {server.address}")
+    operator.type("bridge", "resume")
+    operator.await_output("status", "1 conflict")
+    operator.await_output("diff", "app-3.yaml")
+    operator.type("bridge", "resolve", "app-3.yaml", "--keep", "nacos")
+    site.await_content(new, "app-3.yaml", f"changed at {old.address}")
+
+
+def move_the_consumers(site):
+    site.for_each_pair(lambda x: x.deploy_consumer(site.new))
+
+
+def move_an_instance_with_its_address(site):
+    node, where = site.new[0], {"serviceName": "shop", "ip": "127.0.0.1", "port": old_data.CANARY_PORT}
+    register(node, "shop", old_data.CANARY_PORT)
+    site.admin.send("DELETE", INSTANCE, **where)
+
+    def has_values():
+        [host] = node.get(f"{INSTANCE}/list", serviceName="shop")["hosts"]
+        return host["weight"] == 3 and host["metadata"].get("lane") == "canary"
+
+    wait_for(lambda: "set in Nacos" in node.request("GET", "/nacre/admin/overrides")[1], "an override")
+    wait_for(has_values, "the instance keeps what an operator has set")
+
+
+def pause_nacre(site):
+    for node in site.new:
+        os.kill(node.process.pid, signal.SIGSTOP)
+    publish(site.old[0], "app-4.yaml", "changed while nacre was paused")
+    time.sleep(FROZEN_S)
+    for node in site.new:
+        os.kill(node.process.pid, signal.SIGCONT)
+    site.await_content(site.new[0], "app-4.yaml", "changed while nacre was paused")
+    site.await_copies_in_both_directions()
+    wait_for(lambda: ports_of(site.old[0], "shop") == [old_data.CANARY_PORT], "Nacos has its copy again")
+
+
+def restart_nacos(site):
+    for server in site.old:
+        server.kill()
+    site.operator.await_output("status", "no connection to Nacos")
+    for server in site.old:
+        server.launch()
+    for server in site.old:
+        server.await_ready()
+        server.await_login()
+    site.operator.await_output("status", "applications can move in either direction")
+    site.await_copies_in_both_directions()
+    wait_for(lambda: ports_of(site.old[0], "shop") == [old_data.CANARY_PORT], "Nacos has its copy again")
+
+
+def move_the_providers(site):
+    site.for_each_pair(lambda x: x.deploy_provider(site.new))
+
+
+def return_one_application_of_each_pair(site):
+    """From now on, all calls depend on copies, and in both directions."""
+    stock = site.pairs[1]
+    site.for_each_pair(lambda x: (x.deploy_provider if x is stock else x.deploy_consumer)(site.old))
+
+
+def be_silent(site):
+    def lost_connections():
+        return sum(pathlib.Path(x.log.name).read_text().count("bridge-disconnected") for x in site.new)
+
+    before = lost_connections()
+    time.sleep(site.run.options.silence)
+    print(f"the bridge lost {lost_connections() - before} connections")
+    site.await_copies_in_both_directions()
+
+
+def delay_answers(site):
+    for seconds, path in ((1.5, ""), (8, r"/service/(list|names)|/catalog/services")):
+        for proxy in site.proxies:
+            proxy.hits.clear()
+            proxy.delay(seconds, path)
+        wait_for(lambda: any(x.hits for x in site.proxies), "a delayed answer")
+        site.await_copies_in_both_directions()
+
+
+def refuse_requests(site):
+    operator = site.operator
+    for status, path in ((404, r"/cs/configs?\?"), (503, "")):
+        for proxy in site.proxies:
+            proxy.refuse(status, path)
+        publish(site.old[0], "app-5.yaml", f"changed behind status {status}")
+        operator.await_output("status", "can't be exchanged")
+        operator.await_output("diff", "app-5.yaml")
+        for proxy in site.proxies:
+            proxy.restore()
+        site.await_content(site.new[0], "app-5.yaml", f"changed behind status {status}")
+
+
+def return_the_other_applications(site):
+    stock = site.pairs[1]
+    site.for_each_pair(lambda x: (x.deploy_consumer if x is stock else x.deploy_provider)(site.old))
+
+
+def move_all_applications(site):
+    move_the_providers(site)
+    move_the_consumers(site)
+
+
+def await_the_end(site):
+    verdict = "Nacos can be stopped" if site.lists_clients else "applications can move in either direction"
+    site.operator.await_output("status", verdict)
+
+
+def try_to_finish_without_a_configuration(site):
+    await_the_end(site)
+    for proxy in site.proxies:
+        proxy.refuse(404, "dataId=unreadable")
+    publish(site.old[0], "unreadable.yaml", "a: 1")
+    status, output = site.operator.attempt("bridge", "finish")
+    check(status == UNHEALTHY and ("unreadable.yaml" in output or not site.lists_clients), f"finish: {output}")
+    for proxy in site.proxies:
+        proxy.restore()
+
+
+def finish(site):
+    await_the_end(site)
+    operator, anyway = site.operator, [] if site.lists_clients else ["--yes"]
+    publish(site.old[0], "last.yaml", "published right before the end")
+    site.admin.send("POST", INSTANCE, serviceName="last", ip="127.0.0.1", port=Listener().port, ephemeral="false")
+    output = operator.type("bridge", "finish", *anyway)
+    print(output)
+    check(f"taken over {site.persistent_instances + 1} persistent instances" in output, output)
+    check("Nacos refuses" not in operator.attempt("bridge", "status")[1], "the status after the end")
+
+
+def compare_both_sides(site):
+    deadline = time.monotonic() + SETTLED_S
+    while True:
+        sides = [inventory(Admin(x[-1], site.version), [old_data.UNLISTED_NAMESPACE]) for x in (site.old, site.new)]
+        if not (found := differences(*sides)) or time.monotonic() > deadline:
+            break
+        time.sleep(2)
+    check(not found, "\n  ".join(["the sides differ", *found]))
+    kinds = {key[0] for key in sides[0]}
+    wanted = {"namespace", "service", "health check", "instance", "configuration", "users", "roles", "permissions"}
+    check_equal(kinds, wanted, "what was compared")
+    print(f"{len(sides[0])} things are equal")
+
+
+def stop_nacos(site):
+    for server in site.old:
+        server.kill()
+    site.operator.type("bridge", "remove", "nacos", "--yes")
+    site.operator.check_that_all_commands_were_used()
+
+
+STEPS = (run_on_nacos, start_the_bridge, resolve_a_conflict, move_the_consumers, move_an_instance_with_its_address,
+         pause_nacre, restart_nacos, move_the_providers, return_one_application_of_each_pair, be_silent,
+         delay_answers, refuse_requests, return_the_other_applications, move_all_applications,
+         try_to_finish_without_a_configuration, finish, compare_both_sides, stop_nacos)
+
+
+def add_options(parser):
+    nacos.add_options(parser)
+    parser.add_argument("--members", type=int, default=3, help="the number of Nacos servers (default: 3)")
+    parser.add_argument("--silence", type=int, default=600, metavar="SECONDS", help="default: 600")
+
+
+def install(options):
+    if options.nacos:
+        raise Unavailable("needs a Nacos of its own")
+    nacos.install(options)
+    kinds = (kits.Java14, kits.Java25, stacks.Dubbo, stacks.DubboOverHttp)
+    options.kits = [x(options.downloads / "sdks") for x in kinds]
+    for kit in options.kits:
+        kit.install()
+
+
+def test(run):
+    become_a_host()
+    begin, site = time.monotonic(), Site(run)
+    for step in STEPS:
+        print(f"{time.monotonic() - begin:4.0f} s  {step.__name__.replace('_', ' ')}")
+        step(site)
+        site.for_each_pair(lambda x: x.await_call())
+    print(f"none of {sum(x.check_calls() for x in site.pairs)} calls has failed")
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_options, install, own_network=False)
