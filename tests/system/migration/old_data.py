@@ -1,0 +1,39 @@
+"""What operators and applications have left in Nacos over the years."""
+
+import json
+
+from tests.system.migration.applications import Listener
+from tests.system.peers.steps import CONFIGS, INSTANCE, publish, register
+
+NAMESPACE = "5c1f0a9e-7b3d-4e62-9a41-d08f6c2b7e15"
+# Nobody has created it.
+UNLISTED_NAMESPACE = "ghost"
+CANARY_PORT = 8001
+
+
+def fill(admin):
+    """@returns the number of persistent instances"""
+    old = admin.server
+    admin.add_namespace(NAMESPACE, "生产环境")
+    for number in range(20):
+        publish(old, f"app-{number}.yaml", f"name: 订单 {number}\r\n")
+    for namespace in (NAMESPACE, UNLISTED_NAMESPACE):
+        admin.send("POST", CONFIGS, tenant=namespace, dataId="app.yaml", group="DEFAULT_GROUP", content="a: 1")
+    register(old, "shop", CANARY_PORT)
+    admin.change("PUT", "instance", **admin.service_key("shop"), ip="127.0.0.1", port=CANARY_PORT, weight=3,
+                 metadata='{"lane":"canary"}')
+    return add_database(admin)
+
+
+def add_database(admin):
+    """One instance is healthy, one accepts connections but fails its health check, and one is offline."""
+    key = admin.service_key("db")
+    ports = [Listener(status).port for status in (200, 500, 200)]
+    for port in ports:
+        admin.send("POST", INSTANCE, serviceName="db", ip="127.0.0.1", port=port, ephemeral="false")
+    admin.change("PUT", "cluster", **key, clusterName="DEFAULT", checkPort=80, useInstancePort4Check="true",
+                 healthChecker=json.dumps({"type": "HTTP", "path": "/health"}))
+    admin.change("PUT", "service", **key, protectThreshold=0.25, ephemeral="false", metadata='{"owner":"dba"}',
+                 selector='{"type":"none"}')
+    admin.change("PUT", "instance", **key, ip="127.0.0.1", port=ports[-1], ephemeral="false", enabled="false")
+    return len(ports)
