@@ -86,6 +86,10 @@ add_program(nacos_migration system.migration.migration_test peers TIMEOUT 2700)
 # Two programs, because the first one stays in the machine's network if it is to use another Nacos.
 add_program(nacos system.peers.peers_test peers TIMEOUT 1800 OPTIONS nacos)
 add_program(other_peers system.peers.peers_test peers TIMEOUT 1800 OPTIONS keycloak samba nginx)
+if(NACRE_CLIENT)
+  add_program(client_with_nacos system.peers.client_test peers TIMEOUT 1800
+              OPTIONS --scenarios $<TARGET_FILE:nacre_client_scenarios>)
+endif()
 
 # --- packages ---
 
