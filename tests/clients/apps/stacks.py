@@ -163,6 +163,12 @@ class DubboOverHttp(Dubbo):
     name = "dubbo 3.3 over http"
     versions = {"nacos.version": "1.4.8"}
 
+    def command(self, folder, main, properties=None, arguments=()):
+        # Discovery by application needs a compare-and-set, which this SDK lacks.
+        registry, *others = arguments
+        registry += ("&" if "?" in registry else "?") + "register-mode=interface&use-as-metadata-center=false"
+        return super().command(folder, main, properties, [registry, *others])
+
 
 ALL = (
     (Spring2023, ""),

@@ -27,7 +27,7 @@ class Client:
         self.ended = False
         self.news = threading.Condition()
 
-    def start(self, kit, address, namespace, folder, user=None):
+    def start(self, kit, address, namespace, folder, user=None, within_s=TIMEOUT_S):
         """`user` is a name with a password, or nothing."""
         os.makedirs(folder)
         command, environment = kit.command(folder, address, namespace)
@@ -46,7 +46,7 @@ class Client:
             )
             self.reader = threading.Thread(target=self.read, daemon=True)
             self.reader.start()
-            check_equal(self.answer(TIMEOUT_S), {"answer": "ready"}, "first word of the client")
+            check_equal(self.answer(within_s), {"answer": "ready"}, "first word of the client")
 
     def read(self):
         try:

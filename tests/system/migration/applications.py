@@ -113,7 +113,7 @@ class SdkPair(Pair):
 
     def start_client(self, role, addresses):
         client = Client(self.run.log(f"{self.name}-{role}"))
-        client.start(self.kit, addresses, "", self.run.new_folder(self.name) / "home", self.user)
+        client.start(self.kit, addresses, "", self.run.new_folder(self.name) / "home", self.user, START_S)
         return client
 
     def send(self, provider, command):
@@ -148,7 +148,7 @@ class SdkPair(Pair):
 
 
 class DubboPair(Pair):
-    """It registers by interface and by application, and doesn't retry calls."""
+    """It has its default settings, but doesn't retry calls."""
 
     def start(self, app, role, addresses, *arguments):
         first, *others = addresses.split(",")

@@ -99,7 +99,7 @@ def run_on_nacos(site):
         DubboPair(site.run, "dubbo", dubbo if has_grpc else dubbo_for_nacos_1, site.app_user),
     ]
     site.for_each_pair(lambda x: x.deploy_provider(site.old))
-    for server, service in itertools.product(site.old, ("orders", "stock", "stack-provider")):
+    for server, service in itertools.product(site.old, ("orders", "stock", "providers:stack.Ports::")):
         eventually(lambda: ports_of(server, service), peer.TIMEOUT_S, f"{server.address} has {service}")
     site.for_each_pair(lambda x: x.deploy_consumer(site.old))
 
