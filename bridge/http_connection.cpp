@@ -23,6 +23,9 @@ using namespace std::chrono_literals;
 using std::chrono::steady_clock;
 
 constexpr std::chrono::milliseconds answer_patience{10'000};
+constexpr std::chrono::milliseconds health_check_interval{5'000};
+/// So many calls in a row without an answer of Nacos count as a lost connection.
+constexpr unsigned failures_max = 2;
 constexpr std::string_view instance_path = "/v1/ns/instance";
 
 /// How Nacos treats copies: the defaults would cost three times as many heartbeats.
@@ -36,8 +39,12 @@ constexpr std::pair<const char*, const char*> heartbeat_settings[] = {
 /// by an application, or by another node, at the same address.
 class marking_server final : public sdk::http_server {
 public:
-  marking_server(net::io_context& io, send_query send)
-    : io_(io), send_(std::move(send)), mark_(random_secret().substr(0, mark_chars)) {}
+  marking_server(net::io_context& io, send_query send,
+                 std::function<void(const std::string&)> on_lost)
+    : io_(io),
+      send_(std::move(send)),
+      on_lost_(std::move(on_lost)),
+      mark_(random_secret().substr(0, mark_chars)) {}
 
   steady_clock::time_point now() const override { return steady_clock::now(); }
   double random() override { return std::uniform_real_distribution()(random_); }
@@ -62,6 +69,15 @@ public:
   }
 
   void cancel(std::uint64_t call) override { calls_.erase(call); }
+
+  /// HTTP has no connection whose end shows an outage, so this asks the server when it was silent.
+  void keep_checking() {
+    next_check_ = at(now() + health_check_interval, [this] {
+      if (!std::exchange(has_answered_, false))
+        get({"GET", "/v1/console/server/state"}, now() + answer_patience, [](auto) {});
+      keep_checking();
+    });
+  }
 
 private:
   static constexpr std::size_t mark_chars = 8;
@@ -97,12 +113,21 @@ private:
            std::function<void(result<response>)> use) {
     auto patience = std::chrono::ceil<std::chrono::milliseconds>(deadline - now());
     send_(std::move(query), std::max(patience, 1ms),
-          alive_.guard([use = std::move(use)](nacos_page page) {
+          alive_.guard([this, use = std::move(use)](nacos_page page) {
+            note_answer(page);
             if (page.problem.empty())
               use(response{static_cast<int>(page.status), std::move(page.body)});
             else
               use(nacre::error{error_code::unavailable, std::move(page.problem)});
           }));
+  }
+
+  void note_answer(const nacos_page& x) {
+    bool is_from_proxy = x.status == 502 || x.status == 504;
+    has_answered_ = x.status != 0 && !is_from_proxy;
+    failures_ = has_answered_ ? 0 : failures_ + 1;
+    if (failures_ == failures_max)
+      on_lost_(is_from_proxy ? "status " + std::to_string(x.status) : x.problem);
   }
 
   void answer(std::uint64_t id, const result<response>& got) {
@@ -124,11 +149,15 @@ private:
 
   net::io_context& io_;
   const send_query send_;
+  const std::function<void(const std::string&)> on_lost_;
   const std::string mark_;
   std::minstd_rand random_{std::random_device{}()};
   /// Those without an answer.
   std::map<std::uint64_t, done> calls_;
   std::uint64_t last_id_ = 0;
+  bool has_answered_ = false;
+  unsigned failures_ = 0;
+  std::shared_ptr<void> next_check_;
   sdk::alive alive_;
 };
 
@@ -137,11 +166,15 @@ class http_user final : private sdk::link_events {
 public:
   http_user(net::io_context& io, const std::string& server, send_query send,
             std::shared_ptr<nacos_listener> listener)
-    : server_(io, std::move(send)),
+    : server_(io, std::move(send),
+              [this, server](auto& why) {
+                session_.end({error_code::unavailable, server + ": " + why});
+              }),
       listener_(std::move(listener)),
       session_(server_, server, static_cast<sdk::link_events&>(*this)),
       changes_(server_, [this](const std::string& service) { read_list(service); }) {
     session_.start();
+    server_.keep_checking();
   }
 
   void send(const std::string& type, const std::string& body,
