@@ -381,6 +381,9 @@ void copy_import::take(followed& x, nacos::service_list list, std::size_t reader
     else if (list.hides_health)
       same->healthy = copy.healthy;
   }
+  if (missing.size() > x.missing)
+    for (auto& one : missing)
+      shrunk_[service].emplace(one.cluster_name.str());
   x.is_current = true;
   x.hides_health = list.hides_health;
   auto verdict = rules_.judge({missing.size(), is_empty, readers_[reader].channel->open_since(),
@@ -461,7 +464,7 @@ void copy_import::set_health(const service_ref& service, const std::string& id, 
 void copy_import::accept_removals(steady_time now) {
   rules_.accept(now);
   for (auto& [service, x] : services_)
-    if (x.doubt == removal_rules::doubt::many_removals) {
+    if (x.doubt != removal_rules::doubt::none && x.doubt != removal_rules::doubt::empty_list) {
       x.look_again = now;
       plan(service, now);
     }

@@ -3,6 +3,7 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <set>
 #include <unordered_map>
 #include <vector>
 
@@ -62,6 +63,10 @@ public:
 
   /// Takes the true health of instances that Nacos shows as healthy to subscribers.
   void take_health(const catalog_service& there);
+
+  /// Services whose list has lost instances, with the clusters of these. The caller removes those
+  /// that it has dealt with.
+  std::map<service_ref, std::set<std::string>>& shrunk() { return shrunk_; }
   /// Sends what is due. Call this regularly.
   void check(steady_time now);
   /// While it is paused, all copies stay as they are.
@@ -181,6 +186,7 @@ private:
   removal_rules rules_;
   needed_configs needed_;
   std::map<service_ref, std::vector<std::string>> rejected_;
+  std::map<service_ref, std::set<std::string>> shrunk_;
   std::size_t copies_ = 0;
   /// Why this node has refused copies last.
   std::string refusal_;

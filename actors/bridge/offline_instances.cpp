@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "actors/bridge/service_details.hpp"
 #include "protocol/bridge/offline_reasons.hpp"
 
 namespace nacre {
@@ -71,6 +72,30 @@ void copy_offline_instances(const node_context& node, const std::vector<catalog_
           && !offline.contains({service->view(), id}) && !is_published(view, id, true))
         set_offline(node, *service, id, x->weight, was_offline_in_nacos, by);
   }
+}
+
+void offline_lookup::check(steady_time now) {
+  auto& shrunk = copies_.shrunk();
+  if (is_reading_ || shrunk.empty() || !budget_.has_room(now))
+    return;
+  is_reading_ = true;
+  budget_.spend();
+  auto next = shrunk.extract(shrunk.begin());
+  auto take = [this, service = next.key()](const std::string&, std::vector<instance_fields> all) {
+    is_reading_ = false; // after a failure, the regular comparison finds the same
+    catalog_service there;
+    there.service = service;
+    for (auto& x : all)
+      if (!x.enabled) {
+        auto& host = there.hosts.emplace_back();
+        host.id = x.ip + ':' + std::to_string(x.port) + ':' + x.cluster;
+        host.weight = x.weight;
+        host.enabled = false;
+      }
+    follow_listed(node_, there, "bridge " + link_);
+  };
+  read_instances(requests_.pages_of(copies_.working_server()), next.key(),
+                 {next.mapped().begin(), next.mapped().end()}, take);
 }
 
 } // namespace nacre

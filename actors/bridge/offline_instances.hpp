@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/bridge/copy_import.hpp"
 #include "actors/bridge/nacos_catalog.hpp"
 #include "actors/node_context.hpp"
 
@@ -14,5 +15,25 @@ namespace nacre {
 /// @param link the name of the link, for histories
 void copy_offline_instances(const node_context& node, const std::vector<catalog_service>& theirs,
                             const std::string& link);
+
+/// Subscribers can't tell whether an instance has ended or was taken offline. So this asks Nacos
+/// when a list has lost one, before its application can move. Part of an actor.
+class offline_lookup {
+public:
+  offline_lookup(const node_context& node, std::string link, nacos_requests& requests,
+                 request_budget& budget, copy_import& copies)
+    : node_(node), link_(std::move(link)), requests_(requests), budget_(budget), copies_(copies) {}
+
+  /// Call this regularly while Nacos is connected.
+  void check(steady_time now);
+
+private:
+  const node_context& node_;
+  const std::string link_;
+  nacos_requests& requests_;
+  request_budget& budget_;
+  copy_import& copies_;
+  bool is_reading_ = false;
+};
 
 } // namespace nacre

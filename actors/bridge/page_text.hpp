@@ -28,7 +28,7 @@ inline std::string failure_of(const nacos_page& x) {
   if (!x.problem.empty())
     return x.problem;
   if (x.status == 401 || x.status == 403)
-    return x.path + " is refused: the login is wrong, or lacks a permission";
+    return x.path + " is refused: the user lacks a permission in Nacos";
   return x.status == 200 ? "" : x.path + " returned status " + std::to_string(x.status);
 }
 

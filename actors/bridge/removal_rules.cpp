@@ -32,13 +32,14 @@ removal_rules::verdict removal_rules::judge(const evidence& x, std::size_t copie
                                             steady_time now) {
   if (x.missing == 0)
     return {};
-  if (auto settled = x.open_since + connection_settles; settled > now)
+  if (auto settled = x.open_since + connection_settles;
+      settled > now && (accepted_ == never || accepted_ < x.open_since))
     return {doubt::new_connection, settled};
   if (x.is_empty && x.has_other_server && x.resolved < doubt::empty_list)
     return {doubt::empty_list, now + other_server_patience};
   auto lately = removed_lately(now);
   auto sum = lately + x.missing;
-  if (accepted_until_ <= now) {
+  if (accepted_ == never || accepted_ + accepted_for <= now) {
     if (x.resolved < doubt::many_removals && sum > many_min && sum * 100 > copies * many_percent)
       return {doubt::many_removals, now + many_wait};
     if (x.resolved == doubt::many_removals && lately > 0 && sum * 100 > copies * late_percent)

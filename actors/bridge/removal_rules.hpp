@@ -50,8 +50,9 @@ public:
   /// @param copies the number of copies of the link
   verdict judge(const evidence& x, std::size_t copies, steady_time now);
 
-  /// An operator confirms that many instances were removed. Applies for a while.
-  void accept(steady_time now) { accepted_until_ = now + accepted_for; }
+  /// An operator confirms that many instances were removed. Applies for a while, but doesn't end
+  /// the doubts about later connections.
+  void accept(steady_time now) { accepted_ = now; }
 
 private:
   static constexpr milliseconds accepted_for{600'000};
@@ -64,7 +65,7 @@ private:
   std::size_t removed_lately(steady_time now);
 
   std::deque<removal> removals_;
-  steady_time accepted_until_ = never;
+  steady_time accepted_ = never;
 };
 
 /// For operators.

@@ -35,6 +35,7 @@ service_bridge_state::link::link(service_bridge_state& of, bridge_link x,
     to_nacos(of.context, settings, mark, requests, budget, from_nacos),
     outages(of.context, requests, from_nacos),
     lookup(*of.context, settings.name, requests, budget, from_nacos),
+    offline(*of.context, settings.name, requests, budget, from_nacos),
     comparison(*of.context, settings.name, requests, from_nacos, to_nacos),
     inventory_pause(inventory_interval, inventory_interval_max) {}
 
@@ -89,6 +90,7 @@ void service_bridge_state::on(const caf::tick_atom&) {
     if (!x->from_nacos.is_connected())
       continue;
     x->lookup.look_for(missing, now);
+    x->offline.check(now);
     if (!x->is_reading && now >= x->next_inventory)
       read_names(*x, now);
     if (!x->namespaces.empty())

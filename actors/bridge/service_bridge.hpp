@@ -8,6 +8,7 @@
 #include "actors/bridge/copy_export.hpp"
 #include "actors/bridge/missing_lookup.hpp"
 #include "actors/bridge/nacos_inventory.hpp"
+#include "actors/bridge/offline_instances.hpp"
 #include "actors/bridge/outage_checks.hpp"
 #include "actors/bridge/regular_comparison.hpp"
 #include "actors/bridge/survey.hpp"
@@ -45,6 +46,7 @@ private:
     copy_export to_nacos;
     outage_checks outages;
     missing_lookup lookup;
+    offline_lookup offline;
     regular_comparison comparison;
     /// When to read the names of all services again.
     steady_time next_inventory = never;

@@ -31,6 +31,8 @@ bool has_same_metadata(metadata_map ours, metadata_map theirs) {
 }
 
 std::string difference_of(const instance& ours, const catalog_service::host& theirs) {
+  if (ours.enabled && !theirs.enabled)
+    return "offline only in Nacos";
   if (ours.healthy != theirs.healthy)
     return "health";
   if (std::abs(ours.weight - theirs.weight) > 1e-9)

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <set>
 
 #include "actors/bridge/bridge_node.hpp"
@@ -27,14 +28,16 @@ public:
 
 private:
   void note_problem(const std::string& what, const std::string& problem) {
-    if (!problem.empty())
+    auto has_same_cause = [&](auto& x) { return x.ends_with(": " + problem); };
+    if (!problem.empty() && std::none_of(problems_.begin(), problems_.end(), has_same_cause))
       problems_.push_back(what + ": " + problem);
   }
 
   void take_versions(const std::vector<nacos_page>& pages) {
     for (std::size_t i = 0; i < pages.size(); ++i) {
       json_document document(pages[i].body);
-      note_problem(order_.link.servers[i], pages[i].problem);
+      if (!pages[i].problem.empty())
+        problems_.push_back(order_.link.servers[i] + ": " + pages[i].problem);
       if (pages[i].problem.empty() && !server_)
         server_ = requests_.pages_of(i);
       if (version_.empty())
@@ -78,7 +81,8 @@ private:
         unserved.insert(why);
     }
     notes_ = {"applications with persistent instances can't move one by one: move them last",
-              "if clients use a namespace that nobody has created in Nacos, create it in nacre"};
+              "if clients use a namespace that nobody has created in Nacos, create it in nacre",
+              "gray versions are not copied: end gray releases before their applications move"};
     for (auto why : unserved)
       notes_.emplace_back(why);
     report();

@@ -115,6 +115,9 @@ private:
       if (!x.ephemeral && !problem.empty() && !read_.contains(service->full_name()))
         add(service, x);
     });
+    // Nacos has no list of these.
+    left_.emplace_back("gray versions, the history of configurations, and any namespace that was "
+                       "neither created in Nacos nor used in nacre");
     std::set<std::string_view> unserved;
     node_->configs.table.for_each([&](const config_entry_ptr& x) {
       if (auto why = unserved_group(x->key.group); !why.empty() && unserved.insert(why).second)

@@ -80,9 +80,9 @@ private:
 
   void store(const std::string& problem) {
     if (!problem.empty())
-      return complete(
-        order_.answer,
-        {ec::unavailable, "Nacos: " + problem + ". This needs the login of Nacos' administrator"});
+      return complete(order_.answer,
+                      {ec::unavailable, "the users can't be read as " + order_.link.username
+                                          + ", who must be an administrator of Nacos: " + problem});
     send_all(wanted_, [this](const sent_changes& sent) {
       json_writer out;
       out.begin_object()

@@ -429,6 +429,13 @@ nacos_page nacos_model::page(std::size_t at, const std::string& path) const {
   if (path.starts_with("/v1/ns/catalog/service?"))
     return {"", 200,
             R"({"service":{"protectThreshold":)" + std::to_string(protect_threshold) + "}}"};
+  if (path.starts_with("/v1/ns/catalog/instances")) {
+    auto name = path.substr(path.rfind('@') + 1);
+    out.begin_object().key("list").begin_array();
+    for (auto& host : hosts(at, name.substr(0, name.find('&'))))
+      out.raw(with_state(host));
+    return {"", 200, out.end_array().end_object().take()};
+  }
   if (path.starts_with("/v1/ns/instance/list"))
     return {"", 200,
             hosts(at, path.substr(path.rfind('@') + 1)).empty() ? R"({"hosts":[]})"

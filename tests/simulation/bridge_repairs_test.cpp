@@ -171,4 +171,25 @@ TEST_CASE("an instance that is offline in Nacos has one override, until a while 
   CHECK(!set_at());
 }
 
+TEST_CASE("an instance that is taken offline in Nacos stays offline if it moves right afterwards") {
+  for (auto age_of_bridge : {20s, 150s}) { // a new one doubts all removals
+    CAPTURE(age_of_bridge.count());
+    linked_site site;
+    site.nacos->register_instance(1, "shop", "10.2.0.1");
+    site.nacos->register_instance(1, "shop", "10.2.0.2");
+    site.run(age_of_bridge);
+    site.nacos->offline_ip = "10.2.0.2";
+    site.nacos->register_instance(1, "shop", "10.2.0.2"); // causes a push
+    site.run(3s);
+    site.nacos->deregister("shop", "10.2.0.2");
+    auto app = site.connect(2);
+    site.publish(app, "shop", "10.2.0.2");
+    site.run(3s);
+    auto overrides =
+      site.nodes[0].context->naming.metadata.overrides({default_namespace, default_group, "shop"});
+    REQUIRE(overrides);
+    CHECK_FALSE(overrides->at("10.2.0.2:80:DEFAULT")->enabled);
+  }
+}
+
 TEST_SUITE_END();

@@ -72,4 +72,12 @@ TEST_CASE("an operator can confirm that many instances were removed") {
   CHECK(rules.judge(missing(100), 200, at(later)).removes());
 }
 
+TEST_CASE("the confirmation also ends the doubts about a new connection, but not a later one") {
+  removal_rules rules;
+  auto opened_at = [](auto time) { return removal_rules::evidence{1, false, at(time)}; };
+  rules.accept(at(10'000));
+  CHECK(rules.judge(opened_at(5'000), 200, at(11'000)).removes());
+  CHECK_FALSE(rules.judge(opened_at(20'000), 200, at(21'000)).removes());
+}
+
 TEST_SUITE_END();
