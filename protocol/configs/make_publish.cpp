@@ -19,9 +19,11 @@ rejected_publish not_utf8(const std::string& what) {
 std::optional<rejected_publish> check_content(publish_fields& x) {
   if (x.is_stored)
     return std::nullopt;
+  bool has_zero = x.content.find('\0') != std::string::npos;
   auto text = file_text(std::move(x.content));
   if (!text)
-    return not_utf8("the content of " + x.key.data_id);
+    return not_utf8("the content of " + x.key.data_id
+                    + (has_zero ? " has a zero byte, so it" : ""));
   x.content = std::move(*text);
   if (is_blank(x.content))
     return rejected_publish{reason::value, "content is blank : " + shortened(x.content, 64)};

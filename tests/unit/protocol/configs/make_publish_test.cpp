@@ -83,6 +83,9 @@ TEST_CASE("a text in another encoding is converted if it names the encoding, oth
   CHECK(accepted({.key = key, .content = "\xFF\xFE" + "a\0\x2D\x4E"s}).content == "a中");
   check_rejected({.key = key, .content = "name: M\xFCller"}, reason::value,
                  "the content of app.yaml is not UTF-8 text. Save it as UTF-8 and try again");
+  check_rejected({.key = key, .content = "a\0"s}, reason::value,
+                 "the content of app.yaml has a zero byte, so it is not UTF-8 text. Save it as "
+                 "UTF-8 and try again");
   check_rejected({.key = key, .content = "a", .beta_ips = "\xFC"}, reason::value,
                  "betaIps is not UTF-8 text. Save it as UTF-8 and try again");
 }
