@@ -111,10 +111,11 @@ public:
            std::function<void(nacos_page)> done) override {
     net::post(io_, [self = shared_from_this(), server, query = std::move(query),
                     done = std::move(done)]() mutable {
-      self->after_login(server, [=]() mutable {
-        self->find_api(server, [=](const nacos_page& failed, nacos_api api) mutable {
-          if (!failed.problem.empty())
-            return done(failed);
+      // The version comes first, because it shows soonest that a server doesn't respond.
+      self->find_api(server, [=](const nacos_page& failed, nacos_api api) mutable {
+        if (!failed.problem.empty())
+          return done(failed);
+        self->after_login(server, [=]() mutable {
           auto asked = query(api);
           http_query request{"GET", asked.path};
           request.fields = std::move(asked.parameters);
@@ -216,7 +217,7 @@ private:
          [self = shared_from_this(), done = std::move(done)](nacos_page x) {
            if (x.status == 401 || x.status == 403) {
              self->expiry_ = {}; // the next request logs in again
-             x.problem = self->login_problem_;
+             x.problem = self->missing_login();
            }
            // Nacos itself answers with a code if only the thing is missing.
            if (x.status == 410 || (x.status == 404 && x.body.find("\"code\"") == x.body.npos))
@@ -226,6 +227,14 @@ private:
   }
 
   // --- login ---
+
+  /// Why requests have no valid login. Empty if they should have one.
+  std::string missing_login() const {
+    if (settings_.username.empty())
+      return "Nacos requires a login: name a user with --user";
+    return is_login_refused_ ? "Nacos refuses the name or the password of " + settings_.username
+                             : login_problem_;
+  }
 
   std::string current_token() {
     if (!settings_.username.empty() && steady_clock::now() >= expiry_)
@@ -251,7 +260,8 @@ private:
     query.fields = {{"username", settings_.username}, {"password", settings_.password}};
     send(server, std::move(query), login_patience,
          [self = shared_from_this(), server, path](const nacos_page& x) {
-           if (!self->take_token(x) && path + 1 < std::size(login_paths) && x.problem.empty())
+           self->is_login_refused_ = !self->take_token(x) && x.problem.empty();
+           if (self->is_login_refused_ && path + 1 < std::size(login_paths))
              return self->log_in(server, path + 1);
            self->login_problem_ = x.problem.empty() ? "" : "the login has failed: " + x.problem;
            self->end_login();
@@ -288,6 +298,7 @@ private:
   std::string token_;
   /// Why the last login got no answer. Empty if it got one.
   std::string login_problem_;
+  bool is_login_refused_ = false;
   steady_clock::time_point expiry_{};
   steady_clock::time_point next_login_{};
   bool is_logging_in_ = false;

@@ -1,5 +1,6 @@
 // The commands that move a site from Nacos to nacre, and back.
 #include <chrono>
+#include <iostream>
 #include <sstream>
 
 #include "cli/all_nodes.hpp"
@@ -16,6 +17,9 @@
 namespace nacre::cli {
 
 namespace {
+
+using namespace std::chrono_literals;
+using std::chrono::milliseconds;
 
 constexpr auto bridges_path = "/nacre/admin/bridges";
 constexpr auto usual_name = "nacos";
@@ -43,7 +47,9 @@ void check_bridge(call& c) {
   json_document document(json);
   auto x = document.root();
   std::ostringstream out;
-  if (x["reachable"].boolean().value_or(false)) {
+  // After a problem, the numbers are incomplete.
+  if (x["reachable"].boolean().value_or(false)
+      && (x["problems"].size() == 0 || integer(x["services"]) > 0)) {
     out << "Nacos " << printable(cell(x["version"])) << ", members " << text_list(x["members"])
         << "\nwill be copied: " << counted(integer(x["services"]), "service") << ", "
         << counted(integer(x["instances"]), "instance") << ", "
@@ -62,8 +68,33 @@ void check_bridge(call& c) {
   c.show(json, out.str());
 }
 
+std::vector<node_answer> ask_all_nodes(call& c, const json_value& root) {
+  return answers_of_nodes(root, c.node().name());
+}
+
+/// Reads the state of a bridge until it is the wanted one, or the time is over.
+/// @param is_wanted gets the state, and the time before its request
+/// @returns the last state, and whether it is the wanted one
+std::pair<bridge_sum, bool> await_state(call& c, const std::string& name, const std::string& what,
+                                        milliseconds timeout, auto is_wanted) {
+  auto start = std::chrono::steady_clock::now();
+  for (progress shown(what);; shown.wait(300ms)) {
+    auto asked = std::chrono::steady_clock::now();
+    json_document document(c.node().get(bridges_path, {{"node", "all"}}));
+    auto x = sums_of(ask_all_nodes(c, document.root()))[name];
+    if (bool is_reached = is_wanted(x, asked); is_reached || asked > start + timeout)
+      return {x, is_reached};
+  }
+}
+
 void add_bridge(call& c) {
   auto json = c.node().send("POST", bridges_path, link_fields(c));
+  auto has_met_nacos = [](const bridge_sum& x, auto) {
+    return !x.problems.empty() || x.configs_age_ms;
+  };
+  auto [x, _] = await_state(c, bridge_name(c), "connecting to Nacos", 5s, has_met_nacos);
+  if (!x.problems.empty())
+    std::cerr << "warning: " << with_visible_characters(x.problems.front()) << std::endl;
   c.show(json, "the bridge " + bridge_name(c) + " is running. See: nacre bridge status\n");
 }
 
@@ -81,10 +112,6 @@ std::string stop_verdict_of(call& c, const std::string& name, const bridge_sum& 
     return "Nacos may still have clients: " + printable(cell(missing.front()["server"]))
            + " doesn't list them";
   return "Nacos can be stopped after nacre bridge finish";
-}
-
-std::vector<node_answer> ask_all_nodes(call& c, const json_value& root) {
-  return answers_of_nodes(root, c.node().name());
 }
 
 void show_bridges(call& c) {
@@ -157,6 +184,38 @@ void list_nacos_clients(call& c) {
 
 // --- decisions ---
 
+/// Empty if nacre doesn't have the configuration.
+std::string md5_in_nacre(call& c, const call::group_and_name& key) {
+  try {
+    json_document document(c.node().get(
+      "/v3/admin/cs/config",
+      {{"namespaceId", c.namespace_id()}, {"groupName", key.group}, {"dataId", key.name}}));
+    return std::string(document.root()["data"]["md5"].string().value_or(""));
+  } catch (const failure& x) {
+    if (x.status() != exit_status::not_found)
+      throw;
+    return {};
+  }
+}
+
+/// Another operator may have decided otherwise at the same time.
+/// @param kept the md5 of the version that should stay
+void confirm_decision(call& c, const std::string& bridge, const std::string& kept) {
+  auto key = c.grouped("CONFIGURATION");
+  auto name = c.namespace_id() + "@@" + key.group + "@@" + key.name;
+  auto is_carried_out = [&](auto& x, auto) {
+    return !x.conflicts.contains(name) && x.waiting == 0;
+  };
+  if (!await_state(c, bridge, "copying", 30s, is_carried_out).second) {
+    c.out << "decided, but not copied yet. See: nacre bridge status\n";
+    return;
+  }
+  if (md5_in_nacre(c, key) != kept)
+    throw failure(in_quotes(c["CONFIGURATION"])
+                  + " was decided or changed by somebody else at the same time: check its content");
+  c.out << "the version of " << (c["--keep"] == "nacre" ? "nacre" : "Nacos") << " stays\n";
+}
+
 /// The conflict about a configuration, from the node that has found it.
 void resolve_conflict(call& c) {
   auto key = c.grouped("CONFIGURATION");
@@ -179,8 +238,7 @@ void resolve_conflict(call& c) {
                        {"groupName", key.group},
                        {"dataId", key.name},
                        {"outdated", outdated}});
-        c.out << "the version of " << (keep == "nacre" ? "nacre" : "Nacos") << " stays\n";
-        return;
+        return confirm_decision(c, cell(x["name"]), cell(one[keep]));
       }
   throw failure("there is no conflict about " + in_quotes(c["CONFIGURATION"]),
                 exit_status::not_found);
@@ -245,25 +303,20 @@ std::string clients_left(call& c) {
 
 /// Lets the bridge read both sides once more, and waits until it has copied what it has found.
 bridge_sum compare_again(call& c) {
-  using namespace std::chrono;
   // Longer than the bridge waits before it removes something.
-  constexpr auto patience = 150s;
-  auto start = steady_clock::now();
+  constexpr auto timeout = 150s;
+  auto start = std::chrono::steady_clock::now();
   post_to_each_node(c, "/comparison");
-  progress shown("comparing both sides");
-  for (;; shown.wait(300ms)) {
-    auto passed = duration_cast<milliseconds>(steady_clock::now() - start);
-    json_document document(c.node().get(bridges_path, {{"node", "all"}}));
-    auto x = sums_of(ask_all_nodes(c, document.root()))[bridge_name(c)];
-    bool is_fresh = x.age_ms().value_or(passed.count() + 1) <= passed.count();
-    bool is_settled = is_fresh && x.waiting == 0 && x.unconfirmed == 0;
-    if (x.is_paused || !x.problems.empty() || is_settled)
-      return x;
-    if (passed > patience) {
-      x.problems.emplace_back("the comparison has not ended, see nacre bridge status");
-      return x;
-    }
-  }
+  auto has_ended = [&](const bridge_sum& x, auto asked) {
+    bool is_fresh = x.age_ms() && asked - milliseconds(*x.age_ms()) >= start;
+    return x.is_paused || !x.problems.empty() || (is_fresh && x.waiting == 0 && x.unconfirmed == 0);
+  };
+
+  auto [x, is_complete] =
+    await_state(c, bridge_name(c), "comparing both sides", timeout, has_ended);
+  if (!is_complete)
+    x.problems.emplace_back("the comparison has not ended, see nacre bridge status");
+  return x;
 }
 
 void finish_move(call& c) {
@@ -300,10 +353,10 @@ void remove_bridge(call& c) {
   json_document document(json);
   auto sums = sums_of(ask_all_nodes(c, document.root()));
   if (auto x = sums.find(name); x != sums.end() && x->second.from_nacos > 0 && !c.has("--yes")) {
-    auto count = counted(x->second.from_nacos, "instance");
-    confirm(count + " only registered in Nacos would disappear from nacre.\nContinue?",
-            count
-              + " only registered in Nacos would disappear from nacre; use --yes if you want this");
+    auto effect =
+      "nacre has copies of " + counted(x->second.from_nacos, "instance")
+      + " of Nacos. Unless they were taken over or have moved, they would disappear from nacre";
+    confirm(effect + ".\nContinue?", effect + "; use --yes if you want this");
   }
   c.node().send("DELETE", bridges_path, {{"name", name}});
   c.out << "removed the bridge " << name << " and all copies\n";

@@ -26,9 +26,12 @@ void add_services(bridge_sum& sum, const std::string& node, const json_value& x)
     sum.held += integer(doubt["instances"]);
   if (auto problem = x["problem"].string().value_or(""); !problem.empty())
     sum.problems.push_back(node + ": " + std::string(problem));
-  for (auto& refused : x["refused"].elements())
-    sum.problems.push_back("Nacos refuses " + cell(refused["instance"]) + ": "
-                           + cell(refused["why"]));
+  for (auto& refused : x["refused"].elements()) {
+    auto start = "Nacos refuses " + cell(refused["instance"]) + ": ";
+    auto is_same = [&](auto& known) { return known.starts_with(start); }; // two nodes publish it
+    if (std::none_of(sum.problems.begin(), sum.problems.end(), is_same))
+      sum.problems.push_back(start + cell(refused["why"]));
+  }
   for (auto& rejected : x["rejected"].elements())
     sum.problems.push_back("nacre can't store " + cell(rejected));
   if (auto comparison = x["comparison"]; comparison.is_object()) {
@@ -42,7 +45,10 @@ void add_services(bridge_sum& sum, const std::string& node, const json_value& x)
 void add_configs(bridge_sum& sum, const json_value& x) {
   if (!x.is_object())
     return;
-  auto conflicts = std::ssize(x["conflicts"].elements());
+  for (auto& one : x["conflicts"].elements())
+    sum.conflicts.insert(cell(one["namespaceId"]) + "@@" + cell(one["groupName"]) + "@@"
+                         + cell(one["dataId"]));
+  auto conflicts = std::ssize(sum.conflicts);
   sum.configs = std::to_string(integer(x["equal"])) + " equal, " + counted(conflicts, "conflict");
   if (auto failed = x["failed"].size(); failed > 0)
     sum.configs += ", " + std::to_string(failed) + " that can't be exchanged";

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,8 @@ struct bridge_sum {
   std::string leader;
   std::string configs;
   std::vector<std::string> problems;
+  /// As `namespace@@group@@dataId`.
+  std::set<std::string> conflicts;
 
   /// That of the older comparison. Nothing if one is missing.
   std::optional<std::int64_t> age_ms() const;

@@ -1,5 +1,7 @@
 """An operator moves from Nacos to nacre with the commands of docs/migration.md. Another nacre plays Nacos."""
 
+import concurrent.futures
+
 from tests.harness.checks import check, check_equal, eventually
 from tests.harness.program import main
 from tests.system.bridge.site import HEALED_S, READY, SETTLED_S, UNHEALTHY, Site, shown
@@ -35,7 +37,12 @@ def start(site):
     publish(site.nacos, "first")
     expect(site, f"check {site.link.url} --user nacos", "2 services, 2 instances, 1 namespace, 1 configuration",
            typed="first\n")
-    expect(site, f"check {site.link.url} --user nacos", "problem: ", UNHEALTHY, typed="wrong\n")
+    expect(site, f"check {site.link.url} --user nacos", "refuses the name or the password of nacos", UNHEALTHY,
+           typed="wrong\n")
+    expect(site, f"check {site.link.url}", "Nacos requires a login", UNHEALTHY)
+    site.link.freeze()
+    expect(site, f"check {site.link.url} --user nacos", f"problem: {site.link.url}", UNHEALTHY, typed="first\n")
+    site.link.restore()
     expect(site, "status", "no bridges")
     site.add_bridge()
     output = site.await_status(READY)
@@ -44,18 +51,33 @@ def start(site):
     return ip
 
 
-def decide_about_a_conflict(site):
+def make_a_conflict(site, theirs, ours):
     expect(site, "pause", "paused")
     site.await_status("paused")
     site.await_status("configurations: not compared yet")  # their exchange stops a moment later
-    publish(site.nacos, "theirs")
-    publish(site.nodes[0], "ours")
+    publish(site.nacos, theirs)
+    publish(site.nodes[0], ours)
     expect(site, "resume", "resumed")
     site.await_status("1 configuration changed on both sides")
+
+
+def decide_about_a_conflict(site):
+    make_a_conflict(site, "theirs", "ours")
     expect(site, "diff", "app.yaml", UNHEALTHY)
     expect(site, "resolve app.yaml --keep nacre", "the version of nacre stays")
     await_content(site.nacos, "ours")
     site.await_status(READY)
+
+
+def decide_twice_at_the_same_time(site):
+    """Only the operator whose version stays is told so."""
+    make_a_conflict(site, "nacos", "nacre")
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        results = {x: pool.submit(site.command, "bridge", "resolve", "app.yaml", "--keep", x, node=number)
+                   for number, x in enumerate(("nacos", "nacre"))}
+    site.await_status(READY)
+    winners = [side for side, x in results.items() if "stays" in x.result()[1]]
+    check(winners in ([], [site.nacos.request("GET", CONFIGS, **KEY)[1]]), f"told that they stay: {winners}")
 
 
 def finish(site, ip):
@@ -65,7 +87,7 @@ def finish(site, ip):
     site.register(site.nodes[0], ip)
     site.deregister(site.nacos, ip)
     site.await_status("Nacos can be stopped after")
-    expect(site, "finish", "nacre has taken over 1 persistent instance")
+    expect(site, "finish", "nacre has taken over 1 persistent instance.\nstays behind: gray versions")
     eventually(lambda: shown(site.nacos) == [ip], SETTLED_S, "Nacos has a copy of the application")
     expect(site, "remove --yes", "removed the bridge")
     eventually(lambda: not shown(site.nacos), SETTLED_S, "Nacos has no copies")
@@ -80,6 +102,7 @@ def test(run):
     site.start()
     ip = start(site)
     decide_about_a_conflict(site)
+    decide_twice_at_the_same_time(site)
     finish(site, ip)
 
 

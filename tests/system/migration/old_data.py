@@ -3,7 +3,7 @@
 import json
 
 from tests.system.migration.applications import Listener
-from tests.system.peers.steps import CONFIGS, INSTANCE, publish, register
+from tests.system.peers.steps import CONFIGS, INSTANCE, WITHOUT_HEARTBEATS, publish, register
 
 NAMESPACE = "5c1f0a9e-7b3d-4e62-9a41-d08f6c2b7e15"
 # Nobody has created it.
@@ -21,7 +21,7 @@ def fill(admin):
         admin.send("POST", CONFIGS, tenant=namespace, dataId="app.yaml", group="DEFAULT_GROUP", content="a: 1")
     register(old, "shop", CANARY_PORT)
     admin.change("PUT", "instance", **admin.service_key("shop"), ip="127.0.0.1", port=CANARY_PORT, weight=3,
-                 metadata='{"lane":"canary"}')
+                 metadata=json.dumps({"lane": "canary", **json.loads(WITHOUT_HEARTBEATS)}))
     return add_database(admin)
 
 
