@@ -1,5 +1,6 @@
 #include "bridge/http_connection.hpp"
 
+#include <algorithm>
 #include <map>
 #include <random>
 
@@ -101,7 +102,10 @@ private:
     http_query look{"GET", x.path};
     look.fields = x.parameters;
     get(std::move(look), deadline, [this, id, x, deadline](const result<response>& got) {
-      if (!got)
+      // Nacos has other statuses for a missing instance.
+      constexpr int without_verdict[] = {401, 403, 429, 502, 503, 504};
+      if (!got
+          || std::count(std::begin(without_verdict), std::end(without_verdict), got->status) > 0)
         return answer(id, got);
       json_document document(got->body);
       bool is_ours = document.root()["metadata"][copy_mark_key].string() == mark_;

@@ -45,7 +45,7 @@ class Site:
         self.operator = Operator(run, self.new[0], self.old[0].user, self.old[0].password)
         self.bridge_user, self.app_user = ("nacre-bridge", secrets.token_hex(16)), ("shop", secrets.token_hex(16))
         self.pairs = []
-        self.persistent_instances = 0
+        self.database_ports = []
         self.probes = itertools.count(1)
 
     def start_nacre(self):
@@ -84,7 +84,7 @@ class Site:
 
 
 def run_on_nacos(site):
-    site.persistent_instances = old_data.fill(site.admin)
+    site.database_ports = old_data.fill(site.admin)
     site.admin.add_user(*site.bridge_user, [("*:*:*", "rw"), ("*", "r")])
     site.admin.add_user(*site.app_user, [("*:*:*", "rw")])
     for server in site.old:
@@ -204,7 +204,9 @@ def delay_answers(site):
 
 def refuse_requests(site):
     operator = site.operator
-    for status, path in ((404, r"/cs/configs?\?"), (503, "")):
+    configs = r"/cs/configs?\?"
+    # Without gRPC, refusing all requests would be an outage, in which Nacos loses the copies.
+    for status, path in ((404, configs), (503, "" if site.version >= (2, 2) else configs)):
         for proxy in site.proxies:
             proxy.refuse(status, path)
         publish(site.old[0], "app-5.yaml", f"changed behind status {status}")
@@ -225,12 +227,24 @@ def move_all_applications(site):
     move_the_consumers(site)
 
 
+def correct_the_kind_of_instances(site):
+    """As the guide says for Nacos 2.0."""
+    site.operator.type("bridge", "pause")
+    site.operator.await_output("status", "configurations: not compared yet")
+    old_data.register_database(site.admin, site.database_ports[0])
+    wait_for(lambda: not site.old[0].get(f"{INSTANCE}/list", serviceName="db")["hosts"][0]["ephemeral"], "the kind")
+    time.sleep(2)  # all nodes have to notice the pause
+    site.operator.type("bridge", "resume")
+
+
 def await_the_end(site):
     verdict = "Nacos can be stopped" if site.lists_clients else "applications can move in either direction"
     site.operator.await_output("status", verdict)
 
 
 def try_to_finish_without_a_configuration(site):
+    if (2,) <= site.version < (2, 2):
+        correct_the_kind_of_instances(site)
     await_the_end(site)
     for proxy in site.proxies:
         proxy.refuse(404, "dataId=unreadable")
@@ -248,7 +262,7 @@ def finish(site):
     site.admin.send("POST", INSTANCE, serviceName="last", ip="127.0.0.1", port=Listener().port, ephemeral="false")
     output = operator.type("bridge", "finish", *anyway)
     print(output)
-    check(f"taken over {site.persistent_instances + 1} persistent instances" in output, output)
+    check(f"taken over {len(site.database_ports) + 1} persistent instances" in output, output)
     check("Nacos refuses" not in operator.attempt("bridge", "status")[1], "the status after the end")
 
 

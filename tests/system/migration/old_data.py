@@ -12,7 +12,7 @@ CANARY_PORT = 8001
 
 
 def fill(admin):
-    """@returns the number of persistent instances"""
+    """@returns the ports of the persistent instances"""
     old = admin.server
     admin.add_namespace(NAMESPACE, "生产环境")
     for number in range(20):
@@ -25,15 +25,19 @@ def fill(admin):
     return add_database(admin)
 
 
+def register_database(admin, port):
+    admin.send("POST", INSTANCE, serviceName="db", ip="127.0.0.1", port=port, ephemeral="false")
+
+
 def add_database(admin):
     """One instance is healthy, one accepts connections but fails its health check, and one is offline."""
     key = admin.service_key("db")
     ports = [Listener(status).port for status in (200, 500, 200)]
     for port in ports:
-        admin.send("POST", INSTANCE, serviceName="db", ip="127.0.0.1", port=port, ephemeral="false")
+        register_database(admin, port)
     admin.change("PUT", "cluster", **key, clusterName="DEFAULT", checkPort=80, useInstancePort4Check="true",
                  healthChecker=json.dumps({"type": "HTTP", "path": "/health"}))
     admin.change("PUT", "service", **key, protectThreshold=0.25, ephemeral="false", metadata='{"owner":"dba"}',
                  selector='{"type":"none"}')
     admin.change("PUT", "instance", **key, ip="127.0.0.1", port=ports[-1], ephemeral="false", enabled="false")
-    return len(ports)
+    return ports
