@@ -47,6 +47,9 @@ void copy_export::check(steady_time now) {
   for (auto& x : carriers_)
     x.channel->check(now);
   moved_.check(now);
+  // A withdrawal that was lost with its connection is never repeated.
+  if (!problem_.empty() && waiting() == 0)
+    problem_.clear();
   if (now >= next_scan_ && needs_scan()) {
     scan(now);
     next_scan_ = now + std::max(export_scan_interval, milliseconds(services_.size() / 8));

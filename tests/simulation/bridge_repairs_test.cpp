@@ -192,4 +192,21 @@ TEST_CASE("an instance that is taken offline in Nacos stays offline if it moves 
   }
 }
 
+TEST_CASE("a withdrawal that is lost with its connection leaves no problem behind") {
+  linked_site site(1, 5s);
+  auto app = site.connect(0);
+  site.publish(app, "pay", "10.3.0.1");
+  site.run(10s);
+  site.nacos->breaking_type = "InstanceRequest";
+  site.withdraw(app, "pay");
+  site.run(120s);
+  REQUIRE(site.nacos->breaking_type.empty());
+  CHECK(site.nacos->all_show("pay", ""));
+  test::pending_write status;
+  caf::anon_send(site.nodes[0].context->bridges.services.get(),
+                 describe_bridge{"old", status.ticket()});
+  REQUIRE(site.run_until([&] { return status.done(); }, 10s));
+  CHECK(json_document(status.results->at(0).text).root()["problem"].string() == "");
+}
+
 TEST_SUITE_END();
