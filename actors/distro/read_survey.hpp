@@ -31,8 +31,11 @@ public:
   ~read_survey() override { at_end_(std::move(nodes_)); }
 
   cluster_message question(std::uint64_t id) const override;
-  /// Some reads take more than a second, such as a search in the audit log.
-  milliseconds patience() const override { return milliseconds(5'000); }
+  /// Some reads take more than a second, such as a search in the audit log. A change can take
+  /// minutes, such as the end of a bridge, which reads each service of Nacos.
+  milliseconds patience() const override {
+    return milliseconds(wanted_.method == "GET" ? 5'000 : 3'600'000);
+  }
   void take(const std::string& node, cluster_message answer) override;
 
   /// Adds a node, which can then answer.

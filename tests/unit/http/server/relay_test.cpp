@@ -40,7 +40,17 @@ std::optional<reply> fill(http_call& c) {
   return json_reply('"' + std::string(static_cast<std::size_t>(c.number("size")) - 2, 'x') + '"');
 }
 
+/// The test completes this.
+ticket_ptr long_change;
+
+std::optional<reply> start_long_change(http_call& c) {
+  long_change = c.later([](const outcome&) { return json_reply("true"); });
+  return std::nullopt;
+}
+
 void add_calls(api_table& table) {
+  table.add({http_method::post, "/nacre/admin/long", start_long_change, api_style::own, needs_admin,
+             "", call_details{.for_any_node = true}});
   auto add = [&](std::string_view path, handler handle, const protection& needs,
                  const call_details& more = {}) {
     table.add({http_method::get, path, handle, api_style::own, needs, "", more});
@@ -237,6 +247,19 @@ TEST_CASE("another node can be drained, and only the node that gets the request 
   CHECK(first.take_one().find("DELETE /nacre/admin/drain") != std::string::npos);
   CHECK(!is_draining(1));
   CHECK(x.ask(0, "/nacre/admin/drain?node=all", {}, http_method::post).status == 400);
+}
+
+TEST_CASE("a change on another node may take longer than a read") {
+  three_nodes x;
+  x.start();
+  auto sink = std::make_shared<keeping_sink>();
+  auto request = request_of(http_method::post, "POST", "/nacre/admin/long?node=10.0.0.2:8848");
+  REQUIRE(!x.routers[0]->handle(request, sink));
+  auto has_answer = [&] { return !sink->kept.empty(); };
+  CHECK(!x.cluster.run_until(has_answer, 20s));
+  complete(std::exchange(long_change, nullptr));
+  REQUIRE(x.cluster.run_until(has_answer, 5s));
+  CHECK(sink->kept.front().status == 200);
 }
 
 TEST_CASE("relayed reads and their answers can be sent to other nodes") {
