@@ -249,8 +249,8 @@ void distro_peer_state::on(const caf::tick_atom&) {
   auto now = context->clock.steady();
   if (now - heartbeat_sent >= context->options.cluster.heartbeat_interval)
     send_heartbeat();
-  std::erase_if(questions, [now](const auto& x) {
-    return now - x.second.asked >= x.second.survey->patience();
+  std::erase_if(questions, [now, is_open = peer->open()](const auto& x) {
+    return !is_open || now - x.second.asked >= x.second.survey->patience();
   });
 }
 

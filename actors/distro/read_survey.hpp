@@ -34,7 +34,7 @@ public:
   /// Some reads take more than a second, such as a search in the audit log. A change can take
   /// minutes, such as the end of a bridge, which reads each service of Nacos.
   milliseconds patience() const override {
-    return milliseconds(wanted_.method == "GET" ? 5'000 : 3'600'000);
+    return milliseconds(wanted_.method == "GET" ? 5'000 : 900'000);
   }
   void take(const std::string& node, cluster_message answer) override;
 
