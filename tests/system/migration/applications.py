@@ -114,6 +114,7 @@ class SdkPair(Pair):
     def start_client(self, role, addresses):
         client = Client(self.run.log(f"{self.name}-{role}"))
         client.start(self.kit, addresses, "", self.run.new_folder(self.name) / "home", self.user, START_S)
+        eventually(lambda: client.ask("status").get("answer") == "UP", START_S, "the SDK has a connection")
         return client
 
     def send(self, provider, command):
