@@ -168,6 +168,9 @@ def restart_nacos(site):
     for server in site.old:
         server.await_ready()
         server.await_login()
+    if site.version < (2,) and not site.old[0].get(f"{INSTANCE}/list", serviceName="db")["hosts"]:
+        # A single server of 1.4 can lose its persistent instances.
+        site.database_ports = old_data.add_database(site.admin)
     site.operator.await_output("status", "applications can move in either direction")
     site.await_copies_in_both_directions()
     wait_for(lambda: ports_of(site.old[0], "shop") == [old_data.CANARY_PORT], "Nacos has its copy again")
