@@ -168,6 +168,7 @@ def restart_nacos(site):
     for server in site.old:
         server.await_ready()
         server.await_login()
+    site.admin.send("GET", f"{INSTANCE}/list", serviceName="db")  # Nacos loads its permissions later
     if site.version < (2,) and not site.old[0].get(f"{INSTANCE}/list", serviceName="db")["hosts"]:
         # A single server of 1.4 can lose its persistent instances.
         site.database_ports = old_data.add_database(site.admin)
