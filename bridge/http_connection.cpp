@@ -25,7 +25,7 @@ using std::chrono::steady_clock;
 
 constexpr std::chrono::milliseconds answer_patience{10'000};
 constexpr std::chrono::milliseconds health_check_interval{5'000};
-/// So many calls in a row without an answer of Nacos count as a lost connection.
+/// The connection counts as lost after this many consecutive calls without a response.
 constexpr unsigned failures_max = 2;
 constexpr std::string_view instance_path = "/v1/ns/instance";
 
@@ -71,7 +71,7 @@ public:
 
   void cancel(std::uint64_t call) override { calls_.erase(call); }
 
-  /// HTTP has no connection whose end shows an outage, so this asks the server when it was silent.
+  /// Sends a health check while the server is silent. Over HTTP, nothing else reveals an outage.
   void keep_checking() {
     next_check_ = at(now() + health_check_interval, [this] {
       if (!std::exchange(has_answered_, false))

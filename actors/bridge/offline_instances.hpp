@@ -16,8 +16,8 @@ namespace nacre {
 void copy_offline_instances(const node_context& node, const std::vector<catalog_service>& theirs,
                             const std::string& link);
 
-/// Subscribers can't tell whether an instance has ended or was taken offline. So this asks Nacos
-/// when a list has lost one, before its application can move. Part of an actor.
+/// Asks Nacos whether an instance that is missing from a list is offline. Subscribers see offline
+/// and deregistered instances alike, but an offline one must stay offline. Part of an actor.
 class offline_lookup {
 public:
   offline_lookup(const node_context& node, std::string link, nacos_requests& requests,

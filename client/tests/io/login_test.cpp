@@ -45,7 +45,7 @@ struct guarded_server {
   }
 
   std::mutex lock;
-  /// Of the login path of version 3.
+  /// The status that the login API of Nacos 3 returns.
   int v3_status = 200;
   int lifetime_s = 18'000;
   std::string token = "first";
