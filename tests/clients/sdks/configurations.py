@@ -127,9 +127,10 @@ def listens(case):
             times.append(receives(listener, key, content, since))
             wanted[key].append(content)
 
-    change(publish, ORDERS, "second")
-    # It was missing until now.
+    # It was missing until now. An SDK that doesn't report this must read it before it changes again,
+    # or it takes the change for the first content. SDKs read in order, so the next step waits for it.
     change(publish, STOCK, "created", kit.reports_config_existence)
+    change(publish, ORDERS, "second")
     change(publish, STOCK, "changed")
     change(publish, STOCK, "changed", is_reported=False)
     change(publish, Key("users.yaml"), "not listened to", is_reported=False)
