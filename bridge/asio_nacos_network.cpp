@@ -260,9 +260,10 @@ private:
     query.fields = {{"username", settings_.username}, {"password", settings_.password}};
     send(server, std::move(query), login_patience,
          [self = shared_from_this(), server, path](const nacos_page& x) {
-           self->is_login_refused_ = !self->take_token(x) && x.problem.empty();
-           if (self->is_login_refused_ && path + 1 < std::size(login_paths))
+           bool is_refused = !self->take_token(x) && x.problem.empty();
+           if (is_refused && path + 1 < std::size(login_paths))
              return self->log_in(server, path + 1);
+           self->is_login_refused_ = is_refused;
            self->login_problem_ = x.problem.empty() ? "" : "the login has failed: " + x.problem;
            self->end_login();
          });
