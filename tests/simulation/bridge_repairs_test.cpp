@@ -11,6 +11,15 @@ using namespace nacre;
 using namespace std::chrono_literals;
 using test::linked_site;
 
+namespace {
+
+auto overrides_of_shop(linked_site& site) {
+  return site.nodes[0].context->naming.metadata.overrides(
+    {default_namespace, default_group, "shop"});
+}
+
+} // namespace
+
 TEST_CASE("the regular comparison repairs what Nacos has forgotten") {
   linked_site site;
   site.nacos->register_instance(1, "shop", "10.2.0.1");
@@ -123,8 +132,7 @@ TEST_CASE("metadata that only Nacos had stays with an application that moves") {
   auto app = site.connect(2);
   site.publish(app, "shop", "10.2.0.1");
   site.run(3s);
-  auto overrides =
-    site.nodes[0].context->naming.metadata.overrides({default_namespace, default_group, "shop"});
+  auto overrides = overrides_of_shop(site);
   REQUIRE(overrides);
   CHECK(overrides->at("10.2.0.1:80:DEFAULT")->metadata == metadata_map{{"lane", "canary"}});
 }
@@ -152,8 +160,7 @@ TEST_CASE("a request that is sent while its connection breaks is repeated") {
 TEST_CASE("an instance that is offline in Nacos has one override, until a while after its end") {
   linked_site site;
   auto set_at = [&]() -> std::optional<std::int64_t> {
-    auto all =
-      site.nodes[0].context->naming.metadata.overrides({default_namespace, default_group, "shop"});
+    auto all = overrides_of_shop(site);
     return all && !all->empty() ? std::optional(all->begin()->second->set_ms) : std::nullopt;
   };
   site.nacos->offline_ip = "10.2.0.2";
@@ -185,8 +192,7 @@ TEST_CASE("an instance that is taken offline in Nacos stays offline if it moves 
     auto app = site.connect(2);
     site.publish(app, "shop", "10.2.0.2");
     site.run(3s);
-    auto overrides =
-      site.nodes[0].context->naming.metadata.overrides({default_namespace, default_group, "shop"});
+    auto overrides = overrides_of_shop(site);
     REQUIRE(overrides);
     CHECK_FALSE(overrides->at("10.2.0.2:80:DEFAULT")->enabled);
   }
