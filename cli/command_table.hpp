@@ -7,7 +7,10 @@
 namespace nacre::cli {
 
 void add_audit_command(command_table& table);
-void add_bridge_commands(command_table& table);
+void add_bridge_control_commands(command_table& table);
+void add_bridge_finish_commands(command_table& table);
+void add_bridge_setup_commands(command_table& table);
+void add_bridge_status_commands(command_table& table);
 void add_changes_command(command_table& table);
 void add_cluster_commands(command_table& table);
 void add_config_commands(command_table& table);

@@ -1,0 +1,50 @@
+#include "cli/bridge_calls.hpp"
+
+#include "cli/progress.hpp"
+
+namespace nacre::cli {
+
+using namespace std::chrono_literals;
+
+std::string bridge_name(const call& c) {
+  return c.has("BRIDGE") ? c["BRIDGE"] : c.has("--name") ? c["--name"] : "nacos";
+}
+
+std::vector<node_answer> ask_all_nodes(call& c, const json_value& root) {
+  return answers_of_nodes(root, c.node().name());
+}
+
+std::pair<bridge_sum, bool> await_state(call& c, const std::string& name, const std::string& what,
+                                        std::chrono::milliseconds timeout,
+                                        const bridge_condition& is_wanted) {
+  auto start = std::chrono::steady_clock::now();
+  for (progress shown(what);; shown.wait(300ms)) {
+    auto asked = std::chrono::steady_clock::now();
+    json_document document(c.node().get(bridges_path, {{"node", "all"}}));
+    auto x = sums_of(ask_all_nodes(c, document.root()))[name];
+    if (bool is_reached = is_wanted(x, asked); is_reached || asked > start + timeout)
+      return {x, is_reached};
+  }
+}
+
+void post_to_each_node(call& c, const std::string& action) {
+  json_document document(c.node().get(bridges_path, {{"node", "all"}}));
+  for (auto& x : ask_all_nodes(c, document.root()))
+    if (x.problem.empty())
+      c.node().send("POST", bridges_path + action, {{"name", bridge_name(c)}, {"node", x.node}});
+}
+
+argument bridge_argument() { return {"BRIDGE", "Its name. Default: nacos", true}; }
+
+void add_bridge_command(command_table& table, const std::string& name, std::string help,
+                        std::vector<argument> arguments, std::vector<option> options,
+                        void (*run)(call&)) {
+  table.push_back({.subject = "Moving from Nacos",
+                   .name = "bridge " + name,
+                   .help = std::move(help),
+                   .arguments = std::move(arguments),
+                   .options = std::move(options),
+                   .run = run});
+}
+
+} // namespace nacre::cli

@@ -1,0 +1,44 @@
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "cli/bridge_sum.hpp"
+#include "cli/call.hpp"
+#include "cli/command.hpp"
+
+/// What the commands of `nacre bridge` share.
+namespace nacre::cli {
+
+inline constexpr auto bridges_path = "/nacre/admin/bridges";
+
+/// The bridge that the command line names.
+std::string bridge_name(const call& c);
+
+/// The nodes in an answer to a request with `node=all`.
+std::vector<node_answer> ask_all_nodes(call& c, const json_value& root);
+
+/// Gets the state of a bridge, and the time before its request.
+using bridge_condition =
+  std::function<bool(const bridge_sum&, std::chrono::steady_clock::time_point)>;
+
+/// Reads the state of a bridge until it is the wanted one, or the time is over.
+/// @returns the last state, and whether it is the wanted one
+std::pair<bridge_sum, bool> await_state(call& c, const std::string& name, const std::string& what,
+                                        std::chrono::milliseconds timeout,
+                                        const bridge_condition& is_wanted);
+
+/// A request can only change one node.
+void post_to_each_node(call& c, const std::string& action);
+
+/// The optional name of a bridge.
+argument bridge_argument();
+
+void add_bridge_command(command_table& table, const std::string& name, std::string help,
+                        std::vector<argument> arguments, std::vector<option> options,
+                        void (*run)(call&));
+
+} // namespace nacre::cli

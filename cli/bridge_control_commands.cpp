@@ -1,0 +1,136 @@
+// The commands that steer a running bridge.
+#include <chrono>
+#include <sstream>
+
+#include "cli/bridge_calls.hpp"
+#include "cli/command_table.hpp"
+#include "cli/read_password.hpp"
+#include "cli/units.hpp"
+#include "config/config_error.hpp"
+#include "config/visible_text.hpp"
+
+namespace nacre::cli {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+void copy_nacos_users(call& c) {
+  auto user = c.has("--user") ? c["--user"] : std::string("nacos");
+  auto json = c.node().send("POST", std::string(bridges_path) + "/users",
+                            {{"name", bridge_name(c)},
+                             {"username", user},
+                             {"password", read_password("password of " + user + " in Nacos: ")}});
+  json_document document(json);
+  auto x = document.root();
+  std::ostringstream out;
+  out << "copied " << counted(integer(x["users"]), "user") << " with their passwords, "
+      << counted(integer(x["changes"]), "change") << " in total\n";
+  for (auto& one : x["regularExpressions"].elements())
+    out << "warning: nacre only knows * as a wildcard, so replace this permission: "
+        << with_visible_characters(cell(one)) << '\n';
+  if (integer(x["failed"]) > 0) {
+    out << integer(x["failed"])
+        << " failed, the last one because: " << printable(cell(x["problem"])) << '\n';
+    c.status = exit_status::unhealthy;
+  }
+  c.show(json, out.str());
+}
+
+/// Empty if nacre doesn't have the configuration.
+std::string md5_in_nacre(call& c, const call::group_and_name& key) {
+  try {
+    json_document document(c.node().get(
+      "/v3/admin/cs/config",
+      {{"namespaceId", c.namespace_id()}, {"groupName", key.group}, {"dataId", key.name}}));
+    return std::string(document.root()["data"]["md5"].string().value_or(""));
+  } catch (const failure& x) {
+    if (x.status() != exit_status::not_found)
+      throw;
+    return {};
+  }
+}
+
+/// Another operator may have decided otherwise at the same time.
+/// @param kept the md5 of the version that should stay
+void confirm_decision(call& c, const std::string& bridge, const std::string& kept) {
+  auto key = c.grouped("CONFIGURATION");
+  auto name = c.namespace_id() + "@@" + key.group + "@@" + key.name;
+  auto is_carried_out = [&](auto& x, auto) {
+    return !x.conflicts.contains(name) && x.waiting == 0;
+  };
+  if (!await_state(c, bridge, "copying", 30s, is_carried_out).second) {
+    c.out << "decided, but not copied yet. See: nacre bridge status\n";
+    return;
+  }
+  if (md5_in_nacre(c, key) != kept)
+    throw failure(in_quotes(c["CONFIGURATION"])
+                  + " was decided or changed by somebody else at the same time: check its content");
+  c.out << "the version of " << (c["--keep"] == "nacre" ? "nacre" : "Nacos") << " stays\n";
+}
+
+/// The conflict about a configuration, from the node that has found it.
+void resolve_conflict(call& c) {
+  auto key = c.grouped("CONFIGURATION");
+  auto keep = c["--keep"];
+  if (keep.empty())
+    throw failure("say which version stays: --keep nacre or --keep nacos",
+                  exit_status::wrong_usage);
+  auto json = c.node().get(bridges_path, {{"node", "all"}});
+  json_document document(json);
+  for (auto& node : ask_all_nodes(c, document.root()))
+    for (auto& x : node.answer["bridges"].elements())
+      for (auto& one : x["configurations"]["conflicts"].elements()) {
+        if (cell(one["dataId"]) != key.name || cell(one["groupName"]) != key.group
+            || cell(one["namespaceId"]) != c.namespace_id())
+          continue;
+        auto outdated = cell(one[keep == "nacre" ? "nacos" : "nacre"]);
+        c.node().send("POST", std::string(bridges_path) + "/configurations",
+                      {{"name", cell(x["name"])},
+                       {"namespaceId", c.namespace_id()},
+                       {"groupName", key.group},
+                       {"dataId", key.name},
+                       {"outdated", outdated}});
+        return confirm_decision(c, cell(x["name"]), cell(one[keep]));
+      }
+  throw failure("there is no conflict about " + in_quotes(c["CONFIGURATION"]),
+                exit_status::not_found);
+}
+
+void accept_removals(call& c) {
+  post_to_each_node(c, "/removals");
+  c.out << "copies that Nacos no longer lists are removed\n";
+}
+
+void pause_bridge(call& c) {
+  c.node().send("PUT", bridges_path, {{"name", bridge_name(c)}, {"paused", "true"}});
+  c.out << "paused: all copies stay as they are\n";
+}
+
+void resume_bridge(call& c) {
+  c.node().send("PUT", bridges_path, {{"name", bridge_name(c)}, {"paused", "false"}});
+  c.out << "resumed\n";
+}
+
+} // namespace
+
+void add_bridge_control_commands(command_table& table) {
+  add_bridge_command(
+    table, "users",
+    "Copies the users of Nacos with their passwords, roles and permissions. Can be repeated.",
+    {bridge_argument()}, {{"--user", "NAME", "The administrator of Nacos. Without it, nacos."}},
+    copy_nacos_users);
+  add_bridge_command(
+    table, "resolve", "Decides about a configuration that was changed on both sides.",
+    {{"CONFIGURATION", "Its data id, or group@@id."}},
+    {{"--keep", "SIDE", "Whose version stays.", {"nacre", "nacos"}}}, resolve_conflict);
+  add_bridge_command(
+    table, "accept",
+    "Confirms that many instances were removed in Nacos, so that their copies go now.",
+    {bridge_argument()}, {}, accept_removals);
+  add_bridge_command(table, "pause", "Stops copying. Everything stays as it is.",
+                     {bridge_argument()}, {}, pause_bridge);
+  add_bridge_command(table, "resume", "Continues to copy.", {bridge_argument()}, {}, resume_bridge);
+}
+
+} // namespace nacre::cli
