@@ -29,6 +29,7 @@ class Client:
 
     def start(self, kit, address, namespace, folder, user=None, within_s=TIMEOUT_S):
         """`user` is a name with a password, or nothing."""
+        self.folder = folder
         os.makedirs(folder)
         command, environment = kit.command(folder, address, namespace)
         if user:

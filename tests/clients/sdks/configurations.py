@@ -1,5 +1,6 @@
 """Tests of configuration management. A test is a sentence; its function gets a Case."""
 
+import contextlib
 import dataclasses
 import hashlib
 import time
@@ -111,6 +112,14 @@ def receives(client, key, content, since, within_s=PUSHED_WITHIN_S):
     return client.hears("changed", fits, since, within_s, f"{key} with {content!r}")["at"] - since
 
 
+def has_saved(client, content):
+    """Whether the cache of an SDK on its disk has this content."""
+    with contextlib.suppress(FileNotFoundError):  # it renames its files
+        files = (client.folder / "nacos/config").rglob("*")
+        return any(f'"{content}"'.encode() in x.read_bytes() for x in files if x.is_file())
+    return False
+
+
 def listens(case):
     kit, node = case.kit, case.node
     publish(node, ORDERS, "first")
@@ -127,10 +136,12 @@ def listens(case):
             times.append(receives(listener, key, content, since))
             wanted[key].append(content)
 
-    # It was missing until now. An SDK that doesn't report this must read it before it changes again,
-    # or it takes the change for the first content. SDKs read in order, so the next step waits for it.
-    change(publish, STOCK, "created", kit.reports_config_existence)
     change(publish, ORDERS, "second")
+    # It was missing until now.
+    change(publish, STOCK, "created", kit.reports_config_existence)
+    if not kit.reports_config_existence:
+        # It would take the next change for the first content, or hang while it saves this one.
+        wait_for(lambda: has_saved(listener, "created"), "the SDK has saved the first content")
     change(publish, STOCK, "changed")
     change(publish, STOCK, "changed", is_reported=False)
     change(publish, Key("users.yaml"), "not listened to", is_reported=False)
