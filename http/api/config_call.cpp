@@ -4,6 +4,7 @@
 #include <set>
 
 #include "actors/base/joined_tickets.hpp"
+#include "actors/distro/cluster_context.hpp"
 #include "http/api/access_call.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/review/direct_change.hpp"
@@ -205,6 +206,25 @@ void send_change(const http_call& c, configs::change x, ticket_ptr answer) {
   c.change(replicated::change_config{std::move(x)}, std::move(answer));
 }
 
+void send_removal(const http_call& c, configs::remove x, ticket_ptr answer) {
+  auto expected = c.request.cas_md5;
+  if (expected.empty())
+    return send_change(c, std::move(x), std::move(answer));
+  auto entry = c.context().configs.table.find(x.key);
+  auto* gray = entry ? entry->gray(x.gray) : nullptr;
+  auto md5 = gray ? gray->version.md5 : entry && x.gray.empty() ? entry->formal.md5 : "";
+  if (!md5.empty() && md5 != expected)
+    return complete(answer, {ec::config_conflict, "the configuration has another md5"});
+  // Only this kind of log entry has a condition for removals, and only for formal versions.
+  using replicated::change_release;
+  if (!x.gray.empty() || !members_understand(change_release::needs.level, c.context().cluster))
+    return send_change(c, std::move(x), std::move(answer));
+  change_release removal;
+  removal.reads.push_back({x.key, std::move(md5)});
+  removal.configs.emplace_back(std::move(x));
+  c.change(std::move(removal), std::move(answer));
+}
+
 void take_message(const http_call& c, config_details& details) {
   details.erase(message_detail);
   if (auto text = trim(c.params.find_bytes("message").value_or("")); !text.empty())
@@ -232,15 +252,19 @@ configs::publish required_publish(const http_call& c, configs::publish_fields x)
   return std::get<configs::publish>(std::move(made));
 }
 
-void send_changes(http_call& c, std::vector<configs::change> changes,
-                  std::function<void(const std::vector<outcome>&)> at_end) {
+void refuse_unreviewed(const http_call& c, const std::vector<configs::change>& changes) {
   auto by = c.asked_by();
   auto state = c.context().configs.reviews.get();
   for (auto& x : changes)
     if (auto why = reviews::refusal_of(*state, x, by))
       throw refusal{done_reply(c.speaks, {ec::review_refused, std::move(*why)})};
+}
+
+void send_changes(http_call& c, std::vector<configs::change> changes,
+                  std::function<void(const std::vector<outcome>&)> at_end) {
+  refuse_unreviewed(c, changes);
   continue_series(std::make_shared<change_series>(
-    change_series{c.env.context, std::move(by), std::move(changes), std::move(at_end)}));
+    change_series{c.env.context, c.asked_by(), std::move(changes), std::move(at_end)}));
 }
 
 } // namespace nacre

@@ -112,6 +112,12 @@ configs::remove removal_of_caller(const http_call& c, config_key key, std::strin
 /// Makes one change.
 void send_change(const http_call& c, configs::change x, ticket_ptr answer);
 
+/// Makes a removal. With the header `casMd5`, only if the version still has this md5.
+void send_removal(const http_call& c, configs::remove x, ticket_ptr answer);
+
+/// Refuses the request if one of the changes needs a review.
+void refuse_unreviewed(const http_call& c, const std::vector<configs::change>& changes);
+
 /// Makes several changes, and calls `at_end` with their results, in the same order. Refuses the
 /// whole request if one of them needs a review.
 void send_changes(http_call& c, std::vector<configs::change> changes,

@@ -180,10 +180,12 @@ reply no_change_to_restore() {
   return x;
 }
 
-void send_restored(http_call& c, configs::change x) {
-  send_change(c, std::move(x), c.later([](const outcome& result) {
+ticket_ptr later_restored(const http_call& c) {
+  return c.later([](const outcome& result) {
+    if (result.code == ec::config_conflict)
+      return own_error(409, result.text);
     return result.ok() ? json_reply("true") : report_or_error(result);
-  }));
+  });
 }
 
 /// Publishes the version from before or after the change `x` again, with these details.
@@ -194,6 +196,7 @@ std::optional<reply> publish_again(http_call& c, const config_event& x,
     return report_or_error({ec::unavailable, "the content is no longer in the history"});
   configs::publish_fields again{.key = x.key,
                                 .content = *content,
+                                .expected_md5 = std::string(c.request.cas_md5),
                                 .encrypted_key = version.encrypted_key,
                                 .details = std::move(details),
                                 .is_stored = true};
@@ -214,7 +217,7 @@ std::optional<reply> publish_again(http_call& c, const config_event& x,
   auto made = publish_of_caller(c, std::move(again));
   if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
     return report_or_error({ec::illegal_value, std::move(rejected->detail)});
-  send_restored(c, std::get<configs::publish>(std::move(made)));
+  send_change(c, std::get<configs::publish>(std::move(made)), later_restored(c));
   return std::nullopt;
 }
 
@@ -225,7 +228,7 @@ std::optional<reply> roll_back(http_call& c) {
     return no_change_to_restore();
   if (x->before)
     return publish_again(c, *x, x->before, x->before.details);
-  send_restored(c, removal_of_caller(c, x->key, x->gray));
+  send_removal(c, removal_of_caller(c, x->key, x->gray), later_restored(c));
   return std::nullopt;
 }
 

@@ -242,8 +242,8 @@ std::optional<reply> change_details(http_call& c) {
 
 /// Removes the named configuration or one of its gray versions.
 std::optional<reply> remove_config(http_call& c) {
-  send_change(c, removal_of_caller(c, required_config(c), gray_name(c.optional("tag"))),
-              later_true(c));
+  send_removal(c, removal_of_caller(c, required_config(c), gray_name(c.optional("tag"))),
+               later_true(c));
   return std::nullopt;
 }
 
@@ -251,15 +251,15 @@ std::optional<reply> remove_beta(http_call& c) {
   auto answer = c.later([how = c.speaks](const outcome& result) {
     return message_reply(how, result, "stop beta ok", "true");
   });
-  send_change(c, removal_of_caller(c, required_config(c), std::string(beta_name)),
-              std::move(answer));
+  send_removal(c, removal_of_caller(c, required_config(c), std::string(beta_name)),
+               std::move(answer));
   return std::nullopt;
 }
 
 std::optional<reply> remove_gray(http_call& c) {
   auto key = required_config(c);
   auto removal = removal_of_caller(c, std::move(key), required_gray_name(c));
-  send_change(c, std::move(removal), later_true(c));
+  send_removal(c, std::move(removal), later_true(c));
   return std::nullopt;
 }
 

@@ -1,3 +1,4 @@
+#include "protocol/access/crypto.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "tests/kit/http_api.hpp"
 
@@ -159,6 +160,31 @@ TEST_CASE("a bridge can't keep the version of Nacos in a namespace that requires
     node.ask(post, "/nacre/admin/bridges/configurations?dataId=app&groupName=G&outdated="
                      + node.formal().md5);
   CHECK(answer.status == 403);
+}
+
+TEST_CASE("rollbacks and deletions with casMd5 only replace that version") {
+  node_with_history node;
+  node.change(post, "&content=1");
+  node.change(post, "&content=2");
+  auto status = [&](http_method method, const std::string& target, const std::string& seen) {
+    auto request = request_of(method, "M", target);
+    auto md5 = hex_md5(seen);
+    request.cas_md5 = md5;
+    return node.ask(request).status;
+  };
+  const std::string key = "?dataId=app&group=G";
+  auto creation = key + "&nid=" + node.id(1);
+  CHECK(status(post, "/nacre/admin/configs/restore" + creation, "1") == 409);
+  CHECK(status(post, "/nacre/admin/configs/rollback" + creation, "1") == 409);
+  CHECK(status(del, "/nacos/v3/admin/cs/config" + key, "1") == 500);
+  CHECK(node.content() == "2");
+  CHECK(status(post, "/nacre/admin/configs/restore" + creation, "2") == 200);
+  CHECK(node.content() == "1");
+  node.change(post, "&content=3&tag=t");
+  CHECK(status(del, "/nacos/v3/admin/cs/config" + key + "&tag=t", "1") == 500);
+  CHECK(status(del, "/nacos/v3/admin/cs/config" + key + "&tag=t", "3") == 200);
+  CHECK(status(del, "/nacos/v3/admin/cs/config" + key, "1") == 200);
+  CHECK(node.get_config().status == 404);
 }
 
 TEST_SUITE_END();
