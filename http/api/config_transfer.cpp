@@ -10,6 +10,7 @@
 #include "http/api/config_zip.hpp"
 #include "http/server/http_date.hpp"
 #include "http/server/multipart.hpp"
+#include "protocol/access/crypto.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
@@ -49,6 +50,14 @@ bool has_namespace(const http_call& c, const std::string& id) {
   return id == default_namespace || c.context().naming.metadata.find_namespace(id);
 }
 
+/// What an import or a clone would write.
+struct transfer_plan {
+  /// With `add`, `replace`, or `keep` if the content is the same.
+  std::vector<std::pair<config_key, std::string_view>> steps;
+  /// Changes with each content that would be written or replaced.
+  std::string digest;
+};
+
 /// The result of an import or a clone, with the configurations that were not written.
 struct transfer_report {
   std::size_t written = 0;
@@ -58,6 +67,8 @@ struct transfer_report {
   std::vector<ignored_file> ignored;
   /// Configurations that are not taken exactly as the archive describes them.
   std::vector<std::pair<config_key, std::string>> warnings;
+  /// Only in a preview.
+  std::optional<transfer_plan> plan;
 
   std::string json() const {
     json_writer out;
@@ -72,6 +83,14 @@ struct transfer_report {
       for (auto& [key, why] : *all) {
         write_key(key);
         out.field("reason", why).end_object();
+      }
+      out.end_array();
+    }
+    if (plan) {
+      out.field("digest", plan->digest).key("planData").begin_array();
+      for (auto& [key, action] : plan->steps) {
+        write_key(key);
+        out.field("action", action).end_object();
       }
       out.end_array();
     }
@@ -97,9 +116,14 @@ reply refuse_transfer(int code, std::string_view message, const transfer_report&
   return message_reply(code, message, report.json());
 }
 
-/// Publishes `all` and answers with a report.
-std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all,
-                                 std::string_view message, transfer_report report) {
+/// The md5 of the version that `x` would replace. Empty if there is none.
+std::string replaced_md5(const http_call& c, const configs::publish& x) {
+  auto entry = c.context().configs.table.find(x.key);
+  return entry ? entry->formal.md5 : std::string();
+}
+
+/// Moves the configurations that the policy leaves alone from `all` into the report.
+void apply_policy(const http_call& c, std::vector<configs::publish>& all, transfer_report& report) {
   auto policy = policy_of(c);
   auto exists = [&](const configs::publish& x) {
     return c.context().configs.table.find(x.key) != nullptr;
@@ -118,11 +142,53 @@ std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all
       report.skipped.push_back(x.key);
       return true;
     });
+}
+
+/// Lets each publish replace only the version that exists now.
+transfer_plan pin_versions(const http_call& c, std::vector<configs::publish>& all) {
+  transfer_plan plan;
+  std::string versions;
+  for (auto& x : all) {
+    auto md5 = hex_md5(x.content);
+    x.expected_md5 = replaced_md5(c, x);
+    bool is_new = x.expected_md5.empty();
+    x.only_if =
+      is_new ? configs::publish::condition::is_new : configs::publish::condition::same_md5;
+    plan.steps.emplace_back(x.key, is_new ? "add" : md5 == x.expected_md5 ? "keep" : "replace");
+    versions += x.key.group + '/' + x.key.data_id + ' ' + x.expected_md5 + ' ' + md5 + '\n';
+  }
+  plan.digest = hex_md5(versions);
+  return plan;
+}
+
+/// Refuses other values: `preview=1` must not change anything.
+bool wants_preview(const http_call& c) {
+  auto text = c.optional("preview", "false");
+  if (text != "true" && text != "false")
+    refuse_value(c, "preview must be true or false");
+  return text == "true";
+}
+
+/// Publishes `all` and answers with a report.
+std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all,
+                                 std::string_view message, transfer_report report) {
+  apply_policy(c, all, report);
+  bool is_preview = wants_preview(c);
+  if (is_preview)
+    report.plan = pin_versions(c, all);
+  else if (auto seen = c.optional("digest"); !seen.empty() && seen != pin_versions(c, all).digest)
+    c.refuse(result_code::resource_conflict, "configurations have changed since the preview", 409);
+
   std::vector<configs::change> changes;
   std::vector<config_key> keys;
   for (auto& x : all) {
     keys.push_back(x.key);
     changes.emplace_back(std::move(x));
+  }
+  if (is_preview) {
+    refuse_unreviewed(c, changes);
+    c.audit = audited::refusals;
+    return message_reply(c.speaks, {}, "preview", report.json());
   }
   auto answer = c.later([how = c.speaks, text = std::string(message)](const outcome& done) {
     return message_reply(how, done, text, done.text);

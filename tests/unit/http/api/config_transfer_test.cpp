@@ -27,7 +27,8 @@ struct transfer_node : http_node {
   explicit transfer_node(options opts = warm()) : http_node(std::move(opts)) {}
 
   /// Imports an archive, which replaces what exists. @returns the answer
-  std::string import_zip(const std::string& archive, const std::string& more = "") {
+  std::string import_zip(const std::string& archive, const std::string& more = "",
+                         unsigned status = 200) {
     auto target = "/nacos/v1/cs/configs?import=true&policy=OVERWRITE" + more;
     auto request = request_of(post, "POST", target);
     auto body = "--B\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.zip\"\r\n\r\n"
@@ -35,7 +36,7 @@ struct transfer_node : http_node {
     request.content_type = "multipart/form-data; boundary=B";
     request.body = body;
     auto answer = ask(request);
-    CHECK(answer.status == 200);
+    CHECK(answer.status == status);
     return body_of(answer);
   }
   std::string import_files(const entries& files) { return import_zip(zip_of(files)); }
@@ -295,6 +296,31 @@ TEST_CASE("ids that are no numbers are refused instead of ignored") {
   CHECK(node.ask(http_method::del, "/nacos/v3/admin/cs/config/batch?ids=x").status == 400);
   CHECK(node.ask(get, "/nacos/v1/cs/configs?exportV2=true&ids=x").status == 400);
   CHECK(node.find("a"));
+}
+
+TEST_CASE("a preview changes nothing, and its digest protects what has changed since") {
+  transfer_node node;
+  node.publish("same", "content=1");
+  node.publish("other", "content=old");
+  auto archive = zip_of({{"G/new", "1"}, {"G/other", "1"}, {"G/same", "1"}});
+  auto preview = [&] {
+    auto text = node.import_zip(archive, "&preview=true");
+    CHECK(text.find(R"("planData":[{"dataId":"new","group":"G","action":"add"},)"
+                    R"({"dataId":"other","group":"G","action":"replace"},)"
+                    R"({"dataId":"same","group":"G","action":"keep"}])")
+          != text.npos);
+    json_document answer(text);
+    return "&digest=" + std::string(answer.root()["data"]["digest"].string().value_or(""));
+  };
+  auto digest = preview();
+  node.publish("other", "content=unseen");
+  node.import_zip(archive, digest, 409);
+  node.import_zip(archive, "&preview=1", 400);
+  CHECK(node.content("other") == "unseen");
+  CHECK_FALSE(node.find("new"));
+  node.import_zip(archive, preview());
+  CHECK(node.content("other") == "1");
+  CHECK(node.content("new") == "1");
 }
 
 TEST_SUITE_END();
