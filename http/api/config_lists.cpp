@@ -8,6 +8,8 @@
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/config_call.hpp"
+#include "http/api/config_filter.hpp"
+#include "http/api/config_transfer.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/content_search.hpp"
 #include "protocol/text/text.hpp"
@@ -65,11 +67,11 @@ auto wanted_order(const http_call& c) {
   return sort == "name" ? has_smaller_name : is_changed_later;
 }
 
-/// The first line with the text, which may have to be read from the disk.
-std::optional<found_line> line_with(const content_search& text, node_context& node,
-                                    const config_version& version) {
-  auto content = version ? read_content(node, version) : nullptr;
-  return content ? text.line_in(*content) : std::nullopt;
+/// The configurations of the namespace that the caller may read.
+std::vector<config_entry_ptr> readable_configs(const http_call& c) {
+  auto all = c.context().configs.table.all(all_in_namespace(c).namespace_id);
+  std::erase_if(all, [&](auto& x) { return !may_access(c, x->key, access_action::read); });
+  return all;
 }
 
 void write_overview(json_writer& out, const config_entry& x,
@@ -97,7 +99,10 @@ void write_overview(json_writer& out, const config_entry& x,
       out.field("rule", shortened(gray.rule(), clients_bytes_max));
     out.end_object();
   }
-  out.end_array();
+  out.end_array()
+    .field("id", std::to_string(x.id))
+    .field("appName", x.formal.detail("appName"))
+    .field("tags", x.formal.detail("config_tags"));
   if (line)
     out.field("line", line->text).field("lineNumber", line->number);
   out.end_object();
@@ -107,35 +112,32 @@ void write_overview(json_writer& out, const config_entry& x,
 std::optional<reply> list_with_lines(http_call& c) {
   auto is_before = wanted_order(c);
   wanted_rows page(c, 100);
-  auto text = c.optional("text");
-  bool in_content = !text.empty() && c.flag("inContent", false);
-  content_search search(in_content ? c.search_text(text, http_call::searched_content_bytes_max)
-                                   : c.search_text(text));
-  auto namespace_id = all_in_namespace(c).namespace_id;
-  auto all = c.context().configs.table.all(namespace_id);
-  std::erase_if(all, [&](auto& x) { return !may_access(c, x->key, access_action::read); });
+  config_filter filter(c);
+  auto all = readable_configs(c);
   std::sort(all.begin(), all.end(), is_before);
   json_writer out;
   out.begin_object()
-    .field("namespaceId", namespace_id)
+    .field("namespaceId", all_in_namespace(c).namespace_id)
     .field("total", all.size())
     .key("configs")
     .begin_array();
   std::size_t found = 0;
-  for (auto& entry : all) {
-    bool has_name = search.is_in(entry->key.group + "@@" + entry->key.data_id);
-    std::optional<found_line> line;
-    // If the name matches, the content only matters for rows that the answer contains.
-    if (in_content && (!has_name || page.contain(found)))
-      line = line_with(search, c.context(), entry->formal);
-    if (!has_name && !line)
-      continue;
-    if (page.contain(found))
-      write_overview(out, *entry, line);
-    ++found;
-  }
+  for (auto& entry : all)
+    if (filter.matches(*entry) && page.contain(found++))
+      write_overview(out, *entry, filter.line_in(*entry));
   out.end_array().field("found", found).end_object();
   return json_reply(out.take());
+}
+
+/// `GET /nacre/admin/configs/export`
+std::optional<reply> export_listed(http_call& c) {
+  config_filter filter(c);
+  auto ids = c.optional("ids");
+  auto all = ids.empty() ? readable_configs(c) : entries_with_ids(c, ids, access_action::read);
+  auto namespace_id = all_in_namespace(c).namespace_id;
+  std::erase_if(
+    all, [&](auto& x) { return x->key.namespace_id != namespace_id || !filter.matches(*x); });
+  return archive_reply(c, all, archive_format::v2);
 }
 
 // --- who listens ---
@@ -262,7 +264,15 @@ std::vector<api_call> config_list_calls() {
      "Lists configurations, also those with a text in their content",
      call_details{.slow = always,
                   .config = known,
-                  .parameters = "namespaceId, text, inContent, sort, offset, limit"}},
+                  .parameters =
+                    "namespaceId, text, inContent, dataId, groupName, appName, tag, type, "
+                    "sort, offset, limit"}},
+    {get, "/nacre/admin/configs/export", export_listed, own, needs_login(reveals::permitted),
+     "Exports the configurations that the list finds",
+     call_details{.slow = always,
+                  .config = known,
+                  .headers = never_cached,
+                  .parameters = "namespaceId, ids, and the filters of the list"}},
     {get, "/nacre/admin/configs/listening", count_listening, own, needs_login(reveals::permitted),
      "How many clients of this node listen to configurations, and how many have an old version",
      call_details{.config = known, .parameters = "namespaceId, config"}},

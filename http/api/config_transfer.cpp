@@ -238,9 +238,8 @@ std::string attachment_name() {
 
 } // namespace
 
-std::optional<reply> export_configs(http_call& c) {
-  auto ids = c.speaks != dialect::result ? required_text(c, "ids") : std::string(c.optional("ids"));
-  auto found = is_blank(ids) ? find_configs(c) : entries_with_ids(c, ids, access_action::read);
+reply archive_reply(const http_call& c, const std::vector<config_entry_ptr>& found,
+                    archive_format format) {
   std::uint64_t bytes = 0;
   std::vector<archived_config> all;
   for (auto& entry : found) {
@@ -257,12 +256,19 @@ std::optional<reply> export_configs(http_call& c) {
     all.push_back({entry->key.group, entry->key.data_id, *required_content(c, x),
                    std::move(details), x.encrypted_key});
   }
-  bool has_metadata = c.row->is_v3() || equals_ignore_case(c.optional("exportV2"), "true");
   reply answer;
   answer.content_type = "application/octet-stream;charset=UTF-8";
   answer.more_headers = "Content-Disposition: attachment;filename=" + attachment_name() + "\r\n";
-  answer.body = write_config_zip(all, has_metadata ? archive_format::v2 : archive_format::v1);
+  answer.body = write_config_zip(all, format);
   return answer;
+}
+
+std::optional<reply> export_configs(http_call& c) {
+  auto ids = c.speaks != dialect::result ? required_text(c, "ids") : std::string(c.optional("ids"));
+  bool has_metadata = c.row->is_v3() || equals_ignore_case(c.optional("exportV2"), "true");
+  return archive_reply(
+    c, is_blank(ids) ? find_configs(c) : entries_with_ids(c, ids, access_action::read),
+    has_metadata ? archive_format::v2 : archive_format::v1);
 }
 
 std::optional<reply> import_configs(http_call& c) {

@@ -1,3 +1,4 @@
+#include "http/api/config_zip.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "tests/kit/access.hpp"
@@ -209,6 +210,26 @@ TEST_CASE("who listens to a configuration is only shown to users who may read it
   CHECK(status("G@@a") == 200);
   CHECK(status("H@@b") == 403);
   CHECK(status("H@@b&namespaceId=test") == 200);
+}
+
+TEST_CASE("the list and its export have the filters of Nacos' console") {
+  node_with_configs node;
+  node.publish("dataId=order.yaml&group=SHOP&type=yaml&content=1&appName=web&config_tags=a,core");
+  node.publish("dataId=reorder.json&group=SHOP&type=json&content=1&desc=nightly");
+  node.publish("dataId=order.txt&group=BANK&content=1");
+  auto rows = [&](const std::string& filter) { return node.rows("list?sort=name&" + filter); };
+  CHECK(rows("dataId=ORDER&groupName=shop") == "order.yaml reorder.json");
+  CHECK(rows("dataId=order*") == "order.txt order.yaml");
+  CHECK(rows("text=order*&inContent=true") == "order.txt order.yaml");
+  CHECK(rows("text=night&inContent=true") == "reorder.json");
+  CHECK(rows("tag=core") == "order.yaml");
+  CHECK(rows("appName=web") == "order.yaml");
+  CHECK(rows("type=json") == "reorder.json");
+  CHECK(rows("type=json&groupName=BANK").empty());
+  auto archive = read_config_zip(node.read("export?dataId=order*&groupName=BANK"));
+  auto& exported = std::get<config_archive_contents>(archive).configs;
+  REQUIRE(exported.size() == 1);
+  CHECK(exported[0].data_id == "order.txt");
 }
 
 TEST_SUITE_END();
