@@ -187,6 +187,39 @@ std::optional<reply> list_with_problems(http_call& c) {
   return json_reply(out.take());
 }
 
+/// Whether somebody may miss a service that has no usable instance. Services that have long been
+/// empty and unused are no problem.
+bool is_outage(const listed_service& x, wall_time now) {
+  constexpr auto recently = std::chrono::hours(1);
+  auto& view = *x.view;
+  if (x.is_empty())
+    return !view.subscribers.empty() || now - view.ref_time < recently;
+  return x.absent.unhealthy + x.absent.offline == view.instances;
+}
+
+std::optional<reply> list_outages(http_call& c) {
+  auto limit = static_cast<std::size_t>(std::clamp(c.int_or("limit", 100), 0, 10'000));
+  auto rights = rights_of(c);
+  auto now = c.context().clock.wall();
+  std::vector<listed_service> found;
+  auto views = c.context().naming.directory.listed_views({});
+  for (auto& view : views)
+    if (listed_service x(*view); is_outage(x, now) && rights.may_read(view->key->view()))
+      found.push_back(x);
+  json_writer out;
+  out.begin_object().field("found", found.size()).key("services").begin_array();
+  for (auto [row, end] = sort_page(found, 0, limit, order_by("changed"), true); row != end; ++row)
+    out.begin_object()
+      .field("namespaceId", row->view->key->namespace_id)
+      .field("groupName", row->view->key->group)
+      .field("name", row->view->key->name)
+      .field("unhealthy", row->absent.unhealthy)
+      .field("offline", row->absent.offline)
+      .end_object();
+  out.end_array().end_object();
+  return json_reply(out.take());
+}
+
 /// For consoles, which add up the numbers of all nodes.
 std::optional<reply> count_subscribers(http_call& c) {
   constexpr std::size_t names_max = 100;
@@ -221,6 +254,9 @@ std::vector<api_call> service_list_calls() {
      "The services of a namespace, those with problems first",
      call_details{.slow = always,
                   .parameters = "namespaceId, text, only, sort, descending, offset, limit"}},
+    {get, "/nacre/admin/services/unavailable", list_outages, own, needs_login(reveals::permitted),
+     "The services of all namespaces that have no healthy instance online",
+     call_details{.slow = always, .parameters = "limit"}},
     {get, "/nacre/admin/services/subscribers", count_subscribers, own,
      needs_login(reveals::permitted),
      "How many clients of this node have subscribed to each of these services",

@@ -1,8 +1,10 @@
 #include "protocol/text/json_reader.hpp"
+#include "protocol/text/text.hpp"
 #include "tests/kit/node_with_users.hpp"
 
 #include <doctest/doctest.h>
 
+#include <set>
 #include <string>
 
 TEST_SUITE_BEGIN("list of services with problems");
@@ -145,6 +147,18 @@ TEST_CASE("subscribers are counted in the order of the request") {
   for (int i = 0; i <= 100; ++i)
     many += "service=s&";
   CHECK(node.get(counts + many).status == 400);
+}
+
+TEST_CASE("services without a usable instance are listed, and empty ones only for a while") {
+  node_with_problems node;
+  auto listed = [&] {
+    auto text = names_in(node.done(http_method::get, "/nacre/admin/services/unavailable"));
+    auto all = split(text, ' ');
+    return std::set<std::string>(all.begin(), all.end());
+  };
+  CHECK(listed() == std::set<std::string>{"empty", "resting", "sick"});
+  node.advance(2h);
+  CHECK_FALSE(listed().contains("empty"));
 }
 
 TEST_SUITE_END();
