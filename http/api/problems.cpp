@@ -35,6 +35,12 @@ milliseconds time_since(steady_time then, steady_time now) {
 
 std::string in_seconds(milliseconds x) { return std::to_string(to_ms(x) / 1'000) + " s"; }
 
+/// Connections also time out while a node is paused, whatever its settings are.
+std::string remedy_for_refusal(std::string_view why) {
+  return why.ends_with("in time") ? "check the load of both nodes and the network if this repeats"
+                                  : "use the same cluster secret and member list on all nodes";
+}
+
 class problem_list {
 public:
   explicit problem_list(const http_call& c)
@@ -53,7 +59,8 @@ public:
     check_limits();
     if (auto count = node_.naming.unhealthy_persistent.load(); count > 0)
       warning("unhealthy-instances", self_,
-              std::to_string(count) + " persistent instances fail their health checks",
+              count == 1 ? "1 persistent instance fails its health check"
+                         : std::to_string(count) + " persistent instances fail their health checks",
               "nacre services --unhealthy lists their services. Start or deregister them");
     std::stable_partition(all_.begin(), all_.end(), [](auto& x) { return x.is_error; });
     return std::move(all_);
@@ -124,8 +131,7 @@ private:
     for (auto& x : cluster.refusals.all())
       if (now_ - x.at < refusal_shown) // only a warning, because anyone can send such requests
         warning("link-refused", x.claimed.empty() ? x.ip : x.claimed,
-                "its connection was refused: " + std::string(x.why),
-                "use the same cluster secret and member list on all nodes");
+                "its connection was refused: " + std::string(x.why), remedy_for_refusal(x.why));
   }
 
   void check_member(const cluster_context& cluster, const member& x) {

@@ -17,6 +17,9 @@ constexpr std::string_view page_path = "/index.html";
 /// The page has this text before the name of each of its files.
 constexpr std::string_view folder_mark = "%BASE%";
 
+/// Tells the page whether it can read data before it knows its user.
+constexpr std::string_view authentication_mark = "%AUTHENTICATION%";
+
 /// The page may only load what this node serves, and no other page may contain it.
 constexpr std::string_view page_policy =
   "Content-Security-Policy: default-src 'none'; script-src 'self'; style-src 'self'; "
@@ -95,6 +98,9 @@ std::optional<reply> console_page(const http_call& c, std::string_view folder) {
   auto text = unpacked(find_file(c, page_path));
   for (std::size_t at = 0; (at = text.find(folder_mark, at)) != text.npos; at += folder.size())
     text.replace(at, folder_mark.size(), folder);
+  if (auto at = text.find(authentication_mark); at != text.npos)
+    text.replace(at, authentication_mark.size(),
+                 c.context().access.table.is_enabled() ? "on" : "off");
   auto x = head_for(c, page_path, hex_md5(text));
   x.more_headers += page_policy;
   if (x.status != 304)

@@ -43,7 +43,8 @@ std::optional<reply> refuse_foreign_page(const http_request& x, std::string_view
   auto origin = x.origin.empty() ? "an unknown origin" : shortened(x.origin, 256);
   return container_error(403,
                          "web pages from " + origin
-                           + " may not change anything here, see nacre.http.allowed-origins",
+                           + " may not change anything here. A proxy must pass on the Host header; "
+                             "for other pages, see nacre.http.allowed-origins",
                          x.uri);
 }
 

@@ -45,7 +45,8 @@ TEST_CASE("pages of other origins can read, but change nothing") {
   CHECK(ask(node, request_of(http_method::get, "GET", target), page).status == 200);
   for (auto method : {http_method::post, http_method::put, http_method::del, http_method::patch})
     check_container_error(ask(node, request_of(method, "M", target), page), 403, "Forbidden",
-                          "web pages from http://evil.example may not change anything here, see "
+                          "web pages from http://evil.example may not change anything here. A "
+                          "proxy must pass on the Host header; for other pages, see "
                           "nacre.http.allowed-origins",
                           target);
 }
