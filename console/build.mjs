@@ -49,10 +49,14 @@ function neededBy(name, found = new Set()) {
 
 // The node replaces %BASE% with the folder of these files, seen from the page.
 let page = readFileSync(join(here, "src/index.html"), "utf8");
-const [main] = Object.entries(metafile.outputs).find(([, x]) => x.entryPoint === "src/main.tsx");
-const early = [...neededBy(main)].map(
+const outputOf = source =>
+  Object.entries(metafile.outputs).find(([, x]) => x.entryPoint === source)[0];
+// The start page is loaded with the frame, instead of after it.
+const startPage = outputOf("src/pages/find/find.tsx");
+const early = [...neededBy(startPage, neededBy(outputOf("src/main.tsx"))), startPage].map(
   x => `<link rel="modulepreload" href="%BASE%${x.split("/").at(-1)}" />`,
 );
+
 page = page.replace("  </head>", `    ${early.join("\n    ")}\n  </head>`);
 for (const source of ["src/main.tsx", "src/styles/all.css", "src/logo.svg"])
   page = page.replaceAll(`%${source}%`, `%BASE%${builtFrom(source)}`);

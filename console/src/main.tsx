@@ -1,53 +1,66 @@
 /** Starts the console: finds out who uses it, and shows the login or the page of the address. */
 import { render } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { prefetch, refresh } from "./api/live";
 import { MeContext, type Me } from "./api/me";
-import { get, onLoginEnd, Refusal } from "./api/node";
+import { followOtherTabs, get, hasToken, onLoginChange, Refusal } from "./api/node";
+import { claimUnsaved, guardUnsaved, leaveBriefly } from "./api/unsaved";
 import { Frame } from "./frame/frame";
 import { Login } from "./frame/login";
-import { applyTheme } from "./frame/theme";
-import { readPlace } from "./frame/place";
+import { followNacosAddress, readPlace } from "./frame/place";
 import { continueProviderLogin } from "./frame/provider-return";
+import { applyTheme } from "./frame/theme";
 import { pageOf, prepare } from "./pages/all";
-import { loadWords } from "./words/language";
+import { overviewReads } from "./pages/find/reads";
+import { loadWords, t } from "./words/language";
 
 const readMe = () => get<Me>("nacre/admin/me");
 
 function Console({ first, complaint }: { first: Me; complaint: string }) {
   const [me, set] = useState(first);
-  useEffect(
-    () =>
-      onLoginEnd(() => {
-        readMe().then(set, () => undefined);
-      }),
-    [],
-  );
+  const update = async () => {
+    const next = await readMe();
+    if (next.user) claimUnsaved(next.user);
+    set(next);
+    if (next.user) refresh();
+  };
+  useEffect(() => onLoginChange(() => void update().catch(() => undefined)), []);
+  const hasExpired = hasToken() ? t("Your session has expired. Log in again.") : "";
   return (
     <MeContext.Provider value={me}>
       {me.authentication && !me.user ? (
         <main>
-          <Login firstComplaint={complaint} onLogin={async () => set(await readMe())} />
+          <Login firstComplaint={complaint || hasExpired} onLogin={update} />
         </main>
       ) : (
-        <Frame pageOf={pageOf} />
+        <Frame key={me.user} pageOf={pageOf} />
       )}
     </MeContext.Provider>
   );
 }
 
+/** Without a login, reads would only fill the audit log with refusals. */
+const mayRead = () => hasToken() || document.documentElement.dataset.authentication === "off";
+
 async function start(): Promise<void> {
   applyTheme();
-  prepare(readPlace(location.hash).page);
+  followNacosAddress();
+  followOtherTabs();
+  guardUnsaved();
+  const { page } = readPlace(location.hash);
+  prepare(page);
+  if (page === "" && mayRead()) prefetch(Object.values(overviewReads));
   try {
     const words = loadWords();
     const complaint = await continueProviderLogin(words);
     const [me] = await Promise.all([readMe(), words]);
+    if (me.user) claimUnsaved(me.user);
     render(<Console first={me} complaint={complaint} />, document.body);
   } catch (failed) {
     // The node has just answered with this page, so it is stopping or starting.
     const text = failed instanceof Refusal ? failed.message : String(failed);
     render(<p class="answer blank">{text}</p>, document.body);
-    setTimeout(() => location.reload(), 3000);
+    setTimeout(() => leaveBriefly(), 3000);
   }
 }
 

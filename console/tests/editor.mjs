@@ -19,6 +19,7 @@ globalThis.DOMParser ??= class {
 await build({
   stdin: {
     contents: `export { findMistakes } from "./editor/mistakes/mistakes";
+      export { mergeTexts } from "./editor/merge";
       export { compareKeys, takeKey } from "./editor/keys/keys";`,
     resolveDir: source,
   },
@@ -27,7 +28,7 @@ await build({
   format: "esm",
   logLevel: "error",
 });
-const { findMistakes, compareKeys, takeKey } = await import(
+const { findMistakes, compareKeys, takeKey, mergeTexts } = await import(
   pathToFileURL(join(folder, "editor.mjs")).href
 );
 rmSync(folder, { recursive: true });
@@ -36,26 +37,26 @@ const found = (text, type) =>
   findMistakes(text, type).map(x => [text.slice(0, x.from).split("\n").length, x.text]);
 
 for (const [type, text, line, words] of [
-  ["yaml", "a: 1\nb:\n\tc: 1\n", 3, /tabs/],
-  ["yaml", "a: 1\nb: 2\na: 3\n", 3, /a is already in line 1/],
-  ["yaml", "x:\n  a: 1\n  b: 2\n  a: 3\n", 4, /a is already in line 2/],
-  ["yaml", "a: 1\n---\nb: 'x\n", 4, /missing/],
+  ["yaml", "a: 1\nb:\n\tc: 1\n", 3, /Tabs/],
+  ["yaml", "a: 1\nb: 2\na: 3\n", 3, /key a, first defined on line 1/],
+  ["yaml", "x:\n  a: 1\n  b: 2\n  a: 3\n", 4, /key a, first defined on line 2/],
+  ["yaml", "a: 1\n---\nb: 'x\n", 4, /Missing/],
   ["yaml", "a: *nowhere\n", 1, /anchor/],
-  ["json", '{\n  "a": 1,\n}', 3, /comma before/],
+  ["json", '{\n  "a": 1,\n}', 3, /Trailing comma/],
   ["json", '{"a": 1\n "b": 2}', 2, /comma/],
-  ["json", '{"a": {"b": 1,\n"b": 2}}', 2, /b is already in line 1/],
+  ["json", '{"a": {"b": 1,\n"b": 2}}', 2, /key b, first defined on line 1/],
   ["json", "[1, 2] x", 1, /after the end/],
   ["json", "[01]", 1, /comma|value/],
-  ["json", '["a\n"]', 1, /closing quote/],
-  ["json", "// no\n{}", 1, /comments/],
-  ["xml", "<a>\n<b>\n</a>", 3, /<b> of line 2 is not closed/],
-  ["xml", "<a>\n<b x=1/></a>", 2, /quotes/],
+  ["json", '["a\n"]', 1, /Unterminated/],
+  ["json", "// no\n{}", 1, /Comments/],
+  ["xml", "<a>\n<b>\n</a>", 3, /Unclosed <b> from line 2/],
+  ["xml", "<a>\n<b x=1/></a>", 2, /unquoted/],
   ["xml", "<a>x & y</a>", 1, /&amp;/],
-  ["xml", "<a>\n", 1, /not closed/],
-  ["properties", "a=1\nb=2\na = 3\n", 3, /a is already in line 1/],
-  ["toml", 'a = "x\n', 1, /quote/],
-  ["toml", "a = 1\n[b]\na = 1\na = 2\n", 4, /b\.a is already in line 3/],
-  ["toml", "a = [1,\n2\n", 1, /not closed/],
+  ["xml", "<a>\n", 1, /Unclosed/],
+  ["properties", "a=1\nb=2\na = 3\n", 3, /key a, first defined on line 1/],
+  ["toml", 'a = "x\n', 1, /Unterminated/],
+  ["toml", "a = 1\n[b]\na = 1\na = 2\n", 4, /key b\.a, first defined on line 3/],
+  ["toml", "a = [1,\n2\n", 1, /Unclosed/],
 ])
   test(`a mistake in ${type} is found: ${JSON.stringify(text)}`, () => {
     const all = found(text, type);
@@ -223,3 +224,26 @@ test("a value that other places use through an alias stays as it is", () => {
   const text = "base: &b\n  x: 1\nuse: *b\n";
   assert.equal(takeKey(text, "base:\n  x: 1\nuse:\n  x: 2\n", ["use", "x"], "yaml"), undefined);
 });
+
+test("a byte order mark in front of JSON is no error", () => {
+  assert.deepEqual(found('\uFEFF{"a": 1}', "json"), []);
+});
+
+// Each letter is a line. A conflict is written as <mine|theirs>.
+for (const [base, mine, theirs, wanted] of [
+  ["a", "ab", "X", "Xb"],
+  ["abc", "Xbc", "abY", "XbY"],
+  ["abc", "aXc", "aXc", "aXc"],
+  ["abc", "ac", "abcd", "acd"],
+  ["abc", "aXc", "aYc", "a<X|Y>c"],
+  ["abc", "ac", "aYc", "a<|Y>c"],
+  ["ab", "abX", "abY", "ab<X|Y>"],
+  ["abcd", "aXYd", "abZd", "a<XY|bZ>d"],
+  [undefined, "aXc", "abc", "a<X|b>c"],
+])
+  test(`merging ${mine} and ${theirs} from ${base}`, () => {
+    const lines = x => x && [...x].join("\n");
+    const hunks = mergeTexts(lines(base), lines(mine), lines(theirs));
+    const shown = hunks.map(x => x.lines?.join("") ?? `<${x.mine.join("")}|${x.theirs.join("")}>`);
+    assert.equal(shown.join(""), wanted);
+  });

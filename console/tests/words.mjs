@@ -30,6 +30,8 @@ function textsOf(file) {
       add(node.whenTrue);
       add(node.whenFalse);
     } else if (ts.isParenthesizedExpression(node)) add(node.expression);
+    else if (ts.isCallExpression(node) && node.expression.getText() === "byCount")
+      add(node.arguments[2]);
   };
   const visit = node => {
     if (ts.isCallExpression(node) && ts.isIdentifier(node.expression)) {

@@ -51,3 +51,8 @@ export interface NamespaceRow {
 export interface Namespaces {
   namespaces: NamespaceRow[];
 }
+
+export const statusPath = "nacre/admin/status";
+
+/** The open drafts of all namespaces. */
+export const draftsPath = "nacre/admin/drafts";

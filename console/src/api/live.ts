@@ -3,7 +3,7 @@
  * this request until something changes. Hidden and paused pages don't ask.
  */
 import { useEffect, useReducer, useState } from "preact/hooks";
-import { get, pathOf, Refusal, valueOf } from "./node";
+import { get, pathOf, Refusal, usualTimeoutMs, valueOf } from "./node";
 
 interface Part {
   answer?: unknown;
@@ -18,8 +18,9 @@ interface LiveAnswer {
 
 const parts = new Map<string, Part>();
 let running: AbortController | undefined;
-let paused = false;
 let isHeld = false;
+/** A paused page has to read everything once more. */
+let wantsAll = false;
 
 /** How long the next request waits after the last one failed. Doubles up to `retryMax`. */
 const retryMin = 1;
@@ -27,18 +28,37 @@ const retryMax = 8;
 
 /** The state of the connection to the node. */
 export interface Connection {
-  /** Since when the node has not answered, in ms since 1970. 0: it does. */
-  lostSince: number;
+  isLost: boolean;
   /** When the next attempt starts. */
   nextTry: number;
   paused: boolean;
 }
-let connection: Connection = { lostSince: 0, nextTry: 0, paused: false };
+let connection: Connection = { isLost: false, nextTry: 0, paused: false };
 const connectionWatchers = new Set<() => void>();
 
 function setConnection(x: Partial<Connection>): void {
   connection = { ...connection, ...x };
   for (const f of connectionWatchers) f();
+}
+
+let answeredAt = Date.now();
+
+/** When the data on the page was last known to be current, in ms since 1970. */
+export const lastAnswerAt = (): number => answeredAt;
+
+/** The node answers the first request for some parts immediately. */
+const firstAnswerMs = 11_000;
+
+/** Runs on while requests replace each other, so that browsing doesn't hide a frozen node. */
+let silenceTimer = 0;
+
+function expectAnswer(withinMs: number): void {
+  silenceTimer ||= setTimeout(() => setConnection({ isLost: true }), withinMs);
+}
+
+function expectNothing(): void {
+  clearTimeout(silenceTimer);
+  silenceTimer = 0;
 }
 
 const wait = (seconds: number, signal: AbortSignal) =>
@@ -60,6 +80,7 @@ function take(paths: string[], answer: LiveAnswer): void {
       delete part.refusal;
     } else {
       part.refusal = new Refusal(status, textOf(x.answer ?? x.error));
+      delete part.answer; // it would look current
     }
     for (const f of part.watchers) f();
   });
@@ -71,27 +92,29 @@ function textOf(x: unknown): string {
   return [data, message, error].find(y => typeof y === "string" && y) as string;
 }
 
-async function follow(stop: AbortSignal): Promise<void> {
+/** While the page is paused, this ends after the first answer. */
+async function follow(paths: string[], stop: AbortSignal): Promise<void> {
   const isOver = () => stop.aborted;
-  const paths = [...parts.keys()];
   let revision: string | undefined;
   let retry = retryMin;
   while (!isOver()) {
     try {
+      expectAnswer(revision ? usualTimeoutMs : firstAnswerMs);
       const answer = await get<LiveAnswer>("nacre/admin/live", { part: paths, revision }, stop);
       if (isOver()) return;
+      expectNothing();
       revision = answer.revision;
       retry = retryMin;
-      if (connection.lostSince) setConnection({ lostSince: 0 });
+      if (paths.length === parts.size) [answeredAt, wantsAll] = [Date.now(), false];
+      if (connection.isLost) setConnection({ isLost: false });
       take(paths, answer);
+      if (connection.paused) return;
     } catch (failed) {
       if (isOver()) return;
+      expectNothing();
       if (failed instanceof Refusal && failed.needsLogin) return;
       revision = undefined;
-      setConnection({
-        lostSince: connection.lostSince || Date.now(),
-        nextTry: Date.now() + retry * 1000,
-      });
+      setConnection({ isLost: true, nextTry: Date.now() + retry * 1000 });
       await wait(retry, stop);
       retry = Math.min(retryMax, retry * 2);
     }
@@ -117,8 +140,8 @@ export async function awaitAnswer<T>(
 
 let planned = false;
 
-/** Starts the request again, with the parts that are visible now. */
-export function refresh(): void {
+/** Starts the request again, with the parts that are visible now. A paused page only reads new ones. */
+function restart(): void {
   if (planned) return;
   planned = true;
   // Parts that appear or disappear together cause one request.
@@ -126,18 +149,47 @@ export function refresh(): void {
     planned = false;
     running?.abort();
     running = undefined;
-    if (parts.size === 0 || document.hidden || paused || isHeld) return;
+    const isWanted = (x: Part) =>
+      !connection.paused || wantsAll || (x.answer === undefined && !x.refusal);
+    const paths = [...parts].filter(([, x]) => isWanted(x)).map(([path]) => path);
+    if (paths.length === 0 || document.hidden || isHeld) return expectNothing();
     running = new AbortController();
-    void follow(running.signal);
+    void follow(paths, running.signal);
   });
 }
 
-document.addEventListener("visibilitychange", refresh);
+/** Reads all visible parts again, also on a paused page. */
+export function refresh(): void {
+  wantsAll = true;
+  restart();
+}
 
-export function setPaused(x: boolean): void {
-  paused = x;
-  setConnection({ paused: x });
-  refresh();
+document.addEventListener("visibilitychange", restart);
+
+export function setPaused(paused: boolean): void {
+  if (paused && !connection.isLost) answeredAt = Date.now();
+  wantsAll = false;
+  setConnection({ paused });
+  restart();
+}
+
+function watch(path: string, f: () => void): () => void {
+  const part = parts.get(path) ?? { watchers: new Set() };
+  if (!parts.has(path)) restart();
+  parts.set(path, part);
+  part.watchers.add(f);
+  return () => {
+    part.watchers.delete(f);
+    if (part.watchers.size > 0) return;
+    parts.delete(path);
+    restart();
+  };
+}
+
+/** Starts to read what the first page will need, while the console finds out who uses it. */
+export function prefetch(paths: string[]): void {
+  const ends = paths.map(x => watch(x, () => undefined));
+  addEventListener("hashchange", () => ends.forEach(end => end()), { once: true });
 }
 
 /** Reads nothing while `steps` replace the login. */
@@ -167,21 +219,9 @@ export function useLive<T>(
   const [, redraw] = useReducer((x: number) => x + 1, 0);
   useEffect(() => {
     if (key === undefined) return;
-    const f = () => redraw(0);
-    let part = parts.get(key);
-    if (!part) {
-      part = { watchers: new Set() };
-      parts.set(key, part);
-      refresh();
-    }
-    part.watchers.add(f);
-    if (part.answer !== undefined || part.refusal) f();
-    return () => {
-      part.watchers.delete(f);
-      if (part.watchers.size > 0) return;
-      parts.delete(key);
-      refresh();
-    };
+    const end = watch(key, () => redraw(0));
+    if (parts.get(key)!.answer !== undefined || parts.get(key)!.refusal) redraw(0);
+    return end;
   }, [key]);
   const part = key === undefined ? undefined : parts.get(key);
   return { answer: part?.answer as T | undefined, refusal: part?.refusal };

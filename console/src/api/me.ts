@@ -23,7 +23,8 @@ export interface Me {
 export const isOutsider = (name: string): boolean => /^(ldap|oidc|group):/.test(name);
 
 /** `config/gateway.yaml` or `naming/orders`. `*` stands for all of them. */
-export type Thing = `${"config" | "naming"}/${string}`;
+export type Thing = `${Kind}/${string}`;
+export type Kind = "config" | "naming" | "ai";
 
 /** The name of a service or configuration as permissions contain it. */
 export const resourceOf = (namespace: string, group: string, thing: Thing): string =>
@@ -55,9 +56,14 @@ export function may(
   );
 }
 
-/** Whether a user has any permission in a namespace. */
-export const hasPermissionIn = (me: Me, namespace: string): boolean =>
-  me.admin || me.permissions.some(x => covers(`${x.resource.split(":")[0]}:`, `${namespace}:`));
+/** Whether a user has any permission in a namespace, or one for this kind of resources. */
+export const hasPermissionIn = (me: Me, namespace: string, kind?: Kind, action = ""): boolean =>
+  me.admin ||
+  me.permissions.some(x => {
+    const [where = "", , what = "*"] = x.resource.split(":");
+    const isOtherKind = !!kind && /^(config|naming|ai)\//.test(what) && !what.startsWith(kind);
+    return x.action.includes(action) && !isOtherKind && covers(`${where}:`, `${namespace}:`);
+  });
 
 export const MeContext = createContext<Me>({
   authentication: false,

@@ -1,4 +1,6 @@
 /** Requests to the node that serves this page. */
+import { t } from "../words/language";
+import { keep, onSetting, setting } from "./settings";
 
 /** All addresses are relative to the folder of the scripts, so they work behind any prefix. */
 const base = new URL(".", import.meta.url);
@@ -17,67 +19,78 @@ export function pathOf(path: string, fields: Fields = {}): string {
   return text ? `${path}?${text}` : path;
 }
 
+const resourceConflict = 20005;
+
 /** The node refused a request, or could not be reached (`status` is 0 then). */
 export class Refusal extends Error {
   constructor(
     readonly status: number,
     text: string,
+    /** The code in an answer of Nacos' v3 API. */
+    readonly code?: number,
   ) {
     super(text);
   }
+  /** The request was based on a version that no longer exists. */
+  get isConflict(): boolean {
+    return this.code === resourceConflict || /^Cas publish fail|has another md5/.test(this.message);
+  }
   get needsLogin(): boolean {
     // These reasons concern users who have logged in.
-    const isKnown = /authorization failed|\bdraft\b/.test(this.message);
+    const isKnown = /authorization failed|\bdraft\b|^web pages from/.test(this.message);
     return (this.status === 401 || this.status === 403) && !isKnown;
   }
+  get isWrongPassword(): boolean {
+    return this.message.includes("user not found");
+  }
   get lacksPermission(): boolean {
-    return this.status === 403 && !this.needsLogin;
+    return this.status === 403 && this.message.includes("authorization failed");
   }
 }
 
-/** The error text in any of the forms in which nacre's APIs report errors. */
-export function complaintOf(body: string, status: number): string {
+/** Reads an error in any of the forms in which nacre's APIs and proxies report them. */
+function refusalOf(body: string, status: number): Refusal {
   try {
     const x = JSON.parse(body) as Record<string, unknown>;
+    const code = typeof x.code === "number" ? x.code : undefined;
     // In v3, `data` has the details, and `message` only the kind of the error.
     for (const text of [x.error === "Forbidden" ? undefined : x.error, x.data, x.message])
-      if (typeof text === "string" && text) return text.replace(/^Code: \d+, Message: /, "");
+      if (typeof text === "string" && text)
+        return new Refusal(status, text.replace(/^Code: \d+, Message: /, ""), code);
   } catch {
-    // plain text
+    // plain text, or the error page of a proxy
   }
-  return body.trim().slice(0, 500) || `status ${status}`;
+  const text = /<title>([^<]*)/i.exec(body)?.[1] ?? body.trim().slice(0, 500);
+  return new Refusal(status, text || `HTTP ${status}`);
 }
 
 // --- login ---
 
-const tokenKey = "nacre-token";
+const loginPath = "v3/auth/user/login";
 
-function readToken(): string {
-  try {
-    return sessionStorage.getItem(tokenKey) ?? "";
-  } catch {
-    return "";
-  }
-}
+let token = setting("token");
 
-let token = readToken();
+export const hasToken = (): boolean => !!token;
 
 /** A header instead of a cookie: pages of other origins can't make the browser send it. */
 export function setToken(x: string): void {
   token = x;
-  try {
-    sessionStorage.setItem(tokenKey, x);
-  } catch {
-    // It is only kept until the page is loaded again.
-  }
+  keep("token", x);
 }
 
 const listeners = new Set<() => void>();
 
-/** Calls `f` when the node no longer accepts the login. Returns the end of this. */
-export function onLoginEnd(f: () => void): () => void {
+/** Calls `f` when the node no longer accepts the login, or another tab changes it. Returns the end of this. */
+export function onLoginChange(f: () => void): () => void {
   listeners.add(f);
   return () => listeners.delete(f);
+}
+
+export function followOtherTabs(): void {
+  onSetting("token", () => {
+    token = setting("token");
+    for (const f of listeners) f();
+  });
 }
 
 // --- requests ---
@@ -87,33 +100,58 @@ interface Content {
   body?: URLSearchParams | FormData | string;
   headers?: Record<string, string>;
   signal?: AbortSignal | undefined;
+  timeoutMs?: number;
 }
 
-/** Sends a request, and throws a `Refusal` if the node doesn't accept it. */
-export async function send(
+/** Longer than the node holds a request that waits for changes. */
+export const usualTimeoutMs = 33_000;
+
+/** For archives, which can be large. */
+export const transferTimeoutMs = 300_000;
+
+/** Returns the whole body, so that the timeout also covers it. */
+async function exchange(
   method: string,
   path: string,
-  { body, headers, signal }: Content = {},
+  { body, headers, signal, timeoutMs = usualTimeoutMs }: Content,
 ): Promise<Response> {
-  let response: Response;
+  const stop = new AbortController();
+  const abort = () => stop.abort();
+  const timer = setTimeout(abort, timeoutMs);
+  signal?.addEventListener("abort", abort);
   try {
-    response = await fetch(urlOf(path), {
+    const response = await fetch(urlOf(path), {
       method,
       headers: {
-        ...(token && { Authorization: `Bearer ${token}` }),
+        // With a token, the node would not check the password.
+        ...(token && path !== loginPath && { Authorization: `Bearer ${token}` }),
         ...(typeof body === "string" && { "Content-Type": "application/json" }),
         ...headers,
       },
       ...(body !== undefined && { body }),
-      ...(signal && { signal }),
+      signal: stop.signal,
     });
+    return new Response(await response.arrayBuffer(), { status: response.status });
   } catch (failed) {
     if (signal?.aborted) throw failed;
-    throw new Refusal(0, "The node doesn't answer.");
+    throw new Refusal(
+      0,
+      method === "GET" || path.includes("/login")
+        ? t("The node is not responding.")
+        : t("The node is not responding. The change may still be applied: check before you retry."),
+    );
+  } finally {
+    clearTimeout(timer);
+    signal?.removeEventListener("abort", abort);
   }
+}
+
+/** Sends a request, and throws a `Refusal` if the node doesn't accept it. */
+export async function send(method: string, path: string, content: Content = {}): Promise<Response> {
+  const response = await exchange(method, path, content);
   if (response.ok) return response;
-  const refusal = new Refusal(response.status, complaintOf(await response.text(), response.status));
-  if (refusal.needsLogin && !path.includes("/user/login")) for (const f of listeners) f();
+  const refusal = refusalOf(await response.text(), response.status);
+  if (refusal.needsLogin && path !== loginPath) for (const f of listeners) f();
   throw refusal;
 }
 
@@ -154,8 +192,7 @@ export async function change<T = unknown>(
 
 /** Returns the token that `setToken` needs. */
 export const logIn = async (username: string, password: string): Promise<string> =>
-  (await change<{ accessToken: string }>("POST", "v3/auth/user/login", { username, password }))
-    .accessToken;
+  (await change<{ accessToken: string }>("POST", loginPath, { username, password })).accessToken;
 
 /** The answers of all nodes that could be reached, by address. */
 export interface AllNodes<T> {

@@ -1,6 +1,7 @@
 /** The login at an OIDC provider. The page leaves for the provider, and is loaded again later. */
 import { change, setToken, urlOf } from "./node";
 import { pendingLogin } from "./settings";
+import { leaveBriefly } from "./unsaved";
 
 /** What the tab remembers in between. */
 interface Pending {
@@ -20,7 +21,7 @@ export async function startProviderLogin(): Promise<void> {
     { redirectUri },
   );
   pendingLogin.write(JSON.stringify({ attempt, hash: location.hash } satisfies Pending));
-  location.assign(url);
+  leaveBriefly(() => location.assign(url));
 }
 
 /** The login that this tab has started. It can only be finished once. */

@@ -1,6 +1,6 @@
-/** What this browser remembers of its user: colours, language, namespace, drafts. */
+/** What this browser remembers of its user: colours, language, namespace, login, unsaved texts. */
 
-type Name = "theme" | "language" | "namespace";
+type Name = "theme" | "language" | "namespace" | "token";
 
 export function setting(name: Name): string {
   return readKept(localStorageOrNone(), name);
@@ -10,12 +10,27 @@ export function keep(name: Name, value: string): void {
   writeKept(localStorageOrNone(), name, value);
 }
 
-/** Unfinished texts. They end with the browser's tab, because they may contain secrets. */
+/** Calls `f` when another tab changes a setting. */
+export function onSetting(name: Name, f: () => void): void {
+  addEventListener("storage", e => {
+    if (e.key === `nacre-${name}`) f();
+  });
+}
+
+/** Unsaved texts. They end with the browser's tab, because they may contain secrets. */
 export const drafts = {
   read: (name: string): string | undefined =>
     readKept(sessionStorageOrNone(), `draft-${name}`, undefined),
   write: (name: string, text: string | undefined): void =>
     writeKept(sessionStorageOrNone(), `draft-${name}`, text),
+  names: (): string[] =>
+    Object.keys(sessionStorageOrNone() ?? {}).flatMap(x => /^nacre-draft-(.*)/s.exec(x)?.[1] ?? []),
+};
+
+/** The user who has written the unsaved texts of this tab. */
+export const draftOwner = {
+  read: (): string => readKept(sessionStorageOrNone(), "owner"),
+  write: (user: string): void => writeKept(sessionStorageOrNone(), "owner", user),
 };
 
 /** A login at an OIDC provider, while the tab shows the provider's pages. */

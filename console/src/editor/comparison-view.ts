@@ -2,11 +2,13 @@
 import { Chunk, MergeView, unifiedMergeView } from "@codemirror/merge";
 import { EditorState, Text, type Extension } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, lineNumbers } from "@codemirror/view";
+import { t } from "../words/language";
 import { lineEndOf } from "./editor-view";
 import { languageOf } from "./languages";
-import { t } from "../words/language";
 import { phrases } from "./phrases";
 import { theme } from "./theme";
+
+export { mergeTexts } from "./merge";
 
 export interface ComparisonOptions {
   root: ShadowRoot;
@@ -16,8 +18,6 @@ export interface ComparisonOptions {
   isNarrow: boolean;
   /** Hides long parts that are equal. */
   isFolded: boolean;
-  /** Allows taking parts of the old text into the new one. */
-  onMerge?: ((text: string) => void) | undefined;
 }
 
 const diffConfig = { scanLimit: 1000, timeout: 300 };
@@ -71,7 +71,7 @@ const look = EditorView.theme({
 });
 
 export function createComparison(options: ComparisonOptions): () => void {
-  const { root, type, isNarrow, onMerge } = options;
+  const { root, type, isNarrow } = options;
   // If only one text has the line ends of Windows, they are a difference.
   const ends = [lineEndOf(options.old), lineEndOf(options.new)];
   const lineEnd = ends[0] === ends[1] ? ends[0]! : "\n";
@@ -109,18 +109,8 @@ export function createComparison(options: ComparisonOptions): () => void {
     ...more,
     root,
     parent: root,
-    a: { doc: options.old, extensions: [shared, named(t("Old text"))] },
-    b: {
-      doc: options.new,
-      extensions: [
-        shared,
-        named(t("New text")),
-        EditorView.updateListener.of(x => {
-          if (x.docChanged) onMerge?.(x.state.sliceDoc());
-        }),
-      ],
-    },
-    ...(onMerge && { revertControls: "a-to-b" as const }),
+    a: { doc: options.old, extensions: [shared, named(t("Old version"))] },
+    b: { doc: options.new, extensions: [shared, named(t("New version"))] },
   });
   return () => view.destroy();
 }

@@ -3,8 +3,8 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { LinkButton } from "../parts/basics";
 import { phrase, plural, t } from "../words/language";
-import { LoadingEditor } from "./loading";
 import { useComparison } from "./load";
+import { LoadingEditor } from "./loading";
 import { shadowOf } from "./text-editor";
 
 const narrow = matchMedia("(max-width: 56rem)");
@@ -26,7 +26,6 @@ export function Comparison({
   oldTitle,
   nextTitle,
   isFirst,
-  onMerge,
 }: {
   old: string;
   next: string;
@@ -35,16 +34,13 @@ export function Comparison({
   nextTitle: ComponentChildren;
   /** A dialog starts here. */
   isFirst?: boolean;
-  /** Receives the new text after a part of the old one was taken into it. */
-  onMerge?: (text: string) => void;
 }) {
   const { kit, hasFailed } = useComparison();
   const host = useRef<HTMLDivElement>(null);
-  const merge = useRef(onMerge);
-  merge.current = onMerge;
+
   const isNarrow = useNarrow();
   const [isFolded, fold] = useState(true);
-  const canMerge = !!onMerge;
+
   const changed = useMemo(() => kit?.countChangedLines(old, next), [kit, old, next]);
 
   useLayoutEffect(() => {
@@ -56,19 +52,18 @@ export function Comparison({
       type,
       isNarrow,
       isFolded,
-      onMerge: canMerge ? x => merge.current?.(x) : undefined,
     });
-  }, [kit, old, next, type, isNarrow, isFolded, canMerge]);
+  }, [kit, old, next, type, isNarrow, isFolded]);
 
   return (
     <div class="stack">
       <div class="row apart">
         <p class="soft" role="status">
-          {changed === 0 && t("Both are the same.")}
+          {changed === 0 && t("No differences.")}
           {!!changed && phrase("{0}.", plural(changed, "line differs", "lines differ"))}
         </p>
         <LinkButton aria-pressed={!isFolded} onClick={() => fold(!isFolded)}>
-          {isFolded ? t("Show equal lines") : t("Hide equal lines")}
+          {isFolded ? t("Show unchanged lines") : t("Hide unchanged lines")}
         </LinkButton>
       </div>
       <div class="compared">

@@ -74,7 +74,7 @@ const typeOverSelection = EditorView.domEventHandlers({
 export function createEditor(options: EditorOptions): Editor {
   const format = new Compartment();
   const lock = new Compartment();
-  let { type } = options;
+  let { type, text: shown } = options;
 
   const formatOf = (text: string): Extension => [
     languageOf(type),
@@ -88,7 +88,7 @@ export function createEditor(options: EditorOptions): Editor {
       "aria-label": options.label,
       "aria-readonly": String(isReadOnly),
       tabindex: "0",
-      ...(!isReadOnly && { "aria-description": t("Escape, then Tab leaves the editor.") }),
+      ...(!isReadOnly && { "aria-description": t("Press Escape, then Tab to leave the editor.") }),
     }),
   ];
   const stateOf = (text: string, isReadOnly: boolean): EditorState => {
@@ -122,7 +122,7 @@ export function createEditor(options: EditorOptions): Editor {
         format.of(formatOf(text)),
         lock.of(lockOf(isReadOnly)),
         EditorView.updateListener.of(x => {
-          if (x.docChanged) options.onChange(x.state.sliceDoc());
+          if (x.docChanged) options.onChange((shown = x.state.sliceDoc()));
         }),
       ],
     });
@@ -135,7 +135,8 @@ export function createEditor(options: EditorOptions): Editor {
   });
   return {
     show(text, nextType, isReadOnly) {
-      const isOther = view.state.sliceDoc() !== text;
+      const isOther = shown !== text;
+      shown = text;
       const isOtherType = nextType !== type;
       type = nextType;
       if (isOther) view.setState(stateOf(text, isReadOnly));

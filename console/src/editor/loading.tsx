@@ -1,3 +1,4 @@
+import { leaveBriefly } from "../api/unsaved";
 import { Button } from "../parts/basics";
 import { t } from "../words/language";
 
@@ -5,9 +6,9 @@ export const LoadingEditor = ({ hasFailed }: { hasFailed: boolean }) => (
   <div class="cm-host">
     {hasFailed && (
       <p class="row editor-note" role="alert">
-        {t("The editor could not be loaded. Your draft is kept.")}
-        <Button kind="tiny" onClick={() => location.reload()}>
-          {t("Load the page again")}
+        {t("Failed to load the editor. Your changes are kept.")}
+        <Button kind="tiny" onClick={() => leaveBriefly()}>
+          {t("Reload")}
         </Button>
       </p>
     )}

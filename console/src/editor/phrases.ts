@@ -26,9 +26,8 @@ export const phrases = (): Record<string, string> => ({
   "folded code": t("folded lines"),
   unfold: t("unfold"),
   to: t("to"),
-  Diagnostics: t("Mistakes"),
-  "No diagnostics": t("No mistakes found"),
+  Diagnostics: t("Errors"),
+  "No diagnostics": t("No errors"),
   "Control character": t("Control character"),
-  "$ unchanged lines": t("$ equal lines"),
-  "Revert this chunk": t("Use this part"),
+  "$ unchanged lines": t("$ unchanged lines"),
 });

@@ -1,36 +1,50 @@
 /** Lines above a page: no answer from the node, or nothing can be changed. */
 import { useEffect, useState } from "preact/hooks";
 import type { Status } from "../api/answers";
-import { refresh, type Connection } from "../api/live";
+import { lastAnswerAt, refresh, setPaused, type Connection } from "../api/live";
 import { Button, ButtonLink, shortNode } from "../parts/basics";
-import { clock, duration, phrase, sentence, t } from "../words/language";
+import { byCount, clock, duration, phrase, sentence, t } from "../words/language";
 import { to } from "./place";
 
-/** The node has been silent for longer than a normal interruption. */
-const patienceMs = 2_000;
-
-export function LostLine({ connection, self }: { connection: Connection; self: string }) {
+/** The time, updated every second. */
+function useNow(): number {
   const [now, tick] = useState(Date.now());
   useEffect(() => {
     const timer = setInterval(() => tick(Date.now()), 1000);
     return () => clearInterval(timer);
   }, []);
-  const lasted = now - connection.lostSince;
-  if (lasted < patienceMs) return null;
-  const left = Math.max(0, connection.nextTry - now);
+  return now;
+}
+
+const ageText = (now: number): string =>
+  sentence(
+    "Last updated {0} ago, at {1}.",
+    duration(Math.max(1000, now - lastAnswerAt())),
+    clock(lastAnswerAt()),
+  );
+
+export function LostLine({ connection, self }: { connection: Connection; self: string }) {
+  const now = useNow();
+  const left = connection.nextTry - now;
   return (
-    <div class="lost row apart" role="alert">
+    <div class="lost row apart">
       <span>
-        <strong>
-          {sentence("No answer from {0} for {1}.", shortNode(self), duration(lasted))}
-        </strong>{" "}
-        {sentence("You see data from {0}.", clock(connection.lostSince))}{" "}
-        <span aria-hidden="true">{left > 0 && sentence("Next try in {0}.", duration(left))}</span>
+        <strong role="alert">{sentence("{0} is not responding.", shortNode(self))}</strong>{" "}
+        {ageText(now)} {left > 0 && sentence("Retrying in {0}.", duration(Math.max(1000, left)))}
       </span>
-      <Button onClick={refresh}>{t("Try now")}</Button>
+      <Button onClick={refresh}>{t("Retry now")}</Button>
     </div>
   );
 }
+
+export const PausedLine = () => (
+  <div class="lost paused row apart">
+    <span>
+      <strong>{t("Live updates are paused.")}</strong> {ageText(useNow())}
+    </span>
+    <Button onClick={() => setPaused(false)}>{t("Resume")}</Button>
+  </div>
+);
 
 /** Why nothing can be changed. Each page says it, because its buttons are off. */
 export function DownLine({ status }: { status: Status }) {
@@ -41,16 +55,20 @@ export function DownLine({ status }: { status: Status }) {
         <strong>
           {down > 0
             ? sentence(
-                "{0} of {1} nodes are down, so nothing can be changed.",
+                byCount(
+                  down,
+                  "{0} of {1} nodes is down, so changes are disabled.",
+                  "{0} of {1} nodes are down, so changes are disabled.",
+                ),
                 down,
                 status.members.length,
               )
-            : t("The cluster has no leader at the moment, so nothing can be changed.")}
+            : t("The cluster has no leader, so changes are disabled.")}
         </strong>{" "}
-        {phrase("You can read everything, and applications still find each other.")}
+        {phrase("Reads and service discovery still work.")}
       </span>
       <ButtonLink kind="tiny" href={to("cluster")}>
-        {t("Open the cluster")}
+        {t("View cluster")}
       </ButtonLink>
     </div>
   );

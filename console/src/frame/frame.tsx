@@ -1,14 +1,17 @@
 /** What surrounds all pages: menu, search, namespace, and lines about trouble. */
 import type { ComponentType } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { Namespaces, Status } from "../api/answers";
+import { statusPath, type Status } from "../api/answers";
 import { setPaused, useConnection, useLive } from "../api/live";
-import { hasPermissionIn, useMe } from "../api/me";
+import { hasPermissionIn, useMe, type Me } from "../api/me";
 import { Stuck } from "../parts/act";
 import { Button } from "../parts/basics";
 import { DialogHost, MessageHost } from "../parts/dialog";
-import { sentence, t } from "../words/language";
-import { DownLine, LostLine } from "./connection";
+import { namespaceName, namespaceOptions, useNamespaces } from "../parts/namespace";
+import { NoAccess } from "../parts/waiting";
+import { t } from "../words/language";
+import { useArrival } from "./arrival";
+import { DownLine, LostLine, PausedLine } from "./connection";
 import { Menu } from "./menu";
 import { go, namespaceOf, replaceQuery, to, usePlace, type Place } from "./place";
 import { Seek } from "./seek";
@@ -18,10 +21,17 @@ export type Page = ComponentType<{ place: Place }>;
 /** Pages where only the list makes sense after the namespace was changed. */
 const namespaced = ["services", "configurations", "drafts", "compare", "ai"];
 
+const mayView = (me: Me, place: Place): boolean =>
+  !namespaced.includes(place.page) ||
+  hasPermissionIn(
+    me,
+    namespaceOf(place),
+    place.page === "services" ? "naming" : place.page === "ai" ? "ai" : "config",
+  );
+
 function NamespaceChoice({ place }: { place: Place }) {
-  const { answer } = useLive<Namespaces>("nacre/admin/namespaces");
+  const all = useNamespaces() ?? [];
   const current = namespaceOf(place);
-  const all = answer?.namespaces ?? [];
   // The last one may be gone, and some users may not read the default one.
   const isGuess = !place.query.has("ns") && !all.some(x => x.namespaceId === current);
   const better = isGuess ? all[0]?.namespaceId : undefined;
@@ -43,12 +53,10 @@ function NamespaceChoice({ place }: { place: Place }) {
           )
         }
       >
-        {!all.some(x => x.namespaceId === current) && <option value={current}>{current}</option>}
-        {all.map(x => (
-          <option key={x.namespaceId} value={x.namespaceId}>
-            {x.name}
-          </option>
-        ))}
+        {!all.some(x => x.namespaceId === current) && (
+          <option value={current}>{namespaceName(current)}</option>
+        )}
+        {namespaceOptions(all)}
       </select>
     </label>
   );
@@ -60,19 +68,19 @@ function LiveButton({ isLost, isPaused }: { isLost: boolean; isPaused: boolean }
       type="button"
       class="button quiet tiny live"
       aria-pressed={isPaused}
-      title={t("Pages follow the node. Pause them to read in peace.")}
+      title={t("Pause or resume live updates")}
       onClick={() => setPaused(!isPaused)}
     >
-      {isPaused ? t("Paused") : isLost ? t("Not live") : t("Live")}
+      {isPaused ? t("Paused") : isLost ? t("Disconnected") : t("Live")}
     </button>
   );
 }
 
 /** Why nothing can be changed, or an empty text. */
 function stuckBy(isLost: boolean, status: Status | undefined): string {
-  if (isLost) return t("Nothing can be changed until the node answers");
+  if (isLost) return t("Changes are disabled until the node responds");
   if (status?.problems.some(x => x.name === "no-leader"))
-    return t("Nothing can be changed until the cluster has a leader");
+    return t("Changes are disabled until the cluster has a leader");
   return "";
 }
 
@@ -80,22 +88,17 @@ export function Frame({ pageOf }: { pageOf: (name: string) => Page }) {
   const me = useMe();
   const place = usePlace();
   const connection = useConnection();
-  const { answer: status } = useLive<Status>("nacre/admin/status");
+  const { answer: status } = useLive<Status>(statusPath);
   const [isMenuOpen, openMenu] = useState(false);
   const main = useRef<HTMLElement>(null);
-  const isLost = connection.lostSince > 0;
+  const { isLost } = connection;
+  useNamespaces(); // pages are drawn again when names arrive
   const stuck = stuckBy(isLost, status);
   const address = `${place.page}/${place.name}`;
 
-  useEffect(() => {
-    openMenu(false);
-    scrollTo(0, 0);
-    main.current?.querySelector<HTMLElement>("h1")?.focus({ preventScroll: true });
-  }, [address]);
-  useEffect(() => {
-    const title = main.current?.querySelector("h1")?.textContent;
-    document.title = title ? `${title} – nacre` : "nacre";
-  });
+  useEffect(() => openMenu(false), [address]);
+  useArrival(main, address);
+
   useEffect(() => {
     const f = (e: KeyboardEvent) => {
       if (
@@ -122,9 +125,9 @@ export function Frame({ pageOf }: { pageOf: (name: string) => Page }) {
           main.current?.querySelector<HTMLElement>("h1")?.focus();
         }}
       >
-        {t("Skip to the content")}
+        {t("Skip to content")}
       </a>
-      <div class={isLost ? "frame cut" : "frame"} data-page={place.page}>
+      <div class={isLost || connection.paused ? "frame cut" : "frame"} data-page={place.page}>
         <Menu
           page={place.page}
           errors={status?.problems.filter(x => x.severity === "error").length ?? 0}
@@ -133,6 +136,7 @@ export function Frame({ pageOf }: { pageOf: (name: string) => Page }) {
         />
         <div>
           {isLost && <LostLine connection={connection} self={me.self} />}
+          {!isLost && connection.paused && <PausedLine />}
           {!isLost && stuck && status && <DownLine status={status} />}
           <header class="top">
             <span class="menu-button">
@@ -146,15 +150,11 @@ export function Frame({ pageOf }: { pageOf: (name: string) => Page }) {
             <NamespaceChoice place={place} />
           </header>
           <main id="main" ref={main}>
-            {!hasPermissionIn(me, namespaceOf(place)) && (
-              <p class="soft" role="note">
-                {sentence(
-                  "You have no permission in {0}, so its services, configurations and drafts are hidden.",
-                  namespaceOf(place),
-                )}
-              </p>
+            {!mayView(me, place) ? (
+              <NoAccess namespace={namespaceOf(place)} />
+            ) : (
+              <Page key={`${address}${namespaceOf(place)}`} place={place} />
             )}
-            <Page key={`${address}${namespaceOf(place)}`} place={place} />
           </main>
         </div>
       </div>

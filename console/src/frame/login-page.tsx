@@ -1,4 +1,5 @@
 /** The login for people who manage users while authentication is off. */
+import { leaveBriefly } from "../api/unsaved";
 import { Login } from "./login";
 import { to } from "./place";
 
@@ -6,7 +7,7 @@ export const LoginPage = () => (
   <Login
     onLogin={() => {
       location.hash = to("users");
-      location.reload();
+      leaveBriefly();
       return Promise.resolve();
     }}
   />

@@ -26,10 +26,9 @@ export function Login({
       setToken(await logIn(user, password));
       await onLogin();
     } catch (failed) {
-      const isWrong = failed instanceof Refusal && (failed.status === 403 || failed.status === 401);
-      complain(
-        isWrong ? t("This user and password don't belong together") : (failed as Error).message,
-      );
+      const isWrong = failed instanceof Refusal && failed.isWrongPassword;
+      complain(isWrong ? t("Incorrect username or password") : (failed as Error).message);
+
       setSent(false);
     }
   };
@@ -60,13 +59,13 @@ export function Login({
                 );
               }}
             >
-              {t("Log in with your company account")}
+              {t("Log in with SSO")}
             </button>
-            <p class="small soft">{t("Or as a user of this cluster:")}</p>
+            <p class="small soft">{t("Or log in with a local account:")}</p>
           </>
         )}
         <label class="wide">
-          {t("User")}
+          {t("Username")}
           <input
             class="field"
             required
@@ -91,19 +90,19 @@ export function Login({
         </label>
         <p role="alert">{complaint && <State kind="fails">{complaint}</State>}</p>
         <button type="submit" class={hasProvider ? "button" : "button main"} disabled={isSent}>
-          {isSent ? t("Waiting for the answer…") : t("Log in")}
+          {isSent ? t("Logging in…") : t("Log in")}
         </button>
         {me.companyLogin === "ldap" && (
           <p class="small soft">
             {t(
-              "Your company account works here. The following only applies to users of this cluster.",
+              "You can log in with your LDAP account. The following applies to local accounts only.",
             )}
           </p>
         )}
         <p class="small soft">
           {me.hasAdmin
-            ? t("Forgotten? Somebody with access to the node's machine can set a new one:")
-            : t("There is no administrator yet. On the node's machine, this creates one:")}
+            ? t("Forgot your password? Reset it on the node's host:")
+            : t("No administrator exists yet. Create one on the node's host:")}
         </p>
         <Command text={`sudo nacre password ${user || "nacos"}`} />
       </form>

@@ -1,15 +1,16 @@
 /** The menu of all pages. */
-import { keep, setting } from "../api/settings";
+import { draftsPath } from "../api/answers";
+import { useLive } from "../api/live";
 import { useMe } from "../api/me";
-import { setToken } from "../api/node";
-import { setOwnPassword } from "../api/password";
-import { language, t } from "../words/language";
-import { Ask, openDialog, say } from "../parts/dialog";
+import { keep, setting } from "../api/settings";
+import { leaveBriefly } from "../api/unsaved";
 import { Button, LinkButton } from "../parts/basics";
-import { useState } from "preact/hooks";
-import { applyTheme } from "./theme";
+import { openDialog } from "../parts/dialog";
+import { language, t } from "../words/language";
+import { askToLogOut, ChangePassword } from "./account";
 import { Logo } from "./logo";
 import { to } from "./place";
+import { applyTheme } from "./theme";
 
 /** 20 × 20, drawn with lines. */
 const pictures: Record<string, string> = {
@@ -39,29 +40,29 @@ interface Entry {
 }
 
 export const menu = (): [string, Entry[]][] => [
-  ["", [{ page: "", name: t("Find"), picture: "find" }]],
+  ["", [{ page: "", name: t("Overview"), picture: "find" }]],
   [
     t("Applications"),
     [
       { page: "services", name: t("Services"), picture: "services" },
       { page: "configurations", name: t("Configurations"), picture: "configurations" },
-      { page: "drafts", name: t("Drafts"), picture: "drafts" },
+      { page: "drafts", name: t("Reviews"), picture: "drafts" },
       { page: "ai", name: t("MCP and agents"), picture: "ai" },
       { page: "clients", name: t("Clients"), picture: "clients", isForAdmins: true },
       { page: "namespaces", name: t("Namespaces"), picture: "namespaces" },
     ],
   ],
   [
-    t("Operation"),
+    t("Operations"),
     [
       { page: "cluster", name: t("Cluster"), picture: "cluster" },
       { page: "node", name: t("This node"), picture: "node" },
       { page: "actors", name: t("Actors"), picture: "actors" },
-      { page: "bridges", name: t("Move from Nacos"), picture: "bridges", isForAdmins: true },
+      { page: "bridges", name: t("Nacos migration"), picture: "bridges", isForAdmins: true },
     ],
   ],
   [
-    t("Access"),
+    t("Access control"),
     [
       { page: "users", name: t("Users"), picture: "users" },
       { page: "audit", name: t("Audit log"), picture: "audit", isForAdmins: true },
@@ -70,7 +71,7 @@ export const menu = (): [string, Entry[]][] => [
 ];
 
 /** Pages without an entry belong to one that has it. */
-const entryOf: Record<string, string> = { address: "", compare: "configurations" };
+const entryOf: Record<string, string> = { address: "", search: "", compare: "configurations" };
 
 export function Menu({
   page,
@@ -85,6 +86,8 @@ export function Menu({
 }) {
   const me = useMe();
   const current = entryOf[page] ?? page;
+  const drafts = useLive<{ drafts: { state: string }[] }>(draftsPath).answer?.drafts ?? [];
+  const pending = drafts.filter(x => x.state === "pending").length;
   return (
     <aside class={isOpen ? "rail open" : "rail"}>
       <div class="row apart">
@@ -120,6 +123,9 @@ export function Menu({
                         <path d={pictures[x.picture]} />
                       </svg>
                       {x.name}
+                      {x.page === "drafts" && pending > 0 && (
+                        <span class="count warns">{pending}</span>
+                      )}
                       {x.page === "cluster" && errors > 0 && (
                         <span class="count fails">{errors}</span>
                       )}
@@ -134,7 +140,7 @@ export function Menu({
         <div class="tight">
           <Setting
             name="theme"
-            label={t("Colours")}
+            label={t("Theme")}
             options={[
               ["", t("System")],
               ["light", t("Light")],
@@ -151,9 +157,10 @@ export function Menu({
               ["zh", "中文"],
             ]}
             value={language}
-            onChange={() => location.reload()}
+            onChange={() => leaveBriefly()}
           />
         </div>
+        {language === "zh" && <p class="faint">{t("Translated by a language model")}</p>}
         {me.user && (
           <div class="row apart">
             {me.groups ? (
@@ -162,20 +169,13 @@ export function Menu({
               </span>
             ) : (
               <LinkButton
-                title={t("Change your password")}
+                title={t("Change password")}
                 onClick={() => openDialog(<ChangePassword user={me.user!} />)}
               >
                 {me.user}
               </LinkButton>
             )}
-            <LinkButton
-              onClick={() => {
-                setToken("");
-                location.reload();
-              }}
-            >
-              {t("Log out")}
-            </LinkButton>
+            <LinkButton onClick={askToLogOut}>{t("Log out")}</LinkButton>
           </div>
         )}
       </div>
@@ -212,32 +212,5 @@ function Setting({
         </option>
       ))}
     </select>
-  );
-}
-
-function ChangePassword({ user }: { user: string }) {
-  const [password, set] = useState("");
-  return (
-    <Ask
-      title={t("Change your password")}
-      confirm={t("Change")}
-      isReady={!!password}
-      act={async () => {
-        await setOwnPassword(user, password);
-        say(t("Your password was changed"));
-      }}
-    >
-      <label class="wide">
-        {t("New password")}
-        <input
-          class="field"
-          type="password"
-          required
-          autocomplete="new-password"
-          onInput={e => set(e.currentTarget.value)}
-        />
-        <span class="soft">{t("Applications that log in as this user need it as well.")}</span>
-      </label>
-    </Ask>
   );
 }

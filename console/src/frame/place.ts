@@ -1,6 +1,7 @@
 /** The address of a page: `#/services/orders?ns=production&tab=history`. */
 import { useEffect, useState } from "preact/hooks";
 import { keep, setting } from "../api/settings";
+import { fromNacos } from "./nacos-addresses";
 
 export interface Place {
   page: string;
@@ -76,6 +77,14 @@ export function replacePlace(hash: string): void {
   current = readPlace(hash);
 }
 
+/** Replaces an address of Nacos' console by that of the same page here. */
+export function followNacosAddress(): void {
+  const { page, query } = readPlace(location.hash);
+  const found = fromNacos(page, query);
+  if (found)
+    replacePlace(to(found.page, found.name && grouped(found.group ?? "", found.name), found.query));
+}
+
 /** Changes one field of the address without a new entry in the browser's history. */
 export function replaceQuery(fields: Record<string, string | undefined>): void {
   const { page, name, query } = current;
@@ -84,7 +93,7 @@ export function replaceQuery(fields: Record<string, string | undefined>): void {
     else query.delete(key);
   const text = query.toString();
   history.replaceState(
-    null,
+    history.state,
     "",
     `#/${page}${name && `/${encodeURIComponent(name)}`}${text && `?${text}`}`,
   );
@@ -95,6 +104,7 @@ export function usePlace(): Place {
   const [place, set] = useState(current);
   useEffect(() => {
     const f = () => {
+      followNacosAddress();
       current = readPlace(location.hash);
       const named = current.query.get("ns");
       if (named) keep("namespace", named);

@@ -17,7 +17,7 @@ export async function continueProviderLogin(words: Promise<unknown>): Promise<st
     if (query.has("start")) await startProviderLogin();
     else if (!pending) return t("This login was not started in this tab. Please try again.");
     else if (query.has("error"))
-      return sentence("The provider has refused the login: {0}", query.get("error") ?? "");
+      return sentence("The identity provider rejected the login: {0}", query.get("error") ?? "");
     else await finishProviderLogin(pending, query);
     return "";
   } catch (failed) {

@@ -1,116 +1,62 @@
 /** The search for services, configurations and addresses: large on the start page, small above all others. */
 import { useEffect, useRef, useState } from "preact/hooks";
-import { useMe } from "../api/me";
-import { get } from "../api/node";
-import { plural, t } from "../words/language";
-import { classes } from "../parts/basics";
+import { useMe, type Me } from "../api/me";
+import { classes, Name } from "../parts/basics";
+import { t } from "../words/language";
+import { isAddress, useMatches, type Match } from "./matches";
 import { menu } from "./menu";
-import { go, to, toAddress, toConfig, toService } from "./place";
+import { go, to, toAddress } from "./place";
 
-export interface Found {
-  kind: "service" | "configuration" | "address" | "namespace";
-  namespaceId?: string;
-  groupName?: string;
-  name?: string;
-  dataId?: string;
-  address?: string;
-  instances?: number;
-  services?: number;
+const shownMax = 8;
+
+/** The matches of the node, and pages of the console. */
+function rowsFor(wanted: string, matches: Match[], me: Me): Match[] {
+  const pages = menu()
+    .flatMap(([, entries]) => entries)
+    .filter(x => (me.admin || !x.isForAdmins) && x.page)
+    .filter(x => x.name.toLowerCase().startsWith(wanted.toLowerCase()))
+    .map(x => ({ kind: t("Page"), name: x.name, side: "", href: to(x.page) }));
+  const rows = [...matches.slice(0, shownMax), ...pages];
+  if (matches.length > shownMax)
+    rows.push({ kind: "", name: t("Show all results"), side: "", href: to("search", wanted) });
+  // The history may still know an address that is gone.
+  if (rows.length === 0 && isAddress(wanted))
+    rows.push({
+      kind: t("Address"),
+      name: wanted,
+      side: t("View history"),
+      href: toAddress(wanted),
+    });
+  return rows;
 }
-
-interface Row {
-  kind: string;
-  name: string;
-  side: string;
-  href: string;
-}
-
-function rowOf(x: Found): Row {
-  const ns = x.namespaceId ?? "public";
-  const group = x.groupName ?? "DEFAULT_GROUP";
-  switch (x.kind) {
-    case "service":
-      return {
-        kind: t("Service"),
-        name: x.name!,
-        side: `${plural(x.instances ?? 0, "instance")}, ${ns}`,
-        href: toService(ns, group, x.name!),
-      };
-    case "configuration":
-      return {
-        kind: t("Configuration"),
-        name: x.dataId!,
-        side: ns,
-        href: toConfig(ns, group, x.dataId!),
-      };
-    case "address":
-      return {
-        kind: t("Address"),
-        name: x.address!,
-        side: x.services ? plural(x.services, "service") : t("client"),
-        href: toAddress(x.address!),
-      };
-    case "namespace":
-      return { kind: t("Namespace"), name: x.name!, side: "", href: to("services", "", { ns }) };
-  }
-}
-
-const isAddress = (text: string) => /^[\d.]{4,}$|^[\da-f:]*:[\da-f:]+$/i.test(text);
 
 export function Seek({ isLarge }: { isLarge?: boolean }) {
   const me = useMe();
   const id = isLarge ? "found-large" : "found";
   const field = useRef<HTMLInputElement>(null);
   const [text, write] = useState("");
-  const [rows, setRows] = useState<Row[]>([]);
   const [isOpen, open] = useState(false);
   const [at, mark] = useState(0);
-
-  useEffect(() => {
-    const wanted = text.trim();
-    if (!wanted) {
-      setRows([]);
-      return;
-    }
-    const stop = new AbortController();
-    // Wait for the next letter before asking the node.
-    const timer = setTimeout(() => {
-      get<{ found: Found[] }>("nacre/admin/search", { text: wanted, limit: 8 }, stop.signal).then(
-        ({ found }) => {
-          const pages = menu()
-            .flatMap(([, entries]) => entries)
-            .filter(x => (me.admin || !x.isForAdmins) && x.page)
-            .filter(x => x.name.toLowerCase().startsWith(wanted.toLowerCase()))
-            .map(x => ({ kind: t("Page"), name: x.name, side: "", href: to(x.page) }));
-          const all = [...found.map(rowOf), ...pages].slice(0, 10);
-          // The history may still know an address that is gone.
-          if (all.length === 0 && isAddress(wanted))
-            all.push({
-              kind: t("Address"),
-              name: wanted,
-              side: t("What happened to it?"),
-              href: toAddress(wanted),
-            });
-          setRows(all);
-          mark(0);
-        },
-        () => setRows([]),
-      );
-    }, 120);
-    return () => {
-      clearTimeout(timer);
-      stop.abort();
-    };
-  }, [text, me.admin]);
-
-  const visit = (x: Row) => {
+  /** Enter was pressed before the results of the text had arrived. */
+  const [isEntered, enter] = useState(false);
+  const wanted = text.trim();
+  const found = useMatches(wanted);
+  const isCurrent = found.text === wanted;
+  const rows = wanted && found.answer ? rowsFor(found.text, found.answer, me) : [];
+  const visit = (x: Match) => {
     open(false);
     write("");
     field.current?.blur();
     go(x.href);
   };
+  useEffect(() => {
+    if (!isEntered || !isCurrent) return;
+    enter(false);
+    if (rows[at]) visit(rows[at]);
+  });
   const isShown = isOpen && rows.length > 0;
-  const isEmpty = isOpen && !!text.trim() && rows.length === 0;
+  const isEmpty = isOpen && !!wanted && isCurrent && rows.length === 0;
+
   return (
     <div class={isLarge ? "holder" : "quick"}>
       <input
@@ -122,9 +68,9 @@ export function Seek({ isLarge }: { isLarge?: boolean }) {
         aria-expanded={isShown}
         aria-activedescendant={isShown ? `${id}-${at}` : undefined}
         aria-autocomplete="list"
-        aria-label={t("Service, address or configuration")}
+        aria-label={t("Search services, configurations and IPs")}
         placeholder={
-          !isLarge && innerWidth < 900 ? t("Find") : t("Service, address or configuration")
+          !isLarge && innerWidth < 900 ? t("Search") : t("Search services, configurations and IPs")
         }
         autocomplete="off"
         spellcheck={false}
@@ -132,6 +78,8 @@ export function Seek({ isLarge }: { isLarge?: boolean }) {
         onInput={e => {
           write(e.currentTarget.value);
           open(true);
+          enter(false);
+          mark(0);
         }}
         onFocus={() => open(true)}
         onBlur={() => open(false)}
@@ -141,7 +89,8 @@ export function Seek({ isLarge }: { isLarge?: boolean }) {
             e.preventDefault();
             mark((at + step + rows.length) % rows.length);
           }
-          if (e.key === "Enter" && rows[at]) visit(rows[at]);
+          // Enter also ends a word in Chinese input methods.
+          if (e.key === "Enter" && !e.isComposing && wanted) enter(true);
           if (e.key === "Escape") {
             open(false);
             field.current?.blur();
@@ -149,7 +98,7 @@ export function Seek({ isLarge }: { isLarge?: boolean }) {
         }}
       />
       {!isLarge && <kbd aria-hidden="true">/</kbd>}
-      <div class="found" id={id} role="listbox" aria-label={t("Found")} hidden={!isShown}>
+      <div class="found" id={id} role="listbox" aria-label={t("Search results")} hidden={!isShown}>
         {rows.map((x, i) => (
           <div
             key={x.href}
@@ -162,13 +111,13 @@ export function Seek({ isLarge }: { isLarge?: boolean }) {
             }}
           >
             <span class="kind">{x.kind}</span>
-            <span class="found-name">{x.name}</span>
+            <Name text={x.name} />
             <span class="side">{x.side}</span>
           </div>
         ))}
       </div>
       <div class={classes("found", "soft")} role="status" hidden={!isEmpty}>
-        {t("Nothing has this name.")}
+        {found.refusal?.message ?? t("No results")}
       </div>
     </div>
   );

@@ -8,19 +8,20 @@ import { namespaceOf, to } from "../frame/place";
 import { Act } from "../parts/act";
 import { Head, quoted, Section, Terminal } from "../parts/basics";
 import { openDialog } from "../parts/dialog";
+import { namespaceName } from "../parts/namespace";
 import { Waiting } from "../parts/waiting";
 import { number, phrase, sentence, t } from "../words/language";
 import { AddressAnswer } from "./address/answer";
 import { AsClient, useClient } from "./address/client";
 import { Greedy, useGreed } from "./address/greed";
 import { ChangesFrom, Requests, type Changes, type Entry } from "./address/people";
-import type { Why } from "./services/answers";
 import { goneOf } from "./services/answer";
+import type { Why } from "./services/answers";
 import { EndDialog } from "./services/changes/ending";
+import { SwitchDialog } from "./services/changes/offline";
 import { Events } from "./services/events";
 import { InstanceTable } from "./services/instance-table";
 import { eventsByAddress } from "./services/last-hour";
-import { SwitchDialog } from "./services/changes/offline";
 import { mayEverywhere } from "./services/rights";
 
 const day = 86_400_000;
@@ -54,7 +55,7 @@ export const AddressPage: Page = ({ place }) => {
   return (
     <>
       <Head
-        crumbs={[<a href={to("")}>{t("Find")}</a>]}
+        crumbs={[<a href={to("")}>{t("Overview")}</a>]}
         title={<code>{ip}</code>}
         answer={
           why && <AddressAnswer why={why} client={client} greed={greed} person={requests[0]} />
@@ -63,14 +64,14 @@ export const AddressPage: Page = ({ place }) => {
       />
       {namespace !== undefined && (
         <p class="soft">
-          {sentence("You see only what is in {0}. Choose another namespace above.", namespace)}
+          {sentence("Showing only {0}. Select another namespace above.", namespaceName(namespace))}
         </p>
       )}
       {why ? <Here why={why} /> : <Waiting of={asked} />}
       {greed && <Greedy of={greed} />}
       <div class="halves">
         {why && why.history.length > 0 && (
-          <Section title={t("What happened")}>
+          <Section title={t("Events")}>
             <Events events={why.history} withService />
           </Section>
         )}
@@ -101,7 +102,7 @@ function Here({ why }: { why: Why }) {
       />
       {why.found > why.instances.length && (
         <p class="soft">
-          {phrase("These are {0} of {1}.", number(why.instances.length), number(why.found))}
+          {phrase("Showing {0} of {1}.", number(why.instances.length), number(why.found))}
         </p>
       )}
     </Section>
@@ -112,12 +113,22 @@ function Actions({ ip, why, namespace }: { ip: string; why: Why; namespace: stri
   const me = useMe();
   if (!mayEverywhere(me, "w", namespace) || why.instances.length === 0) return null;
   const changed = why.instances.filter(x => x.override);
+  const offline = changed.filter(x => x.state === "offline");
   const given = why.instances.filter(x => x.consumers);
   return (
     <>
       {changed.length > 0 && (
         <Act onClick={() => openDialog(<EndDialog subject={{ ip, namespace, chosen: changed }} />)}>
-          {changed.length === 1 ? t("End the change…") : t("End the changes…")}
+          {changed.length === 1 ? t("Clear override…") : t("Clear overrides…")}
+        </Act>
+      )}
+      {offline.length > 0 && (
+        <Act
+          onClick={() =>
+            openDialog(<SwitchDialog subject={{ ip, namespace, chosen: offline }} isOnline />)
+          }
+        >
+          {t("Put online…")}
         </Act>
       )}
       {given.length > 0 && (
@@ -126,7 +137,7 @@ function Actions({ ip, why, namespace }: { ip: string; why: Why; namespace: stri
             openDialog(<SwitchDialog subject={{ ip, namespace, chosen: why.instances }} />)
           }
         >
-          {t("Take offline everywhere…")}
+          {t("Take offline in all services…")}
         </Act>
       )}
     </>

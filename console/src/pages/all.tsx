@@ -1,11 +1,16 @@
 /** The page of each address. Pages are loaded when they are opened for the first time. */
 import { useEffect, useState } from "preact/hooks";
+import { useConnection } from "../api/live";
+import { get } from "../api/node";
+import { leaveBriefly } from "../api/unsaved";
 import type { Page } from "../frame/frame";
-import { MissingPage } from "../parts/waiting";
+import { Head } from "../parts/basics";
+import { MissingPage, Waiting } from "../parts/waiting";
 import { t } from "../words/language";
 
 const pages: Record<string, () => Promise<Page>> = {
   "": async () => (await import("./find/find")).FindPage,
+  search: async () => (await import("./find/search")).SearchPage,
   address: async () => (await import("./address")).AddressPage,
   services: async () => (await import("./services/pages")).ServicesPages,
   configurations: async () => (await import("./configurations/pages")).ConfigurationsPages,
@@ -25,8 +30,8 @@ const pages: Record<string, () => Promise<Page>> = {
 
 const UnknownPage: Page = () => (
   <MissingPage
-    answer={t("There is no such page.")}
-    hint={t("The address may come from another version of the console.")}
+    answer={t("This page doesn't exist.")}
+    hint={t("The link may be from another version of the console.")}
     command="nacre help"
   />
 );
@@ -36,9 +41,26 @@ export function prepare(name: string): void {
   if (Object.hasOwn(pages, name)) pages[name]!().catch(() => undefined); // showing it reports this
 }
 
+/** The node is unreachable, or has a new version whose files have other names. */
+function NotLoaded() {
+  const { isLost } = useConnection();
+  useEffect(() => {
+    // Browsers remember a failed import until the page is loaded again.
+    if (!isLost)
+      get("nacre/admin/me").then(
+        () => leaveBriefly(),
+        () => undefined,
+      );
+  }, [isLost]);
+  return (
+    <div class="blank">
+      <Head title={t("Page not loaded")} answer={t("It will open when the node responds again.")} />
+    </div>
+  );
+}
+
 const shown = new Map<string, Page>();
 
-/** A page that is still being loaded is empty for a moment. */
 export function pageOf(name: string): Page {
   const load = Object.hasOwn(pages, name) ? pages[name] : undefined;
   if (!load) return UnknownPage;
@@ -49,11 +71,10 @@ export function pageOf(name: string): Page {
     useEffect(() => {
       load().then(
         page => set({ page }),
-        // The node has a new version, whose files have other names.
-        () => location.reload(),
+        () => set({ page: NotLoaded }),
       );
     }, []);
-    return Loaded ? <Loaded.page {...props} /> : null;
+    return Loaded ? <Loaded.page {...props} /> : <Waiting of={{}} />;
   };
   shown.set(name, LoadedPage);
   return LoadedPage;

@@ -1,7 +1,7 @@
 /** Small parts of all pages. Texts are inserted as text, never as markup. */
 import type { ComponentChildren, JSX } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
-import { toAddress, toConfig, toService, to } from "../frame/place";
+import { useEffect, useState } from "preact/hooks";
+import { to, toAddress, toConfig, toService } from "../frame/place";
 import { exactTime, number, relativeTime, t } from "../words/language";
 
 /** What a colour means. Each kind has a shape of its own as well. */
@@ -52,6 +52,18 @@ export const LinkButton = (props: Omit<JSX.IntrinsicElements["button"], "class" 
 
 // --- links to things that have a page ---
 
+/** A name that can wrap after its dots and colons, because those of Dubbo have no blanks. */
+export const Name = ({ text }: { text: string }) => (
+  <span class="long-name">
+    {text.length < 30
+      ? text
+      : text
+          .replace(/[.:_]+/g, "$&\n")
+          .split("\n")
+          .flatMap((x, i) => (i ? [<wbr />, x] : [x]))}
+  </span>
+);
+
 export const AddressLink = ({ address, children }: { address: string; children?: string }) => (
   <a href={toAddress(address)}>
     <code>{children ?? address}</code>
@@ -66,7 +78,11 @@ export const ServiceLink = ({
   namespace: string;
   group: string;
   name: string;
-}) => <a href={toService(namespace, group, name)}>{name}</a>;
+}) => (
+  <a href={toService(namespace, group, name)}>
+    <Name text={name} />
+  </a>
+);
 
 export const ConfigLink = ({
   namespace,
@@ -76,7 +92,11 @@ export const ConfigLink = ({
   namespace: string;
   group: string;
   dataId: string;
-}) => <a href={toConfig(namespace, group, dataId)}>{dataId}</a>;
+}) => (
+  <a href={toConfig(namespace, group, dataId)}>
+    <Name text={dataId} />
+  </a>
+);
 
 /** The address of a node, without the usual port. */
 export const shortNode = (address: string): string => address.replace(/:8848$/, "");
@@ -119,34 +139,52 @@ export function When({ at }: { at: number }) {
 
 // --- commands ---
 
-/** A command of the command line, with a button that copies it. */
-export function Command({ text }: { text: string }) {
-  const line = useRef<HTMLElement>(null);
-  const [isCopied, setCopied] = useState(false);
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(text);
-      setCopied(true);
-      setTimeout(() => setCopied(false), 1500);
-    } catch {
-      // Browsers only allow it on HTTPS and on this machine.
-      getSelection()?.selectAllChildren(line.current!);
-    }
+/** Browsers only offer the clipboard on HTTPS and on this machine, but they still copy a selection. */
+async function copyText(text: string, beside: HTMLElement): Promise<boolean> {
+  if (isSecureContext)
+    return navigator.clipboard.writeText(text).then(
+      () => true,
+      () => false,
+    );
+  const field = Object.assign(document.createElement("textarea"), { value: text, className: "sr" });
+  beside.after(field); // the rest of the page is inert while a dialog is open
+  field.select();
+  // eslint-disable-next-line @typescript-eslint/no-deprecated -- nothing else works over plain HTTP
+  const isCopied = document.execCommand("copy");
+  field.remove();
+  beside.focus();
+  return isCopied;
+}
+
+export function CopyButton({ text }: { text: string }) {
+  const [isCopied, setCopied] = useState<boolean>();
+  const copy = async (button: HTMLElement) => {
+    setCopied(await copyText(text, button));
+    setTimeout(() => setCopied(undefined), 2000);
   };
   return (
-    <div class="command">
-      <code ref={line}>{text}</code>
-      <Button kind="tiny quiet" aria-label={`${t("Copy")}: ${text}`} onClick={() => void copy()}>
-        {isCopied ? t("Copied") : t("Copy")}
-      </Button>
-    </div>
+    <Button
+      kind="tiny quiet"
+      aria-label={`${t("Copy")}: ${text}`}
+      onClick={e => void copy(e.currentTarget)}
+    >
+      {isCopied === undefined ? t("Copy") : isCopied ? t("Copied") : t("Copy failed")}
+    </Button>
   );
 }
 
+/** A command of the command line, with a button that copies it. */
+export const Command = ({ text }: { text: string }) => (
+  <div class="command">
+    <code>{text}</code>
+    <CopyButton text={text} />
+  </div>
+);
+
 /** The end of each page: how to do the same in a terminal. */
 export const Terminal = ({ commands }: { commands: string[] }) => (
-  <section class="terminal" aria-label={t("The same in a terminal")}>
-    <h2 class="small faint">{t("The same in a terminal")}</h2>
+  <section class="terminal" aria-label={t("Command line")}>
+    <h2 class="small faint">{t("Command line")}</h2>
     {commands.map(x => (
       <Command key={x} text={x} />
     ))}
@@ -186,7 +224,7 @@ export function Head({
           {crumbs.length > 0 && (
             <p class="crumbs">{crumbs.flatMap((x, i) => (i > 0 ? [" / ", x] : [x]))}</p>
           )}
-          <h1 tabIndex={-1}>{title}</h1>
+          <h1 tabIndex={-1}>{typeof title === "string" ? <Name text={title} /> : title}</h1>
         </div>
         {actions && <div class="row">{actions}</div>}
       </div>
@@ -213,7 +251,7 @@ export function Notice({
   text?: ComponentChildren;
   action?: ComponentChildren;
 }) {
-  const word = { fails: t("Error"), warns: t("Soon"), person: t("Changed") }[kind];
+  const word = { fails: t("Error"), warns: t("Warning"), person: t("Updated") }[kind];
   return (
     <div class={`notice ${kind}`}>
       <State kind={kind}>{word}</State>
@@ -243,7 +281,7 @@ export function Tabs({
   href: (id: string) => string;
 }) {
   return (
-    <nav class="tabs" aria-label={t("Parts of this page")}>
+    <nav class="tabs" aria-label={t("Tabs")}>
       {tabs.map(x => (
         <a key={x.id} href={href(x.id)} aria-current={x.id === current ? "page" : undefined}>
           {x.title}

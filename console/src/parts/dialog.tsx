@@ -1,5 +1,5 @@
 /** Dialogs that show the effect of an action first, and messages with the node's answer. */
-import type { ComponentChildren, VNode } from "preact";
+import { Fragment, type ComponentChildren, type VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { refresh } from "../api/live";
 import { t } from "../words/language";
@@ -7,9 +7,15 @@ import { Button, classes, LinkButton, State } from "./basics";
 
 let showDialog: (x: VNode | undefined) => void = () => undefined;
 
+/** A dialog must not inherit the state of the one that it replaces. */
+let opened = 0;
+
 /** Opens a dialog, which is usually an `Ask`. */
-export const openDialog = (x: VNode): void => showDialog(x);
+export const openDialog = (x: VNode): void => showDialog(<Fragment key={++opened}>{x}</Fragment>);
 export const closeDialog = (): void => showDialog(undefined);
+
+const focusPage = () =>
+  document.querySelector<HTMLElement>("main h1")?.focus({ preventScroll: true });
 
 export function DialogHost() {
   const [dialog, set] = useState<VNode>();
@@ -23,7 +29,7 @@ export function DialogHost() {
 
 /**
  * Asks before an action. The children show its effect and the fields to fill in. `act` sends it,
- * and its error is shown in the dialog.
+ * and its error is shown in the dialog. It may open another dialog.
  */
 export function Ask({
   title,
@@ -46,6 +52,7 @@ export function Ask({
   const box = useRef<HTMLDialogElement>(null);
   const [isSent, setSent] = useState(false);
   const [complaint, complain] = useState("");
+  const isDone = useRef(false);
   useEffect(() => {
     const element = box.current!;
     const before = document.activeElement;
@@ -56,20 +63,25 @@ export function Ask({
       ?.focus();
     return () => {
       if (element.open) element.close();
-      if (before instanceof HTMLElement && before.isConnected) before.focus();
+      // After a change, one more key must not press the same button, or its successor.
+      const canReturn = !isDone.current && before instanceof HTMLElement && before.isConnected;
+      if (canReturn) before.focus();
+      else if (!document.querySelector("dialog[open]")) focusPage();
     };
   }, []);
   const send = async () => {
     setSent(true);
     complain("");
+    const own = opened;
     try {
       await act();
-      closeDialog();
-      refresh();
+      isDone.current = true;
+      if (own === opened) closeDialog();
     } catch (failed) {
       complain(failed instanceof Error ? failed.message : String(failed));
       setSent(false);
     }
+    refresh();
   };
   return (
     <dialog
@@ -97,7 +109,7 @@ export function Ask({
             {t("Cancel")}
           </Button>
           <button type="submit" class={classes("button", kind)} disabled={!isReady || isSent}>
-            {isSent ? t("Waiting for the answer…") : confirm}
+            {isSent ? t("Saving…") : confirm}
           </button>
         </footer>
       </form>
@@ -128,9 +140,6 @@ export function MessageHost() {
   }, []);
   useEffect(() => {
     if (!message) return;
-    // The focus was in the dialog. Without it, "Undo" is the next thing that the keyboard reaches.
-    if (document.activeElement === document.body)
-      line.current?.querySelector("button")?.focus({ preventScroll: true });
     let timer = 0;
     const leave = () => {
       // Somebody reads it, or is about to press its button.
@@ -142,7 +151,7 @@ export function MessageHost() {
   }, [message]);
   const close = () => {
     set(undefined);
-    document.querySelector<HTMLElement>("main h1")?.focus({ preventScroll: true });
+    focusPage();
   };
   const undo = async () => {
     const { undo } = message!;

@@ -86,7 +86,7 @@ export function Chart({
   const [pointed, point] = useState<number>();
   const known = values.filter(x => x !== null);
   const highest = known.length > 0 ? Math.max(...known) : 0;
-  const peak = known.length > 0 ? `${t("highest")} ${number(highest, digits)}` : "";
+  const peak = known.length > 0 ? `${t("max")} ${number(highest, digits)}` : "";
   const lowest = known.length > 0 ? Math.min(...known) : 0;
   // Small changes of a large number would be invisible above zero.
   const floor = lowest > 0.8 * highest ? 0.98 * lowest : 0;

@@ -7,6 +7,8 @@ import { Button, classes } from "./basics";
 export interface Column<Row> {
   /** Empty for a column of buttons or marks. */
   title: string;
+  /** Replaces the title, as a checkbox for all rows does. */
+  head?: ComponentChildren;
   /** A second line below the title. */
   about?: string;
   cell: (row: Row) => ComponentChildren;
@@ -103,7 +105,8 @@ export function Table<Row>({
           {columns.map((x, i) => {
             const title = (
               <>
-                {x.title || <span class="sr">{i < nameAt ? t("Choose") : t("Actions")}</span>}
+                {x.head ??
+                  (x.title || <span class="sr">{i < nameAt ? t("Select") : t("Actions")}</span>)}
                 {x.about && <small>{x.about}</small>}
               </>
             );
@@ -238,3 +241,22 @@ export function Pager({
     </div>
   );
 }
+
+/** The checkbox above a column of checkboxes. */
+export const SelectAll = ({
+  selected,
+  all,
+  onChange,
+}: {
+  selected: number;
+  all: number;
+  onChange: (isSelected: boolean) => void;
+}) => (
+  <input
+    type="checkbox"
+    aria-label={t("Select all")}
+    checked={all > 0 && selected === all}
+    indeterminate={selected > 0 && selected < all}
+    onChange={e => onChange(e.currentTarget.checked)}
+  />
+);

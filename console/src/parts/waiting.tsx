@@ -1,10 +1,11 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Known } from "../api/live";
 import { useMe } from "../api/me";
-import type { Refusal } from "../api/node";
+import { Refusal } from "../api/node";
 import { to } from "../frame/place";
 import { phrase, t } from "../words/language";
 import { ButtonLink, Head, Terminal } from "./basics";
+import { Namespace } from "./namespace";
 
 /** Shown instead of a part whose answer is not there yet, or was refused. */
 export function Waiting({ of }: { of: Known<unknown> }) {
@@ -17,7 +18,7 @@ export function Waiting({ of }: { of: Known<unknown> }) {
   if (of.refusal) return <Refused refusal={of.refusal} />;
   return isSlow ? (
     <p class="soft" role="status">
-      {t("Waiting for the answer…")}
+      {t("Loading…")}
     </p>
   ) : null;
 }
@@ -28,7 +29,7 @@ export function Refused({ refusal }: { refusal: Refusal }) {
     <p class="soft" role="alert">
       {refusal.lacksPermission && me.user
         ? phrase(
-            "You are logged in as {0}, who may not see this. An administrator can allow it.",
+            "{0} doesn't have permission to view this. Ask an administrator for access.",
             <strong>{me.user}</strong>,
           )
         : refusal.message}
@@ -48,13 +49,24 @@ export const MissingPage = ({
 }) => (
   <>
     <div class="blank">
-      <Head title={t("Nothing here")} answer={answer} />
-      <p class="soft">
-        {hint ??
-          t("It may be in another namespace, or it was removed. The history may still know why.")}
-      </p>
+      <Head title={t("Not found")} answer={answer} />
+      <p class="soft">{hint ?? t("It may be in another namespace, or it was deleted.")}</p>
       <ButtonLink href={to("")}>{t("Search all namespaces")}</ButtonLink>
     </div>
     <Terminal commands={[command]} />
   </>
+);
+
+/** Lists only contain what the user may read, so without a permission they would look empty. */
+export const NoAccess = ({ namespace }: { namespace: string }) => (
+  <div class="blank">
+    <Head
+      title={t("Access denied")}
+      answer={phrase(
+        "You don't have permission to view this in {0}.",
+        <Namespace id={namespace} />,
+      )}
+    />
+    <p class="soft">{t("Select another namespace, or ask an administrator for access.")}</p>
+  </div>
 );

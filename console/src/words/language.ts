@@ -19,8 +19,15 @@ export async function loadWords(): Promise<void> {
   if (language === "zh") words = (await import("./zh")).zh;
 }
 
-/** Translates a text. Each text is written out at the call, because a test looks for them. */
-export const t = (text: string): string => words[text] ?? text;
+/**
+ * Translates a text. Each text is written out at the call, because a test looks for them. A context
+ * such as that of `"History|service"` gives one English word several translations.
+ */
+export const t = (text: string): string => words[text] ?? text.replace(/\|\w+$/, "");
+
+/** The form of a sentence that fits a number. Only the plural has a translation. */
+export const byCount = (count: number, one: string, many: string): string =>
+  count === 1 && language === "en" ? one : many;
 
 /**
  * Puts elements into a sentence: `phrase("{0} of {1} nodes work.", …)`. Languages may order them
@@ -45,9 +52,8 @@ export function number(value: number, digits = 0): string {
 }
 
 /** "1 instance" or "3 instances". Chinese has no plural, but a word between both. */
-export function plural(count: number, one: string, many = `${one}s`): string {
-  const word = words[one];
-  return `${number(count)} ${word ?? (count === 1 ? one : many)}`;
+export function plural(count: number, one: string, many = `${t(one)}s`): string {
+  return `${number(count)} ${words[one] ?? (count === 1 ? t(one) : many)}`;
 }
 
 export function bytes(value: number): string {

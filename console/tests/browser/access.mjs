@@ -1,7 +1,8 @@
 /** Namespaces, users, roles and logins. */
 import assert from "node:assert/strict";
-import { ask, becomes, button, change, changes, open, plan, test } from "./kit.mjs";
-import { production, strange, users } from "./sample.mjs";
+import { ask, becomes, button, change, changes, logIn, open, plan, test } from "./kit.mjs";
+import { append } from "./config-steps.mjs";
+import { gateway, production, strange, users } from "./sample.mjs";
 
 const row = (page, name) => page.getByRole("row", { name });
 
@@ -15,13 +16,13 @@ const namespace = id => async () => {
 test("a namespace is created, changed and removed", async page => {
   await open(page, "namespaces", "table");
   const create = () =>
-    change(page, "Create a namespace…", "Create", { Name: "test", Description: strange });
+    change(page, "Create namespace…", "Create", { Name: "test", ID: "test", Description: strange });
   await changes(page, namespace("test"), create, ["test", strange]);
   await create();
   const test = row(page, /^test /);
-  const edit = () => change(page, "Change…", "Change", { "Shown name": strange }, test);
+  const edit = () => change(page, "Edit…", "Save", { Name: strange }, test);
   await changes(page, namespace("test"), edit, [strange, strange]);
-  const remove = () => change(page, "Remove…", "Remove", {}, test);
+  const remove = () => change(page, "Delete…", "Delete", {}, test);
   await changes(page, namespace("test"), remove, undefined);
 });
 
@@ -43,74 +44,129 @@ const accepts = (username, password) => async () => {
   return (await fetch(path, { method: "POST", body: form })).ok;
 };
 
-async function logIn(page, user, password) {
-  await page.getByLabel("User", { exact: true }).fill(user);
-  await page.getByLabel("Password", { exact: true }).fill(password);
-  await button(page, "Log in").click();
-}
+const twice = password => ({ "New password": password, "Confirm password": password });
 
 const name = `${strange} 2`;
 
 test("a user is added, gets permissions and another password, and is removed", async page => {
   await open(page, "users", "table");
-  await change(page, "Add a user…", "Add", { Name: name, Password: "first" });
+  await change(page, "Create user…", "Create", { Name: name, ...twice("first") });
   await becomes(accepts(name, "first"), true);
   const user = page.getByRole("row").filter({ has: page.getByText(name, { exact: true }) });
   const allow = async () => {
     await button(user, "Permissions…").click();
     await page.getByRole("dialog").getByLabel("Namespace").selectOption(production.id);
-    await button(page.getByRole("dialog"), "Allow").click();
+    await button(page.getByRole("dialog"), "Add permission").click();
     await button(page.getByRole("dialog"), "Save").click();
   };
   await changes(page, permissions(name), allow, [`${production.id}:*:* r`]);
-  await change(page, "Password…", "Change", { Password: "second" }, user);
+  await change(page, "Reset password…", "Save", twice("second"), user);
   await becomes(accepts(name, "second"), true);
   assert.equal(await accepts(name, "first")(), false);
-  await change(page, "Remove…", "Remove", {}, user);
+  await change(page, "Delete…", "Delete", {}, user);
   await becomes(accepts(name, "second"), false);
 });
 
 test("a role is added, changed and removed", async page => {
   await open(page, "users?tab=roles", "table");
-  await button(page, "Add a role…").click();
+  await button(page, "Create role…").click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Name").fill("auditors");
   await dialog.getByLabel(users.reader, { exact: true }).check();
-  await button(dialog, "Add").click();
+  await button(dialog, "Create").click();
   const role = row(page, /^auditors /);
   const allow = async () => {
-    await button(role, "Change…").click();
-    await dialog.getByLabel("What").selectOption("all services");
-    await button(dialog, "Allow").click();
+    await button(role, "Edit…").click();
+    await dialog.getByLabel("Resource").selectOption("all services");
+    await button(dialog, "Add permission").click();
     await button(dialog, "Save").click();
   };
   const before = [`${production.id}:*:* r`];
   const after = [`${production.id}:*:* r`, "public:*:naming/* r"];
   await changes(page, permissions(users.reader), allow, after);
-  await role.getByText("nothing").waitFor();
+  await role.getByText("none").waitFor();
   await allow();
   await role.getByText("read all services in public").waitFor();
-  const remove = () => change(page, "Remove…", "Remove", {}, role);
+  const remove = () => change(page, "Delete…", "Delete", {}, role);
   await changes(page, permissions(users.reader), remove, before);
   await remove();
   await becomes(permissions(users.reader), before);
 });
 
 test(
-  "a login ends with the page, and a password can be changed",
+  "a user logs in, changes the password, and logs out",
   async page => {
     // This user has no rights, so the pages are nearly empty.
     await open(page, `services?ns=${production.id}`);
     await logIn(page, strange, "wrong");
-    await page.getByText("This user and password don't belong together").waitFor();
+    await page.getByText("Incorrect username or password").waitFor();
     await logIn(page, strange, plan.passwords[strange]);
     await button(page, strange).click();
     const dialog = page.getByRole("dialog");
-    await dialog.getByLabel("New password").fill("changed");
-    await button(dialog, "Change").click();
+    for (const [label, value] of Object.entries({
+      "Current password": "wrong",
+      ...twice("changed"),
+    }))
+      await dialog.getByLabel(label).fill(value);
+    await button(dialog, "Save").click();
+    await dialog.getByText("The current password is incorrect").waitFor();
+    await dialog.getByLabel("Current password").fill(plan.passwords[strange]);
+    await button(dialog, "Save").click();
     await becomes(accepts(strange, "changed"), true);
     await button(page, "Log out").click();
     await button(page, "Log in").waitFor();
   },
   { user: "", expects: /status 403: POST .*login/ },
+);
+
+test("a namespace gets a generated id, and a user for it in one step", async page => {
+  await open(page, "namespaces", "table");
+  await change(page, "Create namespace…", "Create", { Name: "预发布" });
+  const id = await row(page, /^预发布 /)
+    .locator("code")
+    .innerText();
+  assert.match(id, /^[\da-f-]{36}$/);
+  await open(page, "users", "text=Create user…");
+  await change(page, "Create user…", "Create", {
+    Name: "tester",
+    ...twice("secret"),
+    "Access to": { option: "预发布" },
+  });
+  await becomes(permissions("tester"), [`${id}:*:* r`]);
+});
+
+test(
+  "one login serves all tabs, and so does the logout",
+  async page => {
+    await open(page, "namespaces");
+    await logIn(page, users.reader);
+    await button(page, "Log out").waitFor();
+    const other = await page.context().newPage();
+    await other.goto(page.url());
+    await button(other, "Log out").click();
+    await button(page, "Log in").waitFor();
+    assert.deepEqual(await page.context().cookies(), []);
+  },
+  { user: "", expects: /status 403/ },
+);
+
+test(
+  "unsaved changes don't reach the next user",
+  async page => {
+    await open(page, `configurations/${gateway}?ns=${production.id}`, ".cm-content");
+    await append(page, "private");
+    await change(page, "Log out", "Discard and log out", {}, page);
+    await logIn(page, "operator");
+    await page.locator(".cm-content").waitFor();
+    assert.equal(await page.getByText("private").count(), 0);
+    // The same if the first login has only expired.
+    await append(page, "private");
+    await page.evaluate('localStorage.setItem("nacre-token", "expired")');
+    await page.reload();
+    await page.getByText("Your session has expired").waitFor();
+    await logIn(page, plan.admin);
+    await page.locator(".cm-content").waitFor();
+    assert.equal(await page.getByText("private").count(), 0);
+  },
+  { expects: /status 403/ },
 );

@@ -21,7 +21,7 @@ test(
     await becomes(isPaused, false);
     await ask(path, { name }, { method: "DELETE" });
     await becomes(bridge, undefined);
-    await page.getByText("A bridge copies services").waitFor();
+    await page.getByText("A bridge syncs services").waitFor();
   },
   { expects: /bridges\/clients/ },
 );
@@ -60,8 +60,8 @@ test(
     await pretend(page, comparedAgo(3_600_000));
     await page.getByText("Keep Nacos running").waitFor();
     await pretend(page, { doubtfulRemovals: [{ instances: 7 }] });
-    await change(page, "They were removed…", "Remove the copies");
-    await page.getByText("The copies are removed").waitFor();
+    await change(page, "Confirm removal…", "Remove instances");
+    await page.getByText("Instances removed").waitFor();
     await page.unrouteAll({ behavior: "ignoreErrors" });
     await ask(path, { name }, { method: "DELETE" });
     await becomes(bridge, undefined);

@@ -12,19 +12,19 @@ test("a node is taken out of service, and put back", async page => {
   const drain = async () => {
     await change(page, "Drain…", "Drain", {}, nodeRow(page));
     // A later update of the row would replace the button that is pressed next.
-    await button(nodeRow(page), "Put back…").waitFor();
+    await button(nodeRow(page), "Undrain…").waitFor();
   };
   await changes(page, isDraining, drain, true);
   await drain();
   await becomes(isDraining, true);
-  await change(page, "Put back…", "Put back", {}, nodeRow(page));
+  await change(page, "Undrain…", "Undrain", {}, nodeRow(page));
   await becomes(isDraining, false);
 });
 
 test("clients are spread over all nodes", async page => {
   await open(page, "clients", "table");
-  await change(page, "Spread evenly…", "Spread");
-  await page.getByText("They are spread evenly.").waitFor();
+  await change(page, "Rebalance…", "Rebalance");
+  await page.getByText("Connections are balanced.").waitFor();
 });
 
 test("a service is compared on all nodes", async page => {

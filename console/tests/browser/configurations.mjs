@@ -1,6 +1,5 @@
 /** Changes of configurations, from the editor to the history. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { ask, becomes, button, change, changes, open, test } from "./kit.mjs";
 import {
   gateway,
@@ -12,44 +11,23 @@ import {
   staging,
   strange,
 } from "./sample.mjs";
-
-const keyOf = (dataId, namespaceId) => ({ dataId, groupName: "DEFAULT_GROUP", namespaceId });
-
-/** The content of a configuration at another node. */
-const content =
-  (dataId, namespaceId = "public") =>
-  async () =>
-    (await ask("v3/console/cs/config", keyOf(dataId, namespaceId)))?.data.content;
-
-const contents = (dataIds, namespaceId) => () =>
-  Promise.all(dataIds.map(x => content(x, namespaceId)()));
-
-/** The gray versions of a configuration at another node, with the clients that see them. */
-const gray =
-  (key, namespaceId = "public") =>
-  async () => {
-    const state = await ask("nacre/admin/configs", { key: `DEFAULT_GROUP@@${key}`, namespaceId });
-    return state.grayVersions.map(x => [x.name, x.clients]);
-  };
-
-/** Somebody else publishes something at the node whose pages are open. */
-const publish = (dataId, text) =>
-  ask(
-    "v3/console/cs/config",
-    { ...keyOf(dataId, staging.id), type: "text", content: text },
-    { method: "POST", node: 0 },
-  );
-
-async function write(page, text) {
-  await page.locator(".cm-content").click();
-  await page.keyboard.press("ControlOrMeta+A");
-  await page.keyboard.type(text);
-}
+import {
+  append,
+  content,
+  contents,
+  download,
+  edit,
+  gray,
+  keyOf,
+  previewImport,
+  publish,
+  write,
+} from "./config-steps.mjs";
 
 test("a new configuration is published", async page => {
   await open(page, "configurations/~new?ns=public", ".cm-content");
   const publish = async () => {
-    await page.getByLabel("Data id").fill("new.txt");
+    await page.getByLabel("Data ID").fill("new.txt");
     await write(page, strange);
     await change(page, "Publish…", "Publish");
   };
@@ -70,7 +48,7 @@ test("a change is published to some clients first, then to others, and to all", 
   await open(page, `configurations/${notes}?ns=public`, ".cm-content");
   const toSome = async () => {
     await write(page, "gray");
-    const fields = { "Some addresses first": true, "Which addresses?": "10.20.5.7" };
+    const fields = { "Gray release by IP": true, "IP addresses": "10.20.5.7" };
     await change(page, "Publish…", "Publish", fields);
   };
   await changes(page, gray(notes), toSome, [["beta", "10.20.5.7"]]);
@@ -78,19 +56,19 @@ test("a change is published to some clients first, then to others, and to all", 
   await toSome();
   await open(page, `configurations/${notes}?ns=public&tab=gray`, "table");
   const widen = () =>
-    change(page, "Other clients…", "Change", { "Which addresses?": "10.20.5.7, 10.20.6.0/24" });
+    change(page, "Edit IPs…", "Save", { "IP addresses": "10.20.5.7, 10.20.6.0/24" });
   await changes(page, gray(notes), widen, [["beta", "10.20.5.7,10.20.6.0/24"]]);
   const toAll = () => change(page, "Publish to all…", "Publish to all");
   await changes(page, content(notes), toAll, "gray");
   await open(page, `configurations/${notes}?ns=public&tab=gray`, "table");
-  await changes(page, gray(notes), () => change(page, "Remove…", "Remove"), []);
+  await changes(page, gray(notes), () => change(page, "Stop…", "Stop gray release"), []);
 });
 
 test("a change is published to clients with a tag", async page => {
   await open(page, `configurations/${gateway}?ns=${staging.id}`, ".cm-content");
   const publish = async () => {
     await write(page, "port: 1");
-    const fields = { "Clients with a tag first": true, "Which tag?": "canary" };
+    const fields = { "Gray release by tag": true, Tag: "canary" };
     await change(page, "Publish…", "Publish", fields);
   };
   const read = async () => (await gray(gateway, staging.id)()).map(([name]) => name);
@@ -101,7 +79,7 @@ test("the history shows the message of a publish", async page => {
   await publish("explained.txt", "old");
   await open(page, `configurations/explained.txt?ns=${staging.id}`, ".cm-content");
   await write(page, "new");
-  await change(page, "Publish…", "Publish", { "Message for the history": "a good reason" });
+  await change(page, "Publish…", "Publish", { "Change message": "a good reason" });
   await open(page, `configurations/explained.txt?ns=${staging.id}&tab=history`, "table");
   await page.getByRole("table").getByText("a good reason").waitFor();
 });
@@ -116,20 +94,7 @@ test("a gray version for labels is shown, removed and restored with its rule", a
   await open(page, `configurations/labelled.txt?ns=${staging.id}&tab=gray`, "table");
   await page.getByText("zone=a && app=web (canary, priority 3)").first().waitFor();
   await button(page, "Publish to all…").waitFor(); // its content has been read
-  await changes(page, rule, () => change(page, "Remove…", "Remove"), undefined);
-});
-
-test("a draft is kept while somebody else publishes", async page => {
-  await publish("draft.txt", "first");
-  await open(page, `configurations/draft.txt?ns=${staging.id}`, ".cm-content >> text=first");
-  await write(page, "my draft");
-  await publish("draft.txt", "second");
-  await change(page, "Compare…", "Continue with this draft");
-  await change(page, "Publish…", "Publish");
-  await becomes(content("draft.txt", staging.id), "my draft");
-  await write(page, "nonsense");
-  await button(page, "Discard the draft").click();
-  await page.locator(".cm-content >> text=my draft").waitFor();
+  await changes(page, rule, () => change(page, "Stop…", "Stop gray release"), undefined);
 });
 
 test("values are taken from another namespace", async page => {
@@ -146,34 +111,27 @@ test("values are taken from another namespace", async page => {
 test("a configuration is copied to the namespace that lacks it", async page => {
   await open(page, `compare?ns=${production.id}&to=${staging.id}`, "table");
   const row = page.getByRole("row", { name: onlyInStaging.dataId });
-  const copy = () => change(page, `Copy to ${production.id}…`, "Copy", {}, row);
+  const copy = () => change(page, `Clone to ${production.name}…`, "Clone", {}, row);
   await changes(page, content(onlyInStaging.dataId, production.id), copy, onlyInStaging.content);
 });
 
 test("an earlier version comes back", async page => {
   for (const text of ["first", "second"]) await publish("history.txt", text);
   await open(page, `configurations/history.txt?ns=${staging.id}&tab=history`, "table");
-  const goBack = () => change(page, "Go back to before this change…", "Go back");
+  const goBack = () => change(page, "Roll back…", "Roll back");
   await changes(page, content("history.txt", staging.id), goBack, "first");
 });
 
 test("configurations are exported and imported", async page => {
   await open(page, `configurations?ns=${production.id}`, "table");
-  const [archive] = await Promise.all([
-    page.waitForEvent("download"),
-    button(page, "Export all").click(),
-  ]);
+  const file = await download(page, "Export all");
+  assert.ok(file.name.startsWith(production.name));
+
   const names = [gateway, notes];
   const wanted = await contents(names, production.id)();
   await open(page, `configurations?ns=${staging.id}`, "table");
   const importAll = async () => {
-    await button(page, "Import…").click();
-    const dialog = page.getByRole("dialog");
-    const file = { name: archive.suggestedFilename(), mimeType: "application/zip" };
-    const buffer = readFileSync(await archive.path());
-    await dialog.locator("input[type=file]").setInputFiles({ ...file, buffer });
-    await dialog.getByRole("radio", { name: "They are replaced" }).check();
-    await button(dialog, "Import").click();
+    await button(await previewImport(page, file, "Overwrite"), "Import").click();
   };
   await changes(page, contents(names, staging.id), importAll, wanted);
 });
@@ -184,16 +142,60 @@ test("several configurations are copied and removed", async page => {
   assert.ok(wanted.every(x => x));
   await open(page, "configurations?ns=public", "table");
   const choose = async () => {
-    for (const x of names) await page.getByLabel(`Choose ${x}`).check();
+    for (const x of names) await page.getByLabel(`Select ${x}`).check();
   };
   const copy = async () => {
     await choose();
-    await change(page, "Copy…", "Copy", { "They are replaced": true });
+    await change(page, "Clone…", "Clone", {
+      Overwrite: true,
+      "Target namespace": { option: staging.name },
+    });
   };
-  await changes(page, contents(names, production.id), copy, wanted);
+  await changes(page, contents(names, staging.id), copy, wanted);
   const remove = async () => {
     await choose();
-    await change(page, "Remove…", "Remove");
+    await change(page, "Delete…", "Delete");
   };
   await changes(page, contents(names, "public"), remove, [undefined, undefined]);
+});
+
+test("a syntax error is a warning that can be overruled", async page => {
+  const text = 'db:\n  sql: "select *\n  from t"\n';
+  await edit(page, "spring.yaml", text);
+  await append(page, "a: 1");
+  await page.getByText("Missing quote").first().waitFor();
+  await change(page, "Publish…", "Publish anyway");
+  await becomes(content("spring.yaml", staging.id), `${text}a: 1`);
+});
+
+test("a search is filtered, selected, exported and cloned under other names", async page => {
+  for (const x of ["found-a.txt", "found-b.txt", "not-found.txt"]) await publish(x, x);
+  await open(page, `configurations?ns=${staging.id}`, "table");
+  await page.getByLabel("Data ID").fill("found*");
+  await page.getByLabel("Group").fill("default");
+  await page.getByText("1–2 of 2").waitFor();
+  const file = await download(page, "Export results");
+  const dialog = await previewImport(page, file, "Skip");
+  await dialog.getByText("0 to add, 0 to overwrite, 2 to skip").waitFor();
+  await button(dialog, "Cancel").click();
+  await page.getByLabel("Select all").check();
+  await button(page, "Clone…").click();
+  await dialog.getByLabel("Target namespace").selectOption(staging.id);
+  await dialog.getByText("Rename the clones").click();
+  for (const x of await dialog.getByLabel("Data ID").all())
+    await x.fill(`new-${await x.inputValue()}`);
+  await dialog.getByText("2 to add").waitFor();
+  await button(dialog, "Clone").click();
+  await becomes(contents(["new-found-a.txt", "new-found-b.txt"], staging.id), [
+    "found-a.txt",
+    "found-b.txt",
+  ]);
+});
+
+test("the editor fills the window, and the page shows the md5", async page => {
+  await edit(page, "full.txt", "a");
+  await page.getByText("0cc175b9c0f1b6a831c399e269772661").waitFor();
+  await button(page, "Full screen").click();
+  await becomes(async () => (await page.locator(".editor").boundingBox()).width, 1366);
+  await button(page, "Exit full screen").click();
 });

@@ -3,7 +3,7 @@
  * files, so those of another folder may be larger.
  */
 import assert from "node:assert/strict";
-import { open, plan, test } from "./kit.mjs";
+import { becomes, open, plan, test } from "./kit.mjs";
 import { gateway } from "./sample.mjs";
 
 const kB = 1000;
@@ -35,4 +35,25 @@ test("the first page is small, and the editor not large", async page => {
   const [after, all] = await read();
   console.log(`editor: ${after - before} more requests, ${all - without} more bytes`);
   assert.ok(all - without <= 200 * kB || plan.console, `${all - without} bytes`);
+});
+
+test("the first page needs at most three requests that wait for each other", async page => {
+  // Requests are answered in rounds: one that needs an earlier answer is in a later round.
+  const waiting = [];
+  await page.route("**/*", route => void waiting.push(route));
+  const isRequested = text => waiting.some(x => x.request().url().includes(text));
+  const answerAll = () => Promise.all(waiting.splice(0).map(x => x.fallback()));
+  const loaded = page.goto(page.address, { waitUntil: "commit" });
+  await becomes(() => waiting.length, 1);
+  await answerAll();
+  await loaded;
+  await page.waitForFunction("document.readyState !== 'loading'", null, { polling: 100 });
+  const files = await page
+    .locator("script[src], link[rel=modulepreload], link[rel=stylesheet]")
+    .evaluateAll(all => all.map(x => x.src ?? x.href));
+  await becomes(() => files.every(isRequested), true);
+  await answerAll();
+  await becomes(() => ["admin/me", "admin/live"].every(isRequested), true);
+  await answerAll();
+  await page.locator(".events a").first().waitFor();
 });

@@ -1,6 +1,7 @@
 /** Changes of instances. Each is seen at another node, and taken back. */
-import { ask, change, changes, open, test } from "./kit.mjs";
-import { database, orders, payments, production, strange } from "./sample.mjs";
+import assert from "node:assert/strict";
+import { ask, becomes, button, change, changes, open, test } from "./kit.mjs";
+import { database, dubbo, orders, payments, production, strange } from "./sample.mjs";
 
 const reason = { Reason: strange };
 
@@ -16,7 +17,7 @@ async function seen({ name: service }, { address }, namespaceId = "public") {
 
 async function choose(page, service, { address }) {
   await open(page, `services/${service.name}?ns=public`);
-  await page.getByLabel(`Choose ${address}`).check();
+  await page.getByLabel(`Select ${address}`).check();
 }
 
 test("an instance is taken offline", async page => {
@@ -41,7 +42,7 @@ test("an instance is put online that its client registered as offline", async pa
 
 test("the weight of all instances is changed", async page => {
   await open(page, `services/${orders.name}?ns=public`);
-  await page.getByRole("button", { name: `Choose all ${orders.instances.length}` }).click();
+  await page.getByLabel("Select all").check();
   await changes(
     page,
     () => Promise.all(orders.instances.map(x => seen(orders, x))),
@@ -57,7 +58,12 @@ test("the metadata of an instance is changed", async page => {
   };
   await choose(page, orders, second);
   const fields = { Key: "zone", Value: strange, ...reason };
-  await changes(page, read, () => change(page, "Metadata…", "Change", fields), strange);
+  await changes(
+    page,
+    read,
+    () => change(page, "Metadata…", "Save", fields, page.locator(".chosen")),
+    strange,
+  );
 });
 
 test("a change is ended", async page => {
@@ -65,7 +71,7 @@ test("a change is ended", async page => {
   await changes(
     page,
     () => seen(orders, changed),
-    () => change(page, "End the change…", "End the change"),
+    () => change(page, "Clear override…", "Clear override"),
     ["available", 1, undefined],
   );
 });
@@ -74,11 +80,11 @@ test("everything at an address is taken offline, and put back", async page => {
   const read = () => Promise.all(["public", production.id].map(x => seen(orders, third, x)));
   const offline = ["offline", undefined, strange];
   await open(page, `address/${third.ip}?ns=public`);
-  const takeOffline = () => change(page, "Take offline everywhere…", "Take offline", reason);
+  const takeOffline = () => change(page, "Take offline in all services…", "Take offline", reason);
   await changes(page, read, takeOffline, [offline, offline]);
   await takeOffline();
   const online = ["available", 1, undefined];
-  const end = () => change(page, "End the changes…", "End the change");
+  const end = () => change(page, "Clear overrides…", "Clear override");
   await changes(page, read, end, [online, online]);
   await end();
 });
@@ -86,5 +92,60 @@ test("everything at an address is taken offline, and put back", async page => {
 test("a persistent instance is removed", async page => {
   await choose(page, database, database.instances[0]);
   const read = () => seen(database, database.instances[0]);
-  await changes(page, read, () => change(page, "Remove…", "Remove"), undefined);
+  await changes(page, read, () => change(page, "Delete…", "Delete"), undefined);
+});
+
+const rowOf = (page, { address }) => page.getByRole("row").filter({ hasText: address });
+
+const overrideOf = async ({ address }) =>
+  (await ask("nacre/admin/why", { service: orders.name, instance: address })).instances[0].override;
+
+test("offline and online take two clicks each, have no end, and keep the weight", async page => {
+  await open(page, `services/${orders.name}?ns=public`, "table");
+  const row = rowOf(page, second);
+  await change(page, "Weight…", "Set weight", { Weight: "3" }, row);
+  await row.getByText("weight 3").first().waitFor();
+  await change(page, "Offline…", "Take offline", {}, row);
+  await becomes(() => seen(orders, second), ["offline", undefined, ""]);
+  assert.equal((await overrideOf(second)).until, null);
+  await change(page, "Online…", "Put online", {}, row);
+  await becomes(() => seen(orders, second), ["available", 3, ""]);
+  await button(row, "Offline…").waitFor();
+  await button(row, "Weight…").click();
+  assert.equal(await page.getByRole("dialog").getByRole("spinbutton").inputValue(), "3");
+  await page.keyboard.press("Escape");
+  await change(page, "Weight…", "Set weight", { Weight: "1" }, row);
+  await becomes(() => overrideOf(second), null);
+});
+
+test("an override that somebody else has just set is not replaced", async page => {
+  await open(page, `services/${orders.name}?ns=public`, "table");
+  await button(rowOf(page, first), "Weight…").click();
+  const target = { service: orders.name, instance: first.address };
+  await ask("nacre/admin/overrides", { ...target, weight: 7 }, { method: "PUT", node: 0 });
+  await page.getByRole("dialog").getByRole("spinbutton").fill("2");
+  await button(page.getByRole("dialog"), "Set weight").click();
+  await page.getByText("Someone else has changed").waitFor();
+  await becomes(() => seen(orders, first), ["available", 7, ""]);
+  await ask("nacre/admin/overrides", target, { method: "DELETE", node: 0 });
+  await becomes(() => overrideOf(first), null);
+});
+
+test("instances are filtered by metadata, and Dubbo's weight has a warning", async page => {
+  const target = { service: orders.name, instance: third.address };
+  await ask("nacre/admin/overrides", { ...target, metadata: '{"lane":"blue"}' }, { method: "PUT" });
+  await open(page, `services/${orders.name}?ns=public`, "text=lane=blue");
+  await page.getByLabel("Filter by IP").fill("lane=blue");
+  await becomes(
+    () =>
+      page
+        .getByRole("rowheader")
+        .allInnerTexts()
+        .then(x => x.map(y => y.split(" ")[0])),
+    [third.address],
+  );
+  await ask("nacre/admin/overrides", target, { method: "DELETE" });
+  await open(page, `services/${dubbo.name}?ns=${production.id}`, "table");
+  await button(page, "Weight…").click();
+  await page.getByText("Dubbo doesn't balance requests by this weight").waitFor();
 });

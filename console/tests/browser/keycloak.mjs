@@ -5,7 +5,7 @@ const options = { user: "", expects: /request to another host/ };
 
 async function logIn(page, user) {
   await page.goto(`${page.address}#/users`);
-  await button(page, "Log in with your company account").click();
+  await button(page, "Log in with SSO").click();
   await page.locator("#username").fill(user);
   await page.locator("#password").fill(plan.passwords[user]);
   await page.locator("#kc-login").click();

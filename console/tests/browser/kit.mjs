@@ -11,7 +11,7 @@ import { chromium } from "playwright-core";
 export const plan = JSON.parse(process.env.CONSOLE_PLAN);
 
 /** Nothing takes this long, not even on a machine that does many other things. */
-const timeoutMs = 120_000;
+const timeoutMs = Number(process.env.BROWSER_TIMEOUT_MS ?? 120_000);
 
 const browser = await chromium.launch({
   executablePath: plan.chromium,
@@ -22,7 +22,7 @@ const browser = await chromium.launch({
     "--disable-sync",
     "--no-first-run",
     "--disable-gpu",
-    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+    "--host-resolver-rules=MAP console.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
   ],
 });
 
@@ -71,7 +71,7 @@ export async function becomes(read, wanted) {
 
 const replies = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 
-/** Asks the caller to `kill` or `start` a node. */
+/** Asks the caller to `kill`, `start`, `freeze` or `thaw` a node. */
 export async function order(deed, node) {
   console.log(`order ${deed} ${node}`);
   await replies.next();
@@ -89,6 +89,7 @@ function watch(context, node) {
   });
   context.on("weberror", x => complaints.push(`exception: ${x.error().stack}`));
   context.on("dialog", x => {
+    if (x.type() === "beforeunload") return void x.accept();
     complaints.push(`a script has opened a dialog: ${x.message()}`);
     void x.dismiss();
   });
@@ -117,7 +118,9 @@ async function replaceFiles(context) {
       const file = fileOf(route.request().url());
       // The headers of the page forbid many things.
       const isPage = file.endsWith(".html");
-      const body = readFileSync(file, "utf8").replaceAll("%BASE%", "");
+      const body = readFileSync(file, "utf8")
+        .replaceAll("%BASE%", "")
+        .replace("%AUTHENTICATION%", plan.admin ? "on" : "off");
       await route.fulfill(isPage ? { response: await route.fetch(), body } : { path: file });
     },
   );
@@ -126,13 +129,16 @@ async function replaceFiles(context) {
 /**
  * Opens the console of a node.
  * @param user empty: without a login
+ * @param hasOwnClock the test moves the time of the page, with `page.clock`
  */
 export async function arrive({
   user = plan.admin,
   node = 0,
   theme = "light",
   language = "en-GB",
-  width = 1440,
+  width = 1366,
+  address = `http://${plan.nodes[node]}/nacos/`,
+  hasOwnClock = false,
 } = {}) {
   const context = await browser.newContext({
     viewport: { width, height: 900 },
@@ -141,17 +147,22 @@ export async function arrive({
   });
   context.setDefaultTimeout(timeoutMs);
   if (plan.console) await replaceFiles(context);
-  const complaints = watch(context, plan.nodes[node]);
+  const complaints = watch(context, new URL(address).host);
   const token = await tokenOf(user);
   await context.addInitScript(x => {
-    if (!location.host) return; // the empty page before the first one
-    if (x && !sessionStorage.length) sessionStorage.setItem("nacre-token", x);
-    // On a slow machine, a message must stay until the test can press its button.
-    const { setTimeout } = window;
-    window.setTimeout = (f, ms, ...more) => setTimeout(f, ms > 10_000 ? 100 * ms : ms, ...more);
+    // The empty page before the first one has no storage.
+    if (location.host && x && !localStorage.length) localStorage.setItem("nacre-token", x);
   }, token);
+  if (hasOwnClock) await context.clock.install();
+  else
+    await context.addInitScript(() => {
+      // On a slow machine, requests must not time out, and a message must stay until it is used.
+      const { setTimeout } = window;
+      window.setTimeout = (f, ms, ...more) => setTimeout(f, ms > 10_000 ? 100 * ms : ms, ...more);
+    });
   const page = await context.newPage();
-  page.address = `http://${plan.nodes[node]}/nacos/`;
+  page.address = address;
+
   return { context, page, complaints };
 }
 
@@ -165,7 +176,7 @@ export const button = (place, name) => place.getByRole("button", { name, exact: 
 
 /**
  * Presses the button `name`, fills in the dialog that it opens, and confirms it.
- * @param fields values by the start of their label. `true` chooses an option.
+ * @param fields values by the start of their label. `true` chooses a radio button, `{ option }` one of a list.
  * @param place the part of the page that has the button
  */
 export async function change(page, name, confirm, fields = {}, place = page.locator("main")) {
@@ -173,9 +184,16 @@ export async function change(page, name, confirm, fields = {}, place = page.loca
   const dialog = page.getByRole("dialog");
   for (const [label, value] of Object.entries(fields))
     if (value === true) await dialog.getByRole("radio", { name: label, exact: true }).check();
+    else if (value.option) await dialog.getByLabel(label).selectOption({ label: value.option });
     else await dialog.getByLabel(new RegExp(`^${label}`)).fill(value);
   await button(dialog, confirm).click();
   await dialog.waitFor({ state: "detached" });
+}
+
+export async function logIn(page, user, password = plan.passwords[user]) {
+  await page.getByLabel("Username").fill(user);
+  await page.getByLabel("Password", { exact: true }).fill(password);
+  await button(page, "Log in").click();
 }
 
 /** Checks that `steps` change what another node returns, and that "Undo" restores it. */

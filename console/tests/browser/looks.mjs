@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { open, visit } from "./kit.mjs";
 import { allPages } from "./pages.mjs";
+import { finance, production, staging } from "./sample.mjs";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
@@ -28,14 +29,37 @@ for (const theme of ["light", "dark"])
       { theme },
     );
 
-for (const language of ["en-GB", "zh-CN"])
-  for (const x of allPages)
-    visit(
-      `page ${x.name} on a phone, ${language}`,
-      async page => {
-        await open(page, x.place, x.content);
-        const [whole, window] = await page.evaluate("[document.body.scrollWidth, innerWidth]");
-        assert.ok(whole <= window, `The page is ${whole} pixels wide.`);
-      },
-      { width: 390, language },
-    );
+/** The texts that have the id of a namespace without its name. Commands need the id. */
+const bareIds = page =>
+  page.evaluate(
+    namespaces => {
+      const { document, NodeFilter } = globalThis;
+      const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+      const found = [];
+      while (texts.nextNode()) {
+        const { data, parentElement: parent } = texts.currentNode;
+        const around = (parent.closest("tr") ?? parent).textContent;
+        if (
+          !parent.closest(".command") &&
+          namespaces.some(x => data.includes(x.id) && !around.includes(x.name))
+        )
+          found.push(data);
+      }
+      return found;
+    },
+    [production, staging, finance],
+  );
+
+for (const width of [1366, 390])
+  for (const language of ["en-GB", "zh-CN"])
+    for (const x of allPages)
+      visit(
+        `page ${x.name} at ${width} pixels, ${language}`,
+        async page => {
+          await open(page, x.place, x.content);
+          const [whole, window] = await page.evaluate("[document.body.scrollWidth, innerWidth]");
+          assert.ok(whole <= window, `The page is ${whole} pixels wide.`);
+          assert.deepEqual(await bareIds(page), []);
+        },
+        { width, language },
+      );

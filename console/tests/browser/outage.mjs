@@ -1,4 +1,4 @@
-/** Nodes that are killed while their pages are open. */
+/** Nodes that are killed or frozen while their pages are open. */
 import assert from "node:assert/strict";
 import { arrive, button, open, order, test } from "./kit.mjs";
 import { orders } from "./sample.mjs";
@@ -11,24 +11,48 @@ test(
     await open(other, "services?ns=public", `text=${orders.name}`);
 
     await order("kill", 0);
-    const lost = page.getByText("No answer from");
+    const lost = page.getByText("is not responding");
     await lost.waitFor();
-    await open(other, "cluster", "text=1 of 3 nodes are down");
+    await page.getByRole("link", { name: "Audit log" }).click();
+    await page.getByText("Page not loaded").waitFor();
+    await lost.waitFor();
+    await open(other, "cluster", "text=1 of 3 nodes is down");
 
     await order("kill", 2);
     await open(other, "services?ns=public", `text=${orders.name}`);
-    const stuck = other.getByText("nothing can be changed");
+    const stuck = other.getByText("so changes are disabled");
     await stuck.waitFor();
-    assert.ok(await button(other, "Create a service…").isDisabled());
+    assert.ok(await button(other, "Create service…").isDisabled());
 
     await order("start", 2);
     await stuck.waitFor({ state: "detached" });
     await order("start", 0);
+    await page.getByRole("heading", { name: "Audit log" }).waitFor();
     await lost.waitFor({ state: "detached" });
-    await open(page, "cluster", "text=All 3 nodes work");
+    await open(page, "cluster", "text=All 3 nodes are healthy");
 
     assert.deepEqual(others, []);
     await context.close();
   },
   { expects: /net::ERR_(CONNECTION|EMPTY)/ },
+);
+
+test(
+  "a frozen node is reported within 40 s, and the page recovers",
+  async page => {
+    await open(page, "cluster", "text=All 3 nodes are healthy");
+    await page.clock.pauseAt(await page.evaluate("Date.now() + 5000"));
+    await order("freeze", 0);
+    // An answer that was on its way starts the wait again, so the time passes in steps.
+    const lost = page.getByText("is not responding");
+    for (let s = 0; s < 40; ++s) await page.clock.runFor(1000);
+    await lost.waitFor();
+    await page.getByText(/Last updated \d+ secs? ago/).waitFor();
+    assert.equal(await page.getByText("You can safely stop").count(), 0);
+    await order("thaw", 0);
+    await page.clock.resume();
+    await page.getByText("All 3 nodes are healthy").waitFor();
+    await lost.waitFor({ state: "detached" });
+  },
+  { hasOwnClock: true },
 );

@@ -100,13 +100,18 @@ export const pagesOf = namespace => {
     { name: "node", place: "node", content: ".charts" },
     { name: "actors", place: "actors", content: ".actors li li" },
     { name: "users", place: "users", content: ".answer" },
+    { name: "search", place: "search/order", content: "table" },
     { name: "missing", place: "nonsense", content: ".blank" },
   ];
 };
 
 /** Pages with long names and awkward contents, in namespaces whose id is a UUID. */
 const awkwardPages = [
-  { name: "services-dubbo", place: `services?ns=${production.id}`, content: `text=${dubbo.name}` },
+  {
+    name: "compare-dubbo",
+    place: `compare?ns=${production.id}&to=${finance.id}`,
+    content: `text=${awkwardConfigs["long-name"].dataId}`,
+  },
   {
     name: "service-dubbo",
     place: `services/${dubbo.name}?ns=${production.id}`,
@@ -116,11 +121,6 @@ const awkwardPages = [
     name: "services-uncreated",
     place: `services?ns=${uncreated.id}`,
     content: `text=${orders.name}`,
-  },
-  {
-    name: "configurations-dubbo",
-    place: `configurations?ns=${production.id}`,
-    content: `text=${awkwardConfigs["long-name"].dataId}`,
   },
   ...Object.entries(awkwardConfigs).map(([kind, x]) => ({
     name: `configuration-${kind}`,
@@ -146,7 +146,7 @@ const pagesForUsers = [
 
 /** What an administrator can open. */
 export const allPages = [
-  ...pagesOf("public"),
+  ...pagesOf(production.id),
   ...awkwardPages,
   ...pagesForAdmins,
   ...(plan.admin ? pagesForUsers : []),

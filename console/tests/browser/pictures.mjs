@@ -4,7 +4,7 @@ import { open, plan, test } from "./kit.mjs";
 import { allPages } from "./pages.mjs";
 
 for (const theme of ["light", "dark"])
-  for (const width of [1440, 390])
+  for (const width of [1366, 390])
     for (const language of ["en-GB", "zh-CN"]) {
       const kind = `${theme}-${width}-${language.slice(0, 2)}`;
       test(

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { button, change, plan, test } from "./kit.mjs";
 
 const options = { user: "", expects: /request to another host/ };
-const companyButton = "Log in with your company account";
+const companyButton = "Log in with SSO";
 
 async function picture(page, name) {
   if (plan.pictures) await page.screenshot({ path: join(plan.pictures, `${name}.png`) });
@@ -34,7 +34,7 @@ test(
     await button(page, "root").click();
     await page.getByText("oidc:root").waitFor();
     await page.goto(`${page.address}#/users`);
-    await change(page, "Add a user…", "Add", { Name: "group:testers" });
+    await change(page, "Create user…", "Create", { Name: "group:testers" });
     await page.getByRole("rowheader", { name: "group:testers" }).waitFor();
     await picture(page, "users");
   },

@@ -33,7 +33,7 @@ test("review: it is switched on with exemptions", async page => {
     (await ask("nacre/admin/review")).namespaces.find(x => x.namespaceId === staging.id);
   const row = page.getByRole("row", { name: staging.name });
   const fields = { "Exempt users": `${users.editor}, ${users.reader}`, "Exempt groups": "mapping" };
-  await changes(page, read, () => change(page, "Review…", "Require a review", fields, row), {
+  await changes(page, read, () => change(page, "Review settings…", "Require review", fields, row), {
     namespaceId: staging.id,
     exemptUsers: [users.editor, users.reader],
     exemptGroups: ["mapping"],
@@ -44,18 +44,18 @@ test(
   "review: the editor submits a draft, which its author withdraws and edits again",
   async page => {
     await open(page, `configurations/~new?ns=${finance.id}`, ".cm-content");
-    await page.getByLabel("Data id").fill("new.txt");
+    await page.getByLabel("Data ID").fill("new.txt");
     await page.locator(".cm-content").click();
     await page.keyboard.type("proposed");
-    await change(page, "Submit for review…", "Submit for review", { Message: strange });
+    await change(page, "Submit for review…", "Submit for review", { "Change message": strange });
     await becomes(draft("new.txt", "state", "message"), ["pending", strange]);
     assert.equal(await content("new.txt")(), undefined);
     await button(page, "Withdraw…").waitFor();
     assert.equal(await button(page, "Approve…").count(), 0);
     await change(page, "Withdraw…", "Withdraw");
     await becomes(draft("new.txt", "state"), ["withdrawn"]);
-    await button(page, "Edit it again").click();
-    await button(page, "Discard the draft").waitFor();
+    await button(page, "Edit again").click();
+    await button(page, "Discard changes").waitFor();
     await page.locator(".cm-content >> text=proposed").waitFor();
   },
   { user: users.author },
@@ -66,16 +66,16 @@ test("review: a draft is approved, and going back needs another one", async page
   await page.getByRole("link", { name: "Draft 2", exact: true }).click();
   await change(page, "Approve…", "Approve");
   await becomes(async () => (await content(approved)()).includes(limitLine(limit.staging)), true);
-  await page.getByRole("link", { name: "See the change in the history" }).click();
+  await page.getByRole("link", { name: "View in history" }).click();
   await page.getByText(`approved by ${plan.admin}`).waitFor();
-  await change(page, "Go back to before this change…", "Submit for review");
+  await change(page, "Roll back…", "Submit for review");
   await becomes(draft(approved, "state", "author"), ["pending", plan.admin]);
 });
 
 test("review: a draft is approved for a later time", async page => {
   await open(page, `drafts/3?ns=${finance.id}`, ".cm-content");
   const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10);
-  await change(page, "Approve…", "Approve", { "At a certain time": true, Time: `${day}T03:00` });
+  await change(page, "Approve…", "Approve", { Schedule: true, Time: `${day}T03:00` });
   const at = new Date(`${day}T03:00`).getTime();
   await becomes(draft(scheduled, "state", "publishAt"), ["scheduled", at]);
 });
@@ -85,20 +85,19 @@ test("review: a draft is rejected, and a removal is proposed", async page => {
   await change(page, "Reject…", "Reject", { Reason: "too slow" });
   await page.getByText("Reason: too slow").waitFor();
   await open(page, `configurations/${rejected}?ns=${finance.id}`, ".tabs");
-  await change(page, "Remove…", "Submit for review");
+  await change(page, "Delete…", "Submit for review");
   await becomes(draft(rejected, "state", "action"), ["pending", "remove"]);
   assert.ok(await content(rejected)());
 });
 
 test(
-  "review: a refused copy shows the reason, and the user stays logged in",
+  "review: a refused clone shows the reason, and the user stays logged in",
   async page => {
     await open(page, `compare?ns=${finance.id}&to=${staging.id}`, "table");
     await button(
       page.getByRole("row", { name: onlyInStaging.dataId }),
-      `Copy to ${finance.id}…`,
+      `Clone to ${finance.name}…`,
     ).click();
-    await button(page.getByRole("dialog"), "Copy").click();
     await page.getByRole("alert").getByText("requires a review").waitFor();
     assert.equal(await page.getByLabel("Password").count(), 0);
   },

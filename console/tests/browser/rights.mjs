@@ -32,6 +32,7 @@ async function pressAll(page, x, mayChange) {
   await prepare();
   const names = await buttons.evaluateAll(all => all.map(y => y.ariaLabel ?? y.textContent));
   for (const name of new Set(names)) {
+    if (name === "Full screen") continue; // it covers the other buttons
     const next = main.getByRole("button", { name, exact: true }).first();
     if (!(await next.isVisible())) await prepare(); // another button has hidden it
     await next.click();
@@ -59,8 +60,10 @@ test(
 test(
   "a user without a permission in a namespace is told so",
   async page => {
-    await open(page, "drafts?ns=public", "text=You have no permission in public");
-    await page.getByText("No draft is open in public.").waitFor();
+    for (const x of ["drafts", "services", "configurations", "ai"]) {
+      await open(page, `${x}?ns=public`, "text=Access denied");
+      assert.equal(await page.getByText(/has no|No services|No open/).count(), 0);
+    }
   },
   { user: users.reader },
 );

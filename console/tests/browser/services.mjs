@@ -13,20 +13,20 @@ const settings = serviceName => async () => {
 
 test("a service is created", async page => {
   await open(page, "services?ns=public");
-  const create = () => change(page, "Create a service…", "Create", { Name: name });
+  const create = () => change(page, "Create service…", "Create", { Name: name });
   await changes(page, settings(name), create, [0, {}]);
 });
 
 test("the settings of a service are changed", async page => {
   await open(page, `services/${empty.name}?ns=public&tab=settings`);
   const fields = { "Protection threshold": "0.5", Value: "other" };
-  const edit = () => change(page, "Change…", "Change", fields);
+  const edit = () => change(page, "Edit…", "Save", fields);
   await changes(page, settings(empty.name), edit, [0.5, { note: "other" }]);
 });
 
 test("a service is removed", async page => {
   await open(page, `services/${empty.name}?ns=public&tab=settings`);
-  const remove = () => change(page, "Remove the service…", "Remove");
+  const remove = () => change(page, "Delete service…", "Delete");
   await changes(page, settings(empty.name), remove, undefined);
 });
 
@@ -37,5 +37,5 @@ test("a health check is changed", async page => {
   };
   await open(page, `services/${database.name}?ns=public&tab=settings`);
   const fields = { HTTP: true, Path: "/health?a=<b>" };
-  await changes(page, read, () => change(page, "Change…", "Change", fields), "HTTP");
+  await changes(page, read, () => change(page, "Edit…", "Save", fields), "HTTP");
 });

@@ -4,6 +4,7 @@ console/tests/browser/.
 Without --full, it opens each page of a single node, and changes a few things. With --screenshots, it only
 saves pictures of all pages. It is skipped without chromium or npm."""
 
+import signal
 import time
 
 from tests.harness.checks import check
@@ -20,6 +21,7 @@ SERVICES = 100_000
 SDKS = 30
 SHORT = ("page ", "an instance is taken offline", "a change is published to all clients")
 CHANGES = ("instances", "services", "configurations", "cluster", "bridges")
+DAILY_USE = ("conflicts", "rivals", "ai", "review", "access", "rights")
 
 
 def start_site(nodes, has_logins, more_services=0):
@@ -36,11 +38,13 @@ def start_site(nodes, has_logins, more_services=0):
     return site
 
 
-def browse(run, site, parts, texts=()):
+def browse(run, site, parts, texts=(), **more):
     def follow_order(action, number):
         node = site.nodes[int(number)]
         if action == "kill":
             node.kill()
+        elif action in ("freeze", "thaw"):
+            node.process.send_signal(signal.SIGSTOP if action == "freeze" else signal.SIGCONT)
         else:
             node.launch(same_data=True, settings=site.settings)
 
@@ -49,25 +53,28 @@ def browse(run, site, parts, texts=()):
         "admin": ADMIN if site.has_logins else "",
         "passwords": site.passwords,
         "sample": names_of(site.sample),
+        **more,
     }
-    return browser.browse(run, parts, plan, run.options.texts or texts, follow_order)
+    return browser.browse(run, parts, plan, texts, follow_order)
 
 
 def browse_all(run):
+    texts = run.options.texts
     closed = start_site(run.cluster(3, "closed"), has_logins=True, more_services=SERVICES)
-    passed = browse(run, closed, ["first-page", "looks", "texts", *CHANGES, "review", "access", "rights", "outage"])
+    parts = ["first-page", "looks", "texts", "navigation", *CHANGES, *DAILY_USE, "outage"]
+    passed = browse(run, closed, parts, texts)
     PROCESSES.kill_all()
-    return browse(run, start_site(run.cluster(3, "open"), has_logins=False), ["visits", *CHANGES]) and passed
+    return browse(run, start_site(run.cluster(3, "open"), has_logins=False), ["visits", *CHANGES], texts) and passed
 
 
 def test(run):
     if run.options.screenshots:
-        passed = browse(run, start_site(run.cluster(3), has_logins=True), ["pictures"])
+        passed = browse(run, start_site(run.cluster(3), has_logins=True), ["pictures"], run.options.texts)
     elif run.options.full:
         passed = browse_all(run)
     else:
         single = start_site([run.node()], has_logins=False)
-        passed = browse(run, single, ["visits", "instances", "configurations"], SHORT)
+        passed = browse(run, single, ["visits", "instances", "configurations"], run.options.texts or SHORT)
     check(passed, "tests in the browser")
 
 

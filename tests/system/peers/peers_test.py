@@ -24,6 +24,9 @@ def is_selected(module, options):
 
 
 def install(options):
+    if is_selected(with_nginx, options):
+        with contextlib.suppress(Unavailable):
+            browser.install(options)
     for module, peer in ((with_nacos, nacos), (with_keycloak, with_keycloak)):
         if is_selected(module, options):
             with contextlib.suppress(Unavailable):  # its tests are skipped for the same reason

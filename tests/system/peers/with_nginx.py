@@ -2,10 +2,14 @@
 
 import asyncio
 import json
+import re
 
 from tests.harness import grpc_wire
-from tests.harness.checks import TIMEOUT_S, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
 from tests.harness.peers import nginx
+from tests.harness.program import ROOT
+from tests.harness.sample.site import Site
+from tests.system.console.console_test import browse
 from tests.system.peers.steps import content_of, ports_of, publish, register
 
 SERVICE = "shop"
@@ -25,6 +29,20 @@ def test_http_and_grpc_clients_work_through_nginx(run):
     for _ in nodes:
         check_equal(content_of(proxy, "app.yaml"), "name: 订单", "the content through the proxy")
     asyncio.run(check_instances(proxy, nodes))
+
+
+def test_the_console_works_behind_the_proxy_of_its_guide(run):
+    site = Site([run.node()], True)
+    site.start()
+    guide = (ROOT / "docs/console.md").read_text(encoding="utf-8")
+    example = re.search(r"^location /registry/ \{.*?^\}", guide, re.S | re.M)[0]
+    example = example.replace("10.0.0.1:8848", site.nodes[0].address)
+    without_host = re.sub(r".*proxy_set_header Host.*", "", example).replace("/registry/", "/plain/")
+    proxy = nginx.start(run, site.nodes, f"{example}\n{without_host}")
+    # Browsers treat 127.0.0.1 like HTTPS, and then tell the node about the origin in another header.
+    url = f"http://console.test:{proxy.port}"
+    check(browse(run, site, ["proxy"], documented=f"{url}/registry/", withoutHost=f"{url}/plain/"),
+          "tests in the browser")
 
 
 async def check_instances(proxy, nodes):

@@ -28,16 +28,17 @@ class Reader {
   constructor(private readonly text: string) {}
 
   whole(): JsonNode {
+    if (this.text.startsWith("\uFEFF")) ++this.at; // editors on Windows write it
     const node = this.value(0);
     this.skip();
-    if (this.at < this.text.length) this.refuse(t("Nothing may follow after the end"));
+    if (this.at < this.text.length) this.refuse(t("Unexpected text after the end of the document"));
     return node;
   }
 
   private skip(): void {
     this.take(blank);
     if (/^\/[/*]/.test(this.text.slice(this.at, this.at + 2)))
-      this.refuse(t("JSON has no comments"));
+      this.refuse(t("Comments are not allowed in JSON"));
   }
 
   private take(pattern: RegExp): string | undefined {
@@ -54,15 +55,15 @@ class Reader {
 
   private value(depth: number): JsonNode {
     this.skip();
-    if (depth > depthMax) this.refuse(t("Too many brackets are open here"));
+    if (depth > depthMax) this.refuse(t("Nesting is too deep"));
     const from = this.at;
     const first = this.text[from];
     if (first === "{" || first === "[") return this.items(first === "{", depth);
     if (this.take(string) === undefined && this.take(scalar) === undefined)
       this.refuse(
         first === '"'
-          ? t("This text has no closing quote, or a wrong character")
-          : t("A value is missing here, or needs double quotes"),
+          ? t("Unterminated string or invalid character")
+          : t("Expected a value; strings need double quotes"),
       );
     return { kind: "value", from, to: this.at, items: [] };
   }
@@ -75,21 +76,21 @@ class Reader {
     if (this.text[this.at] !== end)
       do {
         this.skip();
-        if (this.text[this.at] === end) this.refuse(t("The comma before this bracket is too much"));
+        if (this.text[this.at] === end) this.refuse(t("Trailing comma"));
         const start = this.at;
         const key = isMap ? this.key() : "";
         items.push({ key, from: start, node: this.value(depth + 1) });
         this.skip();
       } while (this.text[this.at] === "," && ++this.at);
-    if (this.text[this.at] !== end) this.refuse(t("A comma or a closing bracket is missing here"));
+    if (this.text[this.at] !== end) this.refuse(t("Expected a comma or a closing bracket"));
     return { kind: isMap ? "map" : "list", from, to: ++this.at, items };
   }
 
   private key(): string {
     const text = this.take(string);
-    if (text === undefined) this.refuse(t("A key with double quotes is missing here"));
+    if (text === undefined) this.refuse(t("Expected a key in double quotes"));
     this.skip();
-    if (this.text[this.at] !== ":") this.refuse(t("A colon is missing here"));
+    if (this.text[this.at] !== ":") this.refuse(t("Expected a colon"));
     ++this.at;
     return JSON.parse(text) as string;
   }

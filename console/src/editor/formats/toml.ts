@@ -29,7 +29,7 @@ class Reader {
       } else {
         const start = this.at;
         const key = prefix + this.key();
-        this.expect("=", t("There must be = after a key"));
+        this.expect("=", t("Expected = after the key"));
         this.take(/[ \t]*/y);
         const valueFrom = this.at;
         this.value();
@@ -62,13 +62,16 @@ class Reader {
   private endOfLine(): void {
     this.take(/[ \t]*(?:#[^\n]*)?/y);
     if (this.at < this.text.length && !/[\r\n]/.test(this.text[this.at]!))
-      this.refuse(t("Only one value can be in a line. Texts need quotes"));
+      this.refuse(t("Expected one value per line; strings need quotes"));
   }
 
   private once(key: string, from: number): void {
     const first = this.seen.get(key);
     if (first !== undefined)
-      this.refuse(sentence("{0} is already in line {1}", key, lineAt(this.text, first)), from);
+      this.refuse(
+        sentence("Duplicate key {0}, first defined on line {1}", key, lineAt(this.text, first)),
+        from,
+      );
     this.seen.set(key, from);
   }
 
@@ -76,7 +79,7 @@ class Reader {
     const names: string[] = [];
     do {
       const found = this.take(keyPart);
-      if (!found) this.refuse(t("A key is missing here, or needs quotes"));
+      if (!found) this.refuse(t("Expected a key; special characters need quotes"));
       names.push(found[1] ?? found[2] ?? found[3]!);
     } while (this.text[this.at] === "." && ++this.at);
     return names.join(".");
@@ -88,7 +91,7 @@ class Reader {
     const isElement = this.text.startsWith("[[", from);
     this.at += isElement ? 2 : 1;
     const name = this.key();
-    this.expect(isElement ? "]]" : "]", t("A closing bracket is missing here"));
+    this.expect(isElement ? "]]" : "]", t("Expected a closing bracket"));
     // `[a.b]` after `[[a]]` belongs to the last element of this list.
     const place = name
       .split(".")
@@ -110,19 +113,19 @@ class Reader {
       ++this.at;
       const end = first === "[" ? "]" : "}";
       for (this.take(blank); this.text[this.at] !== end; this.take(blank)) {
-        if (this.at >= this.text.length) this.refuse(t("This bracket is not closed"), from);
+        if (this.at >= this.text.length) this.refuse(t("Unclosed bracket"), from);
         if (this.text[this.at] === ",") ++this.at;
         else if (first === "{" && /[\w"'-]/.test(this.text[this.at]!)) {
           this.key();
-          this.expect("=", t("There must be = after a key"));
+          this.expect("=", t("Expected = after the key"));
           this.take(blank);
           this.value();
         } else this.value();
       }
       ++this.at;
     } else if (first === '"' || first === "'") {
-      if (!this.take(text)) this.refuse(t("The closing quote is missing"), from);
-    } else if (!this.take(plain)) this.refuse(t("A value is missing here"));
+      if (!this.take(text)) this.refuse(t("Unterminated string"), from);
+    } else if (!this.take(plain)) this.refuse(t("Expected a value"));
   }
 }
 

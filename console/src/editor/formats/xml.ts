@@ -23,7 +23,7 @@ function endOf(text: string, from: number, open: Open[]): number {
   for (const [start, end] of skipped) {
     if (!text.startsWith(start, from)) continue;
     const at = text.indexOf(end, from + start.length);
-    if (at < 0) throw new Unreadable(sentence("{0} is missing after this", end), from, from + 4);
+    if (at < 0) throw new Unreadable(sentence("Expected {0}", end), from, from + 4);
     return at + end.length;
   }
   doctype.lastIndex = from;
@@ -32,19 +32,15 @@ function endOf(text: string, from: number, open: Open[]): number {
   const [whole, closes, name = "", , isEmpty] = tag.exec(text) ?? [];
   if (!whole) {
     const end = text.slice(from).search(/[>\n]|$/);
-    throw new Unreadable(
-      t("This tag is not complete, or an attribute has no quotes"),
-      from,
-      from + end + 1,
-    );
+    throw new Unreadable(t("Incomplete tag or unquoted attribute"), from, from + end + 1);
   }
   if (closes) {
     const last = open.pop();
     if (last?.name !== name)
       throw new Unreadable(
         last
-          ? sentence("{0} of line {1} is not closed", `<${last.name}>`, lineAt(text, last.at))
-          : sentence("Nothing opens {0}", name),
+          ? sentence("Unclosed {0} from line {1}", `<${last.name}>`, lineAt(text, last.at))
+          : sentence("No opening tag for {0}", name),
         from,
         from + whole.length,
       );
@@ -59,14 +55,14 @@ export function checkTags(text: string): void {
     const next = text.indexOf("<", at);
     const between = text.slice(at, next < 0 ? text.length : next);
     const wrong = between.search(reference);
-    if (wrong >= 0) throw new Unreadable(t("Write &amp; instead of &"), at + wrong, at + wrong + 1);
+    if (wrong >= 0) throw new Unreadable(t("Use &amp; instead of &"), at + wrong, at + wrong + 1);
     if (next < 0) break;
     at = endOf(text, next, open);
   }
   const last = open.pop();
   if (last)
     throw new Unreadable(
-      sentence("{0} of line {1} is not closed", `<${last.name}>`, lineAt(text, last.at)),
+      sentence("Unclosed {0} from line {1}", `<${last.name}>`, lineAt(text, last.at)),
       last.at,
       last.at + last.name.length + 1,
     );

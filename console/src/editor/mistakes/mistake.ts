@@ -5,7 +5,7 @@ export interface Mistake {
   from: number;
   to: number;
   text: string;
-  /** It doesn't prevent publishing. */
+  /** Applications accept it, so publishing needs no confirmation. */
   isWarning?: boolean;
 }
 
@@ -17,4 +17,4 @@ export function lineAt(text: string, position: number): number {
 }
 
 export const duplicate = (text: string, key: string, first: number): string =>
-  sentence("{0} is already in line {1}", key, lineAt(text, first));
+  sentence("Duplicate key {0}, first defined on line {1}", key, lineAt(text, first));

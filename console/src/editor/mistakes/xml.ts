@@ -1,6 +1,6 @@
 import { sentence, t } from "../../words/language";
-import { checkTags } from "../formats/xml";
 import { Unreadable } from "../formats/unreadable";
+import { checkTags } from "../formats/xml";
 import type { Mistake } from "./mistake";
 
 /** The place in the texts of browsers: "error on line 3 at column 8: …", "Line Number 3, Column 8". */
@@ -24,7 +24,7 @@ function otherMistakes(text: string): Mistake[] {
     {
       from: at === end ? start : at,
       to: end,
-      text: reason ? sentence("This is no valid XML: {0}", reason) : t("This is no valid XML"),
+      text: reason ? sentence("Invalid XML: {0}", reason) : t("Invalid XML"),
     },
   ];
 }

@@ -6,23 +6,23 @@ import { duplicate, type Mistake } from "./mistake";
 function textOf(code: YAMLError["code"]): string {
   switch (code) {
     case "TAB_AS_INDENT":
-      return t("YAML doesn't allow tabs here");
+      return t("Tabs are not allowed for indentation");
     case "BAD_INDENT":
-      return t("This line is indented differently from its neighbours");
+      return t("Inconsistent indentation");
     case "MISSING_CHAR":
-      return t("A quote, a comma or a bracket is missing");
+      return t("Missing quote, comma or bracket");
     case "BLOCK_AS_IMPLICIT_KEY":
-      return t("Only one key can be in a line. Put the value into quotes if it contains a colon");
+      return t("Expected one key per line; quote values that contain a colon");
     case "MULTILINE_IMPLICIT_KEY":
-      return t("This line has no colon after its key");
+      return t("Expected a colon after the key");
     case "BAD_SCALAR_START":
-      return t("Put this value into quotes, because of its first character");
+      return t("Values that start with this character need quotes");
     case "BAD_DQ_ESCAPE":
-      return t("Use single quotes for texts with a backslash");
+      return t("Invalid escape sequence; use single quotes for backslashes");
     case "BAD_ALIAS":
-      return t("Nothing above has this anchor");
+      return t("Undefined anchor");
     default:
-      return t("This is no valid YAML");
+      return t("Invalid YAML");
   }
 }
 

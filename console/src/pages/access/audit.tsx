@@ -3,22 +3,25 @@ import { useState } from "preact/hooks";
 import { useLive, useRead } from "../../api/live";
 import { answersOf, missingOf, type AllNodes } from "../../api/node";
 import type { Page } from "../../frame/frame";
+import { to, ungrouped } from "../../frame/place";
 import {
   AddressLink,
   Button,
   Choice,
   ConfigLink,
   Head,
+  Name,
   ServiceLink,
   shortNode,
   State,
   Terminal,
   When,
 } from "../../parts/basics";
-import { ungrouped } from "../../frame/place";
+import { namespaceName } from "../../parts/namespace";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { phrase, plural, sentence, t } from "../../words/language";
+import { thingInWords } from "./in-words";
 
 export interface AuditEntry {
   at: number;
@@ -40,54 +43,51 @@ export interface AuditAnswer {
 /** Kinds of calls by a part of their path, the more special first. */
 const subjects = (): [RegExp, string, string, string][] => [
   [
+    /config\/clone/,
+    t("Clone configurations"),
+    t("Clone configurations"),
+    t("Clone configurations"),
+  ],
+  [
+    /config\/import/,
+    t("Import configurations"),
+    t("Import configurations"),
+    t("Import configurations"),
+  ],
+  [
     /\/cs\/config|ConfigPublish|ConfigRemove/,
-    t("Publish a configuration"),
-    t("Publish a configuration"),
-    t("Remove a configuration"),
+    t("Publish configuration"),
+    t("Publish configuration"),
+    t("Delete configuration"),
   ],
   [
     /admin\/configs\//,
-    t("Restore a configuration"),
-    t("Restore a configuration"),
-    t("Restore a configuration"),
+    t("Roll back configuration"),
+    t("Roll back configuration"),
+    t("Roll back configuration"),
   ],
-  [
-    /overrides/,
-    t("Change an instance"),
-    t("Change an instance"),
-    t("End the change of an instance"),
-  ],
+  [/overrides/, t("Update instance"), t("Update instance"), t("Clear override")],
   [
     /\/ns\/instance|InstanceRequest/,
-    t("Register an instance"),
-    t("Change an instance"),
-    t("Remove an instance"),
+    t("Register instance"),
+    t("Update instance"),
+    t("Deregister instance"),
   ],
-  [
-    /\/ns\/(service|cluster|health)/,
-    t("Create a service"),
-    t("Change a service"),
-    t("Remove a service"),
-  ],
-  [/drafts\/approve/, t("Approve a draft"), t("Approve a draft"), t("Approve a draft")],
-  [/drafts\/reject/, t("Reject a draft"), t("Reject a draft"), t("Reject a draft")],
-  [/drafts\/withdraw/, t("Withdraw a draft"), t("Withdraw a draft"), t("Withdraw a draft")],
-  [/\/drafts/, t("Submit a draft"), t("Submit a draft"), t("Submit a draft")],
-  [/ draft$/, t("Carry out a draft"), t("Carry out a draft"), t("Carry out a draft")],
-  [/\/review/, t("Require a review"), t("Require a review"), t("Switch a review off")],
-  [/namespace/, t("Create a namespace"), t("Change a namespace"), t("Remove a namespace")],
-  [/permission/, t("Give a permission"), t("Give a permission"), t("Take a permission")],
-  [/\/role/, t("Give a role"), t("Give a role"), t("Take a role")],
+  [/\/ns\/(service|cluster|health)/, t("Create service"), t("Update service"), t("Delete service")],
+  [/drafts\/approve/, t("Approve draft"), t("Approve draft"), t("Approve draft")],
+  [/drafts\/reject/, t("Reject draft"), t("Reject draft"), t("Reject draft")],
+  [/drafts\/withdraw/, t("Withdraw draft"), t("Withdraw draft"), t("Withdraw draft")],
+  [/\/drafts/, t("Submit draft"), t("Submit draft"), t("Submit draft")],
+  [/ draft$/, t("Publish draft"), t("Publish draft"), t("Publish draft")],
+  [/\/review/, t("Require review"), t("Require review"), t("Disable review")],
+  [/namespace/, t("Create namespace"), t("Update namespace"), t("Delete namespace")],
+  [/permission/, t("Grant permission"), t("Grant permission"), t("Revoke permission")],
+  [/\/role/, t("Assign role"), t("Assign role"), t("Unassign role")],
   [/login/, t("Log in"), t("Log in"), t("Log in")],
-  [/\/auth/, t("Add a user"), t("Change a password"), t("Remove a user")],
-  [
-    /drain/,
-    t("Take a node out of service"),
-    t("Take a node out of service"),
-    t("Put a node back into service"),
-  ],
-  [/connections|loader/, t("Move clients"), t("Move clients"), t("Move clients")],
-  [/store\/copy/, t("Copy the store"), t("Copy the store"), t("Copy the store")],
+  [/\/auth/, t("Create user"), t("Change password"), t("Delete user")],
+  [/drain/, t("Drain node"), t("Drain node"), t("Undrain node")],
+  [/connections|loader/, t("Rebalance clients"), t("Rebalance clients"), t("Rebalance clients")],
+  [/store\/copy/, t("Back up store"), t("Back up store"), t("Back up store")],
 ];
 
 /** What a request wanted, whether it got it or not. */
@@ -129,7 +129,16 @@ export function About({ entry }: { entry: AuditEntry }) {
     );
   }
   if (instance) return <AddressLink address={instance} />;
-  return <>{Object.values(x).join(" ")}</>;
+  if (x.id && entry.action.includes("draft")) return <a href={to("drafts", x.id)}>#{x.id}</a>;
+  const isNamespace = (key: string) => /namespace(Id)?$|^tenant$/i.test(key);
+  const values = Object.entries(x).map(([key, value]) =>
+    key === "resource"
+      ? thingInWords(value)
+      : isNamespace(key)
+        ? namespaceName(value || "public")
+        : value,
+  );
+  return <Name text={[...new Set(values)].join(" · ")} />;
 }
 
 export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOne?: boolean }) => (
@@ -145,7 +154,7 @@ export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOn
           x.user ? (
             <span class="strong">{x.user}</span>
           ) : (
-            <span class="faint">{t("no login")}</span>
+            <span class="faint">{t("anonymous")}</span>
           ),
       },
       {
@@ -172,16 +181,16 @@ export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOn
         phone: "side",
         cell: x =>
           x.result === "ok" ? (
-            <State kind="works">{t("done")}</State>
+            <State kind="works">{t("succeeded")}</State>
           ) : (
             <>
-              <State kind="fails">{x.result === "refused" ? t("refused") : t("failed")}</State>
+              <State kind="fails">{x.result === "refused" ? t("denied") : t("failed")}</State>
               <div class="small soft">{x.why}</div>
             </>
           ),
       },
       !isOfOne && {
-        title: t("From"),
+        title: t("Source IP"),
         phone: "none",
         cell: x => <AddressLink address={x.forwardedFor ?? x.address} />,
       },
@@ -242,24 +251,26 @@ export const AuditPage: Page = () => {
           known.answer && (
             <>
               {phrase(
-                "{0} in this list, and {1}.",
-                plural(entries.length - refused - entries.filter(isRead).length, "change"),
-                <span class={refused > 0 ? "fails" : "works"}>{plural(refused, "refusal")}</span>,
+                "{0} and {1} on this page.",
+                plural(entries.length - refused - entries.filter(isRead).length, "change|count"),
+                <span class={refused > 0 ? "fails" : "works"}>
+                  {plural(refused, "denied request")}
+                </span>,
               )}
             </>
           )
         }
       />
       {missing.length > 0 && (
-        <p class="warns">{sentence("No answer from {0}.", missing.map(shortNode).join(", "))}</p>
+        <p class="warns">{sentence("No response from {0}.", missing.map(shortNode).join(", "))}</p>
       )}
       <div class="stack">
         <div class="row filters">
           <input
             class="field"
             type="search"
-            aria-label={t("User, address or object")}
-            placeholder={t("User, address or object")}
+            aria-label={t("Filter by user, IP or resource")}
+            placeholder={t("Filter by user, IP or resource")}
             value={text}
             onInput={e => write(e.currentTarget.value)}
           />
@@ -268,7 +279,7 @@ export const AuditPage: Page = () => {
             hideLegend
             options={[
               ["changes", t("Changes")],
-              ["refused", t("Refused")],
+              ["refused", t("Denied")],
               ["all", t("All")],
             ]}
             value={only}
@@ -283,7 +294,7 @@ export const AuditPage: Page = () => {
         ) : shown.length > 0 ? (
           <AuditTable entries={shown} />
         ) : (
-          <p class="soft">{t("Nothing in this list matches.")}</p>
+          <p class="soft">{t("No matching entries.")}</p>
         )}
         <div class="row">
           {to !== undefined && (

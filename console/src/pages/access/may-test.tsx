@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { covers, isOutsider, resourceOf } from "../../api/me";
 import { ungrouped } from "../../frame/place";
 import { State } from "../../parts/basics";
+import { namespaceName } from "../../parts/namespace";
 import { phrase, sentence, t } from "../../words/language";
 import { inWords } from "./in-words";
 import { isAdmin, permissionsOf, type Access } from "./lists";
@@ -40,7 +41,7 @@ export function MayTest({ access, namespaces }: { access: Access; namespaces: st
   );
   return (
     <section class="effect">
-      <h2>{t("May somebody do this?")}</h2>
+      <h2>{t("Check access")}</h2>
       <div class="row">
         {select(
           t("User"),
@@ -50,11 +51,11 @@ export function MayTest({ access, namespaces }: { access: Access; namespaces: st
         )}
         {select(t("Action"), action, setAction, [
           ["r", t("read")],
-          ["w", t("change")],
+          ["w", t("write")],
         ])}
-        {select(t("Kind"), kind, setKind, [
-          ["config", t("the configuration")],
-          ["naming", t("the service")],
+        {select(t("Type"), kind, setKind, [
+          ["config", t("configuration|kind")],
+          ["naming", t("service|kind")],
         ])}
         <input
           class="field"
@@ -67,21 +68,21 @@ export function MayTest({ access, namespaces }: { access: Access; namespaces: st
           t("Namespace"),
           namespace,
           setNamespace,
-          namespaces.map(x => [x, sentence("in {0}", x)]),
+          namespaces.map(x => [x, sentence("in {0}", namespaceName(x))]),
         )}
       </div>
       {name && user && (
         <p role="status">
           {isAdmin(roles) ? (
-            <State kind="works">{phrase("Yes: {0} is an administrator", user)}</State>
+            <State kind="works">{phrase("Allowed: {0} is an administrator", user)}</State>
           ) : found ? (
-            <State kind="works">{phrase("Yes: {0} may {1}", user, inWords(found))}</State>
+            <State kind="works">{phrase("Allowed: {0} can {1}", user, inWords(found))}</State>
           ) : (
-            <State kind="fails">{phrase("No: no permission of {0} covers this", user)}</State>
+            <State kind="fails">{phrase("Denied: {0} has no matching permission", user)}</State>
           )}{" "}
           <code class="faint small">{resource}</code>
           {isOutsider(user) && !found && !isAdmin(roles) && (
-            <span class="soft"> {t("Groups can give this user further permissions.")}</span>
+            <span class="soft"> {t("Groups may grant this user more permissions.")}</span>
           )}
         </p>
       )}

@@ -3,12 +3,14 @@ import { useState } from "preact/hooks";
 import type { NamespaceRow, Namespaces } from "../../api/answers";
 import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
-import { change } from "../../api/node";
+import { change, get } from "../../api/node";
+import { requireUnchanged } from "../../api/unchanged";
 import type { Page } from "../../frame/frame";
 import { namespaceOf, to } from "../../frame/place";
 import { Act } from "../../parts/act";
-import { Command, Head, quoted, Terminal } from "../../parts/basics";
+import { Command, CopyButton, Head, quoted, Terminal } from "../../parts/basics";
 import { Ask, openDialog, say } from "../../parts/dialog";
+import { Namespace, namespacesPath, useNamespaces } from "../../parts/namespace";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, plural, sentence, t } from "../../words/language";
@@ -31,19 +33,28 @@ const update = (x: Pick<NamespaceRow, "namespaceId" | "name" | "description">) =
   });
 const remove = (namespaceId: string) => change("DELETE", path, { namespaceId });
 
+/** Like the ids that Nacos generates. `crypto.randomUUID` is missing over plain HTTP. */
+const newId = (): string =>
+  "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replace(/x/g, () =>
+    (crypto.getRandomValues(new Uint8Array(1))[0]! % 16).toString(16),
+  );
+
 function CreateNamespace() {
-  const { answer } = useLive<Namespaces>("nacre/admin/namespaces");
-  const [id, setId] = useState("");
+  const [name, setName] = useState("");
+  const [typedId, setId] = useState("");
+  const [generatedId] = useState(newId);
   const [description, describe] = useState("");
-  const isTaken = !!answer?.namespaces.some(x => x.namespaceId === id);
+  const id = typedId || generatedId;
+  const isTaken = !!useNamespaces()?.some(x => x.namespaceId === id);
+  const isValid = /^[\w-]+$/.test(id);
   return (
     <Ask
-      title={t("Create a namespace")}
+      title={t("Create namespace")}
       confirm={t("Create")}
-      isReady={!!id && !isTaken}
+      isReady={!!name && isValid && !isTaken}
       act={async () => {
-        await create({ namespaceId: id, name: id, description });
-        say(sentence("{0} was created", id), () => remove(id));
+        await create({ namespaceId: id, name, description });
+        say(sentence("Created {0}", name), () => remove(id));
       }}
     >
       <label class="wide">
@@ -52,23 +63,30 @@ function CreateNamespace() {
           class="field"
           required
           maxLength={128}
-          pattern="[A-Za-z0-9_\-]+"
-          spellcheck={false}
-          onInput={e => setId(e.currentTarget.value)}
+          onInput={e => setName(e.currentTarget.value.trim())}
         />
-        <span class={isTaken ? "fails" : "soft"}>
+      </label>
+      <label class="wide">
+        {t("ID (optional)")}
+        <input
+          class="field"
+          maxLength={128}
+          placeholder={generatedId}
+          spellcheck={false}
+          onInput={e => setId(e.currentTarget.value.trim())}
+        />
+        <span class={isTaken || !isValid ? "fails" : "soft"}>
           {isTaken
-            ? t("There is a namespace with this name.")
-            : t(
-                "Clients use it as the id, and you can't change it later. Letters, digits, - and _.",
-              )}
+            ? t("A namespace with this ID already exists.")
+            : t("Clients use the ID, and it can't be changed later. Letters, digits, - and _.")}
         </span>
       </label>
+
       <label class="wide">
         {t("Description")}
         <input class="field" onInput={e => describe(e.currentTarget.value)} />
       </label>
-      <Command text={`nacre namespaces add ${quoted(id || "NAME")}`} />
+      <Command text={`nacre namespaces add ${quoted(id)} ${quoted(name || "NAME")}`} />
     </Ask>
   );
 }
@@ -78,19 +96,22 @@ function ChangeNamespace({ row }: { row: NamespaceRow }) {
   const [description, describe] = useState(row.description);
   return (
     <Ask
-      title={sentence("Change the namespace {0}", row.name)}
-      confirm={t("Change")}
+      title={sentence("Edit namespace {0}", row.name)}
+      confirm={t("Save")}
       isReady={!!name.trim()}
       act={async () => {
+        const { namespaces } = await get<Namespaces>(namespacesPath);
+        const now = namespaces.find(x => x.namespaceId === row.namespaceId);
+        requireUnchanged(row.name, [row.name, row.description], [now?.name, now?.description]);
         await update({ ...row, name, description });
-        say(sentence("{0} was changed", name), () => update(row));
+        say(sentence("Saved {0}", name), () => update(row));
       }}
     >
       <label class="wide">
-        {t("Shown name")}
+        {t("Name")}
         <input class="field" required value={name} onInput={e => rename(e.currentTarget.value)} />
         <span class="soft">
-          {phrase("Clients continue to use the id {0}.", <code>{row.namespaceId}</code>)}
+          {phrase("Clients keep using the ID {0}.", <code>{row.namespaceId}</code>)}
         </span>
       </label>
       <label class="wide">
@@ -103,18 +124,16 @@ function ChangeNamespace({ row }: { row: NamespaceRow }) {
 
 const RemoveNamespace = ({ row }: { row: NamespaceRow }) => (
   <Ask
-    title={sentence("Remove the namespace {0}?", row.name)}
-    confirm={t("Remove")}
+    title={sentence("Delete namespace {0}?", row.name)}
+    confirm={t("Delete")}
     act={async () => {
       await remove(row.namespaceId);
-      say(sentence("{0} was removed", row.name), () => create(row));
+      say(sentence("Deleted {0}", row.name), () => create(row));
     }}
   >
     <div class="effect">
-      <p class="strong">{t("It is empty.")}</p>
-      <p class="soft">
-        {t("Clients that still name it in their settings get an empty list of services.")}
-      </p>
+      <p class="strong">{t("This namespace is empty.")}</p>
+      <p class="soft">{t("Clients that still use it will get an empty service list.")}</p>
     </div>
     <Command text={`nacre namespaces remove ${quoted(row.namespaceId)}`} />
   </Ask>
@@ -141,14 +160,16 @@ export const NamespacesPage: Page = ({ place }) => {
       <Head
         title={t("Namespaces")}
         answer={phrase(
-          "{0}. You see {1} on the other pages.",
+          "{0}. Current namespace: {1}.",
           plural(rows.length, "namespace"),
-          <strong>{namespaceOf(place)}</strong>,
+          <strong>
+            <Namespace id={namespaceOf(place)} />
+          </strong>,
         )}
         actions={
           me.admin && (
             <Act kind="main" onClick={() => openDialog(<CreateNamespace />)}>
-              {t("Create a namespace…")}
+              {t("Create namespace…")}
             </Act>
           )
         }
@@ -160,22 +181,24 @@ export const NamespacesPage: Page = ({ place }) => {
         columns={[
           {
             title: t("Namespace"),
-            cell: x => <a href={to("services", "", { ns: x.namespaceId })}>{x.name}</a>,
+            cell: x => (
+              <>
+                <a href={to("services", "", { ns: x.namespaceId })}>{x.name}</a>{" "}
+                <div class="small soft long-name">{x.description}</div>
+              </>
+            ),
             by: x => x.name,
           },
           {
-            title: t("Id for clients"),
+            title: t("Namespace ID"),
             cell: x =>
               x.namespaceId === "public" ? (
-                <span class="faint">{t("empty, the default")}</span>
+                <span class="faint">{t("empty (default)")}</span>
               ) : (
-                <code>{x.namespaceId}</code>
+                <>
+                  <code>{x.namespaceId}</code> <CopyButton text={x.namespaceId} />
+                </>
               ),
-          },
-          {
-            title: t("Description"),
-            phone: "whole",
-            cell: x => <span class="soft">{x.description || "–"}</span>,
           },
           {
             title: t("Services"),
@@ -212,17 +235,15 @@ export const NamespacesPage: Page = ({ place }) => {
                 {x.namespaceId !== "public" && (
                   <>
                     <Act kind="tiny" onClick={() => openDialog(<ChangeNamespace row={x} />)}>
-                      {t("Change…")}
+                      {t("Edit…")}
                     </Act>
                     <Act
                       kind="tiny"
                       disabled={!isEmpty(x)}
-                      title={
-                        isEmpty(x) ? undefined : t("Only an empty namespace can be removed here.")
-                      }
+                      title={isEmpty(x) ? undefined : t("Only empty namespaces can be deleted.")}
                       onClick={() => openDialog(<RemoveNamespace row={x} />)}
                     >
-                      {t("Remove…")}
+                      {t("Delete…")}
                     </Act>
                   </>
                 )}
@@ -231,7 +252,7 @@ export const NamespacesPage: Page = ({ place }) => {
           },
         ]}
       />
-      <p class="soft">{t("Clients of one namespace never see the services of another.")}</p>
+      <p class="soft">{t("Namespaces isolate services and configurations from each other.")}</p>
       <Terminal commands={["nacre namespaces"]} />
     </>
   );

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import type { NamespaceRow } from "../../api/answers";
 import { Button } from "../../parts/basics";
+import { namespaceName } from "../../parts/namespace";
 import { t } from "../../words/language";
 import { inWords } from "./in-words";
 import type { Permission } from "./lists";
@@ -46,7 +47,7 @@ export function PermissionEditor({
   return (
     <>
       <div class="effect">
-        {permissions.length === 0 && <p class="soft">{t("Nothing.")}</p>}
+        {permissions.length === 0 && <p class="soft">{t("No permissions.")}</p>}
         {permissions.map(x => (
           <div key={`${x.resource} ${x.action}`} class="row apart">
             <span title={`${x.resource} ${x.action}`}>{inWords(x)}</span>
@@ -59,25 +60,26 @@ export function PermissionEditor({
       <div class="row">
         {select(t("Action"), action, setAction, [
           ["r", t("read")],
-          ["rw", t("read and change")],
+          ["rw", t("read and write")],
         ])}
-        {select(t("What"), what, setWhat, [
-          ["*", t("everything")],
+        {select(t("Resource"), what, setWhat, [
+          ["*", t("all resources")],
           ["config/*", t("all configurations")],
           ["naming/*", t("all services")],
+          ["ai/*", t("all MCP servers and agents")],
         ])}
         <input
           class="field"
           aria-label={t("Group")}
-          placeholder={t("in any group")}
+          placeholder={t("Any group")}
           value={group}
           onInput={e => setGroup(e.currentTarget.value.trim())}
         />
         {select(t("Namespace"), namespace, setNamespace, [
-          ...namespaces.map(x => [x.namespaceId, x.name] as [string, string]),
+          ...namespaces.map(x => [x.namespaceId, namespaceName(x.namespaceId)] as [string, string]),
           ["*", t("all namespaces")],
         ])}
-        <Button onClick={add}>{t("Allow")}</Button>
+        <Button onClick={add}>{t("Add permission")}</Button>
       </div>
     </>
   );

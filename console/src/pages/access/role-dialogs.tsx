@@ -55,13 +55,13 @@ export function AddRole({ access, again }: { access: Access; again: () => void }
   const isTaken = access.permissions.has(name) || access.users.some(x => x.roles.includes(name));
   return (
     <Ask
-      title={t("Add a role")}
-      confirm={t("Add")}
+      title={t("Create role")}
+      confirm={t("Create")}
       isReady={!!name && users.length > 0 && !isTaken}
       act={async () => {
         for (const user of users) await giveRole(user, name);
         again();
-        say(sentence("{0} was added, and may do nothing yet", name));
+        say(sentence("Created {0} without permissions", name));
       }}
     >
       <label class="wide">
@@ -73,7 +73,7 @@ export function AddRole({ access, again }: { access: Access; again: () => void }
           spellcheck={false}
           onInput={e => setName(e.currentTarget.value.trim())}
         />
-        {isTaken && <span class="fails">{t("There is a role with this name.")}</span>}
+        {isTaken && <span class="fails">{t("A role with this name already exists.")}</span>}
       </label>
       <UserBoxes access={access} chosen={users} onChange={setUsers} />
     </Ask>
@@ -101,7 +101,7 @@ export function ChangeRole({
   };
   return (
     <Ask
-      title={sentence("Change the role {0}", role.name)}
+      title={sentence("Edit role {0}", role.name)}
       confirm={t("Save")}
       isReady={permissions !== role.permissions || users !== role.users}
       act={async () => {
@@ -120,14 +120,14 @@ export function ChangeRole({
 
 export const RemoveRole = ({ role, again }: { role: Role; again: () => void }) => (
   <Ask
-    title={sentence("Remove the role {0}?", role.name)}
-    confirm={t("Remove")}
+    title={sentence("Delete role {0}?", role.name)}
+    confirm={t("Delete")}
     act={async () => {
       // Without a user, it is taken from all of them.
       await change("DELETE", "v3/auth/role", { role: role.name });
       await setPermissions(role.name, role.permissions, []);
       again();
-      say(sentence("{0} was removed", role.name), async () => {
+      say(sentence("Deleted {0}", role.name), async () => {
         for (const x of role.users) await giveRole(x, role.name);
         await setPermissions(role.name, [], role.permissions);
         again();
@@ -137,7 +137,7 @@ export const RemoveRole = ({ role, again }: { role: Role; again: () => void }) =
     <div class="effect">
       <p class="strong">
         {phrase(
-          "{0} lose {1}.",
+          "{0} will lose {1}.",
           plural(role.users.length, "user"),
           plural(role.permissions.length, "permission"),
         )}

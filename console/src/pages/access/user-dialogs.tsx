@@ -3,9 +3,11 @@ import { useState } from "preact/hooks";
 import type { NamespaceRow } from "../../api/answers";
 import { isOutsider, useMe } from "../../api/me";
 import { change } from "../../api/node";
-import { setOwnPassword, setPassword } from "../../api/password";
-import { Command, quoted } from "../../parts/basics";
+import { setPassword } from "../../api/password";
+import { Choice, Command, quoted } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
+import { namespaceOptions, useNamespaces } from "../../parts/namespace";
+import { NewPassword } from "../../parts/password";
 import { phrase, plural, sentence, t } from "../../words/language";
 import { inWords } from "./in-words";
 import { giveRole, setPermissions, takeRole, type Access } from "./lists";
@@ -13,38 +15,32 @@ import { PermissionEditor } from "./permission-editor";
 
 type User = Access["users"][number];
 
-const Password = ({ onInput, about }: { onInput: (x: string) => void; about?: string }) => (
-  <label class="wide">
-    {t("Password")}
-    <input
-      class="field"
-      type="password"
-      required
-      autocomplete="new-password"
-      onInput={e => onInput(e.currentTarget.value)}
-    />
-    {about && <span class="soft">{about}</span>}
-  </label>
-);
-
 export function AddUser({ access, again }: { access: Access; again: () => void }) {
   const [name, setName] = useState("");
   const [password, write] = useState("");
   const isTaken = access.users.some(x => x.name === name);
+  const [namespace, setNamespace] = useState("");
+  const [action, setAction] = useState("r");
+  const namespaces = useNamespaces() ?? [];
   const { companyLogin } = useMe();
   const needsPassword = !companyLogin || !isOutsider(name);
   return (
     <Ask
-      title={t("Add a user")}
-      confirm={t("Add")}
+      title={t("Create user")}
+      confirm={t("Create")}
       isReady={!!name && (!!password || !needsPassword) && !isTaken}
       act={async () => {
         await change("POST", "v3/auth/user", {
           username: name,
           password: needsPassword ? password : "",
         });
-        again();
-        say(sentence("{0} was added, and may do nothing yet", name));
+        try {
+          if (namespace) await giveRole(name, name);
+          if (namespace) await setPermissions(name, [], [{ resource: `${namespace}:*:*`, action }]);
+        } finally {
+          again();
+        }
+        say(sentence("Created {0}", name));
       }}
     >
       <label class="wide">
@@ -56,42 +52,61 @@ export function AddUser({ access, again }: { access: Access; again: () => void }
           spellcheck={false}
           onInput={e => setName(e.currentTarget.value.trim())}
         />
-        {isTaken && <span class="fails">{t("There is a user with this name.")}</span>}
+        {isTaken && <span class="fails">{t("A user with this name already exists.")}</span>}
         {companyLogin && (
           <span class="soft">
             {sentence(
-              "{0} stands for a user of your company, and {1} for a group.",
+              "Use {0} for an external user, and {1} for a group.",
               `${companyLogin}:NAME`,
               "group:NAME",
             )}
           </span>
         )}
       </label>
-      {needsPassword && (
-        <Password onInput={write} about={t("The user can change it after the first login.")} />
-      )}
+      {needsPassword && <NewPassword onChange={write} />}
+      <div class="row fields">
+        <label class="wide">
+          {t("Access to")}
+          <select
+            class="field"
+            value={namespace}
+            onChange={e => setNamespace(e.currentTarget.value)}
+          >
+            <option value="">{t("No namespace yet")}</option>
+            {namespaceOptions(namespaces)}
+          </select>
+        </label>
+        {namespace && (
+          <Choice
+            legend={t("Permission")}
+            options={[
+              ["r", t("read")],
+              ["rw", t("read and write")],
+            ]}
+            value={action}
+            onChange={setAction}
+          />
+        )}
+      </div>
       <Command text={`nacre users add ${quoted(name || "NAME")}`} />
     </Ask>
   );
 }
 
 export function SetPassword({ user }: { user: string }) {
-  const me = useMe();
   const [password, write] = useState("");
   return (
     <Ask
-      title={sentence("Set a new password for {0}", user)}
-      confirm={t("Change")}
+      title={sentence("Reset password for {0}", user)}
+      confirm={t("Save")}
       isReady={!!password}
       act={async () => {
-        await (user === me.user ? setOwnPassword : setPassword)(user, password);
-        say(sentence("{0} has a new password", user));
+        await setPassword(user, password);
+        say(sentence("Password changed for {0}", user));
       }}
     >
-      <Password
-        onInput={write}
-        about={t("Applications that log in as this user need it as well.")}
-      />
+      <NewPassword onChange={write} />
+      <p class="soft">{t("Applications that log in as this user will need the new password.")}</p>
       <Command text={`nacre users password ${quoted(user)}`} />
     </Ask>
   );
@@ -128,7 +143,7 @@ export function ChangeUser({
   const inherited = user.roles.filter(x => x !== user.name);
   return (
     <Ask
-      title={sentence("What may {0} do?", user.name)}
+      title={sentence("Permissions of {0}", user.name)}
       confirm={t("Save")}
       isReady={next !== before}
       act={async () => {
@@ -138,11 +153,16 @@ export function ChangeUser({
     >
       <PermissionEditor permissions={next} onChange={set} namespaces={namespaces} />
       {inherited.length > 0 && (
-        <p class="soft">{sentence("And what these roles may do: {0}.", inherited.join(", "))}</p>
+        <p class="soft">
+          {sentence("Also inherits the permissions of these roles: {0}.", inherited.join(", "))}
+        </p>
       )}
       {others.length > 0 && (
         <p class="warns">
-          {sentence("These users have the same role: {0}.", others.map(x => x.name).join(", "))}
+          {sentence(
+            "This also affects users with the same role: {0}.",
+            others.map(x => x.name).join(", "),
+          )}
         </p>
       )}
       {next[0] && (
@@ -167,8 +187,8 @@ export function RemoveUser({
   const isOwnRole = !access.users.some(x => x !== user && x.roles.includes(user.name));
   return (
     <Ask
-      title={sentence("Remove the user {0}?", user.name)}
-      confirm={t("Remove")}
+      title={sentence("Delete user {0}?", user.name)}
+      confirm={t("Delete")}
       kind="harm"
       act={async () => {
         await change("DELETE", "v3/auth/user", { username: user.name });
@@ -178,12 +198,12 @@ export function RemoveUser({
           await setPermissions(user.name, own, []);
         }
         again();
-        say(sentence("{0} was removed", user.name));
+        say(sentence("Deleted {0}", user.name));
       }}
     >
       <div class="effect">
         <p class="strong">
-          {phrase("Applications and people who log in as {0} are refused.", user.name)}
+          {phrase("People and applications will no longer be able to log in as {0}.", user.name)}
         </p>
         {own.map(x => (
           <p key={`${x.resource} ${x.action}`} class="soft">
@@ -191,7 +211,7 @@ export function RemoveUser({
           </p>
         ))}
       </div>
-      <p class="soft">{t("This can't be undone, because nobody can read the password.")}</p>
+      <p class="soft">{t("This can't be undone.")}</p>
       <Command text={`nacre users remove ${quoted(user.name)}`} />
     </Ask>
   );

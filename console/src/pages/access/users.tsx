@@ -1,7 +1,8 @@
 /** Who may do what? */
+import type { Namespaces } from "../../api/answers";
 import { useLive } from "../../api/live";
 import { isOutsider, useMe } from "../../api/me";
-import type { Namespaces } from "../../api/answers";
+import { ChangePassword } from "../../frame/account";
 import type { Page } from "../../frame/frame";
 import { to } from "../../frame/place";
 import { Act } from "../../parts/act";
@@ -10,9 +11,9 @@ import { openDialog } from "../../parts/dialog";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { phrase, plural, sentence, t } from "../../words/language";
-import { MayTest } from "./may-test";
 import { inWords } from "./in-words";
 import { isAdmin, permissionsOf, useAccess, type Access, type Permission } from "./lists";
+import { MayTest } from "./may-test";
 import { AddRole, ChangeRole, RemoveRole } from "./role-dialogs";
 import { AddUser, ChangeUser, RemoveUser, SetPassword } from "./user-dialogs";
 
@@ -26,7 +27,7 @@ const PermissionList = ({ permissions }: { permissions: Permission[] }) =>
       ))}
     </ul>
   ) : (
-    <span class="faint">{t("nothing")}</span>
+    <span class="faint">{t("none")}</span>
   );
 
 /** What everybody may see about their own rights. */
@@ -39,15 +40,15 @@ function OwnRights() {
           title={t("Users")}
           answer={
             <>
-              <span class="warns">{t("Authentication is off.")}</span>{" "}
-              {t("Everyone who reaches this node may do everything, except for managing users.")}
+              <span class="warns">{t("Authentication is disabled.")}</span>{" "}
+              {t("Anyone who can reach this node has full access, except to user management.")}
             </>
           }
           actions={me.hasAdmin && <ButtonLink href={to("login")}>{t("Log in")}</ButtonLink>}
         />
         {!me.hasAdmin && (
           <>
-            <p class="soft">{t("Create the first administrator on the node's machine:")}</p>
+            <p class="soft">{t("Create the first administrator on the node's host:")}</p>
             <Command text="sudo nacre password nacos" />
           </>
         )}
@@ -55,11 +56,11 @@ function OwnRights() {
     );
   return (
     <>
-      <Head title={t("Users")} answer={t("Only administrators see users and their permissions.")} />
-      <p>{phrase("You are logged in as {0}, and may do this:", <strong>{me.user}</strong>)}</p>
+      <Head title={t("Users")} answer={t("Only administrators can view users and permissions.")} />
+      <p>{phrase("You are logged in as {0}. Your permissions:", <strong>{me.user}</strong>)}</p>
       <PermissionList permissions={me.permissions} />
       {!!me.groups?.length && <p>{sentence("Your groups: {0}", me.groups.join(", "))}</p>}
-      <p class="soft">{t("Ask an administrator if you need more.")}</p>
+      <p class="soft">{t("Ask an administrator if you need more access.")}</p>
     </>
   );
 }
@@ -84,11 +85,11 @@ function Users({ access, again }: { access: Access; again: () => void }) {
           },
           { title: t("Roles"), cell: x => x.roles.join(", ") || <span class="faint">–</span> },
           {
-            title: t("May do"),
+            title: t("Permissions"),
             phone: "whole",
             cell: x =>
               isAdmin(x.roles) ? (
-                t("everything")
+                t("all resources")
               ) : (
                 <PermissionList permissions={permissionsOf(access, x.roles)} />
               ),
@@ -110,8 +111,17 @@ function Users({ access, again }: { access: Access; again: () => void }) {
                   </Act>
                 )}
                 {!(me.companyLogin && isOutsider(x.name)) && (
-                  <Act kind="tiny" onClick={open(<SetPassword user={x.name} />)}>
-                    {t("Password…")}
+                  <Act
+                    kind="tiny"
+                    onClick={open(
+                      x.name === me.user ? (
+                        <ChangePassword user={x.name} />
+                      ) : (
+                        <SetPassword user={x.name} />
+                      ),
+                    )}
+                  >
+                    {t("Reset password…")}
                   </Act>
                 )}
                 {!isAdmin(x.roles) && (
@@ -119,7 +129,7 @@ function Users({ access, again }: { access: Access; again: () => void }) {
                     kind="tiny"
                     onClick={open(<RemoveUser user={x} access={access} again={again} />)}
                   >
-                    {t("Remove…")}
+                    {t("Delete…")}
                   </Act>
                 )}
               </div>
@@ -143,7 +153,7 @@ function Roles({ access, again }: { access: Access; again: () => void }) {
     <section class="stack">
       <p class="soft">
         {t(
-          "Users with the same role may do the same. A user who was given permissions directly has a role of the same name.",
+          "A role grants permissions to all its users. Permissions granted directly to a user are stored in a role with the user's name.",
         )}
       </p>
       <Table
@@ -155,10 +165,14 @@ function Roles({ access, again }: { access: Access; again: () => void }) {
           { title: t("Role"), cell: x => <span class="strong">{x.name}</span>, by: x => x.name },
           { title: t("Users"), cell: x => x.users.join(", ") || <span class="faint">–</span> },
           {
-            title: t("May do"),
+            title: t("Permissions"),
             phone: "whole",
             cell: x =>
-              isAdmin([x.name]) ? t("everything") : <PermissionList permissions={x.permissions} />,
+              isAdmin([x.name]) ? (
+                t("all resources")
+              ) : (
+                <PermissionList permissions={x.permissions} />
+              ),
           },
           {
             title: "",
@@ -175,13 +189,13 @@ function Roles({ access, again }: { access: Access; again: () => void }) {
                       )
                     }
                   >
-                    {t("Change…")}
+                    {t("Edit…")}
                   </Act>
                   <Act
                     kind="tiny"
                     onClick={() => openDialog(<RemoveRole role={x} again={again} />)}
                   >
-                    {t("Remove…")}
+                    {t("Delete…")}
                   </Act>
                 </div>
               ),
@@ -218,14 +232,14 @@ const AllUsers: Page = ({ place }) => {
         answer={
           <>
             {me.authentication ? (
-              <span class="works">{t("Authentication is on.")}</span>
+              <span class="works">{t("Authentication is enabled.")}</span>
             ) : (
-              <span class="warns">{t("Authentication is off.")}</span>
+              <span class="warns">{t("Authentication is disabled.")}</span>
             )}{" "}
             {phrase(
-              "{0}, {1} of them administrators.",
+              "{0}, including {1}.",
               plural(access.users.length, "user"),
-              String(admins),
+              plural(admins, "administrator"),
             )}
           </>
         }
@@ -235,14 +249,14 @@ const AllUsers: Page = ({ place }) => {
               kind="main"
               onClick={() => openDialog(<AddUser access={access} again={known.again} />)}
             >
-              {t("Add a user…")}
+              {t("Create user…")}
             </Act>
           ) : (
             <Act
               kind="main"
               onClick={() => openDialog(<AddRole access={access} again={known.again} />)}
             >
-              {t("Add a role…")}
+              {t("Create role…")}
             </Act>
           )
         }

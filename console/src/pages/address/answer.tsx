@@ -1,5 +1,6 @@
 /** What is at an address, in one or two sentences. */
 import { ServiceLink, When } from "../../parts/basics";
+import { Namespace } from "../../parts/namespace";
 import { number, phrase, t } from "../../words/language";
 import { Explanation } from "../services/answer";
 import type { Instance, Why } from "../services/answers";
@@ -30,16 +31,16 @@ export function AddressAnswer({
   if (last)
     return (
       <>
-        <span class="fails strong">{t("Nothing runs here now.")}</span>{" "}
+        <span class="fails strong">{t("No instances at this address.")}</span>{" "}
         {phrase("The last instance was removed {0}.", <When at={last.at} />)}{" "}
-        {isLoss(last) ? phrase("The reason: {0}.", t(last.why)) : t("It was deregistered.")}
+        {isLoss(last) ? phrase("Reason: {0}.", t(last.why)) : t("It was deregistered.")}
       </>
     );
   if (greed)
     return (
       <>
         {phrase(
-          "No instance runs here, but it holds {0}. It is probably a proxy, or a client that never reuses a connection.",
+          "No instances at this address, but it holds {0}. It is probably a proxy, or a client that doesn't reuse connections.",
           <span class="warns strong">
             {phrase("{0} of {1} HTTP connections", number(greed.use), number(greed.max))}
           </span>,
@@ -51,23 +52,23 @@ export function AddressAnswer({
     return (
       <>
         {app
-          ? phrase("No instance runs here. It is a client: {0}.", <strong>{app}</strong>)
-          : t("No instance runs here. It is a client.")}
+          ? phrase("No instances at this address. It is a client: {0}.", <strong>{app}</strong>)
+          : t("No instances at this address. It is a client.")}
       </>
     );
   if (person)
     return (
       <>
         {phrase(
-          "No instance runs here. {0} sends requests from this address.",
-          <strong>{person.user ?? t("Somebody without a login")}</strong>,
+          "No instances at this address. {0} sends requests from here.",
+          <strong>{person.user ?? t("An anonymous user")}</strong>,
         )}
       </>
     );
   return (
     <>
       {t(
-        "No node remembers this address. Check the address and the namespace in the application's settings.",
+        "No records for this address. Check the address and the namespace in the application's settings.",
       )}
     </>
   );
@@ -82,7 +83,7 @@ function Running({ instances }: { instances: Instance[] }) {
     .map(x => (
       <span key={`${x.namespace} ${x.group} ${x.name}`}>
         {namespaces.size > 1 ? (
-          phrase("{0} in {1}", <ServiceLink {...x} />, x.namespace)
+          phrase("{0} in {1}", <ServiceLink {...x} />, <Namespace id={x.namespace} />)
         ) : (
           <ServiceLink {...x} />
         )}
@@ -94,12 +95,12 @@ function Running({ instances }: { instances: Instance[] }) {
     <>
       {phrase("Runs {0}.", joined(more > 0 ? [...links, phrase("{0} more", number(more))] : links))}{" "}
       {works === instances.length ? (
-        <span class="works strong">{t("It takes requests.")}</span>
+        <span class="works strong">{t("It is receiving traffic.")}</span>
       ) : works === 0 ? (
-        <span class="fails strong">{t("It takes no requests.")}</span>
+        <span class="fails strong">{t("It is not receiving traffic.")}</span>
       ) : (
         phrase(
-          "{0} of {1} instances take requests.",
+          "{0} of {1} instances available.",
           <span class="works strong">{number(works)}</span>,
           number(instances.length),
         )

@@ -69,7 +69,7 @@ const shownMax = 20;
 
 /** Links, of which the last ones are only counted. */
 function Links<T>({ all, link }: { all: T[]; link: (x: T) => preact.JSX.Element }) {
-  if (all.length === 0) return <span class="soft">{t("nothing")}</span>;
+  if (all.length === 0) return <span class="soft">{t("none")}</span>;
   const links = all.slice(0, shownMax).map(link);
   const more = all.length - links.length;
   return <>{joined(more > 0 ? [...links, phrase("{0} more", number(more))] : links)}</>;
@@ -93,7 +93,7 @@ export function AsClient({ client: { connections, configs, missing } }: { client
   );
   const late = configs.filter(x => !x.isCurrent).length;
   return (
-    <Section title={t("As a client")}>
+    <Section title={t("Client activity")}>
       <dl class="facts">
         {connections.length > 0 && (
           <>
@@ -110,17 +110,17 @@ export function AsClient({ client: { connections, configs, missing } }: { client
                 </p>
               ))}
             </dd>
-            <dt>{t("Registers")}</dt>
+            <dt>{t("Registered services")}</dt>
             <dd>
               <Links all={publishes} link={serviceLink} />
             </dd>
-            <dt>{t("Calls")}</dt>
+            <dt>{t("Subscriptions")}</dt>
             <dd>
               <Links all={subscribes} link={serviceLink} />
             </dd>
           </>
         )}
-        <dt>{t("Reads")}</dt>
+        <dt>{t("Listening to")}</dt>
         <dd>
           <Links
             all={configs}
@@ -135,7 +135,7 @@ export function AsClient({ client: { connections, configs, missing } }: { client
           />
           {late > 0 && (
             <p>
-              <State kind="warns">{phrase("{0} with an old version", number(late))}</State>
+              <State kind="warns">{phrase("{0} outdated", number(late))}</State>
             </p>
           )}
         </dd>

@@ -33,14 +33,12 @@ export function useGreed(ip: string): Greed | undefined {
 }
 
 export const Greedy = ({ of: x }: { of: Greed }) => (
-  <Section title={t("What helps")}>
+  <Section title={t("Recommendations")}>
     <ul class="list">
-      <li>
-        {t("Let the client keep its connections open: each new one costs time on both sides.")}
-      </li>
+      <li>{t("Enable keep-alive in the client, so that it reuses its connections.")}</li>
       <li>
         {phrase("If it is a proxy for many clients, raise {0}.", <code>{x.key}</code>)}{" "}
-        <a href={to("node")}>{t("All limits")}</a>
+        <a href={to("node")}>{t("View limits")}</a>
       </li>
     </ul>
   </Section>

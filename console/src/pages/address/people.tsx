@@ -1,5 +1,6 @@
 /** What people changed at an address or from there, and the requests in the audit log. */
 import { ConfigLink, Section, ServiceLink, State, When } from "../../parts/basics";
+import { namespaceName } from "../../parts/namespace";
 import { Sign } from "../../parts/signs";
 import { Table, type Column } from "../../parts/table";
 import { phrase, t } from "../../words/language";
@@ -23,7 +24,7 @@ export interface Changes {
   changes: Change[];
 }
 
-function wordOf({ what, kind }: Change): string {
+function wordOf({ what }: Change): string {
   switch (what) {
     case "offline":
       return t("taken offline");
@@ -40,7 +41,7 @@ function wordOf({ what, kind }: Change): string {
     case "published":
       return t("published");
     default:
-      return kind === "configuration" ? t("removed") : t("deleted");
+      return t("deleted");
   }
 }
 
@@ -49,7 +50,7 @@ export function ChangesFrom({ ip, all }: { ip: string; all: Change[] }) {
   const own = all.filter(x => x.by === ip || x.by.endsWith(`@${ip}`));
   if (own.length === 0) return null;
   return (
-    <Section title={t("Changed from here")}>
+    <Section title={t("Changes from this address")}>
       <ol class="events">
         {own.map((x, i) => (
           <li key={`${x.at}${x.name}${i}`}>
@@ -91,21 +92,23 @@ export interface Entry {
 /** The names in a request, which say what it is about. */
 const namesIn = ({ parameters = {} }: Entry): string =>
   ["serviceName", "service", "dataId", "ip", "instance", "username", "role", "namespaceId"]
-    .flatMap(x => parameters[x] ?? [])
+    .flatMap(x =>
+      x === "namespaceId" && parameters[x] ? namespaceName(parameters[x]) : (parameters[x] ?? []),
+    )
     .slice(0, 2)
     .join(" ");
 
 const columns = (): Column<Entry>[] => [
   { title: t("Time"), cell: x => <When at={x.at} /> },
-  { title: t("User"), cell: x => x.user ?? <span class="faint">{t("no login")}</span> },
+  { title: t("User"), cell: x => x.user ?? <span class="faint">{t("anonymous")}</span> },
   { title: t("Request"), phone: "whole", cell: x => <code>{x.action}</code> },
-  { title: t("About"), cell: x => <span class="long-name">{namesIn(x)}</span> },
+  { title: t("Resource"), cell: x => <span class="long-name">{namesIn(x)}</span> },
   {
     title: t("Result"),
     phone: "side",
     cell: x =>
       x.result === "ok" ? (
-        <State kind="works">{t("done")}</State>
+        <State kind="works">{t("succeeded")}</State>
       ) : (
         <>
           <State kind={x.result === "refused" ? "warns" : "fails"}>{t(x.result)}</State>
@@ -116,9 +119,9 @@ const columns = (): Column<Entry>[] => [
 ];
 
 export const Requests = ({ of: entries, missing }: { of: Entry[]; missing: string[] }) => (
-  <Section title={t("What it asked for")}>
+  <Section title={t("Requests from this address")}>
     <Table
-      label={t("What it asked for")}
+      label={t("Requests from this address")}
       columns={columns()}
       rows={entries}
       keyOf={x => `${x.at}${x.action}${namesIn(x)}`}

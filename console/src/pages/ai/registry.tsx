@@ -1,12 +1,25 @@
 /** Which MCP servers and agents can be called, and where? */
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { useLive, useRead } from "../../api/live";
+import { hasPermissionIn, useMe } from "../../api/me";
 import type { Page } from "../../frame/frame";
 import { namespaceOf } from "../../frame/place";
+import { Act } from "../../parts/act";
 import { AddressLink, Head, Section, State, Tag, Terminal } from "../../parts/basics";
+import { openDialog, say } from "../../parts/dialog";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, plural, sentence, t } from "../../words/language";
+import {
+  mayChangeServer,
+  mcpPath,
+  readServer,
+  type McpServer,
+  type StoredServer,
+  type Tool,
+} from "./mcp-server";
+import { DeleteServerDialog, ServerDialog } from "./server-dialogs";
+import { DeleteToolDialog, ToolDialog } from "./tool-dialogs";
 
 const shownMax = 500;
 
@@ -22,17 +35,6 @@ interface ServerRow {
   enabled?: boolean;
   latestPublishedVersion: string;
   versionDetails: { version: string }[];
-}
-
-interface Endpoint {
-  address: string;
-  port: number;
-  path: string;
-}
-
-interface ServerDetails {
-  backendEndpoints: Endpoint[];
-  toolSpec: { tools?: { name: string; description?: string }[] } | null;
 }
 
 interface AgentRow {
@@ -72,30 +74,69 @@ const Names = ({
   </div>
 );
 
-function Server({ namespace, name }: { namespace: string; name: string }) {
-  const known = useRead<ServerDetails>("v3/console/ai/mcp", {
-    namespaceId: namespace,
-    mcpName: name,
-  });
+/** Opens a dialog with the server as it is stored now. */
+function ServerButton({
+  namespace,
+  name,
+  dialog,
+  children,
+}: {
+  namespace: string;
+  name: string;
+  dialog: (old: StoredServer) => VNode;
+  children: string;
+}) {
+  if (!mayChangeServer(useMe(), namespace, name)) return null;
+  const open = () =>
+    readServer(namespace, name).then(
+      old => openDialog(dialog(old)),
+      (failed: unknown) => say((failed as Error).message),
+    );
+  return (
+    <Act kind="tiny" onClick={() => void open()}>
+      {children}
+    </Act>
+  );
+}
+
+function Server(props: { namespace: string; name: string }) {
+  const known = useLive<McpServer>(mcpPath, { namespaceId: props.namespace, mcpName: props.name });
   if (!known.answer) return <Waiting of={known} />;
   const { backendEndpoints, toolSpec } = known.answer;
+  const stored = (old: StoredServer, x: Tool) =>
+    old.server.toolSpec?.tools?.find(y => y.name === x.name) ?? x;
   return (
-    <div class="columns">
-      <Names title={t("Addresses")} none={t("No process has registered one.")}>
+    <div class="halves">
+      <Names title={t("Addresses")} none={t("No addresses registered.")}>
         {backendEndpoints.map(x => (
           <li key={`${x.address}:${x.port}`}>
-            <AddressLink address={`${x.address}:${x.port}`} />
-            <code>{x.path}</code>
+            <AddressLink address={`${x.address}:${x.port}`} /> <code>{x.path}</code>
           </li>
         ))}
       </Names>
-      <Names title={t("Tools")} none={t("It has no tools.")}>
-        {(toolSpec?.tools ?? []).map(x => (
-          <li key={x.name}>
-            <code>{x.name}</code> <span class="soft">{x.description}</span>
-          </li>
-        ))}
-      </Names>
+      <div class="stack">
+        <Names title={t("Tools")} none={t("No tools.")}>
+          {(toolSpec?.tools ?? []).map(x => (
+            <li key={x.name} class="row tool">
+              <span class="grow">
+                <code>{x.name}</code> <span class="soft">{x.description}</span>
+              </span>
+              <ServerButton
+                {...props}
+                dialog={old => <ToolDialog old={old} tool={stored(old, x)} />}
+              >
+                {t("Edit…")}
+              </ServerButton>
+              <ServerButton {...props} dialog={old => <DeleteToolDialog old={old} tool={x} />}>
+                {t("Delete…")}
+              </ServerButton>
+            </li>
+          ))}
+        </Names>
+        <ServerButton {...props} dialog={old => <ToolDialog old={old} />}>
+          {t("Add tool…")}
+        </ServerButton>
+      </div>
     </div>
   );
 }
@@ -109,14 +150,14 @@ function Agent({ namespace, name }: { namespace: string; name: string }) {
   const { supportedInterfaces, skills } = known.answer;
   return (
     <div class="columns">
-      <Names title={t("Addresses")} none={t("No process has registered one.")}>
+      <Names title={t("Addresses")} none={t("No addresses registered.")}>
         {supportedInterfaces.map(x => (
           <li key={x.url}>
             <code>{x.url}</code> <span class="soft">{x.transport}</span>
           </li>
         ))}
       </Names>
-      <Names title={t("Skills")} none={t("It has no skills.")}>
+      <Names title={t("Skills")} none={t("No skills.")}>
         {skills.map(x => (
           <li key={x.id}>
             {x.name ?? x.id} <span class="soft">{x.description}</span>
@@ -128,6 +169,7 @@ function Agent({ namespace, name }: { namespace: string; name: string }) {
 }
 
 export const RegistryPage: Page = ({ place }) => {
+  const me = useMe();
   const namespaceId = namespaceOf(place);
   const page = { namespaceId, pageNo: 1, pageSize: shownMax };
   const servers = useLive<Listed<ServerRow>>("v3/console/ai/mcp/list", page);
@@ -144,6 +186,13 @@ export const RegistryPage: Page = ({ place }) => {
           plural(serverList.totalCount, "MCP server"),
           plural(agentList.totalCount, "agent"),
         )}
+        actions={
+          hasPermissionIn(me, namespaceId, "ai", "w") && (
+            <Act kind="main" onClick={() => openDialog(<ServerDialog namespace={namespaceId} />)}>
+              {t("Create MCP server…")}
+            </Act>
+          )
+        }
       />
       {serverList.pageItems.length > 0 && (
         <Section title={t("MCP servers")}>
@@ -158,14 +207,37 @@ export const RegistryPage: Page = ({ place }) => {
               { title: t("Protocol"), cell: x => <code>{x.protocol}</code> },
               { title: t("Version"), cell: x => <Versions of={x} /> },
               {
-                title: t("State"),
+                title: t("Status"),
                 phone: "side",
                 cell: x =>
                   x.enabled === false ? (
-                    <State kind="idle">{t("off")}</State>
+                    <State kind="idle">{t("disabled")}</State>
                   ) : (
-                    <State kind="works">{t("on")}</State>
+                    <State kind="works">{t("enabled")}</State>
                   ),
+              },
+              {
+                title: "",
+                kind: "number",
+                phone: "whole",
+                cell: x => (
+                  <div class="row right">
+                    <ServerButton
+                      namespace={namespaceId}
+                      name={x.name}
+                      dialog={old => <ServerDialog namespace={namespaceId} old={old} />}
+                    >
+                      {t("Edit…")}
+                    </ServerButton>
+                    <ServerButton
+                      namespace={namespaceId}
+                      name={x.name}
+                      dialog={old => <DeleteServerDialog old={old} />}
+                    >
+                      {t("Delete…")}
+                    </ServerButton>
+                  </div>
+                ),
               },
             ]}
           />

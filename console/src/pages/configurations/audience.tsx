@@ -19,9 +19,9 @@ export function complaintAbout(x: Audience): string {
   if (x.kind === "tag")
     return !x.tag.trim() || /^[\w.:-]{1,16}$/.test(x.tag)
       ? ""
-      : t("A tag has at most 16 letters, digits and _ - . :");
+      : t("Tags can have up to 16 characters: letters, digits and _ - . :");
   const wrong = x.kind === "addresses" ? wrongElement(x.clients) : undefined;
-  return wrong === undefined ? "" : sentence("{0} is neither an address nor a network", wrong);
+  return wrong === undefined ? "" : sentence("{0} is not a valid IP address or CIDR range", wrong);
 }
 
 export const isComplete = (x: Audience): boolean =>
@@ -42,7 +42,7 @@ export function ClientsField({
   const isTag = value.kind === "tag";
   return (
     <label class="wide">
-      {isTag ? t("Which tag?") : t("Which addresses?")}
+      {isTag ? t("Tag") : t("IP addresses")}
       <input
         class="field"
         spellcheck={false}
@@ -61,13 +61,13 @@ export function ClientsField({
           [
             isTag
               ? t("Clients send it in the header Vipserver-Tag, or as the label app_Vipserver-Tag.")
-              : t("Addresses or networks, separated by commas."),
+              : t("IP addresses or CIDR ranges, separated by commas."),
             state &&
               (!isTag || state.clients.every(x => x.tag !== undefined)) && // older nodes don't say it
               sentence(
-                "This matches {0} of {1}.",
+                "Matches {0} of {1}.",
                 number(countOf(value, state)),
-                plural(state.clients.length, "listening client"),
+                plural(state.clients.length, "listener"),
               ),
           ]
             .filter(Boolean)
@@ -94,12 +94,15 @@ export function AudienceFields({
   return (
     <>
       <Choice<Audience["kind"]>
-        legend={t("Who gets it?")}
+        legend={t("Publish to")}
         value={value.kind}
         options={[
-          ["all", count ? sentence("All {0}", plural(count, "client")) : t("All clients")],
-          ["addresses", t("Some addresses first")],
-          ["tag", t("Clients with a tag first")],
+          [
+            "all",
+            count && count > 1 ? sentence("All {0}", plural(count, "client")) : t("All clients"),
+          ],
+          ["addresses", t("Gray release by IP")],
+          ["tag", t("Gray release by tag")],
         ]}
         onChange={kind =>
           onChange(
@@ -126,7 +129,7 @@ export function AudienceFields({
         <Notice
           kind="fails"
           title={sentence(
-            "{0} didn't answer, so its clients are not counted.",
+            "{0} didn't respond, so its listeners are not counted.",
             state.missing.join(", "),
           )}
         />

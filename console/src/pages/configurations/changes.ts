@@ -1,6 +1,6 @@
 /** Changes of configurations. Nothing that the user hasn't seen is overwritten. */
 import { change, Refusal } from "../../api/node";
-import { sentence } from "../../words/language";
+import { Conflict } from "../../api/unchanged";
 import {
   detailsOf,
   fieldsOf,
@@ -9,7 +9,7 @@ import {
   type GrayVersion,
   type Version,
 } from "./model";
-import { findGray, readHiddenDetails, readVersion, type GrayContent } from "./versions";
+import { findGray, readGray, readHiddenDetails, readVersion, type GrayContent } from "./versions";
 
 /** Who sees a version: everybody, or the clients of a gray version. */
 export type Audience =
@@ -47,8 +47,14 @@ export interface Publication {
   message?: string;
 }
 
-export const changedByOthers = (dataId: string): Error =>
-  new Error(sentence("Somebody else has changed {0} in the meantime. Look at it again.", dataId));
+/** No version has the md5 "0". */
+export const replacing = (md5: string) => ({ casMd5: md5 || "0" });
+
+/** Turns the node's refusal of an outdated change into a `Conflict`. */
+export const namingConflict = <T>(key: ConfigKey, sent: Promise<T>): Promise<T> =>
+  sent.catch((failed: unknown) => {
+    throw failed instanceof Refusal && failed.isConflict ? new Conflict(key.dataId) : failed;
+  });
 
 /** Publishes a version, unless there is another one than the user has seen. */
 export async function publish(x: Publication): Promise<void> {
@@ -68,47 +74,41 @@ export async function publish(x: Publication): Promise<void> {
     ...(x.message && { message: x.message }),
   };
   const path = x.audience.kind === "labels" ? "v3/console/cs/config/gray" : "v3/console/cs/config";
-  try {
-    await change("POST", path, form, {
-      casMd5: x.replaces || "0", // no version has this md5
-      ...(x.audience.kind === "addresses" && { betaIps: x.audience.clients }),
-    });
-  } catch (failed) {
-    const isConflict = failed instanceof Refusal && failed.message.startsWith("Cas publish fail");
-    throw isConflict ? changedByOthers(x.key.dataId) : failed;
-  }
-}
-
-export async function removeConfig(key: ConfigKey): Promise<void> {
-  await change("DELETE", "v3/console/cs/config", fieldsOf(key));
-}
-
-export async function removeGray(key: ConfigKey, grayName: string): Promise<void> {
-  await change("DELETE", "v3/console/cs/config/gray", { ...fieldsOf(key), grayName });
-}
-
-/**
- * Remembers the version that is published now, and returns what brings `old` back in its place.
- * Without `old`, the configuration is removed again.
- */
-export async function wayBack(
-  key: ConfigKey,
-  old: Version | undefined,
-): Promise<() => Promise<void>> {
-  const md5 = (await readVersion(key))?.md5 ?? "";
-  return async () => {
-    if (old)
-      return publish({
-        key,
-        content: old.content,
-        details: detailsOf(old),
-        encryptedDataKey: old.encryptedDataKey,
-        audience: { kind: "all" },
-        replaces: md5,
-      });
-    if ((await readVersion(key))?.md5 !== md5) throw changedByOthers(key.dataId);
-    await removeConfig(key);
+  const headers = {
+    ...replacing(x.replaces),
+    ...(x.audience.kind === "addresses" && { betaIps: x.audience.clients }),
   };
+  await namingConflict(x.key, change("POST", path, form, headers));
+}
+
+/** @param md5 of the version that the user has seen */
+export const removeConfig = (key: ConfigKey, md5: string): Promise<unknown> =>
+  namingConflict(key, change("DELETE", "v3/console/cs/config", fieldsOf(key), replacing(md5)));
+
+export const removeGray = (key: ConfigKey, grayName: string, md5: string): Promise<unknown> =>
+  namingConflict(
+    key,
+    change("DELETE", "v3/console/cs/config/gray", { ...fieldsOf(key), grayName }, replacing(md5)),
+  );
+
+/** Brings `old` back if the content is still `written`. Without `old`, it removes the configuration. */
+export async function undoPublish(
+  key: ConfigKey,
+  written: string,
+  old: Version | undefined,
+): Promise<void> {
+  const now = await readVersion(key);
+  if (now?.content !== written) throw new Conflict(key.dataId);
+  if (!old) return void (await removeConfig(key, now.md5));
+  const { content, encryptedDataKey } = old;
+  await publish({
+    key,
+    content,
+    encryptedDataKey,
+    details: detailsOf(old),
+    audience: { kind: "all" },
+    replaces: now.md5,
+  });
 }
 
 /** A gray version with its content, as it was before a change. */
@@ -118,16 +118,15 @@ export interface OldGray {
   details: Details;
 }
 
-/** The same for a gray version. */
-export async function grayWayBack(
+/** The same for a gray version. `written` is undefined if it was removed. */
+export async function undoGray(
   key: ConfigKey,
   name: string,
+  written: string | undefined,
   old: OldGray | undefined,
-): Promise<() => Promise<void>> {
-  const md5 = (await findGray(key, name))?.md5 ?? "";
-  return async () => {
-    if (old) return publish({ key, ...old, ...old.content, replaces: md5 });
-    if ((await findGray(key, name))?.md5 !== md5) throw changedByOthers(key.dataId);
-    await removeGray(key, name);
-  };
+): Promise<void> {
+  const now = (await findGray(key, name)) && (await readGray(key, name));
+  if (now?.content !== written) throw new Conflict(key.dataId);
+  if (old) await publish({ key, ...old, ...old.content, replaces: now?.md5 ?? "" });
+  else await removeGray(key, name, now?.md5 ?? "");
 }

@@ -26,9 +26,9 @@ const pageSize = 50;
 function Summary({ clients }: { clients: Client[] }) {
   const count = (x: Holding) => clients.filter(y => holdingOf(y) === x).length;
   const words = {
-    old: t("with an old version"),
-    gray: t("with a gray version, as they should"),
-    new: t("with the newest version"),
+    old: t("outdated|client"),
+    gray: t("on a gray version"),
+    new: t("up to date"),
   };
   const kindOf = (x: Holding) => (x === "new" ? undefined : x);
   return (
@@ -64,9 +64,9 @@ function VersionOf({ client: x }: { client: Client }) {
   const holding = holdingOf(x);
   const text =
     holding === "new"
-      ? t("newest version")
+      ? t("up to date")
       : holding === "old"
-        ? t("not confirmed yet")
+        ? t("pending")
         : x.grayVersion === "beta"
           ? t("gray version")
           : sentence("gray version {0}", tagOf(x.grayVersion));
@@ -102,8 +102,8 @@ function ClientTable({ clients }: { clients: Client[] }) {
         <input
           class="field"
           type="search"
-          aria-label={t("Address or application")}
-          placeholder={t("Address or application")}
+          aria-label={t("Filter by IP or application")}
+          placeholder={t("Filter by IP or application")}
           value={text}
           onInput={e => {
             search(e.currentTarget.value);
@@ -127,7 +127,7 @@ function ClientTable({ clients }: { clients: Client[] }) {
           <Pager offset={start} limit={pageSize} found={rows.length} onGo={go} />
         </>
       ) : (
-        <p>{t("No such client waits for this configuration.")}</p>
+        <p>{t("No matching listeners.")}</p>
       )}
     </div>
   );
@@ -143,7 +143,7 @@ export function ClientsPart({ configKey }: { configKey: ConfigKey }) {
         <Notice
           kind="fails"
           title={sentence(
-            "{0} didn't answer, so its clients are missing here.",
+            "{0} didn't respond, so its listeners are not shown.",
             state.missing.join(", "),
           )}
         />
@@ -154,11 +154,7 @@ export function ClientsPart({ configKey }: { configKey: ConfigKey }) {
           <ClientTable clients={state.clients} />
         </>
       ) : (
-        <p>
-          {t(
-            "No client waits for this configuration. Clients that only read it once are not listed.",
-          )}
-        </p>
+        <p>{t("No listeners. Clients that only read the configuration are not listed.")}</p>
       )}
     </section>
   );

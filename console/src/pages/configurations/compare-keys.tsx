@@ -1,6 +1,6 @@
 /** A table of keys with their values in two namespaces. */
-import type { Kit } from "../../editor/load";
 import type { KeyRow } from "../../editor/keys/keys";
+import type { Kit } from "../../editor/load";
 import { Act } from "../../parts/act";
 import { Tag } from "../../parts/basics";
 import { Table } from "../../parts/table";
@@ -78,7 +78,7 @@ export function KeyTable({
           kind: "number",
           cell: x =>
             x.state === "taken" ? (
-              <Tag kind="person">{t("in your draft")}</Tag>
+              <Tag kind="person">{t("unpublished")}</Tag>
             ) : (
               x.state === "differs" && (
                 <Act
@@ -86,7 +86,7 @@ export function KeyTable({
                   aria-label={sentence("Use this for {0}", x.name)}
                   onClick={() => onTake(x, open.indexOf(x))}
                 >
-                  {x.right === undefined ? t("← Remove") : t("← Use this")}
+                  {x.right === undefined ? t("← Delete") : t("← Use this")}
                 </Act>
               )
             ),

@@ -5,8 +5,9 @@ import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import { to } from "../../frame/place";
 import { Act } from "../../parts/act";
-import { Choice, Head, quoted, State, Terminal, When } from "../../parts/basics";
-import { openDialog } from "../../parts/dialog";
+import { Choice, Head, Name, quoted, State, Terminal, When } from "../../parts/basics";
+import { openDialog, say } from "../../parts/dialog";
+import { namespaceName } from "../../parts/namespace";
 import { Pager, Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, plural, sentence, t } from "../../words/language";
@@ -15,6 +16,7 @@ import { CloneDialog } from "./clone";
 import { toCompare } from "./compare";
 import { keyOfRow, shortName } from "./model";
 import { mayEverywhere } from "./rights";
+import { readVersion } from "./versions";
 
 interface Side {
   md5: string;
@@ -42,7 +44,7 @@ function answerOf(rows: Compared[], left: string, right: string): ComponentChild
     [count("onlyFrom"), left],
     [count("onlyTo"), right],
   ] as const;
-  if (rows.length === 0) return t("Both namespaces have no configurations.");
+  if (rows.length === 0) return t("Neither namespace has configurations.");
   if (count("equal") === rows.length)
     return (
       <span class="works">
@@ -53,7 +55,7 @@ function answerOf(rows: Compared[], left: string, right: string): ComponentChild
     <>
       {phrase(
         "{0} between {1} and {2}.",
-        <span class={differing > 0 ? "warns" : "works"}>
+        <span class={differing > 0 ? "warns" : "strong"}>
           {plural(differing, "configuration differs", "configurations differ")}
         </span>,
         left,
@@ -72,9 +74,11 @@ const time = (x: Side | null | undefined) =>
 
 function StateOf({ of: x, left, right }: { of: Compared; left: string; right: string }) {
   if (x.state === "differs") return <State kind="warns">{t("differs")}</State>;
-  if (x.state === "equal") return <State kind="works">{t("equal")}</State>;
+  if (x.state === "equal") return <State kind="works">{t("identical")}</State>;
   return (
-    <State kind="gone">{sentence("only in {0}", x.state === "onlyFrom" ? left : right)}</State>
+    <State kind="gone">
+      {sentence("only in {0}", namespaceName(x.state === "onlyFrom" ? left : right))}
+    </State>
   );
 }
 
@@ -84,13 +88,18 @@ function CopyButton({ of: x, left, right }: { of: Compared; left: string; right:
   const [from, target] = x.state === "onlyTo" ? [right, left] : [left, right];
   const isAlone = x.state === "onlyTo" || x.state === "onlyFrom";
   if (!isAlone || !mayEverywhere(me, "w", target)) return null;
-  const keys = [keyOfRow(from, x)];
+  const open = async () => {
+    const key = keyOfRow(from, x);
+    const version = await readVersion(key);
+    if (version)
+      openDialog(<CloneDialog to={target} keys={[{ ...key, id: version.id, md5: version.md5 }]} />);
+  };
   return (
     <Act
       kind="tiny"
-      onClick={() => openDialog(<CloneDialog from={from} to={target} keys={keys} />)}
+      onClick={() => void open().catch((failed: unknown) => say((failed as Error).message))}
     >
-      {sentence("Copy to {0}…", target)}
+      {sentence("Clone to {0}…", namespaceName(target))}
     </Act>
   );
 }
@@ -120,8 +129,8 @@ export function CompareList({ left, right, sides }: Props) {
         title={t("Compare namespaces")}
         answer={
           left === right
-            ? t("Choose two different namespaces.")
-            : known.answer && answerOf(all, left, right)
+            ? t("Select two different namespaces.")
+            : known.answer && answerOf(all, namespaceName(left), namespaceName(right))
         }
       />
       <div class="stack">
@@ -157,17 +166,23 @@ function ComparedTable({ rows, left, right }: { rows: Compared[]; left: string; 
         rows={rows.slice(offset, offset + pageSize)}
         columns={[
           {
-            title: t("Data id"),
+            title: t("Data ID"),
             cell: x => (
               <>
-                <a href={toCompare(left, right, nameOf(x))}>{x.dataId}</a>{" "}
-                {x.groupName !== "DEFAULT_GROUP" && <span class="soft">{x.groupName}</span>}
+                <a href={toCompare(left, right, nameOf(x))}>
+                  <Name text={x.dataId} />
+                </a>{" "}
+                {x.groupName !== "DEFAULT_GROUP" && (
+                  <span class="soft">
+                    <Name text={x.groupName} />
+                  </span>
+                )}
               </>
             ),
           },
-          { title: t("State"), phone: "side", cell: x => <StateOf of={x} {...sides} /> },
-          { title: sentence("Changed in {0}", left), cell: x => time(x.from) },
-          { title: sentence("Changed in {0}", right), cell: x => time(x.to) },
+          { title: t("Status"), phone: "side", cell: x => <StateOf of={x} {...sides} /> },
+          { title: sentence("Modified in {0}", namespaceName(left)), cell: x => time(x.from) },
+          { title: sentence("Modified in {0}", namespaceName(right)), cell: x => time(x.to) },
           {
             title: "",
             kind: "number",

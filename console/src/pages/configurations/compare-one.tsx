@@ -9,19 +9,22 @@ import { toConfig } from "../../frame/place";
 import { Act } from "../../parts/act";
 import { Button, Choice, Head, optionsFor, quoted, Terminal } from "../../parts/basics";
 import { openDialog, say } from "../../parts/dialog";
+import { Namespace, namespaceName } from "../../parts/namespace";
 import { Waiting } from "../../parts/waiting";
 import { phrase, plural, sentence, t } from "../../words/language";
 import { toCompare } from "./compare";
 import { KeyTable, statesOf, type KeyState } from "./compare-keys";
-import { useDraft } from "./drafts";
 import { discardDraft } from "./discard";
+import { useDraft } from "./drafts";
 import { fieldsOf, isEncrypted, type ConfigKey, type Version } from "./model";
 import { PublishDialog } from "./publish";
 import { mayChange } from "./rights";
 
 /** A namespace as a link to its version. */
 const Place = ({ of: x }: { of: ConfigKey }) => (
-  <a href={toConfig(x.namespace, x.group, x.dataId)}>{x.namespace}</a>
+  <a href={toConfig(x.namespace, x.group, x.dataId)}>
+    <Namespace id={x.namespace} />
+  </a>
 );
 
 function useVersion(key: ConfigKey) {
@@ -57,14 +60,11 @@ function answerOf({ left, right }: Sides, { a, b, published, other, areThere, ke
   if (!areThere) return undefined;
   const places = [<Place of={left} />, <Place of={right} />];
   if (published === other)
-    return phrase("{0} in {1} and {2}.", <span class="works">{t("The same")}</span>, ...places);
+    return phrase("{0} in {1} and {2}.", <span class="works">{t("Identical")}</span>, ...places);
   const count = keys?.filter(x => x.state !== "equal").length;
   if (count === 0)
-    return phrase(
-      "{0} and {1} have the same values. Only the form of the text differs.",
-      ...places,
-    );
-  const what = count ? plural(count, "key differs", "keys differ") : t("The text differs");
+    return phrase("{0} and {1} have the same values. Only the formatting differs.", ...places);
+  const what = count ? plural(count, "key differs", "keys differ") : t("The content differs");
   return phrase("{0} between {1} and {2}.", <span class="warns">{what}</span>, ...places);
 }
 
@@ -81,7 +81,7 @@ export function CompareOne({ sides, ...keysOfSides }: Sides & { sides: Component
   const take = (x: KeyState, at: number) => {
     const { text, details } = editing.current;
     const next = kit!.takeKey(text, other, x.path, details.type);
-    if (next === undefined) return say(sentence("Only the editor can change {0}.", x.name));
+    if (next === undefined) return say(sentence("Use the editor to change {0}.", x.name));
     editing.change({ text: next });
     // The pressed button is gone.
     requestAnimationFrame(() => {
@@ -111,8 +111,8 @@ export function CompareOne({ sides, ...keysOfSides }: Sides & { sides: Component
         {keys ? (
           <KeyTable
             rows={keys.filter(x => isAll || x.state !== "equal")}
-            left={left.namespace}
-            right={right.namespace}
+            left={namespaceName(left.namespace)}
+            right={namespaceName(right.namespace)}
             onTake={canChange ? take : undefined}
           />
         ) : (
@@ -149,13 +149,23 @@ function Texts({ left, right, both, canChange }: Sides & { both: Both; canChange
         old={text}
         next={other}
         type={details.type}
-        oldTitle={editing.isDraft ? sentence("your draft for {0}", left.namespace) : left.namespace}
-        nextTitle={right.namespace}
+        oldTitle={
+          editing.isDraft ? (
+            sentence("{0}, with your changes", namespaceName(left.namespace))
+          ) : (
+            <Namespace id={left.namespace} />
+          )
+        }
+        nextTitle={<Namespace id={right.namespace} />}
       />
       {canChange && (
         <div>
           <Button onClick={() => editing.change({ text: other })}>
-            {sentence("Take the text of {0} into a draft for {1}", right.namespace, left.namespace)}
+            {sentence(
+              "Use the content of {0} for {1}",
+              namespaceName(right.namespace),
+              namespaceName(left.namespace),
+            )}
           </Button>
         </div>
       )}
@@ -171,8 +181,12 @@ function DraftBar({ configKey, both }: { configKey: ConfigKey; both: Both }) {
     <div class="chosen">
       <span class="strong grow" role="status">
         {taken > 0
-          ? sentence("{0} in your draft for {1}", plural(taken, "key"), configKey.namespace)
-          : sentence("You have a draft for {0}", configKey.namespace)}
+          ? sentence(
+              "{0} changed for {1}, not published yet",
+              plural(taken, "key"),
+              namespaceName(configKey.namespace),
+            )
+          : sentence("Unsaved changes for {0}", namespaceName(configKey.namespace))}
       </span>
       <Button onClick={() => discardDraft(configKey)}>{t("Discard")}</Button>
       <Act kind="main" onClick={() => openDialog(<PublishDialog {...props} />)}>

@@ -4,6 +4,7 @@ import { useLive } from "../../api/live";
 import type { Page } from "../../frame/frame";
 import { go, namespaceOf, to, ungrouped } from "../../frame/place";
 import { Button, Head } from "../../parts/basics";
+import { namespaceOptions } from "../../parts/namespace";
 import { Waiting } from "../../parts/waiting";
 import { t } from "../../words/language";
 import { CompareList } from "./compare-list";
@@ -29,11 +30,7 @@ export function Sides({
     <label class="row nowrap">
       <span class="soft">{label}</span>
       <select class="field" value={value} onChange={e => onChange(e.currentTarget.value)}>
-        {namespaces.map(x => (
-          <option key={x.namespaceId} value={x.namespaceId}>
-            {x.name}
-          </option>
-        ))}
+        {namespaceOptions(namespaces)}
       </select>
     </label>
   );

@@ -2,19 +2,12 @@
 import { useRef } from "preact/hooks";
 import { useLive } from "../../api/live";
 import type { AllNodes } from "../../api/node";
-import { ConfigLink, Tag, When } from "../../parts/basics";
-import { Table } from "../../parts/table";
+import { ConfigLink, Name, Tag, When } from "../../parts/basics";
+import { SelectAll, Table } from "../../parts/table";
 import { number, sentence, t } from "../../words/language";
 import { readDraft, useDrafts } from "./drafts";
 import { added } from "./listeners";
-import {
-  fullName,
-  keyOfRow,
-  type ConfigKey,
-  type ConfigRow,
-  type Counts,
-  type Listening,
-} from "./model";
+import { fullName, keyOfRow, type ConfigRow, type Counts, type Listening } from "./model";
 import { Author, RowState } from "./sentences";
 
 export const rowName = (x: ConfigRow): string => fullName({ group: x.groupName, dataId: x.dataId });
@@ -42,8 +35,8 @@ interface Props {
   counts: Map<string, Counts>;
   sort: string;
   onSort: (by: string) => void;
-  chosen: ReadonlyMap<string, ConfigKey>;
-  onChoose: (row: ConfigRow, isChosen: boolean) => void;
+  chosen: ReadonlyMap<string, unknown>;
+  onChoose: (rows: ConfigRow[], isChosen: boolean) => void;
 }
 
 export function ConfigTable({ namespace, rows, counts, sort, onSort, chosen, onChoose }: Props) {
@@ -58,30 +51,39 @@ export function ConfigTable({ namespace, rows, counts, sort, onSort, chosen, onC
         {
           title: "",
           kind: "mark",
+          head: (
+            <SelectAll
+              selected={rows.filter(x => chosen.has(rowName(x))).length}
+              all={rows.length}
+              onChange={x => onChoose(rows, x)}
+            />
+          ),
           cell: x => (
             <input
               type="checkbox"
-              aria-label={sentence("Choose {0}", x.dataId)}
+              aria-label={sentence("Select {0}", x.dataId)}
               checked={chosen.has(rowName(x))}
-              onChange={e => onChoose(x, e.currentTarget.checked)}
+              onChange={e => onChoose([x], e.currentTarget.checked)}
             />
           ),
         },
         {
-          title: t("Data id"),
+          title: t("Data ID"),
           by: "name",
           cell: x => (
             <>
               <ConfigLink namespace={namespace} group={x.groupName} dataId={x.dataId} />{" "}
-              {readDraft(keyOfRow(namespace, x)) && <Tag kind="person">{t("your draft")}</Tag>}
+              {readDraft(keyOfRow(namespace, x)) && <Tag kind="person">{t("unsaved changes")}</Tag>}
               {x.line !== undefined && (
                 <div class="small soft found-line">
                   <span class="faint">{number(x.lineNumber ?? 0)}</span>{" "}
                   <code>{x.line.trim()}</code>
                 </div>
               )}
-              {x.line === undefined && x.description && (
-                <div class="small soft">{x.description}</div>
+              {x.line === undefined && (
+                <div class="small soft long-name">
+                  {[x.description, x.appName, x.tags].filter(Boolean).join(" · ")}
+                </div>
               )}
             </>
           ),
@@ -89,21 +91,16 @@ export function ConfigTable({ namespace, rows, counts, sort, onSort, chosen, onC
         {
           title: t("Group"),
           phone: "none",
-          cell: x =>
-            x.groupName === "DEFAULT_GROUP" ? (
-              <span class="faint">{t("default")}</span>
-            ) : (
-              x.groupName
-            ),
+          cell: x => <Name text={x.groupName} />,
         },
         { title: t("Format"), phone: "none", cell: x => x.type },
         {
-          title: t("State"),
+          title: t("Status"),
           phone: "side",
           cell: x => <RowState row={x} counts={counts.get(rowName(x))} />,
         },
         {
-          title: t("Clients"),
+          title: t("Listeners|count"),
           kind: "number",
           cell: x => {
             const count = counts.get(rowName(x))?.clients;
@@ -111,11 +108,11 @@ export function ConfigTable({ namespace, rows, counts, sort, onSort, chosen, onC
           },
         },
         {
-          title: t("Changed by"),
+          title: t("Modified by"),
           cell: x => <Author user={x.modifiedBy} address={x.modifiedFrom} />,
         },
         {
-          title: t("Last change"),
+          title: t("Last modified"),
           kind: "number",
           by: "changed",
           cell: x => <When at={x.modifiedAt} />,

@@ -1,19 +1,19 @@
 /** The content of a configuration in the editor, with a draft and its way to the clients. */
-import { useRef, useState } from "preact/hooks";
+import { useMemo, useRef, useState } from "preact/hooks";
 import { checkedMax } from "../../editor/load";
 import type { Mistake } from "../../editor/mistakes/mistake";
 import { TextEditor } from "../../editor/text-editor";
 import { Act, useStuck } from "../../parts/act";
-import { Button, LinkButton, Notice, State } from "../../parts/basics";
+import { Button, classes, LinkButton, Notice, State } from "../../parts/basics";
 import { openDialog } from "../../parts/dialog";
 import { bytes, sentence, t } from "../../words/language";
 import { useNeedsReview } from "../review/model";
+import { useSettled } from "../services/hooks";
 import { DetailFields, FormatField } from "./details";
 import { discardDraft } from "./discard";
-import { useDraft, type Editing } from "./drafts";
-import { MergeDialog } from "./merge";
+import { isOutdated, useDraft, type Editing } from "./drafts";
 import { mistakeText } from "./mistake-text";
-import { isEncrypted, typeByName, type ConfigKey, type Version } from "./model";
+import { authorOf, isEncrypted, typeByName, type ConfigKey, type Version } from "./model";
 import { PublishDialog } from "./publish";
 
 interface Props {
@@ -29,7 +29,11 @@ interface Props {
   obstacle?: string;
 }
 
-const size = (text: string): number => new TextEncoder().encode(text).length;
+/** Counting the bytes of a long text takes too long for each key that is pressed. */
+function Size({ text }: { text: string }) {
+  const settled = useSettled(text);
+  return <span>{useMemo(() => bytes(new TextEncoder().encode(settled).length), [settled])}</span>;
+}
 
 /** What is wrong, or that nothing is. */
 function Report({
@@ -38,16 +42,18 @@ function Report({
   onShow,
 }: {
   text: string;
-  mistakes: Mistake[];
+  /** Undefined until the text has been checked. */
+  mistakes: Mistake[] | undefined;
   onShow: (at: number) => void;
 }) {
+  if (!mistakes) return null;
   const first = mistakes.find(x => !x.isWarning) ?? mistakes[0];
   if (!text.trim()) return <State kind="gone">{t("Empty")}</State>;
   if (!first && text.length > checkedMax)
-    return <State kind="idle">{t("Long texts are checked when you publish them")}</State>;
-  if (!first) return <State kind="works">{t("No mistakes found")}</State>;
+    return <State kind="idle">{t("Large files are validated when you publish")}</State>;
+  if (!first) return <State kind="works">{t("No errors")}</State>;
   return (
-    <State kind={first.isWarning ? "warns" : "fails"}>
+    <State kind="warns">
       <LinkButton onClick={() => onShow(first.from)}>
         {mistakeText(text.replace(/\r\n/g, "\n"), first)}
       </LinkButton>
@@ -55,59 +61,44 @@ function Report({
   );
 }
 
-function noteOf(
-  { canChange, obstacle, version }: Props,
-  editing: Editing,
-  stuck: string,
-  hasMistake: boolean,
-): string {
-  if (!canChange) return t("You may read this configuration, but not change it.");
-  if (stuck) return `${stuck}. ${t("You can write a draft.")}`;
+function noteOf({ canChange, obstacle, version }: Props, editing: Editing, stuck: string): string {
+  if (!canChange) return t("You have read-only access to this configuration.");
+  if (stuck) return `${stuck}. ${t("You can still edit.")}`;
   if (!editing.isDraft && version)
     return t(
-      "You see all differences before anything is published. Escape, then Tab leaves the editor.",
+      "You will review the differences before publishing. Press Escape, then Tab to leave the editor.",
     );
   if (obstacle) return obstacle;
-  if (hasMistake) return t("Correct the mistake to publish this.");
-  return t("Your draft stays here while you look at other pages.");
+
+  return t("Unsaved changes are kept while this tab is open.");
 }
 
 const Encrypted = () => (
   <div class="effect">
-    <p class="strong">{t("The clients encrypt this configuration themselves.")}</p>
+    <p class="strong">{t("This configuration is encrypted by its clients.")}</p>
     <p>
       {t(
-        "You see it as it is stored. A text that is typed here could not be decrypted, so change it with an SDK that encrypts.",
+        "You are viewing the encrypted content. To change it, use an SDK with the encryption plugin.",
       )}
     </p>
   </div>
 );
 
-/** Somebody else was faster. */
-function Outdated({
-  configKey,
-  version,
-  editing,
-}: {
-  configKey: ConfigKey;
-  version: Version;
-  editing: Editing;
-}) {
-  const { current, change } = editing;
-  const merge = () =>
-    openDialog(<MergeDialog {...{ configKey, version }} draft={current} onMerge={change} />);
-  return (
-    <Notice
-      kind="person"
-      title={sentence(
-        "{0} has published another version since you started this draft.",
-        version.createUser ?? version.createIp ?? t("Somebody"),
-      )}
-      text={t("Your draft doesn't contain these changes yet.")}
-      action={<Button onClick={merge}>{t("Compare…")}</Button>}
-    />
-  );
-}
+const Outdated = ({ version, onMerge }: { version: Version; onMerge: () => void }) => (
+  <Notice
+    kind="person"
+    title={sentence(
+      "{0} published a new version while you were editing.",
+      authorOf(version.createUser, version.createIp),
+    )}
+    text={t("Merge it with your changes before you publish.")}
+    action={
+      <Button kind="main" onClick={onMerge}>
+        {t("Merge…")}
+      </Button>
+    }
+  />
+);
 
 export function ContentPart(props: Props) {
   const { configKey: key, draftKey = key, version, canChange, obstacle } = props;
@@ -115,10 +106,11 @@ export function ContentPart(props: Props) {
   const needsReview = useNeedsReview([key]);
   const editing = useDraft(draftKey, version, props.type ?? typeByName(key.dataId));
   const { text, details } = editing.current;
-  const [mistakes, setMistakes] = useState<Mistake[]>([]);
+  const [mistakes, setMistakes] = useState<Mistake[]>();
   const goTo = useRef<(position: number) => void>(() => undefined);
   const isLocked = isEncrypted(key.dataId, version?.encryptedDataKey);
-  const hasMistake = mistakes.some(x => !x.isWarning);
+  const [isFull, setFull] = useState(false);
+  const needsMerge = isOutdated(editing.current, version);
 
   const publish = () =>
     openDialog(
@@ -128,47 +120,52 @@ export function ContentPart(props: Props) {
   return (
     <section class="stack">
       {isLocked && <Encrypted />}
-      {editing.isOutdated && version && (
-        <Outdated configKey={key} version={version} editing={editing} />
-      )}
-      <div class="editor">
-        <div class="bar">
-          <span role="status">
-            <Report text={text} mistakes={mistakes} onShow={x => goTo.current(x)} />
-          </span>
-          <span class="grow" />
-          <span>{bytes(size(text))}</span>
-          <FormatField
-            value={details.type}
-            isReadOnly={!canChange || isLocked}
-            onChange={type => editing.change({ details: { ...details, type } })}
-          />
-          {editing.isDraft && canChange && (
-            <Button kind="tiny" onClick={() => discardDraft(draftKey)}>
-              {t("Discard the draft")}
+      <div class={classes("stack", isFull && "full-screen")}>
+        {needsMerge && <Outdated version={version!} onMerge={publish} />}
+        <div class="editor">
+          <div class="bar">
+            <span role="status">
+              {!isLocked && (
+                <Report text={text} mistakes={mistakes} onShow={x => goTo.current(x)} />
+              )}
+            </span>
+            <span class="grow" />
+            <Size text={text} />
+            <FormatField
+              value={details.type}
+              isReadOnly={!canChange || isLocked}
+              onChange={type => editing.change({ details: { ...details, type } })}
+            />
+            <Button kind="tiny" onClick={() => setFull(!isFull)}>
+              {isFull ? t("Exit full screen") : t("Full screen")}
             </Button>
-          )}
-          {canChange && !isLocked && (
-            <Act
-              kind="tiny main"
-              disabled={!editing.isDraft || !text.trim() || hasMistake || !!obstacle}
-              onClick={publish}
-            >
-              {needsReview ? t("Submit for review…") : t("Publish…")}
-            </Act>
-          )}
+            {editing.isDraft && canChange && (
+              <Button kind="tiny" onClick={() => discardDraft(draftKey)}>
+                {t("Discard changes")}
+              </Button>
+            )}
+            {canChange && !isLocked && (
+              <Act
+                kind="tiny main"
+                disabled={!editing.isDraft || !text.trim() || needsMerge || !!obstacle}
+                onClick={publish}
+              >
+                {needsReview ? t("Submit for review…") : t("Publish…")}
+              </Act>
+            )}
+          </div>
+          <TextEditor
+            text={text}
+            type={details.type}
+            label={sentence("Content of {0}", key.dataId)}
+            isReadOnly={!canChange || isLocked}
+            onChange={x => editing.change({ text: x })}
+            onMistakes={setMistakes}
+            onReady={f => (goTo.current = f)}
+          />
         </div>
-        <TextEditor
-          text={text}
-          type={details.type}
-          label={sentence("Content of {0}", key.dataId)}
-          isReadOnly={!canChange || isLocked}
-          onChange={x => editing.change({ text: x })}
-          onMistakes={setMistakes}
-          onReady={f => (goTo.current = f)}
-        />
       </div>
-      <p class="soft">{!isLocked && noteOf(props, editing, stuck, hasMistake)}</p>
+      <p class="soft">{!isLocked && noteOf(props, editing, stuck)}</p>
       {canChange && !isLocked && (
         <DetailFields value={details} onChange={x => editing.change({ details: x })} />
       )}

@@ -1,5 +1,5 @@
 /** What a configuration has besides its content. */
-import { t } from "../../words/language";
+import { phrase, t } from "../../words/language";
 import { types, type Details } from "./model";
 
 export function FormatField({
@@ -31,9 +31,9 @@ export function FormatField({
 
 /** The names of the details, in the order in which they are shown. */
 export const detailNames = (): [Exclude<keyof Details, "type">, string, string][] => [
-  ["desc", t("Description"), t("What it is for")],
-  ["configTags", t("Tags"), t("At most 5, separated by commas")],
-  ["appName", t("Application"), t("The application that it belongs to")],
+  ["desc", t("Description"), t("Optional")],
+  ["configTags", t("Tags"), t("Up to 5, separated by commas")],
+  ["appName", t("Application"), t("Owning application")],
 ];
 
 export function DetailFields({
@@ -61,5 +61,29 @@ export function DetailFields({
         ))}
       </div>
     </details>
+  );
+}
+
+/** Changes besides the text. */
+export function DetailChanges({ old, next }: { old: Details; next: Details }) {
+  const names: [keyof Details, string][] = [
+    ["type", t("Format")],
+    ...detailNames().map(([x, title]): [keyof Details, string] => [x, title]),
+  ];
+  return (
+    <>
+      {names
+        .filter(([x]) => old[x] !== next[x])
+        .map(([x, title]) => (
+          <p key={x}>
+            {phrase(
+              "{0}: {2} → {1}",
+              title,
+              <strong>{next[x] || t("none")}</strong>,
+              <span class="soft">{old[x] || t("none")}</span>,
+            )}
+          </p>
+        ))}
+    </>
   );
 }

@@ -7,7 +7,7 @@ import type { ConfigKey } from "./model";
 export function discardDraft(key: ConfigKey): void {
   const old = readDraft(key);
   writeDraft(key, undefined);
-  say(t("The draft was discarded"), () => {
+  say(t("Changes discarded"), () => {
     writeDraft(key, old);
     return Promise.resolve();
   });

@@ -1,36 +1,28 @@
 /** Unfinished texts of configurations. They stay while the user looks at other pages. */
 import { useEffect, useState } from "preact/hooks";
-import { drafts } from "../../api/settings";
+import { readUnsaved, writeUnsaved } from "../../api/unsaved";
 import { detailsOf, fullName, type ConfigKey, type Details, type Version } from "./model";
 
-export interface Draft {
+export interface Content {
   text: string;
   details: Details;
-  /** The md5 of the version that it started from. Empty if there was none. */
-  md5: string;
+}
+
+export interface Draft extends Content {
+  /** What it started from. Undefined if this is not known. */
+  base?: Content | undefined;
   /** Where it belongs, if it is new. */
   name?: Pick<ConfigKey, "group" | "dataId">;
 }
 
-/** The browser may refuse to store a long text, or all of them. */
-const kept = new Map<string, Draft>();
 const watchers = new Set<() => void>();
 
 const nameOf = (key: ConfigKey): string => `${key.namespace}/${fullName(key)}`;
 
-export function readDraft(key: ConfigKey): Draft | undefined {
-  const name = nameOf(key);
-  const stored = kept.has(name) ? undefined : drafts.read(name);
-  if (stored) kept.set(name, JSON.parse(stored) as Draft);
-  return kept.get(name);
-}
+export const readDraft = (key: ConfigKey) => readUnsaved(nameOf(key)) as Draft | undefined;
 
 export function writeDraft(key: ConfigKey, draft: Draft | undefined): void {
-  const name = nameOf(key);
-  if (draft) kept.set(name, draft);
-  else kept.delete(name);
-  drafts.write(name, undefined); // an old text must not stay if the new one is too long
-  drafts.write(name, draft && JSON.stringify(draft));
+  writeUnsaved(nameOf(key), draft);
   for (const f of watchers) f();
 }
 
@@ -44,38 +36,41 @@ export function useDrafts(): void {
   }, []);
 }
 
-/** What the editor starts with if there is no draft. */
-export const draftOf = (version: Version | undefined, type = "text"): Draft => ({
+export const contentOf = (version: Version | undefined, type = "text"): Content => ({
   text: version?.content ?? "",
   details: version ? detailsOf(version) : { type, desc: "", configTags: "", appName: "" },
-  md5: version?.md5 ?? "",
 });
 
-export const isSame = (a: Draft, b: Draft): boolean =>
+const isSame = (a: Content, b: Content): boolean =>
   a.text === b.text && JSON.stringify(a.details) === JSON.stringify(b.details);
+
+/** Whether publishing the draft would replace changes that it doesn't contain. */
+export const isOutdated = ({ base }: Draft, version: Version | undefined): boolean =>
+  !!version && !(base && isSame(base, contentOf(version)));
 
 export interface Editing {
   /** The draft, or else the published version. */
   current: Draft;
   isDraft: boolean;
-  /** Another version was published since the draft was started. */
-  isOutdated: boolean;
-  change: (x: Partial<Draft>) => void;
+  change: (x: Partial<Content>) => void;
 }
 
 export function useDraft(key: ConfigKey, version: Version | undefined, type?: string): Editing {
   useDrafts();
-  const published = draftOf(version, type);
+  const published = contentOf(version, type);
+  const untouched = { ...published, base: published };
   const stored = readDraft(key);
   // Somebody may have published the same text.
-  const draft = stored && !isSame(stored, published) ? stored : undefined;
+  const isObsolete = !!stored && isSame(stored, published);
+  useEffect(() => {
+    if (isObsolete) writeDraft(key, undefined);
+  }, [isObsolete]);
   return {
-    current: draft ?? published,
-    isDraft: !!draft,
-    isOutdated: !!draft && draft.md5 !== published.md5,
+    current: stored && !isObsolete ? stored : untouched,
+    isDraft: !!stored && !isObsolete,
     change: x => {
-      const next = { ...(readDraft(key) ?? published), ...x };
-      writeDraft(key, next.md5 === published.md5 && isSame(next, published) ? undefined : next);
+      const next = { ...(readDraft(key) ?? untouched), ...x };
+      writeDraft(key, isSame(next, published) ? undefined : next);
     },
   };
 }

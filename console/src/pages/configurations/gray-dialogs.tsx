@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { Comparison } from "../../editor/comparison";
 import { go, toConfig } from "../../frame/place";
 import { say } from "../../parts/dialog";
+import { namespaceName } from "../../parts/namespace";
 import { plural, sentence, t } from "../../words/language";
 import { useNeedsReview } from "../review/model";
 import { toPublish, toRemove } from "../review/proposals";
@@ -11,10 +12,10 @@ import { normalList } from "./addresses";
 import { ClientsField, isComplete } from "./audience";
 import {
   audienceOf,
-  grayWayBack,
   publish,
   removeGray,
-  wayBack,
+  undoGray,
+  undoPublish,
   type Audience,
   type OldGray,
   type Publication,
@@ -48,13 +49,15 @@ export function WidenDialog(props: GrayProps) {
     if (!clients) return;
     const old = oldGrayOf(props);
     await publish(next);
-    say(sentence("The gray version is for {0} now", clients), await grayWayBack(key, name, old));
+    say(sentence("The gray version now targets {0}", clients), () =>
+      undoGray(key, name, next.content, old),
+    );
   };
   return (
     <AskOrSubmit
       proposals={[toPublish(next)]}
-      title={sentence("Who sees the gray version of {0}?", key.dataId)}
-      confirm={t("Change")}
+      title={sentence("Edit the gray release of {0}", key.dataId)}
+      confirm={t("Save")}
       isReady={isComplete(audience)}
       act={act}
     >
@@ -76,15 +79,13 @@ export function PromoteDialog(props: GrayProps) {
   };
   const act = async () => {
     await publish(next);
-    const undo = await wayBack(key, version);
+
     // Otherwise, these clients would not see the next version.
-    await removeGray(key, gray.name);
+    await removeGray(key, gray.name, gray.md5);
     go(toConfig(key.namespace, key.group, key.dataId, "clients"));
-    say(sentence("Published to all: {0}", key.dataId), async () => {
-      await (
-        await grayWayBack(key, gray.name, oldGrayOf(props))
-      )();
-      await undo();
+    say(sentence("Published {0} to all clients", key.dataId), async () => {
+      await undoGray(key, gray.name, undefined, oldGrayOf(props));
+      await undoPublish(key, next.content, version);
     });
   };
   return (
@@ -93,7 +94,7 @@ export function PromoteDialog(props: GrayProps) {
       title={sentence(
         "Publish the gray version of {0} to all clients in {1}?",
         key.dataId,
-        key.namespace,
+        namespaceName(key.namespace),
       )}
       confirm={t("Publish to all")}
       isWide
@@ -103,15 +104,15 @@ export function PromoteDialog(props: GrayProps) {
         old={version?.content ?? ""}
         next={content!.content}
         type={version?.type ?? "text"}
-        oldTitle={t("now, for the others")}
-        nextTitle={t("new, for all")}
+        oldTitle={t("Current")}
+        nextTitle={t("Gray version")}
         isFirst
       />
       <p>
         {sentence(
           needsReview
-            ? "{0} get it as well. The gray version stays until you remove it."
-            : "{0} get it as well. The gray version ends, because it is the same then.",
+            ? "{0} will get this version. The gray release continues until you stop it."
+            : "{0} will get this version, and the gray release ends.",
           plural(others, "other client"),
         )}
       </p>
@@ -122,28 +123,31 @@ export function PromoteDialog(props: GrayProps) {
 export function RemoveGrayDialog(props: GrayProps) {
   const { configKey: key, version, gray, content, state } = props;
   const act = async () => {
-    await removeGray(key, gray.name);
+    await removeGray(key, gray.name, gray.md5);
     const old = oldGrayOf(props);
-    say(t("The gray version was removed"), old && (await grayWayBack(key, gray.name, old)));
+    say(t("Gray release stopped"), old && (() => undoGray(key, gray.name, undefined, old)));
   };
   return (
     <AskOrSubmit
       proposals={[toRemove(key, gray.name)]}
-      title={sentence("Remove the gray version for {0}?", audienceText(gray))}
-      confirm={t("Remove")}
+      title={sentence("Stop the gray release for {0}?", audienceText(gray))}
+      confirm={t("Stop gray release")}
       isWide
       act={act}
     >
       <p>
-        {sentence("{0} get the published version again.", plural(clientsOf(state, gray), "client"))}
+        {sentence(
+          "{0} will return to the published version.",
+          plural(clientsOf(state, gray), "client"),
+        )}
       </p>
       {content && (
         <Comparison
           old={content.content}
           next={version?.content ?? ""}
           type={version?.type ?? "text"}
-          oldTitle={t("now, for these clients")}
-          nextTitle={t("afterwards")}
+          oldTitle={t("Gray version")}
+          nextTitle={t("Published version")}
           isFirst
         />
       )}

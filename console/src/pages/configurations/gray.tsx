@@ -55,7 +55,7 @@ function Differences({ old, next, type }: { old: string; next: string; type: str
         !rows
           ? plural(comparison.countChangedLines(old, next), "line")
           : rows.length === 0
-            ? t("nothing")
+            ? t("none")
             : more > 0
               ? sentence("{0} and {1} more", names.join(", "), more)
               : names.join(", "),
@@ -79,17 +79,19 @@ export function GrayPart(props: Omit<GrayProps, "gray" | "content" | "state">) {
   return (
     <section class="stack">
       <p class="soft">
-        {t("Only some clients see a gray version. All others have the published one.")}
+        {t(
+          "Gray versions go only to the clients they target. All other clients get the published version.",
+        )}
       </p>
       {state.grayVersions.length > 0 ? (
         <GrayTable {...props} state={state} />
       ) : (
-        <p>{t("There is none.")}</p>
+        <p>{t("No gray versions.")}</p>
       )}
       {canChange && (
         <p class="soft">
           {phrase(
-            "To test a change, edit the {0}, and publish it to some clients first.",
+            "To start a gray release, edit the {0} and select the clients when you publish.",
             <a href={toConfig(key.namespace, key.group, key.dataId)}>{t("content")}</a>,
           )}
         </p>
@@ -104,12 +106,12 @@ function GrayTable(props: Omit<GrayProps, "gray" | "content">) {
   const shared = { old: version?.content ?? "", type: version?.type ?? "text" };
   const details = (x: GrayVersion) => {
     const content = contentOf(x);
-    if (!content) return <p class="soft">{content === null && t("Its content can't be read.")}</p>;
+    if (!content) return <p class="soft">{content === null && t("Failed to load the content.")}</p>;
     return (
       <Comparison
         {...shared}
         next={content.content}
-        oldTitle={t("published")}
+        oldTitle={t("Published version")}
         nextTitle={audienceText(x)}
       />
     );
@@ -125,10 +127,10 @@ function GrayTable(props: Omit<GrayProps, "gray" | "content">) {
       rows={state.grayVersions}
       details={details}
       columns={[
-        { title: t("For"), cell: x => <WithLinks text={audienceText(x)} /> },
+        { title: t("Target"), cell: x => <WithLinks text={audienceText(x)} /> },
         { title: t("Clients"), kind: "number", cell: x => number(clientsOf(state, x)) },
-        { title: t("Differs in"), cell: differences },
-        { title: t("Since"), cell: x => <When at={x.modifiedAt} /> },
+        { title: t("Differences"), cell: differences },
+        { title: t("Started"), cell: x => <When at={x.modifiedAt} /> },
         canChange && {
           title: "",
           phone: "whole",
@@ -157,7 +159,7 @@ const Actions = (props: GrayProps) => (
   <div class="row right">
     {props.content && props.gray.name === "beta" && (
       <Act kind="tiny" onClick={() => openDialog(<WidenDialog {...props} />)}>
-        {t("Other clients…")}
+        {t("Edit IPs…")}
       </Act>
     )}
     {props.content && (
@@ -166,7 +168,7 @@ const Actions = (props: GrayProps) => (
       </Act>
     )}
     <Act kind="tiny" onClick={() => openDialog(<RemoveGrayDialog {...props} />)}>
-      {t("Remove…")}
+      {t("Stop…")}
     </Act>
   </div>
 );

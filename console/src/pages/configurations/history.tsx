@@ -1,18 +1,14 @@
 /** All changes of a configuration, and the way back to each of its versions. */
 import { useState } from "preact/hooks";
 import { useLive, useRead } from "../../api/live";
-import { change } from "../../api/node";
 import { Comparison } from "../../editor/comparison";
-import { go, replaceQuery, toConfig } from "../../frame/place";
+import { replaceQuery } from "../../frame/place";
 import { Act } from "../../parts/act";
-import { AddressLink, LinkButton, optionsFor, quoted, Tag, When } from "../../parts/basics";
-import { openDialog, say } from "../../parts/dialog";
+import { AddressLink, LinkButton, Tag, When } from "../../parts/basics";
 import { Pager, Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { sentence, t } from "../../words/language";
-import { toPublish } from "../review/proposals";
-import { AskOrSubmit } from "../review/submit";
-import { tagOf, wayBack } from "./changes";
+import { tagOf } from "./changes";
 import {
   fieldsOf,
   type ConfigKey,
@@ -21,19 +17,22 @@ import {
   type Page,
   type Version,
 } from "./model";
+import { openRollback } from "./rollback";
 import { operationOf } from "./versions";
 
 const pageSize = 20;
 
-const operationWord = (x: HistoryRow): string =>
-  ({ I: t("created"), U: t("changed"), D: t("removed") })[operationOf(x)];
+function operationWord(x: HistoryRow): string {
+  if (x.grayName) return operationOf(x) === "D" ? t("gray release stopped") : t("gray release");
+  return { I: t("created"), U: t("updated"), D: t("deleted") }[operationOf(x)];
+}
 
 const grayTag = (name: string): string =>
   name === "beta"
-    ? t("only for some addresses")
+    ? t("by IP")
     : name.startsWith("tag_")
-      ? sentence("only for the tag {0}", tagOf(name))
-      : sentence("only for some labels ({0})", name);
+      ? sentence("tag {0}", tagOf(name))
+      : sentence("labels ({0})", name);
 
 interface Props {
   configKey: ConfigKey;
@@ -53,8 +52,11 @@ export function HistoryPart(props: Props) {
   });
   if (!known.answer) return <Waiting of={known} />;
   const rows = known.answer.pageItems;
-  const chosen = rows.find(x => x.id === change) ?? rows[0];
-  if (!chosen) return <p>{t("The history has no changes of this configuration.")}</p>;
+  const chosen = rows.find(x => x.id === change) ?? rows.find(x => !x.grayName) ?? rows[0];
+  const isLastPage = offset + pageSize >= known.answer.totalCount;
+  const oldest = isLastPage ? rows.findLast(x => !x.grayName) : undefined;
+  const current = offset === 0 && props.version ? rows.find(x => !x.grayName) : undefined;
+  if (!chosen) return <p>{t("This configuration has no history.")}</p>;
   return (
     <section class="stack airy">
       <div class="stack">
@@ -65,7 +67,7 @@ export function HistoryPart(props: Props) {
           kindOf={x => (x === chosen ? "shown" : undefined)}
           columns={[
             {
-              title: t("Change"),
+              title: t("Version"),
               cell: x => (
                 <LinkButton
                   aria-pressed={x === chosen}
@@ -97,122 +99,60 @@ export function HistoryPart(props: Props) {
                   <span class="faint">{x.srcIp && <AddressLink address={x.srcIp} />}</span>
                   {x.approvedBy && (
                     <div class="soft">{sentence("approved by {0}", x.approvedBy)}</div>
-                  )}
+                  )}{" "}
                 </>
               ),
+            },
+            {
+              title: "",
+              kind: "number",
+              cell: x =>
+                x === current ? (
+                  <Tag>{t("Current")}</Tag>
+                ) : (
+                  canChange &&
+                  !x.grayName && (
+                    <Act kind="tiny" onClick={() => openRollback(props, x, operationOf(x) === "D")}>
+                      {operationOf(x) === "D" ? t("Restore…") : t("Roll back…")}
+                    </Act>
+                  )
+                ),
             },
           ]}
         />
         <Pager offset={offset} limit={pageSize} found={known.answer.totalCount} onGo={turn} />
       </div>
-      <Change {...props} canChange={canChange && !chosen.grayName} row={chosen} />
+      <Change {...props} row={chosen} />
+      {canChange && oldest && operationOf(oldest) === "U" && (
+        <Act onClick={() => openRollback(props, oldest, true)}>
+          {sentence("Roll back to before version {0}…", oldest.id)}
+        </Act>
+      )}
     </section>
   );
 }
 
-/** What one change did, and the way to both of its versions. */
+/** What one change did. */
 function Change({ row, ...props }: Props & { row: HistoryRow }) {
-  const { configKey: key, version, canChange } = props;
+  const { configKey: key, version } = props;
   const known = useRead<HistoryDiff>("v3/console/cs/history/diff", {
     ...fieldsOf(key),
     nid: row.id,
   });
   if (!known.answer) return <Waiting of={known} />;
   const { originalContent: before, updatedContent: after } = known.answer;
-  const { originalEncryptedDataKey: keyBefore, updatedEncryptedDataKey: keyAfter } = known.answer;
   const operation = operationOf(row);
-  const open = (isRestore: boolean) =>
-    openDialog(
-      <ReturnDialog
-        configKey={key}
-        version={version}
-        id={row.id}
-        isRestore={isRestore}
-        text={isRestore ? after : before}
-        encryptedDataKey={isRestore ? keyAfter : keyBefore}
-      />,
-    );
   return (
-    <div class="stack">
-      <Comparison
-        old={before}
-        next={after}
-        type={version?.type ?? "text"}
-        oldTitle={operation === "I" ? t("nothing") : sentence("before change {0}", row.id)}
-        nextTitle={
-          operation === "D"
-            ? t("removed")
-            : sentence("change {0} by {1}", row.id, row.srcUser ?? row.srcIp)
-        }
-      />
-      {canChange && (
-        <div class="row">
-          {operation !== "I" && version?.content !== before && (
-            <Act onClick={() => open(false)}>{t("Go back to before this change…")}</Act>
-          )}
-          {operation !== "D" && version?.content !== after && (
-            <Act onClick={() => open(true)}>{t("Go back to this version…")}</Act>
-          )}
-        </div>
-      )}
-    </div>
-  );
-}
-
-function ReturnDialog({
-  configKey: key,
-  version,
-  id,
-  isRestore,
-  text,
-  encryptedDataKey,
-}: {
-  configKey: ConfigKey;
-  version: Version | undefined;
-  id: string;
-  /** The version that the change made, instead of the one before it. */
-  isRestore: boolean;
-  text: string;
-  encryptedDataKey: string;
-}) {
-  const act = async () => {
-    await change("POST", `nacre/admin/configs/${isRestore ? "restore" : "rollback"}`, {
-      ...fieldsOf(key),
-      nid: id,
-    });
-    const undo = await wayBack(key, version);
-    go(toConfig(key.namespace, key.group, key.dataId));
-    say(
-      isRestore
-        ? sentence("{0} is as change {1} made it", key.dataId, id)
-        : sentence("{0} is as it was before change {1}", key.dataId, id),
-      undo,
-    );
-  };
-  const proposal = toPublish({
-    key,
-    content: text,
-    encryptedDataKey,
-    audience: { kind: "all" },
-    replaces: version?.md5 ?? "",
-  });
-  return (
-    <AskOrSubmit
-      proposals={[proposal]}
-      command={`nacre configs ${isRestore ? "restore" : "undo"} ${quoted(key.dataId)} ${id}${optionsFor(key.namespace, key.group)}`}
-      title={sentence("Go back to this version of {0} in {1}?", key.dataId, key.namespace)}
-      confirm={t("Go back")}
-      isWide
-      act={act}
-    >
-      <Comparison
-        old={version?.content ?? ""}
-        next={text}
-        type={version?.type ?? "text"}
-        oldTitle={version ? t("now") : t("nothing")}
-        nextTitle={t("afterwards")}
-        isFirst
-      />
-    </AskOrSubmit>
+    <Comparison
+      old={before}
+      next={after}
+      type={version?.type ?? "text"}
+      oldTitle={operation === "I" ? t("(empty)") : sentence("Before version {0}", row.id)}
+      nextTitle={
+        operation === "D"
+          ? t("(deleted)")
+          : sentence("Version {0} by {1}", row.id, row.srcUser ?? row.srcIp)
+      }
+    />
   );
 }

@@ -1,23 +1,20 @@
 /** All configurations of a namespace, with a search in their contents. */
 import { useState } from "preact/hooks";
 import { useMe } from "../../api/me";
+import { get } from "../../api/node";
 import { namespaceOf, replaceQuery, to, type Place } from "../../frame/place";
 import { Act } from "../../parts/act";
-import { ButtonLink, Head, optionsFor, quoted, Terminal } from "../../parts/basics";
-import { openDialog } from "../../parts/dialog";
+import { Button, ButtonLink, Head, optionsFor, quoted, Terminal } from "../../parts/basics";
+import { openDialog, say } from "../../parts/dialog";
+import { Namespace } from "../../parts/namespace";
 import { Pager } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
-import { phrase, t } from "../../words/language";
+import { number, phrase, sentence, t } from "../../words/language";
 import { useCalmRows, useFollowed, useSettled } from "../services/hooks";
 import { ConfigTable, rowName, useCounts } from "./config-table";
-import { ImportDialog, ImportReport, type Imported } from "./import";
-import {
-  keyOfRow,
-  newName,
-  type ConfigKey,
-  type ConfigList as List,
-  type ConfigRow,
-} from "./model";
+import { filterOf, Filters, type Filter } from "./filters";
+import { ImportDialog } from "./import";
+import { keyOfRow, newName, type ConfigList as List, type ConfigRow } from "./model";
 import { mayCreateSome, mayEverywhere } from "./rights";
 import { ExportButton, Selection } from "./selection";
 import { answerOf } from "./sentences";
@@ -25,40 +22,54 @@ import { answerOf } from "./sentences";
 /** More names would make the address of the request too long for some proxies. */
 const pageSize = 50;
 
+/** Their ids have to fit into the address of an export. */
+const selectedMax = 500;
+
+const listPath = "nacre/admin/configs/list";
+
 /** The list that the address asks for. */
-function useList(place: Place, typed: string) {
-  const text = useSettled(typed.trim());
+function useList(place: Place) {
+  const filter = JSON.parse(useSettled(JSON.stringify(filterOf(place)))) as Filter;
+  const search = { ...filter, inContent: filter.text ? true : undefined };
   const sort = place.query.get("sort") === "name" ? "name" : "changed";
   const offset = Number(place.query.get("offset")) || 0;
-  const known = useFollowed<List>("nacre/admin/configs/list", {
+  const known = useFollowed<List>(listPath, {
     namespaceId: namespaceOf(place),
-    text: text || undefined,
-    inContent: text ? true : undefined,
+    ...search,
     sort,
     offset,
     limit: pageSize,
   });
   const rows = useCalmRows(known.answer?.configs ?? [], rowName, known.question);
-  return { known, rows, text, sort, offset };
+  return { known, rows, search, isFiltered: Object.keys(filter).length > 0, sort, offset };
 }
 
 export function ConfigList({ place }: { place: Place }) {
   const me = useMe();
   const namespace = namespaceOf(place);
-  const typed = place.query.get("text") ?? "";
-  const { known, rows, text, sort, offset } = useList(place, typed);
-  const counts = useCounts(namespace, rows);
-  const [chosen, choose] = useState<ReadonlyMap<string, ConfigKey>>(new Map());
-  const [report, setReport] = useState<Imported>();
-  const list = known.answer;
-  const canCreate = mayCreateSome(me, namespace);
+  const { known, rows, search, isFiltered, sort, offset } = useList(place);
 
-  const mark = (x: ConfigRow, isChosen: boolean) => {
+  const counts = useCounts(namespace, rows);
+  const [chosen, choose] = useState<ReadonlyMap<string, ConfigRow>>(new Map());
+  const list = known.refusal ? undefined : known.answer;
+  const canCreate = mayCreateSome(me, namespace);
+  const mark = (marked: ConfigRow[], isChosen: boolean) => {
     const next = new Map(chosen);
-    if (isChosen) next.set(rowName(x), keyOfRow(namespace, x));
-    else next.delete(rowName(x));
+    for (const x of marked)
+      if (isChosen) next.set(rowName(x), x);
+      else next.delete(rowName(x));
     choose(next);
   };
+  const markAllPages = () =>
+    get<List>(listPath, { namespaceId: namespace, ...search, limit: selectedMax }).then(
+      x => mark(x.configs, true),
+      (failed: unknown) => say((failed as Error).message),
+    );
+  const seen = [...chosen].map(([name, marked]) => {
+    const x = rows.find(y => rowName(y) === name) ?? marked;
+    return { ...keyOfRow(namespace, x), id: x.id, md5: x.md5 ?? "" };
+  });
+
   return (
     <>
       <Head
@@ -71,6 +82,19 @@ export function ConfigList({ place }: { place: Place }) {
         }
         actions={
           <>
+            {mayEverywhere(me, "w", namespace) && (
+              <Act kind="quiet" onClick={() => openDialog(<ImportDialog namespace={namespace} />)}>
+                {t("Import…")}
+              </Act>
+            )}
+            {!!list?.found && (
+              <ExportButton
+                namespace={namespace}
+                filter={search}
+                title={isFiltered ? t("Export results") : t("Export all")}
+                isQuiet
+              />
+            )}
             <ButtonLink href={to("compare", "", { ns: namespace })}>
               {t("Compare namespaces")}
             </ButtonLink>
@@ -82,17 +106,10 @@ export function ConfigList({ place }: { place: Place }) {
           </>
         }
       />
-      {report && <ImportReport report={report} onClose={() => setReport(undefined)} />}
+      {(isFiltered || !!known.answer?.total) && <Filters value={filterOf(place)} />}
       {!list && <Waiting of={known} />}
       {list && (
         <div class="stack">
-          <Filters
-            namespace={namespace}
-            isEmpty={list.total === 0}
-            text={typed}
-            onSearch={x => replaceQuery({ text: x, offset: undefined })}
-            onImported={setReport}
-          />
           {rows.length > 0 ? (
             <>
               <ConfigTable
@@ -112,84 +129,50 @@ export function ConfigList({ place }: { place: Place }) {
               />
             </>
           ) : (
-            <Nothing text={text} namespace={namespace} canCreate={canCreate} />
+            <Nothing isFiltered={isFiltered} namespace={namespace} canCreate={canCreate} />
           )}
-          <Selection keys={[...chosen.values()]} onClear={() => choose(new Map())} />
+          <Selection keys={seen} onClear={() => choose(new Map())}>
+            {list.found > rows.length && chosen.size < list.found && list.found <= selectedMax && (
+              <Button kind="quiet" onClick={() => void markAllPages()}>
+                {sentence("Select all {0}", number(list.found))}
+              </Button>
+            )}
+          </Selection>
         </div>
       )}
       <Terminal
-        commands={[`nacre configs list${text && ` ${quoted(text)}`}${optionsFor(namespace)}`]}
+        commands={[
+          `nacre configs list${search.text ? ` ${quoted(search.text)}` : ""}${optionsFor(namespace)}`,
+        ]}
       />
     </>
   );
 }
 
-function Filters({
-  namespace,
-  isEmpty,
-  text,
-  onSearch,
-  onImported,
-}: {
-  namespace: string;
-  isEmpty: boolean;
-  text: string;
-  onSearch: (text: string) => void;
-  onImported: (x: Imported) => void;
-}) {
-  const me = useMe();
-  const label = t("Name, group, or text inside the configurations");
-  return (
-    <div class="row filters">
-      {(!isEmpty || text) && (
-        <input
-          class="field broad"
-          type="search"
-          aria-label={label}
-          placeholder={label}
-          value={text}
-          onInput={e => onSearch(e.currentTarget.value)}
-        />
-      )}
-      <span class="grow" />
-      {mayEverywhere(me, "w", namespace) && (
-        <Act
-          kind="quiet"
-          onClick={() => openDialog(<ImportDialog namespace={namespace} onDone={onImported} />)}
-        >
-          {t("Import…")}
-        </Act>
-      )}
-      {!isEmpty && mayEverywhere(me, "r", namespace) && (
-        <ExportButton namespace={namespace} isQuiet />
-      )}
-    </div>
-  );
-}
-
 function Nothing({
-  text,
+  isFiltered,
   namespace,
   canCreate,
 }: {
-  text: string;
+  isFiltered: boolean;
   namespace: string;
   canCreate: boolean;
 }) {
-  if (text)
+  if (isFiltered)
     return (
       <p>
-        {phrase("No configuration in {0} contains “{1}”.", namespace, text)}{" "}
+        {phrase("No configurations in {0} match these filters.", <Namespace id={namespace} />)}{" "}
         <a href={to("")}>{t("Search all namespaces")}</a>
       </p>
     );
+
   if (!canCreate) return null;
   return (
     <p>
       {phrase(
         "You can {0}, import an archive, or {1}.",
-        <a href={to("configurations", newName, { ns: namespace })}>{t("write one")}</a>,
-        <a href={to("compare", "", { ns: namespace })}>{t("copy some from another namespace")}</a>,
+        <a href={to("configurations", newName, { ns: namespace })}>{t("create one")}</a>,
+        <a href={to("compare", "", { ns: namespace })}>{t("clone from another namespace")}</a>,
       )}
     </p>
   );

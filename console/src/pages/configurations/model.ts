@@ -39,6 +39,9 @@ export const detailsOf = (x: Omit<Details, "desc" | "configTags"> & Partial<Vers
 
 /** A row of `nacre/admin/configs/list` */
 export interface ConfigRow {
+  id: string;
+  appName: string;
+  tags: string;
   groupName: string;
   dataId: string;
   type: string;
@@ -157,6 +160,14 @@ export const keyOfRow = (
   group: x.groupName,
   dataId: x.dataId,
 });
+
+/** A configuration as the user has seen it. */
+export interface SeenConfig extends ConfigKey {
+  /** Exports and clones name configurations by this number. */
+  id: string;
+  /** Empty if only gray versions exist. */
+  md5: string;
+}
 
 export const types = ["yaml", "properties", "json", "xml", "toml", "html", "text"];
 

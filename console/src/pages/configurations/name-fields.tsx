@@ -7,7 +7,7 @@ export type Name = Pick<ConfigKey, "dataId" | "group">;
 export const NameFields = ({ value, onChange }: { value: Name; onChange: (x: Name) => void }) => (
   <div class="row fields">
     <label class="wide">
-      {t("Data id")}
+      {t("Data ID")}
       <input
         class="field"
         value={value.dataId}

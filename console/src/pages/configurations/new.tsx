@@ -5,6 +5,7 @@ import { useMe, type Me } from "../../api/me";
 import type { AllNodes } from "../../api/node";
 import { namespaceOf, to, toConfig, type Place } from "../../frame/place";
 import { Head, optionsFor, quoted, Terminal } from "../../parts/basics";
+import { Namespace } from "../../parts/namespace";
 import { phrase, plural, sentence, t } from "../../words/language";
 import { useSettled } from "../services/hooks";
 import { ContentPart } from "./content";
@@ -35,11 +36,12 @@ const isName = (text: string): boolean => /^[\p{L}\p{N}_.:-]{1,256}$/u.test(text
 
 /** Why the configuration can't be published with this name, or an empty text. */
 function obstacleOf(me: Me, key: ConfigKey, exists: boolean): string {
-  if (!key.dataId) return t("Give it a name to publish it.");
+  if (!key.dataId) return t("Enter a data ID to publish.");
   if (!isName(key.dataId) || !isName(key.group))
-    return t("Names consist of letters, digits and _ - . :");
-  if (!mayChange(me, key)) return t("You may not publish a configuration with this name.");
-  return exists ? t("There is a configuration with this name already.") : "";
+    return t("Names can contain letters, digits and _ - . :");
+  if (!mayChange(me, key))
+    return t("You don't have permission to publish a configuration with this name.");
+  return exists ? t("A configuration with this name already exists.") : "";
 }
 
 export function NewPage({ place }: { place: Place }) {
@@ -77,23 +79,20 @@ export function NewPage({ place }: { place: Place }) {
       <Head
         crumbs={[
           <a href={to("configurations", "", { ns: namespace })}>{t("Configurations")}</a>,
-          namespace,
+          <Namespace id={namespace} />,
         ]}
         title={t("New configuration")}
         answer={
           clients > 0 && !exists
-            ? sentence(
-                "{0} already wait for this name, and get it as soon as you publish it.",
-                plural(clients, "client"),
-              )
-            : t("Clients that wait for its name get it as soon as you publish it.")
+            ? sentence("{0} will get it as soon as you publish.", plural(clients, "client"))
+            : t("Listeners will get it as soon as you publish.")
         }
       />
       <NameFields value={name} onChange={rename} />
       {exists && (
         <p class="warns">
           {phrase(
-            "There is a configuration {0} already.",
+            "{0} already exists.",
             <a href={toConfig(namespace, name.group, name.dataId)}>{name.dataId}</a>,
           )}
         </p>

@@ -16,6 +16,7 @@ import {
   When,
 } from "../../parts/basics";
 import { openDialog } from "../../parts/dialog";
+import { Namespace, namespaceName } from "../../parts/namespace";
 import { Waiting } from "../../parts/waiting";
 import { phrase, sentence, t } from "../../words/language";
 import { useNeedsReview } from "../review/model";
@@ -39,6 +40,7 @@ import {
   type HistoryRow,
   type Listening,
   type Page,
+  type SeenConfig,
   type Version,
 } from "./model";
 import { RemoveDialog } from "./remove";
@@ -107,7 +109,7 @@ export function ConfigPage({
   if (isReady && isUnknown) return <NoConfig configKey={key} canChange={canChange} />;
   const crumbs = [
     <a href={to("configurations", "", { ns: key.namespace })}>{t("Configurations")}</a>,
-    key.namespace,
+    <Namespace id={key.namespace} />,
     key.group,
   ];
   if (!isReady)
@@ -133,7 +135,11 @@ export function ConfigPage({
         crumbs={crumbs}
         title={key.dataId}
         answer={version ? <Present version={version} counts={counts} /> : <Gone last={last} />}
-        actions={version && <Actions configKey={key} canChange={canChange} />}
+        actions={
+          version && (
+            <Actions seen={{ ...key, id: version.id, md5: version.md5 }} canChange={canChange} />
+          )
+        }
       />
       <div class="stack">
         {version && <About version={version} />}
@@ -143,7 +149,7 @@ export function ConfigPage({
           href={id => toConfig(key.namespace, key.group, key.dataId, id)}
           tabs={[
             { id: "content", title: t("Content") },
-            { id: "clients", title: t("Who has it"), count: counts?.clients ?? undefined },
+            { id: "clients", title: t("Listeners"), count: counts?.clients ?? undefined },
             { id: "gray", title: t("Gray versions"), count: grayCount },
             { id: "history", title: t("History") },
           ]}
@@ -159,7 +165,7 @@ const Present = ({ version, counts }: { version: Version; counts: Counts | undef
   <>
     {counts && <Delivered counts={counts} />}{" "}
     {phrase(
-      "{0} changed it {1}.",
+      "Modified by {0} {1}.",
       <Author user={version.createUser} address={version.createIp} />,
       <When at={version.modifyTime} />,
     )}
@@ -169,40 +175,41 @@ const Present = ({ version, counts }: { version: Version; counts: Counts | undef
 /** There is no version for all clients. */
 const Gone = ({ last }: { last: HistoryRow | undefined }) =>
   !last || operationOf(last) !== "D" || last.grayName ? (
-    <>{t("There is no version for all clients.")}</>
+    <>{t("This configuration is not published to all clients.")}</>
   ) : (
     <>
       {phrase(
-        "{0} removed it {1}. Its history can bring it back.",
+        "Deleted by {0} {1}. You can restore it from the history.",
         <Author user={last.srcUser} address={last.srcIp} />,
         <When at={last.createTime} />,
       )}
     </>
   );
 
-const About = ({ version: { desc, configTags } }: { version: Version }) =>
-  desc || configTags ? (
-    <p class="row soft">
-      {desc}
-      {configTags?.split(",").map(x => (
-        <Tag key={x}>{x}</Tag>
-      ))}
-    </p>
-  ) : null;
+const About = ({ version: { desc, configTags, appName, md5 } }: { version: Version }) => (
+  <p class="row soft">
+    {desc && <span>{desc}</span>}
+    {appName && <span>{sentence("Application: {0}", appName)}</span>}
+    {configTags && configTags.split(",").map(x => <Tag key={x}>{x}</Tag>)}
+    <span>
+      MD5 <code>{md5}</code>
+    </span>
+  </p>
+);
 
-function Actions({ configKey: key, canChange }: { configKey: ConfigKey; canChange: boolean }) {
-  const copy = () => openDialog(<CloneDialog from={key.namespace} keys={[key]} />);
-  const remove = () => openDialog(<RemoveDialog keys={[key]} />);
+function Actions({ seen, canChange }: { seen: SeenConfig; canChange: boolean }) {
+  const copy = () => openDialog(<CloneDialog keys={[seen]} />);
+  const remove = () => openDialog(<RemoveDialog keys={[seen]} />);
   return (
     <>
       {mayCopy(useMe()) && (
         <Act kind="quiet" onClick={copy}>
-          {t("Copy…")}
+          {t("Clone…")}
         </Act>
       )}
       {canChange && (
         <Act kind="quiet" onClick={remove}>
-          {t("Remove…")}
+          {t("Delete…")}
         </Act>
       )}
     </>
@@ -213,15 +220,17 @@ const NoConfig = ({ configKey: key, canChange }: { configKey: ConfigKey; canChan
   <>
     <div class="blank">
       <Head
-        title={t("Nothing here")}
-        answer={sentence("There is no configuration {0} in {1}.", shortName(key), key.namespace)}
+        title={t("Not found")}
+        answer={sentence(
+          "Configuration {0} doesn't exist in {1}.",
+          `“${shortName(key)}”`,
+          namespaceName(key.namespace),
+        )}
       />
-      <p class="soft">
-        {t("It may be in another namespace. The history knows it no longer, or never did.")}
-      </p>
+      <p class="soft">{t("It may be in another namespace, or its history has expired.")}</p>
       <div class="row">
         <ButtonLink href={to("")}>{t("Search all namespaces")}</ButtonLink>
-        {canChange && <ButtonLink href={toNew(key)}>{t("Write it")}</ButtonLink>}
+        {canChange && <ButtonLink href={toNew(key)}>{t("Create configuration")}</ButtonLink>}
       </div>
     </div>
     <Terminal commands={[`nacre find ${quoted(key.dataId)}`]} />

@@ -5,9 +5,9 @@ import { normalList } from "./addresses";
 import {
   audienceOf,
   grayNameOf,
-  grayWayBack,
   publish,
-  wayBack,
+  undoGray,
+  undoPublish,
   type Audience,
   type OldGray,
 } from "./changes";
@@ -53,7 +53,7 @@ async function publishGray(
     replaces: replaced?.md5 ?? "",
     message,
   });
-  return () => grayWayBack(key, name, old);
+  return () => undoGray(key, name, draft.text, old);
 }
 
 async function publishToAll({ configKey: key, draft, version, message }: DraftToPublish) {
@@ -65,7 +65,7 @@ async function publishToAll({ configKey: key, draft, version, message }: DraftTo
     replaces: version?.md5 ?? "",
     message,
   });
-  return () => wayBack(key, version);
+  return () => undoPublish(key, draft.text, version);
 }
 
 /** Publishes a draft, and shows how it reaches the clients. */
@@ -76,22 +76,24 @@ export async function publishDraft(
 ): Promise<void> {
   const { configKey: key, draftKey, version, draft } = x;
   const isGray = audience.kind !== "all";
-  const prepareUndo = isGray ? await publishGray(x, audience, state!) : await publishToAll(x);
+  const undo = isGray ? await publishGray(x, audience, state!) : await publishToAll(x);
   writeDraft(draftKey, undefined);
-  // It is published, whatever happens to these reads.
-  const undo = await prepareUndo().catch(() => undefined);
+  // It is published, whatever happens to this read.
   const [last] = await readHistory(key, 1).catch(() => []);
   const tab = state?.clients.length ? "clients" : isGray ? "gray" : undefined;
   go(toConfig(key.namespace, key.group, key.dataId, tab));
   say(
-    sentence("Published: {0}, change {1}", key.dataId, last?.id ?? "–"),
-    undo &&
-      (async () => {
-        await undo();
-        // The draft comes back as well: it may only need a correction.
-        writeDraft(draftKey, draft);
-        if (!version) go(to("configurations", draftKey.dataId, { ns: key.namespace }));
-        say(sentence("{0} is as it was before. Your draft is back.", key.dataId));
-      }),
+    sentence(
+      isGray ? "Published a gray release of {0} (version {1})" : "Published {0} (version {1})",
+      key.dataId,
+      last?.id ?? "–",
+    ),
+    async () => {
+      await undo();
+      // The draft comes back as well: it may only need a correction.
+      writeDraft(draftKey, draft);
+      if (!version) go(to("configurations", draftKey.dataId, { ns: key.namespace }));
+      say(sentence("Reverted {0}. Your changes are back in the editor.", key.dataId));
+    },
   );
 }

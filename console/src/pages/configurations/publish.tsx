@@ -4,44 +4,40 @@ import { useRead } from "../../api/live";
 import type { AllNodes } from "../../api/node";
 import { Comparison } from "../../editor/comparison";
 import { useKit } from "../../editor/load";
-import { optionsFor, quoted, State } from "../../parts/basics";
-import { phrase, plural, sentence, t } from "../../words/language";
+import { Notice, optionsFor, quoted } from "../../parts/basics";
+import { openDialog } from "../../parts/dialog";
+import { namespaceName } from "../../parts/namespace";
+import { plural, sentence, t } from "../../words/language";
 import { toPublish } from "../review/proposals";
 import { AskOrSubmit } from "../review/submit";
 import { AudienceFields, isComplete } from "./audience";
 import { grayNameOf, type Audience } from "./changes";
-import { detailNames } from "./details";
-import { writeDraft } from "./drafts";
+import { DetailChanges } from "./details";
+import { isOutdated, writeDraft } from "./drafts";
 import { everywhere, stateFields } from "./listeners";
+import { MergeDialog } from "./merge";
 import { mistakeText } from "./mistake-text";
-import { detailsOf, type ConfigState, type Details } from "./model";
+import { detailsOf, type ConfigState } from "./model";
 import { normalAudience, publishDraft, type DraftToPublish } from "./publish-draft";
+import { readVersion } from "./versions";
 
-/** Changes besides the text. */
-function DetailChanges({ old, next }: { old: Details; next: Details }) {
-  const names: [keyof Details, string][] = [
-    ["type", t("Format")],
-    ...detailNames().map(([x, title]): [keyof Details, string] => [x, title]),
-  ];
-  return (
-    <>
-      {names
-        .filter(([x]) => old[x] !== next[x])
-        .map(([x, title]) => (
-          <p key={x}>
-            {phrase(
-              "{0}: {1} instead of {2}",
-              title,
-              <strong>{next[x] || t("nothing")}</strong>,
-              <span class="soft">{old[x] || t("nothing")}</span>,
-            )}
-          </p>
-        ))}
-    </>
+/** A draft that lacks the changes of others has to be merged first. */
+export const PublishDialog = (props: DraftToPublish) =>
+  isOutdated(props.draft, props.version) ? (
+    <MergeDialog {...props} version={props.version!} />
+  ) : (
+    <Publish {...props} />
   );
+
+/** @returns false if the conflict is not about the version for all clients */
+async function offerMerge(props: DraftToPublish): Promise<boolean> {
+  const version = await readVersion(props.configKey);
+  if (!version || version.md5 === props.version?.md5) return false;
+  openDialog(<MergeDialog {...props} version={version} />);
+  return true;
 }
 
-export function PublishDialog(props: DraftToPublish) {
+function Publish(props: DraftToPublish) {
   const { configKey: key, version, draft } = props;
   const { kit } = useKit();
   const [audience, choose] = useState<Audience>({ kind: "all" });
@@ -73,16 +69,20 @@ export function PublishDialog(props: DraftToPublish) {
         !isGray &&
         `nacre configs publish ${quoted(key.dataId)} FILE${optionsFor(key.namespace, key.group)}${message && ` --message ${quoted(message)}`}`
       }
-      title={sentence("Publish {0} in {1}?", key.dataId, key.namespace)}
-      confirm={t("Publish")}
+      title={sentence("Publish {0} in {1}?", key.dataId, namespaceName(key.namespace))}
+      confirm={mistake ? t("Publish anyway") : t("Publish")}
+      kind={mistake ? "harm" : "main"}
+      onConflict={() => offerMerge(props)}
       isWide
-      isReady={!!kit && !mistake && isComplete(audience) && (!isGray || !!state)}
+      isReady={!!kit && isComplete(audience) && (!isGray || !!state)}
       act={() => publishDraft({ ...props, message }, audience, state)}
     >
       {mistake && (
-        <p role="alert">
-          <State kind="fails">{mistakeText(draft.text, mistake)}</State>
-        </p>
+        <Notice
+          kind="warns"
+          title={mistakeText(draft.text, mistake)}
+          text={t("Applications may fail to read this configuration. Some parsers accept it.")}
+        />
       )}
       <Comparison
         old={version?.content ?? ""}
@@ -90,17 +90,17 @@ export function PublishDialog(props: DraftToPublish) {
         type={draft.details.type}
         oldTitle={
           version
-            ? sentence("now, by {0}", version.createUser ?? version.createIp ?? "–")
-            : t("nothing yet")
+            ? sentence("Current, by {0}", version.createUser ?? version.createIp ?? "–")
+            : t("(empty)")
         }
-        nextTitle={t("new")}
+        nextTitle={t("New")}
         isFirst
       />
       {version && !isGray && <DetailChanges old={detailsOf(version)} next={draft.details} />}
       {version && <AudienceFields value={audience} state={state} onChange={choose} />}
       {!isGray && keeping > 0 && (
         <p class="person">
-          {sentence("{0} will still see a gray version.", plural(keeping, "client"))}
+          {sentence("{0} will stay on a gray version.", plural(keeping, "client"))}
         </p>
       )}
     </AskOrSubmit>

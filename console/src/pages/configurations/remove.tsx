@@ -1,14 +1,16 @@
 /** Removes configurations. The history can bring them back. */
 import { useRead } from "../../api/live";
 import type { AllNodes } from "../../api/node";
+import { Conflict } from "../../api/unchanged";
 import { optionsFor, quoted } from "../../parts/basics";
 import { say } from "../../parts/dialog";
+import { namespaceName } from "../../parts/namespace";
 import { plural, sentence, t } from "../../words/language";
 import { toRemove } from "../review/proposals";
 import { AskOrSubmit } from "../review/submit";
 import { removeConfig } from "./changes";
 import { added } from "./listeners";
-import { fullName, type ConfigKey, type Listening } from "./model";
+import { fullName, type ConfigKey, type Listening, type SeenConfig } from "./model";
 import { undoRemoval } from "./undo";
 import { findGray } from "./versions";
 
@@ -26,31 +28,36 @@ export const NameList = ({ keys }: { keys: ConfigKey[] }) => (
   </ul>
 );
 
-export function RemoveDialog({ keys, onDone }: { keys: ConfigKey[]; onDone?: () => void }) {
+export function RemoveDialog({ keys, onDone }: { keys: SeenConfig[]; onDone?: () => void }) {
   const { namespace } = keys[0]!;
   const [first] = keys;
   const { answer } = useRead<AllNodes<Listening>>("nacre/admin/configs/listening", {
     namespaceId: namespace,
-    config: keys.slice(0, 100).map(fullName),
+    config: keys.slice(0, 50).map(fullName),
     node: "all",
   });
   const waiting = added(answer)?.configs.reduce((sum, x) => sum + (x.clients ?? 0), 0) ?? 0;
   const act = async () => {
     // The history doesn't keep the clients of beta versions, but they are needed to restore one.
     const betas = new Map<ConfigKey, string>();
-    await Promise.all(
-      keys.map(async key => {
+    const removed: ConfigKey[] = [];
+    const failures: string[] = [];
+    for (const key of keys)
+      try {
         const beta = await findGray(key, "beta");
         if (beta) betas.set(key, beta.clients);
-      }),
-    );
-    await Promise.all(keys.map(removeConfig));
+        await removeConfig(key, key.md5);
+        removed.push(key);
+      } catch (failed) {
+        if (keys.length === 1) throw failed;
+        failures.push((failed as Error).message);
+        if (!(failed instanceof Conflict)) break; // the others would fail too
+      }
     onDone?.();
+    const what = keys.length === 1 ? first!.dataId : plural(removed.length, "configuration");
     say(
-      keys.length === 1
-        ? sentence("Removed: {0}", first!.dataId)
-        : sentence("Removed: {0}", plural(keys.length, "configuration")),
-      () => undoRemoval(keys, betas),
+      [sentence("Deleted {0}.", what), ...failures.slice(0, 3)].join(" "),
+      removed.length > 0 ? () => undoRemoval(removed, betas) : undefined,
     );
   };
   return (
@@ -63,21 +70,22 @@ export function RemoveDialog({ keys, onDone }: { keys: ConfigKey[]; onDone?: () 
       }
       title={
         keys.length === 1
-          ? sentence("Remove {0} from {1}?", first!.dataId, namespace)
-          : sentence("Remove {0} from {1}?", plural(keys.length, "configuration"), namespace)
+          ? sentence("Delete {0} from {1}?", first!.dataId, namespaceName(namespace))
+          : sentence(
+              "Delete {0} from {1}?",
+              plural(keys.length, "configuration"),
+              namespaceName(namespace),
+            )
       }
-      confirm={t("Remove")}
+      confirm={t("Delete")}
       kind="harm"
       act={act}
     >
       {keys.length > 1 && <NameList keys={keys} />}
       <p>
         {waiting > 0
-          ? sentence(
-              "{0} listen to this, and are notified that it is gone.",
-              plural(waiting, "client"),
-            )
-          : t("No client waits for it.")}
+          ? sentence("{0} will be notified of the deletion.", plural(waiting, "client"))
+          : t("No listeners.")}
       </p>
     </AskOrSubmit>
   );

@@ -1,5 +1,5 @@
 /** What the user may do with configurations. The node checks it again. */
-import { covers, may, resourceOf, type Me } from "../../api/me";
+import { hasPermissionIn, may, type Me } from "../../api/me";
 import type { ConfigKey } from "./model";
 
 export const mayChange = (me: Me, { namespace, group, dataId }: ConfigKey): boolean =>
@@ -11,15 +11,7 @@ export const mayEverywhere = (me: Me, action: "r" | "w", namespace: string): boo
 
 /** Whether some configuration of the namespace may be created. Its name decides about the others. */
 export const mayCreateSome = (me: Me, namespace: string): boolean =>
-  me.admin ||
-  me.permissions.some(x => {
-    const [where = "", , what = ""] = x.resource.split(":");
-    return (
-      x.action.includes("w") &&
-      !what.startsWith("naming/") &&
-      covers(`${where}:*:*`, resourceOf(namespace, "", "config/"))
-    );
-  });
+  hasPermissionIn(me, namespace, "config", "w");
 
 /** Whether there is a namespace into which the user may copy configurations. */
 export const mayCopy = (me: Me): boolean =>

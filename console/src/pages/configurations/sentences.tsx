@@ -1,6 +1,7 @@
 /** Parts of the sentences at the top of the pages. */
 import type { ComponentChildren } from "preact";
 import { AddressLink, State } from "../../parts/basics";
+import { Namespace } from "../../parts/namespace";
 import { number, phrase, plural, sentence, t } from "../../words/language";
 import type { ConfigList, ConfigRow, Counts } from "./model";
 
@@ -11,20 +12,18 @@ export const Author = ({ user, address }: { user: string | null; address: string
 /** How many clients of one configuration have it. */
 export function Delivered({ counts: { clients, late } }: { counts: Counts }) {
   if (clients === null || late === null) return null;
-  if (clients === 0) return <>{t("No client waits for it.")}</>;
+  if (clients === 0) return <>{t("No listeners.")}</>;
   const [kind, who] =
     late > 0
       ? ["warns", sentence("{0} of {1}", number(clients - late), plural(clients, "client"))]
       : ["works", sentence("All {0}", plural(clients, "client"))];
   if (clients === 1)
     return late > 0 ? (
-      <span class="warns">{t("Its only client has an old version.")}</span>
+      <span class="warns">{t("The only client is outdated.")}</span>
     ) : (
-      <span class="works">{t("Its only client has the newest version.")}</span>
+      <span class="works">{t("The only client is up to date.")}</span>
     );
-  return (
-    <>{phrase("{0} have the version that they should see.", <span class={kind}>{who}</span>)}</>
-  );
+  return <>{phrase("{0} up to date.", <span class={kind}>{who}</span>)}</>;
 }
 
 /** How the clients of a whole namespace are. */
@@ -33,25 +32,21 @@ export function answerOf(
   total: Counts | undefined,
   namespace: string,
 ): ComponentChildren[] {
-  const answer = [...phrase("{0} in {1}.", plural(list.total, "configuration"), namespace)];
+  const answer = [
+    ...phrase("{0} in {1}.", plural(list.total, "configuration"), <Namespace id={namespace} />),
+  ];
   if (!total?.clients) return answer;
   if (total.late)
     answer.push(
       " ",
-      <span class="warns">
-        {sentence("{0} with an old version.", plural(total.late, "client"))}
-      </span>,
+      <span class="warns">{sentence("{0} outdated.", plural(total.late, "client"))}</span>,
     );
-  else
-    answer.push(
-      " ",
-      <span class="works">{t("All clients have the version that they should see.")}</span>,
-    );
+  else answer.push(" ", <span class="works">{t("All clients are up to date.")}</span>);
   if (total.gray)
     answer.push(
       " ",
       <span class="person">
-        {sentence("{0} with a gray version.", plural(total.gray, "client"))}
+        {sentence("{0} on a gray version.", plural(total.gray, "client"))}
       </span>,
     );
   return answer;
@@ -63,15 +58,13 @@ export function RowState({ counts, row }: { counts: Counts | undefined; row: Con
   return (
     <span class="states">
       {late ? (
-        <State kind="warns">{sentence("{0} late", plural(late, "client"))}</State>
+        <State kind="warns">{sentence("{0} outdated|row", plural(late, "client"))}</State>
       ) : clients ? (
-        <State kind="works">{t("delivered")}</State>
+        <State kind="works">{t("up to date")}</State>
       ) : (
-        clients === 0 && <State kind="idle">{t("no client")}</State>
+        clients === 0 && <State kind="idle">{t("no listeners")}</State>
       )}
-      {row.gray.length > 0 && (
-        <State kind="person">{sentence("{0} being tested", row.gray.length)}</State>
-      )}
+      {row.gray.length > 0 && <State kind="person">{sentence("{0} gray", row.gray.length)}</State>}
     </span>
   );
 }

@@ -1,8 +1,6 @@
 /** Archives, and copies in other namespaces. */
-import { pathOf, Refusal, send } from "../../api/node";
-import { t } from "../../words/language";
-import type { ConfigKey } from "./model";
-import { readVersion } from "./versions";
+import { pathOf, Refusal, send, transferTimeoutMs, type Fields } from "../../api/node";
+import { namespaceName } from "../../parts/namespace";
 
 /** What happens to configurations that exist already. */
 export type Policy = "SKIP" | "OVERWRITE" | "ABORT";
@@ -21,6 +19,15 @@ export interface TransferReport {
   unrecognizedData?: { itemName: string; reason: string }[];
 }
 
+/** What it would do. With the digest, the node does exactly this or nothing. */
+export interface Plan extends TransferReport {
+  digest: string;
+  planData: (Named & { action: "add" | "replace" | "keep" })[];
+}
+
+/** Sends an import or a clone, with further parameters. */
+export type Transfer = (more: Fields) => Promise<TransferReport>;
+
 interface Framed {
   code: number;
   message: string;
@@ -33,55 +40,43 @@ function reportOf({ code, message, data }: Framed): TransferReport {
   return data!;
 }
 
-export async function importArchive(
-  namespace: string,
-  file: File,
-  policy: Policy,
-): Promise<TransferReport> {
-  const form = new FormData();
-  form.append("file", file);
-  const path = pathOf("v3/console/cs/config/import", { namespaceId: namespace, policy });
-  return reportOf((await (await send("POST", path, { body: form })).json()) as Framed);
+async function post(path: string, fields: Fields, body: FormData | string) {
+  const response = await send("POST", pathOf(path, fields), { body, timeoutMs: transferTimeoutMs });
+  return reportOf((await response.json()) as Framed);
 }
 
-/** Exports and copies name configurations by number. */
-async function idsOf(keys: ConfigKey[]): Promise<string[]> {
-  const versions = await Promise.all(keys.map(readVersion));
-  const ids = versions.flatMap(x => (x ? [x.id] : []));
-  // Without a number, the node would take the whole namespace.
-  if (ids.length === 0) throw new Error(t("None of these configurations exists any more."));
-  return ids;
-}
+export const importing =
+  (namespaceId: string, file: File): Transfer =>
+  more => {
+    const form = new FormData();
+    form.append("file", file);
+    return post("v3/console/cs/config/import", { namespaceId, ...more }, form);
+  };
 
-/** @param name the new name, if a single configuration gets one */
-export async function copyTo(
-  namespace: string,
-  keys: ConfigKey[],
-  policy: Policy,
-  name?: Named,
-): Promise<TransferReport> {
-  const path = pathOf("v3/console/cs/config/clone", { targetNamespaceId: namespace, policy });
-  const ids = await idsOf(keys);
-  const wanted = ids.map(configId => ({
-    configId,
-    ...(name && { targetDataId: name.dataId, targetGroupName: name.group }),
-  }));
-  return reportOf(
-    (await (await send("POST", path, { body: JSON.stringify(wanted) })).json()) as Framed,
-  );
-}
+/** @param copies the ids of the originals, with the names of their copies */
+export const cloning =
+  (targetNamespaceId: string, copies: (Named & { id: string })[]): Transfer =>
+  more => {
+    const wanted = copies.map(x => ({
+      configId: x.id,
+      targetDataId: x.dataId,
+      targetGroupName: x.group,
+    }));
+    return post(
+      "v3/console/cs/config/clone",
+      { targetNamespaceId, ...more },
+      JSON.stringify(wanted),
+    );
+  };
 
-/** Saves an archive. Without `keys`, it has the whole namespace. */
-export async function exportArchive(namespace: string, keys?: ConfigKey[]): Promise<void> {
-  const path = pathOf("v3/console/cs/config/export2", {
-    namespaceId: namespace,
-    ids: keys ? (await idsOf(keys)).join() : "",
-  });
+/** Saves an archive. @param filter `ids`, or the filters of the list */
+export async function exportArchive(namespace: string, filter: Fields): Promise<void> {
+  const path = pathOf("nacre/admin/configs/export", { namespaceId: namespace, ...filter });
   // The login is a header, so the browser can't load this address by itself.
-  const address = URL.createObjectURL(await (await send("GET", path)).blob());
+  const archive = await (await send("GET", path, { timeoutMs: transferTimeoutMs })).blob();
   const link = document.createElement("a");
-  link.href = address;
-  link.download = `${namespace}-${new Date().toISOString().slice(0, 10)}.zip`;
+  link.href = URL.createObjectURL(archive);
+  link.download = `${namespaceName(namespace)}-${new Date().toISOString().slice(0, 10)}.zip`;
   link.click();
-  setTimeout(() => URL.revokeObjectURL(address), 60_000);
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }

@@ -1,7 +1,16 @@
 /** Takes back changes of several configurations, with the help of the history. */
 import { change, get } from "../../api/node";
 import { sentence } from "../../words/language";
-import { fieldsOf, keyOfRow, type ConfigKey, type ConfigList, type HistoryRow } from "./model";
+import { namingConflict, replacing } from "./changes";
+import {
+  fieldsOf,
+  fullName,
+  keyOfRow,
+  type ConfigKey,
+  type ConfigList,
+  type HistoryRow,
+} from "./model";
+import type { Plan } from "./transfer";
 import { operationOf, readHistory } from "./versions";
 
 const listChanged = (namespace: string, limit: number): Promise<ConfigList> =>
@@ -15,21 +24,34 @@ export interface Written {
   key: ConfigKey;
   /** The time of the change, which the history has too. */
   at: number;
+  md5: string;
 }
 
-/** The configurations that an import or a copy has written after `since`. */
-export const writtenSince = async (
+/** The configurations of a plan that an import or a clone has written after `since`. */
+export async function writtenSince(
   namespace: string,
   since: number,
-  count: number,
-): Promise<Written[]> =>
-  (await listChanged(namespace, count)).configs
-    .filter(x => x.modifiedAt > since)
-    .map(x => ({ key: keyOfRow(namespace, x), at: x.modifiedAt }));
+  plan: Plan,
+): Promise<Written[]> {
+  const planned = new Set(plan.planData.filter(x => x.action !== "keep").map(fullName));
+  // Others may have changed further ones since then.
+  return (await listChanged(namespace, plan.planData.length + 100)).configs
+    .map(x => ({ key: keyOfRow(namespace, x), at: x.modifiedAt, md5: x.md5 ?? "" }))
+    .filter(x => x.at > since && planned.has(fullName(x.key)));
+}
 
-async function rollBack(key: ConfigKey, nid: string, betaClients?: string): Promise<void> {
-  const headers: Record<string, string> = betaClients ? { betaIps: betaClients } : {};
-  await change("POST", "nacre/admin/configs/rollback", { ...fieldsOf(key), nid }, headers);
+/** @param md5 of the current version. Empty if there is none */
+async function rollBack(
+  key: ConfigKey,
+  nid: string,
+  md5: string,
+  betaClients?: string,
+): Promise<void> {
+  const headers = { ...replacing(md5), ...(betaClients && { betaIps: betaClients }) };
+  await namingConflict(
+    key,
+    change("POST", "nacre/admin/configs/rollback", { ...fieldsOf(key), nid }, headers),
+  );
 }
 
 const isFormal = (x: HistoryRow): boolean => !x.grayName;
@@ -39,11 +61,12 @@ async function undoEach(
   keys: ConfigKey[],
   undo: (key: ConfigKey, i: number) => Promise<boolean>,
 ): Promise<void> {
-  const results = await Promise.all(keys.map(undo));
+  const results: boolean[] = [];
+  for (const [i, key] of keys.entries()) results.push(await undo(key, i));
   const left = keys.filter((_, i) => !results[i]).map(x => x.dataId);
   if (left.length > 0)
     throw new Error(
-      sentence("Others have changed these in the meantime, so they stay: {0}", left.join(", ")),
+      sentence("Not reverted, because someone else has changed them: {0}", left.join(", ")),
     );
 }
 
@@ -52,9 +75,9 @@ export const undoWritten = (all: Written[]): Promise<void> =>
     all.map(x => x.key),
     async (key, i) => {
       const last = (await readHistory(key, 20)).find(isFormal);
-      const { at } = all[i]!;
+      const { at, md5 } = all[i]!;
       // An older one: it already had this content.
-      if (last?.createTime === at) await rollBack(key, last.id);
+      if (last?.createTime === at) await rollBack(key, last.id, md5);
       return !last || last.createTime <= at;
     },
   );
@@ -68,10 +91,10 @@ export const undoRemoval = (
     const history = await readHistory(key, 20);
     const last = history.find(isFormal);
     if (!last || operationOf(last) !== "D") return false;
-    await rollBack(key, last.id);
+    await rollBack(key, last.id, "");
     // The gray versions were removed with it.
     for (const x of history)
       if (x.grayName && x.createTime === last.createTime)
-        await rollBack(key, x.id, x.grayName === "beta" ? betaClients.get(key) : undefined);
+        await rollBack(key, x.id, "", x.grayName === "beta" ? betaClients.get(key) : undefined);
     return true;
   });

@@ -60,6 +60,7 @@ async function readLastDiff(key: ConfigKey): Promise<HistoryDiff | undefined> {
 }
 
 export interface GrayContent {
+  md5: string;
   content: string;
   encryptedDataKey: string;
 }
@@ -74,7 +75,9 @@ export function awaitGray(key: ConfigKey, x: GrayVersion, stop: AbortSignal): Pr
 
 export async function readGray(key: ConfigKey, grayName: string): Promise<GrayContent | undefined> {
   const found = await orNothing(getValue<Version>(grayPath, { ...fieldsOf(key), grayName }));
-  return found && { content: found.content, encryptedDataKey: found.encryptedDataKey };
+  return (
+    found && { md5: found.md5, content: found.content, encryptedDataKey: found.encryptedDataKey }
+  );
 }
 
 /** Details that the console's calls don't show. A publish without them would remove them. */

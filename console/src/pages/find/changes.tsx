@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { to } from "../../frame/place";
 import { AddressLink, ConfigLink, ServiceLink, When } from "../../parts/basics";
+import { Namespace } from "../../parts/namespace";
 import { Sign } from "../../parts/signs";
 import { clock, phrase, t } from "../../words/language";
 
@@ -28,15 +29,18 @@ export interface Changes {
 
 /** What somebody did with {0}, the service or configuration, and {1}, the instance. */
 function deed(x: Change, thing: ComponentChildren, instance: ComponentChildren) {
+  if (x.gray)
+    return x.what === "removed"
+      ? phrase("stopped a gray release of {0}", thing)
+      : phrase("published a gray release of {0}", thing);
   switch (`${x.kind} ${x.what}`) {
     case "configuration published":
-      return x.gray
-        ? phrase("published {0} to some clients", thing)
-        : phrase("published {0}", thing);
+      return phrase("published {0}", thing);
+
     case "configuration created":
       return phrase("created {0}", thing);
     case "configuration removed":
-      return phrase("removed {0}", thing);
+      return phrase("deleted {0}", thing);
     case "service offline":
       return phrase("took {1} of {0} offline", thing, instance);
     case "service online":
@@ -46,9 +50,9 @@ function deed(x: Change, thing: ComponentChildren, instance: ComponentChildren) 
     case "service metadata":
       return phrase("changed the metadata of {1} of {0}", thing, instance);
     case "service created":
-      return phrase("created the service {0}", thing);
+      return phrase("created service {0}", thing);
     case "service deleted":
-      return phrase("removed the service {0}", thing);
+      return phrase("deleted service {0}", thing);
     default:
       return phrase("changed the settings of {0}", thing);
   }
@@ -58,12 +62,18 @@ function deed(x: Change, thing: ComponentChildren, instance: ComponentChildren) 
 const Where = ({ namespace }: { namespace: string }) => (
   <span class="soft">
     {" "}
-    {phrase("in {0}", <a href={to("services", "", { ns: namespace })}>{namespace}</a>)}
+    {phrase(
+      "in {0}",
+      <a href={to("services", "", { ns: namespace })}>
+        <Namespace id={namespace} />
+      </a>,
+    )}
   </span>
 );
 
 function ChangeLine({ change: x }: { change: Change }) {
-  const [user, address] = x.by.includes("@") ? x.by.split("@") : ["", x.by];
+  const at = x.by.lastIndexOf("@"); // names from a provider can be e-mail addresses
+  const [user, address] = [x.by.slice(0, Math.max(0, at)), x.by.slice(at + 1)];
   const thing =
     x.kind === "service" ? (
       <ServiceLink namespace={x.namespaceId} group={x.groupName} name={x.name} />
@@ -75,7 +85,7 @@ function ChangeLine({ change: x }: { change: Change }) {
       <When at={x.at} />
       <Sign kind="person" />
       <span>
-        {user ? <span class="strong">{user}</span> : <AddressLink address={address!} />}{" "}
+        {user ? <span class="strong">{user}</span> : <AddressLink address={address} />}{" "}
         {deed(x, thing, x.instance && <AddressLink address={x.instance} />)}
         <Where namespace={x.namespaceId} />
         {x.until ? ` ${t("until")} ${clock(x.until)}` : ""}
@@ -93,5 +103,5 @@ export const ChangeList = ({ changes }: { changes: Change[] }) =>
       ))}
     </ol>
   ) : (
-    <p class="soft">{t("Nobody has changed anything yet.")}</p>
+    <p class="soft">{t("No changes yet.")}</p>
   );

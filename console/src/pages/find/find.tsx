@@ -1,51 +1,64 @@
 /** The start page: is everything all right, and where is what you look for? */
 import type { Status } from "../../api/answers";
-import { useLive } from "../../api/live";
+import { useConnection, useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import { answersOf, type AllNodes } from "../../api/node";
-import { Seek } from "../../frame/seek";
-import { to } from "../../frame/place";
 import type { Page } from "../../frame/frame";
+import { to } from "../../frame/place";
+import { Seek } from "../../frame/seek";
 import { Figure, Section, Terminal } from "../../parts/basics";
 import { Waiting } from "../../parts/waiting";
-import { bytes, number, phrase, plural, t } from "../../words/language";
+import { byCount, bytes, number, phrase, plural, t } from "../../words/language";
 import { NodeChart, type Charts } from "../operation/charts";
-import { problemsOf, Problems } from "../operation/problems";
+import { Problems, problemsOf } from "../operation/problems";
+import type { Drafts } from "../review/model";
+import { OutageNotices, ReviewNotices, type Outages } from "./attention";
 import { ChangeList, type Changes } from "./changes";
 import { FirstHour } from "./first-hour";
+import { overviewReads } from "./reads";
 
-function Answer({ status, problems }: { status: Status; problems: number }) {
+function Answer({
+  status,
+  problems,
+  isKnown,
+}: {
+  status: Status;
+  problems: number;
+  isKnown: boolean;
+}) {
   const all = status.members.length;
   const up = status.members.filter(x => x.state === "UP").length;
   const drained = status.members.filter(x => x.state === "DRAINED").length;
   const rest =
-    problems === 0
-      ? t("Nothing needs attention.")
-      : phrase("{0} need attention.", plural(problems, "thing"));
+    problems > 0
+      ? phrase(
+          byCount(problems, "{0} needs attention.", "{0} need attention."),
+          plural(problems, "issue"),
+        )
+      : isKnown && t("Nothing needs attention.");
+  const down = (count: number) =>
+    phrase(byCount(count, "{0} of {1} nodes is down.", "{0} of {1} nodes are down."), count, all);
+
   if (status.problems.some(x => x.name === "no-leader"))
     return (
       <>
         {phrase(
-          "{0} Applications still find each other, but configurations can't be changed.",
-          <span class="fails">
-            {up < all
-              ? phrase("{0} of {1} nodes are down.", all - up, all)
-              : t("There is no leader.")}
-          </span>,
+          "{0} Service discovery still works, but configurations can't be changed.",
+          <span class="fails">{up < all ? down(all - up) : t("The cluster has no leader.")}</span>,
         )}
       </>
     );
   if (up + drained < all)
     return (
       <>
-        <span class="fails">{phrase("{0} of {1} nodes are down.", all - up - drained, all)}</span>{" "}
-        {t("The others have taken over.")}
+        <span class="fails">{down(all - up - drained)}</span>{" "}
+        {t("The remaining nodes have taken over.")}
       </>
     );
   return (
     <>
       <span class={status.healthy ? "works" : "warns"}>
-        {all === 1 ? t("The node works.") : phrase("All {0} nodes work.", all)}
+        {all === 1 ? t("The node is healthy.") : phrase("All {0} nodes are healthy.", all)}
       </span>{" "}
       {rest}
     </>
@@ -54,25 +67,35 @@ function Answer({ status, problems }: { status: Status; problems: number }) {
 
 export const FindPage: Page = () => {
   const me = useMe();
-  const all = useLive<AllNodes<Status>>("nacre/admin/status", { node: "all" });
-  const status = useLive<Status>("nacre/admin/status");
-  const changes = useLive<Changes>("nacre/admin/changes", { limit: 10 });
-  const charts = useLive<Charts>("nacre/admin/charts");
+  const all = useLive<AllNodes<Status>>(overviewReads.allNodes);
+  const status = useLive<Status>(overviewReads.status);
+  const changes = useLive<Changes>(overviewReads.changes);
+  const charts = useLive<Charts>(overviewReads.charts);
+  const outages = useLive<Outages>(overviewReads.outages).answer;
+  const drafts = useLive<Drafts>(overviewReads.drafts).answer?.drafts;
+  const { isLost } = useConnection();
+
   const now = status.answer;
   if (!now) return <Waiting of={status} />;
   const isNew = now.services === 0 && changes.answer?.changes.length === 0;
   if (isNew) return <FirstHour status={now} />;
   const problems = problemsOf(all.answer, now);
+  const pending = drafts?.filter(x => x.state === "pending") ?? [];
+  const issues = problems.length + (outages?.found ?? 0) + pending.length;
   const nodes = answersOf(all.answer).map(x => x.answer);
   const clients = (nodes.length > 0 ? nodes : [now]).reduce((sum, x) => sum + x.grpcConnections, 0);
   return (
     <>
       <div class="stack opening">
         <h1 class="sr" tabIndex={-1}>
-          {t("Find")}
+          {t("Overview")}
         </h1>
         <p class="answer">
-          <Answer status={now} problems={problems.length} />
+          {isLost ? (
+            t("The current status is unknown.")
+          ) : (
+            <Answer status={now} problems={issues} isKnown={!!outages && !!drafts} />
+          )}
         </p>
         <div class="seek">
           <Seek isLarge />
@@ -80,12 +103,15 @@ export const FindPage: Page = () => {
       </div>
       <div class="columns">
         <div class="stack loose">
-          {problems.length > 0 && (
+          {issues > 0 && (
             <Section title={t("Needs attention")}>
-              <Problems problems={problems} />
+              <Problems problems={problems}>
+                {outages && <OutageNotices of={outages} />}
+                <ReviewNotices drafts={pending} />
+              </Problems>
             </Section>
           )}
-          <Section title={t("Changed by people")}>
+          <Section title={t("Recent changes")}>
             {changes.answer ? (
               <ChangeList changes={changes.answer.changes} />
             ) : (
@@ -103,7 +129,7 @@ export const FindPage: Page = () => {
               {me.admin ? <a href={to("clients")}>{number(clients)}</a> : number(clients)}
             </Figure>
             {now.disk.freeBytes !== undefined && (
-              <Figure name={t("Disk free")}>{bytes(now.disk.freeBytes)}</Figure>
+              <Figure name={t("Free disk space")}>{bytes(now.disk.freeBytes)}</Figure>
             )}
           </dl>
           {charts.answer && (

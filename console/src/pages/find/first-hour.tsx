@@ -49,7 +49,7 @@ export function FirstHour({ status }: { status: Status }) {
       <Head
         title={t("Welcome to nacre")}
         answer={phrase(
-          "{0}, and has no services yet. The first one appears here as soon as it arrives.",
+          "{0} and has no services yet. They will appear here as they register.",
           <span class="works">{t("The node is ready")}</span>,
         )}
       />
@@ -62,11 +62,11 @@ export function FirstHour({ status }: { status: Status }) {
         <Step
           title={t("Register a service")}
           text={t(
-            "Applications with a Nacos SDK do this by themselves once they know the address.",
+            "Applications with a Nacos SDK register automatically once they have the server address.",
           )}
         >
           <Choice
-            legend={t("With")}
+            legend={t("Client type")}
             hideLegend
             options={(Object.keys(commands) as Way[]).map(x => [x, x])}
             value={way}
@@ -75,19 +75,19 @@ export function FirstHour({ status }: { status: Status }) {
           <Command text={commands[way]} />
         </Step>
         <Step
-          title={t("Publish a configuration")}
+          title={t("Publish configuration")}
           text={phrase(
             "From a file, or {0}.",
-            <a href={to("configurations", "", { new: "yes" })}>{t("write it here")}</a>,
+            <a href={to("configurations", "~new")}>{t("use the editor")}</a>,
           )}
         >
           <Command text="nacre configs publish app.yaml app.yaml" />
         </Step>
         {!me.authentication && (
           <Step
-            title={t("Before others use it")}
+            title={t("Secure the node")}
             text={t(
-              "Everyone who reaches this port can change everything. Create an administrator, and switch on authentication.",
+              "Anyone who can reach this port has full access. Create an administrator and enable authentication.",
             )}
           >
             <Command text="sudo nacre password nacos" />

@@ -48,11 +48,12 @@ export interface Part {
 const keyOf = (x: Actor) => `actor ${x.id}`;
 const keyOfRest = (x: Group) => `rest ${x.parent} ${x.kind}`;
 
-/** Services are `namespace@@group@@name`, nodes have the usual port. */
+/** Services are `namespace@@group@@name`, those of Dubbo have a package, and nodes the usual port. */
 const shortName = (key: string) =>
   key
     .split("@@")
     .at(-1)!
+    .replace(/^(?:providers|consumers):(?:\w+\.)+/, "")
     .replace(/:8848$/, "");
 
 /** Messages by the key of the part. */

@@ -1,10 +1,20 @@
 /** What does the node do right now? All its actors, as a live picture and as a table. */
 import { useRef, useState } from "preact/hooks";
-import { useLive } from "../../api/live";
+import { useConnection, useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import type { Page } from "../../frame/frame";
 import { toService } from "../../frame/place";
-import { Button, ButtonLink, classes, Head, shortNode, Terminal, When } from "../../parts/basics";
+import {
+  Button,
+  ButtonLink,
+  classes,
+  Head,
+  Name,
+  shortNode,
+  Terminal,
+  When,
+} from "../../parts/basics";
+import { namespaceName } from "../../parts/namespace";
 import { vars } from "../../parts/signs";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
@@ -17,7 +27,7 @@ const waits = (x: Part) => (x.actor?.mailboxLength ?? 0) > waitsFrom;
 const hasRestarted = (x: Part) => (x.actor?.restarts ?? 0) > 0;
 
 /** The tree of the newest answer, with rates since the one before. */
-function useTree(answer: ActorAnswer | undefined): Part | undefined {
+function useTree(answer: ActorAnswer | undefined) {
   const known = useRef<{ before?: ActorAnswer; now?: ActorAnswer; tree?: Part | undefined }>({});
   const x = known.current;
   if (answer && answer !== x.now) {
@@ -25,7 +35,7 @@ function useTree(answer: ActorAnswer | undefined): Part | undefined {
     x.now = answer;
     x.tree = treeOf(answer, x.before);
   }
-  return x.tree;
+  return { tree: x.tree, hasRates: !!x.before };
 }
 
 /** Small rates would otherwise look like none. */
@@ -33,9 +43,9 @@ const rate = (x: number) => number(x, x > 0 && x < 10 ? 1 : 0);
 
 const rateText = (x: Part) =>
   waits(x)
-    ? sentence("{0} wait", number(x.actor!.mailboxLength))
+    ? sentence("{0} queued", number(x.actor!.mailboxLength))
     : hasRestarted(x)
-      ? plural(x.actor!.restarts, "restart")
+      ? plural(x.actor!.restarts, "restart|count")
       : `${rate(x.rate)}/s`;
 
 /** An actor, and at its right the actors below it. Its height shows how busy they are. */
@@ -98,7 +108,7 @@ function Chosen({ part: x }: { part: Part }) {
   const actor = x.actor;
   const [namespace, group, service] = actor?.key.split("@@") ?? [];
   return (
-    <aside class="stack sticky" aria-label={t("Chosen actor")}>
+    <aside class="stack sticky" aria-label={t("Selected actor")}>
       <h2>
         {x.kind} {x.name}
       </h2>
@@ -107,22 +117,22 @@ function Chosen({ part: x }: { part: Part }) {
         <dd>{phrase("{0} per second", rate(x.rate))}</dd>
         {actor ? (
           <>
-            <dt>{t("Waiting")}</dt>
+            <dt>{t("Queued")}</dt>
             <dd>
               <span class={waits(x) ? "warns strong" : undefined}>
                 {number(actor.mailboxLength)}
               </span>
             </dd>
-            <dt>{t("Running for")}</dt>
+            <dt>{t("Uptime")}</dt>
             <dd>{duration(actor.ageMs)}</dd>
-            <dt>{t("Doing")}</dt>
+            <dt>{t("Activity")}</dt>
             <dd>{actor.summary || "–"}</dd>
             <dt>{t("Restarts")}</dt>
             <dd>
               {number(actor.restarts)}
               {actor.lastFailureAt && (
                 <>
-                  , {t("the last one")} <When at={actor.lastFailureAt} />
+                  , {t("most recently")} <When at={actor.lastFailureAt} />
                 </>
               )}
               {actor.lastFailure && <p class="soft">{actor.lastFailure}</p>}
@@ -136,9 +146,7 @@ function Chosen({ part: x }: { part: Part }) {
         )}
       </dl>
       {x.kind === "service" && service && (
-        <ButtonLink href={toService(namespace!, group!, service)}>
-          {t("Open the service")}
-        </ButtonLink>
+        <ButtonLink href={toService(namespace!, group!, service)}>{t("View service")}</ButtonLink>
       )}
     </aside>
   );
@@ -158,7 +166,11 @@ function AllActors({ parts }: { parts: Part[] }) {
             <>
               {x.kind}{" "}
               <span class="faint small">
-                {x.actor ? x.actor.key : sentence("{0} more", number(x.count))}
+                {x.actor ? (
+                  <Name text={x.actor.key.replace(/^[^@]+(?=@@.*@@)/, namespaceName)} />
+                ) : (
+                  sentence("{0} more", number(x.count))
+                )}
               </span>
             </>
           ),
@@ -172,7 +184,7 @@ function AllActors({ parts }: { parts: Part[] }) {
           by: x => -x.rate,
         },
         {
-          title: t("Waiting"),
+          title: t("Queued"),
           kind: "number",
           cell: x => (x.actor ? number(x.actor.mailboxLength) : "–"),
           by: x => -(x.actor?.mailboxLength ?? 0),
@@ -184,7 +196,7 @@ function AllActors({ parts }: { parts: Part[] }) {
           by: x => -(x.actor?.restarts ?? 0),
         },
         {
-          title: t("Doing"),
+          title: t("Activity"),
           phone: "none",
           cell: x => <span class="soft">{x.actor?.summary}</span>,
         },
@@ -199,10 +211,12 @@ export const ActorsPage: Page = ({ place }) => {
   const known = useLive<ActorAnswer>("nacre/admin/actors/tree", { node });
   /** Made once, so that nothing changes its place later. */
   const order = useRef(new Map<string, number>());
-  const tree = useTree(known.answer);
+  const { tree, hasRates } = useTree(known.answer);
+  const { paused } = useConnection();
   const [chosen, choose] = useState("");
   const [isTableOpen, openTable] = useState(false);
-  if (!known.answer || !tree)
+  // Rates need two answers.
+  if (!known.answer || !tree || !(hasRates || paused))
     return (
       <>
         <Head title={t("Actors")} />
@@ -222,7 +236,7 @@ export const ActorsPage: Page = ({ place }) => {
         answer={
           <>
             {phrase(
-              "{0} handle {1} per second on {2}.",
+              "{0} handling {1} per second on {2}.",
               <strong>{plural(known.answer.count, "actor")}</strong>,
               sentence("{0} messages", rate(busy(tree))),
               <code>{shortNode(place.name || me.self)}</code>,
@@ -231,11 +245,11 @@ export const ActorsPage: Page = ({ place }) => {
               ? phrase(
                   "{0} for {1}.",
                   <span class="warns">
-                    {sentence("{0} messages wait", number(waiting.actor!.mailboxLength))}
+                    {sentence("{0} messages are queued", number(waiting.actor!.mailboxLength))}
                   </span>,
                   `${waiting.kind} ${waiting.name}`.trim(),
                 )
-              : t("No message waits for long.")}
+              : t("No backlog.")}
           </>
         }
       />
@@ -244,18 +258,16 @@ export const ActorsPage: Page = ({ place }) => {
           <div class="row">
             {waiting && (
               <Button kind="tiny" onClick={() => choose(waiting.key)}>
-                {t("Show what waits")}
+                {t("Show backlog")}
               </Button>
             )}
             {restarted && (
               <Button kind="tiny" onClick={() => choose(restarted.key)}>
-                {t("Show the restart")}
+                {t("Show restart")}
               </Button>
             )}
             <span class="faint small">
-              {t(
-                "Each actor has its children at its right. The higher it is, the busier they are.",
-              )}
+              {t("Children are shown to the right of their parent. Taller blocks are busier.")}
             </span>
           </div>
           <ul class="actors" aria-label={t("Actors")}>
@@ -265,7 +277,7 @@ export const ActorsPage: Page = ({ place }) => {
         <Chosen part={shown} />
       </div>
       <details onToggle={e => openTable(e.currentTarget.open)}>
-        <summary>{t("All of them as a table")}</summary>
+        <summary>{t("Show as a table")}</summary>
         {isTableOpen && <AllActors parts={parts} />}
       </details>
       <Terminal commands={["nacre actors"]} />

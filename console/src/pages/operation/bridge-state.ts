@@ -120,7 +120,7 @@ export function bridgesOf(all: AllNodes<Bridges> | undefined): BridgeState[] {
         ),
         ...services
           .flatMap(x => x.refused)
-          .map(x => sentence("Nacos refuses {0}: {1}", x.instance, x.why)),
+          .map(x => sentence("Nacos rejects {0}: {1}", x.instance, x.why)),
         ...services.flatMap(x => x.rejected).map(x => sentence("nacre can't store {0}", x)),
         ...configurations.flatMap(x => x.problem || []),
       ],

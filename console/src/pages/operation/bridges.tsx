@@ -9,6 +9,7 @@ import {
   ConfigLink,
   Figure,
   Head,
+  Name,
   optionsFor,
   quoted,
   Section,
@@ -16,6 +17,7 @@ import {
   Terminal,
 } from "../../parts/basics";
 import { Ask, openDialog, say } from "../../parts/dialog";
+import { Namespace } from "../../parts/namespace";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { duration, number, phrase, plural, sentence, t } from "../../words/language";
@@ -31,19 +33,21 @@ import {
 const path = "nacre/admin/bridges";
 
 const Verdict = ({ of: x }: { of: BridgeState }) => {
-  if (x.isPaused) return <State kind="idle">{t("Paused. All copies stay as they are.")}</State>;
+  if (x.isPaused) return <State kind="idle">{t("Paused. Synced data is kept.")}</State>;
   if (x.problems.length > 0 || x.conflicts.length > 0)
     return <State kind="fails">{t("Needs attention")}</State>;
   if (x.held > 0)
     return (
       <State kind="warns">
-        {phrase("Nacos no longer lists {0}. Their copies wait.", plural(x.held, "instance"))}
+        {phrase("Nacos no longer lists {0}. Removal is on hold.", plural(x.held, "instance"))}
       </State>
     );
-  if (x.waiting > 0 || !isCompared(x)) return <State kind="idle">{t("Copying…")}</State>;
+  if (x.waiting > 0 || !isCompared(x)) return <State kind="idle">{t("Syncing…")}</State>;
   if (x.found > 0)
     return (
-      <State kind="warns">{phrase("{0} between the sides", plural(x.found, "difference"))}</State>
+      <State kind="warns">
+        {phrase("{0} between Nacos and nacre", plural(x.found, "difference"))}
+      </State>
     );
   return <State kind="works">{t("Applications can move in either direction.")}</State>;
 };
@@ -59,18 +63,18 @@ function Resolve({ bridge, conflict }: { bridge: string; conflict: Conflict }) {
       dataId,
       outdated,
     });
-    say(sentence("{0} will be equal on both sides", dataId));
+    say(sentence("{0} will be synced", dataId));
   };
   const dialog = (side: "nacre" | "nacos") => {
     const [kept, replaced] = side === "nacre" ? ["nacre", "Nacos"] : ["Nacos", "nacre"];
     return (
       <Ask
-        title={sentence("Keep the version of {0}?", kept)}
+        title={sentence("Keep the version in {0}?", kept)}
         confirm={t("Keep")}
         act={() => keep(side === "nacre" ? conflict.nacos : conflict.nacre)}
       >
         <div class="effect">
-          <p>{phrase("It replaces the content of {0} in {1}.", conflict.dataId, replaced)}</p>
+          <p>{phrase("This overwrites {0} in {1}.", conflict.dataId, replaced)}</p>
         </div>
         <Command
           text={`nacre bridge resolve ${quoted(conflict.dataId)} --keep ${side}${optionsFor(conflict.namespaceId, conflict.groupName)}`}
@@ -91,9 +95,9 @@ function Resolve({ bridge, conflict }: { bridge: string; conflict: Conflict }) {
 }
 
 const Conflicts = ({ of: x }: { of: BridgeState }) => (
-  <Section title={t("Configurations that were changed on both sides")}>
+  <Section title={t("Conflicts")}>
     <Table
-      label={t("Configurations that were changed on both sides")}
+      label={t("Conflicts")}
       rows={x.conflicts}
       keyOf={y => `${y.namespaceId} ${y.groupName} ${y.dataId}`}
       columns={[
@@ -102,7 +106,7 @@ const Conflicts = ({ of: x }: { of: BridgeState }) => (
           cell: y => <ConfigLink namespace={y.namespaceId} group={y.groupName} dataId={y.dataId} />,
         },
         { title: t("Group"), cell: y => y.groupName },
-        { title: t("Namespace"), cell: y => y.namespaceId },
+        { title: t("Namespace"), cell: y => <Namespace id={y.namespaceId} /> },
         { title: "", kind: "number", cell: y => <Resolve bridge={x.name} conflict={y} /> },
       ]}
     />
@@ -116,7 +120,11 @@ const Differences = ({ of: x }: { of: BridgeState }) => (
       rows={x.differences}
       keyOf={y => `${y.namespaceId} ${y.service} ${y.instance} ${y.what}`}
       columns={[
-        { title: t("Service"), cell: y => y.service.replace(/^DEFAULT_GROUP@@/, "") },
+        {
+          title: t("Service"),
+          cell: y => <Name text={y.service.replace(/^DEFAULT_GROUP@@/, "")} />,
+        },
+        { title: t("Namespace"), cell: y => <Namespace id={y.namespaceId} /> },
         { title: t("Instance"), cell: y => <code>{y.instance}</code> },
         { title: t("Difference"), phone: "whole", cell: y => y.what },
       ]}
@@ -137,21 +145,21 @@ interface NacosClients {
 function ClientsOfNacos({ of: bridge }: { of: BridgeState }) {
   const known = useRead<NacosClients>(`${path}/clients`, { name: bridge.name });
   return (
-    <Section title={t("Applications that still use Nacos")}>
+    <Section title={t("Applications still using Nacos")}>
       {!known.answer ? (
         <Waiting of={known} />
       ) : (
         <>
           {known.answer.clients.length > 0 && (
             <Table
-              label={t("Applications that still use Nacos")}
+              label={t("Applications still using Nacos")}
               rows={known.answer.clients.map((x, index) => ({ ...x, index }))}
               keyOf={x => String(x.index)}
               columns={[
                 { title: t("Address"), cell: x => <AddressLink address={x.ip} />, by: x => x.ip },
                 {
                   title: t("Application"),
-                  cell: x => x.app || <span class="faint">{t("without a name")}</span>,
+                  cell: x => x.app || <span class="faint">{t("unnamed")}</span>,
                   by: x => x.app,
                 },
                 { title: t("SDK"), cell: x => x.version, by: x => x.version },
@@ -161,7 +169,7 @@ function ClientsOfNacos({ of: bridge }: { of: BridgeState }) {
           )}
           {known.answer.missing.map(x => (
             <p key={x.server} class="warns">
-              {sentence("No answer from {0}.", x.server)} {x.why}
+              {sentence("No response from {0}.", x.server)} {x.why}
             </p>
           ))}
           {known.answer.clients.length + known.answer.missing.length === 0 &&
@@ -186,12 +194,14 @@ const Pause = ({ name }: { name: string }) => (
     confirm={t("Pause")}
     act={async () => {
       await setPaused(name, true);
-      say(t("Nothing is copied until you resume it"), () => setPaused(name, false));
+      say(t("Sync is paused"), () => setPaused(name, false));
     }}
   >
     <div class="effect">
       <p>
-        {t("All copies stay as they are. Applications that move now are missed on the other side.")}
+        {t(
+          "Synced data is kept. Applications that move during the pause won't be visible on the other side.",
+        )}
       </p>
     </div>
     <Command text={`nacre bridge pause ${quoted(name)}`} />
@@ -200,14 +210,14 @@ const Pause = ({ name }: { name: string }) => (
 
 const Accept = ({ of: x }: { of: BridgeState }) => (
   <Ask
-    title={t("Were these instances really removed?")}
-    confirm={t("Remove the copies")}
+    title={t("Confirm that these instances are gone")}
+    confirm={t("Remove instances")}
     kind="harm"
     act={async () => {
       // A request can only change one node.
       for (const node of x.holdingNodes)
         await change("POST", `${path}/removals`, { name: x.name, node });
-      say(t("The copies are removed"));
+      say(t("Instances removed"));
     }}
   >
     <div class="effect">
@@ -229,7 +239,7 @@ const Bridge = ({ of: x }: { of: BridgeState }) => (
       <span class="row">
         {x.held > 0 && (
           <Act kind="tiny" onClick={() => openDialog(<Accept of={x} />)}>
-            {t("They were removed…")}
+            {t("Confirm removal…")}
           </Act>
         )}
         {x.isPaused ? (
@@ -237,7 +247,7 @@ const Bridge = ({ of: x }: { of: BridgeState }) => (
             kind="tiny"
             onClick={() =>
               void setPaused(x.name, false).then(
-                () => say(t("The bridge copies again")),
+                () => say(t("Sync resumed")),
                 (failed: unknown) => say(String(failed)),
               )
             }
@@ -254,11 +264,11 @@ const Bridge = ({ of: x }: { of: BridgeState }) => (
     <p class="soft">{x.servers.join(", ")}</p>
     <dl class="figures">
       <Figure name={t("Instances from Nacos")}>{number(x.fromNacos)}</Figure>
-      <Figure name={t("Instances in Nacos from nacre")}>{number(x.toNacos)}</Figure>
+      <Figure name={t("Instances synced to Nacos")}>{number(x.toNacos)}</Figure>
       {x.equalConfigurations !== undefined && (
-        <Figure name={t("Equal configurations")}>{number(x.equalConfigurations)}</Figure>
+        <Figure name={t("Configurations in sync")}>{number(x.equalConfigurations)}</Figure>
       )}
-      {x.waiting > 0 && <Figure name={t("Still to copy")}>{number(x.waiting)}</Figure>}
+      {x.waiting > 0 && <Figure name={t("Pending")}>{number(x.waiting)}</Figure>}
       {x.ageMs !== undefined && (
         <Figure name={t("Last compared")}>{sentence("{0} ago", duration(x.ageMs))}</Figure>
       )}
@@ -285,12 +295,12 @@ export const BridgesPage: Page = () => {
   return (
     <>
       <Head
-        title={t("Move from Nacos")}
+        title={t("Nacos migration")}
         answer={
           known.answer &&
           bridges.length === 0 &&
           t(
-            "A bridge copies services and configurations in both directions, so that applications can move one by one.",
+            "A bridge syncs services and configurations in both directions, so you can migrate applications one by one.",
           )
         }
       />

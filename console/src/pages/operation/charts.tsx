@@ -15,9 +15,9 @@ export interface Charts {
 /** Name, unit, digits, and the factor from the node's unit. */
 const kinds = (): Record<string, [string, string, number, number]> => ({
   requests: [t("Requests"), "/s", 0, 1],
-  "slow-requests": [t("Slowest 1 % of requests"), "ms", 1, 1],
-  push: [t("A change reaches its subscribers after"), "ms", 1, 1],
-  cpu: [t("Processor"), "%", 0, 1],
+  "slow-requests": [t("Request latency (P99)"), "ms", 1, 1],
+  push: [t("Push latency (P99)"), "ms", 1, 1],
+  cpu: [t("CPU"), "%", 0, 1],
   memory: [t("Memory"), "MB", 0, 1e-6],
   "grpc-clients": [t("gRPC clients"), "", 0, 1],
   "http-connections": [t("HTTP connections"), "", 0, 1],

@@ -71,11 +71,11 @@ function Spread({ nodes }: { nodes: NodeCount[] }) {
   const moving = nodes.reduce((sum, x) => sum + Math.max(0, x.clients - each), 0);
   return (
     <Ask
-      title={t("Spread the clients evenly?")}
-      confirm={t("Spread")}
+      title={t("Rebalance clients?")}
+      confirm={t("Rebalance")}
       act={async () => {
         await change("POST", "nacre/admin/connections/rebalance", {});
-        say(sentence("About {0} were asked to move", plural(moving, "client")));
+        say(sentence("Asked about {0} to reconnect", plural(moving, "client")));
       }}
     >
       <div class="effect">
@@ -87,7 +87,7 @@ function Spread({ nodes }: { nodes: NodeCount[] }) {
             </span>
           </div>
         ))}
-        <p class="soft">{t("Clients that move reconnect within a minute. No call fails.")}</p>
+        <p class="soft">{t("Affected clients reconnect within a minute, without failed calls.")}</p>
       </div>
       <Command text="nacre connections rebalance" />
     </Ask>
@@ -105,18 +105,18 @@ const Applications = ({ groups }: { groups: Group[] }) => (
     columns={[
       {
         title: t("Application"),
-        cell: x => x.app || <span class="faint">{t("without a name")}</span>,
+        cell: x => x.app || <span class="faint">{t("unnamed")}</span>,
         by: x => x.app,
       },
       { title: t("SDK"), cell: versionOf, by: versionOf },
       {
-        title: t("State"),
+        title: t("Status"),
         phone: "side",
         cell: x =>
           x.silent > 0 ? (
-            <State kind="warns">{phrase("{0} silent", number(x.silent))}</State>
+            <State kind="warns">{phrase("{0} unresponsive", number(x.silent))}</State>
           ) : (
-            <State kind="works">{t("responding")}</State>
+            <State kind="works">{t("connected")}</State>
           ),
         by: x => -x.silent,
       },
@@ -160,17 +160,17 @@ export const ClientsPage: Page = () => {
                   <span class="warns">{phrase("{0} of them", number(most))}</span>,
                 )
               : nodes.length > 1 &&
-                all > 0 && <span class="works">{t("They are spread evenly.")}</span>}
+                all > 0 && <span class="works">{t("Connections are balanced.")}</span>}
           </>
         }
         actions={
           uneven && (
-            <Act onClick={() => openDialog(<Spread nodes={nodes} />)}>{t("Spread evenly…")}</Act>
+            <Act onClick={() => openDialog(<Spread nodes={nodes} />)}>{t("Rebalance…")}</Act>
           )
         }
       />
       {missing.length > 0 && (
-        <p class="warns">{sentence("No answer from {0}.", missing.map(shortNode).join(", "))}</p>
+        <p class="warns">{sentence("No response from {0}.", missing.map(shortNode).join(", "))}</p>
       )}
       <div class="columns">
         <div>
@@ -178,9 +178,7 @@ export const ClientsPage: Page = () => {
             <Applications groups={merged(answers)} />
           ) : (
             <p class="soft">
-              {t(
-                "Clients of version 1 send heartbeats over HTTP instead, and are not listed here.",
-              )}
+              {t("Nacos 1.x clients use HTTP heartbeats and are not listed here.")}
             </p>
           )}
         </div>

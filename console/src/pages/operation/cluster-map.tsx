@@ -51,7 +51,7 @@ export function ClusterMap({
       class="map"
       viewBox={`0 0 ${size.width} ${size.height}`}
       role="img"
-      aria-label={t("The links between the nodes")}
+      aria-label={t("Connections between nodes")}
     >
       <defs>
         <linearGradient id="pearl">
@@ -79,7 +79,7 @@ export function ClusterMap({
                 y={(from.y + end.y) / 2 - 6}
                 text-anchor="middle"
               >
-                {link.isOpen ? duration(link.lagMs) : t("no link")}
+                {link.isOpen ? duration(link.lagMs) : t("disconnected")}
               </text>
             )}
           </g>

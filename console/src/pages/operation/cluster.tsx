@@ -1,6 +1,6 @@
 /** Do all nodes work, and do they agree? */
 import type { Member, Status } from "../../api/answers";
-import { useLive } from "../../api/live";
+import { useConnection, useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import { answersOf, type AllNodes } from "../../api/node";
 import type { Page } from "../../frame/frame";
@@ -9,7 +9,7 @@ import { Figure, Head, NodeLink, Section, State, Tag, Terminal } from "../../par
 import { openDialog } from "../../parts/dialog";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
-import { duration, number, phrase, t } from "../../words/language";
+import { byCount, duration, number, phrase, sentence, t } from "../../words/language";
 import { ClusterMap, type Links } from "./cluster-map";
 import { CompareNodes, type Differing } from "./compare-nodes";
 import { Drain, Undrain } from "./drain";
@@ -46,12 +46,13 @@ function rowsOf(status: Status, all: AllNodes<Status> | undefined): MemberRow[] 
 
 function Answer({ status, rows }: { status: Status; rows: MemberRow[] }) {
   const down = rows.filter(x => x.state === "DOWN").length;
+  if (useConnection().isLost) return <>{t("The current status is unknown.")}</>;
   if (status.mode === "standalone")
     return (
       <>
         {phrase(
-          "{0} on its own, without a cluster.",
-          <span class="works">{t("The node works")}</span>,
+          "{0} and running in standalone mode.",
+          <span class="works">{t("The node is healthy")}</span>,
         )}
       </>
     );
@@ -59,8 +60,14 @@ function Answer({ status, rows }: { status: Status; rows: MemberRow[] }) {
     return (
       <>
         {phrase(
-          "{0}, so there is no majority. Applications still find each other. Configurations and settings can't be changed.",
-          <span class="fails">{phrase("{0} of {1} nodes are down", down, rows.length)}</span>,
+          "{0}, so the cluster has lost quorum. Service discovery still works. Configurations and settings can't be changed.",
+          <span class="fails">
+            {phrase(
+              byCount(down, "{0} of {1} nodes is down", "{0} of {1} nodes are down"),
+              down,
+              rows.length,
+            )}
+          </span>,
         )}
       </>
     );
@@ -68,22 +75,35 @@ function Answer({ status, rows }: { status: Status; rows: MemberRow[] }) {
     return (
       <>
         {phrase(
-          "{0}. The others have taken over. Start it again before another one stops.",
-          <span class="fails">{phrase("{0} of {1} nodes are down", down, rows.length)}</span>,
+          "{0}. The remaining nodes have taken over. Restore the cluster before you stop another node.",
+          <span class="fails">
+            {phrase(
+              byCount(down, "{0} of {1} nodes is down", "{0} of {1} nodes are down"),
+              down,
+              rows.length,
+            )}
+          </span>,
         )}
       </>
+    );
+  const up = rows.filter(x => x.state === "UP").length;
+  if (up < rows.length)
+    return (
+      <span class="warns">
+        {sentence("{0} of {1} nodes in service. Don't stop another one.", up, rows.length)}
+      </span>
     );
   const differ = rows.some(x => (x.differingForMs ?? 0) > 10_000);
   return (
     <>
       {differ
         ? phrase(
-            "{0}, but their data differs.",
-            <span class="works">{phrase("All {0} nodes work", rows.length)}</span>,
+            "{0}, but their data is out of sync.",
+            <span class="works">{phrase("All {0} nodes are healthy", rows.length)}</span>,
           )
         : phrase(
-            "{0} and have the same data. You can stop any one of them.",
-            <span class="works">{phrase("All {0} nodes work", rows.length)}</span>,
+            "{0} and in sync. You can safely stop one of them.",
+            <span class="works">{phrase("All {0} nodes are healthy", rows.length)}</span>,
           )}
     </>
   );
@@ -92,9 +112,9 @@ function Answer({ status, rows }: { status: Status; rows: MemberRow[] }) {
 const stateOf = (x: Member) => {
   const states = {
     UP: <State kind="works">{t("up")}</State>,
-    SUSPICIOUS: <State kind="warns">{t("silent")}</State>,
+    SUSPICIOUS: <State kind="warns">{t("unresponsive")}</State>,
     DOWN: <State kind="fails">{t("down")}</State>,
-    DRAINED: <State kind="idle">{t("out of service")}</State>,
+    DRAINED: <State kind="idle">{t("drained")}</State>,
   };
   return (
     <>
@@ -113,14 +133,14 @@ function Members({ rows, self }: { rows: MemberRow[]; self: string }) {
       rows={rows}
       columns={[
         { title: t("Node"), cell: x => <NodeLink address={x.address} /> },
-        { title: t("State"), phone: "side", cell: stateOf },
+        { title: t("Status"), phone: "side", cell: stateOf },
         {
           title: t("Clients"),
           kind: "number",
           cell: x => (x.clients === undefined ? "–" : number(x.clients)),
         },
         {
-          title: t("Behind"),
+          title: t("Lag"),
           kind: "number",
           cell: x => (works(x) ? duration(x.behindMs) : "–"),
         },
@@ -130,9 +150,11 @@ function Members({ rows, self }: { rows: MemberRow[]; self: string }) {
             !works(x) ? (
               <State kind="gone">{t("unknown")}</State>
             ) : (x.differingForMs ?? 0) > 0 ? (
-              <State kind="warns">{phrase("differs for {0}", duration(x.differingForMs!))}</State>
+              <State kind="warns">
+                {phrase("out of sync for {0}", duration(x.differingForMs!))}
+              </State>
             ) : (
-              <State kind="works">{t("equal")}</State>
+              <State kind="works">{t("in sync")}</State>
             ),
         },
         { title: t("Version"), phone: "none", cell: x => x.version },
@@ -143,7 +165,7 @@ function Members({ rows, self }: { rows: MemberRow[]; self: string }) {
             cell: x =>
               x.state === "DRAINED" ? (
                 <Act kind="tiny" onClick={() => openDialog(<Undrain node={x.address} />)}>
-                  {t("Put back…")}
+                  {t("Undrain…")}
                 </Act>
               ) : (
                 works(x) && (
@@ -188,7 +210,7 @@ function Replicated({ store }: { store: Store }) {
         <Figure name={t("Slowest disk write")}>{duration(store.disk.slowestRoundMs)}</Figure>
       </dl>
       <p class="soft">
-        {t("A change is acknowledged when more than half of the nodes have it on their disks.")}
+        {t("A change is acknowledged once a majority of nodes has written it to disk.")}
       </p>
     </Section>
   );
@@ -217,7 +239,7 @@ export const ClusterPage: Page = () => {
           <div>
             <ClusterMap members={rows} links={answersOf(links.answer)} />
             <p class="faint small">
-              {t("In the circles: clients. At the lines: how long changes wait.")}
+              {t("Circles show the number of clients. Lines show the replication lag.")}
             </p>
           </div>
         )}

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { get, Refusal } from "../../api/node";
 import { namespaceNow, ungrouped } from "../../frame/place";
 import { NodeLink, Section, ServiceLink, State } from "../../parts/basics";
+import { namespaceName } from "../../parts/namespace";
 import { phrase, plural, sentence, t } from "../../words/language";
 
 /** `nacre/admin/cluster/differing` */
@@ -33,7 +34,7 @@ export function CompareNodes({ differing }: { differing: Differing | undefined }
     }
   };
   return (
-    <Section title={t("Is a service the same everywhere?")}>
+    <Section title={t("Compare a service across nodes")}>
       <form
         class="row"
         onSubmit={e => {
@@ -45,7 +46,7 @@ export function CompareNodes({ differing }: { differing: Differing | undefined }
           class="field"
           required
           aria-label={t("Service")}
-          placeholder={sentence("Service in {0}", namespaceNow())}
+          placeholder={sentence("Service in {0}", namespaceName(namespaceNow()))}
           value={name}
           onInput={e => write(e.currentTarget.value)}
         />
@@ -84,11 +85,11 @@ function Result({ result }: { result: Difference | string }) {
       </State>
     );
   if (silent > 0)
-    return <State kind="warns">{phrase("{0} did not answer", plural(silent, "node"))}</State>;
+    return <State kind="warns">{phrase("{0} did not respond", plural(silent, "node"))}</State>;
   return (
     <State kind="fails">
       {phrase(
-        "{0} has other instances",
+        "Instances differ on {0}",
         result.nodes.filter(x => !x.equal).map(x => <NodeLink key={x.node} address={x.node} />),
       )}
     </State>

@@ -27,12 +27,12 @@ function DrainProgress({ node }: { node: string }) {
     );
     return () => clearTimeout(timer);
   }, [progress, node]);
-  if (!progress) return <>{sentence("{0} is being drained", shortNode(node))}</>;
+  if (!progress) return <>{sentence("Draining {0}", shortNode(node))}</>;
   return (
     <>
       {progress.canStop
-        ? sentence("{0} can be stopped now", shortNode(node))
-        : sentence("{0} waits for {1}", shortNode(node), progress.waitsFor.join(", "))}
+        ? sentence("{0} is safe to stop", shortNode(node))
+        : sentence("{0} is waiting for {1}", shortNode(node), progress.waitsFor.join(", "))}
     </>
   );
 }
@@ -51,7 +51,7 @@ export function Drain({
   const name = shortNode(node.address);
   return (
     <Ask
-      title={sentence("Take {0} out of service?", name)}
+      title={sentence("Drain {0}?", name)}
       confirm={t("Drain")}
       isReady={takers.length > 0}
       act={async () => {
@@ -64,16 +64,16 @@ export function Drain({
     >
       <div class="effect">
         {takers.length === 0 ? (
-          <p class="strong fails">{t("No other node can take its clients.")}</p>
+          <p class="strong fails">{t("No other node can take over its clients.")}</p>
         ) : (
           <>
             <p class="strong">
               {moving > 0
                 ? phrase(
-                    "Its {0} move to the other nodes, without a failed call:",
+                    "{0} will move to the other nodes without failed calls:",
                     plural(moving, "client"),
                   )
-                : t("No client is connected to it.")}
+                : t("No clients are connected.")}
             </p>
             {(moving > 0 ? takers : []).map(x => (
               <div key={x.address} class="row apart">
@@ -87,8 +87,10 @@ export function Drain({
           </>
         )}
         <p class="soft">
-          {node.leader && <>{t("Another node becomes the leader first.")} </>}
-          {t("Load balancers stop using this node. The page says when you can stop it.")}
+          {node.leader && <>{t("Leadership is transferred first.")} </>}
+          {t(
+            "Load balancers will stop using this node. You will be notified when it is safe to stop.",
+          )}
         </p>
       </div>
       <Command
@@ -102,15 +104,15 @@ export function Undrain({ node }: { node: string }) {
   const { self } = useMe();
   return (
     <Ask
-      title={sentence("Put {0} back into service?", shortNode(node))}
-      confirm={t("Put back")}
+      title={sentence("Undrain {0}?", shortNode(node))}
+      confirm={t("Undrain")}
       act={async () => {
         await putBack(node);
         say(sentence("{0} is back in service", shortNode(node)));
       }}
     >
       <div class="effect">
-        <p>{t("New clients can connect to it again. Others come back when they are spread.")}</p>
+        <p>{t("New clients can connect again. Existing clients return after a rebalance.")}</p>
       </div>
       <Command text={`nacre drain --undo${node === self ? "" : ` --server ${shortNode(node)}`}`} />
     </Ask>

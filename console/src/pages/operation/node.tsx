@@ -2,8 +2,8 @@
 import type { Status } from "../../api/answers";
 import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
-import { to } from "../../frame/place";
 import type { Page } from "../../frame/frame";
+import { to } from "../../frame/place";
 import { AddressLink, Head, Section, shortNode, State, Terminal } from "../../parts/basics";
 import { Meter } from "../../parts/signs";
 import { Table } from "../../parts/table";
@@ -50,18 +50,12 @@ function Answer({
       ) : (
         <span class="fails">{t("Not ready")}</span>
       )}
-      {cpu !== undefined &&
-        phrase(
-          cpu < 50
-            ? ", and far from busy: {0} of the processor."
-            : ", and busy: {0} of the processor.",
-          `${number(cpu)} %`,
-        )}{" "}
+      {cpu !== undefined && <span class="soft"> · CPU {number(cpu)}%</span>}{" "}
       {worst &&
         phrase(
-          worst.largest ? "{0} are in use, most of them by {1}." : "{0} are in use.",
+          worst.largest ? "{0} in use, mostly by {1}." : "{0} in use.",
           <span class="warns">
-            {phrase("{0} of the limit “{1}”", `${number(partOf(worst) * 100)} %`, t(worst.name))}
+            {phrase("{0} of the limit “{1}”", `${number(partOf(worst) * 100)}%`, t(worst.name))}
           </span>,
           worst.largest && <Who who={worst.largest.who} />,
         )}
@@ -83,12 +77,16 @@ const LimitLine = ({ limit: x }: { limit: Limit }) => (
     {isClose(x) && (
       <p class="small soft">
         {x.largest &&
-          phrase("Most: {0} with {1}.", <Who who={x.largest.who} />, amount(x, x.largest.use))}{" "}
+          phrase(
+            "Top user: {0} with {1}.",
+            <Who who={x.largest.who} />,
+            amount(x, x.largest.use),
+          )}{" "}
         {phrase("Option: {0}", <code>{x.key}</code>)}
       </p>
     )}
     {!!x.refused && (
-      <p class="small fails">{phrase("Refused since the start: {0}", number(x.refused))}</p>
+      <p class="small fails">{phrase("Rejected since startup: {0}", number(x.refused))}</p>
     )}
   </li>
 );
@@ -108,15 +106,18 @@ function Limits({ limits }: { limits: Limit[] }) {
     <Section title={t("Limits")}>
       {lines(sorted.filter(isShown))}
       <details>
-        <summary>{t("All others")}</summary>
+        <summary>{t("Other limits")}</summary>
         {lines(sorted.filter((x, i) => !isShown(x, i)))}
       </details>
     </Section>
   );
 }
 
+/** The console's own request, which mostly waits. */
+const isOwnPoll = (name: string) => name.endsWith("/nacre/admin/live");
+
 const Requests = ({ requests }: { requests: Charts["requests"] }) => (
-  <Section title={t("Busy with")}>
+  <Section title={t("Top requests")}>
     {requests.length === 0 ? (
       <p class="soft">{t("No requests in the last minute.")}</p>
     ) : (
@@ -135,7 +136,7 @@ const Requests = ({ requests }: { requests: Charts["requests"] }) => (
             by: x => -x.perSecond,
           },
           {
-            title: t("Slowest 1 %"),
+            title: t("Max latency"),
             kind: "number",
             cell: x => (x.slowestMs === null ? "–" : `${number(x.slowestMs, 1)} ms`),
             by: x => -(x.slowestMs ?? 0),
@@ -163,7 +164,7 @@ export const NodePage: Page = ({ place }) => {
   if (!status.answer)
     return (
       <>
-        {head(status.refusal && <State kind="fails">{t("This node doesn't answer.")}</State>)}
+        {head(status.refusal && <State kind="fails">{t("This node is not responding.")}</State>)}
         <Waiting of={status} />
       </>
     );
@@ -176,7 +177,7 @@ export const NodePage: Page = ({ place }) => {
           limits={limits.answer?.limits ?? []}
         />,
       )}
-      <Section title={t("The last ten minutes")}>
+      <Section title={t("Last 10 minutes")}>
         {charts.answer ? (
           <div class="charts">
             {charts.answer.series
@@ -191,7 +192,9 @@ export const NodePage: Page = ({ place }) => {
       </Section>
       <div class="halves">
         {limits.answer ? <Limits limits={limits.answer.limits} /> : <Waiting of={limits} />}
-        {charts.answer && <Requests requests={charts.answer.requests} />}
+        {charts.answer && (
+          <Requests requests={charts.answer.requests.filter(x => !isOwnPoll(x.name))} />
+        )}
       </div>
       <Terminal commands={["nacre top", "nacre limits"]} />
     </>

@@ -1,4 +1,5 @@
 /** What needs attention in the whole cluster. */
+import type { ComponentChildren } from "preact";
 import type { Problem, Status } from "../../api/answers";
 import { answersOf, type AllNodes } from "../../api/node";
 import { to } from "../../frame/place";
@@ -15,31 +16,40 @@ export function problemsOf(all: AllNodes<Status> | undefined, own: Status): Prob
   );
 }
 
-export const Problems = ({ problems }: { problems: Problem[] }) => (
+export const Problems = ({
+  problems,
+  children,
+}: {
+  problems: Problem[];
+  children?: ComponentChildren;
+}) => (
   <div class="notices">
     {problems.map(x => (
       <Notice
         key={`${x.name} ${x.node}`}
         kind={x.severity === "error" ? "fails" : "warns"}
         title={
-          <>
+          <span class="first">
+            {" "}
             {x.node && !x.what.includes(x.node) && (
               <>
-                <NodeLink address={x.node} />{" "}
+                <NodeLink address={x.node} />
+                {": "}
               </>
             )}
             <WithLinks text={x.what} />
-          </>
+          </span>
         }
-        text={x.remedy}
+        text={x.remedy.startsWith("nacre") ? x.remedy : <span class="first">{x.remedy}</span>}
         action={
           x.node && (
             <ButtonLink kind="tiny" href={to("node", x.node)}>
-              {t("Open")}
+              {t("View")}
             </ButtonLink>
           )
         }
       />
     ))}
+    {children}
   </div>
 );

@@ -24,10 +24,10 @@ function FieldChanges({ draft: { current, proposed } }: { draft: ComparedDraft }
         .map(x => (
           <p key={x}>
             {phrase(
-              "{0}: {1} instead of {2}",
+              "{0}: {2} → {1}",
               titles[x] ?? x,
-              <strong>{next[x] || t("nothing")}</strong>,
-              <span class="soft">{old[x] || t("nothing")}</span>,
+              <strong>{next[x] || t("none")}</strong>,
+              <span class="soft">{old[x] || t("none")}</span>,
             )}
           </p>
         ))}
@@ -43,8 +43,8 @@ export function DraftChanges({ draft, isFirst }: { draft: ComparedDraft; isFirst
         old={current?.content ?? ""}
         next={proposed?.content ?? ""}
         type={(proposed ?? current)?.details.type ?? "text"}
-        oldTitle={current ? t("now") : t("nothing")}
-        nextTitle={proposed ? sentence("Draft {0}", draft.id) : t("removed")}
+        oldTitle={current ? t("Current") : t("(empty)")}
+        nextTitle={proposed ? sentence("Draft {0}", draft.id) : t("(deleted)")}
         isFirst={!!isFirst}
       />
       {proposed && <FieldChanges draft={draft} />}

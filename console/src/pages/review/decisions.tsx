@@ -1,11 +1,13 @@
 /** Approves, rejects or withdraws a draft. */
 import { useState } from "preact/hooks";
+import { draftsPath } from "../../api/answers";
 import { change } from "../../api/node";
 import { Command } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
+import { namespaceName } from "../../parts/namespace";
 import { clock, sentence, t } from "../../words/language";
 import { DraftChanges } from "./changes";
-import { draftsPath, type ComparedDraft, type DraftRow } from "./model";
+import type { ComparedDraft, DraftRow } from "./model";
 import { usePublishTime } from "./time-field";
 import { proposalText } from "./words";
 
@@ -19,12 +21,16 @@ export function ApproveDialog({ draft }: { draft: ComparedDraft }) {
     say(
       done.publishAt
         ? sentence("Draft {0} is scheduled for {1}", id, clock(done.publishAt))
-        : sentence("Draft {0} was approved and carried out", id),
+        : sentence("Draft {0} was approved and published", id),
     );
   };
   return (
     <Ask
-      title={sentence("Approve the change of {0} in {1}?", dataId, draft.namespaceId)}
+      title={sentence(
+        "Approve the change to {0} in {1}?",
+        dataId,
+        namespaceName(draft.namespaceId),
+      )}
       confirm={t("Approve")}
       isWide
       isReady={time.isReady}
@@ -46,9 +52,9 @@ export function RejectDialog({ draft: { id } }: { draft: DraftRow }) {
   };
   return (
     <Ask title={sentence("Reject draft {0}?", id)} confirm={t("Reject")} act={act}>
-      <p>{t("It will not be published, and can't be opened again.")}</p>
+      <p>{t("The draft will not be published and can't be reopened.")}</p>
       <label class="wide">
-        {t("Reason for the author")}
+        {t("Reason (shown to the author)")}
         <input class="field" maxLength={256} onInput={e => write(e.currentTarget.value)} />
       </label>
       <Command text={`nacre drafts reject ${id}`} />
@@ -63,7 +69,7 @@ export function WithdrawDialog({ draft: { id } }: { draft: DraftRow }) {
   };
   return (
     <Ask title={sentence("Withdraw draft {0}?", id)} confirm={t("Withdraw")} act={act}>
-      <p>{t("It will not be published, and can't be opened again.")}</p>
+      <p>{t("The draft will not be published and can't be reopened.")}</p>
       <Command text={`nacre drafts withdraw ${id}`} />
     </Ask>
   );

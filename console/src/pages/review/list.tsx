@@ -1,13 +1,14 @@
 /** Which drafts wait for an approval, and what became of the others? */
+import { draftsPath } from "../../api/answers";
 import { useLive } from "../../api/live";
-import { hasPermissionIn, useMe } from "../../api/me";
+import { useMe } from "../../api/me";
 import { namespaceOf, to, type Place } from "../../frame/place";
 import { ConfigLink, Head, optionsFor, Tabs, Terminal, When } from "../../parts/basics";
+import { Namespace, namespaceName } from "../../parts/namespace";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { clock, phrase, plural, sentence, t } from "../../words/language";
 import {
-  draftsPath,
   isOpen,
   keyOfDraft,
   reviewPath,
@@ -22,15 +23,15 @@ function answerOf(namespace: string, open: DraftRow[], needsReview: boolean): st
   const pending = open.filter(x => x.state === "pending").length;
   if (open.length > 0)
     return sentence(
-      "{0} in {1}: {2} waiting for approval, {3} scheduled.",
+      "{0} in {1}: {2} awaiting approval, {3} scheduled.",
       plural(open.length, "open draft"),
       namespace,
       pending,
       open.length - pending,
     );
   return needsReview
-    ? sentence("No draft is open in {0}.", namespace)
-    : sentence("{0} requires no review, so changes are published directly.", namespace);
+    ? sentence("No open drafts in {0}.", namespace)
+    : sentence("{0} doesn't require reviews, so changes are published directly.", namespace);
 }
 
 const DraftTable = ({ rows }: { rows: DraftRow[] }) => (
@@ -40,7 +41,7 @@ const DraftTable = ({ rows }: { rows: DraftRow[] }) => (
     rows={rows}
     columns={[
       { title: t("Draft"), cell: x => <a href={toDraft(x)}>{sentence("Draft {0}", x.id)}</a> },
-      { title: t("State"), phone: "side", cell: x => <DraftState draft={x} /> },
+      { title: t("Status"), phone: "side", cell: x => <DraftState draft={x} /> },
       { title: t("Configuration"), cell: x => <ConfigLink {...keyOfDraft(x)} /> },
       {
         title: t("Action"),
@@ -76,7 +77,7 @@ export function DraftList({ place }: { place: Place }) {
   if (!known.answer || !policies)
     return (
       <>
-        <Head title={t("Drafts")} />
+        <Head title={t("Reviews")} />
         <Waiting of={known} />
       </>
     );
@@ -85,14 +86,12 @@ export function DraftList({ place }: { place: Place }) {
   const open = here.filter(isOpen);
   const isClosed = place.query.get("tab") === "closed";
   const rows = isClosed ? here.filter(x => !isOpen(x)) : open;
-  // The node doesn't tell users without a permission.
-  const needsReview =
-    !hasPermissionIn(me, namespace) || policies.namespaces.some(x => x.namespaceId === namespace);
+  const needsReview = policies.namespaces.some(x => x.namespaceId === namespace);
   const others = new Set(all.filter(isOpen).map(x => x.namespaceId));
   others.delete(namespace);
   return (
     <>
-      <Head title={t("Drafts")} answer={answerOf(namespace, open, needsReview)} />
+      <Head title={t("Reviews")} answer={answerOf(namespaceName(namespace), open, needsReview)} />
       {here.length > 0 && (
         <Tabs
           current={isClosed ? "closed" : "open"}
@@ -109,7 +108,7 @@ export function DraftList({ place }: { place: Place }) {
           {t("Other namespaces with open drafts:")}
           {[...others].map(ns => (
             <a key={ns} href={to("drafts", "", { ns })}>
-              {ns}
+              <Namespace id={ns} />
             </a>
           ))}
         </p>
@@ -117,10 +116,10 @@ export function DraftList({ place }: { place: Place }) {
       <p class="soft">
         {me.authentication
           ? phrase(
-              "With a review, the editor submits a draft, and another user approves it. Administrators switch it on under {0}.",
+              "With reviews, the editor submits a draft that another user must approve. Administrators can enable this under {0}.",
               <a href={to("namespaces")}>{t("Namespaces")}</a>,
             )
-          : t("A review needs users who log in, but authentication is off.")}
+          : t("Reviews require authentication, which is disabled.")}
       </p>
       <Terminal commands={[`nacre drafts${isClosed ? " --all" : ""}${optionsFor(namespace)}`]} />
     </>

@@ -5,7 +5,6 @@ import { to } from "../../frame/place";
 import type { ConfigKey } from "../configurations/model";
 
 export const reviewPath = "nacre/admin/review";
-export const draftsPath = "nacre/admin/drafts";
 
 /** The settings of a namespace that requires a review. */
 export interface Policy {

@@ -1,46 +1,51 @@
 /** One draft: what it changes, and who has decided about it. */
 import type { ComponentChildren } from "preact";
+import { draftsPath } from "../../api/answers";
 import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import { go, to, toConfig } from "../../frame/place";
 import { Act } from "../../parts/act";
 import { Button, ButtonLink, ConfigLink, Head, quoted, Terminal, When } from "../../parts/basics";
 import { openDialog } from "../../parts/dialog";
+import { Namespace } from "../../parts/namespace";
 import { MissingPage, Waiting } from "../../parts/waiting";
 import { exactTime, phrase, sentence, t } from "../../words/language";
 import { readDraft, writeDraft } from "../configurations/drafts";
 import { mayChange } from "../configurations/rights";
 import { DraftChanges } from "./changes";
 import { ApproveDialog, RejectDialog, WithdrawDialog } from "./decisions";
-import { draftsPath, isOpen, keyOfDraft, type ComparedDraft } from "./model";
+import { isOpen, keyOfDraft, type ComparedDraft } from "./model";
 import { DraftState, proposalText } from "./words";
 
 function answerOf(x: ComparedDraft): ComponentChildren {
   const when = <When at={x.changedAt} />;
   const time = exactTime(x.publishAt ?? 0);
   if (x.outdated)
-    return t("The configuration has changed since this was submitted, so it can't be published.");
+    return t(
+      "This draft can't be published, because the configuration has changed since it was submitted.",
+    );
   switch (x.state) {
     case "pending":
       return x.publishAt
-        ? sentence("A user other than {0} must approve it. It is meant for {1}.", x.author, time)
-        : sentence("A user other than {0} must approve it.", x.author);
+        ? sentence("Awaiting approval by a user other than {0}. Planned for {1}.", x.author, time)
+        : sentence("Awaiting approval by a user other than {0}.", x.author);
     case "scheduled":
-      return phrase("{0} approved it {1}. It will be published at {2}.", x.approvedBy, when, time);
+      return phrase("Approved by {0} {1}. Scheduled for {2}.", x.approvedBy, when, time);
     case "published":
-      return phrase("{0} approved it, and it was carried out {1}.", x.approvedBy, when);
+      return phrase("Approved by {0} and published {1}.", x.approvedBy, when);
     case "rejected":
-      return phrase("{0} rejected it {1}.", x.closedBy, when);
+      return phrase("Rejected by {0} {1}.", x.closedBy, when);
     case "withdrawn":
-      return phrase("{0} withdrew it {1}.", x.closedBy, when);
+      return phrase("Withdrawn by {0} {1}.", x.closedBy, when);
     case "failed":
-      return phrase("{0} approved it, but it could not be published at {1}.", x.approvedBy, time);
+      return phrase("Approved by {0}, but publishing failed at {1}.", x.approvedBy, time);
   }
 }
 
 /** Puts the text into the editor. If it is outdated, the editor offers to merge it. */
 function editAgain(x: ComparedDraft): void {
   const key = keyOfDraft(x);
+  // The version that a closed or outdated draft started from is not known.
   const { content, details } = x.proposed!;
   writeDraft(key, {
     text: content,
@@ -50,8 +55,8 @@ function editAgain(x: ComparedDraft): void {
       configTags: details.config_tags ?? "",
       appName: details.appName ?? "",
     },
-    md5: "",
   });
+
   go(toConfig(key.namespace, key.group, key.dataId));
 }
 
@@ -64,7 +69,7 @@ function Actions({ draft }: { draft: ComparedDraft }) {
   return (
     <>
       {isOwn && isOver && draft.proposed && !readDraft(key) && (
-        <Button onClick={() => editAgain(draft)}>{t("Edit it again")}</Button>
+        <Button onClick={() => editAgain(draft)}>{t("Edit again")}</Button>
       )}
       {isOwn && isOpen(draft) && (
         <Act onClick={() => openDialog(<WithdrawDialog draft={draft} />)}>{t("Withdraw…")}</Act>
@@ -87,8 +92,8 @@ export function DraftPage({ id }: { id: string }) {
   if (known.refusal?.status === 404)
     return (
       <MissingPage
-        answer={sentence("There is no draft {0}.", id)}
-        hint={t("Only the latest closed drafts are kept.")}
+        answer={sentence("Draft {0} doesn't exist.", id)}
+        hint={t("Only the most recent closed drafts are kept.")}
         command="nacre drafts --all"
       />
     );
@@ -104,8 +109,8 @@ export function DraftPage({ id }: { id: string }) {
     <>
       <Head
         crumbs={[
-          <a href={to("drafts", "", { ns: key.namespace })}>{t("Drafts")}</a>,
-          key.namespace,
+          <a href={to("drafts", "", { ns: key.namespace })}>{t("Reviews")}</a>,
+          <Namespace id={key.namespace} />,
           key.group,
           <ConfigLink {...key} />,
         ]}
@@ -120,14 +125,14 @@ export function DraftPage({ id }: { id: string }) {
         </p>
         {draft.message && <p>{draft.message}</p>}
         <p class="soft">
-          {phrase("{0} submitted it {1}.", draft.author, <When at={draft.submittedAt} />)}
+          {phrase("Submitted by {0} {1}.", draft.author, <When at={draft.submittedAt} />)}
         </p>
         {draft.reason && <p>{sentence("Reason: {0}", draft.reason)}</p>}
       </div>
       {draft.state === "published" ? (
         <p>
           <ButtonLink href={toConfig(key.namespace, key.group, key.dataId, "history")}>
-            {t("See the change in the history")}
+            {t("View in history")}
           </ButtonLink>
         </p>
       ) : (

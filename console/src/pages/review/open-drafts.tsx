@@ -1,8 +1,9 @@
 /** The open drafts of one configuration, for its page. */
+import { draftsPath } from "../../api/answers";
 import { useLive } from "../../api/live";
 import { sentence } from "../../words/language";
 import { fieldsOf, type ConfigKey } from "../configurations/model";
-import { draftsPath, toDraft, type Drafts } from "./model";
+import { toDraft, type Drafts } from "./model";
 import { DraftState } from "./words";
 
 export function OpenDrafts({ configKey }: { configKey: ConfigKey }) {

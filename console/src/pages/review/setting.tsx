@@ -1,12 +1,14 @@
 /** Whether a namespace requires a review, and who is exempt. */
 import { useState } from "preact/hooks";
 import { useMe } from "../../api/me";
-import { change } from "../../api/node";
+import { change, get } from "../../api/node";
+import { requireUnchanged } from "../../api/unchanged";
 import { Act } from "../../parts/act";
 import { Choice, Command, optionsFor, quoted } from "../../parts/basics";
 import { Ask, openDialog, say } from "../../parts/dialog";
+import { namespaceName } from "../../parts/namespace";
 import { sentence, t } from "../../words/language";
-import { reviewPath, type Policy } from "./model";
+import { reviewPath, type Policies, type Policy } from "./model";
 
 interface Props {
   namespaceId: string;
@@ -46,18 +48,24 @@ function ReviewDialog(old: Props) {
   const exempt = { exemptUsers: namesIn(users), exemptGroups: namesIn(groups) };
   const next = { namespaceId, policy: isOn ? { namespaceId, ...exempt } : undefined };
   const act = async () => {
+    const { namespaces } = await get<Policies>(reviewPath);
+    requireUnchanged(
+      namespaceName(namespaceId),
+      policy,
+      namespaces.find(x => x.namespaceId === namespaceId),
+    );
     await apply(next);
     say(
       isOn
-        ? sentence("{0} requires a review", namespaceId)
-        : sentence("{0} requires no review", namespaceId),
+        ? sentence("{0} now requires reviews", namespaceName(namespaceId))
+        : sentence("{0} no longer requires reviews", namespaceName(namespaceId)),
       () => apply(old),
     );
   };
   return (
     <Ask
-      title={sentence("Review in {0}", namespaceId)}
-      confirm={policy ? t("Change") : t("Require a review")}
+      title={sentence("Reviews in {0}", namespaceName(namespaceId))}
+      confirm={policy ? t("Save") : t("Require review")}
       act={act}
     >
       {policy && (
@@ -75,9 +83,11 @@ function ReviewDialog(old: Props) {
       <p class="effect">
         {isOn
           ? t(
-              "Configurations only change by drafts that a second user approves. Everything else is refused: applications that publish, imports, copies and bridges.",
+              "Every configuration change needs a draft that a second user approves. Direct publishing by applications, imports, clones and bridges is rejected.",
             )
-          : t("Users publish directly again. Drafts stay, and scheduled ones will be published.")}
+          : t(
+              "Users can publish directly again. Existing drafts are kept, and scheduled ones will be published.",
+            )}
       </p>
       {isOn && (
         <>
@@ -85,13 +95,15 @@ function ReviewDialog(old: Props) {
             {t("Exempt users")}
             <input class="field" value={users} onInput={e => setUsers(e.currentTarget.value)} />
             <span class="soft">
-              {t("They publish directly, as Dubbo must. Separated by commas.")}
+              {t(
+                "These users can publish directly, which Dubbo requires. Separate names with commas.",
+              )}
             </span>
           </label>
           <label class="wide">
             {t("Exempt groups")}
             <input class="field" value={groups} onInput={e => setGroups(e.currentTarget.value)} />
-            <span class="soft">{t("Configurations of these groups need no review.")}</span>
+            <span class="soft">{t("Configurations in these groups don't need reviews.")}</span>
           </label>
         </>
       )}
@@ -107,12 +119,10 @@ export function ReviewButton(props: Props) {
     <Act
       kind="tiny"
       disabled={isUseless}
-      title={
-        isUseless ? t("A review needs users who log in, but authentication is off.") : undefined
-      }
+      title={isUseless ? t("Reviews require authentication, which is disabled.") : undefined}
       onClick={() => openDialog(<ReviewDialog {...props} />)}
     >
-      {t("Review…")}
+      {t("Review settings…")}
     </Act>
   );
 }

@@ -1,13 +1,15 @@
 /** The dialog for a change of configurations. If it needs a review, it becomes a draft. */
 import type { ComponentProps } from "preact";
 import { useState } from "preact/hooks";
-import { change, Refusal } from "../../api/node";
+import { draftsPath } from "../../api/answers";
+import { change } from "../../api/node";
+import { Conflict } from "../../api/unchanged";
 import { go, to } from "../../frame/place";
 import { Command } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { plural, sentence, t } from "../../words/language";
-import { changedByOthers } from "../configurations/changes";
-import { draftsPath, toDraft, useNeedsReview, type DraftRow } from "./model";
+import { namingConflict } from "../configurations/changes";
+import { toDraft, useNeedsReview, type DraftRow } from "./model";
 import type { Proposal } from "./proposals";
 import { usePublishTime } from "./time-field";
 
@@ -17,34 +19,34 @@ interface Props extends ComponentProps<typeof Ask> {
   onSubmitted?: (() => void) | undefined;
   /** Set if the direct change can have a message. */
   onMessage?: (text: string) => void;
+  /** Returns whether it has opened a dialog that resolves the conflict. */
+  onConflict?: () => Promise<boolean>;
   /** The direct change in a terminal. */
   command?: string | false;
 }
 
-async function submit({ key, fields }: Proposal, message: string, publishAt: number) {
-  try {
-    return await change<DraftRow>("POST", draftsPath, { ...fields, message, publishAt });
-  } catch (failed) {
-    const isConflict = failed instanceof Refusal && failed.message.startsWith("Cas publish fail");
-    throw isConflict ? changedByOthers(key.dataId) : failed;
-  }
-}
+const submit = ({ key, fields }: Proposal, message: string, publishAt: number) =>
+  namingConflict(key, change<DraftRow>("POST", draftsPath, { ...fields, message, publishAt }));
 
 export function AskOrSubmit(props: Props) {
-  const { proposals, onSubmitted, onMessage, command, children, ...direct } = props;
+  const { proposals, onSubmitted, onMessage, onConflict, command, children, ...direct } = props;
   const needsReview = useNeedsReview(proposals.map(x => x.key));
   const [message, write] = useState("");
-  const time = usePublishTime(t("With the approval"));
+  const time = usePublishTime(t("On approval"));
   // After an error, another try must not submit these again.
   const [submitted] = useState<DraftRow[]>([]);
   const isReady = (direct.isReady ?? true) && needsReview !== undefined;
+  const resolving = (act: () => Promise<unknown>) => () =>
+    act().catch(async (failed: unknown) => {
+      if (!(failed instanceof Conflict && (await onConflict?.()))) throw failed;
+    });
   if (!needsReview)
     return (
-      <Ask {...direct} isReady={isReady}>
+      <Ask {...direct} isReady={isReady} act={resolving(direct.act)}>
         {children}
         {onMessage && (
           <label class="wide">
-            {t("Message for the history (optional)")}
+            {t("Change message (optional)")}
             <input
               class="field"
               autocomplete="off"
@@ -70,14 +72,14 @@ export function AskOrSubmit(props: Props) {
       confirm={t("Submit for review")}
       kind="main"
       isReady={isReady && time.isReady}
-      act={act}
+      act={resolving(act)}
     >
       {children}
       <p class="person">
-        {t("This namespace requires a review. Nothing changes until another user approves this.")}
+        {t("This namespace requires reviews. Nothing changes until another user approves.")}
       </p>
       <label class="wide">
-        {t("Message for the approver and the history")}
+        {t("Change message")}
         <input class="field" maxLength={256} onInput={e => write(e.currentTarget.value)} />
       </label>
       {time.field}

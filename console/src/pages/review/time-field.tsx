@@ -20,10 +20,10 @@ export function usePublishTime(without: string, proposed: number | null = null) 
   const field = (
     <>
       <Choice
-        legend={t("When is it published?")}
+        legend={t("Publish time")}
         options={[
           ["approval", without],
-          ["time", t("At a certain time")],
+          ["time", t("Schedule")],
         ]}
         value={hasTime ? "time" : "approval"}
         onChange={x => choose(x === "time")}
@@ -43,11 +43,8 @@ export function usePublishTime(without: string, proposed: number | null = null) 
           />
           <span class={isPast ? "fails" : "soft"}>
             {isPast
-              ? t("This time has passed.")
-              : sentence(
-                  "In the time zone of this browser: {0}",
-                  Intl.DateTimeFormat().resolvedOptions().timeZone,
-                )}
+              ? t("Select a time in the future.")
+              : sentence("Time zone: {0}", Intl.DateTimeFormat().resolvedOptions().timeZone)}
           </span>
         </label>
       )}

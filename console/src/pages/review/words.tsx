@@ -6,12 +6,12 @@ import type { DraftRow } from "./model";
 
 export function DraftState({ draft }: { draft: DraftRow }) {
   const states: Record<DraftRow["state"], [Kind, string]> = {
-    pending: ["warns", t("waits for approval")],
+    pending: ["warns", t("awaiting approval")],
     scheduled: ["person", t("scheduled")],
-    published: ["works", t("carried out")],
+    published: ["works", t("published|draft")],
     rejected: ["gone", t("rejected")],
     withdrawn: ["gone", t("withdrawn")],
-    failed: ["fails", t("not published")],
+    failed: ["fails", t("failed")],
   };
   const [kind, word]: [Kind, string] = draft.outdated
     ? ["fails", t("outdated")]
@@ -22,11 +22,9 @@ export function DraftState({ draft }: { draft: DraftRow }) {
 /** What the draft proposes. */
 export function proposalText({ action, gray }: DraftRow): string {
   if (action === "remove")
-    return gray
-      ? sentence("Remove the gray version {0}", tagOf(gray))
-      : t("Remove the configuration");
+    return gray ? sentence("Stop gray release {0}", tagOf(gray)) : t("Delete configuration");
   if (!gray) return t("Publish to all clients");
   return gray === "beta"
-    ? t("Publish to some addresses")
-    : sentence("Publish to clients with the tag {0}", tagOf(gray));
+    ? t("Gray release by IP")
+    : sentence("Gray release for tag {0}", tagOf(gray));
 }

@@ -38,16 +38,14 @@ export function Explanation({ of: x }: { of: Instance }) {
     );
   if (override && x.state === "unweighted" && override.weight === 0)
     return (
-      <>
-        {aboutChange(subject, <span class="person strong">{t("has the weight 0")}</span>, override)}
-      </>
+      <>{aboutChange(subject, <span class="person strong">{t("has weight 0")}</span>, override)}</>
     );
   const [kind, what, why] =
     x.state === "unhealthy"
       ? ["fails", t("is unhealthy"), x.why]
       : x.state === "offline"
         ? ["idle", t("is offline"), "the client registered it like this"]
-        : ["idle", t("has the weight 0"), "the client registered it like this"];
+        : ["idle", t("has weight 0"), "the client registered it like this"];
   return (
     <>{phrase("{0} {1}: {2}.", subject, <span class={`${kind} strong`}>{what}</span>, t(why))}</>
   );
@@ -83,7 +81,7 @@ function Exceptions({ of: instances }: { of: Instance[] }) {
           <span class="idle strong">{phrase("{0} offline.", number(offline))}</span>{" "}
         </>
       )}
-      {unweighted > 0 && phrase("{0} with the weight 0.", number(unweighted))}
+      {unweighted > 0 && phrase("{0} with weight 0.", number(unweighted))}
     </>
   );
 }
@@ -104,23 +102,23 @@ export function goneOf({ instances, history }: Pick<Why, "instances" | "history"
 }
 
 function HowMany({ works, all }: { works: number; all: number }) {
-  if (all === 0) return <span class="fails strong">{t("No instance is registered.")}</span>;
+  if (all === 0) return <span class="fails strong">{t("No instances are registered.")}</span>;
   const kind = works > 0 ? "works strong" : "fails strong";
   if (all === 1)
     return phrase(
-      works ? "{0} takes requests." : "{0} takes no requests.",
-      <span class={kind}>{t("Its only instance")}</span>,
+      works ? "{0} is available." : "{0} is not available.",
+      <span class={kind}>{t("The only instance")}</span>,
     );
   if (works === all)
     return phrase(
-      "{0} take requests.",
+      "{0} are available.",
       <span class={kind}>{phrase("All {0}", plural(all, "instance"))}</span>,
     );
   return phrase(
-    works === 1 ? "{0} takes requests." : "{0} take requests.",
+    works === 1 ? "{0} is available." : "{0} are available.",
     <span class={kind}>
       {works === 0
-        ? phrase("None of {0}", plural(all, "instance"))
+        ? phrase("0 of {0}", plural(all, "instance"))
         : phrase("{0} of {1}", number(works), plural(all, "instance"))}
     </span>,
   );
@@ -150,7 +148,7 @@ export function ServiceAnswer({
       {isProtected && (
         <>
           <span class="warns strong">
-            {t("So few are healthy that callers also get the unhealthy ones.")}
+            {t("The protection threshold is reached, so consumers also get unhealthy instances.")}
           </span>{" "}
         </>
       )}

@@ -1,5 +1,6 @@
 /** What happened to services, as a list. */
-import { WithLinks, AddressLink, ServiceLink, When, type Kind } from "../../parts/basics";
+import { AddressLink, ServiceLink, When, WithLinks, type Kind } from "../../parts/basics";
+import { Namespace } from "../../parts/namespace";
 import { Sign } from "../../parts/signs";
 import { phrase, plural, t } from "../../words/language";
 import type { Happening } from "./answers";
@@ -43,7 +44,7 @@ export function wordOf(what: string): string {
     case "service created":
       return t("service created");
     case "service removed":
-      return t("service removed");
+      return t("service deleted");
     case "service settings":
       return t("settings changed");
     case "cluster settings":
@@ -101,7 +102,10 @@ function Event({ of: { event: x, addresses }, withService }: { of: Line; withSer
       <span>
         {withService && (
           <>
-            <ServiceLink {...service} /> <span class="faint">{service.namespace}</span>{" "}
+            <ServiceLink {...service} />{" "}
+            <span class="faint">
+              <Namespace id={service.namespace} />
+            </span>{" "}
           </>
         )}
         {addresses.slice(0, shownAddresses).map(y => (
@@ -115,7 +119,9 @@ function Event({ of: { event: x, addresses }, withService }: { of: Line; withSer
         {x.by && (
           <span class="soft">
             {" "}
-            {phrase("by {0}", isByPerson(x) ? personOf(x.by) : <WithLinks text={x.by} />)}
+            {x.why === "request"
+              ? phrase("by {0}", isByPerson(x) ? personOf(x.by) : <WithLinks text={x.by} />)
+              : phrase("(reported by {0})", <WithLinks text={x.by} />)}
           </span>
         )}
       </span>

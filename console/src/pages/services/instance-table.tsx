@@ -1,6 +1,8 @@
 /** Instances in three layers: reported by the client, changed by an operator, returned to callers. */
+import type { ComponentChildren } from "preact";
 import { classes, ServiceLink, State, When } from "../../parts/basics";
-import { Table, type Column } from "../../parts/table";
+import { Namespace } from "../../parts/namespace";
+import { SelectAll, Table, type Column } from "../../parts/table";
 import { clock, number, phrase, plural, sentence, t } from "../../words/language";
 import type { Happening, Instance, Metadata } from "./answers";
 import { Events } from "./events";
@@ -15,7 +17,8 @@ export type Row =
 
 export interface Selection {
   chosen: ReadonlySet<string>;
-  choose: (instance: Instance, isChosen: boolean) => void;
+  choose: (instances: Instance[], isChosen: boolean) => void;
+  actions: (instance: Instance) => ComponentChildren;
 }
 
 const keyOfRow = (x: Row) =>
@@ -46,11 +49,19 @@ export function InstanceTable({
   /** The health checks of persistent instances, by `ip:port`. */
   probes?: ReadonlyMap<string, Probe> | undefined;
 }) {
-  const keys = tellingKeys(rows.flatMap(x => (x.instance ? [x.instance.reported.metadata] : [])));
+  const instances = rows.flatMap(x => x.instance ?? []);
+  const keys = tellingKeys(instances.map(x => x.reported.metadata));
   const columns: (Column<Row> | false | undefined)[] = [
     selection && {
       title: "",
       kind: "mark",
+      head: (
+        <SelectAll
+          selected={instances.filter(x => selection.chosen.has(keyOf(x))).length}
+          all={instances.length}
+          onChange={x => selection.choose(instances, x)}
+        />
+      ),
       cell: x => x.instance && <Mark instance={x.instance} selection={selection} />,
     },
     withService
@@ -62,14 +73,14 @@ export function InstanceTable({
       cell: x => <LastHour instance={x.instance} events={events.get(placeOf(x)) ?? []} />,
     },
     {
-      title: t("Reported"),
+      title: t("Registered"),
       about: t("by the client"),
       phone: "whole",
       kind: "layer layer-reported",
       cell: x => <Reported of={x} keys={keys} probes={probes} />,
     },
     {
-      title: t("Changed"),
+      title: t("Override"),
       about: t("by an operator"),
       phone: "whole",
       kind: "layer layer-changed",
@@ -77,10 +88,16 @@ export function InstanceTable({
     },
     {
       title: t("Returned"),
-      about: t("to callers"),
+      about: t("to consumers"),
       phone: "whole",
       kind: "layer layer-returned",
       cell: x => (x.instance ? <Returned of={x.instance} /> : <Removed of={x.gone} />),
+    },
+    selection && {
+      title: "",
+      kind: "number",
+      phone: "whole",
+      cell: x => x.instance && selection.actions(x.instance),
     },
   ];
   return (
@@ -112,9 +129,9 @@ function Mark({ instance, selection }: { instance: Instance; selection: Selectio
   return (
     <input
       type="checkbox"
-      aria-label={sentence("Choose {0}", addressOf(instance))}
+      aria-label={sentence("Select {0}", addressOf(instance))}
       checked={selection.chosen.has(keyOf(instance))}
-      onChange={e => selection.choose(instance, e.currentTarget.checked)}
+      onChange={e => selection.choose([instance], e.currentTarget.checked)}
     />
   );
 }
@@ -140,7 +157,7 @@ function ServiceAndPort({ of: { instance, gone } }: { of: Row }) {
       <ServiceLink namespace={namespace} group={group} name={name} />
       <span class="faint">
         {" "}
-        :{port} {namespace}
+        :{port} <Namespace id={namespace} />
       </span>
     </span>
   );
@@ -177,7 +194,7 @@ function Reported({
   keys: string[];
   probes: ReadonlyMap<string, Probe> | undefined;
 }) {
-  if (!instance) return <State kind="gone">{t("nothing")}</State>;
+  if (!instance) return <State kind="gone">{t("none")}</State>;
   const { healthy, enabled, metadata } = instance.reported;
   const probe = probes?.get(addressOf(instance));
   const facts = keys.flatMap(key =>
@@ -208,13 +225,11 @@ function Changes({ of: { override, reported } }: { of: Instance }) {
   const changes = [
     enabled !== reported.enabled && (enabled ? t("online") : t("offline")),
     weight !== reported.weight && sentence("weight {0}", weight),
-    values.length > namedValuesMax
-      ? plural(values.length, "value of metadata", "values of metadata")
-      : values.join(", "),
+    values.length > namedValuesMax ? plural(values.length, "metadata value") : values.join(", "),
   ].filter(Boolean);
   return (
     <>
-      <span class="person strong">{changes.join(", ") || t("nothing")}</span>
+      <span class="person strong">{changes.join(", ") || t("none")}</span>
       {until && <> {phrase("until {0}", clock(until))}</>}
       <div class="faint small long-name">
         {personOf(setBy)}
@@ -231,10 +246,10 @@ function Returned({ of: { state, consumers, reported } }: { of: Instance }) {
         <State kind={state === "unhealthy" ? "fails" : "idle"}>{t("no")}</State>
         <div class="faint small">
           {state === "unweighted"
-            ? t("because its weight is 0")
+            ? t("weight is 0")
             : state === "offline"
-              ? t("because it is offline")
-              : t("because it is unhealthy")}
+              ? t("offline")
+              : t("unhealthy")}
         </div>
       </>
     );
@@ -242,10 +257,10 @@ function Returned({ of: { state, consumers, reported } }: { of: Instance }) {
   return (
     <>
       <State kind={isProtected ? "warns" : "works"}>{t("yes")}</State>
-      {isProtected && <div class="faint small">{t("because too few are healthy")}</div>}
-      {consumers && consumers.weight !== 1 && (
+      {isProtected && <div class="faint small">{t("protection threshold reached")}</div>}
+      {consumers && (
         <div class="faint small">
-          {phrase("with the weight {0}", number(consumers.weight, digitsOf(consumers.weight)))}
+          {phrase("weight {0}", number(consumers.weight, digitsOf(consumers.weight)))}
         </div>
       )}
     </>

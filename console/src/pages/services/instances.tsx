@@ -1,15 +1,14 @@
 /** The instances of a service, and what operators can do with them. */
 import { useMemo, useState } from "preact/hooks";
-import { useMe } from "../../api/me";
 import { useLive } from "../../api/live";
+import { useMe } from "../../api/me";
 import { useStuck } from "../../parts/act";
-import { LinkButton } from "../../parts/basics";
 import { Pager } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, sentence, t } from "../../words/language";
-import type { Instance, Why } from "./answers";
 import { goneOf } from "./answer";
-import { ChosenBar } from "./changes/chosen";
+import type { Instance, Why } from "./answers";
+import { ChosenBar, RowActions } from "./changes/chosen";
 import { useCalmRows, useSettled } from "./hooks";
 import { InstanceTable, type Row } from "./instance-table";
 import { eventsByAddress } from "./last-hour";
@@ -19,12 +18,19 @@ import { mayChange } from "./rights";
 
 /** Rows that are drawn at once. */
 const pageSize = 100;
-/** Services with more instances get a search field. */
-const searchedFrom = 15;
+/** Services with more instances show those with problems first. */
+const sortedFrom = 15;
 const hour = 3_600_000;
 const goneMax = 5;
 
 const isAddress = (text: string) => /^\d+\.\d+\.\d+\.\d+(:\d+)?$|:.*:/.test(text);
+
+/** `key=value` needs exactly this pair, and `key=` this key. Other texts can be a part of either. */
+function hasPair([key, value]: [string, string], wanted: string): boolean {
+  const pair = `${key}=${value}`.toLowerCase();
+  if (!wanted.includes("=")) return pair.includes(wanted);
+  return pair === wanted || `${key.toLowerCase()}=` === wanted;
+}
 
 /** The instances that match a text. In a large service, the node finds those at an address. */
 function useFound(service: ServiceId, why: Why, text: string) {
@@ -41,7 +47,9 @@ function useFound(service: ServiceId, why: Why, text: string) {
       : { instances: fromNode.answer?.instances, waitsFor: fromNode };
   const has = (x: Instance) =>
     x.instance.toLowerCase().includes(wanted) ||
-    Object.values(x.reported.metadata).some(y => y.toLowerCase().includes(wanted));
+    Object.entries({ ...x.reported.metadata, ...x.override?.metadata }).some(y =>
+      hasPair(y, wanted),
+    );
   return { instances: wanted ? why.instances.filter(has) : why.instances };
 }
 
@@ -50,7 +58,7 @@ const urgency = { unhealthy: 0, unweighted: 1, offline: 1, available: 2 };
 const inOrder = (instances: readonly Instance[]) =>
   [...instances].sort(
     (a, b) =>
-      (instances.length > searchedFrom ? urgency[a.state] - urgency[b.state] : 0) ||
+      (instances.length > sortedFrom ? urgency[a.state] - urgency[b.state] : 0) ||
       partsOf(a.instance).address.localeCompare(partsOf(b.instance).address, "en", {
         numeric: true,
       }),
@@ -69,18 +77,18 @@ export function InstancesPart({ service, why }: { service: ServiceId; why: Why }
   const [typed, type] = useState("");
   const text = useSettled(typed);
   const { instances, waitsFor } = useFound(service, why, text);
-  const hasSearch = why.found > searchedFrom;
+  const hasSearch = why.found > 1;
   if (why.found === 0 && goneRows(why).length === 0)
-    return <p>{t("Nothing is registered, and no node remembers an instance.")}</p>;
+    return <p>{t("No instances are registered, and there is no recent history.")}</p>;
   return (
     <section class="stack" aria-label={t("Instances")}>
       {hasSearch && (
         <div class="row filters">
           <input
-            class="field"
+            class="field broad"
             type="search"
-            placeholder={t("Address or metadata")}
-            aria-label={t("Address or metadata")}
+            placeholder={t("Filter by IP or metadata (key=value)")}
+            aria-label={t("Filter by IP or metadata (key=value)")}
             value={typed}
             onInput={e => type(e.currentTarget.value)}
           />
@@ -89,7 +97,7 @@ export function InstancesPart({ service, why }: { service: ServiceId; why: Why }
       {why.found > why.instances.length && (
         <p class="soft">
           {phrase(
-            "The service has {0} instances, and these are {1} of them. To find another one, write its whole address.",
+            "Showing {1} of {0} instances. To find another one, enter its full address.",
             number(why.found),
             number(why.instances.length),
           )}
@@ -126,8 +134,14 @@ function Found({
   const shown = calm.slice(offset, offset + pageSize);
   const gone = text || offset + pageSize < calm.length ? [] : goneRows(why);
   const canChoose = mayChange(me, service) && !stuck && calm.length > 0;
+  const subjectOf = (chosen: Instance[]) => ({
+    service,
+    chosen,
+    all: why.instances,
+    found: why.found,
+  });
   const chosenInstances = calm.filter(x => chosen.has(keyOf(x)));
-  if (calm.length + gone.length === 0) return <p>{sentence("No instance matches “{0}”.", text)}</p>;
+  if (calm.length + gone.length === 0) return <p>{sentence("No instances match “{0}”.", text)}</p>;
   return (
     <>
       <InstanceTable
@@ -138,12 +152,14 @@ function Found({
           canChoose
             ? {
                 chosen,
-                choose: (x, isChosen) => {
+                choose: (marked, isChosen) => {
                   const next = new Set(chosen);
-                  if (isChosen) next.add(keyOf(x));
-                  else next.delete(keyOf(x));
+                  for (const x of marked)
+                    if (isChosen) next.add(keyOf(x));
+                    else next.delete(keyOf(x));
                   choose(next);
                 },
+                actions: x => <RowActions subject={subjectOf([x])} />,
               }
             : undefined
         }
@@ -152,35 +168,19 @@ function Found({
         <Pager offset={offset} limit={pageSize} found={calm.length} onGo={go} />
       )}
       {chosenInstances.length > 0 && canChoose ? (
-        <ChosenBar
-          subject={{ service, chosen: chosenInstances, all: why.instances, found: why.found }}
-          onDone={() => choose(new Set())}
-        />
+        <ChosenBar subject={subjectOf(chosenInstances)} onDone={() => choose(new Set())} />
       ) : (
-        <Hint
-          service={service}
-          count={canChoose ? shown.length : 0}
-          onAll={() => choose(new Set(shown.map(keyOf)))}
-        />
+        <Hint service={service} />
       )}
     </>
   );
 }
 
-/** What can be done here, or why nothing can. */
-function Hint({ service, count, onAll }: { service: ServiceId; count: number; onAll: () => void }) {
+/** Why nothing can be done here, if that is so. */
+function Hint({ service }: { service: ServiceId }) {
   const me = useMe();
   const stuck = useStuck();
   if (!mayChange(me, service))
-    return <p class="soft">{t("You may read this service, but not change it.")}</p>;
-  if (stuck) return <p class="soft">{stuck}.</p>;
-  if (count === 0) return null;
-  return (
-    <p class="soft">
-      {t("Choose instances to take them offline, or to change their weight.")}{" "}
-      {count > 1 && (
-        <LinkButton onClick={onAll}>{sentence("Choose all {0}", number(count))}</LinkButton>
-      )}
-    </p>
-  );
+    return <p class="soft">{t("You have read-only access to this service.")}</p>;
+  return stuck ? <p class="soft">{stuck}.</p> : null;
 }

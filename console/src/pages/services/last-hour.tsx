@@ -28,7 +28,7 @@ export function LastHour({
   const recent = events.filter(x => x.at > start);
   const text =
     recent.map(x => `${clock(x.at)} ${wordOf(x.what)}`).join(", ") ||
-    t("no change in the last hour");
+    t("no changes in the last hour");
   const place = (at: number) => ((at - start) / hour) * width;
   const now = {
     isThere: !!instance,

@@ -1,6 +1,6 @@
 /** Every value of an instance in its three layers. */
-import { NodeLink } from "../../parts/basics";
 import { toAddress } from "../../frame/place";
+import { NodeLink } from "../../parts/basics";
 import { phrase, t } from "../../words/language";
 import type { Instance } from "./answers";
 import { partsOf } from "./names";
@@ -20,7 +20,7 @@ function linesOf({ reported, override, consumers }: Instance): Line[] {
   const keys = [...new Set([...Object.keys(reported.metadata), ...Object.keys(other)])];
   return [
     {
-      name: t("State"),
+      name: t("Status"),
       reported: stateOf(reported.enabled),
       changed:
         override && override.enabled !== reported.enabled ? stateOf(override.enabled) : undefined,
@@ -53,8 +53,8 @@ export function Layers({ of: x }: { of: Instance }) {
     <div class="stack">
       <div class="layers">
         <span class="corner" />
-        <span class="layer layer-reported">{t("Reported")}</span>
-        <span class="layer layer-changed">{t("Changed")}</span>
+        <span class="layer layer-reported">{t("Registered")}</span>
+        <span class="layer layer-changed">{t("Override")}</span>
         <span class="layer layer-returned">{t("Returned")}</span>
         {linesOf(x).map(({ name, reported, changed, returned }) => [
           <span class="faint">{name}</span>,
@@ -66,9 +66,9 @@ export function Layers({ of: x }: { of: Instance }) {
       <p class="soft">
         {x.node &&
           (x.ephemeral
-            ? phrase("{0} decides whether it is alive.", <NodeLink address={x.node} />)
-            : phrase("{0} checks its health.", <NodeLink address={x.node} />))}{" "}
-        <a href={toAddress(partsOf(x.instance).ip)}>{t("All about this address")}</a>
+            ? phrase("Responsible node: {0}.", <NodeLink address={x.node} />)
+            : phrase("Health checks run on {0}.", <NodeLink address={x.node} />))}{" "}
+        <a href={toAddress(partsOf(x.instance).ip)}>{t("View address details")}</a>
       </p>
     </div>
   );

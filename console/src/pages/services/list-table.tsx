@@ -1,7 +1,7 @@
 /** The table of services. */
 import { answersOf, missingOf, type AllNodes } from "../../api/node";
 import { replaceQuery, to } from "../../frame/place";
-import { LinkButton, ServiceLink, State, When } from "../../parts/basics";
+import { LinkButton, Name, ServiceLink, State, When } from "../../parts/basics";
 import { Share } from "../../parts/signs";
 import { Pager, Table, type Column } from "../../parts/table";
 import { number, phrase, sentence, t } from "../../words/language";
@@ -76,16 +76,16 @@ function NoRows({ namespace, wish, found }: { namespace: string; wish: ListWish;
   if (found > 0)
     return (
       <p>
-        {t("The list has become shorter.")}{" "}
+        {t("This page is empty.")}{" "}
         <LinkButton onClick={() => replaceQuery({ offset: undefined })}>
-          {t("Show its first page")}
+          {t("Go to the first page")}
         </LinkButton>
       </p>
     );
-  if (!wish.text) return <p>{t("No service has a problem.")}</p>;
+  if (!wish.text) return <p>{t("No services have problems.")}</p>;
   return (
     <p>
-      {sentence("No service in {0} matches “{1}”.", namespace, wish.text)}{" "}
+      {sentence("No services in {0} match “{1}”.", namespace, wish.text)}{" "}
       <a href={to("")}>{t("Search all namespaces")}</a>
     </p>
   );
@@ -98,21 +98,12 @@ const columnsFor = (
   {
     title: t("Service"),
     by: "name",
-    cell: x => (
-      <span class="long-name">
-        <ServiceLink namespace={namespace} group={x.groupName} name={x.name} />
-      </span>
-    ),
+    cell: x => <ServiceLink namespace={namespace} group={x.groupName} name={x.name} />,
   },
   {
     title: t("Group"),
     phone: "none",
-    cell: x =>
-      x.groupName === "DEFAULT_GROUP" ? (
-        <span class="faint">{t("default")}</span>
-      ) : (
-        <span class="long-name short">{x.groupName}</span>
-      ),
+    cell: x => <Name text={x.groupName} />,
   },
   {
     title: t("Instances"),
@@ -122,7 +113,7 @@ const columnsFor = (
       <Share works={x.instances - x.unhealthy - x.offline} fails={x.unhealthy} idle={x.offline} />
     ),
   },
-  { title: t("State"), by: "state", phone: "side", cell: x => <ServiceState of={x} /> },
+  { title: t("Status"), by: "state", phone: "side", cell: x => <ServiceState of={x} /> },
   {
     title: t("Subscribers"),
     kind: "number",
@@ -132,7 +123,7 @@ const columnsFor = (
     },
   },
   {
-    title: t("Last change"),
+    title: t("Last updated"),
     by: "changed",
     kind: "number",
     cell: x => (x.changedAt > 0 ? <When at={x.changedAt} /> : "–"),
@@ -140,7 +131,7 @@ const columnsFor = (
 ];
 
 function ServiceState({ of: x }: { of: ServiceRow }) {
-  if (!x.instances) return <State kind="fails">{t("no instance")}</State>;
+  if (!x.instances) return <State kind="fails">{t("no instances")}</State>;
   if (!x.unhealthy && !x.offline)
     return <State kind="works">{phrase("{0} available", number(x.instances))}</State>;
   return (
@@ -155,7 +146,7 @@ function ServiceState({ of: x }: { of: ServiceRow }) {
           {phrase("{0} of {1} offline", number(x.offline), number(x.instances))}
         </State>
       )}
-      {x.protected && <State kind="warns">{t("callers get all of them")}</State>}
+      {x.protected && <State kind="warns">{t("protection threshold reached")}</State>}
     </span>
   );
 }

@@ -5,13 +5,13 @@ import { namespaceOf, replaceQuery, to, type Place } from "../../frame/place";
 import { Act } from "../../parts/act";
 import { ButtonLink, Choice, Head, optionsFor, Terminal } from "../../parts/basics";
 import { openDialog } from "../../parts/dialog";
+import { namespaceName } from "../../parts/namespace";
 import { Waiting } from "../../parts/waiting";
 import { phrase, plural, t } from "../../words/language";
 import type { ServiceRows, Totals } from "./answers";
 import { useFollowed, useSettled } from "./hooks";
 import { joined } from "./joined";
 import { ServiceTable } from "./list-table";
-import { useNamespaceName } from "./namespace-name";
 import { mayCreateSome } from "./rights";
 import { CreateService } from "./settings/create";
 import { limit, orders, wishOf } from "./wish";
@@ -19,7 +19,7 @@ import { limit, orders, wishOf } from "./wish";
 export function ServiceList({ place }: { place: Place }) {
   const me = useMe();
   const namespace = namespaceOf(place);
-  const name = useNamespaceName(namespace);
+  const name = namespaceName(namespace);
   const { isDown, ...wish } = wishOf(place);
   const list = useFollowed<ServiceRows>("nacre/admin/services", {
     namespaceId: namespace,
@@ -37,7 +37,7 @@ export function ServiceList({ place }: { place: Place }) {
         actions={
           mayCreateSome(me, namespace) && (
             <Act onClick={() => openDialog(<CreateService namespace={namespace} />)}>
-              {t("Create a service…")}
+              {t("Create service…")}
             </Act>
           )
         }
@@ -70,10 +70,10 @@ export function ServiceList({ place }: { place: Place }) {
 
 const NoServices = () => (
   <div class="blank">
-    <p class="answer">{t("No service is registered in this namespace.")}</p>
+    <p class="answer">{t("No services in this namespace.")}</p>
     <p class="soft">
       {t(
-        "Applications register themselves. If one is missing here, its settings may name another namespace.",
+        "Applications register automatically. If one is missing, check the namespace in its settings.",
       )}
     </p>
     <ButtonLink href={to("")}>{t("Search all namespaces")}</ButtonLink>
@@ -100,7 +100,7 @@ function answerOf(x: Totals, namespace: string) {
     ),
     x.empty > 0 &&
       phrase(
-        x.empty === 1 ? "{0} has no instance" : "{0} have no instance",
+        x.empty === 1 ? "{0} has no instances" : "{0} have no instances",
         plural(x.empty, "service"),
       ),
   ].filter(Boolean);
@@ -128,8 +128,8 @@ function Filters({ text, only }: { text: string; only: "problems" | undefined })
       <input
         class="field"
         type="search"
-        placeholder={t("Name or group")}
-        aria-label={t("Name or group")}
+        placeholder={t("Filter by name or group")}
+        aria-label={t("Filter by name or group")}
         value={typed}
         onInput={e => type(e.currentTarget.value)}
       />
@@ -138,7 +138,7 @@ function Filters({ text, only }: { text: string; only: "problems" | undefined })
         hideLegend
         options={[
           ["all", t("All")],
-          ["problems", t("With a problem")],
+          ["problems", t("With problems")],
         ]}
         value={only ?? "all"}
         onChange={x => replaceQuery({ only: x === "all" ? undefined : x, offset: undefined })}

@@ -7,7 +7,7 @@ export const MissingNodes = ({ nodes }: { nodes: string[] }) =>
   nodes.length > 0 ? (
     <p class="warns">
       {phrase(
-        "{0} did not answer, so something may be missing here.",
+        "{0} did not respond, so this list may be incomplete.",
         joined(nodes.map(x => <NodeLink key={x} address={x} />)),
       )}
     </p>

@@ -49,10 +49,10 @@ export function NodesPart({ service, why }: { service: ServiceId; why: Why }) {
   const { answer } = comparison;
   if (!answer) return <Waiting of={comparison} />;
   if (answer.mode === "standalone")
-    return <p>{t("This node runs alone, so there is nothing to compare.")}</p>;
+    return <p>{t("This node runs in standalone mode, so there is nothing to compare.")}</p>;
   if (why.instances.some(x => !x.ephemeral))
     return (
-      <p>{t("The nodes agree on each change of persistent instances, so all have the same.")}</p>
+      <p>{t("Persistent instances are replicated by Raft, so they are the same on all nodes.")}</p>
     );
   const self: ComparedNode = {
     node: answer.self || me.self,
@@ -87,20 +87,16 @@ function Result({ of: { equal, nodes } }: { of: Comparison }) {
   const all = nodes.length + 1;
   const silent = nodes.filter(x => !x.answered).length;
   if (equal)
-    return (
-      <State kind="works">
-        {sentence("All {0} nodes answered, and have the same instances.", all)}
-      </State>
-    );
+    return <State kind="works">{sentence("All {0} nodes have the same instances.", all)}</State>;
   if (nodes.some(x => x.answered && !x.equal))
     return (
       <State kind="warns">
-        {t("Not all nodes have the same. Differences of a few seconds are normal under load.")}
+        {t("The nodes are out of sync. A few seconds of lag are normal under load.")}
       </State>
     );
   return (
     <State kind="warns">
-      {sentence("{0} of {1} nodes answered, and have the same instances.", all - silent, all)}
+      {sentence("Only {0} of {1} nodes responded. No differences were found.", all - silent, all)}
     </State>
   );
 }
@@ -108,15 +104,15 @@ function Result({ of: { equal, nodes } }: { of: Comparison }) {
 const columns = (self: string): Column<ComparedNode>[] => [
   { title: t("Node"), cell: x => <NodeLink address={x.node} /> },
   {
-    title: t("State"),
+    title: t("Status"),
     phone: "side",
     cell: x =>
       !x.answered ? (
         <State kind="fails">{t("no answer")}</State>
       ) : x.node === self ? (
-        <State kind="works">{t("answers this page")}</State>
+        <State kind="works">{t("this node")}</State>
       ) : x.equal ? (
-        <State kind="works">{t("the same")}</State>
+        <State kind="works">{t("in sync")}</State>
       ) : (
         <State kind="warns">{t("differs")}</State>
       ),
@@ -131,11 +127,11 @@ const columns = (self: string): Column<ComparedNode>[] => [
 /** What a node has, compared with the one that answers. */
 function Differences({ of: x, self }: { of: ComparedNode; self: string }) {
   const nameOf = (side: Side | undefined) =>
-    side ? `${t(side.state)}: ${side.instances.join(", ")}` : t("nothing");
+    side ? `${t(side.state)}: ${side.instances.join(", ")}` : t("none");
   return (
-    <Section title={sentence("Differences of {0}", shortNode(x.node))}>
+    <Section title={sentence("Differences on {0}", shortNode(x.node))}>
       <Table
-        label={sentence("Differences of {0}", shortNode(x.node))}
+        label={sentence("Differences on {0}", shortNode(x.node))}
         columns={[
           { title: t("Client"), cell: y => <code>{y.client}</code> },
           { title: shortNode(self), phone: "whole", cell: y => nameOf(y.here) },
@@ -145,7 +141,7 @@ function Differences({ of: x, self }: { of: ComparedNode; self: string }) {
         keyOf={y => `${y.client}${y.connection}`}
       />
       {!!x.differencesLeftOut && (
-        <p class="soft">{sentence("{0} more differ.", number(x.differencesLeftOut))}</p>
+        <p class="soft">{sentence("{0} more not shown.", number(x.differencesLeftOut))}</p>
       )}
     </Section>
   );

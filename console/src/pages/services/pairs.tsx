@@ -65,7 +65,7 @@ export function Pairs({
         </div>
       ))}
       <Button kind="tiny" onClick={() => onChange([...pairs, ["", ""]])}>
-        {t("Add a value")}
+        {t("Add entry")}
       </Button>
     </fieldset>
   );

@@ -1,5 +1,5 @@
 /** What the user may do with services. The node checks it again. */
-import { covers, may, resourceOf, type Me } from "../../api/me";
+import { hasPermissionIn, may, type Me } from "../../api/me";
 import type { ServiceId } from "./names";
 
 export const mayChange = (me: Me, x: ServiceId): boolean =>
@@ -7,15 +7,7 @@ export const mayChange = (me: Me, x: ServiceId): boolean =>
 
 /** Whether some service of the namespace may be created. Its name decides about the others. */
 export const mayCreateSome = (me: Me, namespace: string): boolean =>
-  me.admin ||
-  me.permissions.some(x => {
-    const [where = "", , what = ""] = x.resource.split(":");
-    return (
-      x.action.includes("w") &&
-      !what.startsWith("config/") &&
-      covers(`${where}:*:*`, resourceOf(namespace, "", "naming/"))
-    );
-  });
+  hasPermissionIn(me, namespace, "naming", "w");
 
 /** Whether a user may do something with the services of all namespaces. */
 export const mayEverywhere = (me: Me, action: "r" | "w", namespace = "*"): boolean =>

@@ -3,13 +3,13 @@ import { useLive } from "../../api/live";
 import { answersOf, type AllNodes } from "../../api/node";
 import { namespaceOf, to, toService, ungrouped, type Place } from "../../frame/place";
 import { Head, optionsFor, quoted, Tabs, Terminal } from "../../parts/basics";
+import { Namespace, namespaceName } from "../../parts/namespace";
 import { MissingPage, Waiting } from "../../parts/waiting";
 import { plural, sentence, t } from "../../words/language";
-import type { ServiceRows, Why } from "./answers";
 import { ServiceAnswer } from "./answer";
+import type { ServiceRows, Why } from "./answers";
 import { Events } from "./events";
 import { InstancesPart } from "./instances";
-import { useNamespaceName } from "./namespace-name";
 import { fullName, type ServiceId } from "./names";
 import { NodesPart } from "./nodes";
 import { SettingsPart } from "./settings/part";
@@ -35,14 +35,18 @@ export function ServicePage({ place }: { place: Place }) {
     service: fullName(service),
     namespaceId: namespace,
   });
-  const namespaceName = useNamespaceName(namespace);
+
   const counted = useCounted(service, why.answer);
   const subscribers = useSubscriberCount(service);
   const options = optionsFor(namespace, service.group);
   if (why.refusal?.status === 404)
     return (
       <MissingPage
-        answer={sentence("There is no service {0} in {1}.", service.name, namespaceName)}
+        answer={sentence(
+          "Service {0} doesn't exist in {1}.",
+          `“${service.name}”`,
+          namespaceName(namespace),
+        )}
         command={`nacre why ${quoted(service.name)}${options}`}
       />
     );
@@ -50,14 +54,14 @@ export function ServicePage({ place }: { place: Place }) {
   return (
     <>
       <Head
-        crumbs={[...crumbs, namespaceName, service.group]}
+        crumbs={[...crumbs, <Namespace id={namespace} />, service.group]}
         title={service.name}
         answer={why.answer && !why.refusal && <ServiceAnswer why={why.answer} counted={counted} />}
       />
       <Tabs
         tabs={[
           { id: "instances", title: t("Instances"), count: why.answer?.found },
-          { id: "history", title: t("History") },
+          { id: "history", title: t("History|service") },
           { id: "subscribers", title: t("Subscribers"), count: subscribers },
           { id: "nodes", title: t("Nodes") },
           { id: "settings", title: t("Settings") },
@@ -102,19 +106,19 @@ function ServicePart({
 
 function HistoryPart({ why: { history, missingNodes } }: { why: Why }) {
   return (
-    <section class="stack" aria-label={t("History")}>
+    <section class="stack" aria-label={t("History|service")}>
       <p class="soft">
-        {t("From all nodes, the newest first. Each node remembers the last changes of a service.")}{" "}
+        {t("Recent events from all nodes, newest first.")}{" "}
         {missingNodes.length > 0 &&
           sentence(
-            "The changes that {0} would know are missing.",
+            "Events from {0} are missing.",
             missingNodes.length === 1 ? missingNodes[0]!.node : plural(missingNodes.length, "node"),
           )}
       </p>
       {history.length > 0 ? (
         <Events events={history} />
       ) : (
-        <p>{t("No change since the nodes started.")}</p>
+        <p>{t("No events since the nodes started.")}</p>
       )}
     </section>
   );

@@ -46,13 +46,13 @@ export function SubscribersPart({ service, place }: { service: ServiceId; place:
       {incomplete.length > 0 && (
         <p class="warns">
           {phrase(
-            "The subscribers of {0} may be missing.",
+            "Subscribers on {0} may be missing.",
             joined(incomplete.map(x => <NodeLink key={x} address={x} />)),
           )}
         </p>
       )}
       {totalCount === 0 ? (
-        <p>{t("No client has subscribed to this service.")}</p>
+        <p>{t("No subscribers.")}</p>
       ) : (
         <>
           <Table

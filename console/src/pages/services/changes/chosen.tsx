@@ -14,12 +14,12 @@ export function ChosenBar({ subject, onDone }: { subject: Chosen; onDone: () => 
   const me = useMe();
   const { chosen } = subject;
   const changed = chosen.filter(x => x.override);
-  const silent = chosen.filter(x => x.state === "offline" && !x.override);
+  const offline = chosen.filter(x => x.state === "offline");
   const persistent = chosen.filter(x => !x.ephemeral);
   return (
     <div class="chosen">
       <span class="strong grow" role="status">
-        {phrase("{0} chosen", plural(chosen.length, "instance"))}
+        {phrase("{0} selected", plural(chosen.length, "instance"))}
       </span>
       {changed.length > 0 && (
         <Act
@@ -27,12 +27,12 @@ export function ChosenBar({ subject, onDone }: { subject: Chosen; onDone: () => 
             openDialog(<EndDialog subject={{ ...subject, chosen: changed }} onDone={onDone} />)
           }
         >
-          {t("End the change…")}
+          {t("Clear override…")}
         </Act>
       )}
       {me.admin && persistent.length === chosen.length && (
         <Act onClick={() => openDialog(<RemoveInstances subject={subject} onDone={onDone} />)}>
-          {t("Remove…")}
+          {t("Delete…")}
         </Act>
       )}
       <Act onClick={() => openDialog(<MetadataDialog subject={subject} onDone={onDone} />)}>
@@ -41,14 +41,19 @@ export function ChosenBar({ subject, onDone }: { subject: Chosen; onDone: () => 
       <Act onClick={() => openDialog(<WeightDialog subject={subject} onDone={onDone} />)}>
         {t("Set weight…")}
       </Act>
-      {silent.length === chosen.length ? (
+      {offline.length > 0 && (
         <Act
           kind="main"
-          onClick={() => openDialog(<SwitchDialog subject={subject} isOnline onDone={onDone} />)}
+          onClick={() =>
+            openDialog(
+              <SwitchDialog subject={{ ...subject, chosen: offline }} isOnline onDone={onDone} />,
+            )
+          }
         >
           {t("Put online…")}
         </Act>
-      ) : (
+      )}
+      {offline.length < chosen.length && (
         <Act
           kind="main"
           onClick={() => openDialog(<SwitchDialog subject={subject} onDone={onDone} />)}
@@ -56,6 +61,27 @@ export function ChosenBar({ subject, onDone }: { subject: Chosen; onDone: () => 
           {t("Take offline…")}
         </Act>
       )}
+    </div>
+  );
+}
+
+/** The same in the row of one instance. */
+export function RowActions({ subject }: { subject: Chosen }) {
+  const isOffline = subject.chosen[0]!.state === "offline";
+  return (
+    <div class="row right actions">
+      <Act kind="tiny" onClick={() => openDialog(<WeightDialog subject={subject} />)}>
+        {t("Weight…")}
+      </Act>
+      <Act kind="tiny" onClick={() => openDialog(<MetadataDialog subject={subject} />)}>
+        {t("Metadata…")}
+      </Act>
+      <Act
+        kind="tiny"
+        onClick={() => openDialog(<SwitchDialog subject={subject} isOnline={isOffline} />)}
+      >
+        {isOffline ? t("Online…") : t("Offline…")}
+      </Act>
     </div>
   );
 }

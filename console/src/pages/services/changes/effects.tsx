@@ -28,7 +28,7 @@ export function usePreview(subject: Subject, wish: Wish | undefined | null): Pre
     let isOver = false;
     const read = async () => {
       const answers = [];
-      for (const x of targetsOf(subject)) {
+      for (const x of targetsOf(subject, wanted || undefined)) {
         answers.push(await send(x, wanted || undefined, { preview: true }));
         if (isOver) return;
       }
@@ -54,9 +54,9 @@ export function Effects({ subject, preview }: { subject: Subject; preview: Previ
       {complaint ? (
         <State kind="fails">{complaint}</State>
       ) : !effects ? (
-        <p class="soft">{t("Waiting for the answer…")}</p>
+        <p class="soft">{t("Loading…")}</p>
       ) : effects.length === 0 ? (
-        <p>{t("This changes nothing: everything is like this already.")}</p>
+        <p>{t("No changes.")}</p>
       ) : isEverywhere(subject) ? (
         <EffectByService effects={effects} />
       ) : (
@@ -90,23 +90,17 @@ function EffectOnOne({ subject, effect }: { subject: Chosen; effect: Effect }) {
     <>
       <div class="row apart">
         <p class="strong">
-          {phrase(
-            after === 1
-              ? "{0} of {1} takes requests afterwards"
-              : "{0} of {1} take requests afterwards",
-            number(after),
-            plural(subject.found, "instance"),
-          )}
+          {phrase("{0} of {1} will be available", number(after), plural(subject.found, "instance"))}
         </p>
-        <span class="soft">{phrase("now {0}", number(before))}</span>
+        <span class="soft">{phrase("currently {0}", number(before))}</span>
       </div>
       <Blocks subject={subject} isLess={after < before} before={before} after={after} />
       {after === 0 ? (
-        <p class="fails strong">{t("Callers would find no instance.")}</p>
+        <p class="fails strong">{t("Consumers will have no instance to call.")}</p>
       ) : reachesProtection(subject, effect) ? (
         <p class="warns strong">
           {phrase(
-            "This is below the protection threshold of {0}, so callers would also get unhealthy instances.",
+            "This reaches the protection threshold of {0}, so consumers will also get unhealthy instances.",
             effect.protectThreshold,
           )}
         </p>
@@ -137,9 +131,7 @@ function Subscribers({ of: service }: { of: ServiceId }) {
     <p class="soft">
       {answer &&
         phrase(
-          count === 1
-            ? "{0} gets the new list immediately. Requests that are under way can finish."
-            : "{0} get the new list immediately. Requests that are under way can finish.",
+          "{0} will be notified immediately. In-flight requests can finish.",
           plural(count, "subscriber"),
         )}
     </p>
@@ -187,7 +179,10 @@ function EndRemoved({ effects }: { effects: Effect[] }) {
   const end = Math.max(0, ...effects.map(x => x.removedEnd ?? 0));
   return end > 0 ? (
     <p class="warns strong">
-      {phrase("An earlier change ends at {0}. Now it stays until somebody ends it.", clock(end))}
+      {phrase(
+        "The existing override expires at {0}. After this change, it will not expire.",
+        clock(end),
+      )}
     </p>
   ) : null;
 }

@@ -2,10 +2,10 @@
 import { Command } from "../../../parts/basics";
 import { Ask } from "../../../parts/dialog";
 import { phrase, plural, sentence, t } from "../../../words/language";
-import { Effects, usePreview } from "./effects";
 import { addressOf } from "../names";
+import { Effects, usePreview } from "./effects";
 import { applyAndReport } from "./report";
-import { endingCommandsFor, isEverywhere, targetsOf, type Subject } from "./subject";
+import { endingCommandsFor, isEverywhere, type Subject } from "./subject";
 import { EarlierChange } from "./terms";
 
 const shownMax = 5;
@@ -23,17 +23,17 @@ export function EndDialog({ subject, onDone }: { subject: Subject; onDone?: () =
     <Ask
       title={
         chosen.length === 1
-          ? sentence("End the change of {0}?", subjectName)
-          : sentence("End the changes of {0}?", subjectName)
+          ? sentence("Clear the override of {0}?", subjectName)
+          : sentence("Clear the overrides of {0}?", subjectName)
       }
-      confirm={t("End the change")}
+      confirm={t("Clear override")}
       isReady={!!preview.effects}
       act={async () => {
-        await applyAndReport(targetsOf(subject), undefined);
+        await applyAndReport(subject, undefined);
         onDone?.();
       }}
     >
-      <p class="strong">{t("Callers get again what the client reports.")}</p>
+      <p class="strong">{t("This restores the registered status, weight and metadata.")}</p>
       <Effects subject={subject} preview={preview} />
       <ul class="person">
         {chosen.slice(0, shownMax).map(x => (

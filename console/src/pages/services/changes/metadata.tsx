@@ -6,11 +6,11 @@ import { Ask } from "../../../parts/dialog";
 import { plural, sentence, t } from "../../../words/language";
 import type { Instance } from "../answers";
 import { curl } from "../curl";
-import { Effects, usePreview } from "./effects";
 import { addressOf, fullName, partsOf } from "../names";
 import { metadataOf, Pairs, pairsOf, repeatedKey, type Pair } from "../pairs";
+import { Effects, usePreview } from "./effects";
 import { applyAndReport } from "./report";
-import { targetsOf, type Chosen } from "./subject";
+import type { Chosen } from "./subject";
 import { EarlierChanges, TermFields, usualTerms, wishOf } from "./terms";
 
 /** The changed values that all instances have. */
@@ -23,7 +23,7 @@ const keysOf = (instances: Instance[]) => [
   ...new Set(instances.flatMap(x => Object.keys(x.reported.metadata))),
 ];
 
-export function MetadataDialog({ subject, onDone }: { subject: Chosen; onDone: () => void }) {
+export function MetadataDialog({ subject, onDone }: { subject: Chosen; onDone?: () => void }) {
   const me = useMe();
   const { chosen, service } = subject;
   const [pairs, setPairs] = useState<Pair[]>(() => [...sharedPairs(chosen), ["", ""]]);
@@ -35,21 +35,19 @@ export function MetadataDialog({ subject, onDone }: { subject: Chosen; onDone: (
   return (
     <Ask
       title={sentence(
-        "Change the metadata of {0}",
+        "Edit metadata of {0}",
         chosen.length === 1 ? addressOf(chosen[0]!) : plural(chosen.length, "instance"),
       )}
-      confirm={t("Change")}
+      confirm={t("Save")}
       isReady={!!preview.effects && !repeated}
       act={async () => {
-        await applyAndReport(targetsOf(subject), wish);
-        onDone();
+        await applyAndReport(subject, wish);
+        onDone?.();
       }}
     >
-      <p class="soft">
-        {t("Callers get these values instead of those that the client reports, or besides them.")}
-      </p>
+      <p class="soft">{t("These values override or extend the registered metadata.")}</p>
       <Pairs legend={t("Metadata")} pairs={pairs} known={keysOf(chosen)} onChange={setPairs} />
-      {repeated && <State kind="fails">{sentence("{0} appears twice", repeated)}</State>}
+      {repeated && <State kind="fails">{sentence("Duplicate key: {0}", repeated)}</State>}
       <Effects subject={subject} preview={preview} />
       <EarlierChanges of={chosen} />
       <TermFields value={terms} onChange={setTerms} />
@@ -63,7 +61,7 @@ export function MetadataDialog({ subject, onDone }: { subject: Chosen; onDone: (
             instance: address,
             cluster,
             metadata: JSON.stringify(wish.metadata),
-            reason: wish.reason || "…",
+            reason: wish.reason || undefined,
             for: wish.for,
           },
           me.authentication,

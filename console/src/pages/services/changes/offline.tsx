@@ -1,12 +1,12 @@
-/** Takes instances offline, or puts those online that their clients registered as offline. */
+/** Takes instances offline, or online again. */
 import { useState } from "preact/hooks";
 import { Command } from "../../../parts/basics";
 import { Ask } from "../../../parts/dialog";
 import { plural, sentence, t } from "../../../words/language";
-import { Effects, usePreview } from "./effects";
 import { addressOf } from "../names";
+import { Effects, usePreview } from "./effects";
 import { applyAndReport } from "./report";
-import { commandsFor, isEverywhere, targetsOf, type Subject } from "./subject";
+import { commandsFor, isEverywhere, type Subject } from "./subject";
 import { EarlierChanges, optionsOf, TermFields, usualTerms, wishOf } from "./terms";
 
 function titleOf(subject: Subject): string {
@@ -37,6 +37,8 @@ export function SwitchDialog({
   const [terms, setTerms] = useState(usualTerms);
   const wish = { enabled: isOnline, ...wishOf(terms) };
   const preview = usePreview(subject, wish);
+  // Otherwise, this only takes back what an operator has done.
+  const hasTerms = !isOnline || subject.chosen.some(x => !x.reported.enabled);
   const isLast =
     !isOnline && preview.effects?.some(x => x.availableBefore > 0 && x.availableAfter === 0);
   return (
@@ -46,13 +48,13 @@ export function SwitchDialog({
       kind={isLast ? "harm" : "main"}
       isReady={!!preview.effects}
       act={async () => {
-        await applyAndReport(targetsOf(subject), wish);
+        await applyAndReport(subject, wish);
         onDone?.();
       }}
     >
       <Effects subject={subject} preview={preview} />
-      <EarlierChanges of={subject.chosen} />
-      <TermFields value={terms} onChange={setTerms} />
+      {hasTerms && <EarlierChanges of={subject.chosen} />}
+      {hasTerms && <TermFields value={terms} onChange={setTerms} />}
       {commandsFor(subject, isOnline ? "online" : "offline", optionsOf(terms)).map((x, i) => (
         <Command key={i} text={x} />
       ))}

@@ -1,7 +1,8 @@
 /** Changes what operators set for instances, and the way back. */
 import { change, get, type Fields } from "../../../api/node";
+import { requireUnchanged } from "../../../api/unchanged";
 import type { Instance, Metadata, Override } from "../answers";
-import { fullName, partsOf, serviceOf, type ServiceId } from "../names";
+import { addressOf, fullName, partsOf, serviceOf, type ServiceId } from "../names";
 
 /** Instances that one request changes. */
 export interface Target {
@@ -12,6 +13,8 @@ export interface Target {
   /** `ip` or `ip:port` */
   address: string;
   cluster?: string | undefined;
+  /** Replaces the reason and the end of the wish. */
+  terms?: Wish | undefined;
 }
 
 export interface Wish {
@@ -56,6 +59,7 @@ export function send(target: Target, wish: Wish | undefined, more: Fields = {}):
     instance: address,
     cluster,
     ...wish,
+    ...target.terms,
     metadata: wish?.metadata && JSON.stringify(wish.metadata),
     ...more,
   });
@@ -115,12 +119,20 @@ async function run(steps: Step[]): Promise<Outcome> {
   return { effects: inOrder(answers), failures };
 }
 
-/** Changes all targets, which belong to one service, or are everywhere. */
+/** Changes all targets, unless the overrides of the instances are not those that the user has seen. */
 export async function apply(
   targets: Target[],
   wish: Wish | undefined,
+  seen: Instance[],
 ): Promise<Outcome & { undo: () => Promise<Outcome> }> {
-  const before = await readOverrides(targets[0]?.service);
+  const isOneService = new Set(targets.map(x => JSON.stringify(x.service))).size === 1;
+  const before = await readOverrides(isOneService ? targets[0]!.service : undefined);
+  const values = (x: Override | null) => x && [x.enabled, x.weight, x.metadata];
+  for (const x of seen) {
+    const now = before.get(keyOf(x.namespaceId, x.service, x.instance));
+    if (now) requireUnchanged(addressOf(x), values(x.override), values(now));
+  }
+
   const outcome = await run(targets.map(target => ({ target, wish })));
   return { ...outcome, undo: () => run(stepsBack(outcome.effects, before)) };
 }
@@ -181,7 +193,7 @@ const stepsBack = (effects: Effect[], before: Overrides): Step[] =>
   );
 
 /** The request that sets an earlier override again. Undefined if there was none, or it has ended. */
-function wishFor(x: Override | undefined): Wish | undefined {
+export function wishFor(x: Override | undefined): Wish | undefined {
   if (!x) return undefined;
   const { enabled, weight, metadata, reason, until } = x;
   const secondsLeft = until && Math.round((until - Date.now()) / 1000);

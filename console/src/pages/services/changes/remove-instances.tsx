@@ -36,12 +36,12 @@ async function remove(instances: Instance[]): Promise<void> {
       removed.push(x);
     } catch (failed) {
       if (removed.length === 0) throw failed;
-      failure = sentence("{0} was not changed: {1}", addressOf(x), (failed as Error).message);
+      failure = sentence("Failed to update {0}: {1}", addressOf(x), (failed as Error).message);
       break;
     }
   say(
     <>
-      {phrase("Removed {0}.", plural(removed.length, "instance"))} {failure}
+      {phrase("Deleted {0}.", plural(removed.length, "instance"))} {failure}
     </>,
     async () => {
       for (const x of removed) await register(x);
@@ -57,11 +57,11 @@ export function RemoveInstances({ subject, onDone }: { subject: Chosen; onDone: 
   return (
     <Ask
       title={sentence(
-        "Remove {0} of {1}?",
+        "Delete {0} of {1}?",
         chosen.length === 1 ? addressOf(chosen[0]!) : plural(chosen.length, "instance"),
         service.name,
       )}
-      confirm={t("Remove")}
+      confirm={t("Delete")}
       kind="harm"
       act={async () => {
         await remove(chosen);
@@ -73,15 +73,15 @@ export function RemoveInstances({ subject, onDone }: { subject: Chosen; onDone: 
           <p class="fails strong">
             {phrase(
               working === 1
-                ? "{0} is healthy. Callers would no longer find it."
-                : "{0} are healthy. Callers would no longer find them.",
+                ? "{0} is healthy. Consumers will no longer find it."
+                : "{0} are healthy. Consumers will no longer find them.",
               plural(working, "instance"),
             )}
           </p>
         )}
         <p>
           {t(
-            "Remove only what is gone for good. Persistent instances don't register again by themselves: somebody has to do it.",
+            "Only delete instances that are permanently gone. Persistent instances don't register again automatically.",
           )}
         </p>
         <ul>

@@ -2,14 +2,15 @@
 import { say } from "../../../parts/dialog";
 import { number, phrase, plural, t } from "../../../words/language";
 import { serviceOf } from "../names";
-import { apply, type Effect, type Outcome, type Target, type Wish } from "./overrides";
+import { apply, type Effect, type Outcome, type Wish } from "./overrides";
+import { targetsOf, type Subject } from "./subject";
 
 const shownMax = 3;
 
 function Report({ effects, failures }: Outcome) {
   return (
     <>
-      {effects.length === 0 && failures.length === 0 && t("Nothing had to be changed")}
+      {effects.length === 0 && failures.length === 0 && t("No changes.")}
       {effects.slice(0, shownMax).map(x => (
         <span key={`${x.namespaceId}${x.service}`} class="line">
           <Result of={x} />
@@ -22,12 +23,12 @@ function Report({ effects, failures }: Outcome) {
       )}
       {failures.slice(0, shownMax).map(x => (
         <span key={x.address} class="line">
-          {phrase("{0} was not changed: {1}", x.address, x.why)}
+          {phrase("Failed to update {0}: {1}", x.address, x.why)}
         </span>
       ))}
       {failures.length > shownMax && (
         <span class="line">
-          {phrase("{0} were not changed", plural(failures.length - shownMax, "more instance"))}
+          {phrase("Failed to update {0}", plural(failures.length - shownMax, "more instance"))}
         </span>
       )}
     </>
@@ -46,8 +47,8 @@ const Result = ({ of: x }: { of: Effect }) => (
 );
 
 /** Changes the targets and reports it. */
-export async function applyAndReport(targets: Target[], wish: Wish | undefined): Promise<void> {
-  const { undo, ...outcome } = await apply(targets, wish);
+export async function applyAndReport(subject: Subject, wish: Wish | undefined): Promise<void> {
+  const { undo, ...outcome } = await apply(targetsOf(subject, wish), wish, subject.chosen);
   const canUndo = outcome.effects.length > 0;
   say(<Report {...outcome} />, canUndo ? async () => say(<Report {...await undo()} />) : undefined);
 }

@@ -2,7 +2,7 @@
 import { optionsFor, quoted } from "../../../parts/basics";
 import type { Instance } from "../answers";
 import { addressOf, type ServiceId } from "../names";
-import { targetOf, type Target } from "./overrides";
+import { targetOf, wishFor, type Target, type Wish } from "./overrides";
 
 /** Some instances of a service. */
 export interface Chosen {
@@ -25,8 +25,16 @@ export type Subject = Chosen | Everywhere;
 
 export const isEverywhere = (x: Subject): x is Everywhere => "ip" in x;
 
-export const targetsOf = (x: Subject): Target[] =>
-  isEverywhere(x) ? [{ address: x.ip, namespace: x.namespace }] : x.chosen.map(targetOf);
+/** What else an operator has set for the instance keeps its reason and its end. */
+function onlineTargetOf(x: Instance): Target {
+  const kept = x.reported.enabled ? wishFor(x.override ?? undefined) : undefined;
+  return { ...targetOf(x), terms: kept && { reason: kept.reason, for: kept.for } };
+}
+
+export function targetsOf(x: Subject, wish: Wish | undefined): Target[] {
+  if (wish?.enabled) return x.chosen.map(onlineTargetOf);
+  return isEverywhere(x) ? [{ address: x.ip, namespace: x.namespace }] : x.chosen.map(targetOf);
+}
 
 /** Longer lists of commands are cut off. */
 const commandsMax = 3;

@@ -1,4 +1,4 @@
-/** Why, and for how long: each change of instances asks for both. */
+/** Why, and for how long: each change of instances can have both. */
 import { Choice, quoted } from "../../../parts/basics";
 import { sentence, t } from "../../../words/language";
 import { aboutChange } from "../answer";
@@ -12,7 +12,7 @@ export interface Terms {
   span: "15m" | "1h" | "4h" | "1d" | "";
 }
 
-export const usualTerms: Terms = { reason: "", span: "1h" };
+export const usualTerms: Terms = { reason: "", span: "" };
 
 export const wishOf = ({ reason, span }: Terms): Wish => ({
   reason: reason.trim(),
@@ -21,30 +21,31 @@ export const wishOf = ({ reason, span }: Terms): Wish => ({
 
 /** The same as options of a command. */
 export const optionsOf = ({ reason, span }: Terms): string =>
-  `--reason ${quoted(reason.trim() || "…")}${span && ` --for ${span}`}`;
+  [reason.trim() && `--reason ${quoted(reason.trim())}`, span && `--for ${span}`]
+    .filter(Boolean)
+    .join(" ");
 
 export function TermFields({ value, onChange }: { value: Terms; onChange: (x: Terms) => void }) {
   return (
     <>
       <label class="wide">
-        {t("Reason")}
+        {t("Reason (optional)")}{" "}
         <input
           class="field"
-          required
           maxLength={256}
-          placeholder={t("For your colleagues, such as: kernel update")}
+          placeholder={t("For example: kernel update")}
           value={value.reason}
           onInput={e => onChange({ ...value, reason: e.currentTarget.value })}
         />
       </label>
       <Choice
-        legend={t("For how long?")}
+        legend={t("Duration")}
         options={[
+          ["", t("Until changed")],
           ["15m", t("15 min")],
           ["1h", t("1 h")],
           ["4h", t("4 h")],
           ["1d", t("1 day")],
-          ["", t("until somebody ends it")],
         ]}
         value={value.span}
         onChange={span => onChange({ ...value, span })}
@@ -66,13 +67,16 @@ export function EarlierChanges({ of: instances }: { of: Instance[] }) {
           <EarlierChange of={x} />
         </p>
       ))}
-      <p>{t("The new reason and end replace these.")}</p>
+      <p>{t("The new reason and duration replace the existing ones.")}</p>
     </div>
   );
 }
 
 export function EarlierChange({ of: x }: { of: Instance }) {
   const { enabled, weight } = x.override!;
-  const what = enabled ? sentence("has the weight {0}", weight) : t("is offline");
+  const hasWeight = enabled || weight !== x.reported.weight;
+  const what = [!enabled && t("is offline"), hasWeight && sentence("has weight {0}", weight)]
+    .filter(Boolean)
+    .join(", ");
   return <>{aboutChange(addressOf(x), what, x.override!)}</>;
 }

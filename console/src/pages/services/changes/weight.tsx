@@ -3,10 +3,11 @@ import { useState } from "preact/hooks";
 import { Command } from "../../../parts/basics";
 import { Ask } from "../../../parts/dialog";
 import { number, phrase, plural, sentence, t } from "../../../words/language";
-import { Effects, usePreview } from "./effects";
+import type { Instance } from "../answers";
 import { addressOf, keyOf } from "../names";
+import { Effects, usePreview } from "./effects";
 import { applyAndReport } from "./report";
-import { commandsFor, targetsOf, type Chosen } from "./subject";
+import { commandsFor, type Chosen } from "./subject";
 import { EarlierChanges, optionsOf, TermFields, usualTerms, wishOf } from "./terms";
 
 /** The share of the requests that the chosen instances would get. Undefined if not all are known. */
@@ -27,9 +28,15 @@ const parse = (text: string): number | undefined => {
   return text.trim() && value >= 0 && value <= 10_000 ? value : undefined;
 };
 
-export function WeightDialog({ subject, onDone }: { subject: Chosen; onDone: () => void }) {
+export const weightOf = (x: Instance): number => (x.override ?? x.reported).weight;
+
+export function WeightDialog({ subject, onDone }: { subject: Chosen; onDone?: () => void }) {
   const { chosen } = subject;
-  const [text, write] = useState(chosen[0]?.consumers?.weight === 1 ? "0.1" : "1");
+  const [text, write] = useState(String(weightOf(chosen[0]!)));
+  const current = [...new Set(chosen.map(weightOf))];
+  const isDubbo = chosen.some(
+    x => "dubbo" in x.reported.metadata || "dubbo.metadata.revision" in x.reported.metadata,
+  );
   const [terms, setTerms] = useState(usualTerms);
   const weight = parse(text);
   const wish = weight === undefined ? null : { weight, ...wishOf(terms) };
@@ -38,14 +45,14 @@ export function WeightDialog({ subject, onDone }: { subject: Chosen; onDone: () 
   return (
     <Ask
       title={sentence(
-        "Set the weight of {0}",
+        "Set weight of {0}",
         chosen.length === 1 ? addressOf(chosen[0]!) : plural(chosen.length, "instance"),
       )}
       confirm={t("Set weight")}
       isReady={!!wish && !!preview.effects}
       act={async () => {
-        await applyAndReport(targetsOf(subject), wish!);
-        onDone();
+        await applyAndReport(subject, wish!);
+        onDone?.();
       }}
     >
       <label class="wide">
@@ -61,16 +68,24 @@ export function WeightDialog({ subject, onDone }: { subject: Chosen; onDone: () 
           onInput={e => write(e.currentTarget.value)}
         />
       </label>
-      <p class="soft">{t("The usual weight is 1. With 0, an instance gets no requests.")}</p>
-      {share !== undefined && (
+      <p class="soft">
+        {sentence("Current weight: {0}.", current.slice(0, 5).join(", "))}{" "}
+        {t("The default is 1. An instance with weight 0 gets no requests.")}
+      </p>
+      {isDubbo && (
+        <p class="warns strong">
+          {t("Dubbo doesn't balance requests by this weight. Use Dubbo's own weight instead.")}
+        </p>
+      )}
+      {share !== undefined && !isDubbo && (
         <p class="strong" role="status">
-          {phrase("{0} % of all requests go there.", number(share * 100, share < 0.1 ? 1 : 0))}
+          {phrase("Share of requests: {0}%", number(share * 100, share < 0.1 ? 1 : 0))}
         </p>
       )}
       <Effects subject={subject} preview={preview} />
       <EarlierChanges of={chosen} />
       <TermFields value={terms} onChange={setTerms} />
-      {commandsFor(subject, "weight", `${weight ?? "…"} ${optionsOf(terms)}`).map((x, i) => (
+      {commandsFor(subject, "weight", `${weight ?? "…"} ${optionsOf(terms)}`.trim()).map((x, i) => (
         <Command key={i} text={x} />
       ))}
     </Ask>

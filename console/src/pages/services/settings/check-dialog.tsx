@@ -8,6 +8,7 @@ import { sentence, t } from "../../../words/language";
 import type { Cluster, HealthCheck } from "../answers";
 import { curl } from "../curl";
 import { fieldsOf, type ServiceId } from "../names";
+import { requireSettings } from "./stored";
 
 type Kind = "TCP" | "HTTP" | "MYSQL" | "NONE";
 
@@ -30,11 +31,11 @@ function aboutKind(kind: Kind): string {
     case "TCP":
       return t("Healthy if the port accepts a connection.");
     case "HTTP":
-      return t("Healthy if the path answers with the expected status within half a second.");
+      return t("Healthy if the path returns the expected status within 500 ms.");
     case "MYSQL":
       return t("Healthy if the server accepts writes, or if the command succeeds.");
     case "NONE":
-      return t("The instances keep their health until somebody sets it.");
+      return t("Health only changes when you set it.");
   }
 }
 
@@ -72,21 +73,24 @@ export function CheckDialog({
     !cluster.healthChecker.pwd || cluster.healthChecker.pwd === next.healthChecker.pwd;
   return (
     <Ask
-      title={sentence("Change the health check of {0}", service.name)}
-      confirm={t("Change")}
+      title={sentence("Edit health check of {0}", service.name)}
+      confirm={t("Save")}
       act={async () => {
+        await requireSettings(service, x => x.clusterMap[cluster.clusterName], cluster).finally(
+          onDone,
+        );
         await store(service, next);
         onDone();
         const undo = async () => {
           await store(service, cluster);
           onDone();
-          say(sentence("{0}: earlier settings restored", service.name));
+          say(sentence("{0}: previous settings restored", service.name));
         };
         say(sentence("{0}: health check changed", service.name), canUndo ? undo : undefined);
       }}
     >
       <Choice<Kind>
-        legend={t("Kind of check")}
+        legend={t("Check type")}
         options={[
           ["TCP", "TCP"],
           ["HTTP", "HTTP"],
@@ -125,8 +129,8 @@ function PortFields({ value, onChange }: { value: Cluster; onChange: (x: Cluster
       <Choice
         legend={t("Port")}
         options={[
-          ["instance", t("that of the instance")],
-          ["other", t("another one")],
+          ["instance", t("Instance port")],
+          ["other", t("Custom port")],
         ]}
         value={value.useInstancePortForCheck ? "instance" : "other"}
         onChange={x => onChange({ ...value, useInstancePortForCheck: x === "instance" })}
@@ -209,12 +213,12 @@ const MysqlFields = ({ value, onChange }: CheckerFields) => (
         onInput={e => onChange({ pwd: e.currentTarget.value })}
       />
     </label>
-    <p class="soft">{t("Better use a user without a password and without rights.")}</p>
+    <p class="soft">{t("Use an account without a password or privileges.")}</p>
     <label class="wide">
       {t("Command")}
       <input
         class="field"
-        placeholder={t("empty: the server must not be read-only")}
+        placeholder={t("Default: the server must be writable")}
         value={value.cmd}
         onInput={e => onChange({ cmd: e.currentTarget.value })}
       />

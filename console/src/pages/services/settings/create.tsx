@@ -5,6 +5,7 @@ import { change, type Fields } from "../../../api/node";
 import { go, toService } from "../../../frame/place";
 import { Choice, Command, State } from "../../../parts/basics";
 import { Ask, say } from "../../../parts/dialog";
+import { namespaceName } from "../../../parts/namespace";
 import { sentence, t } from "../../../words/language";
 import { curl } from "../curl";
 
@@ -27,21 +28,21 @@ export function CreateService({ namespace }: { namespace: string }) {
   };
   return (
     <Ask
-      title={sentence("Create a service in {0}", namespace)}
+      title={sentence("Create a service in {0}", namespaceName(namespace))}
       confirm={t("Create")}
       isReady={!isRefused}
       act={async () => {
         await change("POST", path, fields);
         go(toService(namespace, group, name, "settings"));
-        say(sentence("{0} was created", name), async () => {
+        say(sentence("Created {0}", name), async () => {
           await change("DELETE", path, fields);
-          say(sentence("{0} was removed", name));
+          say(sentence("Deleted {0}", name));
         });
       }}
     >
       <p class="soft">
         {t(
-          "Applications create their services by themselves. You only need this to set its settings first.",
+          "Applications create services automatically. Create one here only to configure it in advance.",
         )}
       </p>
       <label class="wide">
@@ -51,7 +52,7 @@ export function CreateService({ namespace }: { namespace: string }) {
           required
           maxLength={512}
           pattern={namePattern}
-          title={t("No blanks, no Chinese characters, and no @@")}
+          title={t("No spaces, Chinese characters or @@")}
           value={name}
           onInput={e => setName(e.currentTarget.value)}
         />
@@ -79,11 +80,15 @@ export function CreateService({ namespace }: { namespace: string }) {
       />
       <p class="effect" role="status">
         {kind === "ephemeral"
-          ? t("Instances disappear when their application stops. This is what most SDKs register.")
-          : t("Instances stay until somebody removes them, and the node checks their health.")}
+          ? t(
+              "Instances are removed when their application stops. This is the default in most SDKs.",
+            )
+          : t("Instances stay until they are deleted, and the node checks their health.")}
       </p>
       {isRefused && (
-        <State kind="fails">{t("You may not create a service with this name and group.")}</State>
+        <State kind="fails">
+          {t("You don't have permission to create a service with this name and group.")}
+        </State>
       )}
       <Command text={curl("POST", path, fields, me.authentication)} />
     </Ask>

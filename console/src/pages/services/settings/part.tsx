@@ -6,10 +6,10 @@ import { openDialog } from "../../../parts/dialog";
 import { Waiting } from "../../../parts/waiting";
 import { phrase, sentence, t } from "../../../words/language";
 import type { Cluster, Metadata, ServiceDetails, Why } from "../answers";
-import { CheckDialog } from "./check-dialog";
 import { fieldsOf, type ServiceId } from "../names";
-import { RemoveService } from "./remove-service";
 import { mayChange } from "../rights";
+import { CheckDialog } from "./check-dialog";
+import { RemoveService } from "./remove-service";
 import { SettingsDialog } from "./settings-dialog";
 
 export function SettingsPart({ service, why }: { service: ServiceId; why: Why }) {
@@ -17,7 +17,7 @@ export function SettingsPart({ service, why }: { service: ServiceId; why: Why })
   const details = useRead<ServiceDetails>("v3/admin/ns/service", fieldsOf(service));
   const { answer, refusal, again } = details;
   if (refusal && why.services.length === 0)
-    return <p>{t("The service doesn't exist at the moment, so it has no settings.")}</p>;
+    return <p>{t("This service doesn't currently exist, so it has no settings.")}</p>;
   if (!answer) return <Waiting of={details} />;
   const canChange = mayChange(me, service);
   return (
@@ -56,27 +56,28 @@ export function SettingsPart({ service, why }: { service: ServiceId; why: Why })
               )
             }
           >
-            {t("Change…")}
+            {t("Edit…")}
           </Act>
           {why.found === 0 && (
             <Act onClick={() => openDialog(<RemoveService service={service} details={answer} />)}>
-              {t("Remove the service…")}
+              {t("Delete service…")}
             </Act>
           )}
         </div>
       ) : (
-        <p class="soft">{t("You may read this service, but not change it.")}</p>
+        <p class="soft">{t("You have read-only access to this service.")}</p>
       )}
     </section>
   );
 }
 
 function Protection({ of: threshold }: { of: number }) {
-  if (threshold <= 0) return <>{t("Callers get unhealthy instances only if none is healthy.")}</>;
+  if (threshold <= 0)
+    return <>{t("Consumers get unhealthy instances only if none are healthy.")}</>;
   return (
     <>
       {sentence(
-        "If {0} % of the instances or fewer are healthy, callers get all of them. Otherwise the last healthy ones would get too many requests.",
+        "If {0}% of the instances or fewer are healthy, consumers get all of them, so that the healthy ones are not overloaded.",
         Math.round(threshold * 1000) / 10,
       )}
     </>
@@ -116,15 +117,13 @@ function HealthChecks({
       <>
         {t("none")}
         <p class="soft">
-          {t(
-            "The instances are ephemeral: their heartbeats or connections show whether they work.",
-          )}
+          {t("Ephemeral instances report their health through heartbeats or connections.")}
         </p>
       </>
     );
   if (clusters.length === 0)
     return (
-      <span class="soft">{t("The first instance of a cluster starts its health check.")}</span>
+      <span class="soft">{t("Health checks start when a cluster has its first instance.")}</span>
     );
   return (
     <ul class="stack">
@@ -143,7 +142,7 @@ function HealthChecks({
                 openDialog(<CheckDialog service={service} cluster={x} onDone={onChange} />)
               }
             >
-              {t("Change…")}
+              {t("Edit…")}
             </Act>
           )}
         </li>
@@ -155,16 +154,16 @@ function HealthChecks({
 function CheckSummary({ of: x }: { of: Cluster }) {
   const { type, path, expectedResponseCode, cmd } = x.healthChecker;
   const port = x.useInstancePortForCheck
-    ? t("at the port of the instance")
-    : sentence("at port {0}", x.healthyCheckPort);
-  if (type === "NONE") return <>{t("none: people set the health")}</>;
+    ? t("on the instance port")
+    : sentence("on port {0}", x.healthyCheckPort);
+  if (type === "NONE") return <>{t("none (set manually)")}</>;
   return (
     <>
       {type} {port}
       {type === "HTTP" && (
         <span class="soft">
           {": "}
-          {phrase("{0} has to answer with {1}", <code>{path}</code>, expectedResponseCode)}
+          {phrase("{0} must return {1}", <code>{path}</code>, expectedResponseCode)}
         </span>
       )}
       {type === "MYSQL" && cmd && (

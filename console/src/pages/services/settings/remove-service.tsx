@@ -22,23 +22,23 @@ export function RemoveService({
   const me = useMe();
   return (
     <Ask
-      title={sentence("Remove the service {0}?", service.name)}
-      confirm={t("Remove")}
+      title={sentence("Delete service {0}?", service.name)}
+      confirm={t("Delete")}
       act={async () => {
         await change("DELETE", path, fieldsOf(service));
         go(to("services", "", { ns: service.namespace }));
-        say(sentence("{0} was removed", service.name), async () => {
+        say(sentence("Deleted {0}", service.name), async () => {
           await change("POST", path, {
             ...settingFields(service, details),
             ephemeral: details.ephemeral,
           });
-          say(sentence("{0} was created", service.name));
+          say(sentence("Created {0}", service.name));
         });
       }}
     >
       <p class="effect">
         {t(
-          "It has no instance, so nobody calls it. Its settings are lost. An application that registers again creates it without them.",
+          "This service has no instances. Its settings will be lost, even if an application registers it again.",
         )}
       </p>
       <Command text={curl("DELETE", path, fieldsOf(service), me.authentication)} />

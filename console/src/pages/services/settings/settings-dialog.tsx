@@ -9,6 +9,7 @@ import type { ServiceDetails, Why } from "../answers";
 import { curl } from "../curl";
 import { fieldsOf, type ServiceId } from "../names";
 import { metadataOf, Pairs, pairsOf, repeatedKey, type Pair } from "../pairs";
+import { requireSettings } from "./stored";
 
 type Settings = Pick<ServiceDetails, "protectThreshold" | "metadata" | "selector">;
 
@@ -32,12 +33,12 @@ function neededOf(threshold: number, all: number): number {
 }
 
 function effectOf(threshold: number, all: number): string {
-  if (all === 0) return t("The service has no instance at the moment.");
+  if (all === 0) return t("This service has no instances.");
   const needed = neededOf(threshold, all);
-  if (needed > all) return t("Callers always get all instances, also unhealthy ones.");
-  if (needed === 1) return t("Callers get unhealthy instances only if none is healthy.");
+  if (needed > all) return t("Consumers always get all instances, including unhealthy ones.");
+  if (needed === 1) return t("Consumers get unhealthy instances only if none are healthy.");
   return sentence(
-    "Callers get only healthy instances while at least {0} of {1} are healthy.",
+    "Consumers get only healthy instances as long as at least {0} of {1} are healthy.",
     needed,
     all,
   );
@@ -72,16 +73,21 @@ export function SettingsDialog({
   const offline = why.instances.filter(x => x.state === "offline").length;
   return (
     <Ask
-      title={sentence("Change the settings of {0}", service.name)}
-      confirm={t("Change")}
+      title={sentence("Edit settings of {0}", service.name)}
+      confirm={t("Save")}
       isReady={threshold !== undefined && !repeated}
       act={async () => {
+        await requireSettings(
+          service,
+          x => settingFields(service, x),
+          settingFields(service, details),
+        ).finally(onDone);
         await store(service, next);
         onDone();
         say(sentence("{0}: settings changed", service.name), async () => {
           await store(service, details);
           onDone();
-          say(sentence("{0}: earlier settings restored", service.name));
+          say(sentence("{0}: previous settings restored", service.name));
         });
       }}
     >
@@ -100,11 +106,11 @@ export function SettingsDialog({
       </label>
       <div class="effect" role="status">
         {threshold === undefined
-          ? t("Write a number from 0 to 1.")
+          ? t("Enter a number from 0 to 1.")
           : effectOf(threshold, why.found - offline)}
       </div>
       <Pairs legend={t("Metadata")} pairs={pairs} onChange={setPairs} />
-      {repeated && <State kind="fails">{sentence("{0} appears twice", repeated)}</State>}
+      {repeated && <State kind="fails">{sentence("Duplicate key: {0}", repeated)}</State>}
       <Command text={curl("PUT", path, settingFields(service, next), me.authentication)} />
     </Ask>
   );

@@ -1,0 +1,106 @@
+/** Reads and changes the latest version of an MCP server. */
+import { may, type Me } from "../../api/me";
+import { change, pathOf, send } from "../../api/node";
+import { requireUnchanged } from "../../api/unchanged";
+import { elementsOf, membersOf, objectOf, type Members } from "./exact-json";
+
+export const mcpPath = "v3/console/ai/mcp";
+
+export interface Tool {
+  name: string;
+  description?: string;
+}
+
+/** `v3/console/ai/mcp`, as far as it is shown. */
+export interface McpServer {
+  id: string;
+  namespaceId: string;
+  name: string;
+  description: string | null;
+  protocol: string | null;
+  version: string;
+  enabled: boolean;
+  remoteServerConfig: { exportPath?: string } | null;
+  backendEndpoints: { address: string; port: number; path: string }[];
+  allVersions: { version: string }[];
+  toolSpec: { tools?: Tool[] } | null;
+}
+
+/** A server with all fields as they are stored, so that a change keeps those without a form. */
+export interface StoredServer {
+  server: McpServer;
+  members: Members;
+}
+
+export const mayChangeServer = (me: Me, namespace: string, name: string): boolean =>
+  may(me, "w", namespace, "DEFAULT_GROUP", `ai/${name}`);
+
+export async function readServer(namespaceId: string, mcpName: string): Promise<StoredServer> {
+  const answer = await (await send("GET", pathOf(mcpPath, { namespaceId, mcpName }))).text();
+  const json = membersOf(answer).data!;
+  // Processes come and go, whoever edits the server.
+  const members = { ...membersOf(json), backendEndpoints: undefined, frontendEndpoints: undefined };
+  return { server: JSON.parse(json) as McpServer, members };
+}
+
+async function requireLatest({ server, members }: StoredServer): Promise<void> {
+  requireUnchanged(
+    server.name,
+    members,
+    (await readServer(server.namespaceId, server.name)).members,
+  );
+}
+
+const unlessNull = (json: string | undefined) => (json === "null" ? undefined : json);
+
+/**
+ * Stores a server with some other members. Without `old`, it is created.
+ * @param endpoint undefined keeps its addresses
+ */
+export async function storeServer(
+  namespaceId: string,
+  old: StoredServer | undefined,
+  changed: Members,
+  endpoint?: object,
+): Promise<void> {
+  if (old) await requireLatest(old);
+  const { toolSpec, resourceSpec, ...server } = { ...old?.members, ...changed };
+  await change(old ? "PUT" : "POST", mcpPath, {
+    namespaceId,
+    serverSpecification: objectOf({
+      ...server,
+      versionDetail: objectOf({ version: server.version }),
+    }),
+    toolSpecification: unlessNull(toolSpec),
+    resourceSpecification: unlessNull(resourceSpec),
+    endpointSpecification: endpoint && JSON.stringify(endpoint),
+  });
+}
+
+/** @param version undefined deletes all versions */
+export async function deleteServer(old: StoredServer, version: string | undefined): Promise<void> {
+  await requireLatest(old);
+  await change("DELETE", mcpPath, {
+    namespaceId: old.server.namespaceId,
+    mcpId: old.server.id,
+    version,
+  });
+}
+
+/** The tools, each as JSON. */
+export const toolsOf = (x: StoredServer): string[] =>
+  elementsOf(membersOf(x.members.toolSpec).tools);
+
+/** @param renamed the old name of a tool, and its new one unless it is deleted */
+export function storeTools(
+  old: StoredServer,
+  tools: string[],
+  renamed?: [string, string?],
+): Promise<void> {
+  const spec = membersOf(old.members.toolSpec);
+  const [from = "", to] = renamed ?? [];
+  const { [from]: moved, ...meta } = membersOf(spec.toolsMeta);
+  const toolsMeta = spec.toolsMeta && objectOf({ ...meta, ...(to && { [to]: moved }) });
+  const toolSpec = objectOf({ ...spec, tools: `[${tools.join()}]`, toolsMeta });
+  return storeServer(old.server.namespaceId, old, { toolSpec });
+}

@@ -1,0 +1,181 @@
+/** Creates, edits and deletes MCP servers. */
+import { useState } from "preact/hooks";
+import { ungrouped } from "../../frame/place";
+import { Choice } from "../../parts/basics";
+import { Ask, say } from "../../parts/dialog";
+import { CodeField, TextField } from "../../parts/fields";
+import { namespaceName } from "../../parts/namespace";
+import { sentence, t } from "../../words/language";
+import { complaintAboutObject, indented, membersOf, objectOf } from "./exact-json";
+import { deleteServer, storeServer, type StoredServer } from "./mcp-server";
+
+type Source = "same" | "DIRECT" | "REF";
+
+/** The parameter `endpointSpecification`. Null while the text has the wrong form. */
+function endpointOf(source: Source, text: string, namespaceId: string): object | undefined | null {
+  if (source === "same") return undefined;
+  if (source === "REF") {
+    const { group: groupName, name: serviceName } = ungrouped(text);
+    return serviceName ? { type: source, data: { namespaceId, groupName, serviceName } } : null;
+  }
+  const [, transportProtocol, address, port] =
+    /^(?:(https?):\/\/)?([^\s/]+):(\d+)$/.exec(text) ?? [];
+  return address
+    ? { type: source, data: { address: address.replace(/^\[|\]$/g, ""), port, transportProtocol } }
+    : null;
+}
+
+const protocols = ["mcp-streamable", "mcp-sse", "stdio"];
+
+/** @param old undefined creates a server */
+export function ServerDialog({ namespace, old }: { namespace: string; old?: StoredServer }) {
+  const known = old?.server;
+  const [name, setName] = useState(known?.name ?? "");
+  const [version, setVersion] = useState(known?.version ?? "1.0.0");
+  const [description, describe] = useState(known?.description ?? "");
+  const [protocol, setProtocol] = useState(known?.protocol ?? protocols[0]!);
+  const [isEnabled, enable] = useState(known?.enabled ?? true);
+  const [exportPath, setPath] = useState(known?.remoteServerConfig?.exportPath ?? "/mcp");
+  const [local, setLocal] = useState(() =>
+    indented(objectOf(membersOf(old?.members.localServerConfig))),
+  );
+  const [chosenSource, setSource] = useState<Source>("same");
+  const [place, setPlace] = useState("");
+  const isLocal = protocol === "stdio";
+  const isNewVersion = version.trim() !== known?.version;
+  // An address belongs to one version, and ends with it.
+  const canKeep = !isNewVersion && !!known.remoteServerConfig;
+  const source = chosenSource === "same" && !canKeep ? "DIRECT" : chosenSource;
+  const endpoint = isLocal ? undefined : endpointOf(source, place.trim(), namespace);
+  const complaint = isLocal ? complaintAboutObject(local) : "";
+  const isTaken = isNewVersion && !!known?.allVersions.some(x => x.version === version.trim());
+  const act = async () => {
+    const json = JSON.stringify;
+    const remote = {
+      ...membersOf(old?.members.remoteServerConfig),
+      exportPath: json(exportPath.trim()),
+    };
+    const changed = {
+      name: json(name.trim()),
+      version: json(version.trim()),
+      description: json(description),
+      enabled: json(isEnabled),
+      ...(protocol !== known?.protocol && {
+        protocol: json(protocol),
+        frontProtocol: json(protocol),
+      }),
+      ...(isLocal
+        ? { localServerConfig: local, remoteServerConfig: undefined }
+        : { remoteServerConfig: objectOf(remote) }),
+    };
+    await storeServer(namespace, old, changed, endpoint!);
+    say(sentence("Saved {0}", name));
+  };
+  const sources: [Source, string][] = [
+    ["DIRECT", t("Fixed address")],
+    ["REF", t("Instances of a service")],
+  ];
+  return (
+    <Ask
+      title={
+        known
+          ? sentence("Edit {0}", known.name)
+          : sentence("Create an MCP server in {0}", namespaceName(namespace))
+      }
+      confirm={known ? t("Save") : t("Create")}
+      isReady={endpoint !== null && !complaint && !isTaken}
+      act={act}
+    >
+      <div class="halves">
+        <TextField label={t("Name")} value={name} onChange={setName} isRequired />
+        <TextField
+          label={t("Version")}
+          value={version}
+          onChange={setVersion}
+          hint={
+            known &&
+            (isTaken
+              ? t("This version already exists.")
+              : t("A new number adds a version and makes it the latest."))
+          }
+          isRequired
+        />
+      </div>
+      <TextField label={t("Description")} value={description} onChange={describe} />
+      <Choice
+        legend={t("Protocol")}
+        options={[...new Set([...protocols, protocol])].map(x => [x, x])}
+        value={protocol}
+        onChange={setProtocol}
+      />
+      {isLocal ? (
+        <CodeField
+          label={t("Local server configuration (JSON)")}
+          value={local}
+          onChange={setLocal}
+          complaint={complaint}
+        />
+      ) : (
+        <>
+          <Choice<Source>
+            legend={t("Endpoint")}
+            options={canKeep ? [["same", t("Unchanged")], ...sources] : sources}
+            value={source}
+            onChange={setSource}
+          />
+          <div class="halves">
+            {source !== "same" && (
+              <TextField
+                label={source === "REF" ? t("Service") : t("Address")}
+                hint={
+                  source === "REF" ? t("name or group@@name") : t("host:port or https://host:port")
+                }
+                value={place}
+                onChange={setPlace}
+                isRequired
+              />
+            )}
+            <TextField label={t("Path")} value={exportPath} onChange={setPath} />
+          </div>
+        </>
+      )}
+      <label class="row">
+        <input
+          type="checkbox"
+          checked={isEnabled}
+          onChange={e => enable(e.currentTarget.checked)}
+        />
+        {t("Enabled")}
+      </label>
+    </Ask>
+  );
+}
+
+export function DeleteServerDialog({ old }: { old: StoredServer }) {
+  const { name, namespaceId, version: latest, allVersions } = old.server;
+  const [version, choose] = useState(allVersions.length > 1 ? latest : "");
+  return (
+    <Ask
+      title={sentence("Delete {0} from {1}?", name, namespaceName(namespaceId))}
+      confirm={t("Delete")}
+      kind="harm"
+      act={async () => {
+        await deleteServer(old, version || undefined);
+        say(sentence("Deleted {0}.", `${name} ${version}`.trim()));
+      }}
+    >
+      {allVersions.length > 1 && (
+        <Choice
+          legend={t("Version")}
+          options={[
+            ...allVersions.map((x): [string, string] => [x.version, x.version]),
+            ["", t("All versions")],
+          ]}
+          value={version}
+          onChange={choose}
+        />
+      )}
+      <p class="effect">{t("Its tools and its address are deleted too. This can't be undone.")}</p>
+    </Ask>
+  );
+}

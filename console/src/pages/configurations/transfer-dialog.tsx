@@ -1,0 +1,182 @@
+/** The dialog of imports and clones. It shows first what they will add, overwrite and skip. */
+import type { ComponentChildren } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
+import type { Known } from "../../api/live";
+import { Refusal } from "../../api/node";
+import { Choice, Name, State, type Kind } from "../../parts/basics";
+import { Ask, say } from "../../parts/dialog";
+import { namespaceName } from "../../parts/namespace";
+import { Table } from "../../parts/table";
+import { Waiting } from "../../parts/waiting";
+import { plural, sentence, t } from "../../words/language";
+import type { Plan, Policy, Transfer, TransferReport } from "./transfer";
+import { lastChangeIn, undoWritten, writtenSince } from "./undo";
+
+interface Step {
+  name: string;
+  kind: Kind;
+  action: string;
+  reason?: string;
+}
+
+const pathOfFile = (x: { group: string; dataId: string }): string => `${x.group}/${x.dataId}`;
+
+/** One for each file, those that need a look first. */
+function stepsOf(plan: Plan): Step[] {
+  const planned = (action: string, kind: Kind, word: string) =>
+    plan.planData
+      .filter(x => x.action === action)
+      .map(x => ({ name: pathOfFile(x), kind, action: word }));
+  const refused = (name: string, reason: string): Step => ({
+    name,
+    kind: "fails",
+    action: t("Error"),
+    reason,
+  });
+  return [
+    ...(plan.failData ?? []).map(x => refused(pathOfFile(x), x.reason)),
+    ...(plan.unrecognizedData ?? []).map(x => refused(x.itemName, x.reason)),
+    ...planned("replace", "warns", t("Overwrite")),
+    ...planned("add", "works", t("Add")),
+    ...(plan.skipData ?? []).map((x): Step => ({
+      name: pathOfFile(x),
+      kind: "idle",
+      action: t("Skip"),
+    })),
+    ...planned("keep", "idle", t("Same content")),
+  ];
+}
+
+const stepsMax = 500;
+
+function PlanPreview({ plan }: { plan: Plan }) {
+  const steps = stepsOf(plan);
+  const count = (action: string) => plan.planData.filter(x => x.action === action).length;
+  return (
+    <div class="effect">
+      <p class="strong" role="status">
+        {sentence(
+          "{0} to add, {1} to overwrite, {2} to skip, {3} with the same content.",
+          count("add"),
+          count("replace"),
+          plan.skipCount,
+          count("keep"),
+        )}
+      </p>
+      <div class="scrolls" tabIndex={0} role="region" aria-label={t("Preview")}>
+        <Table
+          key={plan.digest}
+          label={t("Preview")}
+          rows={steps.slice(0, stepsMax)}
+          keyOf={x => `${x.action} ${x.name}`}
+          columns={[
+            { title: t("Configuration"), cell: x => <Name text={x.name} /> },
+            {
+              title: t("Action"),
+              phone: "side",
+              cell: x => (
+                <>
+                  <State kind={x.kind}>{x.action}</State> {x.reason}
+                </>
+              ),
+            },
+          ]}
+        />
+        {steps.length > stepsMax && <p>{sentence("and {0} more", steps.length - stepsMax)}</p>}
+      </div>
+    </div>
+  );
+}
+
+/** The plan for exactly this transfer and policy, and a way to ask for it again. */
+function usePlan(transfer: Transfer | undefined, policy: Policy) {
+  const [attempt, setAttempt] = useState(0);
+  const [known, set] = useState<Known<Plan>>({});
+  useLayoutEffect(() => {
+    set({});
+    if (!transfer) return;
+    let isOver = false;
+    // Names may still be being typed.
+    const timer = setTimeout(() => {
+      transfer({ policy, preview: true }).then(
+        answer => isOver || set({ answer: answer as Plan }),
+        (refusal: unknown) => isOver || set({ refusal: refusal as Refusal }),
+      );
+    }, 200);
+    return () => {
+      isOver = true;
+      clearTimeout(timer);
+    };
+  }, [transfer, policy, attempt]);
+  return { ...known, again: () => setAttempt(attempt + 1) };
+}
+
+function resultOf(x: TransferReport, namespace: string): string {
+  return [
+    sentence("Saved {0} in {1}.", plural(x.succCount, "configuration"), namespaceName(namespace)),
+    x.skipCount > 0 && sentence("{0} skipped.", x.skipCount),
+    !!x.failData?.length &&
+      sentence(
+        "{0} failed: {1}",
+        x.failData.length,
+        x.failData
+          .slice(0, 3)
+          .map(y => `${y.dataId} (${y.reason})`)
+          .join(", "),
+      ),
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+export function TransferDialog({
+  title,
+  confirm,
+  namespace,
+  transfer,
+  onDone,
+  children,
+}: {
+  title: string;
+  confirm: string;
+  /** The target. */
+  namespace: string;
+  /** Undefined while the form is incomplete. Each new function causes a new preview. */
+  transfer: Transfer | undefined;
+  onDone?: (() => void) | undefined;
+  children: ComponentChildren;
+}) {
+  const [policy, setPolicy] = useState<Policy>("SKIP");
+  const preview = usePlan(transfer, policy);
+  const plan = preview.answer;
+  const act = async () => {
+    const since = await lastChangeIn(namespace);
+    const report = await transfer!({ policy, digest: plan!.digest }).catch((failed: unknown) => {
+      if (!(failed instanceof Refusal && failed.isConflict)) throw failed;
+      preview.again();
+      throw new Error(
+        t("Someone else has changed some of these configurations. Review the new preview."),
+      );
+    });
+    // It is done, whatever happens to this read.
+    const written = await writtenSince(namespace, since, plan!).catch(() => []);
+    onDone?.();
+    say(resultOf(report, namespace), written.length > 0 ? () => undoWritten(written) : undefined);
+  };
+  return (
+    <Ask title={title} confirm={confirm} isWide isReady={!!plan?.planData.length} act={act}>
+      {children}
+      <Choice<Policy>
+        legend={t("If a configuration already exists")}
+        options={[
+          ["SKIP", t("Skip")],
+          ["OVERWRITE", t("Overwrite")],
+          ["ABORT", t("Abort")],
+        ]}
+        value={policy}
+        onChange={setPolicy}
+      />
+      {plan ? <PlanPreview plan={plan} /> : transfer && <Waiting of={preview} />}
+    </Ask>
+  );
+}
