@@ -81,7 +81,7 @@ void show_audit(call& c) {
 void add_audit_command(command_table& table) {
   table.push_back({.subject = "Users",
                    .name = "audit",
-                   .help = "Lists who changed what on any node, the newest changes first.",
+                   .help = "Lists who changed what on any node, newest first.",
                    .options = {{"--user", "NAME", "Only what this user did."},
                                {"--address", "IP", "Only requests from this address."},
                                {"--action", "TEXT", "Only paths and requests that contain this."},

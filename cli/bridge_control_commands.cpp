@@ -74,7 +74,7 @@ void resolve_conflict(call& c) {
   auto key = c.grouped("CONFIGURATION");
   auto keep = c["--keep"];
   if (keep.empty())
-    throw failure("say which version stays: --keep nacre or --keep nacos",
+    throw failure("specify the version to keep: --keep nacre or --keep nacos",
                   exit_status::wrong_usage);
   auto json = c.node().get(bridges_path, {{"node", "all"}});
   json_document document(json);
@@ -121,16 +121,16 @@ void add_bridge_control_commands(command_table& table) {
     {bridge_argument()}, {{"--user", "NAME", "The administrator of Nacos. Without it, nacos."}},
     copy_nacos_users);
   add_bridge_command(
-    table, "resolve", "Decides about a configuration that was changed on both sides.",
-    {{"CONFIGURATION", "Its data id, or group@@id."}},
-    {{"--keep", "SIDE", "Whose version stays.", {"nacre", "nacos"}}}, resolve_conflict);
+    table, "resolve", "Resolves the conflict of a configuration that was changed on both sides.",
+    {{"CONFIGURATION", "Its data ID, or group@@id."}},
+    {{"--keep", "SIDE", "The version to keep.", {"nacre", "nacos"}}}, resolve_conflict);
   add_bridge_command(
     table, "accept",
     "Confirms that many instances were removed in Nacos, so that their copies go now.",
     {bridge_argument()}, {}, accept_removals);
-  add_bridge_command(table, "pause", "Stops copying. Everything stays as it is.",
-                     {bridge_argument()}, {}, pause_bridge);
-  add_bridge_command(table, "resume", "Continues to copy.", {bridge_argument()}, {}, resume_bridge);
+  add_bridge_command(table, "pause", "Pauses the sync. Synced data is kept.", {bridge_argument()},
+                     {}, pause_bridge);
+  add_bridge_command(table, "resume", "Resumes the sync.", {bridge_argument()}, {}, resume_bridge);
 }
 
 } // namespace nacre::cli

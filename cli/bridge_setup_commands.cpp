@@ -83,11 +83,11 @@ void add_bridge_setup_commands(command_table& table) {
   };
   add_bridge_command(
     table, "check",
-    "Says what a bridge to a Nacos cluster would copy, and what is missing. Changes nothing.",
+    "Shows what a bridge to a Nacos cluster would sync, and what is missing. Changes nothing.",
     {servers}, settings, check_bridge);
   add_bridge_command(
     table, "add",
-    "Copies services and configurations between nacre and a Nacos cluster, in both directions.",
+    "Syncs services and configurations between nacre and a Nacos cluster, in both directions.",
     {servers}, settings, add_bridge);
 }
 

@@ -97,8 +97,8 @@ void list_nacos_clients(call& c) {
 
 void add_bridge_status_commands(command_table& table) {
   add_bridge_command(table, "status",
-                     "Says whether Nacos can be stopped, and applications can move.", {}, {},
-                     show_bridges);
+                     "Shows whether applications can move, and whether Nacos can be stopped.", {},
+                     {}, show_bridges);
   add_bridge_command(table, "diff", "Lists what differs between the two sides.",
                      {bridge_argument()}, {}, list_differences);
   add_bridge_command(table, "clients", "Lists the applications that still use Nacos.",

@@ -48,15 +48,16 @@ void list_latest_changes(call& c) {
 } // namespace
 
 void add_changes_command(command_table& table) {
-  table.push_back({.subject = "Cluster",
-                   .name = "changes",
-                   .help = "Lists the last 100 changes that people made to services and "
-                           "configurations, the newest first.",
-                   .arguments = {{"ADDRESS",
-                                  "Only changes of instances at this IP address, and those that "
-                                  "were made from it.",
-                                  true}},
-                   .run = list_latest_changes});
+  table.push_back(
+    {.subject = "Cluster",
+     .name = "changes",
+     .help =
+       "Lists the last 100 changes that users made to services and configurations, newest first.",
+     .arguments = {{"ADDRESS",
+                    "Only changes of instances at this IP address, and those that "
+                    "were made from it.",
+                    true}},
+     .run = list_latest_changes});
 }
 
 } // namespace nacre::cli

@@ -142,7 +142,7 @@ void add_cluster_commands(command_table& table) {
   table.push_back({.subject = subject,
                    .name = "cluster",
                    .help = "Lists the members as one node sees them: the time since their last "
-                           "message, and whether their data is the same.",
+                           "message, and whether they are in sync.",
                    .run = show_cluster});
   table.push_back(
     {.subject = subject,
@@ -160,7 +160,7 @@ void add_cluster_commands(command_table& table) {
   table.push_back({.subject = subject,
                    .name = "store transfer",
                    .help = "Makes another node the leader. Send this to the leader.",
-                   .arguments = {{"NODE", "Its address. Default: the best prepared one.", true}},
+                   .arguments = {{"NODE", "Its address. Default: the most up-to-date one.", true}},
                    .run = transfer_leadership});
   table.push_back({.subject = subject,
                    .name = "store remove",

@@ -161,7 +161,7 @@ void undo_change(call& c) {
   if (!change.gray.empty())
     name = "the version " + printable(change.gray) + " of " + name;
   if (removes && !c.has("--yes")) {
-    auto text = name + " was created by change " + number + ", so this removes it";
+    auto text = name + " was created by change " + number + ", so this deletes it";
     confirm(text + " from " + c.place() + ".\nContinue?",
             text + "; use --yes if you want this, or nacre configs restore for the content of this "
               + "change");
@@ -170,69 +170,69 @@ void undo_change(call& c) {
   if (removes)
     c.out << "removed: " << name << '\n';
   else
-    c.out << "restored the content from before change " << number << '\n';
+    c.out << "rolled back to the content before change " << number << '\n';
 }
 
-/// Restores the content that a change stored.
+/// Rolls back to the content that a change published.
 void restore_change(call& c) {
   auto change = find_change(c);
   auto number = printable(c["CHANGE"]);
   if (change.what == "removed")
-    throw failure("change " + number
-                  + " removed the configuration. To restore what it removed, use "
+    throw failure("change " + number + " deleted the configuration. To restore it, use "
                   + "nacre configs undo");
   c.node().send("POST", "/nacre/admin/configs/restore", change_of(c));
-  c.out << "restored the content of change " << number << '\n';
+  c.out << "rolled back to the content of change " << number << '\n';
 }
 
 } // namespace
 
 void add_config_commands(command_table& table) {
   constexpr auto subject = "Configurations";
-  const argument config{"CONFIG", "A data id such as app.yaml, or group@@app.yaml."};
+  const argument config{"CONFIG", "A data ID such as app.yaml, or group@@app.yaml."};
   const argument change{"CHANGE", "Its number in the history."};
-  const option yes{"--yes", "", "Don't ask before the configuration is removed."};
+  const option yes{"--yes", "", "Don't ask before the configuration is deleted."};
   table.push_back({.subject = subject,
                    .name = "configs list",
                    .help = "Lists the configurations of a namespace.",
-                   .arguments = {{"TEXT", "Only data ids that contain this.", true}},
+                   .arguments = {{"TEXT", "Only data IDs that contain this.", true}},
                    .run = list_configs});
   table.push_back({.subject = subject,
                    .name = "configs get",
                    .help = "Prints the content of a configuration.",
                    .arguments = {config},
                    .run = get_config});
-  table.push_back({.subject = subject,
-                   .name = "configs publish",
-                   .help = "Creates a configuration, or replaces its content.",
-                   .arguments = {config, {"FILE", "The content. Default: standard input.", true}},
-                   .options = {{"--type",
-                                "TYPE",
-                                "The format. Default: the present one, or as the data id ends.",
-                                {"text", "json", "xml", "yaml", "html", "properties", "toml"}},
-                               {"--message", "TEXT", "Why the content changes, for the history."}},
-                   .run = publish_config});
+  table.push_back(
+    {.subject = subject,
+     .name = "configs publish",
+     .help = "Creates a configuration, or replaces its content.",
+     .arguments = {config, {"FILE", "The content. Default: standard input.", true}},
+     .options = {{"--type",
+                  "TYPE",
+                  "The format. Default: the present one, or from the extension of the data ID.",
+                  {"text", "json", "xml", "yaml", "html", "properties", "toml"}},
+                 {"--message", "TEXT", "A change message for the history."}},
+     .run = publish_config});
   table.push_back({.subject = subject,
                    .name = "configs remove",
-                   .help = "Removes a configuration. Its history stays.",
+                   .help = "Deletes a configuration. Its history is kept.",
                    .arguments = {config},
                    .options = {yes},
                    .run = remove_config});
   table.push_back({.subject = subject,
                    .name = "configs history",
-                   .help = "Lists the changes of a configuration, the newest first.",
+                   .help = "Lists the history of a configuration, newest first.",
                    .arguments = {config},
                    .run = show_history});
   table.push_back({.subject = subject,
                    .name = "configs undo",
-                   .help = "Restores the content from before a change, and so undoes later ones "
-                           "too. If the change created the configuration, this removes it.",
+                   .help = "Rolls back to the content before a change, which undoes later ones "
+                           "too. If the change created the configuration, this deletes it.",
                    .arguments = {config, change},
                    .options = {yes},
                    .run = undo_change});
   table.push_back({.subject = subject,
                    .name = "configs restore",
-                   .help = "Restores the content that a change stored.",
+                   .help = "Rolls back to the content that a change published.",
                    .arguments = {config, change},
                    .run = restore_change});
 }

@@ -113,16 +113,17 @@ void add_config_overview_commands(command_table& table) {
   constexpr auto subject = "Configurations";
   table.push_back({.subject = subject,
                    .name = "configs clients",
-                   .help = "Lists the clients of all nodes that listen to a configuration, and the "
-                           "version that each one has. Those with an old version come first.",
-                   .arguments = {{"CONFIG", "A data id such as app.yaml, or group@@app.yaml."}},
+                   .help = "Lists the listeners of a configuration on all nodes, with their "
+                           "versions. Outdated ones come first.",
+                   .arguments = {{"CONFIG", "A data ID such as app.yaml, or group@@app.yaml."}},
                    .run = list_config_clients});
-  table.push_back({.subject = subject,
-                   .name = "configs compare",
-                   .help = "Lists the configurations that differ between two namespaces. The exit "
-                           "status is 10 if there are any.",
-                   .arguments = {{"FROM", "The id of a namespace."}, {"TO", "That of the other."}},
-                   .run = compare_configs});
+  table.push_back(
+    {.subject = subject,
+     .name = "configs compare",
+     .help = "Lists the configurations that differ between two namespaces. The exit "
+             "status is 10 if there are any.",
+     .arguments = {{"FROM", "The ID of a namespace."}, {"TO", "The ID of the other namespace."}},
+     .run = compare_configs});
 }
 
 } // namespace nacre::cli

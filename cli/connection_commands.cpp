@@ -155,10 +155,10 @@ void add_connection_commands(command_table& table) {
   table.push_back(
     {.subject = subject,
      .name = "drain",
-     .help = "Takes a node out of service before it is stopped. Load balancers no longer use it, "
+     .help = "Drains a node before you stop it. Load balancers no longer use it, "
              "and its clients move to other nodes, without a failed call.",
      .options = {{"--wait", "", "Return when the node can be stopped, or fail after 3 minutes."},
-                 {"--undo", "", "Put the node back into service."},
+                 {"--undo", "", "Undrain the node."},
                  {"--force", "", "Drain it even if no other node can take its clients."}},
      .run = drain});
   table.push_back(
@@ -178,7 +178,7 @@ void add_connection_commands(command_table& table) {
                    .run = move_connection});
   table.push_back({.subject = subject,
                    .name = "connections rebalance",
-                   .help = "Spreads the clients evenly over all nodes that are ready.",
+                   .help = "Rebalances the clients across all nodes that are ready.",
                    .run = rebalance_connections});
 }
 

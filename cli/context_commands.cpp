@@ -61,7 +61,7 @@ void add_context(call& c) {
   x.cert_file = file_in(c, "--cert-file");
   x.key_file = file_in(c, "--key-file");
   if (x.cert_file.empty() != x.key_file.empty())
-    throw failure("--cert-file and --key-file belong together", exit_status::wrong_usage);
+    throw failure("--cert-file and --key-file must be used together", exit_status::wrong_usage);
   x.server = with_port(x.server);
   if (!x.user.empty())
     x.password = read_password("Password for " + x.user + ": ");

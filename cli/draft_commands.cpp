@@ -210,9 +210,9 @@ void close_draft(call& c, const std::string& how, const std::string& question) {
 
 void add_draft_commands(command_table& table) {
   constexpr auto subject = "Review of configurations";
-  const argument config{"CONFIG", "A data id such as app.yaml, or group@@app.yaml."};
+  const argument config{"CONFIG", "A data ID such as app.yaml, or group@@app.yaml."};
   const argument draft{"DRAFT", "Its number."};
-  const option message{"--message", "TEXT", "Why, for the approver and the history."};
+  const option message{"--message", "TEXT", "A change message for the approver and the history."};
   const option at{"--at", "TIME",
                   "When to publish: a local time such as '2027-01-31 03:00', a duration such as "
                   "2h, or now."};
@@ -230,20 +230,20 @@ void add_draft_commands(command_table& table) {
   table.push_back(
     {.subject = subject,
      .name = "drafts submit",
-     .help = "Proposes a new content of a configuration.",
+     .help = "Submits new content of a configuration for review.",
      .arguments = {config, {"FILE", "The content. Default: standard input.", true}},
      .options = {message,
                  at,
                  {"--type",
                   "TYPE",
-                  "The format. Default: the present one, or as the data id ends.",
+                  "The format. Default: the present one, or from the extension of the data ID.",
                   {"text", "json", "xml", "yaml", "html", "properties", "toml"}},
                  {"--beta-ips", "ADDRESSES", "Only for these clients, separated by commas."},
                  {"--tag", "TAG", "Only for clients with this tag."}},
      .run = submit_content});
   table.push_back({.subject = subject,
                    .name = "drafts submit-removal",
-                   .help = "Proposes to remove a configuration.",
+                   .help = "Submits the deletion of a configuration for review.",
                    .arguments = {config},
                    .options = {message, at, {"--tag", "TAG", "Only this gray version, or beta."}},
                    .run = submit_removal});
@@ -259,7 +259,7 @@ void add_draft_commands(command_table& table) {
                    .name = "drafts reject",
                    .help = "Rejects the draft of another user. It may be scheduled already.",
                    .arguments = {draft},
-                   .options = {{"--reason", "TEXT", "Why, for the author."}, yes},
+                   .options = {{"--reason", "TEXT", "A reason that the author sees."}, yes},
                    .run = [](call& c) { close_draft(c, "/reject", "Reject"); }});
   table.push_back({.subject = subject,
                    .name = "drafts withdraw",

@@ -54,7 +54,7 @@ void add_find_command(command_table& table) {
                    .name = "find",
                    .help = "Finds services, configurations, IP addresses and namespaces, with the "
                            "command that shows more. Lists at most 50.",
-                   .arguments = {{"TEXT", "A part of a name, in upper or lower case."}},
+                   .arguments = {{"TEXT", "Part of a name. Case-insensitive."}},
                    .run = find_anything});
 }
 

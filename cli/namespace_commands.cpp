@@ -55,7 +55,7 @@ void remove_namespace(call& c) {
   auto& id = c["ID"];
   auto name = printable(id);
   if (id == "public")
-    throw failure("the namespace public can't be removed");
+    throw failure("the namespace public can't be deleted");
   auto known = namespaces_in(c.node().get(list_path));
   auto content = content_of(c.node(), id);
   if (std::none_of(known.begin(), known.end(), [&](auto& x) { return x.id == id; }))
@@ -92,16 +92,17 @@ void add_namespace_commands(command_table& table) {
     {.subject = subject,
      .name = "namespaces add",
      .help = "Creates a namespace. Imports and commands need one that exists, clients don't.",
-     .arguments = {id, {"NAME", "What consoles show. Default: the id.", true}},
-     .options = {{"--description", "TEXT", "What it is for."}},
+     .arguments = {id, {"NAME", "The display name. Default: the ID.", true}},
+     .options = {{"--description", "TEXT", "A description."}},
      .run = add_namespace});
-  table.push_back({.subject = subject,
-                   .name = "namespaces remove",
-                   .help = "Removes the name and description of a namespace. Its services and "
-                           "configurations stay.",
-                   .arguments = {id},
-                   .options = {{"--yes", "", "Don't ask."}},
-                   .run = remove_namespace});
+  table.push_back(
+    {.subject = subject,
+     .name = "namespaces remove",
+     .help =
+       "Deletes the name and description of a namespace. Its services and configurations are kept.",
+     .arguments = {id},
+     .options = {{"--yes", "", "Don't ask."}},
+     .run = remove_namespace});
 }
 
 } // namespace nacre::cli

@@ -59,7 +59,7 @@ node_client::node_client(server node, std::chrono::milliseconds timeout)
 std::string node_client::get(const std::string& path, const fields& parameters) {
   auto body = send("GET", path, parameters);
   if (json_document text(body); !text.root())
-    throw failure(name_ + " doesn't answer like a nacre node");
+    throw failure(name_ + " doesn't respond like a nacre node");
   return body;
 }
 
@@ -82,7 +82,7 @@ std::string node_client::send(const std::string& method, const std::string& path
   bool is_missing = answer.status == 404
                     || std::find(std::begin(codes_of_missing), std::end(codes_of_missing), code)
                          != std::end(codes_of_missing);
-  throw failure(reason.empty() ? name_ + " answers with status " + std::to_string(answer.status)
+  throw failure(reason.empty() ? name_ + " responds with status " + std::to_string(answer.status)
                                : reason,
                 is_missing ? exit_status::not_found : exit_status::failed);
 }

@@ -63,8 +63,8 @@ void add_node_commands(command_table& table) {
                    .run = list_limits});
   table.push_back({.subject = subject,
                    .name = "actors",
-                   .help = "Lists the parts that the node consists of, with their unprocessed "
-                           "messages, or shows one of them. At most 10,000 are listed.",
+                   .help = "Lists the actors of the node with their queued messages, or shows one "
+                           "of them. At most 10,000 are listed.",
                    .arguments = {{"ID", "The number of an actor.", true}},
                    .options = {{"--kind", "KIND", "Only actors of this kind, such as service."}},
                    .run = list_actors});

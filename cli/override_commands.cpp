@@ -70,7 +70,7 @@ std::string summary_of(const json_value& answer) {
   std::ostringstream out;
   if (auto until = integer(answer["until"]); until != 0) {
     auto lasts = integer(answer["lastsMs"]);
-    out << "This ends by itself" << (lasts == 0 ? "" : " in " + span_text(lasts) + ',') << " at "
+    out << "This override expires" << (lasts == 0 ? "" : " in " + span_text(lasts) + ',') << " at "
         << time_text(until) << ".\n";
   }
   for (auto& x : answer["services"].elements()) {
@@ -83,8 +83,8 @@ std::string summary_of(const json_value& answer) {
   if (answer["services"].size() == 0)
     out << "nothing to change\n";
   if (auto end = removed_end(answer); end != 0)
-    out << "Before, this ended at " << time_text(end)
-        << ". Now it stays until it is changed; to give it an end, use --for.\n";
+    out << "The previous override was to expire at " << time_text(end)
+        << ". Now it doesn't expire; to set a duration, use --for.\n";
   return out.str();
 }
 
@@ -99,8 +99,8 @@ void change(call& c, const std::string& method, fields parameters) {
       confirm(names + " would have no available instance.\nContinue?",
               names + " would have no available instance; use --yes if you want this");
     if (auto end = removed_end(answer.root()); end != 0)
-      confirm_on_terminal("An earlier change ends at " + time_text(end)
-                          + ". Without --for, it stays until it is changed.\nContinue?");
+      confirm_on_terminal("The existing override expires at " + time_text(end)
+                          + ". Without --for, it will not expire.\nContinue?");
   }
   auto json = c.node().send(method, path, parameters);
   json_document answer(json);
@@ -165,7 +165,7 @@ void add_override_commands(command_table& table) {
   const option yes{"--yes", "", "Don't ask, even if no instance would be left."};
   const std::vector<option> options = {
     {"--everywhere", "", "In all services, of all namespaces unless --namespace is given."},
-    {"--reason", "TEXT", "Why, for other operators."},
+    {"--reason", "TEXT", "A reason that other operators see."},
     {"--for", "TIME",
      "How long, such as 90s, 15m, 2h or 7d. Without a unit, seconds. After that, the values that "
      "its client "
@@ -173,35 +173,36 @@ void add_override_commands(command_table& table) {
     {"--cluster", "NAME", "Only instances of this cluster of the service."},
     yes,
   };
-  table.push_back({.subject = subject,
-                   .name = "offline",
-                   .help = "Takes an instance out of service. Consumers no longer get it, while it "
-                           "stays registered.",
-                   .arguments = {service, instance},
-                   .options = options,
-                   .run = take_offline});
+  table.push_back(
+    {.subject = subject,
+     .name = "offline",
+     .help = "Takes an instance offline. It stays registered, but consumers no longer get it.",
+     .arguments = {service, instance},
+     .options = options,
+     .run = take_offline});
   table.push_back({.subject = subject,
                    .name = "online",
-                   .help = "Puts an instance back into service.",
+                   .help = "Puts an instance back online.",
                    .arguments = {service, instance},
                    .options = options,
                    .run = take_online});
   table.push_back({.subject = subject,
                    .name = "weight",
                    .help = "Changes how many requests an instance gets compared with others. The "
-                           "usual weight is 1, and with 0 it gets none.",
+                           "default is 1. With weight 0, it gets no requests.",
                    .arguments = {service, instance, {"WEIGHT", "From 0 to 10000.", true}},
                    .options = options,
                    .run = set_weight});
-  table.push_back({.subject = subject,
-                   .name = "overrides",
-                   .help = "Lists what operators have changed, and until when.",
-                   .arguments = {{"SERVICE", "Only of this service.", true}},
-                   .options = {{"--clear", "IP:PORT",
-                                "Gives this instance back what its client registered, in SERVICE "
-                                "or in all services."},
-                               yes},
-                   .run = list_overrides});
+  table.push_back(
+    {.subject = subject,
+     .name = "overrides",
+     .help = "Lists the overrides of instances, and when they expire.",
+     .arguments = {{"SERVICE", "Only of this service.", true}},
+     .options = {{"--clear", "IP:PORT",
+                  "Clears the override and restores the registered values, in SERVICE "
+                  "or in all services."},
+                 yes},
+     .run = list_overrides});
 }
 
 } // namespace nacre::cli

@@ -207,7 +207,7 @@ void add_user_commands(command_table& table) {
   constexpr auto subject = "Users";
   const argument user{"USER", "The name of the user."};
   const argument resource{"RESOURCE", "Such as 'public:*:*' for all of the public namespace."};
-  const argument action{"ACTION", "r to read, w to change, or rw."};
+  const argument action{"ACTION", "r to read, w to write, or rw."};
   table.push_back({.subject = subject,
                    .name = "users list",
                    .help = "Lists the users and their roles.",
@@ -226,7 +226,7 @@ void add_user_commands(command_table& table) {
                    .run = change_password});
   table.push_back({.subject = subject,
                    .name = "users remove",
-                   .help = "Removes a user, with the permissions from users allow.",
+                   .help = "Deletes a user, with the permissions from users allow.",
                    .arguments = {user},
                    .options = {{"--yes", "", "Don't ask."}},
                    .run = remove_user});
@@ -239,17 +239,17 @@ void add_user_commands(command_table& table) {
                    .run = unlink_account});
   table.push_back({.subject = subject,
                    .name = "users permissions",
-                   .help = "Lists what each role may do.",
+                   .help = "Lists the permissions of each role.",
                    .run = list_permissions});
   table.push_back({.subject = subject,
                    .name = "users allow",
-                   .help = "Gives a user a permission, through a role of the same name.",
+                   .help = "Grants a user a permission, through a role of the same name.",
                    .arguments = {user, resource, action},
                    .run = allow});
   table.push_back({.subject = subject,
                    .name = "users forbid",
-                   .help = "Takes a permission from the role with the name of a user. The "
-                           "resource and the action must be those that the user was given.",
+                   .help = "Revokes a permission from the role with the name of a user. The "
+                           "resource and the action must match the grant.",
                    .arguments = {user, resource, action},
                    .run = forbid});
   table.push_back({.subject = subject,

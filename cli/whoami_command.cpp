@@ -12,7 +12,7 @@ std::string user_text(const json_value& me) {
   bool is_admin = me["admin"].boolean().value_or(false);
   auto user = me["user"].string();
   if (!me["authentication"].boolean().value_or(false))
-    return "This node needs no login, so everybody may do everything.\n";
+    return "Authentication is disabled, so everyone has full access.\n";
   if (!user)
     return me["hasAdmin"].boolean().value_or(true)
              ? "You are not logged in, see nacre context add --help.\n"
@@ -20,7 +20,7 @@ std::string user_text(const json_value& me) {
                "machine of the node.\n";
   auto name = printable(*user);
   if (is_admin)
-    return "You are " + name + ", an administrator who may do everything.\n";
+    return "You are " + name + ", an administrator with full access.\n";
   auto permissions = me["permissions"].elements();
   if (permissions.empty())
     return "You are " + name + ", and have no permissions.\n";
@@ -47,7 +47,7 @@ void show_user(call& c) {
 void add_whoami_command(command_table& table) {
   table.push_back({.subject = "Users",
                    .name = "whoami",
-                   .help = "Shows the user of these commands, what they may do, and the node.",
+                   .help = "Shows the current user, their permissions, and the node.",
                    .run = show_user});
 }
 

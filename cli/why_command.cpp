@@ -93,9 +93,8 @@ void explain(call& c) {
 void add_why_command(command_table& table) {
   table.push_back({.subject = "Services",
                    .name = "why",
-                   .help = "Explains the state of a service or an instance: what its client "
-                           "reported, what operators changed, what consumers get, and what "
-                           "happened on all nodes.",
+                   .help = "Explains the state of a service or an instance: the registered values, "
+                           "overrides, what consumers get, and the events on all nodes.",
                    .arguments = {{"TARGET", "A service such as shop or group@@shop, or an "
                                             "instance as IP or IP:PORT."}},
                    .run = explain});

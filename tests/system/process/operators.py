@@ -72,7 +72,7 @@ def test_operators_find_what_is_where_and_who_changed_it(node):
     check("offline" in changes[1] and "new disk" in changes[1], changes[1])
     check("test: shop.yaml" in changes[2], changes[2])
     check_equal(run(node, "changes", "10.0.0.1", "-o", "name"), "shop\n", "changes of an address")
-    check("everybody may do everything" in run(node, "whoami"), "no login is needed")
+    check("everyone has full access" in run(node, "whoami"), "no login is needed")
 
 
 def test_each_node_explains_what_others_remember(node):

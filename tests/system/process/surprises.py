@@ -37,7 +37,7 @@ def test_a_configuration_is_only_removed_on_request(node):
     node.start()
     first, second = publish(node, "app.yaml", "a: 1\n", "a: 2\n")
     refusal = run(node, "configs", "undo", "app.yaml", first, status=1)
-    check(f"app.yaml was created by change {first}, so this removes it" in refusal, refusal)
+    check(f"app.yaml was created by change {first}, so this deletes it" in refusal, refusal)
     check_equal(run(node, "configs", "get", "app.yaml"), "a: 2\n", "content after a refusal")
 
     status, _, question = run_on_terminal(node, "configs", "undo", "app.yaml", first, answer="n")
@@ -47,7 +47,7 @@ def test_a_configuration_is_only_removed_on_request(node):
     check(status == 1 and "Remove app.yaml from the namespace public" in question, question)
     check_equal(run(node, "configs", "get", "app.yaml"), "a: 2\n", "content after no")
 
-    check_equal(run(node, "configs", "undo", "app.yaml", second), f"restored the content from before change {second}\n",
+    check_equal(run(node, "configs", "undo", "app.yaml", second), f"rolled back to the content before change {second}\n",
                 "output")
     check_equal(run(node, "configs", "undo", "app.yaml", first, "--yes"), "removed: app.yaml\n", "output")
     check("there is no configuration 'app.yaml'" in run(node, "configs", "get", "app.yaml", status=3), "it is removed")
@@ -58,7 +58,7 @@ def test_a_configuration_is_only_removed_on_request(node):
 def test_each_version_of_a_configuration_can_be_restored(node):
     node.start()
     first, second = publish(node, "app.yaml", "a: 1\n", "a: 2\n")
-    check_equal(run(node, "configs", "restore", "app.yaml", first), f"restored the content of change {first}\n",
+    check_equal(run(node, "configs", "restore", "app.yaml", first), f"rolled back to the content of change {first}\n",
                 "output")
     check_equal(run(node, "configs", "get", "app.yaml"), "a: 1\n", "the first version")
     run(node, "configs", "remove", "app.yaml")
@@ -168,7 +168,7 @@ def test_an_override_says_first_when_it_ends(node):
     for ip in ("10.0.0.1", "10.0.0.2"):
         register(node, "shop", ip)
     done = run(node, "offline", "shop", "10.0.0.1", "--for", "60").splitlines()
-    check(done[0].startswith("This ends by itself in 60 s, at "), done[0])
+    check(done[0].startswith("This override expires in 60 s, at "), done[0])
     check_equal(done[1], "shop: 1 available (before: 2)", "summary")
     done = run(node, "weight", "shop", "10.0.0.1", "2").splitlines()
     check("Now it stays until it is changed" in done[-1], done[-1])
