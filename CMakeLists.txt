@@ -59,7 +59,7 @@ if(NACRE_SANITIZE)
 endif()
 
 find_package(Threads REQUIRED)
-find_package(Boost 1.74 REQUIRED)
+find_package(Boost 1.74 CONFIG REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(simdjson REQUIRED)
 find_package(ZLIB REQUIRED)
@@ -77,8 +77,8 @@ find_path(PROMETHEUS_INCLUDE prometheus/text_serializer.h REQUIRED)
 find_library(PROMETHEUS prometheus-cpp-core REQUIRED)
 find_path(CAF_INCLUDE caf/all.hpp REQUIRED)
 find_library(CAF_CORE caf_core REQUIRED)
-find_path(MARIADB_INCLUDE mysql.h PATH_SUFFIXES mariadb REQUIRED)
-find_library(MARIADB mariadb REQUIRED)
+find_path(SODIUM_INCLUDE sodium.h REQUIRED) # for the ed25519 login of MariaDB
+find_library(SODIUM sodium REQUIRED)
 find_path(LDAP_INCLUDE openldap.h REQUIRED)
 find_library(LDAP ldap REQUIRED)
 find_library(LBER lber REQUIRED)
@@ -110,18 +110,6 @@ require_library("nghttp2 1.20 or later" ${NGHTTP2_INCLUDE} ${NGHTTP2} "
     return number_of(nghttp2_option_set_max_deflate_dynamic_table_size,
                      nghttp2_option_set_no_closed_streams, nghttp2_session_mem_recv,
                      nghttp2_session_mem_send, nghttp2_submit_request, nghttp2_submit_response);
-  }")
-require_library("MariaDB Connector/C 3 with ma_pvio.h" ${MARIADB_INCLUDE} ${MARIADB} "
-  #include <mysql.h>
-  extern \"C\" {
-  #include <ma_pvio.h>
-  }
-  int main() {
-    PVIO_METHODS methods{};
-    mysql_optionsv(nullptr, MARIADB_OPT_RESTRICTED_AUTH, nullptr);
-    mysql_options(nullptr, MYSQL_OPT_SSL_VERIFY_SERVER_CERT, nullptr);
-    mysql_client_find_plugin(nullptr, nullptr, 0);
-    return mysql_real_connect_cont(nullptr, nullptr, 0) + (methods.async_read != nullptr);
   }")
 
 # Compiler options of all targets. Third-party headers are included as system headers, without
@@ -187,8 +175,8 @@ nacre_library(net nacre_logging ${NGHTTP2} OpenSSL::SSL ZLIB::ZLIB Boost::header
               Threads::Threads)
 nacre_library(http nacre_actors nacre_net Boost::headers yaml-cpp ${ZIP} ${PROMETHEUS})
 nacre_library(cli nacre_net CLI11::CLI11)
-nacre_library(probe nacre_actors nacre_net ${MARIADB} Boost::headers Threads::Threads)
-target_include_directories(nacre_probe SYSTEM PRIVATE ${MARIADB_INCLUDE})
+nacre_library(probe nacre_actors nacre_net ${SODIUM} OpenSSL::Crypto Boost::headers Threads::Threads)
+target_include_directories(nacre_probe SYSTEM PRIVATE ${SODIUM_INCLUDE})
 nacre_library(identity nacre_net ${LDAP} ${LBER} Boost::headers Threads::Threads)
 target_include_directories(nacre_identity SYSTEM PRIVATE ${LDAP_INCLUDE})
 

@@ -1,46 +1,36 @@
 #pragma once
 
-#include <boost/asio/posix/stream_descriptor.hpp>
+#include <array>
 
-#include "probe/attempt.hpp"
-#include "probe/mysql_connection.hpp"
+#include "probe/mysql_session.hpp"
 #include "probe/refused_logins.hpp"
+#include "probe/tcp_attempt.hpp"
 
 namespace nacre {
 
 /// Logs in to a MySQL or MariaDB server and runs the command of the check. The default command asks
 /// whether the server accepts writes (Nacos `MysqlHealthCheckProcessor`).
-class mysql_attempt final : public attempt {
+class mysql_attempt final : public tcp_attempt {
 public:
-  mysql_attempt(probe_loop& loop, probe_order order, const endpoint& target,
-                std::shared_ptr<probe_batch> batch);
+  using tcp_attempt::tcp_attempt;
 
   void start() override;
 
 private:
-  enum class stage : std::uint8_t { connect, log_in, query, fetch };
-
+  void on_connected() override;
   void close() override;
-
-  /// Runs the steps until one has to wait for the socket.
-  void advance(mysql_connection::need next);
-  mysql_connection::need next_step();
-  void do_wait(mysql_connection::need what);
-  void on_ready();
-  probe_answer outcome_of_failure();
-  probe_answer outcome_of_row() const;
+  void do_write();
+  void do_read();
+  void on_read(const boost::system::error_code& ec, std::size_t bytes);
+  probe_answer result();
 
   /// The login as `refused_logins` identifies it.
   refused_logins::login login() const;
-  static probe_answer refused_login();
-
   std::string_view command() const;
 
-  mysql_connection connection_;
-  /// The library's socket, only while waiting for it. The library closes it.
-  boost::asio::posix::stream_descriptor descriptor_;
+  mysql_session session_{order().checker->user, order().checker->password, command()};
+  std::array<char, 1024> received_;
   deadline whole_{*this};
-  stage at_ = stage::connect;
 };
 
 } // namespace nacre

@@ -1,37 +1,23 @@
 // What the targets of health checks answer, and what checks are configured to send: answers are
 // judged the same however they are cut, and no configuration smuggles a second request.
 #include "fuzz.hpp"
-#include "probe/mysql_filter.hpp"
+#include "probe/mysql_session.hpp"
 #include "protocol/model/http_check.hpp"
 
 using namespace nacre;
 
 namespace {
 
-/// The bytes that the library would see; empty and false once one is refused.
-struct filtered {
-  bool passes = true;
-  std::string bytes;
-
-  void take(mysql_filter& filter, std::string_view part) {
-    if (!passes)
-      return;
-    auto copy = std::string(part);
-    passes = filter.take(reinterpret_cast<unsigned char*>(copy.data()), copy.size());
-    bytes += passes ? copy : "";
-  }
-};
-
-void filter_mysql(std::string_view text, std::size_t cut) {
-  mysql_filter at_once;
-  mysql_filter in_two;
-  filtered a;
-  filtered b;
-  a.take(at_once, text);
-  b.take(in_two, text.substr(0, cut));
-  b.take(in_two, text.substr(cut));
-  fuzz::require(a.passes == b.passes, "it depends on how the stream is cut");
-  fuzz::require(!a.passes || a.bytes == b.bytes, "other bytes by another cut");
+void talk_mysql(std::string_view text, std::size_t cut) {
+  constexpr std::string_view password = "a password that no input contains";
+  mysql_session at_once("user", password, "select 1");
+  mysql_session in_two("user", password, "select 1");
+  at_once.take(text);
+  in_two.take(text.substr(0, cut));
+  in_two.take(text.substr(cut));
+  fuzz::require(at_once.now() == in_two.now() && at_once.output() == in_two.output(),
+                "it depends on how the stream is cut");
+  fuzz::require(at_once.output().find(password) == std::string::npos, "it has sent the password");
 }
 
 void read_head(std::string_view text, std::size_t cut) {
@@ -67,7 +53,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
              % (text.size() - 1);
   text.remove_prefix(2);
   cut = std::min(cut, text.size());
-  filter_mysql(text, cut);
+  talk_mysql(text, cut);
   read_head(text, cut);
   make_request(text, cut);
   return 0;

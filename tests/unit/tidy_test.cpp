@@ -90,7 +90,7 @@ const std::vector<std::pair<std::string, names>> restricted = {
   {"#include <crypt.h", {"protocol/access"}},
   {"#include <google/", {"grpc"}},
   {"#include <grpcpp/", {}},
-  {"#include <mysql.h", {"probe"}},
+  {"#include <sodium.h", {"probe"}},
   {"#include <ldap.h", {"identity"}},
   {"#include <zip.h", {"http/api"}},
   {"#include <yaml-cpp/", {"http/api"}},

@@ -11,7 +11,7 @@
 #include <boost/asio/write.hpp>
 #include <doctest/doctest.h>
 
-#include "probe/mysql_filter.hpp"
+#include "probe/mysql_login.hpp"
 #include "probe/refused_logins.hpp"
 
 TEST_SUITE_BEGIN("probe");
@@ -479,20 +479,19 @@ TEST_CASE("MySQL is probed without TLS, because an instance has no name to verif
   check_answer(ask(x, mysql_check()), kind::ok, pace::measured, "answered");
 }
 
-TEST_CASE("the additional columns in responses of MariaDB are understood") {
-  auto extended = packet(2, text_field("def") + text_field("") + text_field("") + text_field("")
-                              + text_field("Value") + text_field("") + text_field("\0\x04json"s)
-                              + "\x0c\x21\0\0\x04\0\0\xfd\0\0\0\0\0"s);
-  auto stream = greeting() + packet(2, okay);
-  auto rows = packet(1, "\x01\x01") + extended + end_of_rows(3);
-  mysql_filter filter;
-  CHECK(filter.take(reinterpret_cast<unsigned char*>(stream.data()), stream.size()));
-  CHECK(filter.expect_answer());
-  CHECK(filter.take(reinterpret_cast<unsigned char*>(rows.data()), rows.size()));
-  auto early = greeting() + packet(2, okay) + "\x01";
-  mysql_filter strict;
-  CHECK(strict.take(reinterpret_cast<unsigned char*>(early.data()), early.size()));
-  CHECK_FALSE(strict.expect_answer());
+TEST_CASE("the ed25519 login signs like RFC 8032 if the password is a secret of 32 bytes") {
+  auto bytes = [](std::string_view hex) {
+    std::string result;
+    for (std::size_t i = 0; i < hex.size(); i += 2)
+      result += static_cast<char>(std::stoi(std::string(hex.substr(i, 2)), nullptr, 16));
+    return result;
+  };
+  // Section 7.1, test 2.
+  CHECK(answer_mysql_challenge(
+          mariadb_ed25519_plugin, "\x72",
+          bytes("4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb"))
+        == bytes("92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da"
+                 "085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00"));
 }
 
 TEST_CASE("any other SQL command is healthy if it succeeds") {
