@@ -4,6 +4,7 @@
 
 #include "actors/ai/mcp_addresses.hpp"
 #include "actors/ai/mcp_specification.hpp"
+#include "protocol/access/crypto.hpp"
 #include "protocol/text/copy_json.hpp"
 
 namespace nacre::ai {
@@ -57,6 +58,17 @@ std::variant<server_record, error> server_for(release_plan& plan, const mcp_rele
       return error{409, exists, "mcp server `" + name + "` has existed"};
   }
   return found;
+}
+
+/// Reads through a plan, which then fails if one of the parts changes.
+std::string md5_of_parts(release_plan& plan, const server_record& x) {
+  std::string all;
+  for (auto& key : {list_key(x.space, x.id), server_key(x.space, x.id, x.latest),
+                    tools_key(x.space, x.id, x.latest), resources_key(x.space, x.id, x.latest)}) {
+    auto entry = plan.find(key);
+    all += (entry ? entry->formal.md5 : "") + ' ';
+  }
+  return hex_md5(all);
 }
 
 /// Publishes the list with the stored version that is the latest.
@@ -155,6 +167,8 @@ error plan_release(release_plan& plan, const mcp_release& x) {
   if (auto* refused = std::get_if<error>(&found))
     return *refused;
   auto& server = std::get<server_record>(found);
+  if (!x.expected_md5.empty() && x.expected_md5 != md5_of_parts(plan, server))
+    return {409, exists, "the MCP server has another md5"};
   auto& version = wanted.version;
   if (x.what == mcp_release::kind::release && server.has(version))
     return {409, version_exists,
@@ -235,6 +249,14 @@ error plan_removal(release_plan& plan, const mcp_name& name, const std::string& 
 }
 
 } // namespace
+
+std::string md5_of_mcp_server(node_context& node, const mcp_name& server) {
+  auto found = find_server(node, server);
+  auto* known = std::get_if<server_record>(&found);
+  const author nobody;
+  release_plan reader(node, nobody);
+  return known ? md5_of_parts(reader, *known) : "";
+}
 
 void store_mcp_server(const node_context_ptr& node, mcp_release x, release_done done) {
   auto by = x.by;

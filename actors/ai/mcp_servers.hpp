@@ -63,7 +63,13 @@ struct mcp_release {
   /// Whether a new version becomes the latest. Nothing: as the specification says.
   std::optional<bool> becomes_latest = {};
   author by = {};
+  /// If it is not empty, an update fails unless `md5_of_mcp_server` is still this.
+  std::string expected_md5 = {};
 };
+
+/// Changes with the list of versions, and with each part of the latest one. Empty if there is no
+/// such server.
+std::string md5_of_mcp_server(node_context& node, const mcp_name& server);
 
 void store_mcp_server(const node_context_ptr& node, mcp_release x, release_done done);
 

@@ -26,10 +26,15 @@ std::optional<reply> list_mcp(http_call& c) {
 
 std::optional<reply> show_mcp(http_call& c) {
   require_mcp(c);
-  return ai_reply(
-    c, ai::describe_mcp_server(c.context(), {.server = named_mcp(c),
-                                             .version = std::string(c.optional("version")),
-                                             .with_nulls = true}));
+  // First, so that a change in between makes the md5 outdated instead of the details.
+  auto md5 = ai::md5_of_mcp_server(c.context(), named_mcp(c));
+  auto answer =
+    ai_reply(c, ai::describe_mcp_server(c.context(), {.server = named_mcp(c),
+                                                      .version = std::string(c.optional("version")),
+                                                      .with_nulls = true}));
+  if (!md5.empty())
+    answer.more_headers += "casMd5: " + md5 + "\r\n";
+  return answer;
 }
 
 /// The server that a specification describes, whatever else the request says. nacos-mcp-router
@@ -54,7 +59,8 @@ std::optional<reply> store_mcp(http_call& c) {
                     .resources = ai_json(c, "resourceSpecification"),
                     .endpoint = ai_json(c, "endpointSpecification"),
                     .becomes_latest = is_new || !equals_ignore_case(c.optional("latest"), "false"),
-                    .by = ai_author(c)};
+                    .by = ai_author(c),
+                    .expected_md5 = std::string(is_new ? "" : c.request.cas_md5)};
   if (x.specification.empty())
     c.refuse(result_code::parameter_missing,
              "Required parameter 'serverSpecification' type String is not present");

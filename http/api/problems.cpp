@@ -35,10 +35,11 @@ milliseconds time_since(steady_time then, steady_time now) {
 
 std::string in_seconds(milliseconds x) { return std::to_string(to_ms(x) / 1'000) + " s"; }
 
-/// Connections also time out while a node is paused, whatever its settings are.
+/// Connections also pile up and time out while a node is paused, whatever its settings are.
 std::string remedy_for_refusal(std::string_view why) {
-  return why.ends_with("in time") ? "check the load of both nodes and the network if this repeats"
-                                  : "use the same cluster secret and member list on all nodes";
+  return why.ends_with("in time") || why.starts_with("too many")
+           ? "check the load of both nodes and the network if this repeats"
+           : "use the same cluster secret and member list on all nodes";
 }
 
 class problem_list {

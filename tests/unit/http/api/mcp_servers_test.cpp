@@ -116,4 +116,23 @@ TEST_CASE("tools that were replaced by another text are left out of the answers"
   CHECK(details.root()["data"]["toolSpec"].is_null());
 }
 
+TEST_CASE("of two updates that name the same md5, the second is refused") {
+  registry node;
+  auto headers = node.ask_as("nacos", get, servers + "?mcpName=theirs").more_headers;
+  REQUIRE(headers.find("casMd5: ") != headers.npos);
+  auto md5 = headers.substr(headers.find("casMd5: ") + 8, 32);
+  auto token = token_of("nacos", node.context->clock.wall());
+  auto add_tool = [&](const std::string& name) {
+    auto target = servers + server("theirs")
+                  + "&toolSpecification=" + url_encoded(R"({"tools":[{"name":")" + name + "\"}]}");
+    auto request = request_of(put, "PUT", target);
+    request.access_token = token;
+    request.cas_md5 = md5;
+    return node.ask(request).status;
+  };
+  CHECK(add_tool("first") == 200);
+  CHECK(add_tool("second") == 409);
+  CHECK(node.read_as("nacos", servers + "?mcpName=theirs").find("first") != std::string::npos);
+}
+
 TEST_SUITE_END();
