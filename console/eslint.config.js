@@ -43,7 +43,7 @@ export default tseslint.config(
           "window",
           "location",
           "fetch",
-          "sessionStorage",
+          "localStorage",
         ].map(x => [x, "readonly"]),
       ),
     },

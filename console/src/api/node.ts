@@ -131,7 +131,10 @@ async function exchange(
       ...(body !== undefined && { body }),
       signal: stop.signal,
     });
-    return new Response(await response.arrayBuffer(), { status: response.status });
+    return new Response(await response.arrayBuffer(), {
+      status: response.status,
+      headers: response.headers,
+    });
   } catch (failed) {
     if (signal?.aborted) throw failed;
     throw new Refusal(

@@ -3,7 +3,7 @@ import { sentence } from "../words/language";
 
 export class Conflict extends Error {
   constructor(name: string) {
-    super(sentence("Someone else has changed {0}. Review the new version and try again.", name));
+    super(sentence("Someone else has changed {0}, so nothing was changed.", name));
   }
 }
 

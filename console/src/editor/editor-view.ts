@@ -71,6 +71,17 @@ const typeOverSelection = EditorView.domEventHandlers({
   },
 });
 
+/** With mixed line ends, a CR is the last character of its line. Text belongs in front of it. */
+const cursorBeforeCr = EditorState.transactionFilter.of(change => {
+  const { head, empty } = change.newSelection.main;
+  if (change.docChanged || !empty || !change.isUserEvent("select")) return change;
+  const line = change.newDoc.lineAt(head);
+  if (head < line.to || !line.text.endsWith("\r")) return change;
+  const isStepRight =
+    change.startState.selection.main.head === head - 1 && line.number < change.newDoc.lines;
+  return [change, { selection: { anchor: isStepRight ? head + 1 : head - 1 } }];
+});
+
 export function createEditor(options: EditorOptions): Editor {
   const format = new Compartment();
   const lock = new Compartment();
@@ -118,6 +129,7 @@ export function createEditor(options: EditorOptions): Editor {
           ...lintKeymap,
         ]),
         typeOverSelection,
+        cursorBeforeCr,
         theme,
         format.of(formatOf(text)),
         lock.of(lockOf(isReadOnly)),

@@ -2,6 +2,7 @@
 import { Fragment, type ComponentChildren, type VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { refresh } from "../api/live";
+import { Conflict } from "../api/unchanged";
 import { t } from "../words/language";
 import { Button, classes, LinkButton, State } from "./basics";
 
@@ -16,6 +17,8 @@ export const closeDialog = (): void => showDialog(undefined);
 
 const focusPage = () =>
   document.querySelector<HTMLElement>("main h1")?.focus({ preventScroll: true });
+
+const fields = "[data-first], .field, input:not([type=radio])";
 
 export function DialogHost() {
   const [dialog, set] = useState<VNode>();
@@ -52,15 +55,16 @@ export function Ask({
   const box = useRef<HTMLDialogElement>(null);
   const [isSent, setSent] = useState(false);
   const [complaint, complain] = useState("");
+  /** The dialog shows an old version, so another try would fail too. */
+  const [isOutdated, setOutdated] = useState(false);
+  const canSend = isReady && !isSent && !isOutdated;
   const isDone = useRef(false);
   useEffect(() => {
     const element = box.current!;
     const before = document.activeElement;
     element.showModal();
     // The first field, so that typing can start. `autofocus` only works while a page loads.
-    element
-      .querySelector<HTMLElement>("[data-first], .field, input:not([type=radio]), footer .main")
-      ?.focus();
+    element.querySelector<HTMLElement>(fields)?.focus();
     return () => {
       if (element.open) element.close();
       // After a change, one more key must not press the same button, or its successor.
@@ -69,6 +73,11 @@ export function Ask({
       else if (!document.querySelector("dialog[open]")) focusPage();
     };
   }, []);
+  useEffect(() => {
+    // The button can't take the focus until it is enabled.
+    if (isReady && !box.current!.querySelector(fields))
+      box.current!.querySelector<HTMLElement>("footer .main")?.focus();
+  }, [isReady]);
   const send = async () => {
     setSent(true);
     complain("");
@@ -79,6 +88,7 @@ export function Ask({
       if (own === opened) closeDialog();
     } catch (failed) {
       complain(failed instanceof Error ? failed.message : String(failed));
+      setOutdated(failed instanceof Conflict);
       setSent(false);
     }
     refresh();
@@ -96,19 +106,21 @@ export function Ask({
       <form
         onSubmit={e => {
           e.preventDefault();
-          if (isReady && !isSent) void send();
+          if (canSend) void send();
         }}
       >
         <h2>{title}</h2>
         {children}
         <p role="alert" hidden={!complaint}>
-          <State kind="fails">{complaint}</State>
+          <State kind="fails">
+            {complaint} {isOutdated && t("Close this dialog to see the new version.")}
+          </State>
         </p>
         <footer>
           <Button onClick={closeDialog} disabled={isSent}>
             {t("Cancel")}
           </Button>
-          <button type="submit" class={classes("button", kind)} disabled={!isReady || isSent}>
+          <button type="submit" class={classes("button", kind)} disabled={!canSend}>
             {isSent ? t("Saving…") : confirm}
           </button>
         </footer>

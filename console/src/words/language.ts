@@ -80,6 +80,7 @@ export const exactTime = (at: number): string => new Date(at).toLocaleString(loc
 export function relativeTime(at: number, now = Date.now()): string {
   const minutes = (at - now) / 60_000;
   const size = Math.abs(minutes);
+  if (size * 60 < 1) return t("just now");
   const [value, unit]: [number, Intl.RelativeTimeFormatUnit] =
     size < 1
       ? [minutes * 60, "second"]
@@ -90,14 +91,13 @@ export function relativeTime(at: number, now = Date.now()): string {
           : [minutes / 1440, "day"];
   return new Intl.RelativeTimeFormat(locale, {
     style: "narrow",
-    numeric: size * 60 < 1 ? "auto" : "always",
   }).format(Math.round(value), unit);
 }
 
 /** "40 seconds", "4 min", "2 h" or "3 days". */
 export function duration(ms: number): string {
   const format = (value: number, unit: string) =>
-    new Intl.NumberFormat(locale, { style: "unit", unit, unitDisplay: "short" }).format(
+    new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "short" }).format(
       Math.round(value),
     );
   const s = ms / 1000;

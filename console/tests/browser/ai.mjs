@@ -24,8 +24,10 @@ test("an MCP server and its tools are created, edited and deleted", async page =
     return [x.description, x.version, x.backendEndpoints.map(y => y.port)];
   };
   await becomes(summary, [strange, "1.0.0", [8000]]);
-  await change(page, "Edit…", "Save", { Version: "2.0.0", Address: "127.0.0.1:9000" }, row);
-  await becomes(summary, [strange, "2.0.0", [9000]]);
+  await change(page, "Edit…", "Save", { Version: "2.0.0" }, row);
+  await becomes(summary, [strange, "2.0.0", [8000]]);
+  await change(page, "Edit…", "Save", { "Fixed address": true, Address: "https://127.0.0.1" }, row);
+  await becomes(summary, [strange, "2.0.0", [443]]);
 
   const tool = page.locator(".tool");
   await button(tool, "Edit…").click();

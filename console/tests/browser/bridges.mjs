@@ -55,7 +55,7 @@ test(
     await open(page, "bridges", "text=Needs attention");
     const comparedAgo = ageMs => ({ comparison: { found: 0, differences: [], ageMs } });
     await pretend(page, comparedAgo(41_000));
-    await page.getByText("41 secs ago").waitFor();
+    await page.getByText("41 sec ago").waitFor();
     await page.getByText("Nacos can be stopped").waitFor();
     await pretend(page, comparedAgo(3_600_000));
     await page.getByText("Keep Nacos running").waitFor();

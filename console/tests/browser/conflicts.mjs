@@ -1,7 +1,16 @@
 /** Nothing is lost or undone by accident. */
 import assert from "node:assert/strict";
-import { append, content, download, edit, previewImport, publish, write } from "./config-steps.mjs";
-import { becomes, button, change, open, test } from "./kit.mjs";
+import {
+  append,
+  content,
+  download,
+  edit,
+  keyOf,
+  previewImport,
+  publish,
+  write,
+} from "./config-steps.mjs";
+import { ask, becomes, button, change, open, test } from "./kit.mjs";
 import { staging } from "./sample.mjs";
 
 const stored = dataId => content(dataId, staging.id);
@@ -94,4 +103,41 @@ test("the browser asks before it leaves unsaved changes, which survive a reload"
   await page.locator(".cm-content >> text=unsaved").waitFor();
   await button(page, "Discard changes").click();
   await page.locator(".cm-content").getByText("saved", { exact: true }).waitFor();
+});
+
+test("text at the end of a line stays in front of its CR, also with mixed line ends", async page => {
+  await edit(page, "mixed.txt", "a=1\r\nb=2\nc=3");
+  await page.locator(".cm-content").click();
+  for (const key of ["ControlOrMeta+Home", "End", "X"]) await page.keyboard.press(key);
+  await change(page, "Publish…", "Publish");
+  await becomes(stored("mixed.txt"), "a=1X\r\nb=2\nc=3");
+});
+
+test("the addresses of a gray release are not replaced unseen, and its end is no deletion", async page => {
+  const release = betaIps =>
+    ask(
+      "v3/console/cs/config",
+      { ...keyOf("beta.txt", staging.id), content: "gray" },
+      { method: "POST", node: 0, headers: { betaIps } },
+    );
+  await publish("beta.txt", "formal");
+  await release("127.0.0.2");
+  await open(page, `configurations/beta.txt?ns=${staging.id}&tab=gray`, "table");
+  await button(page, "Edit IPs…").click();
+  await page.getByRole("dialog").waitFor();
+  await release("127.0.0.2,127.0.0.3");
+  await button(page.getByRole("dialog"), "Save").click();
+  await page.getByText("Someone else has changed").waitFor();
+  await page.keyboard.press("Escape");
+  await change(page, "Stop…", "Stop gray release");
+  await open(page, "audit", `text=Stop gray release beta.txt in ${staging.name}`);
+});
+
+test("a deleted configuration is found through the filter, and restored", async page => {
+  await edit(page, "gone.txt", "kept");
+  await change(page, "Delete…", "Delete");
+  await open(page, `configurations?ns=${staging.id}&dataId=gone.txt`);
+  await page.getByRole("link", { name: "View its history" }).click();
+  await change(page, "Restore…", "Roll back");
+  await becomes(stored("gone.txt"), "kept");
 });

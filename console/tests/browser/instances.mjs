@@ -149,3 +149,41 @@ test("instances are filtered by metadata, and Dubbo's weight has a warning", asy
   await button(page, "Weight…").click();
   await page.getByText("Dubbo doesn't balance requests by this weight").waitFor();
 });
+
+/** Another operator, at the node whose pages are open. Without `wish`, it clears the override. */
+const override = ({ address }, wish) =>
+  ask(
+    "nacre/admin/overrides",
+    { service: orders.name, instance: address, ...wish },
+    { method: wish ? "PUT" : "DELETE", node: 0 },
+  );
+
+test("what another operator has taken offline survives an Undo and a short weight", async page => {
+  await open(page, `services/${orders.name}?ns=public`, "table");
+  const row = rowOf(page, first);
+  await change(page, "Weight…", "Set weight", { Weight: "2" }, row);
+  await override(first, { enabled: false, reason: "disk broken" });
+  await button(page, "Undo").click();
+  await page.getByText("Someone else has changed").waitFor();
+  await button(row, "Online…").waitFor();
+  await page.getByLabel("Select all").check();
+  await change(page, "Set weight…", "Set weight", { Weight: "5", "15 min": true });
+  await becomes(async () => (await overrideOf(first)).weight, 5);
+  const { enabled, reason, until } = await overrideOf(first);
+  assert.deepEqual([enabled, reason, until], [false, "disk broken", null]);
+  await button(page, "Undo").click();
+  await becomes(async () => (await overrideOf(changed)).weight, 0.5);
+  await override(first);
+});
+
+test("a dialog asks again if fewer instances would be left than it has shown", async page => {
+  await open(page, `services/${orders.name}?ns=public`, "table");
+  await button(rowOf(page, second), "Offline…").click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByText("Available after this change: 3 of 4").waitFor();
+  await override(third, { enabled: false });
+  await button(dialog, "Take offline").click();
+  await dialog.getByText("Available after this change: 2 of 4").waitFor();
+  assert.equal(await overrideOf(second), null);
+  await override(third);
+});

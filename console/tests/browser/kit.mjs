@@ -42,13 +42,13 @@ async function tokenOf(user) {
 }
 
 /** Sends a request as the administrator, to another node than the one whose pages are open. */
-export async function ask(path, fields = {}, { method = "GET", node = 1 } = {}) {
+export async function ask(path, fields = {}, { method = "GET", node = 1, headers } = {}) {
   const query = new URLSearchParams(fields);
   const address = `http://${plan.nodes[node] ?? plan.nodes[0]}/nacos/${path}`;
   const hasForm = method === "POST" || method === "PUT";
   const answer = await fetch(hasForm ? address : `${address}?${query}`, {
     method,
-    headers: { Authorization: `Bearer ${await tokenOf(plan.admin)}` },
+    headers: { Authorization: `Bearer ${await tokenOf(plan.admin)}`, ...headers },
     ...(hasForm && { body: query }),
   });
   const value = await answer.json();

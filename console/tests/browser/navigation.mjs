@@ -62,6 +62,7 @@ test("bookmarks of Nacos lead to the same pages", async page => {
       `services/${orders.name}?ns=${production.id}`,
     ],
     ["clusterManagement", "cluster?ns=public"],
+    ["login", "?ns=public"],
   ]) {
     await page.goto(`${page.address}index.html#/${address}`);
     await becomes(() => new URL(page.url()).hash, `#/${wanted}`);

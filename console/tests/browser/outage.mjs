@@ -47,7 +47,7 @@ test(
     const lost = page.getByText("is not responding");
     for (let s = 0; s < 40; ++s) await page.clock.runFor(1000);
     await lost.waitFor();
-    await page.getByText(/Last updated \d+ secs? ago/).waitFor();
+    await page.getByText(/Last updated \d+ sec ago/).waitFor();
     assert.equal(await page.getByText("You can safely stop").count(), 0);
     await order("thaw", 0);
     await page.clock.resume();

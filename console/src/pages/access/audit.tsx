@@ -17,7 +17,7 @@ import {
   Terminal,
   When,
 } from "../../parts/basics";
-import { namespaceName } from "../../parts/namespace";
+import { Namespace, namespaceName } from "../../parts/namespace";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { phrase, plural, sentence, t } from "../../words/language";
@@ -42,6 +42,13 @@ export interface AuditAnswer {
 
 /** Kinds of calls by a part of their path, the more special first. */
 const subjects = (): [RegExp, string, string, string][] => [
+  [
+    /config\/(gray|beta)/,
+    t("Publish gray release"),
+    t("Publish gray release"),
+    t("Stop gray release"),
+  ],
+  [/\/ai\/mcp/, t("Create MCP server"), t("Update MCP server"), t("Delete MCP server")],
   [
     /config\/clone/,
     t("Clone configurations"),
@@ -105,13 +112,17 @@ export function actionInWords(action: string): string {
 export function About({ entry }: { entry: AuditEntry }) {
   const x = entry.parameters ?? {};
   const namespace = x.namespaceId || x.tenant || "public";
+  const where = <span class="soft"> {phrase("in {0}", <Namespace id={namespace} />)}</span>;
   if (x.dataId)
     return (
-      <ConfigLink
-        namespace={namespace}
-        group={x.groupName ?? x.group ?? "DEFAULT_GROUP"}
-        dataId={x.dataId}
-      />
+      <>
+        <ConfigLink
+          namespace={namespace}
+          group={x.groupName ?? x.group ?? "DEFAULT_GROUP"}
+          dataId={x.dataId}
+        />
+        {where}
+      </>
     );
   const service = x.serviceName ?? x.service;
   const instance = x.instance ?? (x.ip && x.port ? `${x.ip}:${x.port}` : x.ip);
@@ -125,6 +136,7 @@ export function About({ entry }: { entry: AuditEntry }) {
           name={name}
         />{" "}
         {instance && <AddressLink address={instance} />}
+        {where}
       </>
     );
   }

@@ -17,7 +17,14 @@ export function thingInWords(resource: string): string {
           : kind === "ai"
             ? t("all MCP servers and agents")
             : t("all services")
-        : one;
+        : sentence(
+            kind === "config"
+              ? "configuration {0}"
+              : kind === "ai"
+                ? "MCP server or agent {0}"
+                : "service {0}",
+            one,
+          );
   const where = group === "*" ? what : sentence("{0} in group {1}", what, group);
   return namespace === "*"
     ? sentence("{0} in all namespaces", where)

@@ -4,27 +4,12 @@ import { namespaceName } from "../../parts/namespace";
 import { Sign } from "../../parts/signs";
 import { Table, type Column } from "../../parts/table";
 import { phrase, t } from "../../words/language";
+import type { Change } from "../find/changes";
 import { MissingNodes } from "../services/missing-nodes";
 import { personOf } from "../services/names";
 
-interface Change {
-  at: number;
-  by: string;
-  kind: "service" | "configuration";
-  what: string;
-  namespaceId: string;
-  groupName: string;
-  name: string;
-  instance?: string;
-  reason?: string;
-}
-
-/** `nacre/admin/changes` */
-export interface Changes {
-  changes: Change[];
-}
-
-function wordOf({ what }: Change): string {
+function wordOf({ what, gray }: Change): string {
+  if (gray) return what === "removed" ? t("gray release stopped") : t("gray release");
   switch (what) {
     case "offline":
       return t("taken offline");

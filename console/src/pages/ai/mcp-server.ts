@@ -1,7 +1,8 @@
 /** Reads and changes the latest version of an MCP server. */
 import { may, type Me } from "../../api/me";
-import { change, pathOf, send } from "../../api/node";
-import { requireUnchanged } from "../../api/unchanged";
+import { change, pathOf, Refusal, send } from "../../api/node";
+import { Conflict, requireUnchanged } from "../../api/unchanged";
+import { t } from "../../words/language";
 import { elementsOf, membersOf, objectOf, type Members } from "./exact-json";
 
 export const mcpPath = "v3/console/ai/mcp";
@@ -20,8 +21,11 @@ export interface McpServer {
   protocol: string | null;
   version: string;
   enabled: boolean;
-  remoteServerConfig: { exportPath?: string } | null;
-  backendEndpoints: { address: string; port: number; path: string }[];
+  remoteServerConfig: {
+    exportPath?: string;
+    serviceRef?: { groupName: string; serviceName: string };
+  } | null;
+  backendEndpoints: { protocol: string; address: string; port: number; path: string }[];
   allVersions: { version: string }[];
   toolSpec: { tools?: Tool[] } | null;
 }
@@ -30,25 +34,22 @@ export interface McpServer {
 export interface StoredServer {
   server: McpServer;
   members: Members;
+  /** Changes with the server. */
+  md5: string;
 }
 
 export const mayChangeServer = (me: Me, namespace: string, name: string): boolean =>
   may(me, "w", namespace, "DEFAULT_GROUP", `ai/${name}`);
 
 export async function readServer(namespaceId: string, mcpName: string): Promise<StoredServer> {
-  const answer = await (await send("GET", pathOf(mcpPath, { namespaceId, mcpName }))).text();
-  const json = membersOf(answer).data!;
-  // Processes come and go, whoever edits the server.
+  const answer = await send("GET", pathOf(mcpPath, { namespaceId, mcpName }));
+  const json = membersOf(await answer.text()).data!;
   const members = { ...membersOf(json), backendEndpoints: undefined, frontendEndpoints: undefined };
-  return { server: JSON.parse(json) as McpServer, members };
-}
-
-async function requireLatest({ server, members }: StoredServer): Promise<void> {
-  requireUnchanged(
-    server.name,
+  return {
+    server: JSON.parse(json) as McpServer,
     members,
-    (await readServer(server.namespaceId, server.name)).members,
-  );
+    md5: answer.headers.get("casMd5") ?? "",
+  };
 }
 
 const unlessNull = (json: string | undefined) => (json === "null" ? undefined : json);
@@ -63,9 +64,8 @@ export async function storeServer(
   changed: Members,
   endpoint?: object,
 ): Promise<void> {
-  if (old) await requireLatest(old);
   const { toolSpec, resourceSpec, ...server } = { ...old?.members, ...changed };
-  await change(old ? "PUT" : "POST", mcpPath, {
+  const fields = {
     namespaceId,
     serverSpecification: objectOf({
       ...server,
@@ -74,17 +74,23 @@ export async function storeServer(
     toolSpecification: unlessNull(toolSpec),
     resourceSpecification: unlessNull(resourceSpec),
     endpointSpecification: endpoint && JSON.stringify(endpoint),
-  });
+  };
+  try {
+    await change(old ? "PUT" : "POST", mcpPath, fields, old && { casMd5: old.md5 });
+  } catch (failed) {
+    if (!(failed instanceof Refusal) || failed.status !== 409) throw failed;
+    if (old && failed.message.includes("another md5")) throw new Conflict(old.server.name);
+    throw failed.message.includes("has existed")
+      ? new Error(t("An MCP server with this name already exists."))
+      : failed;
+  }
 }
 
 /** @param version undefined deletes all versions */
 export async function deleteServer(old: StoredServer, version: string | undefined): Promise<void> {
-  await requireLatest(old);
-  await change("DELETE", mcpPath, {
-    namespaceId: old.server.namespaceId,
-    mcpId: old.server.id,
-    version,
-  });
+  const { namespaceId, name, id } = old.server;
+  requireUnchanged(name, old.md5, (await readServer(namespaceId, name)).md5);
+  await change("DELETE", mcpPath, { namespaceId, mcpId: id, version });
 }
 
 /** The tools, each as JSON. */

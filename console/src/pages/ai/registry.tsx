@@ -10,6 +10,7 @@ import { openDialog, say } from "../../parts/dialog";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, plural, sentence, t } from "../../words/language";
+import { curl } from "../services/curl";
 import {
   mayChangeServer,
   mcpPath,
@@ -258,11 +259,7 @@ export const RegistryPage: Page = ({ place }) => {
           />
         </Section>
       )}
-      <Terminal
-        commands={[
-          `curl 'localhost:8848/nacos/v3/admin/ai/mcp/list?namespaceId=${encodeURIComponent(namespaceId)}'`,
-        ]}
-      />
+      <Terminal commands={[curl("GET", `${mcpPath}/list`, { namespaceId }, me.authentication)]} />
     </>
   );
 };

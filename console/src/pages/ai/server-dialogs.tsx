@@ -1,13 +1,13 @@
 /** Creates, edits and deletes MCP servers. */
 import { useState } from "preact/hooks";
-import { ungrouped } from "../../frame/place";
+import { grouped, ungrouped } from "../../frame/place";
 import { Choice } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { CodeField, TextField } from "../../parts/fields";
 import { namespaceName } from "../../parts/namespace";
 import { sentence, t } from "../../words/language";
 import { complaintAboutObject, indented, membersOf, objectOf } from "./exact-json";
-import { deleteServer, storeServer, type StoredServer } from "./mcp-server";
+import { deleteServer, storeServer, type McpServer, type StoredServer } from "./mcp-server";
 
 type Source = "same" | "DIRECT" | "REF";
 
@@ -18,11 +18,21 @@ function endpointOf(source: Source, text: string, namespaceId: string): object |
     const { group: groupName, name: serviceName } = ungrouped(text);
     return serviceName ? { type: source, data: { namespaceId, groupName, serviceName } } : null;
   }
-  const [, transportProtocol, address, port] =
-    /^(?:(https?):\/\/)?([^\s/]+):(\d+)$/.exec(text) ?? [];
-  return address
-    ? { type: source, data: { address: address.replace(/^\[|\]$/g, ""), port, transportProtocol } }
-    : null;
+  const [, transportProtocol, host, given] =
+    /^(?:(https?):\/\/)?(\[[^\]]+\]|[^\s/:]+)(?::(\d+))?\/?$/.exec(text) ?? [];
+  const port = given ?? { http: "80", https: "443" }[transportProtocol ?? ""];
+  if (!host || !port) return null;
+  return { type: source, data: { address: host.replace(/^\[|\]$/g, ""), port, transportProtocol } };
+}
+
+/** Where the latest version is, as the form takes it. */
+function placeOf(server: McpServer | undefined): [Source, string] {
+  const ref = server?.remoteServerConfig?.serviceRef;
+  if (ref && ref.groupName !== "mcp-endpoints")
+    return ["REF", grouped(ref.groupName, ref.serviceName)];
+  const x = server?.backendEndpoints[0];
+  const host = x?.address.includes(":") ? `[${x.address}]` : x?.address;
+  return ["DIRECT", x ? `${x.protocol}://${host!}:${x.port}` : ""];
 }
 
 const protocols = ["mcp-streamable", "mcp-sse", "stdio"];
@@ -40,12 +50,13 @@ export function ServerDialog({ namespace, old }: { namespace: string; old?: Stor
     indented(objectOf(membersOf(old?.members.localServerConfig))),
   );
   const [chosenSource, setSource] = useState<Source>("same");
-  const [place, setPlace] = useState("");
+  const [oldSource, oldPlace] = placeOf(known);
+  const [place, setPlace] = useState(oldPlace);
   const isLocal = protocol === "stdio";
   const isNewVersion = version.trim() !== known?.version;
   // An address belongs to one version, and ends with it.
   const canKeep = !isNewVersion && !!known.remoteServerConfig;
-  const source = chosenSource === "same" && !canKeep ? "DIRECT" : chosenSource;
+  const source = chosenSource === "same" && !canKeep ? oldSource : chosenSource;
   const endpoint = isLocal ? undefined : endpointOf(source, place.trim(), namespace);
   const complaint = isLocal ? complaintAboutObject(local) : "";
   const isTaken = isNewVersion && !!known?.allVersions.some(x => x.version === version.trim());
@@ -119,7 +130,11 @@ export function ServerDialog({ namespace, old }: { namespace: string; old?: Stor
         <>
           <Choice<Source>
             legend={t("Endpoint")}
-            options={canKeep ? [["same", t("Unchanged")], ...sources] : sources}
+            options={
+              canKeep
+                ? [["same", `${t("Unchanged")} ${oldPlace && `(${oldPlace})`}`], ...sources]
+                : sources
+            }
             value={source}
             onChange={setSource}
           />
@@ -139,7 +154,11 @@ export function ServerDialog({ namespace, old }: { namespace: string; old?: Stor
           </div>
         </>
       )}
+      {endpoint === null && place && (
+        <p class="fails">{t("Enter a host with a port, or a URL without a path.")}</p>
+      )}
       <label class="row">
+        {" "}
         <input
           type="checkbox"
           checked={isEnabled}

@@ -90,7 +90,6 @@ export function ConfigTable({ namespace, rows, counts, sort, onSort, chosen, onC
         },
         {
           title: t("Group"),
-          phone: "none",
           cell: x => <Name text={x.groupName} />,
         },
         { title: t("Format"), phone: "none", cell: x => x.type },

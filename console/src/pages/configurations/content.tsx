@@ -29,6 +29,9 @@ interface Props {
   obstacle?: string;
 }
 
+/** Browsers store a few megabytes, and a draft also contains the text that it started from. */
+const storedMax = 1_000_000;
+
 /** Counting the bytes of a long text takes too long for each key that is pressed. */
 function Size({ text }: { text: string }) {
   const settled = useSettled(text);
@@ -69,6 +72,8 @@ function noteOf({ canChange, obstacle, version }: Props, editing: Editing, stuck
       "You will review the differences before publishing. Press Escape, then Tab to leave the editor.",
     );
   if (obstacle) return obstacle;
+  if (editing.current.text.length > storedMax)
+    return t("This text may be too large to survive a reload. Publish it before you leave.");
 
   return t("Unsaved changes are kept while this tab is open.");
 }

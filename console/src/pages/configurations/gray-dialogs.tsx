@@ -1,5 +1,6 @@
 /** What can be done with a gray version: show it to others, publish it to all, or remove it. */
 import { useState } from "preact/hooks";
+import { requireUnchanged } from "../../api/unchanged";
 import { Comparison } from "../../editor/comparison";
 import { go, toConfig } from "../../frame/place";
 import { say } from "../../parts/dialog";
@@ -22,6 +23,7 @@ import {
 } from "./changes";
 import { audienceText, clientsOf, type GrayProps } from "./gray";
 import { detailsOf, type Details } from "./model";
+import { findGray } from "./versions";
 
 const detailsFor = ({ version }: GrayProps): Details =>
   version ? detailsOf(version) : { type: "text", desc: "", configTags: "", appName: "" };
@@ -48,6 +50,7 @@ export function WidenDialog(props: GrayProps) {
   const act = async () => {
     if (!clients) return;
     const old = oldGrayOf(props);
+    requireUnchanged(key.dataId, gray.clients, (await findGray(key, name))?.clients);
     await publish(next);
     say(sentence("The gray version now targets {0}", clients), () =>
       undoGray(key, name, next.content, old),

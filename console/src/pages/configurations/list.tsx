@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { useMe } from "../../api/me";
 import { get } from "../../api/node";
-import { namespaceOf, replaceQuery, to, type Place } from "../../frame/place";
+import { namespaceOf, replaceQuery, to, toConfig, type Place } from "../../frame/place";
 import { Act } from "../../parts/act";
 import { Button, ButtonLink, Head, optionsFor, quoted, Terminal } from "../../parts/basics";
 import { openDialog, say } from "../../parts/dialog";
@@ -129,7 +129,12 @@ export function ConfigList({ place }: { place: Place }) {
               />
             </>
           ) : (
-            <Nothing isFiltered={isFiltered} namespace={namespace} canCreate={canCreate} />
+            <Nothing
+              isFiltered={isFiltered}
+              search={search}
+              namespace={namespace}
+              canCreate={canCreate}
+            />
           )}
           <Selection keys={seen} onClear={() => choose(new Map())}>
             {list.found > rows.length && chosen.size < list.found && list.found <= selectedMax && (
@@ -151,18 +156,29 @@ export function ConfigList({ place }: { place: Place }) {
 
 function Nothing({
   isFiltered,
+  search,
   namespace,
   canCreate,
 }: {
   isFiltered: boolean;
+  search: Filter;
   namespace: string;
   canCreate: boolean;
 }) {
+  const name = search.dataId ?? search.text;
   if (isFiltered)
     return (
       <p>
         {phrase("No configurations in {0} match these filters.", <Namespace id={namespace} />)}{" "}
         <a href={to("")}>{t("Search all namespaces")}</a>
+        {name && /^[\w.:-]+$/.test(name) && (
+          <>
+            {" · "}
+            <a href={toConfig(namespace, search.groupName ?? "", name, "history")}>
+              {sentence("Was {0} deleted? View its history", name)}
+            </a>
+          </>
+        )}
       </p>
     );
 

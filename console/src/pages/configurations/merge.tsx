@@ -51,6 +51,7 @@ export function MergeDialog({
   const [decisions, decide] = useState<Record<number, Decision>>({});
   const conflicts = (hunks ?? []).flatMap((x, at) => ("lines" in x ? [] : [{ ...x, at }]));
   const text = (hunks ?? []).flatMap((x, at) => linesOf(x, decisions[at])).join("\n");
+  const isResolved = !!hunks && conflicts.every(x => decisions[x.at]);
   const base = contentOf(version);
   const details = mergeDetails(draft, base.details);
   const author = authorOf(version.createUser, version.createIp);
@@ -66,7 +67,7 @@ export function MergeDialog({
       title={sentence("Merge your changes to {0}", key.dataId)}
       confirm={t("Merge")}
       isWide
-      isReady={!!hunks && conflicts.every(x => decisions[x.at])}
+      isReady={isResolved}
       act={act}
     >
       <p>
@@ -96,7 +97,7 @@ export function MergeDialog({
           />
         </div>
       ))}
-      {hunks && (
+      {isResolved && (
         <Comparison
           old={version.content}
           next={text}

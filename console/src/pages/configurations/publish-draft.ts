@@ -1,3 +1,4 @@
+import { requireUnchanged } from "../../api/unchanged";
 import { go, to, toConfig } from "../../frame/place";
 import { say } from "../../parts/dialog";
 import { sentence } from "../../words/language";
@@ -14,7 +15,7 @@ import {
 import { writeDraft, type Draft } from "./drafts";
 import type { Everywhere } from "./listeners";
 import type { ConfigKey, Version } from "./model";
-import { readGray, readHistory } from "./versions";
+import { findGray, readGray, readHistory } from "./versions";
 
 export interface DraftToPublish {
   configKey: ConfigKey;
@@ -39,6 +40,7 @@ async function publishGray(
 ) {
   const name = grayNameOf(audience);
   const replaced = state.grayVersions.find(x => x.name === name);
+  requireUnchanged(key.dataId, replaced?.clients, (await findGray(key, name))?.clients);
   const content = replaced && (await readGray(key, name));
   const old: OldGray | undefined = content && {
     audience: audienceOf(replaced),

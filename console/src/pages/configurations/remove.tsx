@@ -82,6 +82,7 @@ export function RemoveDialog({ keys, onDone }: { keys: SeenConfig[]; onDone?: ()
       act={act}
     >
       {keys.length > 1 && <NameList keys={keys} />}
+      <p>{t("Gray versions are deleted too. You can restore a configuration from its history.")}</p>
       <p>
         {waiting > 0
           ? sentence("{0} will be notified of the deletion.", plural(waiting, "client"))

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { AddressLink, State } from "../../parts/basics";
 import { Namespace } from "../../parts/namespace";
-import { number, phrase, plural, sentence, t } from "../../words/language";
+import { byCount, number, phrase, plural, sentence, t } from "../../words/language";
 import type { ConfigList, ConfigRow, Counts } from "./model";
 
 /** Names the user, or the address if nobody was logged in. */
@@ -23,7 +23,14 @@ export function Delivered({ counts: { clients, late } }: { counts: Counts }) {
     ) : (
       <span class="works">{t("The only client is up to date.")}</span>
     );
-  return <>{phrase("{0} up to date.", <span class={kind}>{who}</span>)}</>;
+  return (
+    <>
+      {phrase(
+        byCount(clients - late, "{0} is up to date.", "{0} are up to date."),
+        <span class={kind}>{who}</span>,
+      )}
+    </>
+  );
 }
 
 /** How the clients of a whole namespace are. */

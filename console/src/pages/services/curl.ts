@@ -13,14 +13,14 @@ function optionOf(key: string, value: string): string {
 
 /** @param needsLogin adds the header for the token, which the shell keeps in `$TOKEN` */
 export function curl(
-  method: "POST" | "PUT" | "DELETE",
+  method: "GET" | "POST" | "PUT" | "DELETE",
   path: string,
   fields: Fields,
   needsLogin: boolean,
 ): string {
   const login = needsLogin ? `-H "Authorization: Bearer $TOKEN" ` : "";
-  if (method === "DELETE")
-    return `curl -X DELETE ${login}${quoted(new URL(pathOf(path, fields), base).href)}`;
+  if (method === "GET" || method === "DELETE")
+    return `curl -X ${method} ${login}${quoted(new URL(pathOf(path, fields), base).href)}`;
   const data = Object.entries(fields)
     .filter(([, value]) => value !== undefined)
     .map(([key, value]) => optionOf(key, String(value)));

@@ -102,7 +102,6 @@ const columnsFor = (
   },
   {
     title: t("Group"),
-    phone: "none",
     cell: x => <Name text={x.groupName} />,
   },
   {

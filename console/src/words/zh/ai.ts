@@ -39,4 +39,6 @@ export const ai = {
   "Input schema (JSON)": "输入 Schema（JSON）",
   "Clients will no longer see this tool. This can't be undone.":
     "客户端将无法再看到该工具。此操作无法撤销。",
+  "An MCP server with this name already exists.": "同名 MCP 服务已存在。",
+  "Enter a host with a port, or a URL without a path.": "请输入主机和端口，或不带路径的 URL。",
 };

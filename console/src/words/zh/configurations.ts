@@ -39,7 +39,6 @@ export const configurations: Readonly<Record<string, string>> = {
   "{0} will be notified of the deletion.": "{0}正在监听，将收到删除通知。",
   "Not reverted, because someone else has changed them: {0}":
     "以下配置期间已被他人修改，因此保持不变：{0}",
-  "{0} up to date.": "{0}已更新到应有的版本。",
   "{0} of {1}": "{0} / {1}",
   "All {0}": "全部 {0}",
   "The only client is up to date.": "唯一的客户端为最新版本。",
@@ -339,4 +338,10 @@ export const configurations: Readonly<Record<string, string>> = {
   "Listeners|count": "监听数",
   "Stop gray release": "停止灰度",
   "Stop…": "停止灰度…",
+  "This text may be too large to survive a reload. Publish it before you leave.":
+    "内容较大，刷新页面后可能丢失。请先发布再离开。",
+  "Was {0} deleted? View its history": "{0} 已被删除？查看其历史版本",
+  "Gray versions are deleted too. You can restore a configuration from its history.":
+    "灰度版本也会被删除。配置可从历史版本中恢复。",
+  "{0} are up to date.": "{0}已是最新版本。",
 };

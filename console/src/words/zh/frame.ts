@@ -95,8 +95,6 @@ export const frame: Readonly<Record<string, string>> = {
   "The node is not responding.": "节点没有响应。",
   "The node is not responding. The change may still be applied: check before you retry.":
     "节点没有响应。变更仍可能生效，重试前请先确认。",
-  "Someone else has changed {0}. Review the new version and try again.":
-    "{0} 已被其他人修改。请查看新版本后重试。",
   "Log out?": "退出登录？",
   "Discard and log out": "放弃修改并退出",
   "You have unsaved changes. They will be lost.": "您有未保存的修改，退出后将会丢失。",
@@ -132,4 +130,6 @@ export const frame: Readonly<Record<string, string>> = {
     "请选择其他命名空间，或向管理员申请权限。",
   Updated: "已更新",
   "Translated by a language model": "中文由语言模型翻译",
+  "Someone else has changed {0}, so nothing was changed.": "{0} 已被其他人修改，本次操作未生效。",
+  "Close this dialog to see the new version.": "请关闭对话框查看新版本。",
 };

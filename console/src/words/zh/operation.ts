@@ -140,7 +140,7 @@ export const operation: Readonly<Record<string, string>> = {
   "most recently": "最近一次",
   "View service": "查看服务",
   Actor: "Actor",
-  "{0} handling {1} per second on {2}.": "{2} 上的 {0}每秒处理 {1}。",
+  "{0} handling {1} per second on {2}.": "{2} 上的 {0} 每秒处理 {1}。",
   "{0} for {1}.": "{0}：{1}。",
   "{0} messages are queued": "{0} 条消息在等待",
   "No backlog.": "没有消息长时间等待。",

@@ -1,5 +1,6 @@
 /** Words that the node sends: states, reasons, kinds of changes and limits. */
 export const terms: Readonly<Record<string, string>> = {
+  "just now": "刚刚",
   available: "可用",
   offline: "已下线",
   online: "上线",

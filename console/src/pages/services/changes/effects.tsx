@@ -15,33 +15,48 @@ export interface Preview {
   complaint?: string;
 }
 
+async function predict(subject: Subject, wish: Wish | undefined): Promise<Effect[]> {
+  const answers = [];
+  for (const x of targetsOf(subject, wish)) answers.push(await send(x, wish, { preview: true }));
+  return together(answers);
+}
+
 /**
  * Asks the node for the effect, and again after each change of the wish.
  * @param wish `null` while a field has no valid value
  */
-export function usePreview(subject: Subject, wish: Wish | undefined | null): Preview {
+export function usePreview(subject: Subject, wish: Wish | undefined | null) {
   const [preview, set] = useState<Preview>({});
   const settled = useSettled(JSON.stringify(wish));
   useEffect(() => {
     if (settled === "null") return;
-    const wanted = settled && (JSON.parse(settled) as Wish);
     let isOver = false;
-    const read = async () => {
-      const answers = [];
-      for (const x of targetsOf(subject, wanted || undefined)) {
-        answers.push(await send(x, wanted || undefined, { preview: true }));
-        if (isOver) return;
-      }
-      set({ effects: together(answers) });
-    };
-    read().catch((failed: unknown) => {
-      if (!isOver) set({ complaint: (failed as Error).message });
-    });
+    predict(subject, settled ? (JSON.parse(settled) as Wish) : undefined).then(
+      effects => isOver || set({ effects }),
+      (failed: unknown) => isOver || set({ complaint: (failed as Error).message }),
+    );
     return () => {
       isOver = true;
     };
   }, [settled]);
-  return preview;
+  /** Throws, and shows the new effect, if fewer instances would be left than the user was told. */
+  const verify = async () => {
+    const effects = await predict(subject, wish ?? undefined);
+    const isSame = (a: Effect, b: Effect) =>
+      a.namespaceId === b.namespaceId && a.service === b.service;
+    const isWorse = (x: Effect) =>
+      x.availableAfter <
+      Math.min(
+        x.availableBefore,
+        preview.effects?.find(y => isSame(x, y))?.availableAfter ?? Infinity,
+      );
+    if (!effects.some(isWorse)) return;
+    set({ effects });
+    throw new Error(
+      t("Fewer instances would be left than shown before. Review the numbers and confirm again."),
+    );
+  };
+  return { ...preview, verify };
 }
 
 /** More services than this are only counted. */
@@ -90,7 +105,7 @@ function EffectOnOne({ subject, effect }: { subject: Chosen; effect: Effect }) {
     <>
       <div class="row apart">
         <p class="strong">
-          {phrase("{0} of {1} will be available", number(after), plural(subject.found, "instance"))}
+          {phrase("Available after this change: {0} of {1}", number(after), number(subject.found))}
         </p>
         <span class="soft">{phrase("currently {0}", number(before))}</span>
       </div>

@@ -29,6 +29,7 @@ export function EndDialog({ subject, onDone }: { subject: Subject; onDone?: () =
       confirm={t("Clear override")}
       isReady={!!preview.effects}
       act={async () => {
+        await preview.verify();
         await applyAndReport(subject, undefined);
         onDone?.();
       }}

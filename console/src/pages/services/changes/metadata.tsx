@@ -8,10 +8,11 @@ import type { Instance } from "../answers";
 import { curl } from "../curl";
 import { addressOf, fullName, partsOf } from "../names";
 import { metadataOf, Pairs, pairsOf, repeatedKey, type Pair } from "../pairs";
+import { MetadataList } from "../settings/part";
 import { Effects, usePreview } from "./effects";
 import { applyAndReport } from "./report";
 import type { Chosen } from "./subject";
-import { EarlierChanges, TermFields, usualTerms, wishOf } from "./terms";
+import { TermsPart, usualTerms, wishOf } from "./terms";
 
 /** The changed values that all instances have. */
 function sharedPairs(instances: Instance[]): Pair[] {
@@ -41,16 +42,22 @@ export function MetadataDialog({ subject, onDone }: { subject: Chosen; onDone?: 
       confirm={t("Save")}
       isReady={!!preview.effects && !repeated}
       act={async () => {
+        await preview.verify();
         await applyAndReport(subject, wish);
         onDone?.();
       }}
     >
       <p class="soft">{t("These values override or extend the registered metadata.")}</p>
+      {chosen.length === 1 && (
+        <details>
+          <summary>{t("Registered metadata")}</summary>
+          <MetadataList of={chosen[0]!.reported.metadata} />
+        </details>
+      )}
       <Pairs legend={t("Metadata")} pairs={pairs} known={keysOf(chosen)} onChange={setPairs} />
       {repeated && <State kind="fails">{sentence("Duplicate key: {0}", repeated)}</State>}
       <Effects subject={subject} preview={preview} />
-      <EarlierChanges of={chosen} />
-      <TermFields value={terms} onChange={setTerms} />
+      <TermsPart chosen={chosen} wish={wish} value={terms} onChange={setTerms} />
       <Command
         text={curl(
           "PUT",

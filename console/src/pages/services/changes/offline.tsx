@@ -7,7 +7,7 @@ import { addressOf } from "../names";
 import { Effects, usePreview } from "./effects";
 import { applyAndReport } from "./report";
 import { commandsFor, isEverywhere, type Subject } from "./subject";
-import { EarlierChanges, optionsOf, TermFields, usualTerms, wishOf } from "./terms";
+import { optionsOf, TermsPart, usualTerms, wishOf } from "./terms";
 
 function titleOf(subject: Subject): string {
   if (isEverywhere(subject)) return sentence("Take {0} offline in all services?", subject.ip);
@@ -37,8 +37,6 @@ export function SwitchDialog({
   const [terms, setTerms] = useState(usualTerms);
   const wish = { enabled: isOnline, ...wishOf(terms) };
   const preview = usePreview(subject, wish);
-  // Otherwise, this only takes back what an operator has done.
-  const hasTerms = !isOnline || subject.chosen.some(x => !x.reported.enabled);
   const isLast =
     !isOnline && preview.effects?.some(x => x.availableBefore > 0 && x.availableAfter === 0);
   return (
@@ -48,13 +46,14 @@ export function SwitchDialog({
       kind={isLast ? "harm" : "main"}
       isReady={!!preview.effects}
       act={async () => {
+        await preview.verify();
         await applyAndReport(subject, wish);
         onDone?.();
       }}
     >
       <Effects subject={subject} preview={preview} />
-      {hasTerms && <EarlierChanges of={subject.chosen} />}
-      {hasTerms && <TermFields value={terms} onChange={setTerms} />}
+      <TermsPart chosen={subject.chosen} wish={wish} value={terms} onChange={setTerms} />
+
       {commandsFor(subject, isOnline ? "online" : "offline", optionsOf(terms)).map((x, i) => (
         <Command key={i} text={x} />
       ))}

@@ -126,16 +126,28 @@ export async function apply(
   seen: Instance[],
 ): Promise<Outcome & { undo: () => Promise<Outcome> }> {
   const isOneService = new Set(targets.map(x => JSON.stringify(x.service))).size === 1;
-  const before = await readOverrides(isOneService ? targets[0]!.service : undefined);
-  const values = (x: Override | null) => x && [x.enabled, x.weight, x.metadata];
+  const read = () => readOverrides(isOneService ? targets[0]!.service : undefined);
+  const before = await read();
   for (const x of seen) {
     const now = before.get(keyOf(x.namespaceId, x.service, x.instance));
-    if (now) requireUnchanged(addressOf(x), values(x.override), values(now));
+    if (now) requireUnchanged(addressOf(x), valuesOf(x.override), valuesOf(now));
   }
-
   const outcome = await run(targets.map(target => ({ target, wish })));
-  return { ...outcome, undo: () => run(stepsBack(outcome.effects, before)) };
+  // It is done, whatever happens to this read.
+  const after = await read().catch(() => undefined);
+  const undo = async () => {
+    const now = await read();
+    for (const { namespaceId, service, instances } of outcome.effects)
+      for (const x of instances) {
+        const key = keyOf(namespaceId, service, x);
+        requireUnchanged(partsOf(x).address, valuesOf(after?.get(key)), valuesOf(now.get(key)));
+      }
+    return run(stepsBack(outcome.effects, before));
+  };
+  return { ...outcome, undo };
 }
+
+const valuesOf = (x: Override | null | undefined) => (x ? [x.enabled, x.weight, x.metadata] : []);
 
 /** The same for changes that are done: each answer starts where the one before has ended. */
 function inOrder(answers: Answer[]): Effect[] {

@@ -10,7 +10,7 @@ const shownMax = 3;
 function Report({ effects, failures }: Outcome) {
   return (
     <>
-      {effects.length === 0 && failures.length === 0 && t("No changes.")}
+      {failures.length === 0 && (effects.length === 0 ? t("No changes.") : t("Saved."))}
       {effects.slice(0, shownMax).map(x => (
         <span key={`${x.namespaceId}${x.service}`} class="line">
           <Result of={x} />

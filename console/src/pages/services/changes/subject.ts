@@ -25,15 +25,21 @@ export type Subject = Chosen | Everywhere;
 
 export const isEverywhere = (x: Subject): x is Everywhere => "ip" in x;
 
-/** What else an operator has set for the instance keeps its reason and its end. */
-function onlineTargetOf(x: Instance): Target {
-  const kept = x.reported.enabled ? wishFor(x.override ?? undefined) : undefined;
-  return { ...targetOf(x), terms: kept && { reason: kept.reason, for: kept.for } };
+/**
+ * An instance has one reason and one end for its whole override. They stay when it goes online
+ * again, and while it stays offline: otherwise, a short change of the weight would put it online.
+ */
+export function keepsTerms({ override, reported }: Instance, wish: Wish): boolean {
+  if (!override) return false;
+  return wish.enabled === undefined ? !override.enabled : wish.enabled && reported.enabled;
 }
 
 export function targetsOf(x: Subject, wish: Wish | undefined): Target[] {
-  if (wish?.enabled) return x.chosen.map(onlineTargetOf);
-  return isEverywhere(x) ? [{ address: x.ip, namespace: x.namespace }] : x.chosen.map(targetOf);
+  if (isEverywhere(x) && !wish?.enabled) return [{ address: x.ip, namespace: x.namespace }];
+  return x.chosen.map(y => {
+    const kept = wish && keepsTerms(y, wish) ? wishFor(y.override!) : undefined;
+    return { ...targetOf(y), terms: kept && { reason: kept.reason, for: kept.for } };
+  });
 }
 
 /** Longer lists of commands are cut off. */

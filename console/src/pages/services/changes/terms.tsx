@@ -5,6 +5,7 @@ import { aboutChange } from "../answer";
 import type { Instance } from "../answers";
 import { addressOf } from "../names";
 import type { Wish } from "./overrides";
+import { keepsTerms } from "./subject";
 
 export interface Terms {
   reason: string;
@@ -25,7 +26,7 @@ export const optionsOf = ({ reason, span }: Terms): string =>
     .filter(Boolean)
     .join(" ");
 
-export function TermFields({ value, onChange }: { value: Terms; onChange: (x: Terms) => void }) {
+function TermFields({ value, onChange }: { value: Terms; onChange: (x: Terms) => void }) {
   return (
     <>
       <label class="wide">
@@ -57,7 +58,7 @@ export function TermFields({ value, onChange }: { value: Terms; onChange: (x: Te
 const shownMax = 3;
 
 /** An instance has one reason and one end for all its changes: says which ones get new ones. */
-export function EarlierChanges({ of: instances }: { of: Instance[] }) {
+function EarlierChanges({ of: instances }: { of: Instance[] }) {
   const changed = instances.filter(x => x.override);
   if (changed.length === 0) return null;
   return (
@@ -67,7 +68,7 @@ export function EarlierChanges({ of: instances }: { of: Instance[] }) {
           <EarlierChange of={x} />
         </p>
       ))}
-      <p>{t("The new reason and duration replace the existing ones.")}</p>
+      <p>{t("The new reason and duration apply to the whole override.")}</p>
     </div>
   );
 }
@@ -79,4 +80,36 @@ export function EarlierChange({ of: x }: { of: Instance }) {
     .filter(Boolean)
     .join(", ");
   return <>{aboutChange(addressOf(x), what, x.override!)}</>;
+}
+
+/** The fields for reason and duration, and what they mean for existing overrides. */
+export function TermsPart({
+  chosen,
+  wish,
+  value,
+  onChange,
+}: {
+  chosen: Instance[];
+  wish: Wish;
+  value: Terms;
+  onChange: (x: Terms) => void;
+}) {
+  const others = chosen.filter(x => !keepsTerms(x, wish));
+  const keepsStatus = wish.enabled === undefined;
+  return (
+    <>
+      {keepsStatus && others.length < chosen.length && (
+        <p class="person">{t("Offline instances stay offline, with their reason and duration.")}</p>
+      )}
+      {keepsStatus && others.length > 0 && (
+        <p class="soft">
+          {t(
+            "As in Nacos, an override also fixes the status and the weight. The application can't change them until you clear it.",
+          )}
+        </p>
+      )}
+      <EarlierChanges of={others} />
+      {others.length > 0 && <TermFields value={value} onChange={onChange} />}
+    </>
+  );
 }

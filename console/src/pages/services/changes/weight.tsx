@@ -8,7 +8,7 @@ import { addressOf, keyOf } from "../names";
 import { Effects, usePreview } from "./effects";
 import { applyAndReport } from "./report";
 import { commandsFor, type Chosen } from "./subject";
-import { EarlierChanges, optionsOf, TermFields, usualTerms, wishOf } from "./terms";
+import { optionsOf, TermsPart, usualTerms, wishOf } from "./terms";
 
 /** The share of the requests that the chosen instances would get. Undefined if not all are known. */
 function shareOf({ chosen, all, found }: Chosen, weight: number): number | undefined {
@@ -51,6 +51,7 @@ export function WeightDialog({ subject, onDone }: { subject: Chosen; onDone?: ()
       confirm={t("Set weight")}
       isReady={!!wish && !!preview.effects}
       act={async () => {
+        await preview.verify();
         await applyAndReport(subject, wish!);
         onDone?.();
       }}
@@ -83,8 +84,7 @@ export function WeightDialog({ subject, onDone }: { subject: Chosen; onDone?: ()
         </p>
       )}
       <Effects subject={subject} preview={preview} />
-      <EarlierChanges of={chosen} />
-      <TermFields value={terms} onChange={setTerms} />
+      <TermsPart chosen={chosen} wish={{}} value={terms} onChange={setTerms} />
       {commandsFor(subject, "weight", `${weight ?? "…"} ${optionsOf(terms)}`.trim()).map((x, i) => (
         <Command key={i} text={x} />
       ))}
