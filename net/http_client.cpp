@@ -80,12 +80,16 @@ public:
       timeout_(timeout),
       text_bytes_max_(query.text_bytes_max),
       done_(std::move(done)),
-      uses_tls_(to.tls.enabled),
-      tls_(trusting_context(to.host, to.tls, to.knows_server)),
-      stream_(io, tls_),
+      socket_(io),
       resolver_(io),
       deadline_(io),
-      request_(request_of(to, query)) {}
+      request_(request_of(to, query)) {
+    // Only if it is needed, because a context costs more than a short request.
+    if (to.tls.enabled) {
+      tls_context_.emplace(trusting_context(to.host, to.tls, to.knows_server));
+      tls_.emplace(socket_, *tls_context_);
+    }
+  }
 
   /// @param file a new file for the body of a response with status 200. If it is empty, the body
   /// is kept in memory
@@ -98,8 +102,6 @@ public:
   }
 
 private:
-  tcp::socket& socket() { return stream_.next_layer(); }
-
   /// Returns the handler of an operation. It calls `next` with the result, unless the operation or
   /// the whole request has failed.
   template <class Next>
@@ -115,7 +117,7 @@ private:
   /// Calls `operation` with the stream that carries HTTP.
   template <class Operation>
   void on_stream(Operation operation) {
-    uses_tls_ ? operation(stream_) : operation(socket());
+    tls_ ? operation(*tls_) : operation(socket_);
   }
 
   void extend_deadline() {
@@ -131,8 +133,8 @@ private:
   }
 
   void connect(const resolved_endpoints& found) {
-    net::async_connect(socket(), found, then([this](auto&) {
-                         if (!uses_tls_)
+    net::async_connect(socket_, found, then([this](auto&) {
+                         if (!tls_)
                            return send();
                          tunnel_request_.empty() ? shake_hands() : open_tunnel();
                        }));
@@ -145,16 +147,16 @@ private:
                         : finish("the proxy answers with status " + std::to_string(status));
     };
     tunnel_answer_.skip(true);
-    net::async_write(socket(), net::buffer(tunnel_request_), then([this, check](auto&) {
-                       http::async_read_header(socket(), in_, tunnel_answer_, then(check));
+    net::async_write(socket_, net::buffer(tunnel_request_), then([this, check](auto&) {
+                       http::async_read_header(socket_, in_, tunnel_answer_, then(check));
                      }));
   }
 
   void shake_hands() {
     error_code is_name; // SNI has no addresses
     if (net::ip::make_address(host_, is_name); is_name)
-      SSL_set_tlsext_host_name(stream_.native_handle(), host_.c_str());
-    stream_.async_handshake(net::ssl::stream_base::client, then([this] { send(); }));
+      SSL_set_tlsext_host_name(tls_->native_handle(), host_.c_str());
+    tls_->async_handshake(net::ssl::stream_base::client, then([this] { send(); }));
   }
 
   void send() {
@@ -205,7 +207,7 @@ private:
     error_code ignored;
     deadline_.cancel();
     resolver_.cancel();
-    socket().close(ignored);
+    socket_.close(ignored);
     done(problem, {status_, text_ ? std::move(text_->get().body()) : std::string()});
   }
 
@@ -217,9 +219,9 @@ private:
   const std::chrono::milliseconds timeout_;
   const std::uint64_t text_bytes_max_;
   http_done done_;
-  const bool uses_tls_;
-  net::ssl::context tls_;
-  net::ssl::stream<tcp::socket> stream_;
+  tcp::socket socket_;
+  std::optional<net::ssl::context> tls_context_;
+  std::optional<net::ssl::stream<tcp::socket&>> tls_;
   tcp::resolver resolver_;
   net::steady_timer deadline_;
   const http::request<http::string_body> request_;

@@ -10,9 +10,15 @@ std::vector<std::string> namespaces_in_use(const node_context& node) {
   ids.emplace(default_namespace);
   for (auto& x : node.naming.metadata.namespaces())
     ids.insert(x.id);
-  for (auto& view : node.naming.directory.listed_views())
-    if (view->instances > 0)
-      ids.insert(view->key->namespace_id);
+  // This runs every few seconds, so it stops at the first service that has instances.
+  auto& directory = node.naming.directory;
+  for (auto& id : directory.namespaces())
+    if (!ids.contains(id))
+      directory.for_each_listed({id, "", ""}, [&](const service_ref& service) {
+        if (auto view = directory.find(service->view()); view && view->instances > 0)
+          ids.insert(id);
+        return !ids.contains(id);
+      });
   return {ids.begin(), ids.end()};
 }
 

@@ -11,6 +11,8 @@ namespace {
 constexpr milliseconds inventory_interval{2'000};
 /// The guide promises new services within half a minute, which includes copying them.
 constexpr milliseconds inventory_interval_max{25'000};
+/// A long list also costs both sides much if it arrives quickly.
+constexpr milliseconds inventory_interval_per_service{1};
 constexpr milliseconds figures_interval{5'000};
 
 /// Whether a link can continue with other settings than before.
@@ -134,6 +136,9 @@ void service_bridge_state::take_inventory(link& x, const nacos_inventory& found,
   bool is_complete = found.problem.empty();
   x.is_reading = false;
   auto pause = is_complete ? x.inventory_pause.after(now - started) : inventory_interval;
+  if (is_complete)
+    pause = std::clamp<milliseconds>(std::ssize(found.services) * inventory_interval_per_service,
+                                     pause, inventory_interval_max);
   x.next_inventory = std::min(x.next_inventory, now + pause);
   if (x.problem != found.problem && !is_complete)
     logs::bridge.warn("bridge-refused {}: {}", x.settings.name, found.problem);
