@@ -40,6 +40,13 @@ def start(site):
     expect(site, f"check {site.link.url} --user nacos", "refuses the name or the password of nacos", UNHEALTHY,
            typed="wrong\n")
     expect(site, f"check {site.link.url}", "Nacos requires a login", UNHEALTHY)
+    site.link.refuse(404, path="/state")
+    expect(site, f"check {site.link.url} --user nacos", "its version is unknown", UNHEALTHY, typed="first\n")
+    site.link.restore()
+    skill = {**KEY, "group": "skill_search"}
+    check_equal(site.nacos.request("POST", CONFIGS, **skill, content="x"), (200, "true"), "the file of a skill")
+    expect(site, f"check {site.link.url} --user nacos", "skills: nacre has their files, but no API", typed="first\n")
+    check_equal(site.nacos.request("DELETE", CONFIGS, **skill), (200, "true"), "the deletion of the skill")
     expect(site, "status", "no bridges")
     site.link.freeze()
     site.add_bridge()
@@ -64,6 +71,7 @@ def make_a_conflict(site, theirs, ours):
 def decide_about_a_conflict(site):
     make_a_conflict(site, "theirs", "ours")
     expect(site, "diff", "app.yaml", UNHEALTHY)
+    expect(site, "diff", "NAMESPACE", UNHEALTHY)
     expect(site, "resolve app.yaml --keep nacre", "the version of nacre stays")
     await_content(site.nacos, "ours")
     site.await_status(READY)
