@@ -18,7 +18,7 @@ tls:
 # Domain of the Kubernetes cluster.
 domain: cluster.local
 
-# More environment variables. docs/configuration.md lists them.
+# More environment variables. docs/options.md lists them.
 env: []
 
 storage:
