@@ -37,7 +37,7 @@ PROGRAMS = ("nacre", "curl", "sudo", "systemctl", "openssl", "cat", "cp", "rm", 
             "export", "echo", "tar", "cd")
 # These depend on what a node has learned from the others, so they are repeated until the output is right.
 REPEATABLE = ("nacre status", "nacre why", "nacre instances", "nacre connections", "nacre diff", "nacre drain")
-GUIDES = ("first-cluster.md", "backup.md", "upgrading.md", "troubleshooting.md", "security.md")
+GUIDES = ("first-cluster.md", "services.md", "backup.md", "upgrading.md", "troubleshooting.md", "security.md")
 # Commands read it from the standard input.
 PASSWORD = "a-password"
 # Some changes take this long, for example until an instance without heartbeats is removed.
