@@ -22,7 +22,7 @@ bool has_store(const std::filesystem::path& folder);
 /// Reads everything like a starting node. @returns one line that describes the contents
 std::string check_store(const std::filesystem::path& source);
 
-/// Writes the state as JSON, with one service per line. docs/cluster.md describes the fields.
+/// Writes the state as JSON, with one service per line. docs/backup.md describes the fields.
 void show_store(const std::filesystem::path& source, std::ostream& out);
 
 /// Writes a copy of a store to a new file. The file appears only when it is complete, checked and
