@@ -163,7 +163,8 @@ target_link_libraries(nacre_commit PRIVATE nacre_flags)
 nacre_library(config CLI11::CLI11 nacre_commit)
 nacre_library(containers Boost::headers)
 nacre_library(protocol nacre_config nacre_containers simdjson::simdjson OpenSSL::Crypto ${CRYPT}
-              ZLIB::ZLIB)
+              ${SODIUM} ZLIB::ZLIB)
+target_include_directories(nacre_protocol SYSTEM PRIVATE ${SODIUM_INCLUDE})
 if(NACRE_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   # RapidJSON adds offsets to null pointers.
   target_compile_options(nacre_protocol PRIVATE -fno-sanitize=pointer-overflow)
@@ -175,8 +176,7 @@ nacre_library(net nacre_logging ${NGHTTP2} OpenSSL::SSL ZLIB::ZLIB Boost::header
               Threads::Threads)
 nacre_library(http nacre_actors nacre_net Boost::headers yaml-cpp ${ZIP} ${PROMETHEUS})
 nacre_library(cli nacre_net CLI11::CLI11)
-nacre_library(probe nacre_actors nacre_net ${SODIUM} OpenSSL::Crypto Boost::headers Threads::Threads)
-target_include_directories(nacre_probe SYSTEM PRIVATE ${SODIUM_INCLUDE})
+nacre_library(probe nacre_actors nacre_net Boost::headers Threads::Threads)
 nacre_library(identity nacre_net ${LDAP} ${LBER} Boost::headers Threads::Threads)
 target_include_directories(nacre_identity SYSTEM PRIVATE ${LDAP_INCLUDE})
 

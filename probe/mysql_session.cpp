@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "probe/mysql_login.hpp"
+#include "protocol/access/mysql_login.hpp"
 
 namespace nacre {
 

@@ -90,7 +90,7 @@ const std::vector<std::pair<std::string, names>> restricted = {
   {"#include <crypt.h", {"protocol/access"}},
   {"#include <google/", {"grpc"}},
   {"#include <grpcpp/", {}},
-  {"#include <sodium.h", {"probe"}},
+  {"#include <sodium.h", {"protocol/access"}},
   {"#include <ldap.h", {"identity"}},
   {"#include <zip.h", {"http/api"}},
   {"#include <yaml-cpp/", {"http/api"}},

@@ -11,8 +11,8 @@
 #include <boost/asio/write.hpp>
 #include <doctest/doctest.h>
 
-#include "probe/mysql_login.hpp"
 #include "probe/refused_logins.hpp"
+#include "protocol/access/mysql_login.hpp"
 
 TEST_SUITE_BEGIN("probe");
 

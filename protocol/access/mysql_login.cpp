@@ -1,4 +1,4 @@
-#include "probe/mysql_login.hpp"
+#include "protocol/access/mysql_login.hpp"
 
 #include <algorithm>
 #include <functional>
