@@ -135,7 +135,8 @@ TEST_CASE("the list contains the details of a configuration") {
            R"("type":"yaml","description":"Words","md5":")"
              + hex_md5("one")
              + R"(","bytes":3,"modifiedBy":"ben","modifiedFrom":"10.9.9.9","modifiedAt":)" + at
-             + R"(,"gray":[{"name":"tag_blue","clients":""}]}],"found":1})");
+             + R"(,"gray":[{"name":"tag_blue","clients":""}],)"
+               R"("id":"1","appName":"","tags":""}],"found":1})");
 }
 
 TEST_CASE("the clients of several configurations are counted with one request") {
