@@ -1,36 +1,47 @@
 #include "cli/text_table.hpp"
 
 #include <algorithm>
-#include <clocale>
-#include <cwchar>
 #include <regex>
 
 #include "config/visible_text.hpp"
+#include "protocol/text/letters.hpp"
 
 namespace nacre::cli {
 
 namespace {
 
-/// Uses a locale with UTF-8 on this thread, whatever the environment says.
-class utf8_locale {
-public:
-  utf8_locale() : own_(newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr)) {
-    if (own_)
-      before_ = uselocale(own_);
-  }
-  ~utf8_locale() {
-    if (own_) {
-      uselocale(before_);
-      freelocale(own_);
-    }
-  }
-  utf8_locale(const utf8_locale&) = delete;
-  utf8_locale& operator=(const utf8_locale&) = delete;
-
-private:
-  locale_t own_;
-  locale_t before_ = nullptr;
+struct character_range {
+  char32_t first;
+  char32_t last;
+  std::size_t columns;
 };
+
+/// Characters that don't take one column. `wcwidth` only knows them if the system has a locale with
+/// UTF-8. Rare combining marks, and emoji among the older symbols, are left out.
+constexpr character_range other_widths[] = {
+  {0x0300, 0x036F, 0},   // combining accents
+  {0x1100, 0x115F, 2},   // Hangul initials
+  {0x1160, 0x11FF, 0},   // Hangul vowels and finals
+  {0x200B, 0x200F, 0},   // joiners and marks of direction
+  {0x20D0, 0x20FF, 0},   // combining marks for symbols
+  {0x3099, 0x309A, 0},   // voicing marks of Kana, which the next range contains
+  {0x2E80, 0xA4CF, 2},   // Chinese and Japanese, with their punctuation
+  {0xAC00, 0xD7A3, 2},   // Hangul syllables
+  {0xF900, 0xFAFF, 2},   // compatibility ideographs
+  {0xFE00, 0xFE0F, 0},   // variation selectors
+  {0xFE30, 0xFE6F, 2},   // compatibility forms
+  {0xFF01, 0xFF60, 2},   // full-width forms
+  {0xFFE0, 0xFFE6, 2},   // full-width signs
+  {0x1F300, 0x1FAFF, 2}, // emoji
+  {0x20000, 0x3FFFD, 2}, // rare ideographs
+};
+
+std::size_t width_of(char32_t x) {
+  for (auto& range : other_widths)
+    if (range.first <= x && x <= range.last)
+      return range.columns;
+  return 1;
+}
 
 /// Numbers, also with the units of `units.hpp`.
 bool is_number(const std::string& text) {
@@ -49,17 +60,9 @@ std::string grouped_name(const json_value& group, const json_value& name) {
 }
 
 std::size_t columns_of(std::string_view text) {
-  static thread_local const utf8_locale locale;
   std::size_t result = 0;
-  std::mbstate_t state{};
-  while (!text.empty()) {
-    wchar_t x = 0;
-    auto bytes = std::mbrtowc(&x, text.data(), text.size(), &state);
-    if (bytes == 0 || bytes > text.size())
-      return result + text.size(); // not UTF-8
-    result += static_cast<std::size_t>(std::max(wcwidth(x), 0));
-    text.remove_prefix(bytes);
-  }
+  for (auto x : code_points(text))
+    result += width_of(x);
   return result;
 }
 

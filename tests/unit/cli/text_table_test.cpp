@@ -41,6 +41,8 @@ TEST_CASE("versions, addresses and names are no numbers") {
 TEST_CASE("Chinese characters take two columns") {
   CHECK(columns_of("shop") == 4);
   CHECK(columns_of("订单") == 4);
+  CHECK(columns_of("（주문）𠀀🚀") == 12);
+  CHECK(columns_of("e\u0301か\u3099") == 3);
   text_table rows({"NAME", "STATE"});
   rows.add({"订单", "healthy"});
   rows.add({"pay", "healthy"});
