@@ -7,16 +7,19 @@
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
+#include "net/tls/system_authorities.hpp"
+
 namespace nacre {
 
 namespace {
 
 std::shared_ptr<SSL> new_client_session(const std::string& trust_file) {
   std::shared_ptr<SSL_CTX> context(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
-  if (!context
-      || (trust_file.empty() ? SSL_CTX_set_default_verify_paths(context.get())
-                             : SSL_CTX_load_verify_file(context.get(), trust_file.c_str()))
-           != 1)
+  if (!context)
+    throw std::runtime_error("there is not enough memory for TLS");
+  if (trust_file.empty())
+    trust_system_authorities(context.get());
+  else if (SSL_CTX_load_verify_file(context.get(), trust_file.c_str()) != 1)
     throw std::runtime_error("can't read certificates of authorities from " + trust_file);
   SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
   SSL_CTX_set_verify(context.get(), SSL_VERIFY_PEER, nullptr);

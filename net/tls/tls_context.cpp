@@ -9,6 +9,7 @@
 
 #include "net/tls/key_store.hpp"
 #include "net/tls/pem_file.hpp"
+#include "net/tls/system_authorities.hpp"
 #include "net/tls/verify_client.hpp"
 
 namespace nacre {
@@ -193,7 +194,7 @@ tls_context client_tls(const tls_settings& settings) {
   if (!trusts && settings.trusts_any)
     SSL_CTX_set_cert_verify_callback(context.get(), accept_any_certificate, nullptr);
   else if (!trusts)
-    SSL_CTX_set_default_verify_paths(context.get());
+    trust_system_authorities(context.get());
   SSL_CTX_set_verify(context.get(), SSL_VERIFY_PEER, nullptr);
   static constexpr unsigned char h2[] = {2, 'h', '2'};
   SSL_CTX_set_alpn_protos(context.get(), h2, sizeof h2);

@@ -2,6 +2,7 @@
 
 #include <boost/asio/ssl.hpp>
 
+#include "net/tls/system_authorities.hpp"
 #include "net/tls/tls_context.hpp"
 #include "net/tls/tls_file.hpp"
 
@@ -35,7 +36,7 @@ void expect_own_certificate(net::ssl::context& context, const tls_settings& serv
 /// Accepts certificates for this host from trusted authorities.
 void expect_host(net::ssl::context& context, const std::string& host, const tls_settings& tls) {
   if (tls.trust.empty()) {
-    context.set_default_verify_paths();
+    trust_system_authorities(context.native_handle());
   } else {
     tls_file file{"certificates of authorities", tls.trust};
     file.check_readable();
