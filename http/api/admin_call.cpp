@@ -13,6 +13,8 @@ reply report_or_error(const outcome& result) {
   return own_error(status, result.text);
 }
 
+void refuse_parameter(std::string_view why) { throw refusal{own_error(400, why)}; }
+
 std::optional<milliseconds> parse_span(std::string_view text) {
   constexpr std::pair<char, std::int64_t> units[] = {
     {'s', 1}, {'m', 60}, {'h', 60 * 60}, {'d', 24 * 60 * 60}};

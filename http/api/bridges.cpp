@@ -17,10 +17,6 @@ constexpr std::size_t name_chars_max = 32;
 constexpr std::size_t servers_max = 32;
 constexpr std::size_t mark_chars = 8;
 
-[[noreturn]] void refuse_setting(std::string why) {
-  throw refusal{report_or_error({ec::illegal_value, std::move(why)})};
-}
-
 const bridge_link& known_link(const http_call& c, const bridge_state& state) {
   std::string name(c.optional("name"));
   auto found = state.links.find(name);
@@ -37,18 +33,18 @@ bridge_link read_link(const http_call& c) {
     return std::isalnum(static_cast<unsigned char>(one)) || one == '-';
   };
   if (x.name.size() > name_chars_max || !std::all_of(x.name.begin(), x.name.end(), is_allowed))
-    refuse_setting("the name of a bridge has at most 32 letters, digits and hyphens");
+    refuse_parameter("the name of a bridge has at most 32 letters, digits and hyphens");
   for (auto server : split(c.optional("servers"), ',')) {
     auto text = trim(server);
     if (text.empty())
       continue;
     if (!parse_server_url(text))
-      refuse_setting("'" + shortened(text, 100)
-                     + "' is not an address such as http://10.0.0.1:8848");
+      refuse_parameter("'" + shortened(text, 100)
+                       + "' is not an address such as http://10.0.0.1:8848");
     x.servers.emplace_back(text);
   }
   if (x.servers.empty() || x.servers.size() > servers_max)
-    refuse_setting(
+    refuse_parameter(
       "servers must name the Nacos nodes, for example http://10.0.0.1:8848,http://10.0.0.2:8848");
   x.username = c.optional("username");
   x.password = c.params.find("password").value_or("");
@@ -117,7 +113,7 @@ std::optional<reply> remove_bridge(http_call& c) {
 std::optional<reply> pause_bridge(http_call& c) {
   auto paused = c.optional("paused");
   if (paused != "true" && paused != "false")
-    refuse_setting("paused must be true or false");
+    refuse_parameter("paused must be true or false");
   return change(c, bridges::pause_link{std::string(c.optional("name")), paused == "true"});
 }
 
@@ -133,7 +129,7 @@ std::optional<reply> resolve_conflict(http_call& c) {
                  std::string(c.optional("dataId"))};
   std::string outdated(c.optional("outdated"));
   if (key.data_id.empty() || outdated.empty())
-    refuse_setting("dataId and outdated, the md5 of the version to replace, are required");
+    refuse_parameter("dataId and outdated, the md5 of the version to replace, are required");
   // The bridge would replace nacre's version only after this answer.
   auto ours = c.context().configs.table.find(key);
   if (ours && ours->formal.md5 == outdated)

@@ -18,10 +18,6 @@ namespace nacre {
 
 namespace {
 
-[[noreturn]] void refuse_overview(std::string why) {
-  throw refusal{report_or_error({ec::illegal_value, std::move(why)})};
-}
-
 /// The rows that the request asks for, with `offset` and `limit`.
 class wanted_rows {
 public:
@@ -63,7 +59,7 @@ bool has_smaller_name(const config_entry_ptr& a, const config_entry_ptr& b) {
 auto wanted_order(const http_call& c) {
   auto sort = c.optional("sort", "changed");
   if (sort != "changed" && sort != "name")
-    refuse_overview("'sort' must be changed or name");
+    refuse_parameter("'sort' must be changed or name");
   return sort == "name" ? has_smaller_name : is_changed_later;
 }
 
@@ -152,7 +148,7 @@ std::optional<reply> count_listening(http_call& c) {
     count.namespace_id = all.namespace_id;
   for (auto name : split(names, ',')) {
     if (count.configs.size() == configs_max)
-      refuse_overview("at most " + std::to_string(configs_max) + " configurations are possible");
+      refuse_parameter("at most " + std::to_string(configs_max) + " configurations are possible");
     auto parts = split_grouped_name(name);
     config_key key{all.namespace_id, std::string(parts.group), std::string(parts.name)};
     bool is_readable = may_access(c, key, access_action::read);
@@ -167,7 +163,7 @@ std::optional<reply> count_listening(http_call& c) {
 std::optional<reply> list_listened_by(http_call& c) {
   std::string ip(c.optional("ip"));
   if (ip.empty())
-    refuse_overview("'ip' is missing");
+    refuse_parameter("'ip' is missing");
   auto clients = c.context().connections.table.all();
   std::erase_if(clients, [&](auto& x) { return !x->listens || x->info.client_ip != ip; });
   caf::anon_send(c.context().configs.listeners.get(),
@@ -206,7 +202,7 @@ void write_side(json_writer& out, std::string_view name, const config_version* x
 std::optional<reply> compare_namespaces(http_call& c) {
   for (std::string name : {"from", "to"})
     if (!c.params.find(name))
-      refuse_overview('\'' + name + "' is missing");
+      refuse_parameter('\'' + name + "' is missing");
   auto from_id = normal_namespace(c.optional("from"));
   auto to_id = normal_namespace(c.optional("to"));
   auto in_from = c.context().configs.table.all(from_id);

@@ -36,15 +36,11 @@ std::optional<reply> show_overrides(http_call& c) {
 
 // --- reading a change ---
 
-[[noreturn]] void refuse(std::string why) {
-  throw refusal{report_or_error({ec::illegal_value, std::move(why)})};
-}
-
 /// Refuses other texts: `preview=1` must not change anything.
 std::optional<bool> read_flag(const http_call& c, std::string_view key) {
   auto text = c.optional(key);
   if (!text.empty() && text != "true" && text != "false")
-    refuse(std::string(key) + " must be true or false");
+    refuse_parameter(std::string(key) + " must be true or false");
   return text.empty() ? std::nullopt : std::optional(text == "true");
 }
 
@@ -61,11 +57,11 @@ service_ref changed_service(const http_call& c) {
 void read_terms(const http_call& c, override_wish& wish) {
   wish.terms.reason = c.optional("reason");
   if (wish.terms.reason.size() > reason_bytes_max)
-    refuse("the reason may have at most " + std::to_string(reason_bytes_max) + " bytes");
+    refuse_parameter("the reason may have at most " + std::to_string(reason_bytes_max) + " bytes");
   if (auto text = c.optional("for"); !text.empty()) {
     auto span = parse_span(text);
     if (!span || *span <= milliseconds(0) || *span > duration_max)
-      refuse("for must be a duration such as 90s, 15m, 12h or 7d, of at most 366d");
+      refuse_parameter("for must be a duration such as 90s, 15m, 12h or 7d, of at most 366d");
     wish.lasts = *span;
     wish.terms.until_ms = to_ms(c.context().clock.wall() + *span);
   }
@@ -76,25 +72,25 @@ void read_values(const http_call& c, override_wish& wish) {
   if (auto text = c.optional("weight"); !text.empty()) {
     wish.weight = parse_double(text);
     if (!wish.weight || !(*wish.weight >= 0 && *wish.weight <= 10'000))
-      refuse("weight must be a number from 0 to 10000");
+      refuse_parameter("weight must be a number from 0 to 10000");
   }
   wish.enabled = read_flag(c, "enabled");
   if (auto text = c.optional("metadata"); !text.empty()) {
     wish.metadata = parse_metadata(text);
     if (!wish.metadata)
-      refuse("metadata must be a JSON object with texts");
+      refuse_parameter("metadata must be a JSON object with texts");
     if (auto complaint = checks.metadata(*wish.metadata))
-      refuse(*complaint);
+      refuse_parameter(*complaint);
   }
   if (!wish.weight && !wish.enabled && !wish.metadata)
-    refuse("set enabled, weight or metadata");
+    refuse_parameter("set enabled, weight or metadata");
 }
 
 override_wish read_wish(const http_call& c) {
   override_wish wish;
   wish.address = c.optional("instance");
   if (wish.address.empty())
-    refuse("the parameter 'instance' is missing, for example instance=10.0.0.1:8080");
+    refuse_parameter("the parameter 'instance' is missing, for example instance=10.0.0.1:8080");
   wish.cluster = c.optional("cluster");
   wish.removes = c.request.method == http_method::del;
   if (!wish.removes) {
