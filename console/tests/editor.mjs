@@ -247,3 +247,21 @@ for (const [base, mine, theirs, wanted] of [
     const shown = hunks.map(x => x.lines?.join("") ?? `<${x.mine.join("")}|${x.theirs.join("")}>`);
     assert.equal(shown.join(""), wanted);
   });
+
+test("damaged JSON has an error exactly if JSON.parse rejects it", () => {
+  const valid = '{"a": [1.5e3, -0, true, false, null, "\\u00e9\\n"], "bb": {}}';
+  const parses = text => {
+    try {
+      JSON.parse(text);
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  for (let at = 0; at < valid.length; ++at)
+    for (const put of ["", valid[at].toUpperCase(), ...'"\\,:.-0e{}[] \n'])
+      for (const removed of [0, 1]) {
+        const text = valid.slice(0, at) + put + valid.slice(at + removed);
+        assert.equal(found(text, "json").length === 0, parses(text), text);
+      }
+});

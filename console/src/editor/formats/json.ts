@@ -20,7 +20,7 @@ export interface JsonItem {
 const blank = /[ \t\r\n]*/y;
 /** All characters except for quotes, backslashes and control characters. */
 const string = /"[ !#-[\]-\uffff]*(?:\\(?:["\\/bfnrt]|u[\dA-Fa-f]{4})[ !#-[\]-\uffff]*)*"/y;
-const scalar = /(?:true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[-+]?\d+)?)(?![\w.])/iy;
+const scalar = /(?:true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?)(?![\w.])/y;
 const depthMax = 500;
 
 class Reader {
