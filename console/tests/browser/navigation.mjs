@@ -33,7 +33,7 @@ test("Enter waits for the results of the whole text", async page => {
 
 test("a search has a page with all its results", async page => {
   await open(page, "namespaces", "table");
-  await page.getByRole("combobox", { name: "Search" }).fill("service");
+  await page.getByRole("combobox", { name: "Search" }).fill("-service");
   await page.getByRole("option", { name: "Show all results" }).click();
   await page
     .getByRole("row", { name: `${orders.name} Service` })

@@ -34,6 +34,7 @@ def start_site(nodes, has_logins, more_services=0):
         start = time.monotonic()
         register_many(nodes, more_services)
         print(f"registered {more_services} services in {time.monotonic() - start:.0f} s")
+        own_features.add_history(site)
     connect_sdks(nodes, SDKS, mall.STRANGE)
     return site
 

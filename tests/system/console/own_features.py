@@ -11,6 +11,13 @@ def add_override(site):
     site.servers[0].change("PUT", "nacre/admin/overrides", **change)
 
 
+def add_history(site):
+    """Gives the orders in production a recent event. Nodes only keep those of the services that changed last."""
+    instance = {"namespaceId": mall.PRODUCTION.id, "serviceName": mall.ORDERS, "ip": "127.0.9.9", "port": 8080}
+    for method in ("POST", "DELETE"):
+        site.servers[0].change(method, "v3/client/ns/instance", **instance)
+
+
 def add_drafts(site):
     """Requires a review in one namespace, and submits drafts that the administrator can approve."""
     site.servers[0].change("PUT", "nacre/admin/review", namespaceId=mall.FINANCE.id, exemptGroups="mapping")

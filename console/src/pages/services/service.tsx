@@ -115,11 +115,7 @@ function HistoryPart({ why: { history, missingNodes } }: { why: Why }) {
             missingNodes.length === 1 ? missingNodes[0]!.node : plural(missingNodes.length, "node"),
           )}
       </p>
-      {history.length > 0 ? (
-        <Events events={history} />
-      ) : (
-        <p>{t("No events since the nodes started.")}</p>
-      )}
+      {history.length > 0 ? <Events events={history} /> : <p>{t("No recent events.")}</p>}
     </section>
   );
 }

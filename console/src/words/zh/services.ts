@@ -90,7 +90,7 @@ export const services: Readonly<Record<string, string>> = {
   "Recent events from all nodes, newest first.":
     "来自所有节点，最新的在前。每个节点保留服务最近的变更。",
   "Events from {0} are missing.": "缺少 {0} 的记录。",
-  "No events since the nodes started.": "节点启动后没有变更。",
+  "No recent events.": "最近没有事件。",
   "No subscribers.": "没有订阅者。",
   "Subscribers on {0} may be missing.": "可能缺少 {0} 的订阅者。",
   "This node runs in standalone mode, so there is nothing to compare.": "单机模式，无需比较。",
