@@ -1,6 +1,7 @@
 """Real nacre nodes, alone or as a cluster."""
 
 import http.client
+import io
 import json
 import os
 import pathlib
@@ -8,10 +9,19 @@ import secrets
 import signal
 import subprocess
 import urllib.parse
+import zipfile
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
+
+
+def text_of(body):
+    """Of an archive, the names and contents of its files, so that tests can search them too."""
+    if not body.startswith((b"PK\x03\x04", b"PK\x05\x06")):
+        return body.decode()
+    with zipfile.ZipFile(io.BytesIO(body)) as archive:
+        return "\n".join(f"{name}\n{archive.read(name).decode()}" for name in archive.namelist())
 
 
 class Node:
@@ -82,7 +92,7 @@ class Node:
             target = f"{path}?{urllib.parse.urlencode(parameters)}"
             connection.request(method, target, body, headers={**login, **(headers or {})})
             answer = connection.getresponse()
-            return answer.status, answer.read().decode()
+            return answer.status, text_of(answer.read())
         finally:
             connection.close()
 
