@@ -97,7 +97,7 @@ void publish_config(call& c) {
 void remove_config(call& c) {
   find_config(c); // fails if there is none, as removing doesn't
   if (!c.has("--yes"))
-    confirm_on_terminal("Remove " + printable(c["CONFIG"]) + " from " + c.place() + '?');
+    confirm_on_terminal("Delete " + printable(c["CONFIG"]) + " from " + c.place() + '?');
   c.node().send("DELETE", "/v3/admin/cs/config", config_of(c));
   c.out << "removed: " << printable(c["CONFIG"]) << '\n';
 }

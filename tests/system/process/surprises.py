@@ -42,9 +42,9 @@ def test_a_configuration_is_only_removed_on_request(node):
 
     status, _, question = run_on_terminal(node, "configs", "undo", "app.yaml", first, answer="n")
     check_equal(status, 1, "exit status after no")
-    check(f"so this removes it from the namespace public on {node.address}." in question, question)
+    check(f"so this deletes it from the namespace public on {node.address}." in question, question)
     status, _, question = run_on_terminal(node, "configs", "remove", "app.yaml", answer="n")
-    check(status == 1 and "Remove app.yaml from the namespace public" in question, question)
+    check(status == 1 and "Delete app.yaml from the namespace public" in question, question)
     check_equal(run(node, "configs", "get", "app.yaml"), "a: 2\n", "content after no")
 
     check_equal(run(node, "configs", "undo", "app.yaml", second), f"rolled back to the content before change {second}\n",
@@ -65,7 +65,7 @@ def test_each_version_of_a_configuration_can_be_restored(node):
     run(node, "configs", "restore", "app.yaml", second)
     check_equal(run(node, "configs", "get", "app.yaml"), "a: 2\n", "the second version")
     removal = wait_for(lambda: removal_of(node, "app.yaml"), "the removal is in the history")
-    check("removed the configuration" in run(node, "configs", "restore", "app.yaml", removal, status=1), "no content")
+    check("deleted the configuration" in run(node, "configs", "restore", "app.yaml", removal, status=1), "no content")
 
 
 def removal_of(node, name):
@@ -171,7 +171,7 @@ def test_an_override_says_first_when_it_ends(node):
     check(done[0].startswith("This override expires in 60 s, at "), done[0])
     check_equal(done[1], "shop: 1 available (before: 2)", "summary")
     done = run(node, "weight", "shop", "10.0.0.1", "2").splitlines()
-    check("Now it stays until it is changed" in done[-1], done[-1])
+    check("Now it doesn't expire" in done[-1], done[-1])
 
 
 def test_a_context_is_added_with_a_password_that_works(node):
