@@ -3,7 +3,7 @@
 import contextlib
 
 from tests.harness.cases import add_names, cases_of, run_cases
-from tests.harness.checks import Unavailable
+from tests.harness.checks import Unavailable, check
 from tests.harness.peers import nacos
 from tests.harness.processes import kill_descendants
 from tests.harness.program import main
@@ -44,6 +44,9 @@ def test(run):
         finally:
             kill_descendants()
 
+    for module in MODULES:  # the stage selects tests by the name of their peer
+        peer = module.__name__.rsplit("_", 1)[1]
+        check(cases_of(module) == cases_of(module, names=[peer]), f"a test lacks {peer} in its name")
     run_cases(cases_of(*MODULES, names=run.options.names), play)
 
 

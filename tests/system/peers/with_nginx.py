@@ -31,7 +31,7 @@ def test_http_and_grpc_clients_work_through_nginx(run):
     asyncio.run(check_instances(proxy, nodes))
 
 
-def test_the_console_works_behind_the_proxy_of_its_guide(run):
+def test_the_console_works_behind_nginx_as_in_its_guide(run):
     site = Site([run.node()], True)
     site.start()
     guide = (ROOT / "docs/console.md").read_text(encoding="utf-8")
