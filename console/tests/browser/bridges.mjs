@@ -52,6 +52,9 @@ test(
   "a bridge shows the age of its comparison, and removals can be accepted",
   async page => {
     await ask(path, { name, servers: "http://127.0.0.1:1" }, { method: "POST" });
+    // `pretend` only replaces some figures, so each node must have its own first.
+    const hasFigures = x => !!x.answer?.bridges.find(y => y.name === name)?.services;
+    await becomes(async () => (await ask(path, { node: "all" })).nodes.every(hasFigures), true);
     await open(page, "bridges", "text=Needs attention");
     const comparedAgo = ageMs => ({ comparison: { found: 0, differences: [], ageMs } });
     await pretend(page, comparedAgo(41_000));

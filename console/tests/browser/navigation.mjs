@@ -22,13 +22,13 @@ test("a paused console reads new pages once, and shows their age", async page =>
 });
 
 test("Enter waits for the results of the whole text", async page => {
-  for (const x of ["cart-admin.txt", "cart-service.txt"]) await publish(x, "1");
+  for (const x of ["basket-admin.txt", "basket-service.txt"]) await publish(x, "1");
   await open(page, "namespaces", "table");
-  await page.getByRole("combobox", { name: "Search" }).fill("cart-");
-  await page.getByRole("option", { name: "cart-admin.txt" }).waitFor();
+  await page.getByRole("combobox", { name: "Search" }).fill("basket-");
+  await page.getByRole("option", { name: "basket-admin.txt" }).waitFor();
   await page.keyboard.insertText("service.txt");
   await page.keyboard.press("Enter");
-  await page.getByRole("heading", { name: "cart-service.txt" }).waitFor();
+  await page.getByRole("heading", { name: "basket-service.txt" }).waitFor();
 });
 
 test("a search has a page with all its results", async page => {
