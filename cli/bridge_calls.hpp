@@ -10,7 +10,7 @@
 #include "cli/call.hpp"
 #include "cli/command.hpp"
 
-/// What the commands of `nacre bridge` share.
+/// Shared helpers of the `nacre bridge` commands.
 namespace nacre::cli {
 
 inline constexpr auto bridges_path = "/nacre/admin/bridges";

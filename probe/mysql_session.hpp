@@ -29,14 +29,14 @@ public:
   /// Takes the next bytes from the server. Ignores them unless the session is running.
   void take(std::string_view bytes);
 
-  /// What has to be sent to the server. The caller removes what it has sent.
+  /// Pending bytes for the server. The caller erases them after sending.
   std::string& output() { return output_; }
 
   state now() const { return state_; }
   bool is_logged_in() const { return at_ > stage::login; }
   unsigned error_number() const { return error_number_; }
 
-  /// Of the first row. Empty if there is none.
+  /// The second column of the first row. Empty if the result has none.
   const std::string& second_column() const { return second_column_; }
 
 private:

@@ -50,7 +50,7 @@ bool has_namespace(const http_call& c, const std::string& id) {
   return id == default_namespace || c.context().naming.metadata.find_namespace(id);
 }
 
-/// What an import or a clone would write.
+/// The planned changes of an import or a clone.
 struct transfer_plan {
   /// With `add`, `replace`, or `keep` if the content is the same.
   std::vector<std::pair<config_key, std::string_view>> steps;

@@ -39,7 +39,7 @@ def test_the_console_works_behind_nginx_as_in_its_guide(run):
     example = example.replace("10.0.0.1:8848", site.nodes[0].address)
     without_host = re.sub(r".*proxy_set_header Host.*", "", example).replace("/registry/", "/plain/")
     proxy = nginx.start(run, site.nodes, f"{example}\n{without_host}")
-    # Browsers treat 127.0.0.1 like HTTPS, and then tell the node about the origin in another header.
+    # Use a host name: browsers consider 127.0.0.1 secure and send an extra header, which would hide a wrong Host.
     url = f"http://console.test:{proxy.port}"
     check(browse(run, site, ["proxy"], documented=f"{url}/registry/", withoutHost=f"{url}/plain/"),
           "tests in the browser")
