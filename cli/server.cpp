@@ -4,6 +4,7 @@
 #include "cli/local_node.hpp"
 #include "config/config_error.hpp"
 #include "config/local_options.hpp"
+#include "config/url_parts.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
@@ -85,48 +86,19 @@ server server_of(const context& x, const std::string& other_address) {
 } // namespace
 
 server parse_server(const std::string& text, std::uint16_t url_port) {
-  auto refuse = [&] {
-    return failure("the server " + in_quotes(text)
-                     + " is neither HOST:PORT nor a URL such as https://nacre.example.org:8848",
-                   exit_status::wrong_usage);
-  };
-  std::string_view rest = text;
+  auto x = split_url(text);
+  if (!x || (x->scheme && x->scheme != "http" && x->scheme != "https"))
+    throw failure("the server " + in_quotes(text)
+                    + " is neither HOST:PORT nor a URL such as https://nacre.example.org:8848",
+                  exit_status::wrong_usage);
   server result;
-  result.address.port = default_port;
-  auto scheme = rest.find("://");
-  if (scheme != rest.npos) {
-    result.address.tls.enabled = rest.substr(0, scheme) == "https";
-    if (!result.address.tls.enabled && rest.substr(0, scheme) != "http")
-      throw refuse();
-    auto usual = static_cast<std::uint16_t>(result.address.tls.enabled ? 443 : 80);
-    result.address.port = url_port == 0 ? usual : url_port;
-    rest.remove_prefix(scheme + 3);
-  }
-  if (auto path = rest.find('/'); path != rest.npos) {
-    auto given = rest.substr(path);
-    while (given.ends_with('/'))
-      given.remove_suffix(1);
-    if (!given.empty())
-      result.context_path = given;
-    rest = rest.substr(0, path);
-  }
-  auto after_host = rest.starts_with('[') ? rest.find(']') : 0;
-  if (after_host == rest.npos)
-    throw refuse();
-  auto colon = rest.find(':', after_host);
-  bool is_plain_ipv6 = after_host == 0 && colon != rest.rfind(':');
-  if (colon != rest.npos && !is_plain_ipv6) {
-    auto port = port_in(std::string(rest.substr(colon + 1)));
-    if (!port)
-      throw refuse();
-    result.address.port = *port;
-    rest = rest.substr(0, colon);
-  }
-  if (after_host > 0)
-    rest = rest.substr(1, after_host - 1);
-  if (rest.empty() || rest.find_first_of(" @?#[]") != rest.npos)
-    throw refuse();
-  result.address.host = rest;
+  result.address.host = x->host;
+  result.address.tls.enabled = x->scheme == "https";
+  if (url_port == 0)
+    url_port = result.address.tls.enabled ? 443 : 80;
+  result.address.port = x->port.value_or(x->scheme ? url_port : default_port);
+  if (!x->folder().empty())
+    result.context_path = x->folder();
   return result;
 }
 

@@ -1,7 +1,8 @@
 #include "config/service_url.hpp"
 
 #include <algorithm>
-#include <charconv>
+
+#include "config/url_parts.hpp"
 
 namespace nacre {
 
@@ -11,29 +12,15 @@ namespace {
 std::optional<service_url> parse_url_with_scheme(std::string_view text, std::string_view scheme,
                                                  std::uint16_t plain_port, std::uint16_t tls_port) {
   auto is_allowed = [](char c) { return c > ' ' && c < 0x7F && c != '#' && c != '\\'; };
-  if (!text.starts_with(scheme) || !std::all_of(text.begin(), text.end(), is_allowed))
+  auto x = split_url(text);
+  if (!x || x->is_plain_ipv6 || !std::all_of(text.begin(), text.end(), is_allowed))
     return std::nullopt;
-  text.remove_prefix(scheme.size());
-  service_url x;
-  x.uses_tls = text.starts_with("s://");
-  if (!x.uses_tls && !text.starts_with("://"))
+  bool uses_tls = x->scheme == std::string(scheme) + 's';
+  if (!uses_tls && x->scheme != scheme)
     return std::nullopt;
-  text.remove_prefix(text.find('/') + 2);
-  auto host = text.substr(0, text.find('/'));
-  x.target = host.size() == text.size() ? "/" : text.substr(host.size());
-  x.port = x.uses_tls ? tls_port : plain_port;
-  if (auto colon = host.rfind(':'); colon != host.npos && !host.ends_with(']')) {
-    auto* end = host.data() + host.size();
-    auto [stop, error] = std::from_chars(host.data() + colon + 1, end, x.port);
-    if (error != std::errc() || stop != end || x.port == 0)
-      return std::nullopt;
-    host = host.substr(0, colon);
-  }
-  bool is_ipv6 = host.starts_with('[') && host.ends_with(']');
-  x.host = is_ipv6 ? host.substr(1, host.size() - 2) : host;
-  if (x.host.empty() || x.host.find_first_of(is_ipv6 ? "@?[]" : "@?[]:") != x.host.npos)
-    return std::nullopt;
-  return x;
+  return service_url{uses_tls, std::string(x->host),
+                     x->port.value_or(uses_tls ? tls_port : plain_port),
+                     std::string(x->target.empty() ? "/" : x->target)};
 }
 
 } // namespace
