@@ -136,7 +136,7 @@ http_answer node_client::ask(const std::string& method, const std::string& path,
 }
 
 std::string node_client::hint_for(std::string_view problem) const {
-  if (problem == "certificate verify failed")
+  if (problem.starts_with("certificate verify failed"))
     return ". If it comes from an authority of your own, see --ca-file in nacre context add --help";
   // Alerts with which servers refuse the certificate of a client, or the lack of one.
   if (problem.find(" alert ") != problem.npos

@@ -15,6 +15,7 @@
 #include "config/version.hpp"
 #include "config/visible_text.hpp"
 #include "net/resolve.hpp"
+#include "net/tls/system_authorities.hpp"
 #include "net/tls/trusting_context.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
@@ -77,6 +78,7 @@ public:
       peer_host_(to.proxy.host.empty() ? to.host : to.proxy.host),
       peer_port_(to.proxy.host.empty() ? to.port : to.proxy.port),
       tunnel_request_(to.proxy.host.empty() ? "" : tunnel_request(to)),
+      trusts_system_(to.tls.trust.empty() && !to.knows_server),
       timeout_(timeout),
       text_bytes_max_(query.text_bytes_max),
       done_(std::move(done)),
@@ -156,7 +158,13 @@ private:
     error_code is_name; // SNI has no addresses
     if (net::ip::make_address(host_, is_name); is_name)
       SSL_set_tlsext_host_name(tls_->native_handle(), host_.c_str());
-    tls_->async_handshake(net::ssl::stream_base::client, then([this] { send(); }));
+    tls_->async_handshake(
+      net::ssl::stream_base::client, [this, next = then([this] { send(); })](error_code failed) {
+        if (failed && trusts_system_ && SSL_get_verify_result(tls_->native_handle()) != X509_V_OK)
+          finish(failed.message() + hint_if_no_authorities());
+        else
+          next(failed);
+      });
   }
 
   void send() {
@@ -216,6 +224,7 @@ private:
   const std::string peer_host_;
   const std::uint16_t peer_port_;
   const std::string tunnel_request_;
+  bool trusts_system_;
   const std::chrono::milliseconds timeout_;
   const std::uint64_t text_bytes_max_;
   http_done done_;

@@ -31,11 +31,12 @@ std::shared_ptr<SSL> new_client_session(const std::string& trust_file) {
   return session;
 }
 
-std::string why_handshake_failed(SSL* session) {
+std::string why_handshake_failed(SSL* session, const std::string& trust_file) {
   auto error = ERR_get_error();
   ERR_clear_error();
   if (auto verdict = SSL_get_verify_result(session); verdict != X509_V_OK)
-    return std::string("the certificate is not trusted: ") + X509_verify_cert_error_string(verdict);
+    return std::string("the certificate is not trusted: ") + X509_verify_cert_error_string(verdict)
+           + (trust_file.empty() ? hint_if_no_authorities() : "");
   const char* reason = ERR_reason_error_string(error);
   return std::string("the TLS handshake failed, so the port may not use TLS: ")
          + (reason ? reason : "the server has closed the connection");
@@ -59,7 +60,7 @@ blocking_tls::blocking_tls(int socket, const std::string& host, const std::strin
     SSL_set_tlsext_host_name(session, host.c_str());
   ERR_clear_error();
   if (SSL_set_fd(session, socket) != 1 || SSL_connect(session) != 1)
-    throw std::runtime_error(why_handshake_failed(session));
+    throw std::runtime_error(why_handshake_failed(session, trust_file));
   // Certificates of directories often have the address only as their common name.
   auto* certificate = SSL_get0_peer_certificate(session);
   if (!certificate
