@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include "actors/caf/actor_threads.hpp"
 #include "app/node_log.hpp"
 #include "app/node_process.hpp"
 #include "app/store_commands.hpp"
@@ -83,6 +84,13 @@ int main(int argc, char** argv) {
       explain_start(loaded.values.data_dir);
     run_node(loaded);
     return 0;
+  } catch (const std::system_error& failure) {
+    // Other errors have a text of their own.
+    bool is_of_thread = failure.code() == std::errc::resource_unavailable_try_again
+                        && failure.what() == failure.code().message();
+    std::cerr << "nacre: " << (is_of_thread ? explain_thread_failure(failure) : failure.what())
+              << std::endl;
+    return 1;
   } catch (const std::exception& failure) {
     std::cerr << "nacre: " << failure.what() << std::endl;
     return 1;

@@ -1,5 +1,8 @@
 #include "actors/caf/actor_threads.hpp"
 
+#include <cstdlib>
+#include <iostream>
+
 #include <caf/actor_system.hpp>
 #include <caf/execution_unit.hpp>
 #include <caf/logger.hpp>
@@ -24,6 +27,13 @@ private:
 };
 
 } // namespace
+
+std::string explain_thread_failure(const std::system_error& failure) {
+  return "can't start a thread: " + failure.code().message()
+         + (failure.code() == std::errc::operation_not_permitted
+              ? ". Upgrade the container runtime, or use the static build of nacre"
+              : ". Raise the limit of processes (ulimit -u, TasksMax= of systemd, --pids-limit)");
+}
 
 void ready_actors::add(caf::resumable* x) {
   {
@@ -60,12 +70,16 @@ std::thread actor_threads::started(F run) {
   });
 }
 
-void actor_threads::start() {
+void actor_threads::start() try {
   for (std::size_t i = 0; i < num_workers(); ++i)
     threads_.push_back(started([this] { run_actors(); }));
   clock_thread_ = started([this] { delayed_.run(); });
   pthread_setname_np(clock_thread_.native_handle(), "nacre-delayed");
   abstract_coordinator::start();
+} catch (const std::system_error& failure) {
+  // CAF aborts if its constructor fails. The node has not changed anything yet.
+  std::cerr << "nacre: " << explain_thread_failure(failure) << std::endl;
+  std::_Exit(1);
 }
 
 void actor_threads::stop() {

@@ -3,6 +3,8 @@
 #include <condition_variable>
 #include <deque>
 #include <mutex>
+#include <string>
+#include <system_error>
 #include <thread>
 #include <vector>
 
@@ -11,6 +13,9 @@
 #include "actors/caf/delayed_messages.hpp"
 
 namespace nacre {
+
+/// What an operator can do about an exception of `std::thread`.
+std::string explain_thread_failure(const std::system_error& failure);
 
 /// The queue of actors that have messages to handle, shared by all actor threads. Thread-safe.
 class ready_actors {

@@ -152,7 +152,7 @@ def test_a_node_that_gets_too_few_threads_ends(node):
         raise Unavailable("a sanitizer needs a thread of its own to end")
     node.folder.chmod(0o777)
     program = write_program(node.folder / "nacre", pathlib.Path(node.binary).read_bytes())  # anybody may run it there
-    for threads in range(2, 20):
+    for threads in range(1, 20):
         node.process = PROCESSES.start(
             [program, "--port", str(node.port), "--data-dir", f"{node.folder}/with-{threads}"],
             user=64_901 if os.geteuid() == 0 else None,  # root's are not counted
@@ -166,6 +166,10 @@ def test_a_node_that_gets_too_few_threads_ends(node):
         )
         if node.process.poll() is None:
             node.stop()
+        else:
+            check_equal(node.process.returncode, 1, f"exit status with {threads} threads")
+    node.log.seek(0)
+    check("nacre: can't start a thread: " in node.log.read(), "the error names the cause")
 
 
 def test_a_folder_that_was_there_stays_as_open_as_it_is(node):
