@@ -11,6 +11,7 @@ from tests.harness.checks import TIMEOUT_S, Failed, check, eventually
 from tests.harness.peers.peer import TIMEOUT_S as START_S
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
+from tests.system.peers.steps import ports_of
 
 CALL_INTERVAL_S = 0.1
 
@@ -47,6 +48,7 @@ class Pair:
         self.run, self.name, self.kit, self.user = run, name, kit, user
         self.provider = self.consumer = None
         self.consumers = []
+        self.side_of_consumer = []
 
     def deploy_provider(self, side):
         old, self.provider = self.provider, self.start_provider(",".join(x.address for x in side))
@@ -57,6 +59,7 @@ class Pair:
     def deploy_consumer(self, side):
         old, self.consumer = self.consumer, self.start_consumer(",".join(x.address for x in side))
         self.consumers.append(self.consumer)
+        self.side_of_consumer = side
         self.await_call()
         if old:
             self.stop_consumer(old)
@@ -130,10 +133,16 @@ class SdkPair(Pair):
     def stop_provider(self, provider):
         """It serves calls until its consumer knows that it has deregistered."""
         self.send(provider, "deregister")
+        # The SDK 1.x polls any server, and one that lags behind would give it the provider again.
+        for server in self.side_of_consumer:
+            eventually(lambda: provider.port not in ports_of(server, self.name), START_S,
+                       f"{server.address} forgets port {provider.port}")
+        since = time.monotonic()
 
         def is_forgotten():
             self.check_calls()
-            return self.consumer.calls[-1].text == [self.provider.port]
+            call = self.consumer.calls[-1]
+            return call.at >= since and call.text == [self.provider.port]
 
         eventually(is_forgotten, START_S, f"the consumer of {self.name} forgets port {provider.port}")
         provider.client.kill()
