@@ -1,11 +1,24 @@
-# What `cmake --install` installs, and the Debian package that scripts/package makes of it.
+# What `cmake --install` installs, and the Debian packages that are made of it.
 install(TARGETS nacre RUNTIME DESTINATION bin)
-install(CODE "set(program \"$<TARGET_FILE:nacre>\")
+install(CODE "set(program ${CMAKE_CROSSCOMPILING_EMULATOR} \"$<TARGET_FILE:nacre>\")
   set(source \"${CMAKE_CURRENT_SOURCE_DIR}\")
   set(created \"${CMAKE_CURRENT_BINARY_DIR}/created\")")
 install(SCRIPT install.cmake)
 
-set(CPACK_PACKAGE_NAME nacre)
+if(NACRE_ARCH)
+  install(CODE "set(sysroot \"${CMAKE_SYSROOT}\")
+    set(console \"${NACRE_CONSOLE_FILES}\")")
+  install(SCRIPT portable/install.cmake)
+  set(CPACK_PACKAGE_NAME nacre-static)
+  set(CPACK_DEBIAN_PACKAGE_ARCHITECTURE ${NACRE_ARCH})
+  set(CPACK_DEBIAN_PACKAGE_PROVIDES nacre)
+  set(CPACK_DEBIAN_PACKAGE_CONFLICTS nacre)
+else()
+  set(CPACK_PACKAGE_NAME nacre)
+  set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+  set(CPACK_DEBIAN_PACKAGE_CONFLICTS nacre-static)
+endif()
+set(CPACK_DEBIAN_PACKAGE_REPLACES ${CPACK_DEBIAN_PACKAGE_CONFLICTS})
 # Debian sorts 0.2.0~dev before 0.2.0.
 string(REPLACE "-" "~" CPACK_PACKAGE_VERSION "${NACRE_VERSION}")
 set(CPACK_PACKAGE_CONTACT "The nacre project <noreply@nacre.invalid>")
@@ -24,7 +37,6 @@ set(CPACK_INSTALL_PREFIX /usr)
 set(debian ${CMAKE_CURRENT_SOURCE_DIR}/debian)
 set(CPACK_PRE_BUILD_SCRIPTS ${debian}/documents.cmake)
 set(CPACK_CONSOLE_FILES "${NACRE_CONSOLE_FILES}") # for documents.cmake
-set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # Either one can create the user.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers")
 # For the certificates of LDAP servers and OIDC providers.

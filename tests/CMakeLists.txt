@@ -82,10 +82,7 @@ add_test(NAME seeds_of_clusters COMMAND nacre_seed_tests --source-file=*/simulat
                                         --source-file-exclude=*/simulation/bridge*)
 set_tests_properties(seeds_of_units seeds_of_bridges seeds_of_clusters PROPERTIES LABELS seeds TIMEOUT 1800)
 
-# A node with a hook that kills actors.
-add_executable(nacre_test_node ../app/main.cpp kit/hook/kill_actor.cpp)
-target_link_libraries(nacre_test_node PRIVATE nacre_app)
-target_compile_definitions(nacre_test_node PRIVATE NACRE_TEST_HOOK)
+include(test_node.cmake)
 
 add_executable(grpc_echo_server clients/grpc/echo_server.cpp)
 target_link_libraries(grpc_echo_server PRIVATE nacre_grpc protobuf::libprotobuf-lite)

@@ -78,8 +78,10 @@ add_program(upgrade clients.sdks.upgrade_test sdks ALONE TIMEOUT 1200)
 add_program(migration clients.sdks.migration_test sdks TIMEOUT 1200)
 add_program(ai clients.sdks.ai_test sdks TIMEOUT 900)
 add_program(java_configs clients.sdks.configs_test sdks TIMEOUT 900)
-add_program(grpc_stacks clients.grpc.grpc_test sdks ALONE TIMEOUT 900
-            OPTIONS --echo-server $<TARGET_FILE:grpc_echo_server>)
+if(TARGET grpc_echo_server)
+  add_program(grpc_stacks clients.grpc.grpc_test sdks ALONE TIMEOUT 900
+              OPTIONS --echo-server $<TARGET_FILE:grpc_echo_server>)
+endif()
 
 # --- peers ---
 
@@ -97,3 +99,11 @@ endif()
 add_program(package system.package.package_test packages TIMEOUT 1800 OPTIONS --build ${CMAKE_BINARY_DIR})
 add_program(manifests system.cluster.manifests_test packages TIMEOUT 900)
 add_program(clone system.package.clone_test packages TIMEOUT 1800)
+
+# --- portable ---
+
+if(NACRE_ARCH STREQUAL amd64)
+  add_program(static_packages system.package.static_test portable TIMEOUT 3600)
+  add_program(image system.package.image_test portable TIMEOUT 1800)
+  add_program(systems system.portable.systems_test portable TIMEOUT 1800)
+endif()

@@ -1,18 +1,14 @@
-# Adds the changelog and the copyright file to the package. The latter has the licences of all
-# libraries whose headers are compiled into the program, except Boost's, which doesn't ask for that,
-# and of those in the web console.
-set(documents /usr/share/doc)
-set(ours ${CPACK_TEMPORARY_INSTALL_DIRECTORY}${documents}/nacre)
+# Adds the changelog and the copyright file to the package.
+set(usr ${CPACK_TEMPORARY_INSTALL_DIRECTORY}/usr)
+set(ours ${usr}/share/doc/${CPACK_PACKAGE_NAME})
 
-set(text "nacre\n=====\n\nNo licence has been chosen yet.\n")
-foreach(package libcaf-dev libcereal-dev libcli11-dev libfmt-dev libprotobuf-dev libsimdjson-dev
-                libspdlog-dev libyaml-cpp-dev prometheus-cpp-dev rapidjson-dev)
-  file(READ ${documents}/${package}/copyright licence)
-  string(APPEND text "\n\n${package}\n=====\n\n${licence}")
-endforeach()
-if(CPACK_CONSOLE_FILES)
-  file(READ ${CPACK_CONSOLE_FILES}/licences.txt licences)
-  string(APPEND text "\n\nweb console\n=====\n\n${licences}")
+if(CPACK_PACKAGE_NAME STREQUAL nacre-static)
+  file(READ ${usr}/share/nacre/licences.txt text)
+else()
+  # The headers of these are compiled into the program. Boost's licence doesn't ask for a copy.
+  include(${CMAKE_CURRENT_LIST_DIR}/../licences.cmake)
+  licences_of(text /usr/share/doc "${CPACK_CONSOLE_FILES}" libcaf-dev libcereal-dev libcli11-dev libfmt-dev
+              libprotobuf-dev libsimdjson-dev libspdlog-dev libyaml-cpp-dev prometheus-cpp-dev rapidjson-dev)
 endif()
 file(WRITE ${ours}/copyright "${text}")
 

@@ -1,0 +1,15 @@
+# licences_of(RESULT DOCUMENTS CONSOLE PACKAGE...)
+# The licences of these Debian packages, from their folders in DOCUMENTS, and those of the libraries
+# in the web console, whose files are in CONSOLE.
+function(licences_of result documents console)
+  set(text "nacre\n=====\n\nNo licence has been chosen yet.\n")
+  foreach(package ${ARGN})
+    file(READ ${documents}/${package}/copyright licence)
+    string(APPEND text "\n\n${package}\n=====\n\n${licence}")
+  endforeach()
+  if(console)
+    file(READ ${console}/licences.txt licences)
+    string(APPEND text "\n\nweb console\n=====\n\n${licences}")
+  endif()
+  set(${result} "${text}" PARENT_SCOPE)
+endfunction()

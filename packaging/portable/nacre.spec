@@ -1,0 +1,44 @@
+# The script `pack` defines nacre_version, and has put the files into the build root.
+Name: nacre
+Version: %{nacre_version}
+Release: 1
+Summary: Service registry and configuration store for Nacos clients
+License: No licence has been chosen yet
+AutoReqProv: no
+Requires(post): /usr/sbin/useradd /usr/sbin/groupadd
+
+%description
+nacre speaks the protocols of Nacos, so Nacos' SDKs, Spring Cloud Alibaba and
+Dubbo use it unchanged. It runs alone or as a replicated cluster.
+
+%post
+/usr/share/nacre/set-up-service
+if [ "$1" = 1 ]; then
+  echo "nacre: to start the node, run: sudo systemctl enable --now nacre"
+  echo "nacre: authentication is off by default; see /etc/nacre/application.properties"
+elif [ -d /run/systemd/system ] && systemctl --quiet is-active nacre.service; then
+  # Move the clients to other nodes first.
+  nacre drain --wait --context local >/dev/null 2>&1 || true
+  systemctl restart nacre.service || true
+fi
+
+%preun
+if [ "$1" = 0 ]; then
+  [ ! -d /run/systemd/system ] || systemctl stop nacre.service || true
+  systemctl disable nacre.service >/dev/null 2>&1 || true
+fi
+
+%postun
+if [ "$1" = 0 ]; then
+  [ ! -d /run/systemd/system ] || systemctl daemon-reload || true
+  echo "nacre: the data stays in /var/lib/nacre, and the configuration in /etc/nacre"
+fi
+
+%files
+%defattr(-,root,root)
+/usr/bin/nacre
+/usr/lib/systemd/system/nacre.service
+/usr/share/bash-completion/completions/nacre
+/usr/share/man/man1/nacre.1.gz
+/usr/share/nacre
+/usr/share/zsh/site-functions/_nacre

@@ -1,0 +1,161 @@
+"""A new Debian system in a folder, and the checks of an installed nacre that all packages share."""
+
+import contextlib
+import os
+import platform
+import shlex
+import shutil
+import signal
+import socket
+import subprocess
+import urllib.parse
+import urllib.request
+
+from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
+from tests.harness.ports import PORTS
+from tests.harness.processes import PROCESSES
+from tests.harness.program import require
+
+EXPOSURE_MAX = 20  # in tenths
+PROPERTIES = "etc/nacre/application.properties"
+DATA = "var/lib/nacre"
+# Of the packages that tests make.
+VERSIONS = ("0.1.0+1", "0.2.0~dev+99990101")
+WARNING = "everyone who can reach port 8848"
+
+
+def own_suite():
+    return platform.freedesktop_os_release()["VERSION_CODENAME"]
+
+
+def execute(*command, **more):
+    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **more)
+    check(done.returncode == 0, f"{shlex.join(map(str, command))} failed:\n{done.stdout}")
+    return done.stdout
+
+
+@contextlib.contextmanager
+def debian(run, suite, *options):
+    """A `Machine` in which `apt` can download packages. The options are those of mmdebstrap."""
+    if os.geteuid() != 0:
+        raise Unavailable("needs root")
+    require("mmdebstrap")
+    root = run.new_folder(suite)
+    execute("mmdebstrap", "--variant=apt", "--skip=cleanup/apt/lists", "--dpkgopt=force-unsafe-io", *options, suite,
+            root)
+    shutil.copy("/etc/resolv.conf", root / "etc/resolv.conf")
+    execute("mount", "-t", "proc", "proc", root / "proc")
+    try:
+        yield Machine(root, run.log(suite))
+    finally:
+        execute("umount", root / "proc")
+    shutil.rmtree(root)
+
+
+class Machine:
+    """The system with the package. systemd doesn't run in it, so this class starts the service."""
+
+    def __init__(self, root, log):
+        self.log = log
+        self.root = root
+        self.port = PORTS.take()
+        self.node = None
+        self.prefix = "usr"
+
+    def run(self, *command):
+        environment = {**os.environ, "DEBIAN_FRONTEND": "noninteractive"}
+        return execute("chroot", self.root, *command, env=environment)
+
+    def install(self, package):
+        shutil.copy(package, self.root / "tmp")
+        return self.run("apt-get", "install", "-y", "--no-install-recommends", f"/tmp/{package.name}")
+
+    def configure(self):
+        with (self.root / PROPERTIES).open("a") as file:
+            file.write(f"server.port={self.port}\nnacre.http.address=127.0.0.1\n")
+            file.write("nacre.health.denied-networks=0.0.0.0/0,::/0\n")
+
+    def start(self):
+        """As the unit says. Returns when the node has reported that it is ready."""
+        unit = (self.root / self.prefix / "lib/systemd/system/nacre.service").read_text()
+        command = next(x for x in unit.splitlines() if x.startswith("ExecStart=")).removeprefix("ExecStart=")
+        if "\nStateDirectory=" in unit:
+            self.run("install", "-d", "-o", "nacre", "-m", "700", f"/{DATA}")
+        with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
+            path = self.root / "run/notify"
+            path.unlink(missing_ok=True)
+            manager.bind(str(path))
+            path.chmod(0o777)
+            manager.settimeout(TIMEOUT_S)
+            self.node = PROCESSES.start(
+                ["chroot", "--userspec=nacre:nacre", self.root, *shlex.split(command)],
+                env={"PATH": os.environ["PATH"], "NOTIFY_SOCKET": "/run/notify"}, stdout=self.log, stderr=self.log,
+            )
+            while (message := manager.recv(999)).startswith(b"EXTEND_TIMEOUT_USEC="):
+                pass  # the node is still starting
+            check_equal(message, b"READY=1\nSTATUS=ready", "what systemd would receive")
+
+    def stop(self):
+        check_equal(PROCESSES.end(self.node, signal.SIGTERM), 0, "exit status of the node")
+
+    def store_data(self):
+        """Configures and starts the service."""
+        self.configure()
+        self.start()
+        instance = {"serviceName": "shop", "ip": "10.0.0.1", "port": 80, "ephemeral": "false"}
+        check_equal(self.ask("POST", "instance", **instance), "ok", "registration")
+
+    def check_data(self, when):
+        """The node only has this port if its settings are kept too."""
+        self.start()
+        check("10.0.0.1" in self.ask("GET", "instance/list", serviceName="shop"), f"data {when}")
+        self.stop()
+
+    def ask(self, method, path, **parameters):
+        url = f"http://127.0.0.1:{self.port}/nacos/v1/ns/{path}?{urllib.parse.urlencode(parameters)}"
+        with urllib.request.urlopen(urllib.request.Request(url, method=method), timeout=TIMEOUT_S) as answer:
+            return answer.read().decode()
+
+
+def check_unit(machine):
+    check_equal(machine.run("systemd-analyze", "verify", "--man=no", "nacre.service"), "", "problems of the unit")
+    if "--offline" in machine.run("systemd-analyze", "--help"):  # not in Debian 11
+        machine.run("systemd-analyze", "security", "--offline=yes", f"--threshold={EXPOSURE_MAX}", "nacre.service")
+    check((machine.root / "etc/systemd/system/multi-user.target.wants/nacre.service").is_symlink(),
+          "the service starts at boot")
+
+
+def check_backup(machine):
+    """The commands find the service, which has another port than the usual one. Stops the node."""
+    check(machine.run("nacre", "status").startswith("The node is healthy."), "the node is healthy")
+    check_equal(machine.run("nacre", "backup", "/tmp/copy"), f"written: /tmp/copy, from /{DATA}\n", "backup")
+    machine.stop()
+    check_equal(machine.run("nacre", "restore", "/tmp/copy", "--replace"), f"restored to /{DATA}\n", "restore")
+
+
+def make_deb(build, version, folder):
+    execute("cpack", "--config", build / "CPackConfig.cmake", "-G", "DEB", "-R", version, "-B", folder)
+    return next(folder.glob(f"nacre_{version}_*.deb"))
+
+
+def check_life_of_deb(machine, name, first, second):
+    """Installs, uses, upgrades, removes and purges the package."""
+    root = machine.root
+    check(WARNING in machine.install(first), "the installation says that nobody needs a login")
+    check("nacre 0" in machine.run("nacre", "--version"), "the program runs")
+    check((root / "usr/share/bash-completion/completions/nacre").stat().st_size > 0, "completion")
+    check("\nweb console\n" in (root / f"usr/share/doc/{name}/copyright").read_text(), "licences of the console")
+    check(all(x.startswith("#") for x in (root / PROPERTIES).read_text().splitlines()), "the options set nothing")
+    check_unit(machine)
+    machine.store_data()
+    check_backup(machine)
+
+    check(WARNING not in machine.install(second), "an upgrade doesn't repeat the warning")
+    check_equal(machine.run("dpkg-query", "-W", "-f", "${Version}", name), VERSIONS[1], "version")
+    machine.check_data("after the upgrade")
+
+    machine.run("apt-get", "remove", "-y", name)
+    check((root / DATA / "store.db").exists() and (root / PROPERTIES).exists(), "removing keeps the data")
+    check(not (root / "usr/bin/nacre").exists(), "removing deletes the program")
+    machine.run("apt-get", "purge", "-y", name)
+    check(not (root / DATA).exists() and not (root / "etc/nacre").exists(), "purging deletes the data")

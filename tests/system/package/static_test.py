@@ -1,0 +1,159 @@
+"""Installs the static program in new systems: from its archive, its Debian package and its rpm, and over
+the package of an earlier release. Needs root."""
+
+import os
+import shutil
+import sys
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import Unavailable, check, check_equal
+from tests.harness.downloads import installed
+from tests.harness.program import ROOT, main, require
+from tests.system.package.machine import (
+    DATA,
+    PROPERTIES,
+    VERSIONS,
+    WARNING,
+    check_backup,
+    check_life_of_deb,
+    debian,
+    execute,
+    make_deb,
+    own_suite,
+)
+
+PROGRAM_BYTES_MAX = 25_000_000
+RELEASED = "d74f86b8"
+
+
+def files(run, pattern, arch="amd64"):
+    """One for each of VERSIONS."""
+    found = []
+    for version in VERSIONS:
+        folder = run.folder / f"{arch}-{version}"
+        if not folder.exists():
+            folder.mkdir()
+            execute(ROOT / "packaging/portable/pack", arch, version, folder)
+        found.append(next(folder.glob(pattern)))
+    return found
+
+
+def test_all_forms_have_the_same_program(run):
+    for arch in ("amd64", "arm64"):
+        folder = run.new_folder("forms")
+        archive, deb, rpm = (files(run, x, arch)[0] for x in ("*.tar.gz", "*.deb", "*.rpm"))
+        execute("sha256sum", "--check", f"{archive}.sha256", cwd=archive.parent)
+        execute("tar", "-xf", archive, "-C", folder, "--one-top-level=archive", "--strip-components=1")
+        execute("dpkg-deb", "--extract", deb, folder / "deb")
+        execute("sh", "-c", 'rpm2archive - <"$0" | tar -xz --one-top-level=rpm', rpm, cwd=folder)
+        for name in ("bin/nacre", "share/nacre/libraries.txt", "share/nacre/licences.txt"):
+            contents = {(folder / x / name).read_bytes() for x in ("archive", "deb/usr", "rpm/usr")}
+            check_equal(len(contents), 1, f"versions of {name} for {arch}")
+        size = (folder / "archive/bin/nacre").stat().st_size
+        check(size <= PROGRAM_BYTES_MAX, f"the program for {arch} has {size} bytes")
+        listed = (folder / "archive/share/nacre/libraries.txt").read_text()
+        check(all(f"\n{x} " in listed for x in ("glibc", "openssl", "sqlite3", "nghttp2", "zlib")), listed)
+        licences = (folder / "archive/share/nacre/licences.txt").read_text()
+        check("GNU LESSER GENERAL PUBLIC LICENSE" in licences, "the text of glibc's licence")
+
+
+def check_deb(run, suite):
+    with debian(run, suite) as machine:
+        check_life_of_deb(machine, "nacre-static", *files(run, "*.deb"))
+
+
+def test_deb_on_debian_11(run):
+    check_deb(run, "bullseye")
+
+
+def test_deb_on_debian_12(run):
+    check_deb(run, "bookworm")
+
+
+def test_deb_on_debian_13(run):
+    check_deb(run, "trixie")
+
+
+def check_plain_service(machine):
+    check_equal(machine.run("systemd-analyze", "verify", "--man=no", "nacre.service"), "", "problems of the unit")
+    check_equal(machine.run("stat", "-c", "%U:%G %a", f"/{DATA}", f"/{PROPERTIES}"),
+                "nacre:nacre 700\nroot:nacre 640\n", "owners and modes")
+    machine.store_data()
+    check_backup(machine)
+
+
+def test_rpm(run):
+    """The system has no database of rpm, so nothing seems to provide the shell and useradd."""
+    first, second = files(run, "*.rpm")
+    needs = {x.split()[0] for x in execute("rpm", "-qp", "--requires", first).splitlines() if "rpmlib(" not in x}
+    check_equal(needs, {"/bin/sh", "/usr/sbin/useradd", "/usr/sbin/groupadd"}, "what the rpm requires")
+    with debian(run, "bookworm", "--include=rpm,systemd") as machine:
+        for package in (first, second):
+            shutil.copy(package, machine.root / "tmp")
+        rpm = ("rpm", "--force-debian", "--nodeps")
+        check("systemctl enable" in machine.run(*rpm, "-i", f"/tmp/{first.name}"), "the next step is named")
+        check_plain_service(machine)
+        machine.run("systemctl", "enable", "nacre")
+        enabled = machine.root / "etc/systemd/system/multi-user.target.wants/nacre.service"
+        machine.run(*rpm, "-U", f"/tmp/{second.name}")
+        check_equal(machine.run("rpm", "-q", "--queryformat", "%{VERSION}", "nacre"), VERSIONS[1], "version")
+        check(enabled.is_symlink(), "the service still starts at boot")
+        machine.check_data("after the upgrade")
+        machine.run(*rpm, "-e", "nacre")
+        check(not (machine.root / "usr/bin/nacre").exists() and not enabled.is_symlink(), "the service is removed")
+        check((machine.root / DATA / "store.db").exists() and (machine.root / PROPERTIES).exists(), "the data stays")
+
+
+def test_archive(run):
+    """With the commands of the guide."""
+    guide = (ROOT / "docs/installation.md").read_text()
+    commands = [x.removeprefix("sudo ") for x in guide.splitlines() if x.startswith(("sudo tar", "sudo /usr/local"))]
+    check_equal(len(commands), 2, "commands in the guide")
+    with debian(run, "bullseye", "--include=systemd") as machine:
+        machine.prefix = "usr/local"
+        for number, archive in enumerate(files(run, "*.tar.gz")):
+            copy = shutil.copy(archive, machine.root)
+            machine.run("sh", "-ec", "\n".join(commands))
+            os.unlink(copy)
+            if number == 0:
+                check_plain_service(machine)
+        machine.check_data("after the upgrade")
+
+
+def released_package(run):
+    def build(folder):
+        execute("git", "clone", "-q", "--no-checkout", ROOT, folder / "clone")
+        execute("git", "checkout", "-q", RELEASED, cwd=folder / "clone")
+        execute(folder / "clone/scripts/package")
+        shutil.move(next(folder.glob("clone/build/*.deb")), folder / "released.deb")
+        shutil.rmtree(folder / "clone")
+
+    if own_suite() != "bookworm":
+        raise Unavailable(f"{RELEASED} only builds on Debian 12")
+    return installed(run.options.downloads / f"nacre-{RELEASED}", [RELEASED], build) / "released.deb"
+
+
+def test_packages_replace_each_other(run):
+    released, static = released_package(run), files(run, "*.deb")[1]
+    current = make_deb(ROOT / "build/release", VERSIONS[1], run.new_folder("current"))
+    for packages in ((current, static, current), (static,)):
+        with debian(run, "bookworm") as machine:
+            machine.install(released)
+            machine.store_data()
+            machine.stop()
+            for package in packages:
+                check(WARNING not in machine.install(package), "this is no new installation")
+                machine.run("dpkg", "--purge", "nacre" if package == static else "nacre-static")
+                machine.check_data(f"with {package.name}, after the other package was purged")
+                check((machine.root / "etc/systemd/system/multi-user.target.wants/nacre.service").is_symlink(),
+                      "the service still starts at boot")
+
+
+def test(run):
+    require("rpmbuild")
+    run.folder.chmod(0o755)  # for apt's own user
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(run))
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_names, own_network=False)

@@ -1,0 +1,144 @@
+"""A tour of all features for which the program uses a library or the system."""
+
+import http.client
+import json
+import os
+import shutil
+import ssl
+import subprocess
+
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.nodes import Node, cluster
+from tests.system.process import health
+
+DOMAIN = "test"
+CONFIGS = "/nacos/v1/cs/configs"
+INSTANCE = "/nacos/v1/ns/instance"
+
+
+class Place:
+    """Runs `binary` through the command `runner`, with files in `folder`."""
+
+    def __init__(self, run, folder, binary, runner):
+        self.run, self.folder, self.binary, self.runner = run, folder, binary, runner
+
+    def node(self, name):
+        (self.folder / name).mkdir()
+        node = Node(self.binary, self.folder / name, self.run.log(name))
+        node.runner = self.runner
+        return node
+
+    def command(self, *arguments, text_in="", environment=None):
+        """@returns the exit status and all output"""
+        done = subprocess.run([*self.runner, self.binary, *map(str, arguments)], input=text_in, text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=TIMEOUT_S, check=False,
+                              env={"PATH": os.environ["PATH"], **(environment or {})})
+        return done.returncode, done.stdout
+
+
+def store_things(node):
+    instance = {"serviceName": "商店", "ip": "10.0.0.1", "port": 80, "weight": 0.1, "ephemeral": "false"}
+    wait_for(lambda: node.request("POST", INSTANCE, **instance) == (200, "ok"), "a registration")
+    check_equal(node.send_form("POST", CONFIGS, dataId="shop.yaml", group="G", content="name: 商店"),
+                (200, "true"), "a publish")
+
+
+def check_things(node):
+    def weights():
+        return [x["weight"] for x in node.get(f"{INSTANCE}/list", serviceName="商店")["hosts"]]
+
+    wait_for(lambda: weights() == [0.1], "the instance is listed")
+    wait_for(lambda: node.request("GET", CONFIGS, dataId="shop.yaml", group="G") == (200, "name: 商店"),
+             "the configuration is served")
+
+
+def export_and_import(node):
+    connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
+    connection.request("GET", f"{CONFIGS}?exportV2=true&ids=")
+    archive = connection.getresponse().read()
+    connection.close()
+    node.request("DELETE", CONFIGS, dataId="shop.yaml", group="G")
+    body = b'--b\r\nContent-Disposition: form-data; name="file"; filename="a.zip"\r\n\r\n' + archive + b"\r\n--b--\r\n"
+    _, text = node.request("POST", CONFIGS, {"Content-Type": "multipart/form-data; boundary=b"}, body,
+                           **{"import": "true"})
+    check_equal(json.loads(text)["data"]["succCount"], 1, f"imported configurations in {text}")
+
+
+def use_one_node(place):
+    node = place.node("alone")
+    node.start()
+    store_things(node)
+    export_and_import(node)
+    node.kill()
+    node.start(same_data=True)
+    check_things(node)
+    check("nacos_monitor" in node.request("GET", "/nacos/actuator/prometheus")[1], "metrics")
+    status, text = place.command("status", "--server", f"node.{DOMAIN}:{node.port}")
+    check(status == 0 and text.startswith("The node is healthy."), text)
+    status, text = place.command("status", "--server", f"unknown.invalid:{node.port}")
+    check(status > 0 and "unknown.invalid" in text, f"a name that nobody knows: {status} {text}")
+    data = node.folder / f"node-data-{node.starts}"
+    status, text = place.command("password", "nacos", "--port", node.port, "--data-dir", data, text_in="a secret")
+    check_equal((status, text), (0, "administrator created: nacos\n"), "a password")
+    node.stop()
+
+
+def use_a_cluster(place):
+    nodes = cluster(place.binary, place.folder, [place.run.log(f"member-{n}") for n in range(3)])
+    names = ",".join(f"node{n}.{DOMAIN}:{x.port}" for n, x in enumerate(nodes))
+    for node in nodes:
+        node.runner = place.runner
+        node.options[node.options.index("--members") + 1] = names
+        node.launch()
+    for node in nodes:
+        node.await_ready()
+    store_things(nodes[0])
+    check_things(nodes[2])
+    for node in nodes:
+        node.kill()
+
+
+def use_tls(place):
+    key, certificate = place.folder / "key.pem", place.folder / "certificate.pem"
+    subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=localhost", "-keyout",
+                    key, "-out", certificate], check=True, capture_output=True)
+    for name, options in (("new", []), ("old", ["-legacy"])):
+        node = place.node(f"{name}-key-store")
+        store = node.folder / "store.p12"
+        subprocess.run(["openssl", "pkcs12", "-export", *options, "-inkey", key, "-in", certificate, "-passout",
+                        "pass:secret", "-out", store], check=True)
+        node.launch(settings=[f"server.ssl.key-store={store}", "server.ssl.key-store-password=secret"])
+        wait_for(lambda node=node: is_ready_with_tls(node, certificate), f"TLS with the {name} key store")
+        status = ("status", "--server", f"https://localhost:{node.port}")
+        check_equal(place.command(*status, environment={"SSL_CERT_FILE": str(certificate)})[0], 0, "SSL_CERT_FILE")
+        if "chroot" in place.runner:
+            check_authorities(place, status, certificate)
+        node.stop()
+
+
+def check_authorities(place, status, certificate):
+    check("this system has no CA certificates" in place.command(*status)[1], "the error without authorities")
+    bundle = f"{place.runner[-1]}/etc/pki/tls/certs/ca-bundle.crt"
+    os.makedirs(os.path.dirname(bundle), exist_ok=True)
+    shutil.copy(certificate, bundle)
+    check_equal(place.command(*status)[0], 0, "the authorities of Red Hat")
+    os.unlink(bundle)
+
+
+def is_ready_with_tls(node, certificate):
+    check(node.process.poll() is None, f"the node ended with status {node.process.returncode}")
+    connection = http.client.HTTPSConnection("localhost", node.port, timeout=TIMEOUT_S,
+                                             context=ssl.create_default_context(cafile=certificate))
+    connection.request("GET", "/nacos/v1/console/health/readiness")
+    return connection.getresponse().status == 200
+
+
+def check_a_database(place, port, password):
+    node = place.node("checker")
+    node.unprobed = ""  # this network has only loopback
+    node.start()
+    health.put(node, "db", port)
+    checker = {"type": "MYSQL", "user": "probe", "pwd": password, "cmd": "select 1"}
+    check_equal(health.configure(node, "db", checker), (200, "ok"), "a MySQL check")
+    health.gets_result(node, "db", "answered")
+    node.stop()
