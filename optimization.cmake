@@ -17,6 +17,13 @@ set(frequent_code
 # These libraries only start a node, or wait for other programs, and get -Og.
 set(waiting_libraries nacre_app nacre_cli nacre_config nacre_identity)
 
+# From version 13 on, g++ only uses a precompiled header of -O2 with these options of -O2.
+set(as_precompiled)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13
+   AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
+  set(as_precompiled -munroll-only-small-loops -mvzeroupper)
+endif()
+
 # add_optimized_library(TARGET SOURCE...)
 # Adds a static library. If it has both kinds of code, TARGET_rare compiles the rare code.
 function(add_optimized_library target)
@@ -27,10 +34,10 @@ function(add_optimized_library target)
   split_by_use(${ARGN})
   if(target IN_LIST waiting_libraries)
     add_library(${target} STATIC ${ARGN})
-    target_compile_options(${target} PRIVATE -Og -g0)
+    target_compile_options(${target} PRIVATE -Og -g0 ${as_precompiled})
   elseif(NOT frequent)
     add_library(${target} STATIC ${rare})
-    target_compile_options(${target} PRIVATE -O1 -g0)
+    target_compile_options(${target} PRIVATE -O1 -g0 ${as_precompiled})
   else()
     add_library(${target} STATIC ${frequent})
     # In large units, g++ would stop inlining before it reaches all small functions.
@@ -38,7 +45,7 @@ function(add_optimized_library target)
     set_property(GLOBAL APPEND PROPERTY frequent_objects $<TARGET_OBJECTS:${target}>)
     if(rare)
       add_library(${target}_rare OBJECT ${rare})
-      target_compile_options(${target}_rare PRIVATE -O1 -g0)
+      target_compile_options(${target}_rare PRIVATE -O1 -g0 ${as_precompiled})
       target_link_libraries(${target}_rare PRIVATE $<TARGET_PROPERTY:${target},LINK_LIBRARIES>)
       target_sources(${target} PRIVATE $<TARGET_OBJECTS:${target}_rare>)
     endif()
