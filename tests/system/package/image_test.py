@@ -13,7 +13,7 @@ from tests.harness.linux import has_own_network
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT, isolate, main, require
 from tests.system.cluster.names import replace_files
-from tests.system.package.machine import execute
+from tests.system.package.machine import execute, mmdebstrap
 from tests.system.portable import uses
 
 BASE = "docker.io/library/debian:bookworm-slim"
@@ -40,9 +40,8 @@ class Image:
 
     def create_base(self):
         container = self.buildah("from", "--arch", self.arch, "scratch")
-        execute("mmdebstrap", "--variant=apt", f"--arch={self.arch}", "--skip=check/qemu",
-                "--dpkgopt=force-unsafe-io", "--dpkgopt=path-exclude=/usr/share/doc/*", "bookworm",
-                self.buildah("mount", container))
+        options = ("--variant=apt", f"--arch={self.arch}", "--skip=check/qemu", "--dpkgopt=path-exclude=/usr/share/doc/*")
+        execute(*mmdebstrap("bookworm", *options), self.buildah("mount", container))
         self.buildah("config", "--arch", self.arch, "--env", "PATH=/usr/local/bin:/usr/sbin:/usr/bin", container)
         self.buildah("commit", "--rm", container, BASE)
 

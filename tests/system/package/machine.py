@@ -28,6 +28,12 @@ def own_suite():
     return platform.freedesktop_os_release()["VERSION_CODENAME"]
 
 
+def mmdebstrap(suite, *options):
+    """The command without its folder. The security updates of Debian 11 have ended, and mirrors lack some."""
+    hook = ["""--setup-hook=sed -i /security/d "$1/etc/apt/sources.list" """] if suite == "bullseye" else []
+    return ["mmdebstrap", "--dpkgopt=force-unsafe-io", *hook, *options, suite]
+
+
 def execute(*command, **more):
     done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **more)
     check(done.returncode == 0, f"{shlex.join(map(str, command))} failed:\n{done.stdout}")
@@ -41,8 +47,7 @@ def debian(run, suite, *options):
         raise Unavailable("needs root")
     require("mmdebstrap")
     root = run.new_folder(suite)
-    execute("mmdebstrap", "--variant=apt", "--skip=cleanup/apt/lists", "--dpkgopt=force-unsafe-io", *options, suite,
-            root)
+    execute(*mmdebstrap(suite, "--variant=apt", "--skip=cleanup/apt/lists", *options), root)
     shutil.copy("/etc/resolv.conf", root / "etc/resolv.conf")
     execute("mount", "-t", "proc", "proc", root / "proc")
     try:
@@ -118,8 +123,8 @@ class Machine:
 
 
 def check_unit(machine):
-    check_equal(machine.run("systemd-analyze", "verify", "--man=no", "nacre.service"), "", "problems of the unit")
-    if "--offline" in machine.run("systemd-analyze", "--help"):  # not in Debian 11
+    if "--offline" in machine.run("systemd-analyze", "--help"):  # that of Debian 11 needs a running systemd
+        check_equal(machine.run("systemd-analyze", "verify", "--man=no", "nacre.service"), "", "problems of the unit")
         machine.run("systemd-analyze", "security", "--offline=yes", f"--threshold={EXPOSURE_MAX}", "nacre.service")
     check((machine.root / "etc/systemd/system/multi-user.target.wants/nacre.service").is_symlink(),
           "the service starts at boot")

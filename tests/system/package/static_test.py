@@ -109,7 +109,7 @@ def test_archive(run):
     guide = (ROOT / "docs/installation.md").read_text()
     commands = [x.removeprefix("sudo ") for x in guide.splitlines() if x.startswith(("sudo tar", "sudo /usr/local"))]
     check_equal(len(commands), 2, "commands in the guide")
-    with debian(run, "bullseye", "--include=systemd") as machine:
+    with debian(run, "bookworm", "--include=systemd") as machine:
         machine.prefix = "usr/local"
         for number, archive in enumerate(files(run, "*.tar.gz")):
             copy = shutil.copy(archive, machine.root)

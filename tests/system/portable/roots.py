@@ -4,6 +4,7 @@ import shutil
 import subprocess
 
 from tests.harness.downloads import fetch, installed
+from tests.system.package.machine import execute, mmdebstrap
 
 # These modules crash a static program that loads them.
 NAME_MODULES = "libc6,libnss-myhostname,libnss-systemd,libnss-resolve"
@@ -17,7 +18,7 @@ ETC = {
 
 def debian_files(downloads, suite, packages):
     def install(folder):
-        fetch(["mmdebstrap", "--quiet", "--variant=extract", f"--include={packages}", suite, "files"], folder)
+        execute(*mmdebstrap(suite, "--variant=extract", f"--include={packages}"), folder / "files")
 
     return installed(downloads / f"{suite}-{packages.split(',')[0]}", [suite, packages], install) / "files"
 

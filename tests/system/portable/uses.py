@@ -37,7 +37,7 @@ class Place:
 
 
 def store_things(node):
-    instance = {"serviceName": "商店", "ip": "10.0.0.1", "port": 80, "weight": 0.1, "ephemeral": "false"}
+    instance = {"serviceName": "shop", "ip": "10.0.0.1", "port": 80, "weight": 0.1, "ephemeral": "false"}
     wait_for(lambda: node.request("POST", INSTANCE, **instance) == (200, "ok"), "a registration")
     check_equal(node.send_form("POST", CONFIGS, dataId="shop.yaml", group="G", content="name: 商店"),
                 (200, "true"), "a publish")
@@ -45,7 +45,7 @@ def store_things(node):
 
 def check_things(node):
     def weights():
-        return [x["weight"] for x in node.get(f"{INSTANCE}/list", serviceName="商店")["hosts"]]
+        return [x["weight"] for x in node.get(f"{INSTANCE}/list", serviceName="shop")["hosts"]]
 
     wait_for(lambda: weights() == [0.1], "the instance is listed")
     wait_for(lambda: node.request("GET", CONFIGS, dataId="shop.yaml", group="G") == (200, "name: 商店"),
@@ -86,9 +86,10 @@ def use_one_node(place):
 def use_a_cluster(place):
     nodes = cluster(place.binary, place.folder, [place.run.log(f"member-{n}") for n in range(3)])
     names = ",".join(f"node{n}.{DOMAIN}:{x.port}" for n, x in enumerate(nodes))
-    for node in nodes:
+    for number, node in enumerate(nodes):
         node.runner = place.runner
         node.options[node.options.index("--members") + 1] = names
+        node.options[node.options.index("--server-ip") + 1] = f"node{number}.{DOMAIN}"
         node.launch()
     for node in nodes:
         node.await_ready()
