@@ -7,7 +7,7 @@ find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 function(add_program name module stage)
   cmake_parse_arguments(PARSE_ARGV 3 test "QUICK;ALONE" TIMEOUT OPTIONS)
   add_test(NAME ${name} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
-           COMMAND Python3::Interpreter -m tests.${module} --nacre $<TARGET_FILE:nacre> ${test_OPTIONS})
+           COMMAND ${Python3_EXECUTABLE} -m tests.${module} --nacre $<TARGET_FILE:nacre> ${test_OPTIONS})
   if(test_QUICK)
     list(APPEND stage quick)
   endif()
