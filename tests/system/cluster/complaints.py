@@ -25,13 +25,17 @@ class Complaints:
         self.tallies = collections.defaultdict(Tally)
         self.count = 0
         self.not_judged = collections.Counter()
+        self.excused = set()  # (what, who) that began while the machine was busy, and isn't over
 
     def add(self, what, who="", place="", text=""):
         """`who` and `place` may be empty: then it is over at once. @returns whether it is new"""
         key = what, who, place
         if key in self.running:
             return False
-        if what in self.tolerated or (what not in NEVER_EXCUSED and self.clock.is_busy()):
+        is_excused = what not in NEVER_EXCUSED and (self.clock.is_busy() or (what, who) in self.excused)
+        if is_excused and who:
+            self.excused.add((what, who))
+        if is_excused or what in self.tolerated:
             self.not_judged[what] += 1
             return False
         self.count += 1
@@ -47,6 +51,7 @@ class Complaints:
         return True
 
     def is_fine(self, what, who, place):
+        self.excused.discard((what, who))
         since, tally = self.running.pop((what, who, place), (0, None))
         if tally is None:
             return
