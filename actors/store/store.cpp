@@ -5,6 +5,7 @@
 #include "actors/caf/batch_threads.hpp"
 #include "actors/distro/client_loads.hpp"
 #include "actors/distro/cluster_context.hpp"
+#include "actors/store/config_effects.hpp"
 #include "logging/logs.hpp"
 #include "protocol/wire/store_codec.hpp"
 
@@ -181,18 +182,9 @@ void store_state::apply(const raft::entry& x, entries_committed& out) {
   auto request = decode_request(x.data);
   writes.in_log.erase({request.session, request.number});
   auto applied = state.apply(request, x.at.index);
-  if (applied.change) {
-    if (auto* change = std::get_if<configs::effect>(&*applied.change))
-      keep_config(*change);
-    auto* review = std::get_if<replicated::reviews_changed>(&*applied.change);
-    if (review && review->published)
-      keep_config(*review->published);
-  }
-  for (auto& step : applied.steps) {
-    if (auto* change = std::get_if<configs::effect>(&step))
-      keep_config(*change);
+  for_each_config_effect(applied, [this](auto& change) { keep_config(change); });
+  for (auto& step : applied.steps)
     out.effects.push_back({{}, std::move(step), request.by, nullptr, true});
-  }
   auto answer = writes.take_committed(request);
   out.effects.push_back(
     {std::move(applied.done), std::move(applied.change), std::move(request.by), std::move(answer)});

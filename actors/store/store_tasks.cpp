@@ -1,9 +1,11 @@
 #include "actors/store/store_tasks.hpp"
 
 #include <fstream>
+#include <limits>
 #include <memory>
 #include <ostream>
 
+#include "actors/store/config_effects.hpp"
 #include "actors/store/durable_files.hpp"
 #include "actors/store/file_owner.hpp"
 #include "actors/store/replicated_state.hpp"
@@ -29,12 +31,18 @@ constexpr std::string_view store_files[] = {"store.db.mark", "store.db", "store.
 
 /// Applies the whole log. This node doesn't know whether the last entries were committed, but
 /// clients may have got an acknowledgement for them.
-replicated_state state_of(const stored_contents& found) {
+/// @param changes gets the changes of configurations in the log
+replicated_state state_of(const stored_contents& found,
+                          std::vector<configs::effect>* changes = nullptr) {
+  auto note = [&](const configs::effect& x) {
+    if (changes && !x.events.empty())
+      changes->push_back(x);
+  };
   try {
     auto state = found.state.empty() ? replicated_state() : replicated_state::load(found.state);
     for (auto& x : found.member.entries)
       if (x.kind == raft::entry_kind::command)
-        state.apply(decode_request(x.data), x.at.index);
+        for_each_config_effect(state.apply(decode_request(x.data), x.at.index), note);
     return state;
   } catch (const unreadable_frame& bad) {
     throw store_error(std::string("its contents can't be read by this version of nacre: ")
@@ -187,6 +195,15 @@ void put_aside(const fs::path& folder) {
   sync_to_disk(aside);
 }
 
+/// The contents of the latest changes may be only in the log, which a restored store doesn't get.
+void write_configs_of_log(const sound_store& x) {
+  std::vector<configs::effect> changes;
+  state_of(x.found, &changes);
+  constexpr auto all = std::numeric_limits<std::size_t>::max(); // the node has its own limits
+  x.disk->configs().set_limits({all, all, all});
+  x.disk->configs().add(changes);
+}
+
 /// Writes the state as the store of a new group with one member.
 void write_fresh_store(const fs::path& folder, const sound_store& from,
                        const store_identity& identity) {
@@ -203,6 +220,7 @@ void write_fresh_store(const fs::path& folder, const sound_store& from,
   round.state = raft::state_image{last, alone, std::move(bytes)};
   round.commit = last.index;
   to.write(round);
+  write_configs_of_log(from);
   config_gap left{0, from.state.configs().last_number};
   for (auto rows = from.disk->configs().rows(left); !rows.empty();
        rows = from.disk->configs().rows(left)) {

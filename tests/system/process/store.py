@@ -302,6 +302,25 @@ def test_the_port_is_enough_for_a_copy(node):
     check(" 2 instances" in sound(node, other), "a port that was named takes precedence over ./data")
 
 
+def test_configurations_that_are_only_in_the_log_are_restored(node):
+    """A node writes their contents a moment after the log. The test undoes that in the backup."""
+    configs, key, copy = "/nacos/v1/cs/configs", {"dataId": "a", "group": "G"}, node.folder / "copy"
+    node.start()
+    for content in ("old", "new"):
+        ask(node, "POST", configs, "true", content=content, **key)
+    check_equal(run_task(node, "backup", str(copy), "--port", str(node.port))[0], 0, "backup")
+    node.stop()
+    database = sqlite3.connect(copy)
+    database.executescript("DELETE FROM config; DELETE FROM config_history; DELETE FROM config_history_size")
+    database.close()
+    node.starts += 1
+    code, said = run_task(node, "restore", str(copy), "--data-dir", f"node-data-{node.starts}")
+    check_equal(code, 0, f"restore: {said}")
+    node.start(same_data=True)
+    ask(node, "GET", configs, "new", **key)
+    check_equal(node.get("/nacos/v1/cs/history", search="accurate", **key)["totalCount"], 2, "its history")
+
+
 def test_show_prints_the_store_of_a_running_node(node):
     node.start()
     ask(node, "POST", INSTANCE, **persistent("kept", "10.0.0.1"))
