@@ -19,10 +19,12 @@
 
 extern "C" {
 /// jemalloc reads this when the process starts. All threads share the registry's data, so more
-/// arenas would only add unused memory. The background thread returns freed memory to the system
-/// even if no thread allocates any more.
-const char* malloc_conf = "narenas:2,dirty_decay_ms:1000,muzzy_decay_ms:0,"
-                          "background_thread:true,max_background_threads:1";
+/// arenas would only add unused memory.
+const char* malloc_conf = "narenas:2,dirty_decay_ms:1000,muzzy_decay_ms:0,max_background_threads:1";
+
+/// Null in builds without jemalloc.
+[[gnu::weak]] int mallctl(const char* name, void* old_value, std::size_t* old_size, void* value,
+                          std::size_t size);
 }
 
 namespace {
@@ -45,6 +47,14 @@ void fit_to_descriptors(options& opts) {
       descriptors, opts.http.connections_max, opts.connections.connections_max);
 }
 
+/// This thread of jemalloc returns freed memory even if no other thread allocates any more. Before
+/// `main`, a static glibc would give it an executable stack, which hardened services forbid.
+void start_returning_memory() {
+  bool is_on = true;
+  if (mallctl)
+    mallctl("background_thread", nullptr, nullptr, &is_on, sizeof is_on);
+}
+
 /// For people who expect a list of commands.
 void explain_start(const std::filesystem::path& folder) {
   std::cerr << "starting a node with its data in " << shown_folder(folder)
@@ -53,6 +63,7 @@ void explain_start(const std::filesystem::path& folder) {
 
 void run_node(loaded_options& loaded) {
   auto& opts = loaded.values;
+  start_returning_memory();
   node_log log(opts.log);
   for (auto& warning : loaded.warnings)
     logs::node.warn("config-warning: {}", warning);

@@ -2,6 +2,7 @@
 container runtimes, and on old and foreign processors. Needs root."""
 
 import os
+import pathlib
 import re
 import subprocess
 import sys
@@ -68,6 +69,16 @@ def test_an_idle_node_is_small(systems):
     node.start()
     resident = memory_kib(node.process.pid) * 1024
     check(resident <= 20_000_000, f"{resident} bytes are resident")
+    node.stop()
+
+
+def test_no_memory_is_writable_and_executable(systems):
+    """The hardened service forbids that, and then jemalloc's thread would be missing."""
+    node = systems.run.node()
+    node.start()
+    process = pathlib.Path(f"/proc/{node.process.pid}")
+    check(" rwx" not in (process / "maps").read_text(), "some memory is writable and executable")
+    check(any(x.read_text().startswith("jemalloc") for x in process.glob("task/*/comm")), "jemalloc has its thread")
     node.stop()
 
 
