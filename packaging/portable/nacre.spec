@@ -19,7 +19,11 @@ if [ "$1" = 1 ]; then
 elif [ -d /run/systemd/system ] && systemctl --quiet is-active nacre.service; then
   # Move the clients to other nodes first.
   nacre drain --wait --context local >/dev/null 2>&1 || true
-  systemctl restart nacre.service || true
+  # A node that its cluster refuses never gets ready.
+  timeout 120 systemctl restart nacre.service || echo "nacre: not ready yet; see systemctl status nacre" >&2
+fi
+if [ -e /usr/local/bin/nacre ]; then
+  echo "nacre: warning: the nacre in /usr/local takes precedence over this package; remove it" >&2
 fi
 
 %preun

@@ -20,7 +20,7 @@ EXPOSURE_MAX = 20  # in tenths
 PROPERTIES = "etc/nacre/application.properties"
 DATA = "var/lib/nacre"
 # Of the packages that tests make.
-VERSIONS = ("0.1.0+1", "0.2.0~dev+99990101")
+VERSIONS = ("0.1.0+1", "0.2.0~dev+99990101000000")
 WARNING = "everyone who can reach port 8848"
 
 
@@ -84,7 +84,8 @@ class Machine:
         """As the unit says. Returns when the node has reported that it is ready."""
         unit = (self.root / self.prefix / "lib/systemd/system/nacre.service").read_text()
         command = next(x for x in unit.splitlines() if x.startswith("ExecStart=")).removeprefix("ExecStart=")
-        if "\nStateDirectory=" in unit:
+        group = "nacre" if "\nGroup=nacre\n" in unit else self.run("id", "-gn", "nacre").strip()
+        if not (self.root / DATA).exists():  # StateDirectory
             self.run("install", "-d", "-o", "nacre", "-m", "700", f"/{DATA}")
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
             path = self.root / "run/notify"
@@ -93,7 +94,7 @@ class Machine:
             path.chmod(0o777)
             manager.settimeout(TIMEOUT_S)
             self.node = PROCESSES.start(
-                ["chroot", "--userspec=nacre:nacre", self.root, *shlex.split(command)],
+                ["chroot", f"--userspec=nacre:{group}", self.root, *shlex.split(command)],
                 env={"PATH": os.environ["PATH"], "NOTIFY_SOCKET": "/run/notify"}, stdout=self.log, stderr=self.log,
             )
             while (message := manager.recv(999)).startswith(b"EXTEND_TIMEOUT_USEC="):

@@ -2,6 +2,7 @@
 the package of an earlier release. Needs root."""
 
 import os
+import re
 import shutil
 import sys
 
@@ -11,6 +12,7 @@ from tests.harness.downloads import installed
 from tests.harness.program import ROOT, main, require
 from tests.system.package.machine import (
     DATA,
+    EXPOSURE_MAX,
     PROPERTIES,
     VERSIONS,
     WARNING,
@@ -75,6 +77,9 @@ def test_deb_on_debian_13(run):
 
 
 def check_plain_service(machine):
+    machine.run("install", "-D", "-t", "/etc/systemd/system/nacre.service.d",
+                f"/{machine.prefix}/share/nacre/hardening.conf")
+    machine.run("systemd-analyze", "security", "--offline=yes", f"--threshold={EXPOSURE_MAX}", "nacre.service")
     check_equal(machine.run("systemd-analyze", "verify", "--man=no", "nacre.service"), "", "problems of the unit")
     check_equal(machine.run("stat", "-c", "%U:%G %a", f"/{DATA}", f"/{PROPERTIES}"),
                 "nacre:nacre 700\nroot:nacre 640\n", "owners and modes")
@@ -88,6 +93,7 @@ def test_rpm(run):
     needs = {x.split()[0] for x in execute("rpm", "-qp", "--requires", first).splitlines() if "rpmlib(" not in x}
     check_equal(needs, {"/bin/sh", "/usr/sbin/useradd", "/usr/sbin/groupadd"}, "what the rpm requires")
     with debian(run, "bookworm", "--include=rpm,systemd") as machine:
+        machine.run("useradd", "--gid", "users", "nacre")  # a site may have this user, with another group
         for package in (first, second):
             shutil.copy(package, machine.root / "tmp")
         rpm = ("rpm", "--force-debian", "--nodeps")
@@ -118,6 +124,11 @@ def test_archive(run):
             if number == 0:
                 check_plain_service(machine)
         machine.check_data("after the upgrade")
+        check("takes precedence" in machine.install(files(run, "*.deb")[1]), "a package warns of the archive")
+        machine.run("apt-get", "purge", "-y", "nacre-static")
+        check((machine.root / DATA / "store.db").exists(), "its purge keeps the data of the archive")
+        machine.run("bash", "-ec", re.search(r"sudo (rm -r .*?)\n```", guide, re.S)[1])
+        check_equal(list((machine.root / "usr/local").rglob("*nacre*")), [], "what is left of the archive")
 
 
 def released_package(run):
@@ -136,7 +147,7 @@ def released_package(run):
 def test_packages_replace_each_other(run):
     released, static = released_package(run), files(run, "*.deb")[1]
     current = make_deb(ROOT / "build/release", VERSIONS[1], run.new_folder("current"))
-    for packages in ((current, static, current), (static,)):
+    for packages in ((current, static, current), (static, released)):
         with debian(run, "bookworm") as machine:
             machine.install(released)
             machine.store_data()
