@@ -77,7 +77,7 @@ def test_deb_on_debian_13(run):
 
 
 def check_plain_service(machine):
-    machine.run("install", "-D", "-t", "/etc/systemd/system/nacre.service.d",
+    machine.run("install", "-D", "-m", "644", "-t", "/etc/systemd/system/nacre.service.d",
                 f"/{machine.prefix}/share/nacre/hardening.conf")
     machine.run("systemd-analyze", "security", "--offline=yes", f"--threshold={EXPOSURE_MAX}", "nacre.service")
     check_equal(machine.run("systemd-analyze", "verify", "--man=no", "nacre.service"), "", "problems of the unit")
