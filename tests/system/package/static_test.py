@@ -124,6 +124,8 @@ def test_archive(run):
             if number == 0:
                 check_plain_service(machine)
         machine.check_data("after the upgrade")
+        # dpkg asks whether to keep the archive's configuration. This is its default answer.
+        (machine.root / "etc/dpkg/dpkg.cfg.d/keep").write_text("force-confold\n")
         check("takes precedence" in machine.install(files(run, "*.deb")[1]), "a package warns of the archive")
         machine.run("apt-get", "purge", "-y", "nacre-static")
         check((machine.root / DATA / "store.db").exists(), "its purge keeps the data of the archive")
