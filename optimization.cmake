@@ -17,7 +17,7 @@ set(frequent_code
 # These libraries only start a node, or wait for other programs, and get -Og.
 set(waiting_libraries nacre_app nacre_cli nacre_config nacre_identity)
 
-# From version 13 on, g++ only uses a precompiled header of -O2 with these options of -O2.
+# -O2 implies these options. Without them, g++ 13 and later reject a header precompiled with -O2.
 set(as_precompiled)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13
    AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)

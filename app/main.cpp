@@ -47,8 +47,8 @@ void fit_to_descriptors(options& opts) {
       descriptors, opts.http.connections_max, opts.connections.connections_max);
 }
 
-/// This thread of jemalloc returns freed memory even if no other thread allocates any more. Before
-/// `main`, a static glibc would give it an executable stack, which hardened services forbid.
+/// Starts jemalloc's background thread, which returns freed memory while the node is idle. If it
+/// started before `main`, a static glibc would give it an executable stack, which systemd can deny.
 void start_returning_memory() {
   bool is_on = true;
   if (mallctl)
@@ -96,7 +96,7 @@ int main(int argc, char** argv) {
     run_node(loaded);
     return 0;
   } catch (const std::system_error& failure) {
-    // Other errors have a text of their own.
+    // std::thread throws EAGAIN without adding any context to the message.
     bool is_of_thread = failure.code() == std::errc::resource_unavailable_try_again
                         && failure.what() == failure.code().message();
     std::cerr << "nacre: " << (is_of_thread ? explain_thread_failure(failure) : failure.what())

@@ -14,7 +14,7 @@
 
 namespace nacre {
 
-/// What an operator can do about an exception of `std::thread`.
+/// Returns the error message for a thread that failed to start, with advice on how to fix it.
 std::string explain_thread_failure(const std::system_error& failure);
 
 /// The queue of actors that have messages to handle, shared by all actor threads. Thread-safe.

@@ -195,7 +195,7 @@ void put_aside(const fs::path& folder) {
   sync_to_disk(aside);
 }
 
-/// The contents of the latest changes may be only in the log, which a restored store doesn't get.
+/// A restore drops the log, so this first saves the configurations that exist only there.
 void write_configs_of_log(const sound_store& x) {
   std::vector<configs::effect> changes;
   state_of(x.found, &changes);

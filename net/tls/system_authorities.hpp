@@ -13,7 +13,7 @@ std::string find_authorities_file(const std::string& root = "");
 /// Trusts the system's authorities, or those that `SSL_CERT_FILE` and `SSL_CERT_DIR` name.
 void trust_system_authorities(SSL_CTX* context);
 
-/// To append to the error about a certificate that is not trusted. Usually empty.
+/// Returns a hint to append to a certificate error. Empty if the system has CA certificates.
 std::string hint_if_no_authorities();
 
 } // namespace nacre
