@@ -8,7 +8,7 @@ namespace nacre {
 std::optional<url_parts> split_url(std::string_view text) {
   constexpr auto none = std::string_view::npos;
   url_parts x;
-  if (auto end = text.find("://"); end != none) {
+  if (auto end = text.find("://"); end < text.find('/')) {
     x.scheme = text.substr(0, end);
     text.remove_prefix(end + 3);
   }

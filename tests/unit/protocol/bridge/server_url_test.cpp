@@ -21,6 +21,7 @@ TEST_CASE("scheme, port and path can be left out") {
   CHECK(full->context_path == "/registry");
   CHECK(full->uses_tls);
   CHECK(parse_server_url("http://[fd00::1]:8848")->host == "fd00::1");
+  CHECK(parse_server_url("10.0.0.1/a://b")->host == "10.0.0.1");
   CHECK(parse_server_url("http://10.0.0.1:8848/")->context_path.empty());
 }
 
