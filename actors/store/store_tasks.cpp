@@ -61,6 +61,7 @@ struct sound_store {
   std::unique_ptr<sqlite_disk> disk;
   stored_contents found;
   replicated_state state;
+  std::vector<configs::effect> changes_in_log;
 };
 
 /// @param folder a copy, because SQLite may change it @param name the original's name for errors
@@ -70,8 +71,9 @@ sound_store read_copy(const fs::path& folder, const std::string& name) {
     auto found = disk->load();
     if (!found)
       throw store_error("no node has written to it yet");
-    auto state = state_of(*found);
-    return {std::move(disk), std::move(*found), std::move(state)};
+    std::vector<configs::effect> changes;
+    auto state = state_of(*found, &changes);
+    return {std::move(disk), std::move(*found), std::move(state), std::move(changes)};
   } catch (const store_error& failed) {
     std::string_view why = failed.what();
     if (auto text = why.find(unusable); text != why.npos)
@@ -197,11 +199,9 @@ void put_aside(const fs::path& folder) {
 
 /// A restore drops the log, so this first saves the configurations that exist only there.
 void write_configs_of_log(const sound_store& x) {
-  std::vector<configs::effect> changes;
-  state_of(x.found, &changes);
   constexpr auto all = std::numeric_limits<std::size_t>::max(); // the node has its own limits
   x.disk->configs().set_limits({all, all, all});
-  x.disk->configs().add(changes);
+  x.disk->configs().add(x.changes_in_log);
 }
 
 /// Writes the state as the store of a new group with one member.
@@ -238,7 +238,7 @@ bool has_store(const fs::path& folder) {
 
 std::string check_store(const fs::path& source) {
   scratch_folder scratch(reading_place());
-  auto [disk, found, state] = read_store(source, scratch);
+  auto [disk, found, state, changes] = read_store(source, scratch);
   auto end = end_of(found.member);
   auto& group = found.member.group();
   return "member " + std::to_string(found.identity.self) + " of group "
