@@ -1,11 +1,13 @@
 """A tour of all features for which the program uses a library or the system."""
 
 import http.client
+import io
 import json
 import os
 import shutil
 import ssl
 import subprocess
+import zipfile
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import Node, cluster
@@ -52,11 +54,23 @@ def check_things(node):
              "the configuration is served")
 
 
-def export_and_import(node):
+def with_bzip2(archive):
+    packed = io.BytesIO()
+    with zipfile.ZipFile(io.BytesIO(archive)) as old, zipfile.ZipFile(packed, "w", zipfile.ZIP_BZIP2) as new:
+        for name in old.namelist():
+            new.writestr(name, old.read(name))
+    return packed.getvalue()
+
+
+def export(node):
     connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
     connection.request("GET", f"{CONFIGS}?exportV2=true&ids=")
     archive = connection.getresponse().read()
     connection.close()
+    return archive
+
+
+def delete_and_import(node, archive):
     node.request("DELETE", CONFIGS, dataId="shop.yaml", group="G")
     body = b'--b\r\nContent-Disposition: form-data; name="file"; filename="a.zip"\r\n\r\n' + archive + b"\r\n--b--\r\n"
     _, text = node.request("POST", CONFIGS, {"Content-Type": "multipart/form-data; boundary=b"}, body,
@@ -68,7 +82,9 @@ def use_one_node(place):
     node = place.node("alone")
     node.start()
     store_things(node)
-    export_and_import(node)
+    archive = export(node)
+    delete_and_import(node, archive)
+    delete_and_import(node, with_bzip2(archive))
     node.kill()
     node.start(same_data=True)
     check_things(node)
