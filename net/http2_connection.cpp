@@ -49,6 +49,21 @@ constexpr std::string_view tls_on_one_side =
 
 // --- start and end ---
 
+struct http2_connection::dialer {
+  explicit dialer(net::io_context& io) : resolver(io), socket(io) {}
+
+  /// Lookups run one after another. While DNS doesn't answer, those that nobody waits for any more
+  /// would pile up, and a stopping node would wait for all of them.
+  void cancel() {
+    resolver.cancel();
+    boost::system::error_code ignored;
+    socket.close(ignored);
+  }
+
+  tcp::resolver resolver;
+  tcp::socket socket;
+};
+
 http2_connection::http2_connection(http2_worker& worker, stream_socket socket,
                                    connection_place place, greeting welcome)
   : worker_(worker),
@@ -100,16 +115,15 @@ void http2_connection::connect(const std::string& host, std::uint16_t port, cons
   port_ = port;
   handshake_deadline_ = began_ + timeout;
   start_session(std::move(user));
-  dialing_ = std::make_shared<tcp::socket>(worker_.io);
-  auto resolver = std::make_shared<tcp::resolver>(worker_.io);
-  resolve(*resolver, host, port,
-          [self = shared_from_this(), resolver, host, tls](boost::system::error_code failed,
-                                                           const resolved_endpoints& found) {
+  dialing_ = std::make_shared<dialer>(worker_.io);
+  resolve(dialing_->resolver, host, port,
+          [self = shared_from_this(), dialing = dialing_, host,
+           tls](boost::system::error_code failed, const resolved_endpoints& found) {
             if (failed || self->phase_ != phase::connecting)
               return self->on_connected(failed, host, tls);
-            net::async_connect(*self->dialing_, found,
-                               [self, host, tls, socket = self->dialing_](
-                                 boost::system::error_code unreachable, const tcp::endpoint&) {
+            net::async_connect(dialing->socket, found,
+                               [self, host, tls, dialing](boost::system::error_code unreachable,
+                                                          const tcp::endpoint&) {
                                  self->on_connected(unreachable, host, tls);
                                });
           });
@@ -121,7 +135,7 @@ void http2_connection::on_connected(boost::system::error_code failed, const std:
   if (phase_ != phase::connecting)
     return;
   if (!failed)
-    socket_ = stream_socket(dialed->release(failed));
+    socket_ = stream_socket(dialed->socket.release(failed));
   if (failed) {
     call_status why{status_code::unavailable,
                     host + ':' + std::to_string(port_) + ": " + failed.message()};
@@ -151,10 +165,8 @@ void http2_connection::close(const call_status& why) {
   auto self = shared_from_this(); // the socket may hold the last reference
   socket_.shutdown_send();
   socket_.close();
-  if (dialing_) {
-    boost::system::error_code ignored;
-    dialing_->close(ignored);
-  }
+  if (dialing_)
+    dialing_->cancel();
   std::string().swap(backlog_);
   session_->end(why);
   if (auto user = std::exchange(user_, nullptr)) {

@@ -133,8 +133,9 @@ private:
 
   http2_worker& worker_;
   stream_socket socket_;
-  /// The socket while it connects. Null afterwards.
-  std::shared_ptr<tcp::socket> dialing_;
+  struct dialer;
+  /// Null except while it connects.
+  std::shared_ptr<dialer> dialing_;
   std::optional<connection_place> place_;
   greeting welcome_;
   std::shared_ptr<connection_user> user_;

@@ -28,11 +28,13 @@ class Names:
 
     def __init__(self, folder):
         self.known = {}
-        hosts, order = folder / "hosts", folder / "nsswitch.conf"
+        hosts, order, servers = folder / "hosts", folder / "nsswitch.conf", folder / "resolv.conf"
         self.file = os.open(hosts, os.O_WRONLY | os.O_CREAT | os.O_CLOEXEC, 0o644)
         order.write_text("passwd: files\ngroup: files\nhosts: files\n", encoding="ascii")
+        # The static program asks DNS anyway. Nothing listens there, so it fails immediately.
+        servers.write_text("nameserver 127.0.0.1\n", encoding="ascii")
         self.write()
-        replace_files({f"/etc/{path.name}": path for path in (hosts, order)})
+        replace_files({f"/etc/{path.name}": path for path in (hosts, order, servers)})
 
     def give(self, name, address):
         self.known[name] = address

@@ -21,13 +21,19 @@ def answer(query, domain):
 
 
 def serve_names(domain):
-    """All names that end with this label have the address 127.0.0.1."""
+    """All names that end with this label have the address 127.0.0.1. Queries for names that contain
+    `silent` get no answer. @returns a list that gets each of those"""
+    ignored = []
     server = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
     server.bind(("127.0.0.1", 53))
 
     def serve():
         while True:
             query, client = server.recvfrom(512)
-            server.sendto(answer(query, domain.encode()), client)
+            if b"silent" in query:
+                ignored.append(query)
+            else:
+                server.sendto(answer(query, domain.encode()), client)
 
     threading.Thread(target=serve, daemon=True).start()
+    return ignored

@@ -30,8 +30,8 @@ def failing(calls, error):
 class Systems:
     """What a case gets."""
 
-    def __init__(self, run, database):
-        self.run, self.database = run, database
+    def __init__(self, run, database, ignored_queries):
+        self.run, self.database, self.ignored_queries = run, database, ignored_queries
         self.options = run.options
 
     def use(self, binary, runner, folder=None):
@@ -80,6 +80,18 @@ def test_no_memory_is_writable_and_executable(systems):
     check(" rwx" not in (process / "maps").read_text(), "some memory is writable and executable")
     check(any(x.read_text().startswith("jemalloc") for x in process.glob("task/*/comm")), "jemalloc has its thread")
     node.stop()
+
+
+def test_a_node_stops_while_dns_is_silent(systems):
+    """It tries to reach its members much more often than lookups time out."""
+    node, queries = systems.run.cluster()[0], systems.ignored_queries
+    members = [node.address, *(f"silent{n}.{uses.DOMAIN}:8848" for n in range(8))]
+    node.options[node.options.index("--members") + 1] = ",".join(members)
+    node.environment["RES_OPTIONS"] = "timeout:3 attempts:1"
+    node.launch()
+    wait_for(lambda: len(queries) >= 8, "four lookups, each for IPv4 and IPv6")
+    node.stop()
+    check(len(queries) < 8 + 2 * len(members), f"the node has sent {len(queries)} queries")
 
 
 def test_no_c_library(systems):
@@ -179,13 +191,13 @@ def test(run):
         raise Unavailable("needs a network of its own")
     (run.folder / "resolv.conf").write_text(roots.ETC["resolv.conf"])
     replace_files({"/etc/resolv.conf": run.folder / "resolv.conf"})
-    serve_names(uses.DOMAIN)
+    ignored_queries = serve_names(uses.DOMAIN)
     database = MariaDb(run.new_folder("database"), PASSWORD)
     database.start()
 
     def play(case):
         earlier = len(run.logs)
-        case(Systems(run, database))
+        case(Systems(run, database, ignored_queries))
         run.close_logs(run.logs[earlier:])
 
     run_cases(cases_of(sys.modules[__name__], names=run.options.names), play)
