@@ -18,6 +18,8 @@ foreach(file ${files})
   execute_process(COMMAND gzip -9nc ${file} OUTPUT_FILE ${packed} COMMAND_ERROR_IS_FATAL ANY)
   file(SIZE ${packed} size)
   file(MD5 ${file} hash)
+  # Global, because the linker for ARM64 gives local symbols of one section the same address in the GOT.
+  string(APPEND contents ".globl nacre_console_${number}\n")
   string(APPEND contents "nacre_console_${number}: .incbin \"${packed}\"\n")
   string(APPEND names "extern \"C\" const char nacre_console_${number}[];\n")
   string(APPEND table "    {\"/${name}\", {nacre_console_${number}, ${size}}, \"${hash}\"},\n")
