@@ -13,6 +13,16 @@ from tests.harness.checks import TIMEOUT_S, Failed, check
 from tests.harness.linux import PR_SET_CHILD_SUBREAPER, system_call
 
 
+def is_emulated(program):
+    """Whether the program at this path is built for another processor."""
+
+    def machine(path):
+        with open(path, "rb") as file:
+            return file.read(20)[18:]
+
+    return machine(program) != machine("/proc/self/exe")
+
+
 def is_sanitized(program):
     """Whether the program at this path is built with AddressSanitizer."""
     with open(program, "rb") as file:

@@ -17,7 +17,7 @@ import time
 import urllib.parse
 
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, eventually, wait_for
-from tests.harness.processes import PROCESSES, is_sanitized
+from tests.harness.processes import PROCESSES, is_emulated, is_sanitized
 from tests.system.process.programs import write_program
 from tests.system.process.sdk_clients import SdkClients
 from tests.system.process.timed import timed
@@ -152,7 +152,8 @@ def test_a_node_that_gets_too_few_threads_ends(node):
         raise Unavailable("a sanitizer needs a thread of its own to end")
     node.folder.chmod(0o777)
     program = write_program(node.folder / "nacre", pathlib.Path(node.binary).read_bytes())  # anybody may run it there
-    for threads in range(1, 20):
+    first = 2 if is_emulated(node.binary) else 1  # QEMU has a thread of its own
+    for threads in range(first, 20):
         node.process = PROCESSES.start(
             [program, "--port", str(node.port), "--data-dir", f"{node.folder}/with-{threads}"],
             user=64_901 if os.geteuid() == 0 else None,  # root's are not counted
