@@ -60,7 +60,7 @@ public:
         x.task.reset();
         --pending_;
         x.quiet_from = now + window_;
-        push({x.quiet_from, i->first});
+        push({forget_at(x.quiet_from), i->first});
       } else if (!x.task && x.quiet_from <= now) {
         keys_.erase(i);
       }
@@ -107,6 +107,14 @@ private:
     ++pending_;
     push({due, key});
     return true;
+  }
+
+  /// Keys are forgotten together, once per window, so that the caller needs no timer for each.
+  steady_time forget_at(steady_time quiet_from) const {
+    if (window_ == milliseconds(0))
+      return quiet_from;
+    auto late = quiet_from.time_since_epoch() % window_;
+    return late.count() > 0 ? quiet_from - late + window_ : quiet_from;
   }
 
   void push(moment x) {

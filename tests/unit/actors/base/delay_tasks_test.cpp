@@ -119,6 +119,17 @@ TEST_CASE("each key has its own window") {
   CHECK(fired(engine, 500) == "a:3");
 }
 
+TEST_CASE("forgetting many keys wakes the caller once per window") {
+  tasks engine(500, 1'000);
+  for (int now = 1; now <= 400; ++now) {
+    engine.submit(std::to_string(now), {{1}}, now);
+    fired(engine, now);
+  }
+  CHECK(engine.next_due_ms() == 1'000);
+  CHECK(fired(engine, 1'000) == "");
+  CHECK_FALSE(engine.next_due_ms());
+}
+
 TEST_CASE("a key becomes idle after a window without tasks, and is then forgotten") {
   tasks engine(500, 10);
   engine.submit("a", {{1}}, 0);
