@@ -13,6 +13,10 @@ class access_log;
 struct console_file;
 struct request_times;
 
+/// Runs a task for a client address on another thread. Returns an error if too many tasks are
+/// waiting. Without a queue, the caller runs the task itself.
+using background_queue = std::function<outcome(const std::string& address, std::function<void()>)>;
+
 /// Gives the handlers of the APIs access to the actors.
 struct api_environment {
   node_context_ptr context;
@@ -24,10 +28,12 @@ struct api_environment {
   wall_time started{};
   /// Creates random numbers for ids that nobody may guess. Tests replace it.
   std::function<std::uint32_t()> random = [] { return std::uint32_t(std::random_device()()); };
-  /// Runs a slow read for a client address on a separate thread. Returns an error if too many reads
-  /// are waiting. If this is empty, slow reads are handled like all others.
-  std::function<outcome(const std::string& address, std::function<void()> read)> run_in_background =
-    nullptr;
+  /// For slow reads, which mostly come from operators.
+  background_queue run_in_background = nullptr;
+  /// For the queries of clients, which must neither wait for slow reads nor for each other: long
+  /// lists that are not rendered yet, and configurations that are not ready in memory.
+  background_queue render_list = nullptr;
+  background_queue load_config = nullptr;
   /// How long requests take. Null in tests without a server.
   std::shared_ptr<request_times> times = nullptr;
   /// Null if requests are not logged.

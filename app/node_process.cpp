@@ -165,9 +165,9 @@ api_environment node_process::make_environment() {
   auto& ip = context_->options.server_ip;
   result.own_ip = ip.empty() ? first_own_ip() : ip;
   result.started = context_->clock.wall();
-  result.run_in_background = [this](const std::string& address, std::function<void()> read) {
-    return slow_reads_.post(address, std::move(read));
-  };
+  result.run_in_background = std::bind_front(&slow_reads::post, &slow_reads_);
+  result.render_list = std::bind_front(&slow_reads::post, &list_queries_);
+  result.load_config = std::bind_front(&slow_reads::post, &config_queries_);
   result.requests = access_log::open(context_->options.log);
   result.console = embedded_console();
   result.times = std::make_shared<request_times>(counted_paths(), rpc_request_types());
@@ -186,7 +186,8 @@ node_process::~node_process() {
   cluster_.reset();
   udp_.reset();
   context_->work.reads_for_nodes.set(nullptr);
-  slow_reads_.stop(); // they use the calls of `http_`
+  for (auto* reads : {&slow_reads_, &list_queries_, &config_queries_})
+    reads->stop(); // they use the calls of `http_`
 }
 
 /// Whether queries return all data that this node should have.

@@ -72,6 +72,10 @@ private:
   member_check members_;
   std::atomic<bool> ready_{false};
   slow_reads slow_reads_;
+  /// All clients behind a proxy may query at the same moment.
+  static constexpr std::size_t waiting_queries_max = 40'000;
+  slow_reads list_queries_{waiting_queries_max};
+  slow_reads config_queries_{waiting_queries_max};
   const api_environment environment_;
   chart_sampler charts_;
   io_threads io_;

@@ -434,6 +434,10 @@ std::vector<option_row> http_rows() {
             .help =
               "Time for a client to receive an HTTP response. After it, the connection is closed."},
            at(http, &http_options::write_timeout), 1, year_ms),
+    boolean({.keys = {"nacre.compression.enabled"},
+             .help = "Compress lists of instances and configurations of 16 KiB or more, for HTTP "
+                     "and gRPC clients that accept gzip."},
+            at(http, &http_options::compression)),
     list({.keys = {"nacre.http.allowed-origins"},
           .help = "Origins whose web pages may use the HTTP API. Browsers can't change anything "
                   "for other pages."},

@@ -64,6 +64,8 @@ struct http_options {
   milliseconds read_timeout{60'000};
   milliseconds write_timeout{30'000};
   std::string allowed_origins;
+  /// Also applies to gRPC.
+  bool compression = true;
   https_options tls;
   bool tls_compatibility = false;
 

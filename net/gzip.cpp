@@ -18,6 +18,24 @@ Bytef* input_of(std::string_view bytes) {
   return reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
 }
 
+void append_little_endian(std::string& out, std::size_t number, int bytes) {
+  for (int i = 0; i < bytes; ++i)
+    out += static_cast<char>(number >> (8 * i));
+}
+
+/// Appends uncompressed blocks of deflate (RFC 1951 §3.2.4).
+void append_stored(std::string& out, std::string_view bytes, bool ends_stream) {
+  constexpr std::size_t block_bytes_max = 0xffff;
+  do {
+    auto block = bytes.substr(0, block_bytes_max);
+    bytes.remove_prefix(block.size());
+    out += static_cast<char>(ends_stream && bytes.empty());
+    append_little_endian(out, block.size(), 2);
+    append_little_endian(out, ~block.size(), 2);
+    out += block;
+  } while (!bytes.empty());
+}
+
 } // namespace
 
 std::string gzip_packed(std::string_view bytes) {
@@ -35,6 +53,22 @@ std::string gzip_packed(std::string_view bytes) {
   deflate(&z, Z_FINISH);
   packed.resize(z.total_out);
   deflateEnd(&z);
+  return packed;
+}
+
+message_body gzip_packed_parts(const message_body& body) {
+  // Deflate, without a name or time, from an unknown system (RFC 1952 §2.3).
+  constexpr std::string_view header("\x1f\x8b\x08\0\0\0\0\0\0\xff", 10);
+  message_body packed(header);
+  append_stored(packed.text, body.text, false);
+  packed.shared = body.shared->deflated;
+  append_stored(packed.rest, body.rest, true);
+  auto checksum = crc32(0, input_of(body.text), static_cast<uInt>(body.text.size()));
+  checksum =
+    crc32_combine(checksum, body.shared->checksum, static_cast<z_off_t>(body.shared->text.size()));
+  checksum = crc32(checksum, input_of(body.rest), static_cast<uInt>(body.rest.size()));
+  append_little_endian(packed.rest, checksum, 4);
+  append_little_endian(packed.rest, body.size(), 4);
   return packed;
 }
 

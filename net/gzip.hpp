@@ -5,10 +5,16 @@
 #include <string>
 #include <string_view>
 
+#include "protocol/nacos/message_body.hpp"
+
 /// Compression of messages and pages. Pure, any thread.
 namespace nacre {
 
 std::string gzip_packed(std::string_view bytes);
+
+/// Returns one gzip stream that shares the compressed form of the middle part. The other two parts
+/// stay uncompressed, so this takes nearly no time. @pre `body.is_deflated()`
+message_body gzip_packed_parts(const message_body& body);
 
 /// Decompresses `bytes`. Returns nothing if they are not exactly one gzip stream, or contain more
 /// than `bytes_max` bytes.

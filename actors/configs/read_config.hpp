@@ -1,11 +1,13 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "actors/node_context.hpp"
 #include "actors/store/config_archive.hpp"
 #include "protocol/configs/visible_config.hpp"
+#include "protocol/nacos/message_body.hpp"
 
 /// Reads contents and history for queries, which include all changes that were confirmed. Any
 /// thread.
@@ -18,6 +20,16 @@ std::shared_ptr<const std::string> recent_content(node_context& node,
 /// The same, otherwise reads it from the disk. Null if the node does not have it yet: another one
 /// sends it after a snapshot. @throws store_error
 std::shared_ptr<const std::string> read_content(node_context& node, const config_version& version);
+
+/// The content of a version for an answer, if that needs neither the disk nor much work. All
+/// answers share a long content.
+std::optional<message_body> ready_content(node_context& node, const config_version& version,
+                                          content_form form);
+
+/// The same, otherwise reads and compresses it. Nothing if `read_content` would return null.
+/// @throws store_error
+std::optional<message_body> prepare_content(node_context& node, const config_version& version,
+                                            content_form form);
 
 /// The history of all configurations, with the changes that are not on the disk yet. Reads from the
 /// disk. The functions are those of `config_archive`.

@@ -26,4 +26,13 @@ memory_part::memory_part(const limit_options& limits)
     answers(answer_bounds(limits), "unsent bytes of responses"),
     bodies(body_bounds(limits), "bytes of incomplete requests") {}
 
+std::shared_ptr<const void> memory_part::hold_request(const std::string& address,
+                                                      std::size_t bytes) {
+  constexpr std::size_t short_bytes = 2 * 1024;
+  auto share = std::make_shared<address_budget::share>();
+  if (bytes > short_bytes && !(*share = bodies.take(address, bytes)))
+    return nullptr;
+  return share;
+}
+
 } // namespace nacre

@@ -4,62 +4,145 @@
 
 namespace nacre {
 
-bool address_budget::has_room(const sums& all, const std::string& key, std::size_t own,
-                              std::size_t more, std::size_t max) {
-  auto known = all.find(key);
-  return known == all.end() || known->second == own || known->second + more <= max;
+// --- the use by one address, one connection, or all ---
+
+bool address_budget::usage::has_room(const amount& x, std::size_t max, std::size_t own) const {
+  if (bytes == own)
+    return true;
+  // A part that is already counted may be larger than the limit, and must still admit others.
+  if (holders.contains(x.shared))
+    return bytes - x.shared.size + x.own <= max;
+  return bytes + x.own + x.shared.size <= max;
 }
 
-address_budget::share address_budget::take(const std::string& address, std::size_t size,
-                                           const std::string& connection) {
+void address_budget::usage::add(const amount& x) {
+  bytes += x.own;
+  if (x.shared.size > 0 && holders[x.shared]++ == 0)
+    bytes += x.shared.size;
+}
+
+void address_budget::usage::remove(const amount& x) {
+  bytes -= x.own;
+  if (auto i = holders.find(x.shared); i != holders.end() && --i->second == 0) {
+    bytes -= x.shared.size;
+    holders.erase(i);
+  }
+}
+
+bool address_budget::has_room(const usages& all, const std::string& key, const amount& x,
+                              std::size_t max, std::size_t own) {
+  auto known = all.find(key);
+  return known == all.end() || known->second.has_room(x, max, own);
+}
+
+void address_budget::remove(usages& all, const std::string& key, const amount& x) {
+  auto known = all.find(key);
+  if (known == all.end())
+    return;
+  known->second.remove(x);
+  if (known->second.bytes == 0)
+    all.erase(known);
+}
+
+// --- shares ---
+
+address_budget::share address_budget::take(const std::string& address, amount wanted,
+                                           const std::string& connection, waiter* otherwise) {
   share x(this, address, connection.empty() ? std::string() : address + ' ' + connection);
-  if (!extend(x, size))
+  if (!reserve(x, wanted, otherwise))
     x.budget_ = nullptr;
   return x;
 }
 
-bool address_budget::extend(share& x, std::size_t more) {
-  if (reserve(x, more))
-    return true;
-  refusals_.add(steady_tick(), "too many " + std::string(what_) + ", last from " + x.address_);
-  return false;
-}
+bool address_budget::extend(share& x, std::size_t more) { return reserve(x, more, nullptr); }
 
-bool address_budget::reserve(share& x, std::size_t more) {
-  std::lock_guard guard(lock_);
-  if ((used_ > x.size_ && used_ + more > max_.all)
-      || !has_room(by_address_, x.address_, x.size_, more, max_.address)
-      || !has_room(by_connection_, x.connection_, x.size_, more, max_.connection))
+bool address_budget::reserve(share& x, const amount& more, waiter* otherwise) {
+  std::unique_lock guard(lock_);
+  auto own = x.amount_.own;
+  if (!all_.has_room(more, max_.all, own)
+      || !has_room(by_address_, x.address_, more, max_.address, own)
+      || !has_room(by_connection_, x.connection_, more, max_.connection, own)) {
+    if (otherwise && !otherwise->place_) {
+      auto& queue = waiting_[x.address_];
+      otherwise->address_ = x.address_;
+      otherwise->wanted_ = more;
+      otherwise->place_ = queue.insert(queue.end(), otherwise);
+    }
+    guard.unlock();
+    refusals_.add(steady_tick(), "too many " + std::string(what_) + ", last from " + x.address_);
     return false;
-  used_ += more;
-  peak_ = std::max(peak_, used_);
-  by_address_[x.address_] += more;
+  }
+  all_.add(more);
+  peak_ = std::max(peak_, all_.bytes);
+  by_address_[x.address_].add(more);
   if (!x.connection_.empty())
-    by_connection_[x.connection_] += more;
-  x.size_ += more;
+    by_connection_[x.connection_].add(more);
+  x.amount_.own += more.own;
+  if (more.shared.size > 0)
+    x.amount_.shared = more.shared;
   return true;
 }
 
-void address_budget::subtract(sums& all, const std::string& key, std::size_t size) {
-  if (auto i = all.find(key); i != all.end() && (i->second -= size) == 0)
-    all.erase(i);
+void address_budget::give_back(const share& x) {
+  std::vector<std::function<void()>> notices;
+  {
+    std::lock_guard guard(lock_);
+    all_.remove(x.amount_);
+    remove(by_address_, x.address_, x.amount_);
+    remove(by_connection_, x.connection_, x.amount_);
+    if (!waiting_.empty())
+      notices = take_waiters_with_room();
+  }
+  for (auto& notify : notices)
+    notify();
 }
 
-void address_budget::give_back(const share& x) {
-  std::lock_guard guard(lock_);
-  used_ -= x.size_;
-  subtract(by_address_, x.address_, x.size_);
-  if (!x.connection_.empty())
-    subtract(by_connection_, x.connection_, x.size_);
+// --- waiters ---
+
+address_budget::waiter::~waiter() {
+  std::lock_guard guard(budget_.lock_);
+  if (!place_)
+    return;
+  auto queue = budget_.waiting_.find(address_);
+  queue->second.erase(*place_);
+  if (queue->second.empty())
+    budget_.waiting_.erase(queue);
+}
+
+/// Counts what each waiter will take, so that only as many are woken as have room.
+std::vector<std::function<void()>> address_budget::take_waiters_with_room() {
+  std::vector<std::function<void()>> notices;
+  std::vector<const waiter*> woken;
+  for (auto i = waiting_.begin(); i != waiting_.end();) {
+    auto& [address, queue] = *i;
+    if (!all_.has_room(queue.front()->wanted_, max_.all))
+      break;
+    while (!queue.empty() && all_.has_room(queue.front()->wanted_, max_.all)
+           && has_room(by_address_, address, queue.front()->wanted_, max_.address)) {
+      auto* x = queue.front();
+      queue.pop_front();
+      x->place_.reset();
+      all_.add(x->wanted_);
+      by_address_[address].add(x->wanted_);
+      woken.push_back(x);
+    }
+    i = queue.empty() ? waiting_.erase(i) : std::next(i);
+  }
+  for (auto* x : woken) {
+    all_.remove(x->wanted_);
+    remove(by_address_, x->address_, x->wanted_);
+    notices.push_back(x->notify_);
+  }
+  return notices;
 }
 
 address_budget::figures address_budget::now() const {
   std::lock_guard guard(lock_);
-  figures x{max_, used_, peak_, refusals_.total(), "", 0};
-  for (auto& [address, size] : by_address_)
-    if (size > x.largest_use) {
+  figures x{max_, all_.bytes, peak_, refusals_.total(), "", 0};
+  for (auto& [address, use] : by_address_)
+    if (use.bytes > x.largest_use) {
       x.largest_user = address;
-      x.largest_use = size;
+      x.largest_use = use.bytes;
     }
   return x;
 }

@@ -1,12 +1,17 @@
 #pragma once
 
+#include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <list>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "actors/base/refusal_counter.hpp"
 
@@ -23,6 +28,21 @@ public:
     std::size_t connection;
   };
 
+  /// Memory that several shares keep alive together. It counts once towards each limit.
+  struct shared_bytes {
+    const void* id = nullptr;
+    std::size_t size = 0;
+    auto operator<=>(const shared_bytes&) const = default;
+  };
+
+  struct amount {
+    amount(std::size_t alone = 0) : own(alone) {}
+    amount(std::size_t alone, const std::string& text) : own(alone), shared{&text, text.size()} {}
+
+    std::size_t own;
+    shared_bytes shared;
+  };
+
   /// @param what names the resource in the log
   explicit address_budget(bounds max, std::string_view what = "bytes") : max_(max), what_(what) {}
 
@@ -34,12 +54,12 @@ public:
       : budget_(std::exchange(other.budget_, nullptr)),
         address_(std::move(other.address_)),
         connection_(std::move(other.connection_)),
-        size_(other.size_) {}
+        amount_(other.amount_) {}
     share& operator=(share&& other) noexcept {
       std::swap(budget_, other.budget_);
       std::swap(address_, other.address_);
       std::swap(connection_, other.connection_);
-      std::swap(size_, other.size_);
+      std::swap(amount_, other.amount_);
       return *this;
     }
     ~share() {
@@ -50,7 +70,7 @@ public:
     /// False if the reservation was refused, and for a default-constructed share.
     explicit operator bool() const { return budget_ != nullptr; }
 
-    std::size_t size() const { return size_; }
+    std::size_t size() const { return amount_.own + amount_.shared.size; }
 
   private:
     friend class address_budget;
@@ -60,14 +80,38 @@ public:
     address_budget* budget_ = nullptr;
     std::string address_;
     std::string connection_;
-    std::size_t size_ = 0;
+    amount amount_;
   };
 
-  /// Reserves `size`. The first share of an address or connection is granted whatever its size.
+  /// Waits for room after `take` has refused a share. Must not outlive the budget.
+  class waiter {
+  public:
+    /// @param notify is called once for each wait, on any thread. The call can come shortly after
+    ///   the waiter was destroyed
+    waiter(address_budget& budget, std::function<void()> notify)
+      : budget_(budget), notify_(std::move(notify)) {}
+    waiter(const waiter&) = delete;
+    waiter& operator=(const waiter&) = delete;
+    ~waiter();
+
+  private:
+    friend class address_budget;
+
+    address_budget& budget_;
+    const std::function<void()> notify_;
+    std::string address_;
+    amount wanted_;
+    /// Nothing while it doesn't wait.
+    std::optional<std::list<waiter*>::iterator> place_;
+  };
+
+  /// Reserves `wanted`. The first share of an address or connection is granted whatever its size.
   /// @param connection identifies a connection of the address. Empty if there is no limit per
   ///   connection
+  /// @param otherwise starts to wait if the share is refused. Room is not reserved for it
   /// @returns a share that converts to false if a limit is reached
-  share take(const std::string& address, std::size_t size, const std::string& connection = {});
+  share take(const std::string& address, amount wanted, const std::string& connection = {},
+             waiter* otherwise = nullptr);
 
   /// Reserves `more` for `x`, which `take` returned.
   /// @returns false if a limit is reached. `x` then stays as it is
@@ -87,24 +131,35 @@ public:
   std::uint64_t refused() const { return refusals_.total(); }
 
 private:
-  using sums = std::map<std::string, std::size_t>;
+  struct usage {
+    std::size_t bytes = 0;
+    /// The number of shares with each shared part.
+    std::map<shared_bytes, std::size_t> holders;
 
-  /// As `extend`, but doesn't count refusals.
-  bool reserve(share& x, std::size_t more);
-  /// @param own the current size of the share to be extended
-  static bool has_room(const sums& all, const std::string& key, std::size_t own, std::size_t more,
-                       std::size_t max);
-  static void subtract(sums& all, const std::string& key, std::size_t size);
+    /// @param own the current size of a share that is to be extended by `x`
+    bool has_room(const amount& x, std::size_t max, std::size_t own = 0) const;
+    void add(const amount& x);
+    void remove(const amount& x);
+  };
+  using usages = std::map<std::string, usage>;
+
+  static bool has_room(const usages& all, const std::string& key, const amount& x, std::size_t max,
+                       std::size_t own = 0);
+  static void remove(usages& all, const std::string& key, const amount& x);
+  bool reserve(share& x, const amount& more, waiter* otherwise);
   void give_back(const share& x);
+  std::vector<std::function<void()>> take_waiters_with_room();
 
   const bounds max_;
   const std::string_view what_;
   refusal_counter refusals_;
   mutable std::mutex lock_;
-  std::size_t used_ = 0;
   std::size_t peak_ = 0;
-  sums by_address_;
-  sums by_connection_;
+  usage all_;
+  usages by_address_;
+  usages by_connection_;
+  /// By address, the first one next. No list is empty.
+  std::map<std::string, std::list<waiter*>> waiting_;
 };
 
 } // namespace nacre

@@ -4,12 +4,14 @@
 
 namespace nacre {
 
-namespace {
-
-/// Each content also takes some memory for its entries.
-std::size_t bytes_of(const std::string& content) { return content.size() + 200; }
-
-} // namespace
+std::size_t config_contents::entry::bytes() const {
+  constexpr std::size_t entry_bytes = 200;
+  auto sum = entry_bytes + content->size();
+  for (auto& x : forms)
+    if (x)
+      sum += x->text.size() + (x->deflated ? x->deflated->text.size() : 0);
+  return sum;
+}
 
 config_contents::content_ptr config_contents::find(std::uint64_t number) {
   std::lock_guard guard(lock_);
@@ -25,15 +27,36 @@ void config_contents::add(std::uint64_t number, content_ptr content) {
   std::lock_guard guard(lock_);
   if (by_number_.contains(number))
     return;
-  bytes_ += bytes_of(*content);
   recent_.push_front({number, std::move(content)});
+  bytes_ += recent_.front().bytes();
   by_number_[number] = recent_.begin();
+  shrink();
+}
+
+shared_part_ptr config_contents::find(std::uint64_t number, content_form form) {
+  std::lock_guard guard(lock_);
+  auto i = by_number_.find(number);
+  if (i == by_number_.end())
+    return nullptr;
+  recent_.splice(recent_.begin(), recent_, i->second);
+  return i->second->forms[static_cast<std::size_t>(form)];
+}
+
+void config_contents::add(std::uint64_t number, content_form form, shared_part_ptr part) {
+  std::lock_guard guard(lock_);
+  auto i = by_number_.find(number);
+  if (i == by_number_.end())
+    return;
+  auto& x = *i->second;
+  bytes_ -= x.bytes();
+  x.forms[static_cast<std::size_t>(form)] = std::move(part);
+  bytes_ += x.bytes();
   shrink();
 }
 
 void config_contents::shrink() {
   while (bytes_ > bytes_max_ && !recent_.empty()) {
-    bytes_ -= bytes_of(*recent_.back().content);
+    bytes_ -= recent_.back().bytes();
     by_number_.erase(recent_.back().number);
     recent_.pop_back();
   }

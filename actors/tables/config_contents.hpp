@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <list>
@@ -12,8 +13,12 @@
 #include <vector>
 
 #include "protocol/configs/config_change.hpp"
+#include "protocol/nacos/shared_part.hpp"
 
 namespace nacre {
+
+/// How an answer contains a content: as it is, or as a JSON string with its quotes.
+enum class content_form : std::uint8_t { plain, json };
 
 /// Contents of configurations in memory: those that were read recently, and committed changes until
 /// they are on the disk. The numbers are those of `config_version`. Thread-safe.
@@ -29,6 +34,12 @@ public:
 
   /// Adds a content that was read from the disk.
   void add(std::uint64_t number, content_ptr content);
+
+  /// A long content as answers contain it. Null if it is not in memory.
+  shared_part_ptr find(std::uint64_t number, content_form form);
+
+  /// Adds a form to a content that `add` has kept. Both are dropped together.
+  void add(std::uint64_t number, content_form form, shared_part_ptr part);
 
   /// Adds the events and the content of a committed change. They stay until `written`.
   void add_unwritten(const configs::effect& x);
@@ -52,6 +63,9 @@ private:
   struct entry {
     std::uint64_t number;
     content_ptr content;
+    std::array<shared_part_ptr, 2> forms{};
+
+    std::size_t bytes() const;
   };
 
   void shrink();

@@ -11,7 +11,7 @@ message_body list_for_grpc(const service_view* view, const service_key_view& key
   if (!view)
     return service_info_field(x);
   auto array = view->rendered(wanted, cache_millis)->array;
-  x.hosts = std::shared_ptr<const std::string>(array, &array->json);
+  x.hosts = shared_part_ptr(array, &array->json);
   x.ref_time_ms = to_ms(view->ref_time);
   x.reaches_protection = array->reaches_protection;
   return service_info_field(x);

@@ -151,6 +151,11 @@ rendered_list_ptr service_view::rendered(const instance_selection& wanted,
   return lists.get().whole.get(variant, make, keeps);
 }
 
+bool service_view::has_rendered(const instance_selection& wanted, std::int64_t cache_millis) const {
+  return lists.get().whole.has(
+    {std::string(wanted.clusters), cache_millis, wanted.healthy_only, wanted.enabled_only});
+}
+
 /// @returns null if there is none
 static const instance* find_in(const publication& x, std::string_view ip, std::uint16_t port,
                                std::string_view cluster) {
@@ -192,8 +197,8 @@ rendered_hosts_ptr render_hosts(const service_key_view& key, const selection_res
   }
   out += ']';
   out.shrink_to_fit();
-  return std::make_shared<const rendered_hosts>(
-    rendered_hosts{std::move(out), chosen.instances.size(), chosen.reaches_protection});
+  return std::make_shared<const rendered_hosts>(rendered_hosts{
+    make_shared_part(std::move(out)), chosen.instances.size(), chosen.reaches_protection});
 }
 
 rendered_list render_list(const service_key_view& key, std::string_view clusters,

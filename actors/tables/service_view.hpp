@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <cstdint>
@@ -15,6 +16,7 @@
 #include "actors/base/clocks.hpp"
 #include "actors/tables/publication.hpp"
 #include "protocol/model/service_metadata.hpp"
+#include "protocol/nacos/shared_part.hpp"
 
 namespace nacre {
 
@@ -41,7 +43,7 @@ struct selection_result {
 
 /// The `hosts` array of a list response as JSON.
 struct rendered_hosts {
-  std::string json = "[]";
+  shared_part json{"[]"};
   std::size_t count = 0;
   bool reaches_protection = false;
 };
@@ -56,10 +58,10 @@ struct rendered_list {
   rendered_hosts_ptr array;
   std::string tail;
 
-  std::string_view hosts() const { return array->json; }
+  std::string_view hosts() const { return array->json.text; }
   /// The parts in order.
-  std::array<std::string_view, 3> parts() const { return {head, array->json, tail}; }
-  std::string json() const { return head + array->json + tail; }
+  std::array<std::string_view, 3> parts() const { return {head, hosts(), tail}; }
+  std::string json() const { return head + array->json.text + tail; }
 };
 
 using rendered_list_ptr = std::shared_ptr<const rendered_list>;
@@ -85,10 +87,19 @@ public:
     Value made;
     std::call_once(x->once, [&] {
       made = make();
-      if (keeps(made))
+      if (keeps(made)) {
         x->value = made;
+        x->is_kept = true;
+      }
     });
     return x->value ? x->value : made ? made : make();
+  }
+
+  /// Whether `get` would return the value without creating it, and without waiting.
+  bool has(const Key& key) {
+    std::lock_guard guard(lock_);
+    return std::any_of(entries_.begin(), entries_.end(),
+                       [&](const entry& x) { return x.is_kept && x.key == key; });
   }
 
 private:
@@ -98,6 +109,7 @@ private:
     explicit entry(Key k) : key(std::move(k)) {}
     const Key key;
     std::once_flag once;
+    std::atomic<bool> is_kept{false};
     Value value;
   };
 
@@ -234,6 +246,12 @@ public:
   /// The list response for `wanted`. `cache_millis` is part of it.
   rendered_list_ptr rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
 
+  /// Whether `rendered` would take too long for an I/O thread.
+  bool is_slow_to_render(const instance_selection& wanted, std::int64_t cache_millis) const {
+    constexpr std::uint32_t quick_instances_max = 50;
+    return instances > quick_instances_max && !has_rendered(wanted, cache_millis);
+  }
+
   /// The instance that an ip:port client published for its own address, without overrides. Null if
   /// there is none. Ignores instances of connections. Valid as long as this view.
   const instance* find_published(std::string_view ip, std::uint16_t port,
@@ -267,6 +285,7 @@ public:
   double protect_threshold() const { return metadata ? metadata->protect_threshold : 0.0; }
 
 private:
+  bool has_rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
   rendered_hosts_ptr hosts_of(const instance_selection& wanted) const;
 };
 

@@ -67,8 +67,7 @@ void answer_query(const rpc_call& call, std::string_view response, std::string_v
     return done.ok() ? render(describe(*context, ai::patience::disk))
                      : failure(response, rpc_error::server_error, done.text);
   });
-  if (auto taken = aside(call.client->info.remote_ip, [answer] { complete(answer); }); !taken.ok())
-    complete(answer, taken);
+  call.complete_in(aside, answer);
 }
 
 /// A ticket that answers with `type`, as the response of these requests needs it.

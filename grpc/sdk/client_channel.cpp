@@ -152,6 +152,9 @@ void client_channel::on_setup(const std::shared_ptr<connection_stream>& stream,
   {
     std::lock_guard guard(lock_);
     has_streams_ = true;
+    takes_gzip_ =
+      std::all_of(streams_.begin(), streams_.end(), [](auto& x) { return x.stream->takes_gzip(); });
+    receiver_ = live_;
   }
   resume_waiting();
   acknowledge_setup(*stream, setup);
@@ -220,6 +223,7 @@ void client_channel::on_stream_end(const connection_stream* stream) {
   {
     std::lock_guard guard(lock_);
     has_streams_ = closing_ = refused_ = false;
+    waiter_.reset();
     pushes_.clear();
     outgoing_ = outgoing_bytes_ = 0;
   }
@@ -247,11 +251,10 @@ bool client_channel::send(server_request request) {
   std::lock_guard guard(lock_);
   if (!has_streams_ || closing_)
     return true; // the client is gone, so nothing is lost
-  std::shared_ptr<const void> share;
+  bool is_full = outgoing_bytes_ > outgoing_bytes_max || outgoing_ >= outgoing_max;
   bool is_long = bytes >= long_push_bytes;
-  if (is_long)
-    share = service_.share_for_answer(ip_, port_, bytes);
-  if ((is_long && !share) || outgoing_bytes_ > outgoing_bytes_max || outgoing_ >= outgoing_max) {
+  auto share = is_long && !is_full ? share_for_push(request.body) : nullptr;
+  if (is_full || (is_long && !share)) {
     refused_ = true;
     return false;
   }
@@ -261,6 +264,16 @@ bool client_channel::send(server_request request) {
   if (pushes_.size() == 1)
     inbox_->post(shared_from_this());
   return true;
+}
+
+std::shared_ptr<const void> client_channel::share_for_push(const message_body& body) {
+  if (!waiter_)
+    waiter_ = std::make_unique<address_budget::waiter>(
+      service_.env().api.context->memory.answers, [receiver = receiver_] {
+        if (auto x = receiver.lock())
+          caf::anon_send(x->actor.get(), link_drained{});
+      });
+  return service_.share_for_answer(*this, body, takes_gzip_, waiter_.get());
 }
 
 void client_channel::close(std::string_view why) {

@@ -100,6 +100,8 @@ private:
   /// The first stream of the naming module, otherwise the first of all.
   connection_stream& stream_for_pushes() const;
   void resume_waiting();
+  /// Null if the budget has no room. The actor then gets `link_drained` once it has. Needs `lock_`.
+  std::shared_ptr<const void> share_for_push(const message_body& body);
 
   request_service& service_;
   const std::weak_ptr<http2_connection> connection_;
@@ -127,7 +129,13 @@ private:
   std::size_t outgoing_ = 0;
   std::size_t outgoing_bytes_ = 0;
   std::string closing_why_;
+  /// `live_`, for other threads.
+  std::weak_ptr<connection> receiver_;
+  /// Null before the first long push.
+  std::unique_ptr<address_budget::waiter> waiter_;
   bool has_streams_ = false;
+  /// All streams accept gzip.
+  bool takes_gzip_ = false;
   bool closing_ = false;
   /// `send` has refused a request, so the actor must be notified when there is room again.
   bool refused_ = false;

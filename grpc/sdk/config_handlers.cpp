@@ -59,30 +59,32 @@ rpc_reply not_modified(const config_entry& entry, const config_version& version)
                    + json_field("contentType", entry.formal ? entry.formal.type() : "text"));
 }
 
-/// @param content null if the node doesn't have it yet
+/// @param content as JSON. Nothing if the node doesn't have it yet
 rpc_reply found(const config_entry& entry, const visible_config& visible,
-                const std::shared_ptr<const std::string>& content) {
+                std::optional<message_body> content) {
   if (!content)
     return failure(config_query_response, 400, content_is_missing, config_query_defaults);
   auto& version = *visible.version;
-  auto fields = json_field("content", *content) + ','
-                + json_field("contentType", entry.formal ? entry.formal.type() : "text") + ','
-                + json_field("md5", version.md5)
-                + ",\"lastModified\":" + std::to_string(version.modified_ms);
+  content->text.insert(0, "\"content\":");
+  auto& fields = content->end();
+  fields += ',' + json_field("contentType", entry.formal ? entry.formal.type() : "text") + ','
+            + json_field("md5", version.md5)
+            + ",\"lastModified\":" + std::to_string(version.modified_ms);
   bool is_beta = visible.gray && visible.gray->name == beta_name;
   fields += is_beta ? ",\"beta\":true" : ",\"beta\":false";
   if (!visible.gray || !visible.gray->rule().empty())
     fields += ',' + json_field("encryptedDataKey", version.encrypted_key);
   else if (!is_beta) // some SDKs can't read a text here, so only with tags
     fields += ',' + json_field("tag", visible.gray->tag());
-  return {config_query_response, success_body(std::move(fields))};
+  return {config_query_response, success_body(std::move(*content))};
 }
 
 rpc_reply query(node_context& node, const config_request& x, const config_reader& who) {
   auto entry = node.configs.table.find(x.key());
   auto visible = visible_to(who, entry.get());
-  return visible.version ? found(*entry, visible, read_content(node, *visible.version))
-                         : not_found(x);
+  return visible.version
+           ? found(*entry, visible, prepare_content(node, *visible.version, content_form::json))
+           : not_found(x);
 }
 
 void query_config(const rpc_call& call, const config_request& request) {
@@ -103,11 +105,8 @@ void query_config(const rpc_call& call, const config_request& request) {
   }
   if (visible.version->md5 == request.local_md5)
     return call.reply(not_modified(*entry, *visible.version));
-  auto& aside = call.env.api.run_in_background;
-  if (auto content = recent_content(node, *visible.version); content || !aside)
-    return call.reply(
-      found(*entry, visible, content ? content : read_content(node, *visible.version)));
-  // Other requests of this thread must not wait for the disk.
+  if (auto content = ready_content(node, *visible.version, content_form::json))
+    return call.reply(found(*entry, visible, std::move(content)));
   auto answer = call.later([context = call.env.api.context, request, client = call.client,
                             tag = std::string(who.tag)](const outcome& done) -> rpc_reply {
     if (!done.ok())
@@ -118,8 +117,7 @@ void query_config(const rpc_call& call, const config_request& request) {
                   .wanted_tag = request.tag ? std::string_view(*request.tag) : "",
                   .labels = &client->info.labels});
   });
-  if (auto taken = aside(call.client->info.remote_ip, [answer] { complete(answer); }); !taken.ok())
-    complete(answer, taken);
+  call.complete_in(call.env.api.load_config, answer);
 }
 
 // --- changes ---

@@ -172,21 +172,39 @@ void persistent_instance(const rpc_call& call, instance_request& request) {
                             std::move(cause), register_ticket(call));
 }
 
-/// The current `"serviceInfo":{…}` of a service.
+/// `"serviceInfo":{…}` of a service. @param view null if it doesn't exist
 message_body list_of(const node_context& context, const service_key_view& key,
-                     const instance_selection& wanted) {
-  auto view = context.naming.directory.find(key);
+                     const service_view* view, const instance_selection& wanted,
+                     std::int64_t cache_millis) {
   if (!view || view->instances == 0)
     context.bridges.missing.note(key);
-  return list_for_grpc(view.get(), key, wanted,
-                       context.naming.metadata.switches()->default_push_cache_millis,
-                       context.next_ref_time());
+  return list_for_grpc(view, key, wanted, cache_millis, context.next_ref_time());
+}
+
+message_body current_list(const node_context& context, const service_key_view& key,
+                          const instance_selection& wanted) {
+  return list_of(context, key, context.naming.directory.find(key).get(), wanted,
+                 context.naming.metadata.switches()->default_push_cache_millis);
 }
 
 void query_service(const rpc_call& call, const list_request& request) {
   check_names_of(call, query_response, request, request.clusters);
-  call.reply(query_response, success_body(list_of(call.context(), request.key(),
-                                                  {request.clusters, request.healthy_only, true})));
+  auto& node = call.context();
+  auto view = node.naming.directory.find(request.key());
+  auto cache_millis = node.naming.metadata.switches()->default_push_cache_millis;
+  instance_selection wanted{request.clusters, request.healthy_only, true};
+  if (!view || !view->is_slow_to_render(wanted, cache_millis))
+    return call.reply(query_response,
+                      success_body(list_of(node, request.key(), view.get(), wanted, cache_millis)));
+  auto answer = call.later([context = call.env.api.context, service = view->key,
+                            clusters = request.clusters,
+                            healthy_only = request.healthy_only](const outcome& done) -> rpc_reply {
+    if (!done.ok())
+      return failure(query_response, rpc_error::over_threshold, done.text);
+    return {query_response,
+            success_body(current_list(*context, service->view(), {clusters, healthy_only, true}))};
+  });
+  call.complete_in(call.env.api.render_list, answer);
 }
 
 void subscribe_to_service(const rpc_call& call, list_request& request) {
@@ -197,7 +215,7 @@ void subscribe_to_service(const rpc_call& call, list_request& request) {
                             clusters = request.clusters](const outcome& done) -> rpc_reply {
     if (!done.ok())
       return failure(subscribe_response, rpc_error::over_threshold, done.text);
-    auto list = list_of(*context, service->view(), {clusters, false, true});
+    auto list = current_list(*context, service->view(), {clusters, false, true});
     list.text.insert(0, "\"message\":\"success\",");
     return {subscribe_response, success_body(std::move(list))};
   });
@@ -243,8 +261,7 @@ void list_services(const rpc_call& call, const service_list_request& request) {
         return failure(list_response, rpc_error::server_error, done.text);
       return names_reply(*context, request);
     });
-  if (auto taken = aside(call.client->info.remote_ip, [answer] { complete(answer); }); !taken.ok())
-    complete(answer, taken);
+  call.complete_in(aside, answer);
 }
 
 } // namespace

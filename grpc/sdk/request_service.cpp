@@ -88,10 +88,15 @@ private:
 
 request_service::request_service(grpc_environment& env) : env_(env), handlers_(all_handlers()) {}
 
-std::shared_ptr<const void> request_service::share_for_answer(const std::string& ip,
-                                                              std::uint16_t port,
-                                                              std::size_t bytes) const {
-  auto share = env_.api.context->memory.answers.take(ip, bytes, std::to_string(port));
+std::shared_ptr<const void>
+request_service::share_for_answer(const client_channel& to, const message_body& body,
+                                  bool takes_gzip, address_budget::waiter* otherwise) const {
+  address_budget::amount bytes = body.text.size() + body.rest.size();
+  if (body.shared)
+    bytes = {bytes.own,
+             (takes_gzip && body.is_deflated() ? body.shared->deflated : body.shared)->text};
+  auto share =
+    env_.api.context->memory.answers.take(to.ip(), bytes, std::to_string(to.port()), otherwise);
   return share ? std::make_shared<address_budget::share>(std::move(share)) : nullptr;
 }
 

@@ -23,10 +23,12 @@ public:
     return env_.api.context->options.connections.message_bytes_max;
   }
 
-  /// Counts `bytes` towards the budget for unread responses until the result is destroyed.
+  /// Counts a message towards the budget for unread responses until the result is destroyed.
+  /// @param otherwise see `address_budget::take`
   /// @returns null if a limit is reached
-  std::shared_ptr<const void> share_for_answer(const std::string& ip, std::uint16_t port,
-                                               std::size_t bytes) const;
+  std::shared_ptr<const void> share_for_answer(const client_channel& to, const message_body& body,
+                                               bool takes_gzip,
+                                               address_budget::waiter* otherwise = nullptr) const;
 
   /// Call this on the thread of the channel. `in` is only used during the call.
   void handle(const client_channel_ptr& from, const wire::Payload& in,

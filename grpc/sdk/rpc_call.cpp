@@ -43,6 +43,20 @@ ticket_ptr rpc_call::later(std::function<rpc_reply(const outcome&)> render) cons
   return std::make_shared<rpc_ticket>(answer_, std::move(render), audit);
 }
 
+void rpc_call::complete_in(const background_queue& queue, const ticket_ptr& answer) const {
+  if (!queue)
+    return complete(answer);
+  auto bytes = body.size();
+  for (auto& [key, value] : headers)
+    bytes += value.size();
+  auto memory = context().memory.hold_request(client->info.remote_ip, bytes);
+  if (!memory)
+    return complete(answer, {ec::unavailable, "too many requests are waiting, try again later"});
+  if (auto taken = queue(client->info.remote_ip, [answer, memory] { complete(answer); });
+      !taken.ok())
+    complete(answer, taken);
+}
+
 std::string_view rpc_call::header(const std::string& key) const {
   auto i = headers.find(key);
   return i == headers.end() ? std::string_view() : std::string_view(i->second);

@@ -78,6 +78,9 @@ public:
   /// Returns a ticket for an actor. `render` makes the response from its outcome.
   ticket_ptr later(std::function<rpc_reply(const outcome&)> render) const;
 
+  /// Completes a ticket of `later` on the thread of this queue, or with an error if that is full.
+  void complete_in(const background_queue& queue, const ticket_ptr& answer) const;
+
   /// The header `key` of the payload, or empty.
   std::string_view header(const std::string& key) const;
 

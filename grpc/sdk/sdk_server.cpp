@@ -12,8 +12,10 @@ listen_options port_of(const connection_options& opts, const std::string& addres
           with_refused(opts.connections_per_ip_max)};
 }
 
-http2_limits limits_of(const connection_options& opts) {
+http2_limits limits_of(const options& all) {
+  auto& opts = all.connections;
   http2_limits x;
+  x.compresses = all.http.compression;
   x.message_bytes_max = opts.message_bytes_max;
   x.keepalive_time = opts.keepalive_time;
   x.keepalive_timeout = opts.keepalive_timeout;
@@ -36,7 +38,7 @@ const connection_options& options_of(const grpc_environment& env) {
 sdk_server::sdk_server(io_threads& threads, caf::actor_system& system, api_environment api,
                        const std::string& address, std::uint16_t port)
   : requests_(filled(env_, system, std::move(api))),
-    port_(threads, port_of(options_of(env_), address, port), limits_of(options_of(env_)),
+    port_(threads, port_of(options_of(env_), address, port), limits_of(env_.api.context->options),
           env_.api.context->connections.grpc_port, tls_settings_of(options_of(env_)),
           [this](const http2_connection_ptr& connection) {
             return std::make_shared<client_channel>(requests_, connection);

@@ -72,8 +72,7 @@ void unary_call::answer() {
     log->add({channel_->ip(), user, "GRPC", std::string(request_type)},
              reply_.error == 0 ? 200 : static_cast<unsigned>(reply_.error), message.size(), took);
   if (session()->is_behind(message.size())) {
-    message.held =
-      channel_->service().share_for_answer(channel_->ip(), channel_->port(), message.size());
+    message.held = channel_->service().share_for_answer(*channel_, message.body, takes_gzip());
     if (!message.held) {
       auto refusal = error_response(503, rpc_error::over_threshold, "too many unsent responses");
       message = enveloped(refusal.type, std::move(refusal.body));

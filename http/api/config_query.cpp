@@ -1,5 +1,4 @@
-// The query of clients for a configuration. It is frequent, so v1 answers with the stored content
-// itself instead of a copy.
+// The query of clients for a configuration.
 #include "http/api/config_query.hpp"
 
 #include <algorithm>
@@ -55,8 +54,7 @@ std::string headers_of(const config_entry& entry, const visible_config& visible)
 }
 
 /// Nacos answers v3 like gRPC, with `null` for fields that only gRPC uses.
-reply answer_v3(const config_entry& entry, const visible_config& visible,
-                std::string_view content) {
+reply answer_v3(const config_entry& entry, const visible_config& visible, message_body content) {
   auto& version = *visible.version;
   json_writer out;
   out.begin_object()
@@ -64,15 +62,31 @@ reply answer_v3(const config_entry& entry, const visible_config& visible,
     .field("errorCode", 0)
     .null_field("message")
     .null_field("requestId")
-    .field("content", content)
-    .field("encryptedDataKey", version.encrypted_key)
+    .key("content")
+    .raw("");
+  auto head_size = out.size();
+  out.field("encryptedDataKey", version.encrypted_key)
     .field("contentType", type_of(entry))
     .field("md5", version.md5)
     .field("lastModified", version.modified_ms)
     .field("beta", visible.gray && visible.gray->name == beta_name);
   write_or_null(out, "tag", visible.gray ? visible.gray->tag() : "");
   out.field("success", true).end_object();
-  return result_reply(out.view());
+  content.text.insert(0, out.view().substr(0, head_size));
+  content.end() += out.view().substr(head_size);
+  return shared_result_reply(std::move(content));
+}
+
+message_body answered_content(const http_call& c, const config_version& version) {
+  auto form = c.speaks == dialect::result ? content_form::json : content_form::plain;
+  auto content = ready_content(c.context(), version, form);
+  if (!content) {
+    c.continue_in(c.env.load_config);
+    content = prepare_content(c.context(), version, form);
+  }
+  if (!content)
+    c.refuse(result_code::resource_conflict, content_is_missing, 409);
+  return std::move(*content);
 }
 
 reply no_config(const http_call& c) {
@@ -94,18 +108,15 @@ std::optional<reply> query_config(http_call& c) {
     c.context().bridges.missing.note(required_config(c));
     return no_config(c);
   }
-  auto content = required_content(c, *visible.version);
+  auto content = answered_content(c, *visible.version);
   if (c.row->is_v3())
-    return answer_v3(*entry, visible, *content);
+    return answer_v3(*entry, visible, std::move(content));
   reply x;
   if (c.speaks == dialect::result) {
-    json_writer data;
-    data.string(*content);
-    x = result_reply(data.view());
+    x = shared_result_reply(std::move(content));
   } else {
     x = text_reply({});
-    x.shared[0] = *content;
-    x.shared_owner = std::move(content);
+    x.set_body(std::move(content));
   }
   x.more_headers = headers_of(*entry, visible);
   return x;

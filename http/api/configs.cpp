@@ -294,11 +294,10 @@ std::optional<reply> get_v1(http_call& c) {
   return selects(c, "show", "all") ? show_config(c) : query_config(c);
 }
 
-/// Searches and exports look at all configurations. Others only take long if the content must be
-/// read from the disk.
+/// Searches and exports look at all configurations. Queries of clients have their own thread.
 bool is_slow_v1(const http_call& c) {
   return c.params.find("search") || c.params.find("export") || c.params.find("exportV2")
-         || c.params.find("beta") || needs_disk(c);
+         || c.params.find("beta") || (c.params.find("show") && needs_disk(c));
 }
 
 std::optional<reply> post_v1(http_call& c) {
@@ -360,7 +359,6 @@ std::vector<api_call> config_calls() {
   constexpr auto all = uncached(all_in_namespace);
   constexpr auto read_all = uncached(all_in_namespace, always);
   constexpr call_details cached{.config = named_config};
-  constexpr call_details cached_read{.slow = needs_disk, .config = named_config};
   constexpr call_details cached_search{.slow = always, .config = all_in_namespace};
   constexpr auto query = "Returns the version of a configuration that the client sees";
   constexpr auto show = "Shows a configuration";
@@ -373,8 +371,8 @@ std::vector<api_call> config_calls() {
      "Returns the version of a configuration that the client sees. `search`, `export`, `beta` and "
      "`show` select other calls",
      uncached(protected_v1, is_slow_v1)},
-    {get, "/v2/cs/config", query_config, result, needs_config, query, cached_read},
-    {get, "/v3/client/cs/config", query_config, result, needs_config, query, read_one},
+    {get, "/v2/cs/config", query_config, result, needs_config, query, cached},
+    {get, "/v3/client/cs/config", query_config, result, needs_config, query, one},
 
     {get, "/v1/cs/configs/catalog", show_details, rest_result, needs_config,
      "Shows a configuration without its content", cached},

@@ -127,6 +127,8 @@ rendered_list_ptr list_of(const http_call& c, const service_key_view& key,
   auto view = c.context().naming.directory.find(key);
   if (!view || view->instances == 0)
     c.context().bridges.missing.note(key);
+  if (view && view->is_slow_to_render(wanted, cache_millis))
+    c.continue_in(c.env.render_list);
   if (view)
     return view->rendered(wanted, cache_millis);
   return std::make_shared<const rendered_list>(
@@ -166,6 +168,7 @@ std::optional<reply> list_for_consumers_v1(http_call& c) {
   reply x;
   x.content_type = application_json;
   x.shared = list->parts();
+  x.long_part = &list->array->json;
   x.shared_owner = std::move(list);
   return x;
 }
@@ -178,14 +181,18 @@ std::optional<reply> list_for_consumers_v2(http_call& c) {
   auto clusters = c.text("clusterName", "");
   subscribe_by_query(c, key->view(), clusters, c.text("ip", ""), c.text("port", ""));
   auto list = list_of(c, key->view(), {clusters, c.flag("healthyOnly", false), true});
-  return result_reply(list, list->parts());
+  auto x = result_reply(list, list->parts());
+  x.long_part = &list->array->json;
+  return x;
 }
 
 std::optional<reply> list_for_consumers_v3(http_call& c) {
   auto key = c.service();
   auto clusters = c.text("clusterName", default_cluster);
   auto list = list_of(c, key->view(), {clusters, false, true});
-  return result_reply(list, {list->hosts()});
+  auto x = result_reply(list, {std::string_view(), list->hosts()});
+  x.long_part = &list->array->json;
+  return x;
 }
 
 // --- states ---

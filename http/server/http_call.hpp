@@ -33,6 +33,11 @@ struct known_caller {
   const std::string& identity() const { return outside_identity.empty() ? name : outside_identity; }
 };
 
+/// Thrown by `http_call::continue_in`.
+struct needs_background {
+  const background_queue* queue;
+};
+
 /// A request, as filters and handlers see it. Reads parameters as Nacos does: if a value is
 /// invalid, the functions throw a `refusal` with Nacos' error text.
 class http_call {
@@ -143,6 +148,13 @@ public:
   /// A ticket that answers with `json`, or the error.
   ticket_ptr later_json(std::string json) const;
 
+  /// Leaves the handler, and has the request handled again on the thread of this queue. Returns if
+  /// the request is already handled in the background.
+  void continue_in(const background_queue& queue) const {
+    if (queue && !is_in_background)
+      throw needs_background{&queue};
+  }
+
   /// Call this after a handler has returned no answer.
   /// @returns an error if the ticket was destroyed while the handler was running
   std::optional<reply> end() const;
@@ -178,6 +190,8 @@ public:
   std::string basic_login;
   /// How much of this call is recorded. The handlers of frequent calls reduce it.
   audited audit = audited::nothing;
+  /// No other connection waits for this thread.
+  bool is_in_background = false;
 
 private:
   service_ref read_service() const;

@@ -82,6 +82,18 @@ std::string failure_text(const outcome& failed) {
 
 } // namespace
 
+void reply::set_body(message_body parts) {
+  body = std::move(parts.text);
+  tail = {};
+  shared = {};
+  long_part = parts.shared.get();
+  if (!long_part)
+    return;
+  auto owner = std::make_shared<const message_body>(std::move(parts));
+  shared = {std::string_view(), long_part->text, owner->rest};
+  shared_owner = std::move(owner);
+}
+
 void add_headers(reply& answer, std::string_view lines) {
   if (!lines.empty()
       && answer.more_headers.find(lines.substr(0, lines.find(':') + 1)) == std::string::npos)
@@ -126,6 +138,14 @@ reply result_reply(std::shared_ptr<const void> owner, std::array<std::string_vie
   x.shared_owner = std::move(owner);
   x.shared = data_json;
   x.tail = "}";
+  return x;
+}
+
+reply shared_result_reply(message_body data_json) {
+  data_json.text.insert(0, success_head);
+  data_json.end() += '}';
+  auto x = json_reply({});
+  x.set_body(std::move(data_json));
   return x;
 }
 

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "actors/base/error.hpp"
+#include "protocol/nacos/message_body.hpp"
 #include "protocol/text/json_writer.hpp"
 
 namespace nacre {
@@ -22,6 +23,8 @@ struct reply {
   /// Text that many responses contain, so that none has to copy it. `shared_owner` keeps it alive.
   std::array<std::string_view, 3> shared{};
   std::shared_ptr<const void> shared_owner;
+  /// If not null, `shared[1]` is its text.
+  const shared_part* long_part = nullptr;
   std::string_view tail;
   /// Close the connection after this response.
   bool close = false;
@@ -29,6 +32,9 @@ struct reply {
   std::size_t body_size() const {
     return body.size() + shared[0].size() + shared[1].size() + shared[2].size() + tail.size();
   }
+
+  /// Replaces all parts of the body.
+  void set_body(message_body parts);
 };
 
 inline constexpr std::string_view text_plain = "text/plain;charset=UTF-8";
@@ -87,6 +93,9 @@ reply result_reply(std::string_view data_json);
 
 /// The same for JSON in three parts, which `owner` keeps alive.
 reply result_reply(std::shared_ptr<const void> owner, std::array<std::string_view, 3> data_json);
+
+/// The same for JSON that may have a shared part.
+reply shared_result_reply(message_body data_json);
 
 /// An error of v2 or v3. `data` contains the details; an empty text becomes `null`.
 reply result_error(unsigned status, result_code code, std::string_view data);

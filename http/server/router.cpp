@@ -2,6 +2,7 @@
 
 #include "config/config_error.hpp"
 #include "http/server/audit.hpp"
+#include "http/server/compression.hpp"
 #include "http/server/delayed_errors.hpp"
 #include "http/server/filters.hpp"
 #include "http/server/kept_request.hpp"
@@ -131,12 +132,18 @@ router router::for_console(api_environment environment) {
   return {environment, api_table(console_calls()), std::move(paths)};
 }
 
-std::optional<reply> router::read_aside(const http_call& c, detours made) const {
+std::optional<reply> router::read_aside(const http_call& c, detours made,
+                                        const background_queue& queue) const {
+  auto memory = c.context().memory.hold_request(c.request.remote_ip, c.request.size());
+  if (!memory)
+    return done_reply(c.speaks,
+                      {ec::unavailable, "too many requests are waiting, try again later"});
   made.aside = true;
-  auto read = [this, made, sink = c.sink(), kept = std::make_shared<kept_request>(c.request)] {
+  auto read = [this, made, memory, sink = c.sink(),
+               kept = std::make_shared<kept_request>(c.request)] {
     resume(kept->get(), sink, made);
   };
-  if (auto taken = env_.run_in_background(c.request.remote_ip, std::move(read)); !taken.ok())
+  if (auto taken = queue(c.request.remote_ip, std::move(read)); !taken.ok())
     return done_reply(c.speaks, taken);
   return std::nullopt;
 }
@@ -159,11 +166,16 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
   }
   if (!made.aside && env_.run_in_background && is_read(c.request.method) && found.more.slow
       && found.more.slow(c))
-    return read_aside(c, made);
+    return read_aside(c, made, env_.run_in_background);
   if (c.audit != audited::nothing && !c.internal())
     c.audit = audited::everything;
-  auto answer = is_relayed ? relay(c) : found.handle(c);
-  return answer ? std::move(answer) : c.end();
+  c.is_in_background = made.aside;
+  try {
+    auto answer = is_relayed ? relay(c) : found.handle(c);
+    return answer ? std::move(answer) : c.end();
+  } catch (const needs_background& slow) {
+    return read_aside(c, made, *slow.queue);
+  }
 }
 
 std::optional<reply> router::check_password(const http_call& c, const credentials& login,
@@ -276,6 +288,8 @@ std::optional<reply> router::handle(const http_request& request, std::shared_ptr
   if (result) {
     add_headers(*result, c.more_headers);
     audit(c, *result);
+    if (result->long_part && c.context().options.http.compression && !c.internal())
+      compress_for(request, *result);
     delay_error_of_poll(c, result);
   }
   // Slow reads run on a thread of their own, where they delay no other connection.

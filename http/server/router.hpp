@@ -84,8 +84,9 @@ private:
                                       detours made) const;
   /// Calls the handler. Linearizable and slow reads are handled later.
   std::optional<reply> call(http_call& c, const api_call& found, detours made) const;
-  /// Has a slow read handled on the thread for slow reads.
-  std::optional<reply> read_aside(const http_call& c, detours made) const;
+  /// Has a slow read handled on the thread of this queue.
+  std::optional<reply> read_aside(const http_call& c, detours made,
+                                  const background_queue& queue) const;
 
   api_environment env_;
   api_table calls_;

@@ -244,9 +244,12 @@ void http_session::deliver(reply&& answer) {
   if (!socket_.is_open())
     return;
   auto& budget = server_.routes().answers();
+  address_budget::amount memory = answer.body_size();
+  if (auto* part = answer.long_part)
+    memory = {answer.body_size() - part->text.size(), part->text};
   address_budget::share share;
   if (answer.body_size() >= long_answer_bytes) {
-    share = budget.take(remote_ip_, answer.body_size());
+    share = budget.take(remote_ip_, memory);
     if (!share)
       answer = container_error(503, "too many unsent responses", "");
   }
@@ -268,7 +271,7 @@ void http_session::deliver(reply&& answer) {
   if (response.unsent_bytes() == 0)
     return on_sent();
   if (!share)
-    share = budget.take(remote_ip_, response.unsent_bytes());
+    share = budget.take(remote_ip_, memory.shared.id ? memory : response.unsent_bytes());
   if (!share)
     return do_close(); // an error can't follow a part of another response
   unsent_ = std::make_unique<unsent>(unsent{std::move(response), std::move(share)});

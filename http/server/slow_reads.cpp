@@ -8,7 +8,7 @@
 
 namespace nacre {
 
-slow_reads::slow_reads() {
+slow_reads::slow_reads(std::size_t waiting_max) : waiting_max_(waiting_max) {
   // Don't interrupt the I/O threads, which answer short requests.
   boost::asio::post(thread_, [] { set_batch_work(true); });
 }
@@ -19,8 +19,8 @@ outcome slow_reads::post(const std::string& address, std::function<void()> read)
     if (stopped_)
       return {ec::unavailable, "the node is stopping"};
     auto own = waiting_.find(address);
-    if (waiting_count_ == waiting_max
-        || (own != waiting_.end() && own->second.size() == waiting_per_address_max))
+    if (waiting_count_ == waiting_max_
+        || (own != waiting_.end() && own->second.size() == waiting_max_ / 4))
       return {ec::unavailable, "too many slow requests are waiting, try again later"};
     if (own == waiting_.end()) {
       own = waiting_.try_emplace(address).first;

@@ -18,7 +18,8 @@ namespace nacre {
 /// long. Any thread may post.
 class slow_reads {
 public:
-  slow_reads();
+  /// @param waiting_max one address may use a quarter of it
+  explicit slow_reads(std::size_t waiting_max = 100);
 
   /// @param address the client's address
   /// @returns `ec::unavailable` after `stop`, or if too many reads are waiting, in total or from
@@ -29,11 +30,9 @@ public:
   void stop();
 
 private:
-  static constexpr std::size_t waiting_max = 100;
-  static constexpr std::size_t waiting_per_address_max = waiting_max / 4;
-
   void run_next();
 
+  const std::size_t waiting_max_;
   std::mutex lock_;
   std::map<std::string, std::deque<std::function<void()>>> waiting_;
   std::size_t waiting_count_ = 0;

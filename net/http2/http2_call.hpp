@@ -57,6 +57,9 @@ public:
   /// Null if the call is over.
   http2_session* session() const { return session_; }
 
+  /// Whether the client accepts gzip, and so gets the compressed form of shared parts.
+  bool takes_gzip() const { return takes_gzip_; }
+
   // The following functions do nothing once the call is over.
 
   /// Sends the headers of a response before its first message. Some clients wait for them before
@@ -126,8 +129,9 @@ private:
   bool finishing_ = false;
   /// nghttp2 waits until it is notified of new data.
   bool waits_for_data_ = false;
-  /// The client accepts gzip, and uses it itself.
   bool takes_gzip_ = false;
+  /// The client uses gzip itself.
+  bool sends_gzip_ = false;
   /// The peer has sent a status.
   bool has_status_ = false;
   /// The call has failed. Further data of the peer is ignored.

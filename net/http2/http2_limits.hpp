@@ -17,6 +17,8 @@ struct http2_limits {
   std::size_t message_bytes_max = 10 * 1024 * 1024;
   /// Size of the headers of one call.
   std::size_t header_bytes_max = 16 * 1024;
+  /// Whether clients that accept gzip get compressed messages.
+  bool compresses = true;
 
   // Bytes kept of incomplete messages:
 

@@ -14,9 +14,10 @@ namespace {
 constexpr std::size_t packed_bytes_min = 1'024;
 
 void pack(outgoing_message& message) {
-  auto text = std::string(message.head.view()) + message.body.str();
+  auto& body = message.body;
+  body.text.insert(0, message.head.view());
   message.head = {};
-  message.body = gzip_packed(text);
+  body = body.is_deflated() ? gzip_packed_parts(body) : gzip_packed(body.str());
 }
 
 } // namespace
@@ -29,6 +30,7 @@ void http2_session::open(const http2_call_ptr& call, std::string_view path,
                                 sent_header(":authority", from.authority),
                                 constant_header("te", "trailers"),
                                 constant_header("content-type", "application/grpc"),
+                                constant_header("grpc-accept-encoding", "gzip"),
                                 sent_header("user-agent", from.user_agent)};
   auto data = callbacks::data();
   call->headers_sent_ = true;
@@ -42,17 +44,22 @@ void http2_session::open(const http2_call_ptr& call, std::string_view path,
 void http2_session::send_headers(http2_call& call) {
   if (std::exchange(call.headers_sent_, true))
     return;
+  // The only message of a short response needs no header about compression.
+  bool is_plain = call.finishing_ && call.first_ && !call.first_->is_packed();
   const nghttp2_nv headers[] = {constant_header(":status", "200"),
                                 constant_header("content-type", "application/grpc"),
                                 constant_header("grpc-encoding", "gzip")};
   auto data = callbacks::data();
-  require_memory(nghttp2_submit_response(session_, call.stream_, headers,
-                                         std::size(headers) - (call.takes_gzip_ ? 0 : 1), &data));
+  require_memory(
+    nghttp2_submit_response(session_, call.stream_, headers,
+                            std::size(headers) - (call.takes_gzip_ && !is_plain ? 0 : 1), &data));
   note_output();
 }
 
 void http2_session::send(http2_call& call, outgoing_message message) {
-  bool packed = call.takes_gzip_ && message.size() >= packed_bytes_min;
+  bool packed =
+    call.takes_gzip_
+    && (message.body.is_deflated() || (call.sends_gzip_ && message.size() >= packed_bytes_min));
   if (packed)
     pack(message);
   auto next = std::make_unique<http2_call::queued>();

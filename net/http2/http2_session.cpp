@@ -297,7 +297,8 @@ void http2_session::on_request(std::int32_t stream, bool has_ended) {
   attach(call, stream);
   if (head->packs)
     call->reader_.expect_gzip();
-  call->takes_gzip_ = head->packs && head->takes_gzip;
+  call->sends_gzip_ = head->packs;
+  call->takes_gzip_ = head->takes_gzip && common_.limits.compresses;
   if (head->timeout.count() >= 0) {
     call->deadline_ = now_ + head->timeout;
     has_deadlines_ = true;

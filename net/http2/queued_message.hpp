@@ -14,6 +14,7 @@ struct http2_call::queued {
   std::unique_ptr<queued> next;
 
   std::size_t size() const { return message_prefix_bytes + message.size(); }
+  bool is_packed() const { return prefix[0] != 0; }
 
   /// Calls `take` with the pieces of the range that starts at `offset` and has `bytes` bytes.
   template <class Take>
@@ -21,7 +22,7 @@ struct http2_call::queued {
     auto& body = message.body;
     for (auto piece : {std::string_view(prefix, message_prefix_bytes), message.head.view(),
                        std::string_view(body.text),
-                       body.shared ? std::string_view(*body.shared) : std::string_view(),
+                       body.shared ? std::string_view(body.shared->text) : std::string_view(),
                        std::string_view(body.rest)}) {
       auto skipped = std::min(offset, piece.size());
       offset -= skipped;

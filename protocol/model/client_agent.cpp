@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "protocol/model/switch_domain.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -55,6 +56,13 @@ std::optional<agent_version> parse_version(std::string_view text) {
       return std::nullopt;
   }
   return at == end ? std::optional(version) : std::nullopt;
+}
+
+bool may_ignore_encoding(std::string_view user_agent, std::string_view client_version) {
+  constexpr std::string_view java = "Nacos-Java-Client:v";
+  if (user_agent.starts_with(java))
+    return leading_version(user_agent.substr(java.size())) < agent_version{1, 4, 0};
+  return !client_version.empty() || equals_ignore_case(user_agent.substr(0, 5), "nacos");
 }
 
 bool qualifies_for_udp_push(std::string_view agent, const switch_domain& switches) {

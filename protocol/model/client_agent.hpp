@@ -20,4 +20,8 @@ std::optional<agent_version> parse_version(std::string_view text);
 /// `UdpPushService`).
 bool qualifies_for_udp_push(std::string_view agent, const switch_domain& switches);
 
+/// Whether an HTTP client with these headers may announce gzip, but not decompress it. Nacos never
+/// compresses, so several SDKs have this fault: Java 1.3, C#, and old versions for Go.
+bool may_ignore_encoding(std::string_view user_agent, std::string_view client_version);
+
 } // namespace nacre

@@ -59,9 +59,9 @@ message_body service_info_field(const service_info& x) {
     .end_object();
   constexpr std::size_t copied_max = 1'024; // copying a short text is faster than sharing it
   constexpr std::size_t other_bytes = 384;
-  bool shares = x.hosts && x.hosts->size() > copied_max;
+  bool shares = x.hosts && x.hosts->text.size() > copied_max;
   message_body json;
-  json.text.reserve(head.size() + other_bytes + (x.hosts && !shares ? x.hosts->size() : 0));
+  json.text.reserve(head.size() + other_bytes + (x.hosts && !shares ? x.hosts->text.size() : 0));
   json.text.append("\"serviceInfo\":")
     .append(head.view().substr(0, head.size() - 1))
     .append(",\"cacheMillis\":")
@@ -70,7 +70,7 @@ message_body service_info_field(const service_info& x) {
   if (shares)
     json.shared = x.hosts;
   else
-    json.text.append(x.hosts ? std::string_view(*x.hosts) : "[]");
+    json.text.append(x.hosts ? std::string_view(x.hosts->text) : "[]");
   json.end()
     .append(",\"lastRefTime\":")
     .append(std::to_string(x.ref_time_ms))

@@ -31,7 +31,7 @@ struct service_info {
   service_key_view key;
   std::string_view clusters;
   std::int64_t cache_millis = 0;
-  std::shared_ptr<const std::string> hosts;
+  shared_part_ptr hosts;
   std::int64_t ref_time_ms = 0;
   bool reaches_protection = false;
 };

@@ -2,6 +2,7 @@
 connections in one program, and for sending what no library would."""
 
 import asyncio
+import gzip
 import json
 import struct
 
@@ -99,6 +100,7 @@ def request_headers(path):
 
 CALL_HEADERS = request_headers(CALL_PATH)
 STREAM_HEADERS = request_headers(STREAM_PATH)
+TAKES_GZIP = b"\x00\x14grpc-accept-encoding\x04gzip"
 
 
 def header_number(data, at, bits):
@@ -147,9 +149,12 @@ class Connection(asyncio.Protocol):
     """One TCP connection with calls and the stream of an SDK. Requests of the node are answered
     unless `acknowledges` is false, and kept in `requests` or given to `on_request`."""
 
-    def __init__(self, on_request=None, acknowledges=True):
+    def __init__(self, on_request=None, acknowledges=True, takes_gzip=False):
         self.on_request = on_request
         self.acknowledges = acknowledges
+        self.more_headers = TAKES_GZIP if takes_gzip else b""
+        self.received_bytes = 0
+        self.pong = asyncio.Event()
         self.requests = []
         self.calls = {}
         self.messages = {}
@@ -178,6 +183,7 @@ class Connection(asyncio.Protocol):
             self.lost.set_result(None)
 
     def data_received(self, data):
+        self.received_bytes += len(data)
         buffer = self.buffer
         buffer += data
         at = 0
@@ -204,6 +210,8 @@ class Connection(asyncio.Protocol):
             self.transport.write(frame(SETTINGS, ACK, 0))
         elif kind == PING and not flags & ACK:
             self.transport.write(frame(PING, ACK, 0, data))
+        elif kind == PING:
+            self.pong.set()
         elif kind == GOAWAY:
             self.gone_away = True
 
@@ -215,6 +223,8 @@ class Connection(asyncio.Protocol):
             if len(pending) < 5 + size:
                 return
             message = bytes(pending[5 : 5 + size])
+            if pending[0]:
+                message = gzip.decompress(message)
             del pending[: 5 + size]
             self.on_message(stream, message)
 
@@ -252,7 +262,7 @@ class Connection(asyncio.Protocol):
         stream, self.next_stream = self.next_stream, self.next_stream + 2
         self.calls[stream] = answer
         self.transport.write(
-            frame(HEADERS, END_HEADERS, stream, CALL_HEADERS)
+            frame(HEADERS, END_HEADERS, stream, CALL_HEADERS + self.more_headers)
             + frame(DATA, END_STREAM, stream, payload(kind, body))
         )
         return answer
@@ -262,10 +272,16 @@ class Connection(asyncio.Protocol):
 
     def open_stream(self):
         self.stream, self.next_stream = self.next_stream, self.next_stream + 2
-        self.transport.write(frame(HEADERS, END_HEADERS, self.stream, STREAM_HEADERS))
+        self.transport.write(frame(HEADERS, END_HEADERS, self.stream, STREAM_HEADERS + self.more_headers))
 
     def write(self, kind, body):
         self.transport.write(frame(DATA, 0, self.stream, payload(kind, body)))
+
+    async def close_window(self):
+        """Returns when the node can't send any more messages, as to a client that doesn't read."""
+        self.pong.clear()
+        self.transport.write(frame(SETTINGS, 0, 0, struct.pack(">HI", 4, 0)) + frame(PING, 0, 0, bytes(8)))
+        await asyncio.wait_for(self.pong.wait(), LIMIT_S)
 
     def close_half(self):
         """This side of the stream has nothing more to say."""

@@ -41,6 +41,7 @@ class Proxy:
         self.url = f"http://{self.address}"
         # Path and query of the HTTP requests that were delayed or refused, so that tests can wait for them.
         self.hits = []
+        self.answered_bytes = 0
         self.fault = Fault()
         self.changed = asyncio.Event()
         self.connections = set()
@@ -136,6 +137,7 @@ class Connection:
             if not piece:
                 self.to_client.close()
                 return await self.to_client.wait_closed()
+            self.proxy.answered_bytes += len(piece)
             self.to_client.write(piece)
             await self.to_client.drain()
 

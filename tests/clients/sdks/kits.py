@@ -39,6 +39,8 @@ class Kit:
     protocol = "http"
     # Whether the node pushes to it; else it polls.
     is_pushed_to = True
+    # Whether it gets long lists compressed.
+    gets_gzip = False
     # Whether it registers anew when a beat is answered with 20404.
     registers_anew = False
     # Whether an empty list counts as news to it.
@@ -97,6 +99,7 @@ class Kit:
 
 
 class Java(Kit):
+    gets_gzip = True
     language = "java"
     tools = ("java", "javac", "mvn")
     inputs = tuple(HERE / "java" / name for name in ("pom.xml", "Driver.java", "Configs.java"))
@@ -223,6 +226,7 @@ HEART_BEAT_FIELDS = ("instanceHeartBeatInterval", "instanceHeartBeatTimeOut", "i
 
 
 class Python32(Python):
+    gets_gzip = True
     version = "3.2.0"
     name = f"python {version}"
     driver = "async_driver.py"
@@ -306,6 +310,7 @@ class Rust(Kit):
 class Cpp(Kit):
     """The client library of this repository."""
 
+    gets_gzip = True
     name = "cpp"
     language = "cpp"
     tools = ("g++", "cmake", "ninja")

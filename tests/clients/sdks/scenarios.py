@@ -9,6 +9,7 @@ import time
 from tests.clients.sdks.clients import STARTS, Client
 from tests.clients.sdks.watch import MOVED_WITHIN_S, Watch
 from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal, eventually, wait_for
+from tests.harness.proxy import Proxy
 
 PUSH_WITHIN_S = 1.0
 # From the end of a client's connection to the last one who hears of it.
@@ -143,10 +144,10 @@ class Case:
             if x.process and x.process.poll() is None:
                 x.kill()
 
-    def client(self, role, namespace="public", user=None):
+    def client(self, role, namespace="public", user=None, servers=None):
         x = Client(self.run.log(f"{self.label}-{role}"))
         self.clients.append(x)
-        addresses = ",".join(node.address for node in self.nodes)
+        addresses = ",".join(node.address for node in servers or self.nodes)
         x.start(self.kit, addresses, namespace, self.folder / role, user)
         return x
 
@@ -221,6 +222,24 @@ def stays_healthy(case):
     # Java leaves out what the node knows once the node has told that it may.
     check(beats[-1].get("light", True), "the last beats are not light ones")
     return f"{samples} samples, {len(beats)} beats"
+
+
+def reads_long_lists(case):
+    """Some SDKs announce gzip and can't decompress it, so both the list and its bytes are checked."""
+    node, proxy = case.node, Proxy(case.node.port, grpc=True)
+    instances = [NEIGHBOUR.with_(port=1 + n) for n in range(300)]
+    for x in instances:
+        node.write("POST", x)
+    client = case.client("client", servers=[proxy])
+    check_equal(sorted(x["port"] for x in client.call("list", NEIGHBOUR)), [x.port for x in instances], "the list")
+    if case.kit.protocol == "grpc":
+        since, added = time.monotonic(), NEIGHBOUR.with_(port=999)
+        client.do("subscribe", NEIGHBOUR, poll_every_s=POLL_EVERY_S)
+        node.write("POST", added)
+        client.hears("changed", lambda e: len(e["hosts"]) == len(instances) + 1, since, TIMEOUT_S, "a long push")
+    one_list = len(json.dumps(node.hosts(NEIGHBOUR)))
+    check_equal(proxy.answered_bytes < one_list / 2, case.kit.gets_gzip, f"compression ({proxy.answered_bytes} bytes)")
+    client.quit()
 
 
 def hears_by_push(case):
@@ -829,6 +848,7 @@ ALL = (
     ),
     ("a client does what its user may do, and nothing else", does_what_its_user_may, "all"),
     ("a persistent instance outlives its client and the node", outlives_client_and_node, "all"),
+    ("a long list arrives, compressed if the SDK can read that", reads_long_lists, "all"),
     ("an operator's weight holds over a restart", operators_word_holds, "all"),
     (
         "a persistent instance outlives its client and all three nodes",

@@ -17,6 +17,7 @@ from tests.system.process import (
     heal,
     health,
     installed,
+    large_answers,
     lifecycle,
     logs,
     metrics,
@@ -31,7 +32,7 @@ from tests.system.process import (
 from tests.system.process.timed import is_timed
 
 MODULES = (lifecycle, udp_push, reports, store, old_data, demo_cluster, documentation, health, installed, access,
-           commands, console, surprises, operators, metrics, service_manager, logs, heal, earlier_uses)
+           commands, console, surprises, operators, metrics, service_manager, logs, heal, earlier_uses, large_answers)
 AT_A_TIME = 8
 
 

@@ -9,9 +9,9 @@ from tests.harness.grpc_wire import connect_sdk, registration, subscription
 HEALTH_CHECK_S = 5.0
 
 
-async def connect_and_await_setup(port):
+async def connect_and_await_setup(port, **options):
     """A node refuses requests if it is slow to process the setup. SDKs repeat them."""
-    client = await connect_sdk(port)
+    client = await connect_sdk(port, **options)
 
     async def ask_until_known():
         while (await client.call("HealthCheckRequest", {}))[0] != "HealthCheckResponse":

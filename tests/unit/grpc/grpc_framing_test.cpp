@@ -1,6 +1,9 @@
 // Values of gRPC headers, messages in a stream of bytes, and the envelope that nacre writes itself.
 #include <doctest/doctest.h>
 
+#include <algorithm>
+#include <random>
+
 #include "grpc/payload.hpp"
 #include "net/gzip.hpp"
 #include "net/http2/frame_allowance.hpp"
@@ -191,17 +194,46 @@ TEST_CASE("gzip: valid messages are read, and broken or extremely compressed one
   CHECK(read_all(small, framed(packed, true), 1'000).wrong);
 }
 
+TEST_CASE("gzip: a part that was compressed once makes one stream with any text around it") {
+  std::string list;
+  for (int i = 0; list.size() < 200'000; ++i)
+    list += R"({"ip":"10.0.0.)" + std::to_string(i) + R"(","port":8080,"healthy":true},)";
+  message_body body;
+  body.shared = std::make_shared<const shared_part>(make_shared_part(list));
+  REQUIRE(body.is_deflated());
+  for (std::size_t before : {0, 1, 65'535, 65'536, 140'000})
+    for (std::size_t after : {0, 7, 65'535, 65'536}) {
+      body.text.assign(before, 'a');
+      body.rest.assign(after, 'z');
+      auto packed = gzip_packed_parts(body);
+      CHECK(packed.shared == body.shared->deflated);
+      CHECK(packed.size() < before + after + list.size() / 10);
+      CHECK((gzip_unpacked(packed.str(), body.size()) == body.str()));
+    }
+}
+
+TEST_CASE("gzip: parts that are short or don't shrink have no compressed form") {
+  CHECK(!make_shared_part(std::string(shared_part::long_bytes - 1, 'a')).deflated);
+  CHECK(make_shared_part(std::string(shared_part::long_bytes, 'a')).deflated);
+  std::string noise(100'000, '\0');
+  std::generate(noise.begin(), noise.end(), std::mt19937(1));
+  auto part = make_shared_part(noise);
+  CHECK(!part.deflated);
+  CHECK((part.text == noise));
+}
+
 TEST_CASE("a long list is shared by all its messages, and a short one is copied") {
-  auto hosts = std::make_shared<const std::string>("[" + std::string(2'000, ' ') + "]");
+  auto hosts =
+    std::make_shared<const shared_part>(make_shared_part("[" + std::string(2'000, ' ') + "]"));
   service_info x{{"public", "g", "s"}, "c", 10, hosts, 7, true};
   auto pushed = request_body(5, "naming", service_info_field(x));
   auto answered = success_body(service_info_field(x));
   CHECK(pushed.shared == hosts);
   CHECK(answered.shared == hosts);
-  x.hosts = std::make_shared<const std::string>("[1]");
+  x.hosts = std::make_shared<const shared_part>(make_shared_part("[1]"));
   CHECK(service_info_field(x).shared == nullptr);
   auto text = answered.str();
-  CHECK(text.find(*hosts) != text.npos);
+  CHECK(text.find(hosts->text) != text.npos);
   json_document document(text);
   CHECK(document.error().empty());
   CHECK(text.size() == answered.size());

@@ -2,6 +2,8 @@
 
 #include <doctest/doctest.h>
 
+#include <list>
+#include <string>
 #include <vector>
 
 TEST_SUITE_BEGIN("address budget");
@@ -78,6 +80,71 @@ TEST_CASE("a moved budget is returned once") {
   shares.clear();
   CHECK(budget.now().used == 10);
   CHECK(other);
+}
+
+TEST_CASE("a text that many responses share counts once, until the last of them is sent") {
+  address_budget budget({1'000, 600, 600});
+  std::string list(400, 'x');
+  std::string other = list;
+  std::vector<address_budget::share> shares;
+  for (int i = 0; i < 100; ++i)
+    CHECK(shares.emplace_back(budget.take("proxy", {1, list}, std::to_string(i))));
+  auto direct = budget.take("b", {1, list});
+  CHECK(budget.now().used == 501);
+  CHECK(budget.now().largest_use == 500);
+  CHECK_FALSE(budget.take("proxy", {1, other}));
+  shares.clear();
+  CHECK(budget.now().used == 401);
+  CHECK(budget.take("proxy", {1, other}));
+  direct = {};
+  CHECK(budget.now().used == 0);
+}
+
+TEST_CASE("a shared text above the limit can be sent to a crowd, but not without end") {
+  address_budget budget({100, 60, 60});
+  std::string list(1'000, 'x');
+  std::vector<address_budget::share> shares;
+  while (auto x = budget.take("proxy", {10, list}))
+    shares.push_back(std::move(x));
+  CHECK(shares.size() == 6);
+}
+
+TEST_CASE("waiters are notified in their order, and only as many as have room") {
+  address_budget budget({1'000, 100, 100});
+  std::string notified;
+  std::list<address_budget::waiter> waiters;
+  auto wait = [&](char name, address_budget::amount wanted) {
+    auto& x = waiters.emplace_back(budget, [&notified, name] { notified += name; });
+    CHECK_FALSE(budget.take("proxy", wanted, {}, &x));
+    CHECK_FALSE(budget.take("proxy", wanted, {}, &x)); // it still waits only once
+  };
+  auto first = budget.take("proxy", 50);
+  auto second = budget.take("proxy", 50);
+  std::string list(40, 'x');
+  wait('a', {1, list});
+  wait('b', {1, list});
+  wait('c', 40);
+  waiters.pop_back(); // its client is gone
+  wait('d', 40);
+  CHECK(budget.take("other", 10));
+  CHECK(notified.empty());
+  first = {};
+  CHECK(notified == "ab");
+  CHECK(budget.now().used == 50);
+  second = {};
+  CHECK(notified == "abd");
+}
+
+TEST_CASE("a waiter is notified when another address frees the total") {
+  address_budget budget({100, 100, 100});
+  int notices = 0;
+  address_budget::waiter waiter(budget, [&] { ++notices; });
+  for (int round : {1, 2}) {
+    auto all = budget.take("a", 100);
+    CHECK_FALSE(budget.take("b", 10, {}, &waiter));
+    all = {};
+    CHECK(notices == round);
+  }
 }
 
 TEST_SUITE_END();
