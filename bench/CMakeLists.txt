@@ -10,5 +10,10 @@ add_test(NAME bench_figures COMMAND Python3::Interpreter -m bench.figures --nacr
                                     --services 1000)
 add_test(NAME bench_instructions COMMAND Python3::Interpreter -m bench.instructions --nacre $<TARGET_FILE:nacre>
                                          --rounds 1)
-set_tests_properties(bench_memory_parts bench_compare bench_figures bench_instructions
+add_test(NAME bench_large_lists COMMAND Python3::Interpreter -m bench.large_lists --nacre $<TARGET_FILE:nacre>
+                                        --instances 100 --subscribers 20 --rounds 1 --seconds 2)
+add_test(NAME bench_replication COMMAND Python3::Interpreter -m bench.replication --nacre $<TARGET_FILE:nacre>
+                                        --rounds 1 --seconds 1)
+set_tests_properties(bench_memory_parts bench_compare bench_figures bench_instructions bench_large_lists
+                     bench_replication
                      PROPERTIES LABELS bench TIMEOUT 300 RUN_SERIAL ON WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

@@ -6,7 +6,7 @@ import signal
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import NamedTuple
@@ -58,13 +58,13 @@ class Server:
 
 
 @contextmanager
-def running(program: str, name: str = "nacre") -> Iterator[Server]:
+def running(program: str, name: str = "nacre", settings: Sequence[str] = ()) -> Iterator[Server]:
     """Runs a standalone node without data."""
     with tempfile.TemporaryDirectory() as folder:
         node = Node(os.path.abspath(program), folder, sys.stderr)
         node.options = ["--mode", "standalone", "--server-ip", "127.0.0.1", "--log-level", "error"]
         os.sched_setaffinity(0, {CORES[0]})  # the node inherits it
-        node.launch(settings=SETTINGS)
+        node.launch(settings=[*SETTINGS, *settings])
         os.sched_setaffinity(0, {CORES[-1]})
         try:
             ready_ms = await_ready(node)
