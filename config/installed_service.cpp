@@ -4,9 +4,8 @@
 #include <fstream>
 #include <iterator>
 #include <map>
+#include <utility>
 #include <vector>
-
-#include <CLI/CLI.hpp>
 
 #include "config/config_error.hpp"
 #include "config/properties.hpp"
@@ -67,7 +66,27 @@ std::multimap<std::string, std::string> unit_settings(const std::vector<fs::path
   return result;
 }
 
-std::vector<std::string> words_of(const std::string& text) { return CLI::detail::split_up(text); }
+/// Splits at spaces outside quotes, and removes the quotes.
+std::vector<std::string> words_of(const std::string& text) {
+  std::vector<std::string> result;
+  bool is_in_word = false;
+  char quote = 0;
+  for (char x : text) {
+    if (!quote && (x == ' ' || x == '\t')) {
+      is_in_word = false;
+      continue;
+    }
+    if (!std::exchange(is_in_word, true))
+      result.emplace_back();
+    if (x == quote)
+      quote = 0;
+    else if (!quote && (x == '"' || x == '\''))
+      quote = x;
+    else
+      result.back() += x;
+  }
+  return result;
+}
 
 void add_variable(environment& to, const std::string& text) {
   if (auto equals = text.find('='); equals != text.npos)

@@ -86,7 +86,9 @@ TEST_CASE_FIXTURE(installed_machine, "commands know what systemctl edit has chan
                           + (root / "srv").string());
   CHECK(port() == 3);
   CHECK(data() == root / "srv/moved");
-  change_unit("d.conf", "[Service]\nExecStart=\nExecStart=/opt/nacre --nonsense\n");
+  change_unit("d.conf", "[Service]\nExecStart=\nExecStart=/opt/nacre  --data-dir='my \"data\"'\n");
+  CHECK(data() == root / "srv/my \"data\"");
+  change_unit("e.conf", "[Service]\nExecStart=\nExecStart=/opt/nacre --nonsense\n");
   CHECK(found().problem.ends_with("unknown option '--nonsense', see --help"));
   CHECK(port() == 18400);
 }
