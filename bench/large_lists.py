@@ -115,8 +115,8 @@ def rollout(run: Any) -> None:
         for i in range(replaced):
             site.providers[options.instances + i] = site.provide(options.instances + i)
             site.crowd.leave(site.providers.pop(i))
-            due = began + (i + 1) * options.seconds / replaced
-            site.crowd.read_until(lambda due=due: time.monotonic() >= due)
+            while time.monotonic() < began + (i + 1) * options.seconds / replaced:
+                site.crowd.read(0.01)
             peak = max(peak, server.memory())
         cores = (server.cpu_ns() - cpu) / 1e9 / (time.monotonic() - began)
         site.crowd.settle(QUIET_S)

@@ -373,7 +373,7 @@ std::vector<option_row> node_rows() {
   };
 }
 
-std::vector<option_row> http_rows() {
+std::vector<option_row> address_rows() {
   constexpr auto http = &options::http;
   return {
     text({.keys = {"nacre.http.address", "server.address"},
@@ -406,6 +406,12 @@ std::vector<option_row> http_rows() {
           .empty_counts = true},
          at(http, &http_options::console_context_path), "a path that starts with /, such as /nacos",
          check_context_path),
+  };
+}
+
+std::vector<option_row> http_rows() {
+  constexpr auto http = &options::http;
+  return {
     number(
       {.keys = {"nacre.http.io-threads"},
        .flag = "--io-threads",
@@ -1210,6 +1216,7 @@ const std::vector<option_row>& option_table() {
       }
     };
     add("node", node_rows());
+    add("HTTP", address_rows());
     add("HTTP", http_rows());
     add("TLS of HTTP", https_rows());
     add("heartbeats and pushes", liveness_and_push_rows());

@@ -85,7 +85,7 @@ TEST_CASE("a moved budget is returned once") {
 TEST_CASE("a text that many responses share counts once, until the last of them is sent") {
   address_budget budget({1'000, 600, 600});
   std::string list(400, 'x');
-  std::string other = list;
+  std::string other(400, 'x');
   std::vector<address_budget::share> shares;
   for (int i = 0; i < 100; ++i)
     CHECK(shares.emplace_back(budget.take("proxy", {1, list}, std::to_string(i))));
