@@ -209,7 +209,16 @@ std::size_t http2_connection::on_ready(readiness what, std::span<char> space) {
   socket_.note(what);
   if (what.writable && !backlog_.empty())
     write_backlog();
+  if (phase_ == phase::greeting && welcome_.tls && socket_.may_read())
+    await_handshake();
   return resumes_later_ ? 0 : read(space);
+}
+
+void http2_connection::await_handshake() {
+  if (socket_.is_ending() && !welcome_.plain)
+    close({status_code::unavailable, "the peer closed the connection"});
+  else if (!std::exchange(resumes_later_, true))
+    worker_.queue_handshake(shared_from_this());
 }
 
 std::size_t http2_connection::read(std::span<char> space) {

@@ -84,6 +84,9 @@ public:
   /// Writes the data that waits to be sent.
   void flush();
 
+  /// Called by the worker after `queue_handshake`.
+  void begin_handshake() { resume(); }
+
   void on_tick(steady_time now);
 
   /// Whether the connection may be closed to make room: an accepted one that is not registered.
@@ -101,6 +104,7 @@ private:
                     const tls_context& tls);
   /// Registers the socket. @returns false if that failed, and the connection was closed
   bool watch_socket();
+  void await_handshake();
   /// @returns the number of bytes read
   std::size_t read(std::span<char> space);
   // These three return false if nothing more should be read.
@@ -161,7 +165,7 @@ private:
   /// The session has received data.
   bool has_received_ = false;
   bool marked_ = false;
-  /// The connection has yielded to others, and `resume_later` will continue.
+  /// The connection has yielded to others, and `resume` will continue.
   bool resumes_later_ = false;
 };
 

@@ -3,11 +3,16 @@
 #include <algorithm>
 #include <utility>
 
+#include <boost/asio/post.hpp>
+
 #include "net/http2_connection.hpp"
 
 namespace nacre {
 
 namespace {
+
+/// Leaves time for the first call before the Java SDK gives up.
+constexpr milliseconds promising_wait{2'000};
 
 milliseconds tick_of(const http2_limits& limits) {
   constexpr milliseconds shortest(20), longest(1'000);
@@ -57,6 +62,7 @@ void http2_worker::on_tick() {
       connection->on_tick(now);
     return !connection;
   });
+  std::erase_if(handshakes_, [](auto& x) { return x.connection.expired(); });
   flush_marked();
 }
 
@@ -87,6 +93,34 @@ void http2_worker::flush_marked() {
   }
 }
 
+void http2_worker::queue_handshake(const http2_connection_ptr& x) {
+  handshakes_.push_back({x, now()});
+  post_handshake();
+}
+
+void http2_worker::post_handshake() {
+  if (handshakes_.empty() || std::exchange(handshake_posted_, true))
+    return;
+  boost::asio::post(io, [this] {
+    handshake_posted_ = false;
+    if (!handshakes_.empty())
+      begin_next_handshake();
+    post_handshake();
+  });
+}
+
+/// Connections that have waited for too long go last. Otherwise an overloaded node would only work
+/// for clients that are about to give up.
+void http2_worker::begin_next_handshake() {
+  auto next =
+    std::partition_point(handshakes_.begin(), std::prev(handshakes_.end()),
+                         [oldest = now() - promising_wait](auto& x) { return x.since < oldest; });
+  auto connection = next->connection.lock();
+  handshakes_.erase(next);
+  if (connection)
+    connection->begin_handshake();
+}
+
 void http2_worker::go_away() {
   for (auto& weak : connections_)
     if (auto connection = weak.lock())
@@ -104,6 +138,7 @@ bool http2_worker::end_all() {
       found = true;
     }
   marked_.clear();
+  handshakes_.clear();
   inbox->close();
   return found;
 }

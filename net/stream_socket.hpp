@@ -47,6 +47,9 @@ public:
   /// not notified again before.
   bool may_read() const { return readable_; }
 
+  /// Whether the peer has closed the connection, or sends no more data.
+  bool is_ending() const { return ending_; }
+
   /// Whether the peer has sent data that was not read yet.
   bool has_unread_data() const;
 

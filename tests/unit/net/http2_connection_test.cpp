@@ -2,8 +2,11 @@
 #include "net/http2_connection.hpp"
 
 #include <doctest/doctest.h>
+#include <poll.h>
 #include <sys/socket.h>
 
+#include <algorithm>
+#include <deque>
 #include <future>
 #include <map>
 #include <string>
@@ -11,6 +14,7 @@
 #include "net/grpc_port.hpp"
 #include "tests/kit/http2_pair.hpp"
 #include "tests/kit/link_nodes.hpp"
+#include "tests/kit/tls_identity.hpp"
 
 TEST_SUITE_BEGIN("http2 connection");
 
@@ -34,6 +38,25 @@ struct repeating_user final : connection_user {
   bool is_known() const override { return true; }
   void on_closed(bool, const call_status&) override {}
 };
+
+/// Calls a function for each call.
+struct observing_user final : connection_user {
+  explicit observing_user(std::function<void()> f) : on_call(std::move(f)) {}
+  int route_of(std::string_view) const override { return 0; }
+  http2_call_ptr take_call(int) override {
+    on_call();
+    return std::make_shared<recorded_call>(10'000);
+  }
+  bool is_known() const override { return true; }
+  void on_closed(bool, const call_status&) override {}
+
+  std::function<void()> on_call;
+};
+
+bool has_data(const tcp_client& x) {
+  pollfd readable{x.handle, POLLIN, 0};
+  return ::poll(&readable, 1, 0) == 1;
+}
 
 std::string four_bytes(std::uint32_t x) {
   return {static_cast<char>(x >> 24), static_cast<char>(x >> 16), static_cast<char>(x >> 8),
@@ -91,6 +114,45 @@ TEST_CASE("a connection that pauses while reading continues later, however much 
   }
   port.stop(milliseconds(100));
   CHECK(counters.broken == 0);
+}
+
+TEST_CASE("a call doesn't wait for the TLS handshakes of a crowd that came before it") {
+  scratch_files files;
+  tls_identity identity;
+  tls_settings tls{.enabled = true,
+                   .plain_too = true,
+                   .certificate = files.write("certificate.pem", identity.certificate()),
+                   .key = files.write("key.pem", identity.key())};
+  std::string hello;
+  tls_stream(client_tls({.enabled = true, .trusts_any = true}).get(), "127.0.0.1").start(hello);
+  http2_limits limits;
+  limits.handshake_timeout = std::chrono::minutes(10);
+  std::deque<tcp_client> crowd;
+  std::promise<long> answered_before_call;
+  io_threads threads(1);
+  threads.start();
+  port_counters counters;
+  grpc_port port(threads, {"127.0.0.1", 0, 100, 100}, limits, counters, tls, [&](auto&) {
+    return std::make_shared<observing_user>(
+      [&] { answered_before_call.set_value(std::count_if(crowd.begin(), crowd.end(), has_data)); });
+  });
+  port.start();
+  tcp_client caller(port.port());
+  REQUIRE(caller.send(preface + frame(4, 0, 0, "")));
+  REQUIRE(receive(caller, 9).size() == 9);
+  while (crowd.size() < 20)
+    REQUIRE(crowd.emplace_back(port.port()).connected);
+  while (counters.accepted < 21)
+    std::this_thread::yield();
+  threads.on_each([&](std::size_t) { // everything arrives while the thread is busy
+    for (auto& x : crowd)
+      CHECK(x.send(hello));
+    CHECK(caller.send(frame(1, 4, 1, request_head("/call"))));
+  });
+  CHECK(answered_before_call.get_future().get() == 0);
+  for (auto& x : crowd)
+    CHECK(receive(x, 1) == hello.substr(0, 1));
+  port.stop(milliseconds(0));
 }
 
 TEST_SUITE_END();
