@@ -354,7 +354,8 @@ void distro_peer_state::on_peer(record_batch& msg) {
   dispatch_records(*context, peer->address, std::move(msg.records), nullptr);
   // Acknowledge as soon as the shards have the records in their mailboxes. If a shard fails before
   // it handles them, the next comparison repairs that.
-  send(batch_ack{msg.number});
+  if (msg.number != record_batch::needs_no_ack)
+    send(batch_ack{msg.number});
 }
 
 void distro_peer_state::on_peer(batch_ack& msg) { self->send(peer->sync.get(), msg); }

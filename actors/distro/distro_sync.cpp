@@ -1,6 +1,7 @@
 #include "actors/distro/distro_sync.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "actors/distro/replication.hpp"
 #include "logging/logs.hpp"
@@ -14,6 +15,9 @@ namespace {
 /// A batch ends when it has this many changes, or its records reach this size.
 constexpr std::size_t batch_max = 500;
 constexpr std::size_t batch_bytes_max = 1024 * 1024;
+
+/// Within this time after a batch that was acknowledged, single changes need no acknowledgement.
+constexpr milliseconds ack_interval{100};
 
 /// How long to wait before the changes of an unacknowledged batch are sent again. Doubles with each
 /// failure.
@@ -89,15 +93,21 @@ void distro_sync_state::send_batch(steady_time now) {
   }
   if (taken.empty())
     return;
-  message.number = ++last_number;
   peer->counters.records_sent += message.records.size();
-  under_way = batch{last_number, now, std::move(taken)};
-  peer->send(view->incarnation(), std::move(message));
+  // An acknowledgement wakes both nodes again. It is only needed to collect changes that follow
+  // each other closely, and to notice a peer that is behind.
+  bool is_sparse = std::exchange(last_sent, now) != now && taken.size() == 1;
+  bool needs_ack = !is_sparse || now >= next_ack_needed;
+  message.number = needs_ack ? ++last_number : record_batch::needs_no_ack;
+  bool is_sent = peer->send(view->incarnation(), std::move(message));
+  if (needs_ack || !is_sent)
+    under_way = batch{needs_ack ? last_number : ++last_number, now, std::move(taken)};
 }
 
 void distro_sync_state::on(const batch_ack& msg) {
   if (!under_way || under_way->number != msg.number)
     return;
+  next_ack_needed = under_way->sent + ack_interval;
   under_way.reset();
   failures = 0;
   send_due(context->clock.steady());

@@ -63,6 +63,8 @@ private:
   std::optional<tasks_type> tasks;
   std::optional<batch> under_way;
   std::uint64_t last_number = 0;
+  steady_time last_sent = never;
+  steady_time next_ack_needed = never;
   unsigned failures = 0;
   alarm timer;
 };

@@ -106,8 +106,11 @@ struct farewell {
 // --- changes ---
 
 struct record_batch {
+  /// Earlier releases acknowledge such a batch too, which the sender ignores.
+  static constexpr std::uint64_t needs_no_ack = 0;
+
   /// Chosen by the sender. The acknowledgement contains it.
-  std::uint64_t number = 0;
+  std::uint64_t number = needs_no_ack;
   std::vector<instance_record> records;
 
   auto fields() { return std::tie(number, records); }

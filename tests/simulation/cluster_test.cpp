@@ -63,6 +63,29 @@ TEST_CASE("an instance that registers on one node is visible on all nodes immedi
   CHECK(cluster.agree());
 }
 
+TEST_CASE("single changes are sent at once, and few of them are acknowledged") {
+  running_cluster cluster;
+  auto frames_to_first = [&] {
+    std::uint64_t n = 0;
+    for (auto& peer : cluster.nodes[0].context->cluster->peers.all())
+      n += peer->counters.frames_received;
+    return n;
+  };
+  auto frames_during = [&](int changes) {
+    auto before = frames_to_first();
+    for (int i = 0; i < 100; ++i) {
+      auto service = "s" + std::to_string(i);
+      if (i < changes)
+        cluster.register_instance(0, service, "1.1.1.1");
+      cluster.run(10ms);
+      CHECK(cluster.all_show(service, i < changes ? "1.1.1.1+" : ""));
+    }
+    return frames_to_first() - before;
+  };
+  auto idle = frames_during(0);
+  CHECK(frames_during(100) < idle + 50); // of 200 batches
+}
+
 TEST_CASE("registering the same instance again causes no traffic") {
   running_cluster cluster;
   cluster.register_instance(0, "s", "1.1.1.1");
