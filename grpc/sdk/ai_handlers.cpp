@@ -57,7 +57,7 @@ void answer_query(const rpc_call& call, std::string_view response, std::string_v
       return refusal_of(response, *failed);
     return {response, success_body('"' + std::string(field) + "\":" + std::get<std::string>(x))};
   };
-  auto& aside = call.env.api.run_in_background;
+  auto& aside = call.env.api.load_config;
   try {
     return call.reply(
       render(describe(call.context(), aside ? ai::patience::none : ai::patience::disk)));

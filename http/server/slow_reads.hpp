@@ -19,7 +19,7 @@ namespace nacre {
 class slow_reads {
 public:
   /// @param waiting_max one address may use a quarter of it
-  explicit slow_reads(std::size_t waiting_max = 100);
+  explicit slow_reads(std::size_t waiting_max = 1'000);
 
   /// @param address the client's address
   /// @returns `ec::unavailable` after `stop`, or if too many reads are waiting, in total or from

@@ -41,6 +41,10 @@ public:
         read();
       return has_room_aside ? outcome{} : outcome{ec::unavailable, "no room aside"};
     };
+    api.load_config = [](const std::string&, const std::function<void()>& read) {
+      read();
+      return outcome{};
+    };
     io.start();
     server = std::make_unique<sdk_server>(io, system, api, "127.0.0.1", 0);
   }

@@ -642,7 +642,7 @@ TEST_CASE("slow reads of different addresses take turns") {
 TEST_CASE("one address can't fill the queue of slow reads") {
   std::promise<void> begun, may_end, last;
   auto end = may_end.get_future();
-  slow_reads reads;
+  slow_reads reads(100);
   reads.post("a", [&] {
     begun.set_value();
     end.wait();
