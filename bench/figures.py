@@ -129,15 +129,16 @@ def push(program: str, services: int) -> None:
         say_waits(f"push to {count:,}", waits_ms, cpu_us=statistics.median(cpu_us))
 
 
-def query_under_load(name: str, server: Server, fleet: Fleet, run: Callable[[], object]) -> None:
-    """Sends a query every millisecond while `run` runs. Latency counts from when a query was due,
+def query_under_load(name: str, server: Server, fleet: Fleet, run: Callable[[], object],
+                     every_ms: int = 1) -> None:
+    """Sends queries while `run` runs. Latency counts from when a query was due,
     so that a pause of the node affects all queries that fall into it."""
     connection = http.client.HTTPConnection("127.0.0.1", server.port)
     waits_ms: list[float] = []
     with ThreadPoolExecutor() as threads:
         under_load, began = threads.submit(run), time.monotonic()
         while not under_load.done():
-            due = began + len(waits_ms) / 1e3
+            due = began + len(waits_ms) * every_ms / 1e3
             time.sleep(max(0, due - time.monotonic()))
             connection.request("GET", LIST + fleet.service(7919 * len(waits_ms)))
             connection.getresponse().read()

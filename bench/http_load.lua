@@ -8,10 +8,11 @@ local function encoded(text)
   return (text:gsub("[^%w_.-]", function(x) return string.format("%%%02X", x:byte()) end))
 end
 
--- The JSON of a heartbeat, without the address and the name of the service.
+-- The JSON of a heartbeat, without the address, the port and the name of the service.
 local beat = {
   encoded('{"cluster":"DEFAULT","ip":"'),
-  encoded('","metadata":{},"period":5000,"port":8080,"scheduled":false,"serviceName":"'),
+  encoded('","metadata":{},"period":5000,"port":'),
+  encoded(',"scheduled":false,"serviceName":"'),
   encoded('","stopped":false,"weight":1.0}'),
 }
 
@@ -40,11 +41,12 @@ function request()
     return request_of("GET", "/list?serviceName=" .. service
       .. "&namespaceId=public&clusters=&healthyOnly=false")
   end
-  local ip = string.format("127.%d.%d.%d", 100 + i / 10000, 100 + i / 100 % 100, 100 + i % 100)
+  local ip = string.format("127.%d.%d.%d", 100 + i / 10000 % 100, 100 + i / 100 % 100, 100 + i % 100)
+  local port = 8080 + math.floor(i / 1000000)
   local form = "serviceName=" .. service .. "&groupName=DEFAULT_GROUP&namespaceId=public"
-    .. "&clusterName=DEFAULT&ip=" .. ip .. "&port=8080"
+    .. "&clusterName=DEFAULT&ip=" .. ip .. "&port=" .. port
   if case == "beat" or case == "fill" and pass > 0 then
-    form = form .. "&beat=" .. beat[1] .. ip .. beat[2] .. service .. beat[3]
+    form = form .. "&beat=" .. beat[1] .. ip .. beat[2] .. port .. beat[3] .. service .. beat[4]
     return request_of("PUT", "/beat", form)
   end
   return request_of("POST", "", form .. "&weight=" .. 2 + pass % 8

@@ -20,8 +20,8 @@ METADATA = {"version": "1.0.0", "preserved.heart.beat.timeout": "900000",
 
 @dataclass
 class Fleet:
-    """The instances that a benchmark registers, at most a million. Instance i belongs to service
-    i % services. All names have the same length, and so do all addresses."""
+    """The instances that a benchmark registers. Instance i belongs to service i % services. All names
+    have the same length, and so do all addresses. Over gRPC, there can be a million of them."""
 
     services: int
     instances: int

@@ -10,7 +10,7 @@ import re
 import statistics
 import subprocess
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any
 
@@ -50,11 +50,11 @@ class Group:
         return cpu_us / changes, waits / changes, changes / seconds
 
 
-def start_nacre(run: Any, binary: str, count: int) -> list[Node]:
+def start_nacre(run: Any, binary: str, count: int, settings: Sequence[str] = ()) -> list[Node]:
     folder, logs = run.new_folder("nodes"), [run.log("node") for _ in range(count)]
     nodes = cluster(binary, folder, logs) if count > 1 else [Node(binary, folder, logs[0])]
     for node in nodes:
-        node.launch(settings=SETTINGS)
+        node.launch(settings=[*SETTINGS, *settings])
     for node in nodes:
         node.await_ready()
     return list(nodes)
