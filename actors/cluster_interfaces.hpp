@@ -56,6 +56,8 @@ using distro_verify_actor = caf::typed_actor<
   caf::reacts_to<verify_request>,
   caf::reacts_to<verify_listing>,
   caf::reacts_to<link_state>,
+  // INTERNAL: send the next listing.
+  caf::reacts_to<timer_fired>,
   // INTERNAL: start the next comparison.
   caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
 

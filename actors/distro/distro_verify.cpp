@@ -10,6 +10,10 @@ namespace {
 
 /// Number of records after which a listing is sent and the next one started.
 constexpr std::size_t listing_max = 5'000;
+/// Leaves time for other work between two listings.
+constexpr milliseconds listing_interval{50};
+/// Number of records that a comparison lists of buckets that may differ only for a moment.
+constexpr std::size_t early_records_max = 50'000;
 
 } // namespace
 
@@ -27,6 +31,8 @@ void distro_verify_state::on(const caf::tick_atom&) {
 void distro_verify_state::on(const link_state& msg) {
   if (msg.open)
     send_digests();
+  else
+    to_list.clear();
 }
 
 void distro_verify_state::send_digests() {
@@ -52,22 +58,31 @@ void distro_verify_state::on(const verify_request& msg) {
   auto& cluster = *context->cluster;
   if (!cluster.now()->own().loaded || msg.digests.size() != replica_table::buckets_count)
     return;
-  auto mine = cluster.replicas.digests();
-  std::size_t differing = 0;
+  auto bucket_size = cluster.replicas.size() / replica_table::buckets_count;
+  auto chosen =
+    choice.next(cluster.replicas.digests(), msg.digests, 1 + early_records_max / (1 + bucket_size));
+  note_result(chosen.differing);
+  to_list = std::move(chosen.to_list);
+  send_listing();
+}
+
+void distro_verify_state::on(const timer_fired& msg) {
+  if (timer.rings(msg))
+    send_listing();
+}
+
+void distro_verify_state::send_listing() {
+  auto& cluster = *context->cluster;
   verify_listing listing;
-  for (std::uint32_t i = 0; i < mine.size(); ++i) {
-    if (mine[i] == msg.digests[i])
-      continue;
-    ++differing;
-    listing.buckets.push_back(i);
-    for (auto& x : cluster.replicas.bucket(i))
+  for (; !to_list.empty() && listing.records.size() < listing_max; to_list.pop_front()) {
+    listing.buckets.push_back(to_list.front());
+    for (auto& x : cluster.replicas.bucket(to_list.front()))
       listing.records.push_back({key_of(x), x.version, x.state});
-    if (listing.records.size() >= listing_max)
-      cluster.send(*peer, std::exchange(listing, {}));
   }
   if (!listing.buckets.empty())
     cluster.send(*peer, std::move(listing));
-  note_result(differing);
+  if (auto now = context->clock.steady(); !to_list.empty())
+    timer.set(self, now + listing_interval, now);
 }
 
 void distro_verify_state::on(const verify_listing& msg) {

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "actors/actor_base.hpp"
+#include "actors/base/alarm.hpp"
+#include "actors/distro/bucket_choice.hpp"
 #include "actors/distro/cluster_context.hpp"
 
 namespace nacre {
@@ -21,6 +23,7 @@ struct distro_verify_state : actor_state {
   void on(const verify_listing& msg);
   void on(const link_state& msg);
   void on(const caf::tick_atom& msg);
+  void on(const timer_fired& msg);
 
   std::string key() const { return peer->address; }
   std::string summary() const;
@@ -28,11 +31,15 @@ struct distro_verify_state : actor_state {
 
 private:
   void send_digests();
+  void send_listing();
   void note_result(std::size_t differing);
 
   distro_verify_actor::pointer self;
   node_context_ptr context;
   cluster_peer_ptr peer;
+  bucket_choice choice;
+  std::deque<std::uint32_t> to_list;
+  alarm timer;
 };
 
 distro_verify_actor::behavior_type
