@@ -27,6 +27,7 @@ class Member(Client):
         self.unread = bytearray(self.rest)
         self.messages: dict[int, bytearray] = {}  # incomplete ones, by stream
         self.received_bytes = self.pushes = 0
+        self.was_dropped = False  # by the server. Nacos does this to some clients while it is overloaded
         self.last_push = b""
         self.pushed_ns = 0  # when the kernel received the end of `last_push`
         self.requests: list[tuple[str, str]] = []  # type and id of those without an answer
@@ -39,10 +40,14 @@ class Member(Client):
         unread, at, pushes = self.unread, 0, self.pushes
         unread += data
         while len(unread) - at >= 9 and len(unread) >= (end := at + 9 + int.from_bytes(unread[at:at + 3], "big")):
+            stream = int.from_bytes(unread[at + 5:at + 9], "big")
             if unread[at + 3] == DATA:
-                self.on_data(int.from_bytes(unread[at + 5:at + 9], "big"), unread[at + 9:end])
+                self.on_data(stream, unread[at + 9:end])
             elif unread[at + 3] == HEADERS and unread[at + 4] & END_STREAM:
-                self.in_progress -= 1
+                if stream == self.stream:
+                    self.was_dropped = True
+                else:
+                    self.in_progress -= 1
             at = end
         del unread[:at]
         if self.pushes > pushes and control:

@@ -46,16 +46,20 @@ class Site:
         request = naming_request("SubscribeServiceRequest", self.fleet.service(0), subscribe=True, clusters="")
         for x in self.subscribers:
             x.send([request])
-        self.crowd.read_until(lambda: all(x.pushes for x in self.subscribers))
+        self.crowd.read_until(self.all_have_a_push)
         self.crowd.settle(QUIET_S)
+
+    def all_have_a_push(self) -> bool:
+        return all(x.pushes or x.was_dropped for x in self.subscribers)
 
     def change(self, weight: int) -> tuple[float, float, float]:
         """Returns bytes and CPU µs per subscriber, and the milliseconds until the last one has the list."""
+        self.subscribers = [x for x in self.subscribers if not x.was_dropped]
         for x in self.subscribers:
             x.pushes = x.received_bytes = 0
         cpu, began = self.server.cpu_ns(), time.time_ns()
         self.providers[0].send([registration(self.fleet, 0, weight)])
-        self.crowd.read_until(lambda: all(x.pushes for x in self.subscribers), acknowledges=False)
+        self.crowd.read_until(self.all_have_a_push, acknowledges=False)
         last_ms = (max(x.pushed_ns for x in self.subscribers) - began) / 1e6
         size = statistics.mean(x.received_bytes for x in self.subscribers)
         self.crowd.settle(QUIET_S)
@@ -88,8 +92,9 @@ def push_of(run: Any, server: Server, settings: str = "") -> None:
     with site_of(run, server, run.options.subscribers) as site:
         # A JVM compiles during the first half.
         results = [site.change(2 + x) for x in range(2 * rounds)][rounds:]
+        dropped = sum(x.was_dropped for x in site.crowd.members.values())
     size, cpu_us, last_ms = map(statistics.median, zip(*results))
-    print(f"push, {server.name + settings:28} {size:9,.0f} bytes {cpu_us:9,.1f} CPU µs {last_ms:9,.0f} ms")
+    print(f"push, {server.name + settings:28} {size:9,.0f} bytes {cpu_us:9,.1f} CPU µs {last_ms:9,.0f} ms, {dropped} clients dropped")
 
 
 def push(run: Any) -> None:
