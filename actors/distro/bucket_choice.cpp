@@ -16,6 +16,7 @@ bucket_choice::result bucket_choice::next(const std::vector<std::uint64_t>& mine
     if (difference == 0)
       continue;
     ++chosen.differing;
+    chosen.has_lasted |= is_lasting;
     if (!is_lasting) {
       if (others_max == 0)
         continue;

@@ -14,6 +14,8 @@ class bucket_choice {
 public:
   struct result {
     std::size_t differing = 0;
+    /// Whether a bucket differs in the same way as last time.
+    bool has_lasted = false;
     std::deque<std::uint32_t> to_list;
   };
 

@@ -43,14 +43,14 @@ void distro_verify_state::send_digests() {
     ++peer->counters.verifies;
 }
 
-void distro_verify_state::note_result(std::size_t differing) {
+void distro_verify_state::note_result(const bucket_choice::result& x) {
   auto& counters = peer->counters;
   auto now = context->clock.steady();
   counters.verified = now;
-  counters.differing = differing;
-  if (differing == 0)
+  counters.differing = x.differing;
+  if (x.differing == 0)
     counters.differing_since = never;
-  else if (counters.differing_since.load() == never)
+  else if (!x.has_lasted)
     counters.differing_since = now;
 }
 
@@ -61,7 +61,7 @@ void distro_verify_state::on(const verify_request& msg) {
   auto bucket_size = cluster.replicas.size() / replica_table::buckets_count;
   auto chosen =
     choice.next(cluster.replicas.digests(), msg.digests, 1 + early_records_max / (1 + bucket_size));
-  note_result(chosen.differing);
+  note_result(chosen);
   to_list = std::move(chosen.to_list);
   send_listing();
 }

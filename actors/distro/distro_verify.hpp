@@ -32,7 +32,7 @@ struct distro_verify_state : actor_state {
 private:
   void send_digests();
   void send_listing();
-  void note_result(std::size_t differing);
+  void note_result(const bucket_choice::result& x);
 
   distro_verify_actor::pointer self;
   node_context_ptr context;

@@ -86,6 +86,27 @@ TEST_CASE("single changes are sent at once, and few of them are acknowledged") {
   CHECK(frames_during(100) < idle + 50); // of 200 batches
 }
 
+TEST_CASE("changes that are always on their way don't count as a lasting difference") {
+  running_cluster cluster;
+  auto client = cluster.connect(0);
+  instance x;
+  x.ip = "2.2.2.2";
+  x.port = 80;
+  std::size_t differing = 0;
+  for (int i = 1; i <= 300; ++i) {
+    x.weight = i;
+    cluster.publish(client, "s", instance_list{x});
+    cluster.run(100ms);
+    auto& context = *cluster.nodes[0].context;
+    for (auto& peer : context.cluster->peers.all()) {
+      differing += peer->counters.differing;
+      auto since = peer->counters.differing_since.load();
+      REQUIRE((since == never || context.clock.steady() - since < 6s));
+    }
+  }
+  CHECK(differing > 0);
+}
+
 TEST_CASE("registering the same instance again causes no traffic") {
   running_cluster cluster;
   cluster.register_instance(0, "s", "1.1.1.1");

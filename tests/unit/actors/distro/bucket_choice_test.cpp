@@ -23,7 +23,9 @@ TEST_CASE("buckets with changes on their way take turns") {
 TEST_CASE("a difference that lasts is always listed, also if other records of its bucket change") {
   bucket_choice choice;
   CHECK(choice.next({1, 1, 1}, {0, 0, 0}, 0).to_list.empty());
-  CHECK(choice.next({1, 2, 9}, {0, 0, 8}, 0).to_list == buckets{0, 2});
+  auto chosen = choice.next({1, 2, 9}, {0, 0, 8}, 0);
+  CHECK(chosen.to_list == buckets{0, 2});
+  CHECK(chosen.has_lasted);
 }
 
 TEST_SUITE_END();
