@@ -84,7 +84,8 @@ private:
   /// @returns false if the connection was closed
   bool check_liveness(steady_time now);
   bool is_isolated() const;
-  /// Whether the client's connection has closed because it was asked to move to another node.
+  /// Whether the client's connection has closed because it moves to another node: it was asked to,
+  /// or this node was paused.
   bool has_moved(change_reason why) const;
   /// Keeps the instances of a client that has moved.
   void outlast_client();

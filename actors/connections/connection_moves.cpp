@@ -39,7 +39,12 @@ void connection_client_state::on(const reset_connection& msg) {
 }
 
 bool connection_client_state::has_moved(change_reason why) const {
-  return connection->asked_to_move.load() != never && why == change_reason::connection_closed;
+  if (why != change_reason::connection_closed)
+    return false;
+  auto& cluster = context->cluster;
+  return connection->asked_to_move.load() != never
+         || (cluster && cluster->pauses.is_catching_up(context->clock.steady())
+             && !cluster->peers.all().empty());
 }
 
 void connection_client_state::outlast_client() {

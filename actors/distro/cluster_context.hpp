@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "actors/base/cell.hpp"
+#include "actors/base/pause_detector.hpp"
 #include "actors/cluster_interfaces.hpp"
 #include "actors/distro/cluster_peer.hpp"
 #include "actors/distro/cluster_view.hpp"
@@ -29,6 +30,8 @@ struct cluster_context {
   replica_table replicas;
   peer_directory peers;
   link_refusals refusals;
+  /// Only `membership` ticks.
+  pause_detector pauses;
   /// The data on this node's disk shows that its cluster had other members. Set before the actors
   /// start.
   bool had_members = false;

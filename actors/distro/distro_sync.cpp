@@ -110,7 +110,10 @@ void distro_sync_state::on(const batch_ack& msg) {
   next_ack_needed = under_way->sent + ack_interval;
   under_way.reset();
   failures = 0;
-  send_due(context->clock.steady());
+  auto now = context->clock.steady();
+  // Changes that wait for the end of their merge window are not late.
+  peer->counters.pending_since = std::min(now, tasks->next_due().value_or(now));
+  send_due(now);
 }
 
 void distro_sync_state::on(const link_state& msg) {

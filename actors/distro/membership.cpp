@@ -14,9 +14,6 @@ namespace {
 
 constexpr auto review_interval = 200ms;
 
-/// If two ticks are this far apart, the process was paused and could not receive heartbeats.
-constexpr milliseconds standstill{2'000};
-
 /// After a pause of this length, gRPC clients have probably moved to other nodes.
 constexpr milliseconds rejoin_after{5'000};
 
@@ -58,8 +55,9 @@ void membership_state::start(node_context_ptr ctx) {
   self->set_down_handler([this](const caf::down_msg& msg) { on_down(msg); });
   self->set_exit_handler([this](const caf::exit_msg& msg) { on_exit(msg); });
   auto& cluster = *context->cluster;
-  waiting_since = last_tick = context->clock.steady();
-  table.emplace(context->options.cluster, cluster.now(), last_tick);
+  waiting_since = context->clock.steady();
+  cluster.pauses.start(waiting_since);
+  table.emplace(context->options.cluster, cluster.now(), waiting_since);
   // If the previous `membership` actor failed, its `distro_peer` actors are still running.
   for (auto& peer : cluster.peers.all())
     if (auto actor = peer->actor.get())
@@ -211,15 +209,14 @@ void membership_state::on(const caf::tick_atom&) {
   self->delayed_send(self, review_interval, caf::tick_atom_v);
   auto& cluster = *context->cluster;
   auto now = context->clock.steady();
-  auto was_paused = now - last_tick;
-  if (was_paused > standstill) {
+  auto was_paused = cluster.pauses.tick(now);
+  if (was_paused > pause_detector::standstill) {
     logs::cluster.warn("process-paused for {} ms: waiting for new heartbeats from the other nodes",
                        was_paused.count());
     table->forgive_silence(now);
     if (was_paused > rejoin_after)
       rejoin();
   }
-  last_tick = now;
   update_peers(); // a node that joined without being listed may have stopped
   check_refusals();
   auto& own = table->own;

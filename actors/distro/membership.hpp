@@ -70,7 +70,6 @@ private:
   steady_time waiting_since{};
   /// The member that this node waits for before it starts. Used to log it only once.
   std::string awaited;
-  steady_time last_tick{};
   /// The peer whose data is being loaded. Empty if none.
   std::string loading_from;
   /// Bucket from which the next load continues.

@@ -86,7 +86,7 @@ TEST_CASE("single changes are sent at once, and few of them are acknowledged") {
   CHECK(frames_during(100) < idle + 50); // of 200 batches
 }
 
-TEST_CASE("changes that are always on their way don't count as a lasting difference") {
+TEST_CASE("changes that are always on their way count neither as a lasting difference nor as lag") {
   running_cluster cluster;
   auto client = cluster.connect(0);
   instance x;
@@ -95,13 +95,14 @@ TEST_CASE("changes that are always on their way don't count as a lasting differe
   std::size_t differing = 0;
   for (int i = 1; i <= 300; ++i) {
     x.weight = i;
-    cluster.publish(client, "s", instance_list{x});
+    cluster.publish(client, "s" + std::to_string(i % 3), instance_list{x});
     cluster.run(100ms);
     auto& context = *cluster.nodes[0].context;
     for (auto& peer : context.cluster->peers.all()) {
       differing += peer->counters.differing;
-      auto since = peer->counters.differing_since.load();
-      REQUIRE((since == never || context.clock.steady() - since < 6s));
+      for (auto since :
+           {peer->counters.differing_since.load(), peer->counters.pending_since.load()})
+        REQUIRE((since == never || context.clock.steady() - since < 6s));
     }
   }
   CHECK(differing > 0);
@@ -452,6 +453,27 @@ TEST_CASE("a node that was paused is not ready before it has loaded the data aga
   CHECK_FALSE(cluster.ready(0));
   REQUIRE(cluster.run_until([&] { return cluster.all_ready(); }, 5s));
   CHECK(cluster.all_show("s", "1.1.1.1+ 2.2.2.2+"));
+}
+
+TEST_CASE("a node that was paused keeps the instances of clients that have left it meanwhile") {
+  running_cluster cluster;
+  auto moves = cluster.connect(1), dies = cluster.connect(1);
+  cluster.publish(moves, "moves", "2.2.2.2");
+  cluster.publish(dies, "dies", "3.3.3.3");
+  cluster.run(2s);
+  cluster.sched.clock().advance_time(3s);
+  cluster.disconnect(moves);
+  cluster.disconnect(dies);
+  cluster.run(1s);
+  CHECK(cluster.all_show("moves", "2.2.2.2+"));
+  auto moved = cluster.connect(0);
+  cluster.publish(moved, "moves", "2.2.2.2");
+  cluster.run(cluster.node_options.cluster.dead_clients_after);
+  CHECK(cluster.all_show("moves", "2.2.2.2+"));
+  CHECK(cluster.all_show("dies", ""));
+  cluster.disconnect(moved);
+  cluster.run(1100ms);
+  CHECK(cluster.all_show("moves", ""));
 }
 
 TEST_CASE("a node that was isolated from everything is not ready before it has loaded again") {
