@@ -718,8 +718,9 @@ std::vector<option_row> health_rows() {
            at(health, &health_options::probes_max), 1, 100'000),
     number({.keys = {"nacre.health.suspicious-percent"},
             .help = "Share of failures that suggests a local fault. If more than this percentage "
-                    "of targets or clients fails at once, the node assumes that it is at fault "
-                    "itself and keeps them for a while. 100 disables this."},
+                    "of health checks or of clients with heartbeats fails at once, the node "
+                    "assumes that it is at fault itself and keeps them for a while. 100 disables "
+                    "this."},
            at(health, &health_options::suspicious_percent), 1, 100),
   };
 }

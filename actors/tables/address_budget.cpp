@@ -59,9 +59,14 @@ bool address_budget::extend(share& x, std::size_t more) { return reserve(x, more
 bool address_budget::reserve(share& x, const amount& more, waiter* otherwise) {
   std::unique_lock guard(lock_);
   auto own = x.amount_.own;
-  if (!all_.has_room(more, max_.all, own)
-      || !has_room(by_address_, x.address_, more, max_.address, own)
-      || !has_room(by_connection_, x.connection_, more, max_.connection, own)) {
+  const char* full = nullptr;
+  if (!all_.has_room(more, max_.all, own))
+    full = " in total";
+  else if (!has_room(by_address_, x.address_, more, max_.address, own))
+    full = " per address";
+  else if (!has_room(by_connection_, x.connection_, more, max_.connection, own))
+    full = " per connection";
+  if (full) {
     if (otherwise && !otherwise->place_) {
       auto& queue = waiting_[x.address_];
       otherwise->address_ = x.address_;
@@ -69,7 +74,8 @@ bool address_budget::reserve(share& x, const amount& more, waiter* otherwise) {
       otherwise->place_ = queue.insert(queue.end(), otherwise);
     }
     guard.unlock();
-    refusals_.add(steady_tick(), "too many " + std::string(what_) + ", last from " + x.address_);
+    refusals_.add(steady_tick(),
+                  "too many " + std::string(what_) + full + ", last from " + x.address_);
     return false;
   }
   all_.add(more);

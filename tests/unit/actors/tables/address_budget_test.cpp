@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "tests/kit/captured_log.hpp"
+
 TEST_SUITE_BEGIN("address budget");
 
 using namespace nacre;
@@ -26,6 +28,14 @@ TEST_CASE("unsent responses are limited in total and per address, until they are
   CHECK(budget.now().used == 40);
   CHECK(budget.take("c", 20));
   CHECK(budget.now().used == 40); // an unused budget is returned
+}
+
+TEST_CASE("the log says which of the limits was reached") {
+  test::captured_log log;
+  address_budget budget({100, 60, 30});
+  auto a = budget.take("a", 50);
+  CHECK_FALSE(budget.take("a", 20));
+  CHECK(log.count("too many bytes per address, last from a") == 1);
 }
 
 TEST_CASE("unsent responses are limited per connection") {
