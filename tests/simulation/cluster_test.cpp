@@ -77,7 +77,12 @@ TEST_CASE("single changes are sent at once, and few of them are acknowledged") {
       auto service = "s" + std::to_string(i);
       if (i < changes)
         cluster.register_instance(0, service, "1.1.1.1");
-      cluster.run(10ms);
+      for (int step = 0; step < 2; ++step) { // `run` takes longer steps
+        cluster.sched.clock().advance_time(5ms);
+        cluster.settle();
+        cluster.net->run(cluster.now_ms());
+        cluster.settle();
+      }
       CHECK(cluster.all_show(service, i < changes ? "1.1.1.1+" : ""));
     }
     return frames_to_first() - before;
