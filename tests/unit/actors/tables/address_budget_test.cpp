@@ -31,7 +31,7 @@ TEST_CASE("unsent responses are limited in total and per address, until they are
 }
 
 TEST_CASE("the log says which of the limits was reached") {
-  test::captured_log log;
+  captured_log log;
   address_budget budget({100, 60, 30});
   auto a = budget.take("a", 50);
   CHECK_FALSE(budget.take("a", 20));
