@@ -50,8 +50,8 @@ def compare(case: str, nodes: list[tuple[Server, Fleet]], rounds: int) -> None:
     """The rounds alternate, so that other load on the machine disturbs both."""
     loads = [HttpLoad(server, case, fleet) for server, fleet in nodes]
     costs = [[x.server.cost_of(partial(x.run, 2)).cpu_us for x in loads] for _ in range(rounds)]
-    small_us, large_us = map(statistics.median, zip(*costs))
-    say(case, small_cpu_us=small_us, large_cpu_us=large_us, ratio=statistics.median(y / x for x, y in costs))
+    say(case, small_cpu_us=statistics.median(x for x, _ in costs), large_cpu_us=statistics.median(y for _, y in costs),
+        ratio=statistics.median(y / x for x, y in costs))
 
 
 def alone(run: Any) -> None:
