@@ -282,10 +282,11 @@ def bridge(program: str, services: int) -> None:
         eventually(is_copied, 600, "both sides are equal")
         say("bridge", seconds=time.monotonic() - began, cpu_s=(server.cpu_ns() - cpu) / 1e9,
             mb=(server.memory() - empty) / 1e6)
-        time.sleep(60)  # until both sides were compared
+        seconds = 60 * min(1, services / 100_000)  # smaller sizes only test the benchmark
+        time.sleep(seconds)  # until both sides were compared
         cpu = server.cpu_ns()
-        time.sleep(60)
-        say("bridge at rest", percent_of_a_core=(server.cpu_ns() - cpu) / 60e7)
+        time.sleep(seconds)
+        say("bridge at rest", percent_of_a_core=(server.cpu_ns() - cpu) / seconds / 1e7)
 
 
 PARTS = {x.__name__: x for x in (start, memory, push, million, connections, restart, polls, bridge)}
