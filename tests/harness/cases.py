@@ -5,6 +5,9 @@ import traceback
 
 from tests.harness.checks import Unavailable, check
 
+# Python misses a signal that arrives just before it starts to wait, until that wait ends.
+SIGNAL_CHECK_S = 0.2
+
 
 def add_names(parser):
     parser.add_argument("names", nargs="*", metavar="NAME", help="only the tests whose names contain this")
@@ -37,7 +40,10 @@ def run_cases(cases, play, at_a_time=1):
     verdicts = []
     pool = concurrent.futures.ThreadPoolExecutor(at_a_time)
     try:
-        for case, (verdict, details) in zip(cases, pool.map(outcome, cases)):
+        for case, result in [(x, pool.submit(outcome, x)) for x in cases]:
+            while not result.done():
+                concurrent.futures.wait([result], SIGNAL_CHECK_S)
+            verdict, details = result.result()
             print(f"{verdict} {case.__name__}{details}")
             verdicts.append(verdict)
     finally:

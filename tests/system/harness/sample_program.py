@@ -4,10 +4,11 @@ import json
 import os
 import pathlib
 import random
+import select
 import subprocess
 import sys
 
-from tests.harness.cases import run_cases
+from tests.harness.cases import SIGNAL_CHECK_S, run_cases
 from tests.harness.checks import check
 from tests.harness.ports import PORTS
 from tests.harness.program import main, require
@@ -46,7 +47,8 @@ def skip(run):
 
 def wait(run):
     succeed(run)
-    sys.stdin.read()
+    while not select.select([sys.stdin], [], [], SIGNAL_CHECK_S)[0]:
+        pass
 
 
 def wait_in_a_case(run):
