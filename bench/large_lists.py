@@ -93,6 +93,8 @@ def push_of(run: Any, server: Server, settings: str = "") -> None:
         # A JVM compiles during the first half.
         results = [site.change(2 + x) for x in range(2 * rounds)][rounds:]
         dropped = sum(x.was_dropped for x in site.crowd.members.values())
+    if dropped and server.name != "Nacos":
+        raise SystemExit(f"{server.name} has dropped {dropped} clients")
     size, cpu_us, last_ms = map(statistics.median, zip(*results))
     print(f"push, {server.name + settings:28} {size:9,.0f} bytes {cpu_us:9,.1f} CPU µs {last_ms:9,.0f} ms, {dropped} clients dropped")
 
@@ -128,6 +130,8 @@ def rollout(run: Any) -> None:
         wanted = sorted(map(site.fleet.ip, site.providers))
         if outdated := sum(sorted(x["ip"] for x in hosts_in(y.last_push)) != wanted for y in site.subscribers):
             raise SystemExit(f"{outdated} subscribers lack the final list")
+        if dropped := sum(x.was_dropped for x in site.crowd.members.values()):
+            raise SystemExit(f"{server.name} has dropped {dropped} clients")
         require_no_refusals(server)
         print(f"rollout to {len(site.subscribers):,} subscribers: at most {peak / 1e6:.0f} MB, {cores:.2f} of a core")
 
