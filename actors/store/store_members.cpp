@@ -35,6 +35,7 @@ void store_members::list(std::vector<std::string> addresses, std::set<std::strin
     return !std::binary_search(listed_.begin(), listed_.end(), x.first);
   };
   for (auto& x : stores_) {
+    x.second.was_gone = x.second.was_gone || gone_.count(x.first) != 0;
     if (!is_unlisted(x))
       continue;
     if (removed.count(x.first) != 0)
@@ -248,7 +249,7 @@ std::optional<raft::membership> store_members::without_leavers(const raft::core&
   auto stops = [&](raft::member_id id) {
     auto x = stores_.find(home_of(id));
     return x != stores_.end() && is_fresh(x->second, now) && will_stop(x->second, now)
-           && gone_.count(x->first) == 0;
+           && gone_.count(x->first) == 0 && !x->second.was_gone;
   };
   auto self = leader.self();
   auto stay = staying(members, self, now) + (leaves ? 0 : 1);

@@ -51,6 +51,8 @@ public:
     steady_time idle_since = never;
     /// When it last announced that it is about to stop.
     steady_time stop_heard = never;
+    /// Its node was gone after this hello, so the process that has announced a stop has ended.
+    bool was_gone = false;
   };
 
   /// @param terms must outlive this object
