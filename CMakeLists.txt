@@ -192,6 +192,7 @@ nacre_library(net nacre_logging ${NGHTTP2} OpenSSL::SSL ZLIB::ZLIB Boost::header
 nacre_library(http nacre_actors nacre_net Boost::headers ${YAML} ${ZIP} ${PROMETHEUS})
 nacre_library(cli nacre_net CLI11::CLI11)
 nacre_library(probe nacre_actors nacre_net Boost::headers Threads::Threads)
+nacre_library(dns nacre_actors nacre_net Boost::headers Threads::Threads)
 nacre_library(identity nacre_net ${LDAP} ${LBER} Boost::headers Threads::Threads)
 target_include_directories(nacre_identity SYSTEM PRIVATE ${LDAP_INCLUDE})
 
@@ -199,11 +200,15 @@ target_include_directories(nacre_identity SYSTEM PRIVATE ${LDAP_INCLUDE})
 set(generated ${CMAKE_BINARY_DIR}/generated)
 set(protoc ${CMAKE_COMMAND} -E make_directory ${generated} COMMAND protobuf::protoc --cpp_out=${generated}
            -I ${CMAKE_SOURCE_DIR})
-add_custom_command(
-  OUTPUT ${generated}/grpc/payload.pb.cc
-  COMMAND ${protoc} ${CMAKE_SOURCE_DIR}/grpc/payload.proto
-  DEPENDS grpc/payload.proto)
-add_library(nacre_wire STATIC ${generated}/grpc/payload.pb.cc)
+add_library(nacre_wire STATIC)
+foreach(name grpc/payload grpc/xds/discovery)
+  add_custom_command(
+    OUTPUT ${generated}/${name}.pb.cc
+    COMMAND ${protoc} ${CMAKE_SOURCE_DIR}/${name}.proto
+    DEPENDS ${name}.proto)
+  target_sources(nacre_wire PRIVATE ${generated}/${name}.pb.cc)
+endforeach()
+set_target_properties(nacre_wire PROPERTIES UNITY_BUILD OFF) # the files define the same names
 target_include_directories(nacre_wire SYSTEM PUBLIC ${generated})
 
 nacre_library(grpc nacre_actors nacre_net nacre_wire)
@@ -222,7 +227,7 @@ set_target_properties(nacre_bridge PROPERTIES UNITY_BUILD OFF)
 # The libraries of a node. Builds with sanitizers use the sanitizer's allocator instead of jemalloc.
 add_library(nacre_node INTERFACE)
 target_link_libraries(nacre_node INTERFACE nacre_http nacre_probe nacre_grpc nacre_bridge nacre_identity
-                                           protobuf::libprotobuf-lite)
+                                           nacre_dns protobuf::libprotobuf-lite)
 if(NOT NACRE_SANITIZE)
   if(NACRE_ARCH)
     find_library(JEMALLOC jemalloc_pic REQUIRED)
@@ -246,7 +251,7 @@ endif()
 
 if(NOT NACRE_FUZZ)
   share_precompiled_header(protocol nacre_protocol)
-  share_precompiled_header(actors nacre_actors nacre_http nacre_grpc nacre_app nacre)
+  share_precompiled_header(actors nacre_actors nacre_http nacre_grpc nacre_dns nacre_app nacre)
 endif()
 
 add_subdirectory(packaging)

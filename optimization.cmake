@@ -3,7 +3,7 @@
 
 # These folders and files get -O1, because no frequent request runs them...
 set(rare_code
-    actors/access/ actors/ai/ actors/bridge/ actors/node/ actors/review/ actors/store/
+    actors/access/ actors/ai/ actors/bridge/ actors/node/ actors/review/ actors/store/ actors/xds/
     "actors/connections/(client_shares|connection_balancer|connection_metrics|connection_moves|draining)"
     "actors/distro/([a-z]+_survey|cluster_report|distro_load|member_table|membership)"
     bridge/ client/ http/api/ http/metrics/ probe/

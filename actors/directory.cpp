@@ -73,7 +73,7 @@ std::vector<service_view_ptr> directory::listed_views(std::string_view namespace
 }
 
 std::uint64_t directory::version() const {
-  std::uint64_t sum = 0;
+  std::uint64_t sum = names_version_;
   for (auto& part : stripes_) {
     std::shared_lock guard(part.lock);
     sum += part.version;
@@ -82,12 +82,20 @@ std::uint64_t directory::version() const {
 }
 
 void directory::list(const service_ref& key) {
+  if (host_names_) {
+    host_names_->add(key);
+    ++names_version_;
+  }
   std::unique_lock guard(names_lock_);
   auto& group = names_[key->namespace_id][key->group];
   listed_ += group.insert(key).second ? 1 : 0;
 }
 
 void directory::unlist(const service_key_view& key) {
+  if (host_names_) {
+    host_names_->remove(key);
+    ++names_version_;
+  }
   std::unique_lock guard(names_lock_);
   auto ns = names_.find(key.namespace_id);
   if (ns == names_.end())

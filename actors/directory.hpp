@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "actors/interfaces.hpp"
+#include "actors/tables/host_names.hpp"
 #include "actors/tables/service_view.hpp"
 
 namespace nacre {
@@ -98,7 +99,8 @@ public:
   /// faster than `for_each`.
   std::vector<service_view_ptr> listed_views(std::string_view namespace_id = {}) const;
 
-  /// Changes whenever a view is published or a service is removed.
+  /// Changes whenever a view is published or a service is removed, and again once the
+  /// `host_names` show that.
   std::uint64_t version() const;
 
   /// Number of services. Takes no lock.
@@ -152,6 +154,9 @@ public:
   /// Number of listed services. Takes no lock.
   std::size_t listed() const { return listed_; }
 
+  /// Keeps the listed services in `names` too. Call it before the first service is listed.
+  void keep_in(host_names& names) { host_names_ = &names; }
+
 private:
   struct entry {
     service_actor actor;
@@ -202,6 +207,9 @@ private:
   mutable std::shared_mutex names_lock_;
   std::map<std::string, group_map, std::less<>> names_;
   std::atomic<std::size_t> listed_{0};
+  std::atomic<std::uint64_t> names_version_{0};
+  /// Null while DNS and xDS are off.
+  host_names* host_names_ = nullptr;
 };
 
 } // namespace nacre

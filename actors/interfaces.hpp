@@ -14,6 +14,7 @@
 #include "actors/messages/node.hpp"
 #include "actors/messages/push.hpp"
 #include "actors/messages/store.hpp"
+#include "actors/messages/xds.hpp"
 
 /// All actors of a node, and the messages that each of them receives: a table of contents. The
 /// structs in `actors/messages/` describe the messages. An actor sends those marked INTERNAL to
@@ -271,6 +272,22 @@ using service_bridge_actor = caf::typed_actor<
 
 /// One per node: copies configurations to Nacos clusters and back.
 using config_bridge_actor = bridge_actor;
+
+/// One per xDS call: what the client has subscribed to, and what it has received. If it fails, the
+/// call ends, and the client starts another one.
+using xds_stream_actor = caf::typed_actor<
+  caf::reacts_to<xds_requested>,
+  caf::reacts_to<xds_changed>,
+  caf::reacts_to<xds_writable>,
+  caf::reacts_to<xds_catalog_restarted>,
+  caf::reacts_to<xds_call_ended>>::extend_with<status_actor>;
+
+/// One per node with xDS: supervises the streams, and encodes the services that they watch.
+using xds_catalog_actor = caf::typed_actor<
+  caf::reacts_to<supervise_xds_stream>,
+  caf::reacts_to<xds_watch>,
+  // INTERNAL: look for changes.
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
 /// One per node: answers the admin endpoint by walking the tree of actors from its root.
 using inspector_actor = caf::typed_actor<

@@ -24,7 +24,7 @@ std::vector<limit_figures> limits_of(const node_context& node) {
   auto& connections = node.connections;
   auto& memory = node.memory.all;
   auto drafts = open_drafts(*configs.reviews.get());
-  return {
+  std::vector<limit_figures> all{
     {"bytes of memory", "memory", "nacre.limits.memory-bytes", memory.max(), memory.used(),
      memory.used().peak(), n(memory.refused())},
     {"services", "services", "nacre.limits.services", n(max.services_max),
@@ -65,6 +65,14 @@ std::vector<limit_figures> limits_of(const node_context& node) {
      n(connections.refused.grpc.total() + connections.refused.grpc_per_address.total())},
     {"UDP targets", "udp_targets", "", 0, n(node.push.targets.size())},
   };
+  if (auto& xds = node.discovery.xds; node.options.xds.enabled) {
+    all.push_back({"xDS streams", "xds_streams", "nacre.xds.streams-max",
+                   n(node.options.xds.streams_max), n(xds.streams.size()), std::nullopt,
+                   n(xds.refused.total())});
+    all.push_back(
+      figures_of("bytes of names in xDS", "xds_names", "nacre.limits.memory-bytes", xds.names));
+  }
+  return all;
 }
 
 } // namespace nacre

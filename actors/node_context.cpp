@@ -10,7 +10,11 @@ node_context::node_context(nacre::options opts, std::size_t shards_count, clock_
     configs(options.configs.cache_bytes_max),
     access(options.access),
     push(options.push),
-    memory(options.limits) {}
+    memory(options.limits),
+    discovery(options, static_cast<std::size_t>(memory.all.max())) {
+  if (options.dns.enabled || options.xds.enabled)
+    naming.directory.keep_in(discovery.names);
+}
 
 wall_time node_context::next_ref_time() const {
   return cluster ? hybrid_clock::time_of(clock.common.now(clock.steady())) : clock.wall();

@@ -9,6 +9,7 @@
 #include "actors/parts/bridge_part.hpp"
 #include "actors/parts/config_part.hpp"
 #include "actors/parts/connection_part.hpp"
+#include "actors/parts/discovery_part.hpp"
 #include "actors/parts/memory_part.hpp"
 #include "actors/parts/naming_part.hpp"
 #include "actors/parts/push_part.hpp"
@@ -66,6 +67,7 @@ struct node_context {
   memory_part memory;
   work_part work;
   bridge_part bridges;
+  discovery_part discovery;
 
   /// This node's own address; empty in tests.
   std::string own_ip;

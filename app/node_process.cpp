@@ -10,7 +10,7 @@
 #include "actors/access/local_credential.hpp"
 #include "actors/caf/actor_threads.hpp"
 #include "actors/caf/batch_threads.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/distro/has_all_data.hpp"
 #include "actors/node/node.hpp"
 #include "actors/tables/request_times.hpp"
 #include "app/data_folder.hpp"
@@ -161,7 +161,7 @@ node_process::node_process(const options& opts, bool mode_is_set,
 api_environment node_process::make_environment() {
   api_environment result;
   result.context = context_;
-  result.ready = [this] { return ready_ && has_data() && first_admin_.is_settled(); };
+  result.ready = [this] { return ready_ && has_all_data(*context_) && first_admin_.is_settled(); };
   auto& ip = context_->options.server_ip;
   result.own_ip = ip.empty() ? first_own_ip() : ip;
   result.started = context_->clock.wall();
@@ -175,6 +175,7 @@ api_environment node_process::make_environment() {
 }
 
 node_process::~node_process() {
+  discovery_.reset();
   sdk_.reset();
   if (has_actors_)
     stop_actors();
@@ -188,11 +189,6 @@ node_process::~node_process() {
   context_->work.reads_for_nodes.set(nullptr);
   for (auto* reads : {&slow_reads_, &list_queries_, &config_queries_})
     reads->stop(); // they use the calls of `http_`
-}
-
-/// Whether queries return all data that this node should have.
-bool node_process::has_data() const {
-  return context_->store.is_shown && (!context_->cluster || context_->cluster->serves());
 }
 
 bool node_process::start() {
@@ -221,13 +217,14 @@ bool node_process::start() {
   http_.start();
   auto for_sdks = environment_;
   // Until their streams are closed: some SDKs don't change the node when a request is refused.
-  for_sdks.ready = [this] { return has_data(); };
+  for_sdks.ready = [this] { return has_all_data(*context_); };
   sdk_.emplace(io_, system_, for_sdks, opts.http.address_of_grpc(),
                static_cast<std::uint16_t>(http_.port() + sdk_port_offset));
   if (opts.http.console_port != 0) {
     console_.emplace(io_, environment_);
     console_->start();
   }
+  discovery_.emplace(io_, system_, context_);
   ready_ = true;
   log_start(opts, context_->own_ip, http_.port(), sdk_->port(), thread_count_);
   log_missing_authentication(context_->access.table);
@@ -304,6 +301,7 @@ void node_process::stop() {
     cluster_->hand_over_leadership();
   ready_ = false;
   context_->stopping = true;
+  discovery_->stop();
   caf::anon_send(context_->configs.listeners.get(), release_polls{});
   http_.stop(5s); // before leaving the cluster, as open write requests may need the other nodes
   if (console_)

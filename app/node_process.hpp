@@ -12,6 +12,7 @@
 #include "actors/api_environment.hpp"
 #include "actors/tables/history_file.hpp"
 #include "app/cluster_part.hpp"
+#include "app/discovery_ports.hpp"
 #include "app/member_check.hpp"
 #include "app/service_manager.hpp"
 #include "app/signal_wait.hpp"
@@ -52,7 +53,6 @@ private:
   };
 
   api_environment make_environment();
-  bool has_data() const;
   bool wait_for_data();
   void report_readiness();
   void save_history();
@@ -85,6 +85,7 @@ private:
   std::unique_ptr<cluster_part> cluster_;
   bool has_actors_ = false;
   std::optional<sdk_server> sdk_;
+  std::optional<discovery_ports> discovery_;
 };
 
 } // namespace nacre

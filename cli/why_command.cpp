@@ -60,6 +60,25 @@ text_table history_table(const json_value& answer) {
   return rows;
 }
 
+/// The names of the services in DNS or xDS, and why services and instances are missing there.
+/// @param field `dns` or `xds`
+void print_discovery(std::ostream& out, const json_value& answer, std::string_view field,
+                     std::string_view title) {
+  std::string lines;
+  for (auto& x : answer["services"].elements())
+    if (auto state = x[field]; state.is_object())
+      lines += "  " + printable(service_name(x))
+               + (state["name"].scalar_text() ? " is " + printable(cell(state["name"]))
+                                              : " is missing: " + printable(cell(state["problem"])))
+               + '\n';
+  for (auto& x : answer["instances"].elements())
+    if (auto problem = x[field]["problem"].scalar_text())
+      lines += "  " + printable(cell(x["instance"])) + " of " + printable(service_name(x))
+               + " is missing: " + printable(*problem) + '\n';
+  if (!lines.empty())
+    out << "\nIn " << title << ":\n" << lines;
+}
+
 void explain(call& c) {
   fields parameters;
   if (is_instance(c["TARGET"])) {
@@ -80,6 +99,8 @@ void explain(call& c) {
     text << "There is no such instance at present.\n";
   else
     rows.print(text);
+  print_discovery(text, x, "dns", "DNS");
+  print_discovery(text, x, "xds", "xDS");
   text << "\nWhat happened:\n";
   history_table(x).print(text);
   for (auto& missing : x["missingNodes"].elements())

@@ -43,6 +43,7 @@ constexpr std::string_view families[] = {
   "nacos.metric.",
   "nacos.namespace.migrate.",
   "nacos.naming.distro.",
+  "nacos.naming.dns.forward",
   "nacos.naming.fuzzy.watch.",
   "nacos.persistence.",
   "nacos.plugin.",

@@ -203,6 +203,8 @@ private:
       ignored_.insert("server.ssl.bundle");
     if (values_.connections.tls_client_auth)
       find_unchecked_certificates(values_.connections, "nacos.remote.server.rpc.tls.");
+    if (values_.xds.tls_client_auth)
+      find_unchecked_certificates(values_.xds, "nacre.xds.tls.");
     find_unchecked_certificates(values_.cluster, "nacos.remote.peer.rpc.tls.");
   }
 
@@ -669,6 +671,7 @@ void validate(const options& values) {
   check_log_files(values.log);
   check_https(values.http.tls);
   check_tls(values.connections, "nacos.remote.server.rpc.tls.");
+  check_tls(values.xds, "nacre.xds.tls.");
   if (values.mode == node_mode::cluster) {
     check_tls(values.cluster, "nacos.remote.peer.rpc.tls.");
     if (auto missing = missing_identity(values.cluster); !missing.empty())

@@ -27,6 +27,17 @@ std::optional<ip_address> parse_ip_address(std::string_view text) {
   return std::nullopt;
 }
 
+bool is_ipv4(const ip_address& x) {
+  constexpr ip_address mapped{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
+  return std::memcmp(x.data(), mapped.data(), v4_offset) == 0;
+}
+
+std::string ip_text(const ip_address& x) {
+  std::array<char, INET6_ADDRSTRLEN> text{};
+  return is_ipv4(x) ? inet_ntop(AF_INET, x.data() + v4_offset, text.data(), text.size())
+                    : inet_ntop(AF_INET6, x.data(), text.data(), text.size());
+}
+
 std::optional<network_list::network> network_list::parse_network(std::string_view text) {
   auto slash = text.find('/');
   auto base = parse_ip_address(text.substr(0, slash));

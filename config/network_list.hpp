@@ -3,6 +3,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -13,6 +14,11 @@ using ip_address = std::array<std::uint8_t, 16>;
 
 /// Returns nothing if `text` is not an IP address.
 std::optional<ip_address> parse_ip_address(std::string_view text);
+
+bool is_ipv4(const ip_address& x);
+
+/// The usual text of an address, which is the same for all of its spellings.
+std::string ip_text(const ip_address& x);
 
 /// Networks such as `10.0.0.0/8, fd00::/8`. An address without a prefix length is a network with
 /// one address.

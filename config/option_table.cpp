@@ -1,5 +1,6 @@
 #include "config/option_table.hpp"
 
+#include "config/host_name.hpp"
 #include "config/key_names.hpp"
 #include "config/network_list.hpp"
 #include "config/parse_boolean.hpp"
@@ -377,8 +378,8 @@ std::vector<option_row> address_rows() {
   constexpr auto http = &options::http;
   return {
     text({.keys = {"nacre.http.address", "server.address"},
-          .help = "Address that all ports listen on. If not set, all IPv4 and IPv6 addresses of "
-                  "the machine."},
+          .help = "Address that all ports except DNS listen on. If not set, all IPv4 and IPv6 "
+                  "addresses of the machine."},
          at(http, &http_options::address), "an IP address", check_listen_address),
     text({.keys = {"nacos.remote.grpc.listen.ip"},
           .help = "Address that the gRPC ports listen on, if it differs from that of all ports."},
@@ -677,6 +678,94 @@ std::vector<option_row> client_tls_rows() {
 std::vector<option_row> cluster_tls_rows() {
   return tls_rows(&options::cluster, "nacos.remote.peer.rpc.tls.", "gRPC port for other nodes",
                   "other nodes");
+}
+
+/// Ids of namespaces as Nacos allows them, or `*` alone.
+std::optional<std::string> check_namespaces(std::string_view list) {
+  if (list == "*")
+    return "*";
+  return consists_of(list, {letters, digits, "-_, "}) ? check_member_list(list) : std::nullopt;
+}
+
+/// Leaves room for the names below it. People write domains with a dot at either end, too.
+std::optional<std::string> check_suffix(std::string_view text) {
+  constexpr std::size_t chars_max = 128;
+  text.remove_prefix(text.starts_with('.') ? 1 : 0);
+  text.remove_suffix(text.ends_with('.') ? 1 : 0);
+  bool right = text.size() <= chars_max && is_host_name(text);
+  return right ? std::optional<std::string>(text) : std::nullopt;
+}
+
+std::vector<option_row> discovery_rows() {
+  constexpr auto x = &options::discovery;
+  return {
+    list({.keys = {"nacre.discovery.namespaces"},
+          .help = "Namespaces that DNS and xDS show, without a login. If not set, all, but none if "
+                  "nacos.core.auth.enabled is true."},
+         at(x, &discovery_options::namespaces), "ids of namespaces, separated by commas, or *",
+         check_namespaces),
+    list({.keys = {"nacre.discovery.allowed-networks"},
+          .help = "Networks whose clients may use DNS and xDS."},
+         at(x, &discovery_options::allowed_networks), "networks such as 10.0.0.0/8, fd00::/8",
+         if_true([](std::string_view all) { return !all.empty() && network_list::parse(all); })),
+    text({.keys = {"nacos.naming.dns.namespace"},
+          .help = "Namespace of names that contain none, in DNS and xDS."},
+         at(x, &discovery_options::default_namespace), "the id of a namespace", not_empty),
+    text({.keys = {"nacos.naming.dns.default-group"},
+          .help = "Group of names that contain none, in DNS and xDS."},
+         at(x, &discovery_options::default_group), "the name of a group", not_empty),
+  };
+}
+
+std::vector<option_row> dns_rows() {
+  constexpr auto x = &options::dns;
+  return {
+    boolean({.keys = {"nacos.naming.dns.enabled"}, .help = "Answer DNS queries for services."},
+            at(x, &dns_options::enabled)),
+    exact_number({.keys = {"nacos.naming.dns.port"},
+                  .help = "Port for DNS over UDP and TCP. If it is taken, the node starts without "
+                          "DNS."},
+                 at(x, &dns_options::port), 1, 65'535),
+    text({.keys = {"nacos.naming.dns.bind-address"},
+          .help = "Address that DNS listens on. Use 0.0.0.0 for all IPv4 addresses, or :: for "
+                  "IPv6 too."},
+         at(x, &dns_options::address), "an IP address",
+         [](std::string_view given) {
+           auto address = check_listen_address(given);
+           return address && parse_ip_address(*address) ? address : std::nullopt;
+         }),
+    text({.keys = {"nacos.naming.dns.domain-suffix"}, .help = "Domain of all names in DNS."},
+         at(x, &dns_options::suffix), "a domain name such as services.example.org", check_suffix,
+         lower_case),
+    number({.keys = {"nacos.naming.dns.ttl"},
+            .help = "Seconds for which resolvers may cache the instances of a service."},
+           at(x, &dns_options::ttl_seconds), 0, 86'400),
+  };
+}
+
+std::vector<option_row> xds_rows() {
+  constexpr auto x = &options::xds;
+  return {
+    boolean({.keys = {"nacos.istio.mcp.server.enabled"},
+             .help = "Serve xDS for Envoy, gRPC clients and Istio."},
+            at(x, &xds_options::enabled)),
+    exact_number({.keys = {"nacos.istio.mcp.server.port"},
+                  .help = "Port for xDS. If it is taken, the node starts without xDS."},
+                 at(x, &xds_options::port), 1, 65'535),
+    text({.keys = {"nacos.istio.domain.suffix"}, .help = "Domain of all names in xDS."},
+         at(x, &xds_options::suffix), "a domain name such as services.example.org", check_suffix),
+    number({.keys = {"nacre.xds.streams-max"},
+            .help = "Open xDS streams. Further ones are refused. The limit is lower if the process "
+                    "may not open enough files."},
+           at(x, &xds_options::streams_max), 1, 1'000'000),
+    number({.keys = {"nacre.xds.names-max"},
+            .help = "Names that one xDS stream may request, of all types together."},
+           at(x, &xds_options::names_max), 1, 1'000'000),
+  };
+}
+
+std::vector<option_row> xds_tls_rows() {
+  return tls_rows(&options::xds, "nacre.xds.tls.", "xDS port", "xDS clients");
 }
 
 std::vector<option_row> cleaning_rows() {
@@ -1223,6 +1312,10 @@ const std::vector<option_row>& option_table() {
     add("heartbeats and pushes", liveness_and_push_rows());
     add("gRPC connections", connection_rows());
     add("TLS of gRPC", client_tls_rows());
+    add("DNS and xDS", discovery_rows());
+    add("DNS and xDS", dns_rows());
+    add("DNS and xDS", xds_rows());
+    add("TLS of xDS", xds_tls_rows());
     add("health checks", health_rows());
     add("cleanup", cleaning_rows());
     add("limits", limit_rows());

@@ -135,6 +135,39 @@ struct health_options {
   std::size_t suspicious_targets_min = 20;
 };
 
+/// What DNS and xDS show, and to whom.
+struct discovery_options {
+  /// Separated by commas, or `*`. Empty: all, but none if clients have to log in.
+  std::string namespaces;
+  std::string allowed_networks =
+    "127.0.0.0/8, 10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, ::1, fc00::/7";
+  std::string default_namespace = "public";
+  std::string default_group = "DEFAULT_GROUP";
+};
+
+struct dns_options {
+  bool enabled = false;
+  std::uint16_t port = 5353;
+  std::string address = "127.0.0.1";
+  /// In lower case, without a dot at either end.
+  std::string suffix = "nacos";
+  std::uint32_t ttl_seconds = 5;
+  // Users can't change these.
+  std::size_t connections_max = 1'000;
+  milliseconds idle_timeout{10'000};
+};
+
+struct xds_options : grpc_tls_options {
+  bool enabled = false;
+  std::uint16_t port = 18848;
+  /// Without a dot at either end.
+  std::string suffix = "nacos";
+  std::size_t streams_max = 10'000;
+  std::size_t names_max = 10'000;
+  /// Size of a list of all services. Users can't change it.
+  std::size_t list_bytes_max = 64 * 1024 * 1024;
+};
+
 /// Removal of unused data.
 struct cleaning_options {
   milliseconds empty_service_expired{60'000};
@@ -330,6 +363,9 @@ struct options {
   liveness_options liveness;
   push_options push;
   connection_options connections;
+  discovery_options discovery;
+  dns_options dns;
+  xds_options xds;
   health_options health;
   cleaning_options cleaning;
   limit_options limits;

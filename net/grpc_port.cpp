@@ -51,7 +51,8 @@ void grpc_port::take(std::size_t thread, stream_socket socket, connection_place 
 void grpc_port::begin(http2_worker& worker, stream_socket socket, connection_place place) {
   auto connection = std::make_shared<http2_connection>(
     worker, std::move(socket), std::move(place), http2_connection::greeting{tls_.get(), plain_});
-  connection->begin(make_user_(connection));
+  if (auto user = make_user_(connection))
+    connection->begin(std::move(user));
 }
 
 void grpc_port::on_descriptors_exhausted(const std::string&) {

@@ -16,7 +16,8 @@ namespace nacre {
 /// and stops it.
 class grpc_port final : public connection_handler {
 public:
-  /// Creates the object that handles the calls of a new connection. Called on its thread.
+  /// Creates the object that handles the calls of a new connection, or returns null to close it.
+  /// Called on its thread.
   using user_maker =
     std::function<std::shared_ptr<connection_user>(const http2_connection_ptr& connection)>;
 

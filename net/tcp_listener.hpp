@@ -75,6 +75,7 @@ public:
   void stop();
 
   std::uint16_t port() const { return port_; }
+  bool has_both_families() const { return entrances_.size() > 1; }
   std::size_t connections() const { return places_->taken(); }
 
 private:

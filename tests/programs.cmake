@@ -29,6 +29,7 @@ add_program(process system.process.process_test process QUICK OPTIONS ${test_nod
 add_program(review system.review.review_test process QUICK)
 add_program(container system.container.container_test process QUICK)
 add_program(ai_registry system.ai.ai_test process QUICK)
+add_program(discovery system.discovery.ports_test process QUICK)
 add_program(every_call system.logins.every_call_test process QUICK)
 add_program(sample system.sample.sample_test process QUICK)
 add_program(harness system.harness.harness_test process QUICK)
@@ -89,6 +90,7 @@ add_program(nacos_migration system.migration.migration_test peers TIMEOUT 2700)
 # Two programs, because the first one stays in the machine's network if it is to use another Nacos.
 add_program(nacos system.peers.peers_test peers TIMEOUT 1800 OPTIONS nacos)
 add_program(other_peers system.peers.peers_test peers TIMEOUT 1800 OPTIONS keycloak samba nginx)
+add_program(discovery_consumers system.discovery.consumers_test peers TIMEOUT 1800)
 if(NACRE_CLIENT)
   add_program(client_with_nacos system.peers.client_test peers TIMEOUT 1800
               OPTIONS --scenarios $<TARGET_FILE:nacre_client_scenarios>)

@@ -79,6 +79,11 @@ subscriber_rows subscribers_here(const node_context& context, const subscriber_f
       found.rows.push_back({key.namespace_id, key.group, key.name, x->address(), x->ip(),
                             x->lease->client.port, x->agent, x->app, x->clusters.back()});
     });
+    for (auto& x : context.discovery.subscribers_of(view->key)) {
+      auto node = x->node.get();
+      found.rows.push_back({key.namespace_id, key.group, key.name, x->address(), x->ip, x->port,
+                            node.agent.empty() ? "xDS" : "xDS " + node.agent, node.id, ""});
+    }
   };
   if (wanted.by_part)
     context.naming.directory.for_each(

@@ -8,6 +8,7 @@
 #include "actors/connections/connection_client.hpp"
 #include "actors/naming/service.hpp"
 #include "actors/node/node.hpp"
+#include "actors/xds/xds_stream.hpp"
 
 namespace nacre {
 
@@ -26,6 +27,8 @@ constexpr auto recently = 10min;
 
 /// The messages of all members of a numerous kind since the start of the node.
 std::uint64_t handled_by_all(const work_part& node, const actor_kind& kind) {
+  if (&kind == &kind_of<xds_stream_state>)
+    return node.handled_by_xds_streams.total();
   return (&kind == &kind_of<service_state> ? node.handled_by_services : node.handled_by_connections)
     .total();
 }

@@ -23,6 +23,7 @@
 #include "actors/review/draft_scheduler.hpp"
 #include "actors/store/store.hpp"
 #include "actors/store/store_writer.hpp"
+#include "actors/xds/xds_catalog.hpp"
 
 namespace nacre {
 
@@ -87,6 +88,8 @@ void node_state::add_children() {
   add<service_bridge_state>(c.bridges.services, service_bridge);
   add<config_bridge_state>(c.bridges.configs, config_bridge);
   add<draft_scheduler_state>(c.configs.draft_scheduler, draft_scheduler);
+  if (c.options.xds.enabled)
+    add<xds_catalog_state>(c.discovery.xds.catalog, xds_catalog);
   add<store_writer_state>(c.store.writer, store_writer);
   add<store_state>(c.store.raft, store);
 }
@@ -128,6 +131,8 @@ void node_state::stop_next() {
       self->send_exit(actor, caf::exit_reason::user_shutdown);
     });
   for (auto& x : context->connections.table.with_moved())
+    self->send_exit(x->actor.get(), caf::exit_reason::user_shutdown);
+  for (auto& x : context->discovery.xds.streams.all())
     self->send_exit(x->actor.get(), caf::exit_reason::user_shutdown);
   self->quit(caf::exit_reason::user_shutdown);
 }

@@ -26,9 +26,10 @@ struct work_part {
   actor_loads loads;
   /// Restarts of failed actors.
   std::atomic<std::uint64_t> restarts{0};
-  /// Messages that all services, and all clients of gRPC connections, have handled.
+  /// Messages that all services, all clients of gRPC connections, and all xDS streams have handled.
   thread_counter handled_by_services;
   thread_counter handled_by_connections;
+  thread_counter handled_by_xds_streams;
 
   /// Empty while the node has no HTTP API.
   cell<answer_read> reads_for_nodes;

@@ -151,6 +151,20 @@ rendered_list_ptr service_view::rendered(const instance_selection& wanted,
   return lists.get().whole.get(variant, make, keeps);
 }
 
+const service_targets_ptr& service_view::targets() const {
+  auto& made = lists.get();
+  std::call_once(made.targets_once, [&] {
+    std::vector<service_target> callable;
+    // With `healthy_only`, the protection threshold would have no effect.
+    for (auto& x : select({}).instances)
+      if (x.shown_healthy && x.effective.weight > 0)
+        if (auto target = target_of(x.effective))
+          callable.push_back(*std::move(target));
+    made.targets = std::make_shared<const service_targets>(make_targets(std::move(callable)));
+  });
+  return made.targets;
+}
+
 bool service_view::has_rendered(const instance_selection& wanted, std::int64_t cache_millis) const {
   return lists.get().whole.has(
     {std::string(wanted.clusters), cache_millis, wanted.healthy_only, wanted.enabled_only});

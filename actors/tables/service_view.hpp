@@ -15,6 +15,7 @@
 
 #include "actors/base/clocks.hpp"
 #include "actors/tables/publication.hpp"
+#include "protocol/discovery/targets.hpp"
 #include "protocol/model/service_metadata.hpp"
 #include "protocol/nacos/shared_part.hpp"
 
@@ -154,6 +155,8 @@ struct rendered_lists : boost::intrusive_ref_counter<rendered_lists, boost::thre
   /// Number of instances in all cached `hosts` arrays that contain only some clusters.
   std::atomic<std::size_t> hosts_of_parts{0};
   made_once<variant, rendered_list_ptr> whole;
+  std::once_flag targets_once;
+  service_targets_ptr targets;
 };
 
 /// Creates `rendered_lists` on first use, as most services are never queried. Copies share the
@@ -245,6 +248,9 @@ public:
 
   /// The list response for `wanted`. `cache_millis` is part of it.
   rendered_list_ptr rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
+
+  /// The instances that an SDK would call, for DNS and xDS.
+  const service_targets_ptr& targets() const;
 
   /// Whether `rendered` would take too long for an I/O thread.
   bool is_slow_to_render(const instance_selection& wanted, std::int64_t cache_millis) const {

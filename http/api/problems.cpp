@@ -56,6 +56,7 @@ public:
     if (node_.cluster)
       check_members(*node_.cluster);
     check_login_provider();
+    check_discovery();
     check_certificates();
     check_limits();
     if (auto count = node_.naming.unhealthy_persistent.load(); count > 0)
@@ -180,6 +181,20 @@ private:
             "check the " + provider + ", the network and the options for it");
   }
 
+  void check_discovery() {
+    auto& discovery = node_.discovery;
+    if (auto why = discovery.dns.failure.get(); !why.empty())
+      error("discovery-port-failed", self_, "it does not serve DNS: " + why,
+            "change nacos.naming.dns.port or nacos.naming.dns.bind-address, and restart it");
+    if (auto why = discovery.xds.failure.get(); !why.empty())
+      error("discovery-port-failed", self_, "it does not serve xDS: " + why,
+            "change nacos.istio.mcp.server.port, and restart it");
+    if ((node_.options.dns.enabled || node_.options.xds.enabled) && !discovery.names.shows_any())
+      warning("discovery-shows-nothing", self_,
+              "DNS and xDS refuse all clients, because authentication is on",
+              "list the namespaces that they may see in nacre.discovery.namespaces");
+  }
+
   void check_certificates() {
     for (auto& x : expiring_certificates(node_)) {
       auto left = std::chrono::duration_cast<std::chrono::hours>(x.at - node_.clock.wall());
@@ -223,6 +238,7 @@ std::vector<certificate_end> expiring_certificates(const node_context& node) {
     {"http", connections.http_certificate_expires_s},
     {"grpc", connections.grpc_port.certificate_expires_s},
     {"cluster", connections.cluster_port.certificate_expires_s},
+    {"xds", node.discovery.xds.port.certificate_expires_s},
   };
   std::vector<certificate_end> soon;
   for (auto& [port, expires_s] : all) {

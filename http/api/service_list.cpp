@@ -128,7 +128,11 @@ void write(json_writer& out, const service_totals& x) {
     .end_object();
 }
 
-void write(json_writer& out, const listed_service& x) {
+std::size_t subscribers_count(const node_context& node, const service_view& service) {
+  return service.subscribers.size() + node.discovery.subscribers_of(service.key).size();
+}
+
+void write(json_writer& out, const node_context& node, const listed_service& x) {
   auto& view = *x.view;
   // Protection needs stored settings, which few services have.
   bool is_protected = view.metadata && view.select({}).reaches_protection;
@@ -140,7 +144,7 @@ void write(json_writer& out, const listed_service& x) {
     .field("offline", x.absent.offline)
     .field("clusters", cluster_names(view).size())
     .field("protected", is_protected)
-    .field("subscribers", view.subscribers.size())
+    .field("subscribers", subscribers_count(node, view))
     .field("changedAt", to_ms(view.ref_time))
     .end_object();
 }
@@ -182,7 +186,7 @@ std::optional<reply> list_with_problems(http_call& c) {
   write(out, totals);
   out.field("found", found.size()).key("services").begin_array();
   for (; row != end; ++row)
-    write(out, *row);
+    write(out, c.context(), *row);
   out.end_array().end_object();
   return json_reply(out.take());
 }
@@ -238,7 +242,7 @@ std::optional<reply> count_subscribers(http_call& c) {
       continue;
     }
     auto view = c.context().naming.directory.find(key);
-    out.integer(view ? static_cast<std::int64_t>(view->subscribers.size()) : 0);
+    out.integer(view ? static_cast<std::int64_t>(subscribers_count(c.context(), *view)) : 0);
   }
   out.end_array().end_object();
   return json_reply(out.take());

@@ -4,6 +4,7 @@
 #include "actors/distro/history_survey.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/api/discovery_states.hpp"
 #include "http/api/instance_states.hpp"
 #include "http/api/service_json.hpp"
 #include "protocol/nacos/model_json.hpp"
@@ -65,10 +66,11 @@ void write_state(json_writer& out, const node_context& node, const service_ref& 
   x.changed ? write_override(out, *x.changed) : (void)out.null();
   out.key("consumers");
   x.effective.enabled ? write_values(out, x.effective, x.shown_healthy) : (void)out.null();
+  write_discovery(out, node, x);
   out.end_object();
 }
 
-void write_settings(json_writer& out, const service_view& x) {
+void write_settings(json_writer& out, const node_context& node, const service_view& x) {
   out.begin_object()
     .field("namespaceId", x.key->namespace_id)
     .field("service", x.key->grouped_name())
@@ -76,6 +78,7 @@ void write_settings(json_writer& out, const service_view& x) {
     .field("ephemeral", x.kind == service_kind::ephemeral)
     .key("metadata");
   write(out, metadata_of(x));
+  write_discovery(out, node, x.key);
   out.end_object();
 }
 
@@ -100,12 +103,12 @@ present_states states_here(const node_context& node, const history_filter& wante
     bool is_written = !wanted.service.empty() && view->listed;
     result.has_service = is_written && wanted.address.empty();
     if (is_written)
-      write_settings(services, *view);
+      write_settings(services, node, *view);
     for_each_state(*view, wanted.address, [&](const instance_state& x) {
       if (result.found++ >= states_max)
         return;
       if (!std::exchange(is_written, true))
-        write_settings(services, *view);
+        write_settings(services, node, *view);
       write_state(out, node, service, x);
     });
   };

@@ -86,11 +86,13 @@ void add_actors(metric_families& out, const node_context& node, steady_time now)
                          {{{}, number(node.work.restarts.load())}}));
 }
 
-void add_certificates(metric_families& out, const connection_part& node) {
+void add_certificates(metric_families& out, const node_context& context) {
+  auto& node = context.connections;
   const std::pair<const char*, std::int64_t> ports[] = {
     {"http", node.http_certificate_expires_s.load()},
     {"grpc", node.grpc_port.certificate_expires_s.load()},
     {"cluster", node.cluster_port.certificate_expires_s.load()},
+    {"xds", context.discovery.xds.port.certificate_expires_s.load()},
   };
   std::vector<sample> rows;
   for (auto& [port, expires] : ports)
@@ -159,11 +161,12 @@ void add_node_metrics(metric_families& out, const http_call& c) {
   add_client_versions(out, node.connections.table);
   add_pushes(out, node.push.times);
   add_actors(out, node, now);
-  add_certificates(out, node.connections);
+  add_certificates(out, node);
   add_refusals(out, node);
   if (node.cluster)
     add_member_metrics(out, node, now);
   add_bridge_metrics(out, node.bridges);
+  add_discovery_metrics(out, node);
 }
 
 } // namespace nacre

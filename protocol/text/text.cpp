@@ -14,8 +14,6 @@ using namespace std::string_view_literals;
 
 namespace {
 
-char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; }
-
 template <class Number>
 std::optional<Number> parse_whole(std::string_view text) {
   if (text.starts_with('+')) {
@@ -34,7 +32,7 @@ std::optional<Number> parse_whole(std::string_view text) {
 
 bool equal_letters(std::string_view a, std::string_view b) {
   return std::equal(a.begin(), a.end(), b.begin(), b.end(),
-                    [](char x, char y) { return x == y || lower(x) == lower(y); });
+                    [](char x, char y) { return x == y || ascii_lower(x) == ascii_lower(y); });
 }
 
 bool starts_with_ignore_case(std::string_view text, std::string_view prefix) {
@@ -43,7 +41,7 @@ bool starts_with_ignore_case(std::string_view text, std::string_view prefix) {
 
 std::size_t find_ignore_case(std::string_view text, std::string_view part) {
   auto at = std::search(text.begin(), text.end(), part.begin(), part.end(),
-                        [](char x, char y) { return x == y || lower(x) == lower(y); });
+                        [](char x, char y) { return x == y || ascii_lower(x) == ascii_lower(y); });
   return at == text.end() && !part.empty() ? text.npos
                                            : static_cast<std::size_t>(at - text.begin());
 }
@@ -155,7 +153,7 @@ std::optional<double> parse_double(std::string_view text) {
   } else if (text == "Infinity") {
     value = std::numeric_limits<double>::infinity();
   } else {
-    if (!text.empty() && (lower(text.back()) == 'd' || lower(text.back()) == 'f'))
+    if (!text.empty() && (ascii_lower(text.back()) == 'd' || ascii_lower(text.back()) == 'f'))
       text.remove_suffix(1); // the type suffix of Java
     if (text.empty() || !(text.front() == '.' || (text.front() >= '0' && text.front() <= '9')))
       return std::nullopt;

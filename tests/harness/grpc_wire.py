@@ -100,6 +100,7 @@ def request_headers(path):
 
 CALL_HEADERS = request_headers(CALL_PATH)
 STREAM_HEADERS = request_headers(STREAM_PATH)
+GRPC_STATUS = (b"grpc-status", bytes.fromhex("9acac8b21234da8f"))  # plain, and in Huffman code
 TAKES_GZIP = b"\x00\x14grpc-accept-encoding\x04gzip"
 
 
@@ -140,7 +141,7 @@ def grpc_status(block):
         if not index:
             name, at = header_text(block, at)
         value, at = header_text(block, at)
-        if name == b"grpc-status":
+        if name in GRPC_STATUS:
             status = int(value)
     return status
 

@@ -6,7 +6,9 @@
 #include <regex>
 #include <set>
 
+#include "actors/xds/xds_stream.hpp"
 #include "tests/kit/actor_tree.hpp"
+#include "tests/kit/discovery_node.hpp"
 #include "tests/kit/repository.hpp"
 #include "tests/kit/simulated_cluster.hpp"
 
@@ -80,7 +82,10 @@ TEST_CASE("every type of actor in the sources appears in a node's actor tree") {
   auto named = names_in_sources();
   CHECK(named.size() >= 19);
   auto found = kinds_of(actor_tree(cluster, *cluster.nodes[0].context));
-  node_fixture lone; // a node in a cluster has a store
+  discovery_node lone;
+  open_xds_stream(lone.sys, lone.context,
+                  std::make_shared<xds_client>("10.0.0.1", 80, std::weak_ptr<xds_link>()));
+  lone.settle();
   found.merge(kinds_of(actor_tree(lone, *lone.context)));
   CHECK(found == named);
 }

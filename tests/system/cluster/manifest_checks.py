@@ -15,7 +15,7 @@ OTHER_VALUES = (
     "replicas=5", "image.repository=registry.example.org/nacre", "image.tag=1.2.3",
     "imagePullSecrets[0].name=registry", "secret=other", "storage.size=5Gi",
     "storage.className=fast", "env[0].name=NACRE_LOG_LEVEL", "env[0].value=debug",
-    "tls.secret=nacre-tls",
+    "tls.secret=nacre-tls", "discovery.dns=true", "discovery.xds=true", "discovery.namespaces=prod",
 )
 
 
@@ -49,8 +49,11 @@ def check(helm):
     for x in [*plain.values(), *chart.values(), *other.values()]:
         for version in KUBERNETES:
             kubernetes_validate.validate(x, version, strict=True)
-    if render("tls=null") != chart:
+    if render("tls=null", "discovery=null") != chart:
         sys.exit("helm upgrade --reuse-values changes more than the given value")
+    ports = {(x["port"], x.get("protocol")) for x in other["Service", "nacre"]["spec"]["ports"]}
+    if not ports >= {(53, "UDP"), (53, None), (18848, None)}:
+        sys.exit(f"with DNS and xDS, the service has the ports {ports}")
     schemes = probe_schemes(chart), probe_schemes(other)
     if schemes != ({"HTTP"}, {"HTTPS"}):
         sys.exit(f"the probes without and with TLS use {schemes}")

@@ -17,7 +17,8 @@ def families(node):
 
 
 def test_the_dashboard_the_alerts_and_the_documentation_use_series_that_exist(node):
-    node.start()
+    node.start(settings=["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.port + 1}",
+                         "nacos.istio.mcp.server.enabled=true", f"nacos.istio.mcp.server.port={node.port - 1000}"])
     # Some series only exist with a bridge. This one leads to the node itself.
     node.request("POST", "/nacre/admin/bridges", servers=f"http://{node.address}")
     wait_for(lambda: "nacre_bridge_differences" in families(node), "the bridge compares both sides")

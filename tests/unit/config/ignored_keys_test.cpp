@@ -12,7 +12,7 @@ using namespace nacre;
 using namespace nacre::test;
 
 TEST_CASE_FIXTURE(in_folder, "one warning lists all ignored settings, without their values") {
-  auto text = "nacos.istio.mcp.server.enabled=false\ndb.password.0=secret\n"
+  auto text = "nacos.istio.server.full=false\ndb.password.0=secret\n"
               "spring.sql.init.platform=\nnacos.cmdb.dumpTaskInterval=3600\n"
               "nacos.core.auth.caching.enabled=true\n"
               "nacos.core.protocol.raft.data.election_timeout_ms=5000\n"
@@ -34,7 +34,7 @@ TEST_CASE_FIXTURE(in_folder, "one warning lists all ignored settings, without th
            "NACOS_NAMING_DATA_WARMUP, PREFER_HOST_MODE, SPRING_DATASOURCE_PLATFORM, "
            "TOMCAT_ACCESSLOG_ENABLED, db.password.0, management.x, nacos.cmdb.dumpTaskInterval, "
            "nacos.core.auth.caching.enabled, nacos.core.auth.ldap.ignore.partial.result.exception, "
-           "nacos.core.protocol.raft.data.election_timeout_ms, nacos.istio.mcp.server.enabled, "
+           "nacos.core.protocol.raft.data.election_timeout_ms, nacos.istio.server.full, "
            "nacos.naming.data.warmup, spring.sql.init.platform");
 }
 

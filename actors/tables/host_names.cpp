@@ -1,0 +1,95 @@
+#include "actors/tables/host_names.hpp"
+
+#include <algorithm>
+#include <mutex>
+
+#include "logging/logs.hpp"
+#include "protocol/discovery/service_names.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+host_names::host_names(const options& opts)
+  : shows_all_(opts.discovery.namespaces == "*"
+               || (opts.discovery.namespaces.empty() && !opts.access.enabled)),
+    in_namespace_(name_key(opts.discovery.default_namespace) + '.'),
+    in_group_(in_namespace_ + name_key(opts.discovery.default_group) + '.') {
+  for (auto id : split(opts.discovery.namespaces, ',')) {
+    namespaces_.emplace(id);
+    namespace_keys_.insert(name_key(id));
+  }
+}
+
+void host_names::add(const service_ref& service) {
+  auto name = shows(service->namespace_id) ? host_name_of(service->view()) : std::nullopt;
+  if (!name)
+    return;
+  std::unique_lock guard(lock_);
+  auto& namesakes = services_[name_key(*name)];
+  namesakes.insert(service);
+  if (namesakes.size() == 1)
+    return;
+  auto first = *namesakes.begin();
+  auto hidden = first == service ? *std::next(namesakes.begin()) : service;
+  guard.unlock();
+  logs::clients.warn("host-name-shared {}: DNS and xDS show {}, and not {}", *name,
+                     first->full_name(), hidden->full_name());
+}
+
+void host_names::remove(const service_key_view& service) {
+  auto name = host_name_of(service);
+  if (!name)
+    return;
+  std::unique_lock guard(lock_);
+  auto found = services_.find(name_key(*name));
+  if (found == services_.end())
+    return;
+  found->second.erase(make_service_ref(service));
+  if (found->second.empty())
+    services_.erase(found);
+}
+
+template <class F>
+bool host_names::any_key_of(std::string_view name, F f) const {
+  auto key = name_key(name);
+  if (std::count(key.begin(), key.end(), '.') >= 2) {
+    // A service of the default namespace must not answer for one of another namespace.
+    auto last_label = std::string_view(key).substr(0, key.find('.'));
+    if (namespace_keys_.contains(last_label) || has_key_below(last_label))
+      return f(key);
+  }
+  return f(in_namespace_ + key) || f(in_group_ + key) || f(key);
+}
+
+bool host_names::has_key_below(std::string_view key) const {
+  auto start = std::string(key) + '.';
+  auto next = services_.lower_bound(start);
+  return next != services_.end() && next->first.starts_with(start);
+}
+
+service_ref host_names::find(std::string_view name) const {
+  service_ref service;
+  std::shared_lock guard(lock_);
+  any_key_of(name, [&](const std::string& key) {
+    if (auto found = services_.find(key); found != services_.end())
+      service = *found->second.begin();
+    return service != nullptr;
+  });
+  return service;
+}
+
+bool host_names::has_below(std::string_view name) const {
+  std::shared_lock guard(lock_);
+  return any_key_of(name, [this](const std::string& key) { return has_key_below(key); });
+}
+
+std::vector<service_ref> host_names::services() const {
+  std::vector<service_ref> all;
+  std::shared_lock guard(lock_);
+  all.reserve(services_.size());
+  for (auto& [key, namesakes] : services_)
+    all.push_back(*namesakes.begin());
+  return all;
+}
+
+} // namespace nacre

@@ -1,0 +1,60 @@
+#pragma once
+
+#include <functional>
+#include <map>
+#include <set>
+#include <shared_mutex>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "config/options.hpp"
+#include "protocol/model/service_key.hpp"
+
+namespace nacre {
+
+/// The services that DNS and xDS show, by their names without the suffix. The `directory` adds and
+/// removes them. Thread-safe.
+class host_names {
+public:
+  explicit host_names(const options& opts);
+
+  /// Whether any namespace is visible.
+  bool shows_any() const { return shows_all_ || !namespaces_.empty(); }
+  bool shows(std::string_view namespace_id) const {
+    return shows_all_ || namespaces_.contains(namespace_id);
+  }
+
+  // These two ignore services that are not visible, or have no valid name.
+  void add(const service_ref& service);
+  void remove(const service_key_view& service);
+
+  /// The service with this full or short name. Null if there is none.
+  service_ref find(std::string_view name) const;
+
+  /// Whether the name of any service ends with a dot and `name`.
+  bool has_below(std::string_view name) const;
+
+  /// The services that `find` returns for their full names, always in the same order.
+  std::vector<service_ref> services() const;
+
+private:
+  /// Calls `f` with each key that `name` may stand for, until it returns true. Needs the lock.
+  template <class F>
+  bool any_key_of(std::string_view name, F f) const;
+  bool has_key_below(std::string_view key) const;
+
+  std::set<std::string, std::less<>> namespaces_;
+  /// The keys of `namespaces_`.
+  std::set<std::string, std::less<>> namespace_keys_;
+  const bool shows_all_;
+  /// What completes the keys of short names: the default namespace, and its default group.
+  const std::string in_namespace_;
+  const std::string in_group_;
+
+  mutable std::shared_mutex lock_;
+  /// By `name_key`. Of services with the same key, the first one has the name.
+  std::map<std::string, std::set<service_ref>, std::less<>> services_;
+};
+
+} // namespace nacre

@@ -1,0 +1,66 @@
+#include "actors/xds/service_lists.hpp"
+
+#include <algorithm>
+
+#include "protocol/discovery/service_entry.hpp"
+#include "protocol/discovery/service_names.hpp"
+#include "protocol/discovery/xds_resources.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// Never a part of the list, because clients would delete the rest.
+xds_content whole_list(std::string bytes, const xds_options& opts) {
+  if (bytes.size() > opts.list_bytes_max)
+    return {.bytes = {}, .is_too_large = true};
+  return make_xds_content(std::move(bytes));
+}
+
+std::string entry_of(const service_view& service, const xds_options& opts) {
+  std::vector<service_target> instances;
+  service.for_each_instance([&](const publication&, const instance& x) {
+    if (auto target = target_of(x))
+      instances.push_back(*std::move(target));
+  });
+  return istio_service_entry(host_name_of(service.key->view()).value_or(""), opts.suffix,
+                             make_targets(std::move(instances)), *service.targets());
+}
+
+} // namespace
+
+xds_content make_xds_content(std::string bytes) {
+  auto hash = keyed_hash(bytes);
+  return {{std::move(bytes)}, hash};
+}
+
+xds_content all_xds_clusters(const node_context& node) {
+  std::vector<std::string> names;
+  for (auto& service : node.discovery.names.services())
+    names.push_back(host_name_of(service->view()).value_or("") + '.' + node.options.xds.suffix);
+  std::sort(names.begin(), names.end());
+  std::string bytes;
+  for (auto& name : names)
+    bytes += xds_cluster(name);
+  auto list = whole_list(std::move(bytes), node.options.xds);
+  list.names = std::move(names);
+  return list;
+}
+
+xds_content service_entry_list::build(const node_context& node) {
+  auto earlier = std::exchange(entries_, {});
+  std::string bytes;
+  for (auto& service : node.discovery.names.services()) {
+    auto view = node.naming.directory.find(service->view());
+    if (!view)
+      continue;
+    auto& x = entries_[service] = std::move(earlier[service]);
+    if (x.targets != view->targets())
+      x = {view->targets(), entry_of(*view, node.options.xds)};
+    if (bytes.size() <= node.options.xds.list_bytes_max)
+      bytes += x.bytes;
+  }
+  return whole_list(std::move(bytes), node.options.xds);
+}
+
+} // namespace nacre

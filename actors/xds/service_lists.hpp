@@ -1,0 +1,32 @@
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "actors/node_context.hpp"
+
+namespace nacre {
+
+/// Adds the hash to encoded resources.
+xds_content make_xds_content(std::string bytes);
+
+/// A cluster for each visible service.
+xds_content all_xds_clusters(const node_context& node);
+
+/// Istio's entries of all visible services. Encodes only those that have changed.
+class service_entry_list {
+public:
+  xds_content build(const node_context& node);
+  void clear() { entries_.clear(); }
+
+private:
+  struct entry {
+    /// Each revision of a service has its own.
+    service_targets_ptr targets;
+    std::string bytes;
+  };
+
+  std::map<service_ref, entry> entries_;
+};
+
+} // namespace nacre

@@ -1,0 +1,233 @@
+#include "actors/xds/xds_catalog.hpp"
+
+#include <algorithm>
+
+#include "actors/distro/has_all_data.hpp"
+#include "actors/xds/xds_stream.hpp"
+#include "logging/logs.hpp"
+#include "protocol/discovery/service_names.hpp"
+
+namespace nacre {
+
+namespace {
+
+constexpr milliseconds xds_check_interval{100};
+
+/// Each change makes clients read the whole list again.
+constexpr milliseconds xds_list_interval{1'000};
+
+xds_watch watch_of_nothing(std::uint64_t stream) {
+  return {stream, std::make_shared<const std::vector<std::string>>()};
+}
+
+void end_as_unavailable(const xds_client& client, std::string_view why) {
+  if (auto link = client.link.lock())
+    link->close(xds_end::unavailable, why);
+}
+
+} // namespace
+
+void xds_catalog_state::start(node_context_ptr ctx) {
+  context = std::move(ctx);
+  self->set_down_handler([this](const caf::down_msg& msg) { on_down(msg); });
+  auto& table = context->discovery.xds.streams;
+  table.unfollow_all();
+  for (auto& x : table.all())
+    if (supervise(x->id))
+      caf::anon_send(x->actor.get(), xds_catalog_restarted{});
+}
+
+// --- streams ---
+
+void xds_catalog_state::on(const supervise_xds_stream& msg) { supervise(msg.stream); }
+
+xds_catalog_state::stream* xds_catalog_state::supervise(std::uint64_t id) {
+  if (auto known = streams.find(id); known != streams.end())
+    return &known->second;
+  auto client = context->discovery.xds.streams.find(id);
+  auto actor = client ? client->actor.get() : xds_stream_actor();
+  if (!actor)
+    return nullptr;
+  children.watch<xds_stream_state>(xds_stream_state::key_of(*client), actor);
+  stream_of_actor[actor.id()] = id;
+  auto now = context->clock.steady();
+  timer.set(self, now + xds_check_interval, now);
+  return &(streams[id] = {std::move(client), watch_of_nothing(id)});
+}
+
+void xds_catalog_state::on_down(const caf::down_msg& msg) {
+  auto id = stream_of_actor.extract(msg.source.id());
+  if (!id)
+    return;
+  auto& x = streams.at(id.mapped());
+  if (auto failed = children.on_down(msg, context->clock.steady())) {
+    logs::node.warn("xds-stream-failed {}: {}; its client reconnects", failed->key, failed->reason);
+    children.forget(failed->key);
+  }
+  end_as_unavailable(*x.client, "the stream has failed");
+  set_watch(x, watch_of_nothing(id.mapped()));
+  streams.erase(id.mapped());
+}
+
+// --- what they watch ---
+
+void xds_catalog_state::on(const xds_watch& msg) {
+  auto* x = supervise(msg.stream);
+  if (!x)
+    return;
+  set_watch(*x, msg);
+  xds_changed response{.is_response = true};
+  for (auto& resource : *msg.endpoints)
+    if (auto& localities = names.at(resource).localities)
+      response.endpoints.emplace_back(resource, localities);
+  if (msg.all_clusters)
+    response.all_clusters = all_clusters.content;
+  if (msg.service_entries)
+    response.service_entries = service_entries.content;
+  caf::anon_send(x->client->actor.get(), std::move(response));
+}
+
+void xds_catalog_state::set_watch(stream& x, const xds_watch& next) {
+  auto& table = context->discovery.xds.streams;
+  auto id = next.stream;
+  auto& wanted = *next.endpoints;
+  for (auto& resource : *x.watch.endpoints)
+    if (!std::binary_search(wanted.begin(), wanted.end(), resource))
+      unwatch_name(resource, id);
+  for (auto& resource : wanted) {
+    auto [place, is_new] = names.try_emplace(resource);
+    auto& watched = place->second;
+    if (is_new && !refresh(resource, watched))
+      names_version.reset();
+    if (watched.streams.insert(id).second && watched.service)
+      table.follow(watched.service, id);
+  }
+  for (auto [list, wants] : {std::pair(&all_clusters, next.all_clusters),
+                             std::pair(&service_entries, next.service_entries)}) {
+    if (wants)
+      list->streams.insert(id);
+    else if (list->streams.erase(id) > 0 && list->streams.empty())
+      list->content = nullptr;
+    if (wants && !list->content)
+      lists_version.reset();
+  }
+  if (next.service_entries != x.watch.service_entries)
+    next.service_entries ? table.follow(nullptr, id) : table.unfollow(nullptr, id);
+  if (service_entries.streams.empty())
+    entries.clear();
+  if (names.empty())
+    encoded.clear();
+  x.watch = next;
+}
+
+void xds_catalog_state::unwatch_name(const std::string& resource, std::uint64_t id) {
+  auto& watched = names.at(resource);
+  if (watched.service)
+    context->discovery.xds.streams.unfollow(watched.service, id);
+  watched.streams.erase(id);
+  if (watched.streams.empty())
+    names.erase(resource);
+}
+
+// --- changes ---
+
+void xds_catalog_state::on(const timer_fired& msg) {
+  if (!timer.rings(msg) || streams.empty())
+    return;
+  auto now = context->clock.steady();
+  timer.set(self, now + xds_check_interval, now);
+  if (context->is_draining())
+    for (auto& [id, x] : streams)
+      end_as_unavailable(*x.client, "the node is being drained");
+  if (!has_all_data(*context))
+    return;
+  changes all;
+  // Read before the names, so that a change during the refresh causes another one.
+  auto version = context->naming.directory.version();
+  bool warm = is_warm();
+  if (names_version != version) {
+    names_version = warm ? std::optional(version) : std::nullopt;
+    refresh_names(all);
+  }
+  if (lists_version != version && warm && now - lists_built >= xds_list_interval) {
+    lists_version = version;
+    refresh_lists(all);
+  }
+  for (auto& [id, changed] : all)
+    caf::anon_send(streams.at(id).client->actor.get(), std::move(changed));
+}
+
+void xds_catalog_state::refresh_names(changes& out) {
+  for (auto& [resource, x] : names)
+    if (refresh(resource, x))
+      for (auto id : x.streams)
+        out[id].endpoints.emplace_back(resource, x.localities);
+  std::erase_if(encoded, [](auto& x) { return x.second.localities.use_count() == 1; });
+}
+
+bool xds_catalog_state::refresh(const std::string& resource, watched_name& x) {
+  if (!has_all_data(*context))
+    return false;
+  auto& discovery = context->discovery;
+  auto service = discovery.names.find(without_suffix(resource, context->options.xds.suffix));
+  if (service != x.service)
+    for (auto id : x.streams) {
+      if (x.service)
+        discovery.xds.streams.unfollow(x.service, id);
+      if (service)
+        discovery.xds.streams.follow(service, id);
+    }
+  x.service = std::move(service);
+  auto next = localities_of(x.service);
+  // After a start, the instances may only be missing because they haven't registered again yet.
+  if (next->bytes.text.empty() && !is_warm())
+    return false;
+  auto last = std::exchange(x.localities, next);
+  return !last || last->hash != next->hash;
+}
+
+xds_content_ptr xds_catalog_state::localities_of(const service_ref& service) {
+  auto view = service ? context->naming.directory.find(service->view()) : nullptr;
+  auto targets = view ? view->targets() : nullptr;
+  auto& x = encoded[service];
+  if (!x.localities || x.targets != targets)
+    x = {targets, std::make_shared<const xds_content>(
+                    make_xds_content(targets ? xds_localities(*targets) : ""))};
+  return x.localities;
+}
+
+void xds_catalog_state::refresh_lists(changes& out) {
+  auto replace = [&](watched_list& list, xds_content next, xds_content_ptr xds_changed::*field) {
+    lists_built = context->clock.steady();
+    if (list.content && list.content->hash == next.hash)
+      return;
+    list.content = std::make_shared<const xds_content>(std::move(next));
+    for (auto id : list.streams)
+      out[id].*field = list.content;
+  };
+  if (!all_clusters.streams.empty())
+    replace(all_clusters, all_xds_clusters(*context), &xds_changed::all_clusters);
+  if (!service_entries.streams.empty())
+    replace(service_entries, entries.build(*context), &xds_changed::service_entries);
+}
+
+// --- status ---
+
+std::string xds_catalog_state::summary() const {
+  return std::to_string(streams.size()) + " streams, " + std::to_string(names.size()) + " names";
+}
+
+void xds_catalog_state::details(json_writer& out) const {
+  out.field("streams", streams.size())
+    .field("names", names.size())
+    .field("streamsWithAllClusters", all_clusters.streams.size())
+    .field("streamsWithServiceEntries", service_entries.streams.size());
+}
+
+xds_catalog_actor::behavior_type
+xds_catalog(xds_catalog_actor::stateful_pointer<xds_catalog_state> self, node_context_ptr context,
+            start_info_ptr origin) {
+  return start_actor(self, std::move(origin), std::move(context));
+}
+
+} // namespace nacre

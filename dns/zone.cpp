@@ -1,0 +1,211 @@
+#include "dns/zone.hpp"
+
+#include <algorithm>
+
+#include "actors/distro/has_all_data.hpp"
+#include "config/host_name.hpp"
+#include "logging/logs.hpp"
+#include "protocol/discovery/address_labels.hpp"
+#include "protocol/discovery/dns_message.hpp"
+#include "protocol/discovery/service_names.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// Short, so that resolvers soon find a new service.
+constexpr std::uint32_t missing_ttl = 2;
+/// A name that contains an address never changes.
+constexpr std::uint32_t address_ttl = 3'600;
+/// The domain of these names, below the suffix.
+constexpr std::string_view address_domain = "ip";
+/// HAProxy divides weights by this.
+constexpr std::uint32_t srv_weight_per_share = 256;
+
+/// Removes the first label from `name`, and returns it.
+std::string_view take_label(std::string_view& name) {
+  auto label = name.substr(0, name.find('.'));
+  name.remove_prefix(std::min(name.size(), label.size() + 1));
+  return label;
+}
+
+bool is_protocol_label(std::string_view label) { return label == "_tcp" || label == "_udp"; }
+
+/// The response to one query.
+class zone_answer {
+public:
+  zone_answer(node_context& node, const dns_query& query, const dns_client& client,
+              std::string& out)
+    : node_(node),
+      options_(node.options.dns),
+      query_(query),
+      client_(client),
+      now_(node.clock.steady()),
+      response_(query, client.uses_tcp ? dns_tcp_bytes_max : query.udp_bytes_max, out) {}
+
+  void write() {
+    auto code = query_.fault == dns_code::noerror ? answer() : query_.fault;
+    if (code == dns_code::nxdomain || (code == dns_code::noerror && response_.answers() == 0))
+      if (!is_cut_)
+        response_.add_soa(options_.suffix, missing_ttl, false);
+    // nginx rejects the flag over TCP, and no client could do anything about it.
+    response_.finish(code, is_cut_ && !client_.uses_tcp);
+    ++node_.discovery.dns.responses.at(static_cast<std::size_t>(code));
+  }
+
+private:
+  dns_code answer() {
+    auto name = without_suffix(query_.name, options_.suffix);
+    bool is_zone = query_.name == options_.suffix;
+    if (!query_.is_internet_class || query_.type == dns_type::axfr || query_.type == dns_type::ixfr
+        || (!is_zone && name.size() == query_.name.size())
+        || !node_.discovery.refusal_of(client_.address, "DNS", now_).empty())
+      return dns_code::refused;
+    if (is_zone)
+      return about_zone();
+    if (name.find(dns_unusual_byte) != name.npos)
+      return dns_code::nxdomain;
+    auto domain = name;
+    if (auto label = take_label(domain); domain == address_domain)
+      if (auto address = address_in_label(label))
+        return about_address(*address);
+    if (!has_all_data(node_))
+      return dns_code::servfail;
+    return name.starts_with('_') ? about_srv_name(name) : about_name(name);
+  }
+
+  dns_code about_zone() {
+    if (query_.type == dns_type::soa || query_.type == dns_type::any)
+      response_.add_soa(options_.suffix, missing_ttl, true);
+    if (query_.type != dns_type::ns)
+      return dns_code::noerror;
+    std::vector<std::string> hosts{node_.own_ip};
+    if (node_.cluster) {
+      hosts.clear();
+      auto view = node_.cluster->now();
+      for (auto& x : view->members())
+        if (auto place = split_host_port(x.address))
+          hosts.emplace_back(without_brackets(place->host));
+    }
+    std::sort(hosts.begin(), hosts.end());
+    hosts.erase(std::unique(hosts.begin(), hosts.end()), hosts.end());
+    add_list(hosts, [this](const std::string& host) {
+      if (auto address = parse_ip_address(host))
+        return response_.add_ns(name_of(*address, 0), options_.ttl_seconds);
+      return !is_host_name(host) || response_.add_ns(host, options_.ttl_seconds);
+    });
+    return dns_code::noerror;
+  }
+
+  dns_code about_address(const ip_address& address) {
+    if (query_.type == (is_ipv4(address) ? dns_type::a : dns_type::aaaa))
+      response_.add_address(address, address_ttl);
+    return dns_code::noerror;
+  }
+
+  dns_code about_name(std::string_view name) {
+    if (auto view = find(name))
+      return about_service(*view, true);
+    // NXDOMAIN would deny all names below this one (RFC 8020).
+    bool has_below = name == address_domain || node_.discovery.names.has_below(name);
+    return has_below ? dns_code::noerror : unless_warming_up(dns_code::nxdomain);
+  }
+
+  /// `_any._tcp.NAME`, `_NAME._tcp`, or the domain of such names.
+  dns_code about_srv_name(std::string_view name) {
+    auto first = take_label(name);
+    if (is_protocol_label(first))
+      return name.empty() || find(name) ? dns_code::noerror : unless_warming_up(dns_code::nxdomain);
+    // gRPC would take the instances for load balancers.
+    if (!is_protocol_label(take_label(name)) || first == "_grpclb")
+      return dns_code::nxdomain;
+    auto view = find(name.empty() ? first.substr(1) : name);
+    return view ? about_service(*view, false) : unless_warming_up(dns_code::nxdomain);
+  }
+
+  dns_code about_service(const service_view& service, bool has_addresses) {
+    auto& targets = *service.targets();
+    auto ttl = options_.ttl_seconds;
+    if (targets.all.empty())
+      return unless_warming_up(dns_code::noerror);
+    if (query_.type == dns_type::any)
+      response_.add_hinfo(ttl);
+    else if (query_.type == dns_type::srv)
+      add_list(targets.all, [&](const service_target& x) {
+        auto weight = static_cast<std::uint16_t>(srv_weight_per_share * x.share);
+        return x.port == 0
+               || response_.add_srv(weight, x.port, x.address ? name_of(*x.address, x.port) : x.host,
+                                    ttl);
+      });
+    else if (has_addresses && (query_.type == dns_type::a || query_.type == dns_type::aaaa))
+      add_list(query_.type == dns_type::a ? targets.ipv4 : targets.ipv6,
+               [&](const ip_address& x) { return response_.add_address(x, ttl); });
+    if (is_cut_)
+      report_cut(service);
+    return dns_code::noerror;
+  }
+
+  /// Adds the whole list. If that doesn't fit, each client always gets the same part of it: load
+  /// balancers take each answer for the whole list. @param add returns false if there is no room
+  template <class Item, class Add>
+  void add_list(const std::vector<Item>& all, Add add) {
+    auto add_from = [&](std::size_t first) {
+      auto middle = all.begin() + static_cast<std::ptrdiff_t>(first % all.size());
+      return std::all_of(middle, all.end(), add) && std::all_of(all.begin(), middle, add);
+    };
+    if (all.empty() || add_from(client_.random))
+      return;
+    is_cut_ = true;
+    response_.remove_answers();
+    // Not a keyed hash, because the client has to get the same part from every node.
+    add_from(static_cast<std::uint32_t>(java_hash(ip_text(client_.address))) * 2'654'435'761U >> 8);
+  }
+
+  void report_cut(const service_view& service) {
+    auto& discovery = node_.discovery;
+    ++(client_.uses_tcp ? discovery.dns.cut_tcp : discovery.dns.cut_udp);
+    auto name = service.key->full_name();
+    std::string_view transport = client_.uses_tcp ? "TCP" : "UDP";
+    if (discovery.logged.admit(name, transport, now_))
+      logs::clients.log(client_.uses_tcp ? spdlog::level::warn : spdlog::level::info,
+                        "dns-answer-cut {} for {}: only {} records fit over {}", name,
+                        ip_text(client_.address), response_.answers(), transport);
+  }
+
+  service_view_ptr find(std::string_view name) const {
+    auto service = node_.discovery.names.find(name);
+    return service ? node_.naming.directory.find(service->view()) : nullptr;
+  }
+
+  std::string name_of(const ip_address& address, std::uint16_t port) const {
+    return address_label(address, port).append(".").append(address_domain).append(".").append(
+      options_.suffix);
+  }
+
+  /// After a start, instances are still registering again. Clients keep their lists after a
+  /// failure, but not after an empty answer.
+  dns_code unless_warming_up(dns_code code) const {
+    return node_.warming_up(now_) ? dns_code::servfail : code;
+  }
+
+  node_context& node_;
+  const dns_options& options_;
+  const dns_query& query_;
+  const dns_client& client_;
+  const steady_time now_;
+  dns_response response_;
+  bool is_cut_ = false;
+};
+
+} // namespace
+
+bool answer_dns_query(node_context& node, std::string_view message, const dns_client& client,
+                      std::string& response) {
+  auto query = parse_dns_query(message);
+  if (query)
+    zone_answer(node, *query, client, response).write();
+  return query.has_value();
+}
+
+} // namespace nacre

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "actors/node_context.hpp"
+#include "net/grpc_port.hpp"
+
+namespace nacre {
+
+/// Whether new streams should come to this node. Any thread.
+bool takes_xds_streams(const node_context& node);
+
+/// The port for xDS. The main thread starts and stops it.
+class xds_server {
+public:
+  /// @param threads must run until `stop` has returned
+  /// @throws std::runtime_error if a TLS file can't be used
+  xds_server(io_threads& threads, caf::actor_system& system, const node_context_ptr& context);
+
+  /// @throws std::runtime_error if the port can't be opened
+  void start() { port_.start(); }
+
+  /// Ends all streams, so that clients move to another node immediately.
+  void stop(milliseconds grace) { port_.stop(grace); }
+
+private:
+  grpc_port port_;
+};
+
+} // namespace nacre

@@ -1,0 +1,17 @@
+#pragma once
+
+#include "actors/node_context.hpp"
+#include "http/api/instance_states.hpp"
+#include "protocol/text/json_writer.hpp"
+
+/// What DNS and xDS show, and why. Both functions add the fields `dns` and `xds`, which are null
+/// for a protocol that is off. Any thread.
+namespace nacre {
+
+/// The `name` of a service. If it has none, the `problem`.
+void write_discovery(json_writer& out, const node_context& node, const service_ref& service);
+
+/// The `problem` of an instance that is missing from some or all answers for its service.
+void write_discovery(json_writer& out, const node_context& node, const instance_state& x);
+
+} // namespace nacre

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <string>
+
+#include "tests/kit/http_api.hpp"
+
+namespace nacre::test {
+
+inline options with_discovery(options opts = warm()) {
+  opts.dns.enabled = opts.xds.enabled = true;
+  opts.liveness.expire_instance = false;
+  return opts;
+}
+
+/// A node with DNS and xDS, without sockets.
+class discovery_node : public http_node {
+public:
+  explicit discovery_node(options opts = with_discovery()) : http_node(std::move(opts)) {}
+
+  /// @param more further parameters of the registration
+  void add(const std::string& service, const std::string& ip, const std::string& more = "port=80") {
+    done(http_method::post,
+         "/nacos/v1/ns/instance?serviceName=" + service + "&ip=" + ip + '&' + more);
+  }
+};
+
+} // namespace nacre::test

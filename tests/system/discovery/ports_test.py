@@ -1,0 +1,266 @@
+"""The ports for DNS and xDS of a real node: sockets, access, bad input and limits."""
+
+import asyncio
+import pathlib
+import socket
+import ssl
+import struct
+import sys
+
+from tests.harness import dns_wire as dns
+from tests.harness import xds_wire as xds
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, wait_for
+from tests.harness.program import main
+from tests.system.discovery.instances import metric, register
+from tests.system.logins.certificates import Authority
+from tests.system.peers.steps import attempt, command
+from tests.system.process.access import AUTH_ON, log_in, set_password
+
+INVALID_ARGUMENT, PERMISSION_DENIED, RESOURCE_EXHAUSTED, UNIMPLEMENTED, UNAVAILABLE = 3, 7, 8, 12, 14
+
+
+def start(node, *settings):
+    """DNS and xDS use ports that are reserved with the main one."""
+    node.dns, node.xds = ("127.0.0.1", node.port + 1), node.port - 1000
+    node.start(settings=["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.dns[1]}",
+                         "nacos.istio.mcp.server.enabled=true", f"nacos.istio.mcp.server.port={node.xds}",
+                         "nacre.push.warm-up-ms=0", *settings])
+
+
+def connect(node, source="127.0.0.1"):
+    return socket.create_connection(node.dns, TIMEOUT_S, (source, 0))
+
+
+def log_of(node):
+    return pathlib.Path(node.log.name).read_text()
+
+
+async def watch(node, *names, **options):
+    stream = await xds.open_stream(node.xds, **options)
+    stream.request(xds.ENDPOINTS, *names)
+    return stream
+
+
+async def next_endpoints(stream):
+    (assignment,) = xds.resources(await stream.response())
+    return xds.endpoints(assignment)
+
+
+async def test_both_ports_are_off_by_default(node):
+    node.start(settings=[f"nacos.naming.dns.port={node.port + 1}", f"nacos.istio.mcp.server.port={node.port - 1000}"])
+    for port in (node.port + 1, node.port - 1000):
+        with socket.socket() as probe:
+            check(probe.connect_ex(("127.0.0.1", port)) != 0, f"port {port} is open")
+
+
+async def test_dns_responds_from_the_address_that_was_asked(node):
+    start(node, "nacos.naming.dns.bind-address=::")
+    register(node, "shop", "10.0.0.1")
+    for address in ("127.0.0.1", "127.0.0.5"):
+        check_equal(dns.ask((address, node.dns[1]), "shop.nacos").addresses(), ["10.0.0.1"], f"the answer of {address}")
+    try:
+        socket.create_connection(("::1", node.port)).close()
+    except OSError as error:
+        raise Unavailable("no IPv6") from error
+    check_equal(dns.ask(("::1", node.dns[1]), "shop.nacos").addresses(), ["10.0.0.1"], "the answer over IPv6")
+
+
+async def test_dns_over_tcp_takes_many_queries_in_any_pieces(node):
+    start(node)
+    for number in range(200):
+        register(node, "shop", f"10.0.0.{number}")
+    check(dns.ask(node.dns, "shop.nacos").is_truncated, "the answer over UDP has the flag")
+    with connect(node) as client, client.makefile("rb") as file:
+        client.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        for byte in dns.framed(dns.query("shop.nacos")):
+            client.send(bytes([byte]))
+        check_equal(len(dns.read_framed(file).records), 200, "addresses")
+        # More responses than the sockets can buffer, and then the end of the queries.
+        client.sendall(b"".join(dns.framed(dns.query("shop.nacos", dns.SRV, x)) for x in range(1000)))
+        client.shutdown(socket.SHUT_WR)
+        seen = [(x.number, len(x.records), x.is_truncated) for x in iter(lambda: dns.read_framed(file), None)]
+        check_equal(seen, [(x, 200, False) for x in range(1000)], "responses")
+    check_equal(metric(node, 'nacre_dns_cut_responses_total{transport="udp"}'), 1, "cut responses")
+
+
+async def test_dns_closes_connections_with_nonsense_or_without_queries(node):
+    start(node)
+    for data in (dns.framed(b"short"), dns.framed(struct.pack(">6H", 1, 0x8000, 0, 0, 0, 0)), b"\xff\xff unfinished"):
+        with connect(node) as client:
+            client.sendall(data)
+            check_equal(client.recv(100), b"", f"the response to {data}")
+
+
+async def test_one_address_cannot_take_all_connections_of_dns(node):
+    start(node)
+    held = [connect(node, "127.0.0.9") for _ in range(1100)]
+    wait_for(lambda: "DNS connection limit reached" in log_of(node), "the limit is logged")
+    with connect(node) as client, client.makefile("rb") as file:
+        client.sendall(dns.framed(dns.query("shop.nacos")))
+        check_equal(dns.read_framed(file).code, dns.NXDOMAIN, "the answer for another client")
+    node.stop()
+    for x in held:
+        x.close()
+
+
+async def test_a_node_starts_without_ports_that_are_taken(node):
+    with socket.socket(type=socket.SOCK_DGRAM) as udp, socket.create_server(("0.0.0.0", node.port - 1000)):
+        udp.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # as Avahi does
+        udp.bind(("0.0.0.0", node.port + 1))
+        start(node)
+        status, output = attempt(node, "status")
+    check(status != 0 and "does not serve DNS" in output and "does not serve xDS" in output, output)
+    node.stop()
+
+
+async def test_authentication_hides_all_namespaces_except_listed_ones(node):
+    start(node, AUTH_ON)
+    check_equal(dns.ask(node.dns, "shop.nacos").code, dns.REFUSED, "DNS")
+    check_equal(await (await watch(node, "shop")).status(), PERMISSION_DENIED, "xDS")
+    check("discovery-shows-nothing" in log_of(node), "the log has a warning")
+    node.stop()
+    start(node, AUTH_ON, "nacre.discovery.namespaces=prod")
+    set_password(node, "nacos", "administrator")
+    node.token = log_in(node, "nacos", "administrator")
+    for namespace in ("public", "prod"):
+        register(node, "shop", "10.0.0.1", namespaceId=namespace)
+    check_equal(dns.ask(node.dns, "shop.default-group.prod.nacos").addresses(), ["10.0.0.1"], "a listed namespace")
+    for name in ("shop.nacos", "shop.default-group.public.nacos", "public.nacos"):
+        check_equal(dns.ask(node.dns, name).code, dns.NXDOMAIN, name)
+    check_equal(await next_endpoints(await watch(node, "shop")), [], "endpoints of a hidden namespace")
+    stream = await xds.open_stream(node.xds)
+    stream.request(xds.CLUSTERS)
+    check_equal(xds.inside(await stream.response(), 2, 2, 1), [b"shop.DEFAULT-GROUP.prod.nacos"], "all clusters")
+
+
+async def test_other_networks_are_refused(node):
+    start(node, "nacre.discovery.allowed-networks=127.0.0.2")
+    check_equal(dns.ask(node.dns, "shop.nacos").code, dns.REFUSED, "DNS")
+    check_equal(await (await watch(node, "shop")).status(), PERMISSION_DENIED, "xDS")
+    check_equal(await next_endpoints(await watch(node, "shop", local_addr=("127.0.0.2", 0))), [], "an allowed client")
+
+
+async def test_operators_see_xds_clients_and_host_names(node):
+    start(node)
+    register(node, "shop", "10.0.0.1")
+    register(node, "shop", "db.example.org")
+    register(node, "providers:a.B::", "10.0.0.1")
+    stream = await watch(node, "shop", "shpo")
+    await stream.response()
+    stream.request(xds.ENDPOINTS, "shop", "shpo", error="I don't\nlike it")
+    await asyncio.sleep(0)
+    wait_for(lambda: "I don't like it" in log_of(node), "the rejection is logged")
+    check_equal(metric(node, "nacre_xds_rejections_total"), 1, "rejections")
+    check("xDS wire" in (text := command(node, "subscribers", "shop")) and "test-node" in text, text)
+    check("test-node" in (text := command(node, "actors", "--kind", "xds-stream")), text)
+    (actor,) = node.get("/nacre/admin/actors", kind="xds-stream")["actors"]
+    check('"namesWithoutService":["shpo"]' in (text := node.request("GET", f"/nacre/admin/actors/{actor['id']}")[1]), text)
+    why = command(node, "why", "shop")
+    check("shop is shop.DEFAULT-GROUP.public.nacos" in why and "only SRV records contain it" in why, why)
+    check("is not valid in a host name" in (why := command(node, "why", "providers:a.B::")), why)
+    stream.close()
+    await asyncio.sleep(0)
+    wait_for(lambda: not node.get("/nacre/admin/actors", kind="xds-stream")["actors"], "the actor stops")
+    check_equal(node.get("/nacos/v1/ns/service/subscribers", serviceName="shop")["count"], 0, "subscribers")
+
+
+async def test_istio_gets_an_answer_for_each_kind(node):
+    start(node)
+    register(node, "shop", "10.0.0.1")
+    kinds = [f"networking.istio.io/v1/{x}" for x in ("ServiceEntry", "Gateway", "Sidecar", "VirtualService")]
+    stream = await xds.open_stream(node.xds)
+    for kind in ("core/v1alpha1/MeshConfig", *kinds):
+        stream.request(kind, nonce="2026-01-01 00:00:00 +0000 UTC")
+    responses = [await stream.response() for _ in kinds]
+    check_equal({xds.type_of(x): xds.inside(x, 2, 2, 2, 2, 1) for x in responses},
+                {x: [b"shop.DEFAULT-GROUP.public.nacos"] if x == kinds[0] else [] for x in kinds}, "hosts of each kind")
+
+
+async def test_no_names_mean_all_only_until_a_client_has_named_some(node):
+    start(node)
+    register(node, "shop", "10.0.0.1")
+    stream = await xds.open_stream(node.xds)
+    stream.request(xds.CLUSTERS, "cart")
+    check_equal(xds.inside(await stream.response(), 2, 2, 1), [b"cart"], "named clusters")
+    stream.request(xds.CLUSTERS)
+    stream.request(xds.CLUSTERS, "*", "cart", "shop.DEFAULT-GROUP.public.nacos")
+    check_equal(xds.inside(await stream.response(), 2, 2, 1), [b"cart", b"shop.DEFAULT-GROUP.public.nacos"], "all")
+    stream.request(xds.CLUSTERS)
+    await asyncio.sleep(0)
+    (catalog,) = node.get("/nacre/admin/actors", kind="xds-catalog")["actors"]
+    wait_for(lambda: '"streamsWithAllClusters":0' in node.request("GET", f"/nacre/admin/actors/{catalog['id']}")[1],
+             "the stream wants no clusters")
+
+
+async def test_bad_requests_and_limits_of_xds(node):
+    # With few descriptors, the node would lower all limits of connections.
+    start(node, "nacre.xds.names-max=3", "nacre.xds.streams-max=2", "nacre.http.connections-max=50",
+          "nacre.grpc.connections-max=50")
+    good = await xds.open_stream(node.xds, b"/envoy.service.endpoint.v3.EndpointDiscoveryService/StreamEndpoints")
+    good.request("", "shop")
+    check_equal(await next_endpoints(good), [], "endpoints of an unknown service")
+    for what, send, wanted in (
+        ("nonsense", lambda x: x.send(b"\xff\xff\xff"), INVALID_ARGUMENT),
+        ("no type", lambda x: x.request("", "shop"), INVALID_ARGUMENT),
+        ("a long name", lambda x: x.request(xds.ENDPOINTS, "x" * 256), RESOURCE_EXHAUSTED),
+        ("many names", lambda x: [x.request(kind, "a", "b") for kind in (xds.CLUSTERS, xds.ENDPOINTS)], RESOURCE_EXHAUSTED),
+        ("many types", lambda x: [x.request(f"type{n}") for n in range(65)], RESOURCE_EXHAUSTED),
+        ("a long request", lambda x: x.transport.write(xds.frame(xds.DATA, 0, x.stream, b"\0\0\x40\0\1")), RESOURCE_EXHAUSTED),
+    ):
+        stream = await xds.open_stream(node.xds)
+        send(stream)
+        check_equal(await stream.status(), wanted, f"the status after {what}")
+        wait_for(lambda: metric(node, "nacre_xds_streams") == 1, "the stream is removed")
+    delta = await xds.open_stream(node.xds, xds.AGGREGATED.replace(b"Stream", b"Delta"))
+    check_equal(await delta.status(), UNIMPLEMENTED, "delta xDS")
+    await (await watch(node, "shop")).response()
+    check_equal(await (await watch(node, "shop")).status(), RESOURCE_EXHAUSTED, "a third stream")
+    register(node, "shop", "10.0.0.1")
+    check_equal(await next_endpoints(good), ["10.0.0.1:8080"], "the first stream")
+
+
+async def test_xds_clients_leave_a_node_that_is_drained_or_stops(node):
+    start(node)
+    stream = await watch(node, "shop")
+    await stream.response()
+    check_equal(node.request("POST", "/nacre/admin/drain", force="true")[0], 200, "status of the drain")
+    check_equal(await stream.status(), UNAVAILABLE, "the status of a drained node")
+    await asyncio.wait_for(stream.lost, TIMEOUT_S)
+    check_equal(await (await watch(node, "shop")).status(), None, "a new connection")
+    node.request("DELETE", "/nacre/admin/drain")
+    stream = await watch(node, "shop")
+    await stream.response()
+    stopped = asyncio.create_task(asyncio.to_thread(node.stop))
+    check_equal(await stream.status(), UNAVAILABLE, "the status of a node that stops")
+    await stopped
+
+
+async def test_xds_can_require_certificates(node):
+    authority = Authority(node.folder, "authority")
+    certificate, key = authority.issue("IP:127.0.0.1")
+    start(node, *(f"nacre.xds.tls.{x}" for x in ("enableTls=true", f"certChainFile={certificate}", f"certPrivateKey={key}",
+                                                 "mutualAuthEnable=true", f"trustCollectionCertFile={authority.file}")))
+    context = ssl.create_default_context(cafile=authority.file)
+    check_equal(await (await watch(node, "shop", ssl=context)).status(), None, "a client without a certificate")
+    context.load_cert_chain(certificate, key)
+    check_equal(await next_endpoints(await watch(node, "shop", ssl=context)), [], "a client with one")
+
+
+def test(run):
+    def play(case):
+        node = run.node(case.__name__[:30])
+        try:
+            asyncio.run(case(node))
+            if node.process.poll() is None:
+                node.stop()
+        finally:
+            if node.process:
+                node.kill()
+        run.close_logs([node.log])
+
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), play, at_a_time=4)
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_names)

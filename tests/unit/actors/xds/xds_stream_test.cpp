@@ -1,0 +1,147 @@
+// The streams together with their catalog.
+#include <doctest/doctest.h>
+
+#include "actors/xds/xds_stream.hpp"
+#include "tests/kit/discovery_node.hpp"
+
+TEST_SUITE_BEGIN("xDS");
+
+using namespace nacre;
+using namespace nacre::test;
+
+namespace {
+
+const std::string eds(xds_endpoints_type), cds(xds_clusters_type);
+const std::string istio = "networking.istio.io/v1/ServiceEntry";
+
+struct fake_call final : xds_link {
+  void respond(message_body response, std::shared_ptr<const void> held) override {
+    responses.push_back(response.str());
+    if (!reads)
+      unread = std::move(held);
+  }
+  void close(xds_end how, std::string_view) override { closed = how; }
+
+  std::vector<std::string> responses;
+  bool reads = true;
+  std::shared_ptr<const void> unread;
+  std::optional<xds_end> closed;
+};
+
+struct xds_fixture : discovery_node {
+  explicit xds_fixture(options opts = with_discovery()) : discovery_node(std::move(opts)) {
+    REQUIRE(open_xds_stream(sys, context, client).empty());
+  }
+
+  void request(const std::string& type, std::vector<std::string> names = {}) {
+    bool wants_all = names.empty();
+    client->request(type, {std::make_shared<const decltype(names)>(std::move(names)), wants_all});
+  }
+
+  /// For each new response, those of the test's names and addresses that it contains.
+  std::string received(milliseconds within = 200ms) {
+    advance(within);
+    std::string text;
+    for (auto& x : std::exchange(call->responses, {})) {
+      text += '[';
+      for (std::string part : {"cart", "shop", "10.0.0.1", "10.0.0.2", "10.0.0.3"})
+        if (x.find(part) != x.npos)
+          text += (text.back() == '[' ? "" : " ") + part;
+      text += ']';
+    }
+    return text;
+  }
+
+  std::shared_ptr<fake_call> call = std::make_shared<fake_call>();
+  xds_client_ptr client = std::make_shared<xds_client>("10.1.1.1", 5000, call);
+};
+
+} // namespace
+
+TEST_CASE("a stream gets only new and changed endpoints") {
+  xds_fixture node;
+  node.add("shop", "10.0.0.1");
+  node.request(eds, {"shop"});
+  CHECK(node.received() == "[shop 10.0.0.1]");
+  node.request(eds, {"cart.nacos", "shop"});
+  CHECK(node.received() == "[cart]");
+  node.add("cart", "10.0.0.2");
+  CHECK(node.received() == "[cart 10.0.0.2]");
+  node.add("cart", "10.0.0.2", "port=80&metadata=a%3Db");
+  CHECK(node.received() == "");
+  node.request(eds, {"shop"});
+  node.add("cart", "10.0.0.3");
+  CHECK(node.received() == "");
+  node.deregister("shop", "10.0.0.1");
+  CHECK(node.received() == "[shop]");
+}
+
+TEST_CASE("a name that is dropped and requested again is sent again") {
+  xds_fixture node;
+  node.request(eds, {"shop"});
+  CHECK(node.received() == "[shop]");
+  node.request(eds);
+  node.request(eds, {"shop"});
+  CHECK(node.received() == "[shop]");
+}
+
+TEST_CASE("a client that reads slowly gets the newest state") {
+  xds_fixture node;
+  node.call->reads = false;
+  node.request(eds, {"shop"});
+  CHECK(node.received() == "[shop]");
+  for (auto ip : {"10.0.0.1", "10.0.0.2"}) {
+    node.add("shop", ip);
+    CHECK(node.received() == "");
+  }
+  node.call->reads = true;
+  node.call->unread = nullptr;
+  CHECK(node.received() == "[shop 10.0.0.1 10.0.0.2]");
+}
+
+TEST_CASE("empty lists and lists of all services wait for the end of the warm-up") {
+  xds_fixture node(with_discovery({}));
+  node.add("shop", "10.0.0.1");
+  node.request(eds, {"cart", "shop"});
+  node.request(cds);
+  CHECK(node.received(4s) == "[shop 10.0.0.1]");
+  auto later = node.received(2s);
+  CHECK((later == "[shop][cart]" || later == "[cart][shop]"));
+}
+
+TEST_CASE("Istio gets all services after each change, or an error instead of a part") {
+  auto opts = with_discovery();
+  opts.xds.list_bytes_max = 800;
+  xds_fixture node(opts);
+  node.add("shop", "10.0.0.1");
+  node.request(istio);
+  CHECK(node.received() == "[shop 10.0.0.1]");
+  node.add("cart", "10.0.0.2");
+  CHECK(node.received(2s) == "[cart shop 10.0.0.1 10.0.0.2]");
+  node.add("cart", "10.0.0.2", "port=80&metadata=a%3Db");
+  CHECK(node.received(2s) == "[cart shop 10.0.0.1 10.0.0.2]");
+  CHECK(node.context->discovery.subscribers_of(node.key("shop")).size() == 1);
+  node.add("third", "10.0.0.3");
+  CHECK(node.received(2s) == "");
+  CHECK(node.call->closed == xds_end::limit_reached);
+}
+
+TEST_CASE("streams continue after a failure of the catalog, and end if they fail themselves") {
+  xds_fixture node;
+  node.add("shop", "10.0.0.1");
+  node.request(eds, {"shop"});
+  CHECK(node.received() == "[shop 10.0.0.1]");
+  auto& discovery = node.context->discovery;
+  caf::anon_send_exit(discovery.xds.catalog.get(), caf::exit_reason::kill);
+  CHECK(node.received() == "");
+  node.add("shop", "10.0.0.2");
+  CHECK(node.received() == "[shop 10.0.0.1 10.0.0.2]");
+  CHECK(discovery.subscribers_of(node.key("shop")).size() == 1);
+  CHECK(!node.call->closed);
+  caf::anon_send_exit(node.client->actor.get(), caf::exit_reason::kill);
+  node.settle();
+  CHECK(node.call->closed == xds_end::unavailable);
+  CHECK(discovery.subscribers_of(node.key("shop")).empty());
+}
+
+TEST_SUITE_END();
