@@ -53,7 +53,16 @@ export interface Happening {
   by: string;
 }
 
+/** Either the name of a service in DNS or xDS, or why it has none. */
+export interface HostNameState {
+  name: string | null;
+  problem: string | null;
+}
+
 export interface ServiceSummary {
+  /** Null if the protocol is off. Older nodes send neither. */
+  dns?: HostNameState | null;
+  xds?: HostNameState | null;
   namespaceId: string;
   service: string;
   protectThreshold: number;

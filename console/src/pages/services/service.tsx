@@ -9,6 +9,7 @@ import { plural, sentence, t } from "../../words/language";
 import { ServiceAnswer } from "./answer";
 import type { ServiceRows, Why } from "./answers";
 import { Events } from "./events";
+import { HostName } from "./host-name";
 import { InstancesPart } from "./instances";
 import { fullName, type ServiceId } from "./names";
 import { NodesPart } from "./nodes";
@@ -58,6 +59,7 @@ export function ServicePage({ place }: { place: Place }) {
         title={service.name}
         answer={why.answer && !why.refusal && <ServiceAnswer why={why.answer} counted={counted} />}
       />
+      <HostName of={why.answer?.services[0]} />
       <Tabs
         tabs={[
           { id: "instances", title: t("Instances"), count: why.answer?.found },

@@ -2,6 +2,8 @@
 export const services: Readonly<Record<string, string>> = {
   Subscribers: "订阅者",
   subscriber: "个订阅者",
+  "{0} name:": "{0} 名称：",
+  "No {0} name: {1}.": "没有 {0} 名称：{1}。",
   "Filter by name or group": "服务名或分组",
   "With problems": "有异常",
   "Create service…": "创建服务…",
