@@ -15,6 +15,12 @@ secret: ""
 tls:
   secret: "" # an existing secret with tls.crt and tls.key, as cert-manager creates it
 
+# For programs without an SDK: docs/dns-xds.md.
+discovery:
+  dns: false # on port 53 of the service
+  xds: false # on port 18848
+  namespaces: "" # those that they show, such as public,prod. Required with authentication
+
 # Domain of the Kubernetes cluster.
 domain: cluster.local
 

@@ -20,6 +20,7 @@ spec:
       port: 9849
 ---
 # For clients.
+{{- $discovery := .Values.discovery | default dict }}
 apiVersion: v1
 kind: Service
 metadata:
@@ -34,3 +35,16 @@ spec:
       port: 8848
     - name: grpc
       port: 9848
+    {{- if $discovery.dns }}
+    - name: dns
+      port: 53
+      targetPort: 5353
+      protocol: UDP
+    - name: dns-tcp
+      port: 53
+      targetPort: 5353
+    {{- end }}
+    {{- if $discovery.xds }}
+    - name: grpc-xds
+      port: 18848
+    {{- end }}

@@ -1,4 +1,5 @@
-{{- /* Values from before an upgrade lack this one. */}}
+{{- /* Values from before an upgrade lack these. */}}
+{{- $discovery := .Values.discovery | default dict }}
 {{- $tls := (.Values.tls | default dict).secret }}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -71,6 +72,20 @@ spec:
               value: /home/nacos/tls/tls.crt
             - name: NACOS_REMOTE_SERVER_RPC_TLS_CERTPRIVATEKEY
               value: /home/nacos/tls/tls.key
+            {{- end }}
+            {{- if $discovery.dns }}
+            - name: NACOS_NAMING_DNS_ENABLED
+              value: "true"
+            - name: NACOS_NAMING_DNS_BIND_ADDRESS
+              value: "::"
+            {{- end }}
+            {{- if $discovery.xds }}
+            - name: NACOS_ISTIO_MCP_SERVER_ENABLED
+              value: "true"
+            {{- end }}
+            {{- with $discovery.namespaces }}
+            - name: NACRE_DISCOVERY_NAMESPACES
+              value: {{ . | quote }}
             {{- end }}
             {{- with .Values.env }}
             {{- toYaml . | nindent 12 }}
