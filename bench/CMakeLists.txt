@@ -1,5 +1,6 @@
 add_executable(memory_parts memory_parts.cpp)
 target_link_libraries(memory_parts PRIVATE nacre_node)
+add_executable(udp_echo udp_echo.cpp)
 
 # Runs each benchmark with small sizes, so that a change can't break it unnoticed.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
@@ -18,6 +19,8 @@ add_test(NAME bench_crowd_return COMMAND Python3::Interpreter -m bench.crowd_ret
                                          --clients 100)
 add_test(NAME bench_ten_million COMMAND Python3::Interpreter -m bench.ten_million --nacre $<TARGET_FILE:nacre>
                                         --instances 10000 --rounds 1 --seconds 1)
+add_test(NAME bench_discovery COMMAND Python3::Interpreter -m bench.discovery --nacre $<TARGET_FILE:nacre>
+                                      --echo $<TARGET_FILE:udp_echo> --streams 20 --rounds 1)
 set_tests_properties(bench_memory_parts bench_compare bench_figures bench_instructions bench_large_lists
-                     bench_replication bench_crowd_return bench_ten_million
+                     bench_replication bench_crowd_return bench_ten_million bench_discovery
                      PROPERTIES LABELS bench TIMEOUT 300 RUN_SERIAL ON WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

@@ -84,11 +84,11 @@ PARTS = {"http": http_cases, "grpc": grpc_cases}
 
 
 @contextmanager
-def under_callgrind(program: str, folder: pathlib.Path) -> Iterator[Node]:
+def under_callgrind(program: str, folder: pathlib.Path, settings: list[str]) -> Iterator[Node]:
     node = Node(os.path.abspath(program), folder, sys.stderr)
     node.runner = ["valgrind", "--quiet", "--tool=callgrind", f"--callgrind-out-file={folder}/profile"]
     node.options = ["--mode", "standalone", "--server-ip", "127.0.0.1", "--log-level", "error"]
-    node.launch(settings=SETTINGS)
+    node.launch(settings=[*SETTINGS, *settings])
     try:
         await_ready(node)
         yield node
@@ -112,10 +112,11 @@ def count(node: Node, send: Callable[[int], None], first: int) -> tuple[float, s
     return int(re.findall(r"^summary: (\d+)", profile, re.M)[0]) / FLEET.instances, profile
 
 
-def measure(program: str, part: str, rounds: int, profiles: pathlib.Path | None) -> dict[str, float]:
+def measure(program: str, part: str, rounds: int, profiles: pathlib.Path | None,
+            settings: list[str]) -> dict[str, float]:
     """Returns the instructions per request of each case, in its cheapest round."""
     figures = {}
-    with tempfile.TemporaryDirectory() as name, under_callgrind(program, pathlib.Path(name)) as node:
+    with tempfile.TemporaryDirectory() as name, under_callgrind(program, pathlib.Path(name), settings) as node:
         for case, send in PARTS[part](node.port).items():
             for number in range(FLEET.instances):  # creates the instances, and fills caches
                 send(number)
@@ -135,12 +136,14 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=5, help="of each case (default: 5)")
     parser.add_argument("--profiles", type=pathlib.Path, metavar="FOLDER",
                         help="saves the profiles of the first program, for callgrind_annotate")
+    parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE",
+                        help="an option of the first program only")
     options = parser.parse_args()
     stop_on_signals()
     print(f"{'per request:':14} {'nacre':>9}" + (f" {'before':>9}  ratio" if options.before else ""))
     for part in PARTS:
-        now = measure(options.nacre, part, options.rounds, options.profiles)
-        before = measure(options.before, part, options.rounds, None) if options.before else {}
+        now = measure(options.nacre, part, options.rounds, options.profiles, options.set)
+        before = measure(options.before, part, options.rounds, None, []) if options.before else {}
         for case, figure in now.items():
             other = f" {before[case]:9,.0f}  {figure / before[case]:.3f}" if before else ""
             print(f"{part + ' ' + case:14} {figure:9,.0f}{other}", flush=True)
