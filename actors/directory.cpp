@@ -46,6 +46,11 @@ void directory::publish(const service_view_ptr& view) {
     ++part.version;
     was_listed = old && old->listed;
   }
+  bool has_instances = view->instances > 0;
+  if (host_names_ && view->listed && (!was_listed || has_instances != (old->instances > 0))) {
+    host_names_->set(view->key, has_instances);
+    ++names_version_;
+  }
   if (view->listed && !was_listed)
     list(view->key);
   else if (!view->listed && was_listed)
@@ -82,10 +87,6 @@ std::uint64_t directory::version() const {
 }
 
 void directory::list(const service_ref& key) {
-  if (host_names_) {
-    host_names_->add(key);
-    ++names_version_;
-  }
   std::unique_lock guard(names_lock_);
   auto& group = names_[key->namespace_id][key->group];
   listed_ += group.insert(key).second ? 1 : 0;

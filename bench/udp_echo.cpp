@@ -9,7 +9,8 @@
 int main(int argc, char** argv) {
   if (argc != 2)
     return 2;
-  sockaddr_in peer{AF_INET, htons(static_cast<std::uint16_t>(std::stoi(argv[1]))), {htonl(INADDR_LOOPBACK)}, {}};
+  sockaddr_in peer{
+    AF_INET, htons(static_cast<std::uint16_t>(std::stoi(argv[1]))), {htonl(INADDR_LOOPBACK)}, {}};
   auto* address = reinterpret_cast<sockaddr*>(&peer);
   socklen_t size = sizeof peer;
   int server = socket(AF_INET, SOCK_DGRAM, 0);

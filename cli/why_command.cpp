@@ -65,12 +65,16 @@ text_table history_table(const json_value& answer) {
 void print_discovery(std::ostream& out, const json_value& answer, std::string_view field,
                      std::string_view title) {
   std::string lines;
-  for (auto& x : answer["services"].elements())
-    if (auto state = x[field]; state.is_object())
-      lines += "  " + printable(service_name(x))
-               + (state["name"].scalar_text() ? " is " + printable(cell(state["name"]))
-                                              : " is missing: " + printable(cell(state["problem"])))
-               + '\n';
+  for (auto& x : answer["services"].elements()) {
+    auto state = x[field];
+    if (!state.is_object())
+      continue;
+    auto text = state["name"].string() ? " is " + cell(state["name"])
+                                       : " is missing: " + cell(state["problem"]);
+    if (state["takenBy"])
+      text += ": " + cell(state["takenBy"]);
+    lines += "  " + printable(service_name(x) + text) + '\n';
+  }
   for (auto& x : answer["instances"].elements())
     if (auto problem = x[field]["problem"].scalar_text())
       lines += "  " + printable(cell(x["instance"])) + " of " + printable(service_name(x))

@@ -112,15 +112,19 @@ private:
     return has_below ? dns_code::noerror : unless_warming_up(dns_code::nxdomain);
   }
 
-  /// `_any._tcp.NAME`, `_NAME._tcp`, or the domain of such names.
+  /// `_any._tcp.NAME`, `_SERVICE._tcp.REST`, or the domain of such names.
   dns_code about_srv_name(std::string_view name) {
     auto first = take_label(name);
     if (is_protocol_label(first))
-      return name.empty() || find(name) ? dns_code::noerror : unless_warming_up(dns_code::nxdomain);
+      return name.empty() || find(name) || node_.discovery.names.has_below(name)
+               ? dns_code::noerror
+               : unless_warming_up(dns_code::nxdomain);
     // gRPC would take the instances for load balancers.
     if (!is_protocol_label(take_label(name)) || first == "_grpclb")
       return dns_code::nxdomain;
-    auto view = find(name.empty() ? first.substr(1) : name);
+    auto view = find(name);
+    if (!view)
+      view = find(std::string(first.substr(1)).append(name.empty() ? "" : ".").append(name));
     return view ? about_service(*view, false) : unless_warming_up(dns_code::nxdomain);
   }
 
@@ -135,8 +139,8 @@ private:
       add_list(targets.all, [&](const service_target& x) {
         auto weight = static_cast<std::uint16_t>(srv_weight_per_share * x.share);
         return x.port == 0
-               || response_.add_srv(weight, x.port, x.address ? name_of(*x.address, x.port) : x.host,
-                                    ttl);
+               || response_.add_srv(weight, x.port,
+                                    x.address ? name_of(*x.address, x.port) : x.host, ttl);
       });
     else if (has_addresses && (query_.type == dns_type::a || query_.type == dns_type::aaaa))
       add_list(query_.type == dns_type::a ? targets.ipv4 : targets.ipv6,
@@ -179,8 +183,11 @@ private:
   }
 
   std::string name_of(const ip_address& address, std::uint16_t port) const {
-    return address_label(address, port).append(".").append(address_domain).append(".").append(
-      options_.suffix);
+    return address_label(address, port)
+      .append(".")
+      .append(address_domain)
+      .append(".")
+      .append(options_.suffix);
   }
 
   /// After a start, instances are still registering again. Clients keep their lists after a

@@ -20,20 +20,27 @@ host_names::host_names(const options& opts)
   }
 }
 
-void host_names::add(const service_ref& service) {
+const service_ref& host_names::owner_of(const namesakes& all) {
+  auto found = std::find_if(all.begin(), all.end(), [](auto& x) { return x.second; });
+  return (found == all.end() ? all.begin() : found)->first;
+}
+
+void host_names::set(const service_ref& service, bool has_instances) {
   auto name = shows(service->namespace_id) ? host_name_of(service->view()) : std::nullopt;
   if (!name)
     return;
   std::unique_lock guard(lock_);
-  auto& namesakes = services_[name_key(*name)];
-  namesakes.insert(service);
-  if (namesakes.size() == 1)
+  auto& all = services_[name_key(*name)];
+  all[service] = has_instances;
+  auto owner = owner_of(all);
+  auto other =
+    std::find_if(all.begin(), all.end(), [&](auto& x) { return x.second && x.first != owner; });
+  if (!has_instances || other == all.end())
     return;
-  auto first = *namesakes.begin();
-  auto hidden = first == service ? *std::next(namesakes.begin()) : service;
+  auto hidden = service == owner ? other->first : service;
   guard.unlock();
   logs::clients.warn("host-name-shared {}: DNS and xDS show {}, and not {}", *name,
-                     first->full_name(), hidden->full_name());
+                     owner->full_name(), hidden->full_name());
 }
 
 void host_names::remove(const service_key_view& service) {
@@ -72,7 +79,7 @@ service_ref host_names::find(std::string_view name) const {
   std::shared_lock guard(lock_);
   any_key_of(name, [&](const std::string& key) {
     if (auto found = services_.find(key); found != services_.end())
-      service = *found->second.begin();
+      service = owner_of(found->second);
     return service != nullptr;
   });
   return service;
@@ -87,8 +94,8 @@ std::vector<service_ref> host_names::services() const {
   std::vector<service_ref> all;
   std::shared_lock guard(lock_);
   all.reserve(services_.size());
-  for (auto& [key, namesakes] : services_)
-    all.push_back(*namesakes.begin());
+  for (auto& [key, x] : services_)
+    all.push_back(owner_of(x));
   return all;
 }
 

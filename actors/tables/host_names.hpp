@@ -25,8 +25,8 @@ public:
     return shows_all_ || namespaces_.contains(namespace_id);
   }
 
-  // These two ignore services that are not visible, or have no valid name.
-  void add(const service_ref& service);
+  /// Adds or updates a service, unless it is not visible or has no valid name.
+  void set(const service_ref& service, bool has_instances);
   void remove(const service_key_view& service);
 
   /// The service with this full or short name. Null if there is none.
@@ -39,6 +39,12 @@ public:
   std::vector<service_ref> services() const;
 
 private:
+  /// Services with the same key, and whether each has instances.
+  using namesakes = std::map<service_ref, bool>;
+
+  /// The first one with instances, so that a forgotten service hides none. Otherwise the first.
+  static const service_ref& owner_of(const namesakes& all);
+
   /// Calls `f` with each key that `name` may stand for, until it returns true. Needs the lock.
   template <class F>
   bool any_key_of(std::string_view name, F f) const;
@@ -53,8 +59,8 @@ private:
   const std::string in_group_;
 
   mutable std::shared_mutex lock_;
-  /// By `name_key`. Of services with the same key, the first one has the name.
-  std::map<std::string, std::set<service_ref>, std::less<>> services_;
+  /// By `name_key`.
+  std::map<std::string, namesakes, std::less<>> services_;
 };
 
 } // namespace nacre

@@ -209,8 +209,8 @@ bool xds_stream_state::send(const std::string& type_url, subscription& x,
   x.is_due = false;
   x.is_sending = true;
   if (auto link = client->link.lock())
-    link->respond(std::move(response),
-                  std::make_shared<unsent_response>(client->actor.get(), type_url, std::move(share)));
+    link->respond(std::move(response), std::make_shared<unsent_response>(
+                                         client->actor.get(), type_url, std::move(share)));
   return true;
 }
 

@@ -110,8 +110,8 @@ call_status xds_call::take(const wire::XdsRequest& request) {
   auto kind = xds_kind_of(type_url);
   bool has_names =
     kind == xds_kind::endpoints || kind == xds_kind::clusters || kind == xds_kind::listeners;
-  return subscribe(type_url,
-                   has_names ? std::vector(names.begin(), names.end()) : std::vector<std::string>());
+  return subscribe(type_url, has_names ? std::vector(names.begin(), names.end())
+                                       : std::vector<std::string>());
 }
 
 call_status xds_call::subscribe(const std::string& type_url, std::vector<std::string> names) {
@@ -165,8 +165,8 @@ void xds_call::close(xds_end how, std::string_view why) {
   std::lock_guard guard(lock_);
   if (closing_)
     return;
-  auto code = how == xds_end::unavailable ? status_code::unavailable
-                                          : status_code::resource_exhausted;
+  auto code =
+    how == xds_end::unavailable ? status_code::unavailable : status_code::resource_exhausted;
   closing_ = {code, std::string(why)};
   inbox_->post(shared());
 }

@@ -26,12 +26,14 @@ void write_host_name(json_writer& out, const node_context& node, const service_r
   out.begin_object();
   problem.empty() ? out.field("name", name.value_or("") + '.' + suffix) : out.null_field("name");
   write_problem(out, problem);
+  if (owner && owner != service && owner->namespace_id == service->namespace_id)
+    out.field("takenBy", owner->grouped_name());
   out.end_object();
 }
 
 std::string_view problem_of_instance(const instance_state& x, bool is_dns) {
   if (auto state = x.name(); state != "available")
-    return state == "offline" ? "it is offline"
+    return state == "offline"     ? "it is offline"
            : state == "unhealthy" ? "it is unhealthy"
                                   : "its weight is 0";
   auto target = target_of(x.effective);

@@ -51,8 +51,8 @@ struct istio_protocol {
 /// Istio knows only some protocols. Others, such as Dubbo's, work as TCP.
 istio_protocol protocol_of(const service_targets& instances) {
   constexpr istio_protocol known[] = {
-    {"http", "HTTP"}, {"https", "HTTPS"}, {"http2", "HTTP2"},       {"grpc", "GRPC"},
-    {"tls", "TLS"},   {"udp", "UDP"},     {"grpc-web", "GRPC-WEB"}, {"mongo", "MONGO"},
+    {"http", "HTTP"},   {"https", "HTTPS"}, {"http2", "HTTP2"},       {"grpc", "GRPC"},
+    {"tls", "TLS"},     {"udp", "UDP"},     {"grpc-web", "GRPC-WEB"}, {"mongo", "MONGO"},
     {"redis", "REDIS"}, {"mysql", "MYSQL"}};
   std::string wanted = "http";
   for (auto& x : instances.all)

@@ -35,6 +35,7 @@ std::string name_key(std::string_view name) {
 }
 
 std::string_view without_suffix(std::string_view name, std::string_view suffix) {
+  name.remove_suffix(name.ends_with('.') ? 1 : 0);
   if (name.size() <= suffix.size())
     return name;
   auto dot = name.size() - suffix.size() - 1;

@@ -20,7 +20,7 @@ std::optional<std::string> host_name_of(const service_key_view& service);
 /// have the same key, and the keys of the names below it start with this key and a dot.
 std::string name_key(std::string_view name);
 
-/// Removes a dot and `suffix` from the end of `name`, in any letter case, if they are there.
+/// Removes `suffix` in any letter case, and the dots around it, from the end of `name`.
 std::string_view without_suffix(std::string_view name, std::string_view suffix);
 
 } // namespace nacre

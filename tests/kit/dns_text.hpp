@@ -18,7 +18,8 @@ inline std::string two_bytes(std::size_t x) {
 }
 
 /// @param edns_bytes 0 for a query without EDNS
-inline std::string dns_query_of(std::string_view name, std::size_t type, std::size_t edns_bytes = 0) {
+inline std::string dns_query_of(std::string_view name, std::size_t type,
+                                std::size_t edns_bytes = 0) {
   auto out = two_bytes(7) + two_bytes(0x0100) + two_bytes(1) + std::string(4, '\0')
              + two_bytes(edns_bytes ? 1 : 0);
   for (auto label : split(name, '.'))

@@ -74,6 +74,8 @@ TEST_CASE("each kind of name has its answer") {
     {"shop.nacos", type_srv, both},
     {"_shop._tcp.nacos", type_srv, both},
     {"_http._udp.shop.nacos", type_srv, both},
+    {"_shop._tcp.sales.nacos", type_srv, "0 256 80 10-0-0-3-80.ip.nacos."},
+    {"_tcp.sales.nacos", type_srv, ""},
     {"_grpclb._tcp.shop.nacos", type_srv, "NXDOMAIN"},
     {"_http._tcp.shop.nacos", type_a, ""},
     {"db.nacos", type_srv, "0 256 80 db_1.example.org."},
@@ -108,9 +110,22 @@ TEST_CASE("a service can take the name of another one, but not in another namesp
   node.add("pay.default-group.prod", "10.0.0.4");
   CHECK(node.look_up("pay.default-group.prod.nacos") == "NXDOMAIN");
   node.deregister("Shop", "10.0.0.2");
+  node.deregister("shop", "10.0.0.1");
   node.advance(3min, 1s);
-  node.add("shop", "10.0.0.9");
-  CHECK(node.look_up("shop.nacos") == "10.0.0.9");
+  CHECK(node.look_up("shop.nacos") == "NXDOMAIN");
+}
+
+TEST_CASE("a service without instances hides no other one") {
+  name_server node;
+  node.add("shop", "10.0.0.1");
+  node.done(http_method::post, "/nacos/v1/ns/service?serviceName=SHOP&protectThreshold=0");
+  node.add("Shop", "10.0.0.2");
+  CHECK(node.done(http_method::get, "/nacre/admin/why?service=shop")
+          .find(R"("takenBy":"DEFAULT_GROUP@@Shop")")
+        != std::string::npos);
+  node.deregister("Shop", "10.0.0.2");
+  node.settle();
+  CHECK(node.look_up("shop.nacos") == "10.0.0.1");
 }
 
 TEST_CASE("the protection threshold applies to DNS") {
@@ -141,7 +156,8 @@ TEST_CASE("a list is whole and starts anywhere, or is cut in the same way for ea
     node.add("shop", "10.0.0." + std::to_string(i));
   auto ask = [&](std::size_t edns_bytes) {
     auto message = node.send(dns_query_of("shop.nacos", type_a, edns_bytes));
-    CHECK(message.size() <= (node.client.uses_tcp ? 65'535 : std::max<std::size_t>(edns_bytes, 512)));
+    CHECK(message.size()
+          <= (node.client.uses_tcp ? 65'535 : std::max<std::size_t>(edns_bytes, 512)));
     read_response x(message);
     CHECK(x.is_truncated == (x.answers.size() < 100));
     return x.answers;
@@ -168,18 +184,19 @@ TEST_CASE("a malformed query gets an error that is not longer than itself") {
     CHECK(response.size() <= query.size());
     return response.empty() ? 99 : read_response(response).code;
   };
-  CHECK(code_with(2, '\x81') == 99);            // a response
-  CHECK(code_with(2, '\x28') == 4);             // an update
-  CHECK(code_with(5, 2) == 1);                  // two questions
-  CHECK(code_with(7, 1) == 1);                  // an answer
-  CHECK(code_with(11, 0) == 1);                 // bytes after the end
-  CHECK(code_with(12, '\xC0') == 1);            // a pointer
-  CHECK(code_with(good.size() - 12, 3) == 5);   // another class
-  CHECK(code_with(good.size() - 5, 1) == 16);   // a later version of EDNS
+  CHECK(code_with(2, '\x81') == 99);          // a response
+  CHECK(code_with(2, '\x28') == 4);           // an update
+  CHECK(code_with(5, 2) == 1);                // two questions
+  CHECK(code_with(7, 1) == 1);                // an answer
+  CHECK(code_with(11, 0) == 1);               // bytes after the end
+  CHECK(code_with(12, '\xC0') == 1);          // a pointer
+  CHECK(code_with(good.size() - 12, 3) == 5); // another class
+  CHECK(code_with(good.size() - 5, 1) == 16); // a later version of EDNS
   for (std::size_t size = 0; size < good.size(); ++size)
     CHECK(node.send(good.substr(0, size)).size() == (size < 12 ? 0 : 12));
   std::string label(63, 'a');
-  CHECK(node.send(dns_query_of(label + '.' + label + '.' + label + '.' + label, type_a)).size() == 12);
+  CHECK(node.send(dns_query_of(label + '.' + label + '.' + label + '.' + label, type_a)).size()
+        == 12);
   node.client.address = *parse_ip_address("203.0.113.1");
   CHECK(code_with(0, 0) == 5);
 }

@@ -63,7 +63,7 @@ TEST_CASE("a stream gets only new and changed endpoints") {
   node.add("shop", "10.0.0.1");
   node.request(eds, {"shop"});
   CHECK(node.received() == "[shop 10.0.0.1]");
-  node.request(eds, {"cart.nacos", "shop"});
+  node.request(eds, {"cart.nacos.", "shop"});
   CHECK(node.received() == "[cart]");
   node.add("cart", "10.0.0.2");
   CHECK(node.received() == "[cart 10.0.0.2]");

@@ -57,11 +57,13 @@ TEST_CASE("an entry for Istio has only labels and protocols that Istio accepts")
                                       {"methods", "get,put"},
                                       {"example.org/zone", "east"},
                                       {"not valid", "x"}})});
-  for (std::string part : {"public/shop.G.public", "shop.G.public.nacos", "TCP", "example.org/zone"})
+  for (std::string part :
+       {"public/shop.G.public", "shop.G.public.nacos", "TCP", "example.org/zone"})
     CHECK_MESSAGE(entry.find(part) != entry.npos, part);
   for (std::string part : {"DUBBO", "methods", "not valid"})
     CHECK_MESSAGE(entry.find(part) == entry.npos, part);
-  CHECK(entry_with({target_at("10.0.0.1", 80, 1, {{"protocol", "tri"}})}).find("GRPC") != entry.npos);
+  CHECK(entry_with({target_at("10.0.0.1", 80, 1, {{"protocol", "tri"}})}).find("GRPC")
+        != entry.npos);
   CHECK(entry_with({target_at("db.example.org", 80), target_at("10.0.0.1", 0)}).empty());
 }
 
