@@ -85,7 +85,7 @@ std::string help_line(const option_row& row) {
   if (!row.flag.empty())
     result += " (" + row.flag + ")";
   if (!preset.empty())
-    result += " = " + preset;
+    result += (result.size() + preset.size() + 3 > width ? " =\n      " : " = ") + preset;
   auto column = std::max<std::size_t>(result.size() + 2, 50);
   if (column < width - 15)
     result.append(column - result.size(), ' ').append(gist(row.help, width - column));
@@ -187,11 +187,11 @@ command_line parse_command_line(int argc, const char* const* argv) {
 }
 
 std::string help_text() {
-  std::string result = help_head;
+  auto result = std::string(help_head) + '\n';
   std::string_view subject;
   for (const auto& row : option_table()) {
     if (row.subject != subject)
-      result += "\n" + row.subject + "\n";
+      result += row.subject + "\n";
     subject = row.subject;
     result += help_line(row);
   }
