@@ -109,7 +109,7 @@ private:
       return about_service(*view, true);
     // NXDOMAIN would deny all names below this one (RFC 8020).
     bool has_below = name == address_domain || node_.discovery.names.has_below(name);
-    return has_below ? dns_code::noerror : unless_warming_up(dns_code::nxdomain);
+    return has_below ? dns_code::noerror : unless_in_doubt(dns_code::nxdomain);
   }
 
   /// `_any._tcp.NAME`, `_SERVICE._tcp.REST`, or the domain of such names.
@@ -118,21 +118,21 @@ private:
     if (is_protocol_label(first))
       return name.empty() || find(name) || node_.discovery.names.has_below(name)
                ? dns_code::noerror
-               : unless_warming_up(dns_code::nxdomain);
+               : unless_in_doubt(dns_code::nxdomain);
     // gRPC would take the instances for load balancers.
     if (!is_protocol_label(take_label(name)) || first == "_grpclb")
       return dns_code::nxdomain;
     auto view = find(name);
     if (!view)
       view = find(std::string(first.substr(1)).append(name.empty() ? "" : ".").append(name));
-    return view ? about_service(*view, false) : unless_warming_up(dns_code::nxdomain);
+    return view ? about_service(*view, false) : unless_in_doubt(dns_code::nxdomain);
   }
 
   dns_code about_service(const service_view& service, bool has_addresses) {
     auto& targets = *service.targets();
     auto ttl = options_.ttl_seconds;
     if (targets.all.empty())
-      return unless_warming_up(dns_code::noerror);
+      return unless_in_doubt(dns_code::noerror);
     if (query_.type == dns_type::any)
       response_.add_hinfo(ttl);
     else if (query_.type == dns_type::srv)
@@ -190,10 +190,9 @@ private:
       .append(options_.suffix);
   }
 
-  /// After a start, instances are still registering again. Clients keep their lists after a
-  /// failure, but not after an empty answer.
-  dns_code unless_warming_up(dns_code code) const {
-    return node_.warming_up(now_) ? dns_code::servfail : code;
+  /// Clients keep their lists after a failure, and ask another node. Not after an empty answer.
+  dns_code unless_in_doubt(dns_code code) const {
+    return may_lack_instances(node_, now_) ? dns_code::servfail : code;
   }
 
   node_context& node_;

@@ -144,12 +144,12 @@ void xds_catalog_state::on(const timer_fired& msg) {
   changes all;
   // Read before the names, so that a change during the refresh causes another one.
   auto version = context->naming.directory.version();
-  bool warm = is_warm();
+  bool is_sure = !may_lack_instances(*context, now);
   if (names_version != version) {
-    names_version = warm ? std::optional(version) : std::nullopt;
+    names_version = is_sure ? std::optional(version) : std::nullopt;
     refresh_names(all);
   }
-  if (lists_version != version && warm && now - lists_built >= xds_list_interval) {
+  if (lists_version != version && is_sure && now - lists_built >= xds_list_interval) {
     lists_version = version;
     refresh_lists(all);
   }
@@ -179,8 +179,7 @@ bool xds_catalog_state::refresh(const std::string& resource, watched_name& x) {
     }
   x.service = std::move(service);
   auto next = localities_of(x.service);
-  // After a start, the instances may only be missing because they haven't registered again yet.
-  if (next->bytes.text.empty() && !is_warm())
+  if (next->bytes.text.empty() && may_lack_instances(*context, context->clock.steady()))
     return false;
   auto last = std::exchange(x.localities, next);
   return !last || last->hash != next->hash;

@@ -65,7 +65,6 @@ private:
   xds_content_ptr localities_of(const service_ref& service);
   void refresh_names(changes& out);
   void refresh_lists(changes& out);
-  bool is_warm() const { return !context->warming_up(context->clock.steady()); }
 
   xds_catalog_actor::pointer self;
   node_context_ptr context;

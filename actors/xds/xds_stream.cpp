@@ -221,8 +221,8 @@ std::string xds_stream_state::key_of(const xds_client& x) {
 }
 
 std::string xds_stream_state::summary() const {
-  return client->node.get().id + ": " + std::to_string(watch.endpoints->size()) + " services, "
-         + std::to_string(responses) + " responses"
+  return client->node.get().id + ": names " + std::to_string(watch.endpoints->size())
+         + ", responses " + std::to_string(responses)
          + (client->rejection.get().empty() ? "" : ", has rejected one");
 }
 

@@ -12,12 +12,14 @@ void write_problem(json_writer& out, std::string_view problem) {
 }
 
 void write_host_name(json_writer& out, const node_context& node, const service_ref& service,
-                     const std::string& suffix) {
+                     const std::string& suffix, const cell<std::string>& port_failure) {
   auto& names = node.discovery.names;
   auto name = host_name_of(service->view());
   auto owner = name ? names.find(*name) : nullptr;
   std::string_view problem;
-  if (!names.shows(service->namespace_id))
+  if (!port_failure.get().empty())
+    problem = "this node could not open the port";
+  else if (!names.shows(service->namespace_id))
     problem = "its namespace is not in nacre.discovery.namespaces";
   else if (!name || !is_host_name(*name + '.' + suffix))
     problem = "its name, group or namespace is not valid in a host name";
@@ -51,9 +53,13 @@ std::string_view problem_of_instance(const instance_state& x, bool is_dns) {
 void write_discovery(json_writer& out, const node_context& node, const service_ref& service) {
   auto& opts = node.options;
   out.key("dns");
-  opts.dns.enabled ? write_host_name(out, node, service, opts.dns.suffix) : (void)out.null();
+  opts.dns.enabled
+    ? write_host_name(out, node, service, opts.dns.suffix, node.discovery.dns.failure)
+    : (void)out.null();
   out.key("xds");
-  opts.xds.enabled ? write_host_name(out, node, service, opts.xds.suffix) : (void)out.null();
+  opts.xds.enabled
+    ? write_host_name(out, node, service, opts.xds.suffix, node.discovery.xds.failure)
+    : (void)out.null();
 }
 
 void write_discovery(json_writer& out, const node_context& node, const instance_state& x) {

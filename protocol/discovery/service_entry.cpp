@@ -102,7 +102,7 @@ std::string istio_service_entry(std::string_view name, std::string_view suffix,
   for (auto& x : callable.all)
     if (x.is_endpoint())
       service_entry += bytes(6, workload_entry(x, protocol.port_name));
-  auto in_namespace = std::string(name.substr(name.rfind('.') + 1)).append("/").append(name);
+  auto in_namespace = folded_case(name.substr(name.rfind('.') + 1)).append("/").append(name);
   auto metadata = bytes(1, in_namespace) + bytes(3, version_of_entry(service_entry))
                   + bytes(4, bytes(1, "registryType") + bytes(2, "nacos"));
   auto resource =

@@ -111,6 +111,8 @@ async def test_a_node_starts_without_ports_that_are_taken(node):
         start(node)
         status, output = attempt(node, "status")
     check(status != 0 and "does not serve DNS" in output and "does not serve xDS" in output, output)
+    register(node, "shop", "10.0.0.1")
+    check("could not open the port" in (why := command(node, "why", "shop")), why)
     node.stop()
 
 

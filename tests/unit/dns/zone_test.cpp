@@ -6,6 +6,7 @@
 #include "dns/zone.hpp"
 #include "tests/kit/discovery_node.hpp"
 #include "tests/kit/dns_text.hpp"
+#include "tests/kit/simulated_cluster.hpp"
 
 TEST_SUITE_BEGIN("DNS");
 
@@ -148,6 +149,32 @@ TEST_CASE("a node that has just started never says that a service is missing or 
   CHECK(answers() == "10.0.0.1||SERVFAIL|SERVFAIL");
   node.advance(5s);
   CHECK(answers() == "10.0.0.1|||NXDOMAIN");
+}
+
+TEST_CASE("a node that is cut off never says that a service is missing, unlike the last one") {
+  simulated_cluster cluster(1);
+  cluster.node_options.dns.enabled = true;
+  cluster.start_all();
+  auto code_of = [&](std::size_t i) {
+    std::string response;
+    answer_dns_query(*cluster.nodes[i].context, dns_query_of("shop.nacos", type_a),
+                     {*parse_ip_address("10.1.2.3")}, response);
+    return read_response(response).code;
+  };
+  cluster.isolate(0);
+  cluster.crash(0);
+  cluster.start(0);
+  cluster.run(30s);
+  REQUIRE(cluster.nodes[0].context->cluster->serves());
+  CHECK(code_of(0) == 2);
+  CHECK(code_of(1) == 3);
+  cluster.net->heal();
+  cluster.run(30s);
+  CHECK(code_of(0) == 3);
+  cluster.leave(1);
+  cluster.leave(2);
+  cluster.run(15s);
+  CHECK(code_of(0) == 3);
 }
 
 TEST_CASE("a list is whole and starts anywhere, or is cut in the same way for each client") {

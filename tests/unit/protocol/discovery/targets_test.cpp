@@ -32,7 +32,7 @@ std::vector<std::uint32_t> shares_of(std::vector<double> weights) {
 
 std::string entry_with(const std::vector<service_target>& all) {
   auto targets = make_targets(all);
-  return istio_service_entry("shop.G.public", "nacos", targets, targets);
+  return istio_service_entry("shop.G.Dev", "nacos", targets, targets);
 }
 
 } // namespace
@@ -57,8 +57,7 @@ TEST_CASE("an entry for Istio has only labels and protocols that Istio accepts")
                                       {"methods", "get,put"},
                                       {"example.org/zone", "east"},
                                       {"not valid", "x"}})});
-  for (std::string part :
-       {"public/shop.G.public", "shop.G.public.nacos", "TCP", "example.org/zone"})
+  for (std::string part : {"dev/shop.G.Dev", "shop.G.Dev.nacos", "TCP", "example.org/zone"})
     CHECK_MESSAGE(entry.find(part) != entry.npos, part);
   for (std::string part : {"DUBBO", "methods", "not valid"})
     CHECK_MESSAGE(entry.find(part) == entry.npos, part);
