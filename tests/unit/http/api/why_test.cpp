@@ -72,10 +72,10 @@ TEST_CASE("the settings of each service are part of the answer") {
   };
   CHECK(services("instance=10.0.0.1")
         == R"([{"namespaceId":"public","service":"DEFAULT_GROUP@@shop","protectThreshold":0.0,)"
-           R"("ephemeral":true,"metadata":{}}])");
+           R"("ephemeral":true,"metadata":{},"dns":null,"xds":null}])");
   CHECK(services("service=empty")
         == R"([{"namespaceId":"public","service":"DEFAULT_GROUP@@empty","protectThreshold":0.4,)"
-           R"("ephemeral":false,"metadata":{"team":"a"}}])");
+           R"("ephemeral":false,"metadata":{"team":"a"},"dns":null,"xds":null}])");
 }
 
 TEST_CASE("the history of an instance can be read after it was removed") {
