@@ -31,6 +31,17 @@ const std::map<std::string, std::string> texts = {
   {"nacre.log.access-file", "/var/log/nacre/access.log"},
   {"nacre.health.denied-networks", "10.0.0.0/8, fd00::/8"},
   {"nacre.health.allowed-networks", "10.7.0.0/16"},
+  {"nacre.discovery.namespaces", "public,prod"},
+  {"nacre.discovery.allowed-networks", "10.7.0.0/16"},
+  {"nacos.naming.dns.namespace", "prod"},
+  {"nacos.naming.dns.default-group", "sales"},
+  {"nacos.naming.dns.bind-address", "0.0.0.0"},
+  {"nacos.naming.dns.domain-suffix", "services.example.org"},
+  {"nacos.istio.domain.suffix", "mesh"},
+  {"nacre.xds.tls.certChainFile", "/etc/nacre/xds.pem"},
+  {"nacre.xds.tls.certPrivateKey", "/etc/nacre/xds-key.pem"},
+  {"nacre.xds.tls.certPrivateKeyPassword", "secret 8"},
+  {"nacre.xds.tls.trustCollectionCertFile", "/etc/nacre/xds-trust.pem"},
   {"nacre.http.address", "127.0.0.1"},
   {"nacos.remote.grpc.listen.ip", "127.0.0.1"},
   {"server.servlet.contextPath", "/a/b-c"},
@@ -95,6 +106,9 @@ const std::map<std::string, std::string> texts = {
   {"nacos.remote.peer.rpc.tls.trustCollectionCertFile", "/etc/nacre/peer-trust.pem"},
 };
 
+const environment xds_tls_files{{"NACRE_XDS_TLS_CERTCHAINFILE", "/cert.pem"},
+                                {"NACRE_XDS_TLS_CERTPRIVATEKEY", "/key.pem"}};
+
 /// The lowest and the highest value of a number. Empty for other options.
 std::vector<std::string> bounds_of(const option_row& row) {
   std::smatch found;
@@ -148,6 +162,7 @@ TEST_CASE_FIXTURE(in_folder, "every option can be set from every source, by each
     const bool means_cluster = row.keys[0] == "nacos.standalone" || row.keys[0] == "nacre.mode";
     auto others = means_cluster                                            ? identity
                   : row.keys[0] == "nacos.remote.server.rpc.tls.enableTls" ? tls_files
+                  : row.keys[0] == "nacre.xds.tls.enableTls"               ? xds_tls_files
                   : row.keys[0] == "server.ssl.enabled"                    ? https_files
                   : row.keys[0].starts_with("server.ssl.")
                     ? environment{{"SERVER_SSL_ENABLED", "false"}}
