@@ -28,8 +28,10 @@ export const terms: Readonly<Record<string, string>> = {
   "node lost": "节点丢失",
   "override ended": "人工变更已到期",
   restart: "重启",
-  "its namespace is not in nacre.discovery.namespaces": "其命名空间不在 nacre.discovery.namespaces 中",
-  "its name, group or namespace is not valid in a host name": "其名称、分组或命名空间不能用于主机名",
+  "its namespace is not in nacre.discovery.namespaces":
+    "其命名空间不在 nacre.discovery.namespaces 中",
+  "its name, group or namespace is not valid in a host name":
+    "其名称、分组或命名空间不能用于主机名",
   "another service has the same host name": "另一个服务使用了相同的主机名",
   "this node could not open the port": "本节点无法打开该端口",
   "xDS streams": "xDS 流",

@@ -28,8 +28,8 @@ TEST_CASE("a leader takes no vote away for a node that has already stopped and i
         x->on_persisted(round->number);
       x->take_committed();
       for (auto& message : x->take_messages())
-        if (message.to != 3)
-          cores[message.to - 1]->step(std::move(message));
+        if (auto to = message.to; to != 3)
+          cores[to - 1]->step(std::move(message));
     }
   }
   auto& leader = *cores[leads(0) ? 0 : 1];

@@ -21,6 +21,7 @@ service_target target_at(const std::string& ip, std::uint16_t port, double weigh
 
 std::vector<std::uint32_t> shares_of(std::vector<double> weights) {
   std::vector<service_target> all;
+  all.reserve(weights.size());
   for (auto x : weights)
     all.push_back(target_at("10.0.0.1", static_cast<std::uint16_t>(all.size() + 1), x));
   std::vector<std::uint32_t> shares;
