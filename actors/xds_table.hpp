@@ -29,7 +29,7 @@ public:
   virtual void close(xds_end how, std::string_view why) = 0;
 };
 
-/// What a client has requested of one type since its stream last looked.
+/// A client's latest request of one type, until its stream actor takes it.
 struct xds_request {
   xds_names names;
   /// Whether it wants all resources too.
@@ -88,8 +88,8 @@ public:
   std::vector<xds_client_ptr> all() const;
   std::size_t size() const;
 
-  // Who follows which service, for operators. Only the `xds_catalog` changes this. A null service
-  // stands for all that have a name.
+  // The streams that subscribe to each service, for operators. Only the `xds_catalog` changes
+  // them. A null service means all services with a host name.
   void follow(const service_ref& service, std::uint64_t id);
   void unfollow(const service_ref& service, std::uint64_t id);
   void unfollow_all();

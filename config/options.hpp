@@ -135,7 +135,7 @@ struct health_options {
   std::size_t suspicious_targets_min = 20;
 };
 
-/// What DNS and xDS show, and to whom.
+/// Access rules and default names of DNS and xDS.
 struct discovery_options {
   /// Separated by commas, or `*`. Empty: all, but none if clients have to log in.
   std::string namespaces;

@@ -8,7 +8,7 @@
 
 namespace nacre {
 
-/// Who asks, and how.
+/// The sender of a query, and its transport.
 struct dns_client {
   ip_address address{};
   bool uses_tcp = false;

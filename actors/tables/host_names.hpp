@@ -54,7 +54,7 @@ private:
   /// The keys of `namespaces_`.
   std::set<std::string, std::less<>> namespace_keys_;
   const bool shows_all_;
-  /// What completes the keys of short names: the default namespace, and its default group.
+  /// Key prefixes for short names: the default namespace, without and with the default group.
   const std::string in_namespace_;
   const std::string in_group_;
 

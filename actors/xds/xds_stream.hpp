@@ -61,7 +61,7 @@ private:
   std::optional<address_budget::waiter> waiter;
   /// By type.
   std::map<std::string, subscription> subscriptions;
-  /// What the catalog has to know.
+  /// The subscriptions that this stream reports to the catalog.
   xds_watch watch;
   bool is_watch_outdated = false;
   bool awaits_catalog = false;

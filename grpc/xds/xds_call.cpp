@@ -19,7 +19,7 @@ constexpr std::size_t xds_types_max = 64;
 /// Longer texts of clients are shortened, because they are only displayed.
 constexpr std::size_t xds_text_bytes_max = 300;
 
-/// What the call, its actor and the catalog keep for these names.
+/// Estimates the memory that the call, its actor and the catalog need for these names.
 std::size_t memory_for(const std::vector<std::string>& names) {
   constexpr std::size_t bytes_per_name = 256, copies = 3;
   std::size_t bytes = 0;

@@ -4,8 +4,8 @@
 #include "http/api/instance_states.hpp"
 #include "protocol/text/json_writer.hpp"
 
-/// What DNS and xDS show, and why. Both functions add the fields `dns` and `xds`, which are null
-/// for a protocol that is off. Any thread.
+/// Explains why services and instances are missing from DNS or xDS. Both functions add the fields
+/// `dns` and `xds`, which are null for a protocol that is off. Any thread.
 namespace nacre {
 
 /// The `name` of a service. If it has none, the `problem`.

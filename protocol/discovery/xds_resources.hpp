@@ -6,8 +6,8 @@
 
 #include "protocol/discovery/targets.hpp"
 
-/// What Envoy and gRPC clients get over xDS, in protobuf's wire format. A resource includes its
-/// field in the `DiscoveryResponse`.
+/// The xDS resources for Envoy and gRPC clients, in protobuf's wire format. Each is encoded as a
+/// field of the `DiscoveryResponse`.
 namespace nacre {
 
 enum class xds_kind : std::uint8_t {
