@@ -77,6 +77,17 @@ function(link_frequent_code_first program)
   target_sources(${program} PRIVATE ${objects})
 endfunction()
 
+# precompile_header(TARGET HEADER)
+# ccache would reuse the result after a comment has changed. But g++ recognises a header with
+# `#pragma once` by its whole text, and would then include it a second time.
+function(precompile_header target header)
+  target_precompile_headers(${target} PRIVATE <${header}>)
+  if(CCACHE)
+    set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1
+                                           CCACHE_NAMESPACE=headers ${CMAKE_CXX_COMPILER_LAUNCHER})
+  endif()
+endfunction()
+
 # share_precompiled_header(FOLDER TARGET...)
 # The targets use the file pch.hpp of this folder.
 function(share_precompiled_header folder)
@@ -87,7 +98,7 @@ function(share_precompiled_header folder)
   foreach(property COMPILE_DEFINITIONS COMPILE_OPTIONS INCLUDE_DIRECTORIES)
     set_property(TARGET ${owner} PROPERTY ${property} $<TARGET_PROPERTY:nacre_${folder},${property}>)
   endforeach()
-  target_precompile_headers(${owner} PRIVATE <${folder}/pch.hpp>)
+  precompile_header(${owner} ${folder}/pch.hpp)
   foreach(target ${ARGN})
     foreach(part ${target} ${target}_rare)
       if(TARGET ${part})

@@ -11,7 +11,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   # Saves a third of the compile time of large tests.
   target_compile_options(nacre_test_kit PUBLIC -fpch-instantiate-templates)
 endif()
-target_precompile_headers(nacre_test_kit PRIVATE <tests/pch.hpp>)
+precompile_header(nacre_test_kit tests/pch.hpp)
 # main.cpp contains doctest's implementation, but the precompiled header only its declarations.
 set_source_files_properties(main.cpp kit/repository.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON
                                                                    SKIP_UNITY_BUILD_INCLUSION ON)
