@@ -4,6 +4,8 @@ import { open, test } from "./kit.mjs";
 import { pagesOf } from "./pages.mjs";
 import { orders, production, users } from "./sample.mjs";
 
+let visits = 0;
+
 /** Fills in and confirms the dialog that a button has opened, and takes the change back. */
 async function confirm(page, dialog) {
   for (const x of await dialog.locator("input[required]").all())
@@ -20,15 +22,29 @@ async function confirm(page, dialog) {
   await Promise.all([page.waitForResponse(isChange), undo.click()]);
 }
 
+/** Pages that show the same share their reads, so a new page could lack the latest change. */
+async function shareNoReads(page) {
+  await page.route(/\/admin\/live\?/, route => {
+    const url = new URL(route.request().url());
+    const parts = url.searchParams.getAll("part");
+    url.searchParams.delete("part");
+    for (const x of parts)
+      url.searchParams.append("part", `${x}${x.includes("?") ? "&" : "?"}visit=${visits}`);
+    return route.continue({ url: url.href });
+  });
+}
+
 /** Presses every button of a page. A request that the node refuses makes the test fail. */
 async function pressAll(page, x, mayChange) {
   const main = page.locator("main");
   const buttons = main.getByRole("button", { disabled: false }).filter({ visible: true });
   const prepare = async () => {
     await page.goto("about:blank");
+    ++visits;
     await open(page, x.place, x.content);
     for (const box of await main.getByRole("checkbox").all()) await box.check();
   };
+  await shareNoReads(page);
   await prepare();
   const names = await buttons.evaluateAll(all => all.map(y => y.ariaLabel ?? y.textContent));
   for (const name of new Set(names)) {
