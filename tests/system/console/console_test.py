@@ -24,8 +24,8 @@ CHANGES = ("instances", "services", "configurations", "cluster", "bridges")
 DAILY_USE = ("conflicts", "rivals", "ai", "review", "access", "rights")
 
 
-def start_site(nodes, has_logins, more_services=0):
-    site = Site(nodes, has_logins, ["nacre.grpc.rebalance=false"])
+def start_site(nodes, has_logins, more_services=0, settings=()):
+    site = Site(nodes, has_logins, ["nacre.grpc.rebalance=false", *settings])
     site.start()
     own_features.add_override(site)
     if has_logins:
@@ -74,8 +74,10 @@ def test(run):
     elif run.options.full:
         passed = browse_all(run)
     else:
-        single = start_site([run.node()], has_logins=False)
-        passed = browse(run, single, ["visits", "instances", "configurations"], run.options.texts or SHORT)
+        node = run.node()
+        dns = ["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.port + 1}"]
+        single = start_site([node], has_logins=False, settings=dns)
+        passed = browse(run, single, ["visits", "host-names", "instances", "configurations"], run.options.texts or SHORT)
     check(passed, "tests in the browser")
 
 

@@ -3,16 +3,19 @@
 The files of scripts/portable stand in for the stage that builds them, and a new Debian for the base image.
 Needs root, and a machine that runs programs for ARM64."""
 
+import asyncio
 import json
 import os
 import signal
 import subprocess
 
+from tests.harness import dns_wire, xds_wire
 from tests.harness.checks import Unavailable, check, check_equal
 from tests.harness.linux import has_own_network
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT, isolate, main, require
 from tests.system.cluster.names import replace_files
+from tests.system.discovery.instances import register
 from tests.system.package.machine import execute, mmdebstrap
 from tests.system.portable import uses
 
@@ -46,6 +49,15 @@ class Image:
         self.buildah("commit", "--rm", container, BASE)
 
 
+async def check_discovery(node):
+    register(node, "gift-cards", "10.0.0.1")
+    check_equal(dns_wire.ask(("127.0.0.2", 5353), "gift-cards.nacos").addresses(), ["10.0.0.1"], "the answer of DNS")
+    stream = await xds_wire.open_stream(18848)
+    stream.request(xds_wire.ENDPOINTS, "gift-cards")
+    (assignment,) = xds_wire.resources(await stream.response())
+    check_equal(xds_wire.endpoints(assignment), ["10.0.0.1:8080"], "the answer of xDS")
+
+
 def check_image(run, image):
     execute("dpkg-deb", "--extract", next(image.files.glob("*.deb")), image.folder / "deb")
     for name in ("usr/bin/nacre", "usr/share/nacre/libraries.txt", "usr/share/nacre/licences.txt"):
@@ -53,7 +65,9 @@ def check_image(run, image):
     execute("mount", "-t", "proc", "proc", f"{image.root}/proc")
     node = run.node(image.arch)
     variables = dict(x.split("=", 1) for x in image.settings["Env"])
-    variables |= {"SERVER_PORT": str(node.port), "NACRE_HEALTH_DENIED_NETWORKS": "0.0.0.0/0,::/0"}
+    variables |= {"SERVER_PORT": str(node.port), "NACRE_HEALTH_DENIED_NETWORKS": "0.0.0.0/0,::/0",
+                  "NACOS_NAMING_DNS_ENABLED": "true", "NACOS_NAMING_DNS_BIND_ADDRESS": "0.0.0.0",
+                  "NACOS_ISTIO_MCP_SERVER_ENABLED": "true"}
     inside = ["chroot", image.root, "env", "-C", image.settings["WorkingDir"]]
     try:
         for is_first in (True, False):
@@ -63,6 +77,7 @@ def check_image(run, image):
             if is_first:
                 uses.store_things(node)
             uses.check_things(node)
+            asyncio.run(check_discovery(node))
             check_equal(os.stat(f"/proc/{node.process.pid}").st_uid, 1000, "the user of the node")
             check(execute(*inside, "nacre", "status", env=variables).startswith("The node is healthy."), "a command")
             execute(*inside, "curl", "-f", "localhost:8080/v3/console/health/readiness", env=variables)
