@@ -5,7 +5,6 @@ target_compile_options(nacre_flags INTERFACE
   -fsanitize-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/third_party.ignore
   -Wno-unknown-warning-option) # -Wshadow=local is g++'s
 
-add_custom_target(nacre_fuzzers)
 file(GLOB fuzzers CONFIGURE_DEPENDS *_fuzz.cpp)
 foreach(source ${fuzzers})
   get_filename_component(name ${source} NAME_WE)
@@ -13,5 +12,4 @@ foreach(source ${fuzzers})
   target_link_libraries(${name} PRIVATE nacre_http nacre_probe nacre_grpc nacre_dns
                                         protobuf::libprotobuf-lite)
   target_link_options(${name} PRIVATE -fsanitize=fuzzer)
-  add_dependencies(nacre_fuzzers ${name})
 endforeach()
