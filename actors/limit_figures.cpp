@@ -65,6 +65,10 @@ std::vector<limit_figures> limits_of(const node_context& node) {
      n(connections.refused.grpc.total() + connections.refused.grpc_per_address.total())},
     {"UDP targets", "udp_targets", "", 0, n(node.push.targets.size())},
   };
+  if (auto& dns = node.discovery.dns; node.options.dns.enabled)
+    all.push_back({"DNS connections", "dns_connections", "nacre.dns.connections-max",
+                   n(node.options.dns.connections_max), n(dns.connections.load()), std::nullopt,
+                   n(dns.refused.total())});
   if (auto& xds = node.discovery.xds; node.options.xds.enabled) {
     all.push_back({"xDS streams", "xds_streams", "nacre.xds.streams-max",
                    n(node.options.xds.streams_max), n(xds.streams.size()), std::nullopt,

@@ -27,6 +27,10 @@ std::optional<ip_address> parse_ip_address(std::string_view text) {
   return std::nullopt;
 }
 
+ip_address peer_ip_address(std::string_view text) {
+  return parse_ip_address(text.substr(0, text.find('%'))).value_or(ip_address{});
+}
+
 bool is_ipv4(const ip_address& x) {
   constexpr ip_address mapped{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
   return std::memcmp(x.data(), mapped.data(), v4_offset) == 0;

@@ -15,6 +15,9 @@ using ip_address = std::array<std::uint8_t, 16>;
 /// Returns nothing if `text` is not an IP address.
 std::optional<ip_address> parse_ip_address(std::string_view text);
 
+/// The address of a connection's peer, without the interface that a link-local one ends with.
+ip_address peer_ip_address(std::string_view text);
+
 bool is_ipv4(const ip_address& x);
 
 /// The usual text of an address, which is the same for all of its spellings.

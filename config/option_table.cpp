@@ -740,6 +740,10 @@ std::vector<option_row> dns_rows() {
     number({.keys = {"nacos.naming.dns.ttl"},
             .help = "Seconds for which resolvers may cache the instances of a service."},
            at(x, &dns_options::ttl_seconds), 0, 86'400),
+    number({.keys = {"nacre.dns.connections-max"},
+            .help = "Open DNS connections over TCP. One address may use half of them. The limit is "
+                    "lower if the process may not open enough files."},
+           at(x, &dns_options::connections_max), 1, 1'000'000),
   };
 }
 

@@ -152,8 +152,8 @@ struct dns_options {
   /// In lower case, without a dot at either end.
   std::string suffix = "nacos";
   std::uint32_t ttl_seconds = 5;
-  // Users can't change these.
   std::size_t connections_max = 1'000;
+  /// Users can't change it.
   milliseconds idle_timeout{10'000};
 };
 

@@ -23,14 +23,17 @@ bool fit_connections(options& opts, std::size_t descriptors) {
   auto& clients = opts.connections.connections_max;
   auto& dns = opts.dns.connections_max;
   auto& xds = opts.xds.streams_max;
-  auto wanted = http + with_refused(clients) + (opts.dns.enabled ? dns : 0)
-                + (opts.xds.enabled ? with_refused(xds) : 0);
-  if (wanted <= left)
+  auto wanted = http + with_refused(clients) + (opts.xds.enabled ? with_refused(xds) : 0);
+  if (wanted + (opts.dns.enabled ? dns : 0) <= left)
     return false;
-  auto fitted = [&](std::size_t bound) { return std::max<std::size_t>(bound * left / wanted, 1); };
+  // The limit of DNS is small already, and HAProxy reconnects in a loop when it is refused.
+  dns = std::clamp<std::size_t>(left / 8, 1, dns);
+  left -= opts.dns.enabled ? std::min(dns, left) : 0;
+  auto fitted = [&](std::size_t bound) {
+    return std::clamp<std::size_t>(bound * left / wanted, 1, bound);
+  };
   http = fitted(http);
   clients = fitted(clients);
-  dns = fitted(dns);
   xds = fitted(xds);
   return true;
 }

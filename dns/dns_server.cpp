@@ -70,8 +70,9 @@ void dns_server::take(std::size_t thread, stream_socket socket, connection_place
 }
 
 void dns_server::refuse(stream_socket socket, const std::string& address) {
-  context_->discovery.dns.refused.add(context_->clock.steady(),
-                                      "DNS connection limit reached, last from " + address);
+  context_->discovery.dns.refused.add(
+    context_->clock.steady(),
+    "DNS connection limit reached (nacre.dns.connections-max), last from " + address);
   socket.close();
 }
 

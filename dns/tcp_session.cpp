@@ -25,10 +25,12 @@ dns_tcp_session::dns_tcp_session(io_thread& thread, node_context_ptr context, st
     socket_(std::move(socket)),
     place_(std::move(place)),
     timeout_(thread.io) {
-  auto& ip = place_.address();
-  client_.address = parse_ip_address(ip.substr(0, ip.find('%'))).value_or(ip_address{});
+  client_.address = peer_ip_address(place_.address());
   client_.uses_tcp = true;
+  ++context_->discovery.dns.connections;
 }
+
+dns_tcp_session::~dns_tcp_session() { --context_->discovery.dns.connections; }
 
 void dns_tcp_session::start() {
   if (socket_.watch(thread_.sockets, shared_from_this()))
@@ -60,10 +62,16 @@ void dns_tcp_session::proceed() {
   auto self = shared_from_this();
   has_yielded_ = false;
   for (int step = 0; step < steps_max; ++step)
-    if (!socket_.is_open() || !(!unsent_.empty() ? send() : has_query() ? answer() : receive()))
+    if (!socket_.is_open() || !take_step())
       return;
   has_yielded_ = true;
   boost::asio::post(thread_.io, [self] { self->proceed(); });
+}
+
+bool dns_tcp_session::take_step() {
+  if (!unsent_.empty())
+    return send();
+  return has_query() ? answer() : receive();
 }
 
 bool dns_tcp_session::has_query() const {

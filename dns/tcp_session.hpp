@@ -20,6 +20,7 @@ class dns_tcp_session final : public socket_user,
 public:
   dns_tcp_session(io_thread& thread, node_context_ptr context, stream_socket socket,
                   connection_place place);
+  ~dns_tcp_session() override;
 
   void start();
   void close();
@@ -29,7 +30,8 @@ private:
   void on_read(std::string_view) override {}
 
   void proceed();
-  // These three return false if they have to wait, or have closed the connection.
+  // These four return false if they have to wait, or have closed the connection.
+  bool take_step();
   bool send();
   bool answer();
   bool receive();

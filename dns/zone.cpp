@@ -80,7 +80,8 @@ private:
       response_.add_soa(options_.suffix, missing_ttl, true);
     if (query_.type != dns_type::ns)
       return dns_code::noerror;
-    std::vector<std::string> hosts{node_.own_ip};
+    bool listens_on_all = options_.address == "0.0.0.0" || options_.address == "::";
+    std::vector<std::string> hosts{listens_on_all ? node_.own_ip : options_.address};
     if (node_.cluster) {
       hosts.clear();
       auto view = node_.cluster->now();

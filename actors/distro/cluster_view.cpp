@@ -28,11 +28,11 @@ std::vector<std::string> ring_of(const std::vector<member>& members) {
   return addresses;
 }
 
-bool quorum_contact(const std::vector<member>& members) {
+bool most_are_up(const std::vector<member>& members, bool counts_lost) {
   std::size_t living = 0;
   std::size_t heard = 0;
   for (auto& x : members) {
-    if (x.dead || x.lost)
+    if (x.dead || (x.lost && !counts_lost))
       continue;
     ++living;
     heard += x.state == member_state::up ? 1 : 0;
@@ -76,7 +76,8 @@ cluster_view::cluster_view(std::string self, own_state own, std::vector<member> 
     members_(std::move(members)),
     removed_(std::move(removed)),
     ring_(ring_of(members_)),
-    has_quorum_contact_(quorum_contact(members_)) {}
+    has_quorum_contact_(most_are_up(members_, false)),
+    is_cut_off_(!most_are_up(members_, true)) {}
 
 cluster_view::cluster_view(const cluster_view& before, own_state own, std::vector<member> members,
                            std::vector<member> removed, steady_time now)

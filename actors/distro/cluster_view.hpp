@@ -181,6 +181,10 @@ public:
   /// other nodes.
   bool has_quorum_contact() const { return has_quorum_contact_; }
 
+  /// The opposite of `has_quorum_contact`, except that lost members still count: they may be
+  /// serving instances that this node has removed.
+  bool is_cut_off() const { return is_cut_off_; }
+
   /// When contact with a silent member was last restored, or `never`. Until then, clients may have
   /// sent their heartbeats to that member.
   steady_time reunited() const { return reunited_; }
@@ -217,6 +221,7 @@ private:
   responsible_nodes ring_;
   std::uint64_t ring_number_ = 1;
   bool has_quorum_contact_;
+  bool is_cut_off_;
   steady_time reunited_ = never;
 };
 

@@ -10,18 +10,15 @@ inline bool has_all_data(const node_context& node) {
   return node.store.is_shown && (!node.cluster || node.cluster->serves());
 }
 
+/// Whether this node can't reach most members that may be running. Any thread.
+inline bool is_cut_off(const node_context& node) {
+  return node.cluster && node.cluster->now()->is_cut_off();
+}
+
 /// Whether instances may only seem to be missing: they are still registering after a start, or are
-/// on nodes that this one can't reach. Members that have certainly stopped don't count. Any thread.
+/// on nodes that this one can't reach. Any thread.
 inline bool may_lack_instances(const node_context& node, steady_time now) {
-  if (node.warming_up(now) || !node.cluster)
-    return node.warming_up(now);
-  auto view = node.cluster->now();
-  std::size_t running = 0, reached = 0;
-  for (auto& x : view->members()) {
-    running += x.dead ? 0 : 1;
-    reached += !x.dead && x.state == member_state::up ? 1 : 0;
-  }
-  return reached <= running / 2;
+  return node.warming_up(now) || is_cut_off(node);
 }
 
 } // namespace nacre

@@ -51,7 +51,7 @@ struct supervise_xds_stream {
 /// Everything that a stream needs from now on. The catalog responds with `xds_changed`.
 struct xds_watch {
   std::uint64_t stream = 0;
-  xds_names endpoints;
+  xds_names endpoints = std::make_shared<const std::vector<std::string>>();
   bool all_clusters = false;
   bool service_entries = false;
 };

@@ -40,6 +40,7 @@ struct discovery_part {
     /// Responses with only a part of a list.
     std::atomic<std::uint64_t> cut_udp{0};
     std::atomic<std::uint64_t> cut_tcp{0};
+    std::atomic<std::size_t> connections{0};
     /// TCP connections beyond the limit.
     refusal_counter refused;
     /// Why the port could not be opened. Empty if it is open, or off.

@@ -17,6 +17,9 @@
 
 namespace nacre {
 
+/// Shorter pushes don't count towards the budget for unread responses.
+inline constexpr std::size_t long_push_bytes = 16 * 1024;
+
 /// Limits a resource, usually bytes of memory, in total, per address and per connection, so that no
 /// client can use all of it. Small or short-lived amounts are not counted, which saves the lock.
 /// Thread-safe.

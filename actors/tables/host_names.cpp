@@ -25,13 +25,19 @@ const service_ref& host_names::owner_of(const namesakes& all) {
   return (found == all.end() ? all.begin() : found)->first;
 }
 
+bool host_names::is_shared(const namesakes& all) {
+  return std::count_if(all.begin(), all.end(), [](auto& x) { return x.second; }) > 1;
+}
+
 void host_names::set(const service_ref& service, bool has_instances) {
   auto name = shows(service->namespace_id) ? host_name_of(service->view()) : std::nullopt;
   if (!name)
     return;
   std::unique_lock guard(lock_);
   auto& all = services_[name_key(*name)];
+  shared_count_ -= is_shared(all) ? 1 : 0;
   all[service] = has_instances;
+  shared_count_ += is_shared(all) ? 1 : 0;
   auto owner = owner_of(all);
   auto other =
     std::find_if(all.begin(), all.end(), [&](auto& x) { return x.second && x.first != owner; });
@@ -51,7 +57,9 @@ void host_names::remove(const service_key_view& service) {
   auto found = services_.find(name_key(*name));
   if (found == services_.end())
     return;
+  shared_count_ -= is_shared(found->second) ? 1 : 0;
   found->second.erase(make_service_ref(service));
+  shared_count_ += is_shared(found->second) ? 1 : 0;
   if (found->second.empty())
     services_.erase(found);
 }
@@ -97,6 +105,11 @@ std::vector<service_ref> host_names::services() const {
   for (auto& [key, x] : services_)
     all.push_back(owner_of(x));
   return all;
+}
+
+std::size_t host_names::shared_count() const {
+  std::shared_lock guard(lock_);
+  return shared_count_;
 }
 
 } // namespace nacre

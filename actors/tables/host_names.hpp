@@ -38,12 +38,17 @@ public:
   /// The services that `find` returns for their full names, always in the same order.
   std::vector<service_ref> services() const;
 
+  /// The number of names that several services with instances have.
+  std::size_t shared_count() const;
+
 private:
   /// Services with the same key, and whether each has instances.
   using namesakes = std::map<service_ref, bool>;
 
   /// The first one with instances, so that a forgotten service hides none. Otherwise the first.
   static const service_ref& owner_of(const namesakes& all);
+
+  static bool is_shared(const namesakes& all);
 
   /// Calls `f` with each key that `name` may stand for, until it returns true. Needs the lock.
   template <class F>
@@ -61,6 +66,7 @@ private:
   mutable std::shared_mutex lock_;
   /// By `name_key`.
   std::map<std::string, namesakes, std::less<>> services_;
+  std::size_t shared_count_ = 0;
 };
 
 } // namespace nacre

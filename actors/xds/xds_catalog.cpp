@@ -16,9 +16,9 @@ constexpr milliseconds xds_check_interval{100};
 /// Each change makes clients read the whole list again.
 constexpr milliseconds xds_list_interval{1'000};
 
-xds_watch watch_of_nothing(std::uint64_t stream) {
-  return {stream, std::make_shared<const std::vector<std::string>>()};
-}
+/// How long a node that is cut off keeps a stream. It accepts new ones, because their clients may
+/// reach no better node.
+constexpr milliseconds xds_cut_off_stream_time{10'000};
 
 void end_as_unavailable(const xds_client& client, std::string_view why) {
   if (auto link = client.link.lock())
@@ -52,7 +52,7 @@ xds_catalog_state::stream* xds_catalog_state::supervise(std::uint64_t id) {
   stream_of_actor[actor.id()] = id;
   auto now = context->clock.steady();
   timer.set(self, now + xds_check_interval, now);
-  return &(streams[id] = {std::move(client), watch_of_nothing(id)});
+  return &(streams[id] = {std::move(client), {.stream = id}, now});
 }
 
 void xds_catalog_state::on_down(const caf::down_msg& msg) {
@@ -65,7 +65,7 @@ void xds_catalog_state::on_down(const caf::down_msg& msg) {
     children.forget(failed->key);
   }
   end_as_unavailable(*x.client, "the stream has failed");
-  set_watch(x, watch_of_nothing(id.mapped()));
+  set_watch(x, {.stream = id.mapped()});
   streams.erase(id.mapped());
 }
 
@@ -97,7 +97,7 @@ void xds_catalog_state::set_watch(stream& x, const xds_watch& next) {
   for (auto& resource : wanted) {
     auto [place, is_new] = names.try_emplace(resource);
     auto& watched = place->second;
-    if (is_new && !refresh(resource, watched))
+    if (is_new && !(has_all_data(*context) && refresh(resource, watched)))
       names_version.reset();
     if (watched.streams.insert(id).second && watched.service)
       table.follow(watched.service, id);
@@ -136,17 +136,16 @@ void xds_catalog_state::on(const timer_fired& msg) {
     return;
   auto now = context->clock.steady();
   timer.set(self, now + xds_check_interval, now);
-  if (context->is_draining())
-    for (auto& [id, x] : streams)
-      end_as_unavailable(*x.client, "the node is being drained");
+  send_clients_away(now);
   if (!has_all_data(*context))
     return;
   changes all;
   // Read before the names, so that a change during the refresh causes another one.
   auto version = context->naming.directory.version();
   bool is_sure = !may_lack_instances(*context, now);
-  if (names_version != version) {
-    names_version = is_sure ? std::optional(version) : std::nullopt;
+  if (names_version != version || (is_sure && has_held_back)) {
+    names_version = version;
+    has_held_back = false;
     refresh_names(all);
   }
   if (lists_version != version && is_sure && now - lists_built >= xds_list_interval) {
@@ -155,6 +154,17 @@ void xds_catalog_state::on(const timer_fired& msg) {
   }
   for (auto& [id, changed] : all)
     caf::anon_send(streams.at(id).client->actor.get(), std::move(changed));
+}
+
+void xds_catalog_state::send_clients_away(steady_time now) {
+  bool is_draining = context->is_draining();
+  if (!is_draining && !is_cut_off(*context))
+    return;
+  for (auto& [id, x] : streams)
+    if (is_draining)
+      end_as_unavailable(*x.client, "the node is being drained");
+    else if (now - x.began >= xds_cut_off_stream_time)
+      end_as_unavailable(*x.client, "the node can't reach most other nodes");
 }
 
 void xds_catalog_state::refresh_names(changes& out) {
@@ -166,8 +176,6 @@ void xds_catalog_state::refresh_names(changes& out) {
 }
 
 bool xds_catalog_state::refresh(const std::string& resource, watched_name& x) {
-  if (!has_all_data(*context))
-    return false;
   auto& discovery = context->discovery;
   auto service = discovery.names.find(without_suffix(resource, context->options.xds.suffix));
   if (service != x.service)
@@ -179,8 +187,10 @@ bool xds_catalog_state::refresh(const std::string& resource, watched_name& x) {
     }
   x.service = std::move(service);
   auto next = localities_of(x.service);
-  if (next->bytes.text.empty() && may_lack_instances(*context, context->clock.steady()))
+  if (next->bytes.text.empty() && may_lack_instances(*context, context->clock.steady())) {
+    has_held_back = true;
     return false;
+  }
   auto last = std::exchange(x.localities, next);
   return !last || last->hash != next->hash;
 }

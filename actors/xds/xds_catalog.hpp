@@ -30,6 +30,7 @@ private:
   struct stream {
     xds_client_ptr client;
     xds_watch watch;
+    steady_time began;
   };
 
   struct watched_name {
@@ -60,6 +61,8 @@ private:
   void on_down(const caf::down_msg& msg);
   void set_watch(stream& x, const xds_watch& next);
   void unwatch_name(const std::string& resource, std::uint64_t id);
+  /// Ends streams if other nodes can serve their clients better.
+  void send_clients_away(steady_time now);
   /// Looks up a name again. @returns whether it has new localities
   bool refresh(const std::string& resource, watched_name& x);
   xds_content_ptr localities_of(const service_ref& service);
@@ -77,9 +80,11 @@ private:
   watched_list all_clusters;
   watched_list service_entries;
   service_entry_list entries;
-  /// The versions of the directory that names and lists show. Nothing if some were held back.
+  /// The versions of the directory that names and lists show. Nothing if some are missing.
   std::optional<std::uint64_t> names_version;
   std::optional<std::uint64_t> lists_version;
+  /// Some names have an empty list that may be wrong.
+  bool has_held_back = false;
   steady_time lists_built = never;
 };
 

@@ -11,9 +11,6 @@ namespace {
 /// Further endpoints follow in the next response, because clients limit the size of a message.
 constexpr std::size_t xds_endpoint_bytes_max = 1024 * 1024;
 
-/// Shorter responses don't count towards the budget for unread ones.
-constexpr std::size_t xds_long_bytes = 16 * 1024;
-
 bool has_name(const std::vector<std::string>& sorted, const std::string& name) {
   return std::binary_search(sorted.begin(), sorted.end(), name);
 }
@@ -45,7 +42,6 @@ void xds_stream_state::start(node_context_ptr ctx, xds_client_ptr of) {
   context = std::move(ctx);
   client = std::move(of);
   watch.stream = client->id;
-  watch.endpoints = std::make_shared<const std::vector<std::string>>();
   waiter.emplace(context->memory.answers,
                  [x = client] { caf::anon_send(x->actor.get(), xds_writable{}); });
 }
@@ -199,7 +195,7 @@ bool xds_stream_state::send(const std::string& type_url, subscription& x,
     bytes = {bytes.own, shared->bytes.text};
   }
   address_budget::share share;
-  if (response.size() >= xds_long_bytes) {
+  if (response.size() >= long_push_bytes) {
     share = context->memory.answers.take(client->ip, bytes, key(), &*waiter);
     if (!share)
       return false;

@@ -22,9 +22,6 @@ namespace {
 constexpr std::size_t outgoing_bytes_max = 4 * 1024 * 1024;
 constexpr std::size_t outgoing_max = 1024;
 
-/// Shorter pushes don't count towards the budget for unread responses.
-constexpr std::size_t long_push_bytes = 16 * 1024;
-
 /// Longer texts of a setup are shortened, because they are only displayed.
 constexpr std::size_t text_max = 256;
 /// The client's address is stored with its writes, also in replicated data.

@@ -50,8 +50,8 @@ void xds_call::on_begin() {
 }
 
 call_status xds_call::admit() {
-  auto address = parse_ip_address(ip_.substr(0, ip_.find('%'))).value_or(ip_address{});
-  auto refusal = context_->discovery.refusal_of(address, "xDS", context_->clock.steady());
+  auto refusal =
+    context_->discovery.refusal_of(peer_ip_address(ip_), "xDS", context_->clock.steady());
   if (!refusal.empty())
     return {status_code::permission_denied, std::string(refusal)};
   if (!takes_xds_streams(*context_))
@@ -122,8 +122,10 @@ call_status xds_call::subscribe(const std::string& type_url, std::vector<std::st
   names.erase(std::unique(names.begin(), names.end()), names.end());
   if (last.names && *last.names == names && last.wants_all == wants_all)
     return {}; // an acknowledgement
-  names_count_ += names.size() - (last.names ? last.names->size() : 0);
-  if (auto max = context_->options.xds.names_max; names_count_ > max)
+  auto count = names.size();
+  for (auto& [other_type, other] : requested_)
+    count += other_type == type_url ? 0 : other.names->size();
+  if (auto max = context_->options.xds.names_max; count > max)
     return limit_reached("a stream has more names than nacre.xds.names-max = "
                          + std::to_string(max));
   last.memory = address_budget::share();

@@ -70,7 +70,6 @@ private:
   xds_client_ptr client_;
   /// By type.
   std::map<std::string, requested> requested_;
-  std::size_t names_count_ = 0;
 
   std::mutex lock_;
   // These need `lock_`:

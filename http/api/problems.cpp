@@ -193,6 +193,11 @@ private:
       warning("discovery-shows-nothing", self_,
               "DNS and xDS refuse all clients, because authentication is on",
               "list the namespaces that they may see in nacre.discovery.namespaces");
+    if (auto count = discovery.names.shared_count(); count > 0)
+      warning("host-name-shared", self_,
+              "DNS and xDS hide services that have the same host name as another one (names: "
+                + std::to_string(count) + ')',
+              "search the log for host-name-shared, and rename these services");
   }
 
   void check_certificates() {

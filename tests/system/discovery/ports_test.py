@@ -93,9 +93,10 @@ async def test_dns_closes_connections_with_nonsense_or_without_queries(node):
 
 
 async def test_one_address_cannot_take_all_connections_of_dns(node):
-    start(node)
-    held = [connect(node, "127.0.0.9") for _ in range(1100)]
+    start(node, "nacre.dns.connections-max=20")
+    held = [connect(node, "127.0.0.9") for _ in range(25)]
     wait_for(lambda: "DNS connection limit reached" in log_of(node), "the limit is logged")
+    check("DNS connections" in (limits := command(node, "limits")), limits)
     with connect(node) as client, client.makefile("rb") as file:
         client.sendall(dns.framed(dns.query("shop.nacos")))
         check_equal(dns.read_framed(file).code, dns.NXDOMAIN, "the answer for another client")
@@ -165,6 +166,15 @@ async def test_operators_see_xds_clients_and_host_names(node):
     await asyncio.sleep(0)
     wait_for(lambda: not node.get("/nacre/admin/actors", kind="xds-stream")["actors"], "the actor stops")
     check_equal(node.get("/nacos/v1/ns/service/subscribers", serviceName="shop")["count"], 0, "subscribers")
+
+
+async def test_status_warns_while_two_services_have_the_same_name(node):
+    start(node)
+    for name in ("shop", "Shop"):
+        register(node, name, "10.0.0.1")
+    check("the same host name" in (text := attempt(node, "status")[1]), text)
+    node.request("DELETE", "/nacos/v1/ns/instance", serviceName="Shop", ip="10.0.0.1", port=8080)
+    wait_for(lambda: "the same host name" not in attempt(node, "status")[1], "the warning ends")
 
 
 async def test_istio_gets_an_answer_for_each_kind(node):

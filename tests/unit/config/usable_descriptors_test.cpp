@@ -24,4 +24,15 @@ TEST_CASE("limits of connections are lowered to fit the file descriptors") {
   }
 }
 
+TEST_CASE("DNS keeps its connections unless descriptors are very scarce") {
+  for (auto [descriptors, wanted] : {std::pair(20'000U, 1'000U), std::pair(1'024U, 104U)}) {
+    options opts;
+    opts.dns.enabled = true;
+    CHECK(fit_connections(opts, descriptors));
+    CHECK(opts.dns.connections_max == wanted);
+    CHECK(wanted + opts.http.connections_max + with_refused(opts.connections.connections_max)
+          < descriptors);
+  }
+}
+
 TEST_SUITE_END();

@@ -47,7 +47,6 @@ struct name_server : discovery_node {
 
 TEST_CASE("each kind of name has its answer") {
   name_server node;
-  node.context->own_ip = "10.9.9.9";
   node.add("shop", "10.0.0.1", "port=80&weight=0.5");
   node.add("shop", "10.0.0.1", "port=81&weight=2.5");
   node.add("com.example.My_Shop", "10.0.0.2");
@@ -87,7 +86,7 @@ TEST_CASE("each kind of name has its answer") {
     {"shop.nacos", type_txt, ""},
     {"shop.nacos", type_any, "HINFO"},
     {"nacos", type_soa, "SOA nacos."},
-    {"nacos", type_ns, "10-9-9-9.ip.nacos."},
+    {"nacos", type_ns, "127-0-0-1.ip.nacos."},
     {"nacos", type_axfr, "REFUSED"},
     {"shop.example.org", type_a, "REFUSED"},
     {"shopnacos", type_a, "REFUSED"},
@@ -100,6 +99,14 @@ TEST_CASE("each kind of name has its answer") {
   for (std::string above : {"sales", "prod", "default-group.prod", "example.my-shop", "ip", "_tcp",
                             "_tcp.shop", "my-shop.default-group.public"})
     CHECK_MESSAGE(node.look_up(above + ".nacos") == "", above);
+}
+
+TEST_CASE("a node that listens on all addresses names its own as the name server") {
+  auto opts = with_discovery();
+  opts.dns.address = "0.0.0.0";
+  name_server node(opts);
+  node.context->own_ip = "10.9.9.9";
+  CHECK(node.look_up("nacos", type_ns) == "10-9-9-9.ip.nacos.");
 }
 
 TEST_CASE("a service can take the name of another one, but not in another namespace") {

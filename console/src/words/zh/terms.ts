@@ -34,6 +34,7 @@ export const terms: Readonly<Record<string, string>> = {
     "其名称、分组或命名空间不能用于主机名",
   "another service has the same host name": "另一个服务使用了相同的主机名",
   "this node could not open the port": "本节点无法打开该端口",
+  "DNS connections": "DNS 连接",
   "xDS streams": "xDS 流",
   "bytes of names in xDS": "xDS 名称占用的字节数",
   "service became persistent": "服务变为持久化",

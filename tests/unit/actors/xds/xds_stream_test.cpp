@@ -3,6 +3,7 @@
 
 #include "actors/xds/xds_stream.hpp"
 #include "tests/kit/discovery_node.hpp"
+#include "tests/kit/simulated_cluster.hpp"
 
 TEST_SUITE_BEGIN("xDS");
 
@@ -142,6 +143,26 @@ TEST_CASE("streams continue after a failure of the catalog, and end if they fail
   node.settle();
   CHECK(node.call->closed == xds_end::unavailable);
   CHECK(discovery.subscribers_of(node.key("shop")).empty());
+}
+
+TEST_CASE("a node that is cut off sends its clients away, but not immediately") {
+  simulated_cluster cluster(1);
+  cluster.node_options.xds.enabled = true;
+  cluster.start_all();
+  auto open_stream = [&](std::size_t i) {
+    auto call = std::make_shared<fake_call>();
+    auto client = std::make_shared<xds_client>("10.1.1.1", 5000, call);
+    REQUIRE(open_xds_stream(cluster.sys, cluster.nodes[i].context, client).empty());
+    return call;
+  };
+  auto cut_off = open_stream(0), other = open_stream(1);
+  cluster.isolate(0);
+  cluster.run(15s);
+  CHECK(cut_off->closed == xds_end::unavailable);
+  auto returned = open_stream(0);
+  cluster.run(5s);
+  CHECK(!returned->closed);
+  CHECK(!other->closed);
 }
 
 TEST_SUITE_END();
