@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/distro/has_all_data.hpp"
+#include "actors/xds/xds_refusal.hpp"
 #include "actors/xds/xds_stream.hpp"
 #include "logging/logs.hpp"
 #include "protocol/discovery/service_names.hpp"
@@ -15,10 +16,6 @@ constexpr milliseconds xds_check_interval{100};
 
 /// Each change makes clients read the whole list again.
 constexpr milliseconds xds_list_interval{1'000};
-
-/// How long a node that is cut off keeps a stream. It accepts new ones, because their clients may
-/// reach no better node.
-constexpr milliseconds xds_cut_off_stream_time{10'000};
 
 void end_as_unavailable(const xds_client& client, std::string_view why) {
   if (auto link = client.link.lock())
@@ -52,7 +49,7 @@ xds_catalog_state::stream* xds_catalog_state::supervise(std::uint64_t id) {
   stream_of_actor[actor.id()] = id;
   auto now = context->clock.steady();
   timer.set(self, now + xds_check_interval, now);
-  return &(streams[id] = {std::move(client), {.stream = id}, now});
+  return &(streams[id] = {std::move(client), {.stream = id}});
 }
 
 void xds_catalog_state::on_down(const caf::down_msg& msg) {
@@ -136,7 +133,9 @@ void xds_catalog_state::on(const timer_fired& msg) {
     return;
   auto now = context->clock.steady();
   timer.set(self, now + xds_check_interval, now);
-  send_clients_away(now);
+  if (auto why = why_xds_clients_must_leave(*context); !why.empty())
+    for (auto& [id, x] : streams)
+      end_as_unavailable(*x.client, why);
   if (!has_all_data(*context))
     return;
   changes all;
@@ -154,17 +153,6 @@ void xds_catalog_state::on(const timer_fired& msg) {
   }
   for (auto& [id, changed] : all)
     caf::anon_send(streams.at(id).client->actor.get(), std::move(changed));
-}
-
-void xds_catalog_state::send_clients_away(steady_time now) {
-  bool is_draining = context->is_draining();
-  if (!is_draining && !is_cut_off(*context))
-    return;
-  for (auto& [id, x] : streams)
-    if (is_draining)
-      end_as_unavailable(*x.client, "the node is being drained");
-    else if (now - x.began >= xds_cut_off_stream_time)
-      end_as_unavailable(*x.client, "the node can't reach most other nodes");
 }
 
 void xds_catalog_state::refresh_names(changes& out) {

@@ -30,7 +30,6 @@ private:
   struct stream {
     xds_client_ptr client;
     xds_watch watch;
-    steady_time began;
   };
 
   struct watched_name {
@@ -61,8 +60,6 @@ private:
   void on_down(const caf::down_msg& msg);
   void set_watch(stream& x, const xds_watch& next);
   void unwatch_name(const std::string& resource, std::uint64_t id);
-  /// Ends streams if other nodes can serve their clients better.
-  void send_clients_away(steady_time now);
   /// Looks up a name again. @returns whether it has new localities
   bool refresh(const std::string& resource, watched_name& x);
   xds_content_ptr localities_of(const service_ref& service);

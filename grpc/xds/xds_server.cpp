@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/distro/has_all_data.hpp"
+#include "actors/xds/xds_refusal.hpp"
 #include "config/usable_descriptors.hpp"
 #include "grpc/xds/xds_call.hpp"
 
@@ -65,7 +65,7 @@ http2_limits xds_limits() {
 } // namespace
 
 bool takes_xds_streams(const node_context& node) {
-  return has_all_data(node) && !node.is_draining() && !node.stopping;
+  return has_all_data(node) && !node.stopping && why_xds_clients_must_leave(node).empty();
 }
 
 xds_server::xds_server(io_threads& threads, caf::actor_system& system,

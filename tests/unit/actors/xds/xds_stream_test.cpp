@@ -1,6 +1,7 @@
 // The streams together with their catalog.
 #include <doctest/doctest.h>
 
+#include "actors/xds/xds_refusal.hpp"
 #include "actors/xds/xds_stream.hpp"
 #include "tests/kit/discovery_node.hpp"
 #include "tests/kit/simulated_cluster.hpp"
@@ -145,7 +146,7 @@ TEST_CASE("streams continue after a failure of the catalog, and end if they fail
   CHECK(discovery.subscribers_of(node.key("shop")).empty());
 }
 
-TEST_CASE("a node that is cut off sends its clients away, but not immediately") {
+TEST_CASE("a node that is cut off sends its clients away, and refuses them part of the time") {
   simulated_cluster cluster(1);
   cluster.node_options.xds.enabled = true;
   cluster.start_all();
@@ -157,11 +158,14 @@ TEST_CASE("a node that is cut off sends its clients away, but not immediately") 
   };
   auto cut_off = open_stream(0), other = open_stream(1);
   cluster.isolate(0);
-  cluster.run(15s);
+  cluster.run(30s);
   CHECK(cut_off->closed == xds_end::unavailable);
-  auto returned = open_stream(0);
-  cluster.run(5s);
-  CHECK(!returned->closed);
+  int refusing_seconds = 0;
+  for (int i = 0; i < 15; ++i) {
+    cluster.run(1s);
+    refusing_seconds += why_xds_clients_must_leave(*cluster.nodes[0].context).empty() ? 0 : 1;
+  }
+  CHECK(refusing_seconds == 5);
   CHECK(!other->closed);
 }
 
