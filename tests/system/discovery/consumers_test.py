@@ -4,6 +4,7 @@ import collections
 import concurrent.futures
 import contextlib
 import shlex
+import signal
 import socket
 import subprocess
 import threading
@@ -140,6 +141,17 @@ def restart_in_turn(site):
         node.start(same_data=True)
 
 
+def call_without_nodes(site, callers):
+    for node in site.nodes:
+        node.process.send_signal(signal.SIGSTOP)
+    try:
+        with steady_calls(callers, "while no node answered"):
+            time.sleep(45)  # longer than HAProxy keeps its list by default
+    finally:
+        for node in site.nodes:
+            node.process.send_signal(signal.SIGCONT)
+
+
 def test(run):
     require("dig", "curl")
     # The examples have fixed ports, and Prometheus needs port 53 and its own resolv.conf.
@@ -166,6 +178,7 @@ def test(run):
     with steady_calls(clients, "with 300 instances"):
         check_steady_lists(site, servers)
     check_equal([metric(x, "nacre_xds_rejections_total") for x in site.nodes], [0] * 3, "rejected responses")
+    call_without_nodes(site, callers)
 
 
 if __name__ == "__main__":
