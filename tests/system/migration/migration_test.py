@@ -136,15 +136,17 @@ def move_the_consumers(site):
 
 def move_an_instance_with_its_address(site):
     node, where = site.new[0], {"serviceName": "shop", "ip": "127.0.0.1", "port": old_data.CANARY_PORT}
-    register(node, "shop", old_data.CANARY_PORT)
-    site.admin.send("DELETE", INSTANCE, **where)
 
-    def has_values():
-        [host] = node.get(f"{INSTANCE}/list", serviceName="shop")["hosts"]
+    def has_values(server):
+        [host] = server.get(f"{INSTANCE}/list", serviceName="shop")["hosts"]
         return host["weight"] == 3 and host["metadata"].get("lane") == "canary"
 
+    for server in (*site.old, node):
+        wait_for(lambda server=server: has_values(server), f"{server.address} still has what an operator has set")
+    register(node, "shop", old_data.CANARY_PORT)
+    site.admin.send("DELETE", INSTANCE, **where)
     wait_for(lambda: "set in Nacos" in node.request("GET", "/nacre/admin/overrides")[1], "an override")
-    wait_for(has_values, "the instance keeps what an operator has set")
+    wait_for(lambda: has_values(node), "the instance keeps what an operator has set")
 
 
 def pause_nacre(site):
