@@ -4,7 +4,6 @@ import collections
 import concurrent.futures
 import contextlib
 import shlex
-import signal
 import socket
 import subprocess
 import threading
@@ -142,14 +141,10 @@ def restart_in_turn(site):
 
 
 def call_without_nodes(site, callers):
-    for node in site.nodes:
-        node.process.send_signal(signal.SIGSTOP)
-    try:
-        with steady_calls(callers, "while no node answered"):
-            time.sleep(45)  # longer than HAProxy keeps its list by default
-    finally:
+    with steady_calls(callers, "while no node was running"):
         for node in site.nodes:
-            node.process.send_signal(signal.SIGCONT)
+            node.kill()
+        time.sleep(45)  # longer than HAProxy keeps its list by default
 
 
 def test(run):
