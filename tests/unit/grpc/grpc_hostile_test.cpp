@@ -244,8 +244,8 @@ TEST_CASE("a batch beyond the limit is refused completely, and 100,000 instances
   for (std::size_t limit : {1'000, 1'000'000}) {
     options opts;
     opts.limits.instances_max = limit;
-    opts.connections.detect_after =
-      std::chrono::hours(1); // a busy machine needs long for the batch
+    // On a busy machine, the batch takes so long that the clients would count as silent.
+    opts.connections.detect_after = std::chrono::hours(1);
     attacked_node node(opts);
     sdk_client client(node.address());
     connect_fully(client);
