@@ -128,7 +128,7 @@ class Proxy(Consumer):
 class HaProxy(Proxy):
     def settings(self):
         example = examples("HAProxy")[0].replace(":8080", f":{self.port}").replace("shop 100", "shop 400")
-        return f"global\n    maxconn 100\n    stats socket ipv4@127.0.0.1:{self.port + 1}\n{example}"
+        return f"global\n    stats socket ipv4@127.0.0.1:{self.port + 1}\n{example}"
 
     def arguments(self):
         return ["-db", "-f", self.file]
