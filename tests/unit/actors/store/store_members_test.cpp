@@ -40,7 +40,7 @@ TEST_CASE("a leader takes no vote away for a node that has already stopped and i
     auto next = members.next_members(leader, 7, now, false);
     return next ? next->voters.size() : 3;
   };
-  members.hear("b", 7, 3 - leader.self(), store_hello{}, now); // an empty hello means a stop
+  members.hear("b", 7, 3 - leader.self(), store_hello{}, now); // b announces its shutdown
   CHECK(next_voters({}) == 2);
   CHECK(next_voters({"b"}) == 3);
   // Without its disk, the new process is another member, and the old one never votes again.
