@@ -99,6 +99,8 @@ def type_first_commands(site):
     lines = examples("Switch them on")[2].replace("8848", str(node.port)).replace("=shop", "=first").replace(" shop.", " first.")
     for line, wanted in zip(*[iter(lines.splitlines())] * 2):
         check_equal(subprocess.run(shlex.split(line), capture_output=True, text=True, check=True).stdout.strip(), wanted, line)
+    # Otherwise, it would expire later, and change Envoy's clusters while the lists are watched.
+    register(node, "first", "10.0.1.7")
 
 
 def check_weights(callers):
