@@ -22,6 +22,8 @@ namespace {
 /// Maximum number of connections accepted in one batch, so that other events don't wait.
 constexpr int accepted_max = 32;
 
+constexpr int backlog = 4096;
+
 } // namespace
 
 accept_failure accept_failure_of(int error) {
@@ -62,6 +64,9 @@ void tcp_listener::stop() {
       return;
     boost::system::error_code ec;
     for (auto& x : entrances_) {
+      // Closing resets the connections that the kernel has already accepted.
+      for (int turn = 0; turn < backlog && !is_full() && accept(*x) == 0; ++turn) {
+      }
       x->acceptor.close(ec);
       x->pause.cancel();
     }
@@ -97,7 +102,7 @@ boost::system::error_code tcp_listener::listen(const tcp::endpoint& endpoint) {
   if (!ec)
     acceptor.bind(endpoint, ec);
   if (!ec)
-    acceptor.listen(4096, ec);
+    acceptor.listen(backlog, ec);
   if (!ec)
     acceptor.native_non_blocking(true, ec);
   if (ec)
@@ -119,17 +124,9 @@ void tcp_listener::on_waiting(entrance& at) {
   for (int turn = 0; turn < accepted_max; ++turn) {
     if (is_full())
       return continue_after(at, 1ms);
-    tcp::endpoint from;
-    auto size = static_cast<socklen_t>(from.capacity());
-    stream_socket socket(
-      ::accept4(at.acceptor.native_handle(), from.data(), &size, SOCK_NONBLOCK | SOCK_CLOEXEC));
-    if (socket.is_open()) {
-      from.resize(size);
-      handler_.on_descriptors_available();
-      take(std::move(socket), from);
+    auto error = accept(at);
+    if (error == 0)
       continue;
-    }
-    auto error = errno;
     switch (accept_failure_of(error)) {
       case accept_failure::none_pending:
         return wait(at);
@@ -143,6 +140,19 @@ void tcp_listener::on_waiting(entrance& at) {
     }
   }
   wait(at);
+}
+
+int tcp_listener::accept(entrance& at) {
+  tcp::endpoint from;
+  auto size = static_cast<socklen_t>(from.capacity());
+  stream_socket socket(
+    ::accept4(at.acceptor.native_handle(), from.data(), &size, SOCK_NONBLOCK | SOCK_CLOEXEC));
+  if (!socket.is_open())
+    return errno;
+  from.resize(size);
+  handler_.on_descriptors_available();
+  take(std::move(socket), from);
+  return 0;
 }
 
 void tcp_listener::take(stream_socket socket, const tcp::endpoint& from) {

@@ -71,7 +71,7 @@ public:
   /// @throws std::runtime_error with the address and the cause if that fails
   void start();
 
-  /// Accepts no more connections. Must not be called on an I/O thread.
+  /// Takes the connections that wait, and then no more. Must not be called on an I/O thread.
   void stop();
 
   std::uint16_t port() const { return port_; }
@@ -93,6 +93,8 @@ private:
   void wait(entrance& at);
   /// Accepts pending connections.
   void on_waiting(entrance& at);
+  /// Takes one connection. @returns 0, or the `errno`
+  int accept(entrance& at);
   void take(stream_socket socket, const boost::asio::ip::tcp::endpoint& from);
   /// Whether no more connections can be accepted, because too many above the limit are still open.
   bool is_full() const;

@@ -20,6 +20,10 @@ namespace {
 /// How late a slow client may be noticed.
 constexpr auto deadline_interval = 1s;
 
+/// For clients that have just connected when the server stops. Some SDKs try another server after a
+/// refused connection or a 503, but not after a reset.
+constexpr auto first_request_patience = 1s;
+
 listen_options port_of(const http_options& options) {
   return {options.address, options.port, options.connections_max,
           options.connections_per_address_max};
@@ -111,7 +115,7 @@ void http_server::take(std::size_t thread, stream_socket socket, connection_plac
                                                 *this, owner.thread, owner.answers);
   net::dispatch(owner.thread.io, [this, &owner, session, at_limit] {
     if (stopping_)
-      return session->end();
+      session->leave();
     if (at_limit && !make_room(owner.sessions, false)) {
       auto why = "HTTP connection limit reached (" + std::to_string(options_.connections_max) + ')';
       routes_.connections().refused.http.add(steady_now(), why);
@@ -146,15 +150,19 @@ void http_server::stop(milliseconds grace) {
   if (stopping_.exchange(true))
     return;
   listener_->stop();
-  for (auto& x : workers_)
-    net::post(x->thread.io, [&x = *x] {
-      for (auto& weak : x.sessions)
-        if (auto session = weak.lock())
-          session->stop();
-    });
-  auto deadline = std::chrono::steady_clock::now() + grace;
-  while (connections() > 0 && std::chrono::steady_clock::now() < deadline)
-    std::this_thread::sleep_for(2ms);
+  auto began = std::chrono::steady_clock::now();
+  auto stop_sessions = [&](bool awaits_requests, milliseconds until) {
+    for (auto& x : workers_)
+      net::post(x->thread.io, [&x = *x, awaits_requests] {
+        for (auto& weak : x.sessions)
+          if (auto session = weak.lock())
+            session->stop(awaits_requests);
+      });
+    while (connections() > 0 && std::chrono::steady_clock::now() < began + until)
+      std::this_thread::sleep_for(2ms);
+  };
+  stop_sessions(true, std::min<milliseconds>(grace, first_request_patience));
+  stop_sessions(false, grace);
   threads_.end_on_each(
     [this](std::size_t i) {
       if (i == 0)

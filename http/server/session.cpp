@@ -318,9 +318,10 @@ void http_session::do_close() {
   socket_.close();
 }
 
-void http_session::stop() {
+void http_session::stop(bool awaits_request) {
   leave();
-  if (!answering_ && !has_unread_data())
+  bool is_awaited = awaits_request && (!has_asked_ || has_part_);
+  if (!answering_ && !has_unread_data() && !is_awaited)
     do_close();
 }
 

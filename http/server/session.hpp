@@ -59,7 +59,8 @@ public:
   void deliver(reply&& answer);
 
   /// Closes the connection after its current request, or immediately if there is none.
-  void stop();
+  /// @param awaits_request also keep it if its first request, or the rest of one, may be on its way
+  void stop(bool awaits_request);
 
   session_stage stage() const;
 

@@ -59,6 +59,24 @@ def test_sigterm_finishes_what_runs(node):
     check(statuses <= {200, 503}, f"statuses {statuses}")
 
 
+@timed
+def test_a_client_that_connects_just_before_the_stop_gets_an_answer(node):
+    """Python's SDK 1.x tries another server after a 503, but fails after a reset."""
+    node.start()
+    clients = [http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S) for _ in range(100)]
+    node.process.send_signal(signal.SIGSTOP)  # so that connections also wait in the kernel
+    for x in clients:
+        x.connect()
+    node.process.send_signal(signal.SIGTERM)
+    node.process.send_signal(signal.SIGCONT)
+    wait_for(lambda: "node-stopping" in log_of(node), "the node stops")
+    for x in clients:
+        x.request("GET", "/nacos/v1/ns/instance/list?serviceName=s")
+    statuses = {x.getresponse().status for x in clients}
+    check(statuses <= {200, 503}, f"statuses {statuses}")
+    check_equal(PROCESSES.wait(node.process, TIMEOUT_S), 0, "exit status")
+
+
 def test_the_log_names_the_address_that_is_listened_on(node):
     node.start(settings=["nacre.http.address=127.0.0.1"])
     node.stop()
