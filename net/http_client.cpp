@@ -22,6 +22,21 @@
 
 namespace nacre {
 
+struct http_channel {
+  http_channel(boost::asio::io_context& io, const http_address& to) : socket(io) {
+    // Only if it is needed, because a context costs more than a short request.
+    if (to.tls.enabled) {
+      tls_context.emplace(trusting_context(to.host, to.tls, to.knows_server));
+      tls.emplace(socket, *tls_context);
+    }
+  }
+
+  boost::asio::ip::tcp::socket socket;
+  std::optional<boost::asio::ssl::context> tls_context;
+  std::optional<boost::asio::ssl::stream<boost::asio::ip::tcp::socket&>> tls;
+  boost::beast::flat_buffer in;
+};
+
 namespace {
 
 namespace net = boost::asio;
@@ -30,8 +45,10 @@ using tcp = net::ip::tcp;
 using boost::system::error_code;
 
 constexpr std::chrono::milliseconds notice_interval{200};
+constexpr std::size_t read_bytes = std::size_t{64} * 1024;
 
-http::request<http::string_body> request_of(const http_address& to, const http_query& query) {
+http::request<http::string_body> request_of(const http_address& to, const http_query& query,
+                                            bool keeps) {
   std::string fields;
   for (auto& [key, value] : query.fields)
     fields += (fields.empty() ? "" : "&") + key + '=' + url_encoded(value);
@@ -54,7 +71,7 @@ http::request<http::string_body> request_of(const http_address& to, const http_q
     if (!to.proxy.authorization.empty())
       result.set(http::field::proxy_authorization, to.proxy.authorization);
   }
-  result.keep_alive(false);
+  result.keep_alive(keeps);
   result.prepare_payload();
   return result;
 }
@@ -67,13 +84,15 @@ std::string tunnel_request(const http_address& to) {
          + (login.empty() ? "" : "Proxy-Authorization: " + login + "\r\n") + "\r\n";
 }
 
-/// One request on a connection of its own. Its pending operations keep it alive. If a name server
-/// does not respond, the lookup can't be cancelled. Then the deadline reports the failure, and the
-/// lookup is ignored.
+/// One request. Its pending operations keep it alive. If a name server does not respond, the lookup
+/// can't be cancelled. Then the deadline reports the failure, and the lookup is ignored.
 class exchange : public std::enable_shared_from_this<exchange> {
 public:
+  /// @param kept the connection to use and to keep, which may not be open yet. Null for one of its
+  /// own
   exchange(net::io_context& io, const http_address& to, const http_query& query,
-           std::chrono::milliseconds timeout, http_done done)
+           std::chrono::milliseconds timeout, http_done done,
+           const std::shared_ptr<http_channel>& kept = nullptr)
     : host_(to.host),
       peer_host_(to.proxy.host.empty() ? to.host : to.proxy.host),
       peer_port_(to.proxy.host.empty() ? to.port : to.proxy.port),
@@ -82,16 +101,11 @@ public:
       timeout_(timeout),
       text_bytes_max_(query.text_bytes_max),
       done_(std::move(done)),
-      socket_(io),
+      keeps_(kept != nullptr),
+      channel_(kept ? kept : std::make_shared<http_channel>(io, to)),
       resolver_(io),
       deadline_(io),
-      request_(request_of(to, query)) {
-    // Only if it is needed, because a context costs more than a short request.
-    if (to.tls.enabled) {
-      tls_context_.emplace(trusting_context(to.host, to.tls, to.knows_server));
-      tls_.emplace(socket_, *tls_context_);
-    }
-  }
+      request_(request_of(to, query, keeps_)) {}
 
   /// @param file a new file for the body of a response with status 200. If it is empty, the body
   /// is kept in memory
@@ -100,7 +114,7 @@ public:
     // Files have no limit. It is not `boost::none`, which would refuse every body.
     head_.body_limit(file.empty() ? text_bytes_max_ : std::numeric_limits<std::uint64_t>::max());
     extend_deadline();
-    look_up();
+    socket_.is_open() ? send() : look_up();
   }
 
 private:
@@ -186,8 +200,18 @@ private:
   void read_text() {
     text_.emplace(std::move(head_));
     text_->body_limit(text_bytes_max_);
+    if (keeps_)
+      in_.reserve(read_bytes); // the size of the buffer limits each read
+    read_more_text();
+  }
+
+  void read_more_text() {
+    if (text_->is_done())
+      return finish({});
+    if (keeps_)
+      extend_deadline();
     on_stream([this](auto& from) {
-      http::async_read(from, in_, *text_, then([this](auto&) { finish({}); }));
+      http::async_read_some(from, in_, *text_, then([this](auto&) { read_more_text(); }));
     });
   }
 
@@ -215,8 +239,16 @@ private:
     error_code ignored;
     deadline_.cancel();
     resolver_.cancel();
-    socket_.close(ignored);
-    done(problem, {status_, text_ ? std::move(text_->get().body()) : std::string()});
+    http_answer answer{status_, {}};
+    if (text_) {
+      answer.body = std::move(text_->get().body());
+      answer.encoding = std::string(text_->get()[http::field::content_encoding]);
+    }
+    if (keeps_ && problem.empty() && text_ && text_->keep_alive())
+      answer.channel = channel_;
+    else
+      socket_.close(ignored);
+    done(problem, std::move(answer));
   }
 
   const std::string host_;
@@ -228,13 +260,14 @@ private:
   const std::chrono::milliseconds timeout_;
   const std::uint64_t text_bytes_max_;
   http_done done_;
-  tcp::socket socket_;
-  std::optional<net::ssl::context> tls_context_;
-  std::optional<net::ssl::stream<tcp::socket&>> tls_;
+  const bool keeps_;
+  const std::shared_ptr<http_channel> channel_;
+  tcp::socket& socket_ = channel_->socket;
+  std::optional<net::ssl::stream<tcp::socket&>>& tls_ = channel_->tls;
+  boost::beast::flat_buffer& in_ = channel_->in;
   tcp::resolver resolver_;
   net::steady_timer deadline_;
   const http::request<http::string_body> request_;
-  boost::beast::flat_buffer in_;
   http::response_parser<http::empty_body> tunnel_answer_;
   http::response_parser<http::empty_body> head_;
   unsigned status_ = 0;
@@ -271,6 +304,14 @@ void http_start(net::io_context& io, const http_address& to, const http_query& q
   std::make_shared<exchange>(io, to, query, timeout, std::move(done))->start();
 }
 
+void http_start_kept(net::io_context& io, const http_address& to, const http_query& query,
+                     std::chrono::milliseconds timeout, std::shared_ptr<http_channel> channel,
+                     http_done done) {
+  if (!channel)
+    channel = std::make_shared<http_channel>(io, to);
+  std::make_shared<exchange>(io, to, query, timeout, std::move(done), channel)->start();
+}
+
 http_answer http_send(const http_address& to, const http_query& query,
                       const http_patience& patience) {
   return wait_for_answer(to, query, patience);
@@ -278,7 +319,9 @@ http_answer http_send(const http_address& to, const http_query& query,
 
 void http_download(const http_address& from, const http_query& query,
                    const std::filesystem::path& file, const http_patience& patience) {
-  auto [status, body] = wait_for_answer(from, query, patience, file);
+  auto response = wait_for_answer(from, query, patience, file);
+  auto status = response.status;
+  auto& body = response.body;
   if (status == 200)
     return;
   json_document answer(body);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -12,7 +13,7 @@
 
 #include "net/tls/tls_settings.hpp"
 
-/// HTTP requests to other servers, each on a connection of its own.
+/// HTTP requests to other servers.
 namespace nacre {
 
 struct http_proxy {
@@ -57,19 +58,33 @@ struct http_query {
   std::uint64_t text_bytes_max = 256 * 1024 * 1024;
 };
 
+/// An open connection to a server.
+struct http_channel;
+
 struct http_answer {
   unsigned status;
   std::string body;
+  /// The header `Content-Encoding`.
+  std::string encoding = {};
+  /// Only after `http_start_kept`. Null if the server closes the connection.
+  std::shared_ptr<http_channel> channel = {};
 };
 
 /// @param problem why there is no response, or empty
 using http_done = std::function<void(const std::string& problem, http_answer)>;
 
-/// Sends a request without waiting. Calls `done` once on the thread of `io`, unless `io` stops
-/// earlier.
+/// Sends a request on a connection of its own, without waiting. Calls `done` once on the thread of
+/// `io`, unless `io` stops earlier.
 /// @param timeout for the whole request, including the lookup of the host name
 void http_start(boost::asio::io_context& io, const http_address& to, const http_query& query,
                 std::chrono::milliseconds timeout, http_done done);
+
+/// The same for repeated requests to one server. The answer has the connection for the next one.
+/// @param timeout for each step, so a long response may take longer while it makes progress
+/// @param channel that of the previous answer, or null
+void http_start_kept(boost::asio::io_context& io, const http_address& to, const http_query& query,
+                     std::chrono::milliseconds timeout, std::shared_ptr<http_channel> channel,
+                     http_done done);
 
 /// Sends a request and waits for the response, so it is for commands, not for a running node.
 /// @throws std::runtime_error with the reason if there is none
