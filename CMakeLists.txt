@@ -193,6 +193,7 @@ nacre_library(http nacre_actors nacre_net Boost::headers ${YAML} ${ZIP} ${PROMET
 nacre_library(cli nacre_net CLI11::CLI11)
 nacre_library(probe nacre_actors nacre_net Boost::headers Threads::Threads)
 nacre_library(dns nacre_actors nacre_net Boost::headers Threads::Threads)
+nacre_library(sites nacre_net Boost::headers Threads::Threads)
 nacre_library(identity nacre_net ${LDAP} ${LBER} Boost::headers Threads::Threads)
 target_include_directories(nacre_identity SYSTEM PRIVATE ${LDAP_INCLUDE})
 
@@ -227,7 +228,7 @@ set_target_properties(nacre_bridge PROPERTIES UNITY_BUILD OFF)
 # The libraries of a node. Builds with sanitizers use the sanitizer's allocator instead of jemalloc.
 add_library(nacre_node INTERFACE)
 target_link_libraries(nacre_node INTERFACE nacre_http nacre_probe nacre_grpc nacre_bridge nacre_identity
-                                           nacre_dns protobuf::libprotobuf-lite)
+                                           nacre_dns nacre_sites protobuf::libprotobuf-lite)
 if(NOT NACRE_SANITIZE)
   if(NACRE_ARCH)
     find_library(JEMALLOC jemalloc_pic REQUIRED)

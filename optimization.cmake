@@ -3,7 +3,8 @@
 
 # These folders and files get -O1, because no frequent request runs them...
 set(rare_code
-    actors/access/ actors/ai/ actors/bridge/ actors/node/ actors/review/ actors/store/ actors/xds/
+    actors/access/ actors/ai/ actors/bridge/ actors/node/ actors/review/ actors/sites/ actors/store/
+    actors/xds/
     "actors/connections/(client_shares|connection_balancer|connection_metrics|connection_moves|draining)"
     "actors/distro/([a-z]+_survey|cluster_report|distro_load|member_table|membership)"
     bridge/ client/ http/api/ http/metrics/ probe/
@@ -15,7 +16,7 @@ set(frequent_code
     "http/api/(beat|config_call|config_query|configs|instance_form|instances|service_lookup|spring_parameters)"
     http/metrics/request_metrics)
 # These libraries only start a node, or wait for other programs, and get -Og.
-set(waiting_libraries nacre_app nacre_cli nacre_config nacre_identity)
+set(waiting_libraries nacre_app nacre_cli nacre_config nacre_identity nacre_sites)
 
 # -O2 implies these options. Without them, g++ 13 and later reject a header precompiled with -O2.
 set(as_precompiled)

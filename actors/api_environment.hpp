@@ -34,6 +34,8 @@ struct api_environment {
   /// lists that are not rendered yet, and configurations that are not ready in memory.
   background_queue render_list = nullptr;
   background_queue load_config = nullptr;
+  /// For the requests of other sites.
+  background_queue answer_site = nullptr;
   /// How long requests take. Null in tests without a server.
   std::shared_ptr<request_times> times = nullptr;
   /// Null if requests are not logged.

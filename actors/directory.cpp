@@ -42,12 +42,18 @@ void directory::publish(const service_view_ptr& view) {
     auto i = part.services.find(view->key);
     if (i == part.services.end())
       return;
-    old = std::exchange(i->second.view, view);
+    auto& known = i->second;
+    old = std::exchange(known.view, view);
+    if (known.stamp == 0 ? view->instances > 0 : view->own_revision != old->own_revision) {
+      known.stamp = ++last_stamp_;
+      known.unlink();
+      part.stamped.push_front(known);
+    }
     ++part.version;
     was_listed = old && old->listed;
   }
-  bool has_instances = view->instances > 0;
-  if (host_names_ && view->listed && (!was_listed || has_instances != (old->instances > 0))) {
+  bool has_instances = view->has_instances();
+  if (host_names_ && view->listed && (!was_listed || has_instances != old->has_instances())) {
     host_names_->set(view->key, has_instances);
     ++names_version_;
   }
@@ -73,6 +79,16 @@ std::vector<service_view_ptr> directory::listed_views(std::string_view namespace
     for (auto& [key, x] : part.services)
       if ((namespace_id.empty() || key->namespace_id == namespace_id) && x.view && x.view->listed)
         result.push_back(x.view);
+  }
+  return result;
+}
+
+std::vector<directory::stamped_view> directory::changed_after(std::uint64_t position) const {
+  std::vector<stamped_view> result;
+  for (auto& part : stripes_) {
+    std::shared_lock guard(part.lock);
+    for (auto i = part.stamped.begin(); i != part.stamped.end() && i->stamp > position; ++i)
+      result.emplace_back(i->stamp, i->view);
   }
   return result;
 }

@@ -7,9 +7,13 @@
 #include <shared_mutex>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <unordered_map>
 #include <vector>
 
+#include <boost/intrusive/list.hpp>
+
+#include "actors/base/fetch_max.hpp"
 #include "actors/interfaces.hpp"
 #include "actors/tables/host_names.hpp"
 #include "actors/tables/service_view.hpp"
@@ -50,7 +54,8 @@ public:
       auto actor = spawn();
       if (!actor)
         return false;
-      i = part.services.emplace(key, entry{std::move(actor), nullptr}).first;
+      i = part.services.try_emplace(key).first;
+      i->second.actor = std::move(actor);
       ++size_;
     }
     use(i->second.actor);
@@ -73,6 +78,7 @@ public:
     auto i = part.services.find(key);
     if (i == part.services.end() || !condition())
       return false;
+    fetch_max(last_dropped_stamp_, i->second.stamp);
     part.services.erase(i);
     ++part.version;
     --size_;
@@ -85,13 +91,15 @@ public:
   template <class F>
   void for_each(F f) const {
     for (auto& part : stripes_) {
-      std::vector<std::pair<service_ref, entry>> copy;
+      std::vector<std::tuple<service_ref, service_actor, service_view_ptr>> copy;
       {
         std::shared_lock guard(part.lock);
-        copy.assign(part.services.begin(), part.services.end());
+        copy.reserve(part.services.size());
+        for (auto& [key, x] : part.services)
+          copy.emplace_back(key, x.actor, x.view);
       }
-      for (auto& [key, x] : copy)
-        f(key, x.actor, x.view);
+      for (auto& [key, actor, view] : copy)
+        f(key, actor, view);
     }
   }
 
@@ -105,6 +113,19 @@ public:
 
   /// Number of services. Takes no lock.
   std::size_t size() const { return size_; }
+
+  // --- changes, for sites that follow this one ---
+
+  /// A service gets the next stamp with each change of its own instances or their overrides.
+  std::uint64_t last_stamp() const { return last_stamp_; }
+
+  /// The highest stamp of a removed service.
+  std::uint64_t last_dropped_stamp() const { return last_dropped_stamp_; }
+
+  using stamped_view = std::pair<std::uint64_t, service_view_ptr>;
+
+  /// The services with a stamp above `position`, in no particular order. Doesn't visit the others.
+  std::vector<stamped_view> changed_after(std::uint64_t position) const;
 
   // --- names of listed services ---
 
@@ -158,14 +179,21 @@ public:
   void keep_in(host_names& names) { host_names_ = &names; }
 
 private:
-  struct entry {
+  using stamp_hook =
+    boost::intrusive::list_base_hook<boost::intrusive::link_mode<boost::intrusive::auto_unlink>>;
+
+  struct entry : stamp_hook {
     service_actor actor;
     service_view_ptr view;
+    /// 0 until the service has had an own instance.
+    std::uint64_t stamp = 0;
   };
 
   struct stripe {
     mutable std::shared_mutex lock;
     std::unordered_map<service_ref, entry, service_ref_hash, service_ref_equal> services;
+    /// The entries with a stamp, the highest first.
+    boost::intrusive::list<entry, boost::intrusive::constant_time_size<false>> stamped;
     std::uint64_t version = 0;
   };
 
@@ -203,6 +231,9 @@ private:
 
   std::vector<stripe> stripes_{stripes_count};
   std::atomic<std::size_t> size_{0};
+  /// Raised under the lock of a stripe, so a reader of it finds all stamps up to it.
+  std::atomic<std::uint64_t> last_stamp_{0};
+  std::atomic<std::uint64_t> last_dropped_stamp_{0};
 
   mutable std::shared_mutex names_lock_;
   std::map<std::string, group_map, std::less<>> names_;

@@ -13,6 +13,7 @@
 #include "actors/messages/naming.hpp"
 #include "actors/messages/node.hpp"
 #include "actors/messages/push.hpp"
+#include "actors/messages/sites.hpp"
 #include "actors/messages/store.hpp"
 #include "actors/messages/xds.hpp"
 
@@ -38,6 +39,7 @@ using service_actor = caf::typed_actor<
   caf::reacts_to<service_metadata_changed>,
   caf::reacts_to<instance_metadata_changed>,
   caf::reacts_to<delete_service>,
+  caf::reacts_to<foreign_lists_changed>,
   caf::reacts_to<shard_asks_rows>,
   caf::reacts_to<verify_connection>,
   caf::reacts_to<shard_gives_rows>,
@@ -272,6 +274,22 @@ using service_bridge_actor = caf::typed_actor<
 
 /// One per node: copies configurations to Nacos clusters and back.
 using config_bridge_actor = bridge_actor;
+
+/// The messages of the actors that read other sites.
+using site_reader_actor = caf::typed_actor<
+  caf::reacts_to<sites_changed>,
+  // INTERNAL
+  caf::reacts_to<site_answered>,
+  caf::reacts_to<site_changes_finished>,
+  // INTERNAL: the next request is due.
+  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
+
+/// One per node: polls the followed sites for changed lists, and writes the `site_table`.
+using site_follower_actor = site_reader_actor;
+
+/// One per node: compares mirrors with their homes. While its node leads, it copies what differs,
+/// and what Dubbo needs.
+using config_mirror_actor = site_reader_actor;
 
 /// One per xDS call: what the client has subscribed to, and what it has received. If it fails, the
 /// call ends, and the client starts another one.

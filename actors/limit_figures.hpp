@@ -31,6 +31,15 @@ struct limit_figures {
   }
 };
 
+/// What all followed sites together may take. The rest stays for the clients of this site.
+struct foreign_limits {
+  std::int64_t instances = 0;
+  std::int64_t services = 0;
+  std::int64_t bytes = 0;
+};
+
+foreign_limits foreign_limits_of(const node_context& node);
+
 /// All limits. Fast, however much the node holds.
 std::vector<limit_figures> limits_of(const node_context& node);
 

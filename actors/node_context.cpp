@@ -1,5 +1,7 @@
 #include "actors/node_context.hpp"
 
+#include "protocol/review/direct_change.hpp"
+
 namespace nacre {
 
 node_context::node_context(nacre::options opts, std::size_t shards_count, clock_source machine)
@@ -22,6 +24,14 @@ wall_time node_context::next_ref_time() const {
 
 void send_change(const node_context& context, propose change) {
   caf::anon_send(context.store.change_keeper.get(), std::move(change));
+}
+
+std::optional<std::string> refusal_of(const node_context& context, const configs::change& x,
+                                      std::string_view by) {
+  if (auto* key = configs::changed_key(x))
+    if (auto why = context.sites.mirrors.get()->refusal_of(*key))
+      return why;
+  return reviews::refusal_of(*context.configs.reviews.get(), x, by);
 }
 
 outcome limit_reached(const node_context& context, refusal_counter& refused, std::string why) {

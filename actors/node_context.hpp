@@ -13,6 +13,7 @@
 #include "actors/parts/memory_part.hpp"
 #include "actors/parts/naming_part.hpp"
 #include "actors/parts/push_part.hpp"
+#include "actors/parts/site_part.hpp"
 #include "actors/parts/store_part.hpp"
 #include "actors/parts/work_part.hpp"
 #include "config/options.hpp"
@@ -68,6 +69,7 @@ struct node_context {
   work_part work;
   bridge_part bridges;
   discovery_part discovery;
+  site_part sites;
 
   /// This node's own address; empty in tests.
   std::string own_ip;
@@ -97,6 +99,11 @@ using node_context_ptr = std::shared_ptr<node_context>;
 
 /// Asks all nodes to agree on a change of replicated data. Any thread.
 void send_change(const node_context& context, propose change);
+
+/// Why a configuration can't be changed directly: its group is a mirror, or it needs a review.
+/// @param by as for `reviews::refusal_of`
+std::optional<std::string> refusal_of(const node_context& context, const configs::change& x,
+                                      std::string_view by);
 
 /// Counts and logs a request that was refused at a limit. @returns the error for the client
 outcome limit_reached(const node_context& context, refusal_counter& refused, std::string why);

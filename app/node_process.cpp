@@ -31,6 +31,7 @@
 #include "net/own_address.hpp"
 #include "probe/asio_prober.hpp"
 #include "protocol/text/text.hpp"
+#include "sites/asio_site_network.hpp"
 
 namespace nacre {
 
@@ -168,6 +169,7 @@ api_environment node_process::make_environment() {
   result.run_in_background = std::bind_front(&slow_reads::post, &slow_reads_);
   result.render_list = std::bind_front(&slow_reads::post, &list_queries_);
   result.load_config = std::bind_front(&slow_reads::post, &config_queries_);
+  result.answer_site = std::bind_front(&slow_reads::post, &site_queries_);
   result.requests = access_log::open(context_->options.log);
   result.console = embedded_console();
   result.times = std::make_shared<request_times>(counted_paths(), rpc_request_types());
@@ -179,7 +181,9 @@ node_process::~node_process() {
   sdk_.reset();
   if (has_actors_)
     stop_actors();
-  context_->access.servers = nullptr; // its requests have handles of actors
+  // Their requests have handles of actors.
+  context_->access.servers = nullptr;
+  context_->sites.network = nullptr;
   // The sockets of these belong to the I/O threads, which the context outlives.
   context_->prober = nullptr;
   context_->push.datagrams = nullptr;
@@ -187,7 +191,7 @@ node_process::~node_process() {
   cluster_.reset();
   udp_.reset();
   context_->work.reads_for_nodes.set(nullptr);
-  for (auto* reads : {&slow_reads_, &list_queries_, &config_queries_})
+  for (auto* reads : {&slow_reads_, &list_queries_, &config_queries_, &site_queries_})
     reads->stop(); // they use the calls of `http_`
 }
 
@@ -237,6 +241,7 @@ void node_process::start_actors() {
   context_->prober = std::make_shared<asio_prober>(context_->options.health.probes_max);
   context_->push.datagrams = udp_;
   context_->bridges.network = std::make_shared<asio_nacos_network>(io_.front());
+  context_->sites.network = make_site_network();
   has_actors_ = true;
   spawn_node(system_, context_);
   wait_for_children(system_, context_->work.root.get());
@@ -330,6 +335,8 @@ void node_process::stop_actors() {
   context_->access.keeper.set({});
   context_->naming.health_check.set({});
   context_->bridges.configs.set({});
+  context_->sites.follower.set({});
+  context_->sites.config_mirror.set({});
   context_->store.raft.set({});
   context_->store.writer.set({});
 }

@@ -76,6 +76,7 @@ private:
   static constexpr std::size_t waiting_queries_max = 40'000;
   slow_reads list_queries_{waiting_queries_max};
   slow_reads config_queries_{waiting_queries_max};
+  slow_reads site_queries_{waiting_queries_max};
   const api_environment environment_;
   chart_sampler charts_;
   io_threads io_;

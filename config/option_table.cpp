@@ -772,6 +772,20 @@ std::vector<option_row> xds_tls_rows() {
   return tls_rows(&options::xds, "nacre.xds.tls.", "xDS port", "xDS clients");
 }
 
+std::vector<option_row> site_rows() {
+  constexpr auto x = &options::sites;
+  return {
+    number({.keys = {"nacre.sites.interval-ms"},
+            .help = "Pause between requests to a followed site. A longer one saves traffic, and "
+                    "delays changes."},
+           at(x, &site_options::interval), 100, 5'000),
+    number({.keys = {"nacre.sites.instances-max"},
+            .help = "Instances of other sites on this node. A list that doesn't fit counts as "
+                    "empty."},
+           at(x, &site_options::instances_max), 1, 100'000'000),
+  };
+}
+
 std::vector<option_row> cleaning_rows() {
   constexpr auto cleaning = &options::cleaning;
   return {
@@ -1104,7 +1118,7 @@ std::vector<option_row> log_rows() {
           .help = "Lowest level that is logged."},
          at(x, &log_options::levels),
          "trace, debug, info, warn or error; then levels of subjects (node, cluster, "
-         "store, clients, health, api, auth, bridge), as in info,store=debug",
+         "store, clients, health, api, auth, bridge, sites), as in info,store=debug",
          check_log_levels),
     text({.keys = {"nacre.log.format"},
           .help = "Format of all logs. json writes one object per line."},
@@ -1320,6 +1334,7 @@ const std::vector<option_row>& option_table() {
     add("DNS and xDS", dns_rows());
     add("DNS and xDS", xds_rows());
     add("TLS of xDS", xds_tls_rows());
+    add("joined sites", site_rows());
     add("health checks", health_rows());
     add("cleanup", cleaning_rows());
     add("limits", limit_rows());

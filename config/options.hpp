@@ -168,6 +168,14 @@ struct xds_options : grpc_tls_options {
   std::size_t list_bytes_max = 64 * 1024 * 1024;
 };
 
+/// Other sites that this one follows.
+struct site_options {
+  milliseconds interval{500};
+  std::size_t instances_max = 1'000'000;
+  /// Size at which an answer to a follower gets no further lists. Users can't change it.
+  std::size_t page_bytes = 4 * 1024 * 1024;
+};
+
 /// Removal of unused data.
 struct cleaning_options {
   milliseconds empty_service_expired{60'000};
@@ -334,8 +342,8 @@ struct audit_options {
 };
 
 /// The subjects of log events, each with its own level.
-inline constexpr std::string_view log_subjects[] = {"node",   "cluster", "store", "clients",
-                                                    "health", "api",     "auth",  "bridge"};
+inline constexpr std::string_view log_subjects[] = {
+  "node", "cluster", "store", "clients", "health", "api", "auth", "bridge", "sites"};
 
 /// The levels, format and files of the log. Standard output always gets all events.
 struct log_options {
@@ -366,6 +374,7 @@ struct options {
   discovery_options discovery;
   dns_options dns;
   xds_options xds;
+  site_options sites;
   health_options health;
   cleaning_options cleaning;
   limit_options limits;

@@ -23,6 +23,7 @@ logger& health = create("health");
 logger& api = create("api");
 logger& auth = create("auth");
 logger& bridge = create("bridge");
+logger& sites = create("sites");
 
 void logger::write(spdlog::level::level_enum level, fmt::string_view event, fmt::format_args args) {
   if (should_log(level))
@@ -30,7 +31,8 @@ void logger::write(spdlog::level::level_enum level, fmt::string_view event, fmt:
 }
 
 std::span<logger* const> all() {
-  static const std::array loggers{&node, &cluster, &store, &clients, &health, &api, &auth, &bridge};
+  static const std::array loggers{&node, &cluster, &store,  &clients, &health,
+                                  &api,  &auth,    &bridge, &sites};
   return loggers;
 }
 

@@ -62,6 +62,8 @@ extern logger& auth;
 
 /// The exchange of services and configurations with Nacos clusters.
 extern logger& bridge;
+/// Other sites that this one follows.
+extern logger& sites;
 
 /// The loggers of all subjects.
 std::span<logger* const> all();

@@ -2,7 +2,8 @@
 include(groups.cmake)
 
 add_library(nacre_test_kit STATIC main.cpp kit/actor_tree.cpp kit/nacos_model.cpp kit/raft_world.cpp
-                                  kit/repository.cpp kit/simulated_cluster.cpp kit/simulated_network.cpp)
+                                  kit/repository.cpp kit/simulated_cluster.cpp kit/simulated_network.cpp
+                                  kit/simulated_sites.cpp kit/site_judge.cpp)
 target_link_libraries(nacre_test_kit PUBLIC nacre_http nacre_probe nacre_grpc nacre_dns nacre_bridge nacre_cli)
 if(NACRE_SANITIZE)
   target_compile_definitions(nacre_test_kit PUBLIC NACRE_SANITIZED)
@@ -65,8 +66,8 @@ add_test_groups(nacre_seed_tests seeds ${seed_tests})
 # Breaks the rules of Raft one by one. This needs a separate program, compiled with NACRE_BREAKABLE.
 file(GLOB raft_sources CONFIGURE_DEPENDS ../raft/*.cpp)
 add_executable(nacre_raft_mutations simulation/mutations/raft_mutations.cpp kit/raft_world.cpp
-                                    ../actors/store/replicated_release.cpp ../actors/store/replicated_state.cpp
-                                    ${raft_sources})
+                                    ../actors/store/replicated_release.cpp ../actors/store/replicated_sites.cpp
+                                    ../actors/store/replicated_state.cpp ${raft_sources})
 target_link_libraries(nacre_raft_mutations PRIVATE nacre_protocol)
 target_compile_definitions(nacre_raft_mutations PRIVATE NACRE_BREAKABLE)
 

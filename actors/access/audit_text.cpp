@@ -25,6 +25,8 @@ constexpr std::string_view written[] = {
   "author", "approvedBy", "publishAt", "exemptUsers", "exemptGroups",
   // Namespaces
   "namespace", "customNamespaceId", "namespaceName", "namespaceShowName",
+  // Sites
+  "name", "services", "networks", "dubbo", "order", "min", "home",
   // Users, roles and permissions
   "username", "role", "resource", "action",
   // Settings of the node and the cluster

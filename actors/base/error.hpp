@@ -32,7 +32,7 @@ enum class ec : std::uint8_t {
   watch_matches_limit,
   /// The configuration to replace is not the expected one.
   config_conflict,
-  /// The change needs a review, or this user may not decide about the draft.
+  /// The change needs a review, its group is a mirror, or this user may not decide about the draft.
   review_refused,
   draft_not_found,
 };

@@ -1,6 +1,7 @@
 #include "actors/bridge/needed_configs.hpp"
 
 #include "actors/bridge/config_requests.hpp"
+#include "protocol/sites/dubbo.hpp"
 
 namespace nacre {
 
@@ -8,20 +9,6 @@ namespace {
 
 /// Revisions of old deployments are forgotten.
 constexpr std::size_t known_max = 10'000;
-
-/// The configuration with the metadata of a Dubbo application. Nothing if its providers answer
-/// themselves.
-std::optional<config_key> metadata_config(const service_key& service, const instance& x) {
-  std::string storage, revision;
-  for (auto& [key, value] : x.metadata)
-    if (key == "dubbo.metadata.storage-type")
-      storage = value;
-    else if (key == "dubbo.metadata.revision")
-      revision = value;
-  if (storage != "remote" || revision.empty())
-    return std::nullopt;
-  return config_key{service.namespace_id, revision, service.name};
-}
 
 } // namespace
 

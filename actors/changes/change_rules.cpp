@@ -41,7 +41,8 @@ public:
 
   outcome check(const replicated::create_service& x) {
     auto view = find(x.service);
-    if (view && view->listed)
+    if (view && view->listed
+        && view->kind != service_kind::undecided) // or only other sites have it
       return {ec::service_exists, service_exists_text(x.service.view().grouped_name())};
     if (!view && has_all_services())
       return services_limit_reached(node_);
@@ -56,7 +57,7 @@ public:
       x.settings.ephemeral = present->ephemeral;
       x.settings.clusters = present->clusters;
     } else {
-      x.settings.ephemeral = view->kind == service_kind::ephemeral;
+      x.settings.ephemeral = view->kind != service_kind::persistent;
     }
     auto checked = check_metadata(x.service, x.settings);
     x.settings.clusters.clear(); // the change keeps the clusters that exist when it is committed
@@ -67,7 +68,7 @@ public:
     auto view = find(x.service);
     if (!view || !view->listed)
       return not_found(x.service);
-    x.ephemeral = view->kind == service_kind::ephemeral;
+    x.ephemeral = view->kind != service_kind::persistent;
     auto present = metadata_.metadata(x.service.view());
     auto next = present ? *present : service_metadata();
     auto& settings = next.clusters[x.cluster];
@@ -114,7 +115,7 @@ public:
   // --- configurations ---
 
   outcome check(const replicated::change_config& x) {
-    if (auto why = reviews::refusal_of(*node_.configs.reviews.get(), x.what, by_))
+    if (auto why = refusal_of(node_, x.what, by_))
       return {ec::review_refused, std::move(*why)};
     return check_publish(std::get_if<configs::publish>(&x.what));
   }
@@ -134,6 +135,18 @@ public:
       all.push_back(check_publish(std::get_if<configs::publish>(&part)));
     for (auto& address : x.new_addresses)
       all.push_back(check_instance({address.service, address.what}));
+    return first_error(all);
+  }
+
+  // --- joined sites ---
+
+  outcome check(const replicated::change_sites&) { return {}; }
+
+  outcome check(const replicated::copy_configs& x) {
+    std::vector<outcome> all;
+    all.reserve(x.configs.size());
+    for (auto& part : x.configs)
+      all.push_back(check_publish(std::get_if<configs::publish>(&part)));
     return first_error(all);
   }
 
@@ -176,6 +189,8 @@ private:
   }
 
   outcome check_review(reviews::submit& x, const review_state& state) {
+    if (auto why = node_.sites.mirrors.get()->refusal_of(key_of(x.what)))
+      return {ec::review_refused, std::move(*why)};
     if (auto checked = require_review(key_of(x.what).namespace_id, state); !checked.ok())
       return checked;
     if (auto checked = check_publish(std::get_if<configs::publish>(&x.what)); !checked.ok())

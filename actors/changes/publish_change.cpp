@@ -103,6 +103,24 @@ public:
     complete(answer_);
   }
 
+  // --- joined sites ---
+
+  void operator()(const replicated::sites_changed& x) const {
+    auto& sites = context_->sites;
+    if (x.now->empty() && sites.settings.get()->empty())
+      return complete(answer_);
+    sites.settings.set(x.now);
+    if (!context_->store.is_shown && sites.network && x.now->follows_services())
+      sites.is_loading = true;
+    caf::anon_send(sites.config_mirror.get(), sites_changed{});
+    caf::anon_send(sites.follower.get(), sites_changed{answer_});
+  }
+
+  void operator()(const replicated::mirrors_changed& x) const {
+    context_->sites.mirrors.set(x.now);
+    complete(answer_);
+  }
+
   // --- configurations ---
 
   void operator()(const configs::effect& x) const {

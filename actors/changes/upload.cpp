@@ -49,6 +49,9 @@ auto published_by(Command& x) {
   if (auto release = std::get_if<replicated::change_release>(&x))
     for (auto& part : release->configs)
       add(part);
+  if (auto copies = std::get_if<replicated::copy_configs>(&x))
+    for (auto& part : copies->configs)
+      add(part);
   return all;
 }
 

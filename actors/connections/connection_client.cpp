@@ -230,7 +230,7 @@ void connection_client_state::push_view(const service_view& view, const std::str
   }
   pushes->sent({view.key, clusters}, view.ref_time, id, changed_at, now);
   ++context->push.sent;
-  if (view.instances == 0)
+  if (!view.has_instances())
     ++context->push.empty;
   arm(now + context->options.connections.push_ack_timeout);
 }

@@ -9,13 +9,13 @@ using key_visitor = std::function<bool(std::string)>;
 void for_each_watched_service(const node_context& node, const watch_pattern& x,
                               const key_visitor& f) {
   auto& directory = node.naming.directory;
-  directory.for_each_listed(
-    {x.namespace_id, fixed_begin(x.group), fixed_begin(x.name)}, [&](const service_ref& key) {
-      if (!x.matches(key->view()))
-        return true;
-      auto view = directory.find(key->view());
-      return !view || view->publications.empty() || f(x.text_of(key->view()));
-    });
+  directory.for_each_listed({x.namespace_id, fixed_begin(x.group), fixed_begin(x.name)},
+                            [&](const service_ref& key) {
+                              if (!x.matches(key->view()))
+                                return true;
+                              auto view = directory.find(key->view());
+                              return !view || !view->is_present() || f(x.text_of(key->view()));
+                            });
 }
 
 void for_each_watched_config(const node_context& node, const watch_pattern& x,

@@ -19,7 +19,7 @@ namespace nacre {
 
 /// Version of the messages, log entries and snapshots that this release writes. Increase it when
 /// the previous release can't read them. Release 0.1.0 has level 0.
-inline constexpr std::uint32_t node_level = 9;
+inline constexpr std::uint32_t node_level = 10;
 
 enum class member_state : std::uint8_t {
   up,

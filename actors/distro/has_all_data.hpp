@@ -7,7 +7,7 @@ namespace nacre {
 
 /// Whether queries return all data that this node should have. Any thread.
 inline bool has_all_data(const node_context& node) {
-  return node.store.is_shown && (!node.cluster || node.cluster->serves());
+  return node.store.is_shown && !node.sites.is_loading && (!node.cluster || node.cluster->serves());
 }
 
 /// Whether this node can't reach most members that may be running. Any thread.

@@ -32,10 +32,12 @@ void service_state::start(node_context_ptr ctx, service_ref service) {
       table->continue_after(*last);
       take_connection_rows(*last);
       counted = share_of(*last);
-      present = !last->publications.empty();
+      present = last->is_present();
+      shown_foreign = last->foreign;
     }
   }
   load_stored();
+  load_foreign();
   if (rebuild)
     ask_silent_shards();
   else
@@ -51,13 +53,37 @@ bool service_state::load_stored() {
                            context->next_ref_time());
 }
 
+bool service_state::load_foreign() {
+  return table->set_foreign(context->sites.table.sources_of(table->key()),
+                            context->next_ref_time());
+}
+
+void service_state::note_used_sites() {
+  auto before = used_sites(std::exchange(shown_foreign, table->foreign()).get());
+  auto now = used_sites(shown_foreign.get());
+  // Otherwise, services that nobody uses here would push those that matter out of the history.
+  bool matters = table->kind() != service_kind::undecided || !table->subscribers().empty();
+  auto note = [&](auto& sites, auto& others, change_kind what, std::int64_t change) {
+    for (auto& site : sites)
+      if (!others.contains(site)) {
+        context->sites.table.count_use(site, change);
+        if (matters)
+          remember(what, {change_reason::sites}, nullptr, site);
+      }
+  };
+  note(before, now, change_kind::site_unused, -1);
+  note(now, before, change_kind::site_used, 1);
+}
+
 void service_state::publish_view() {
   if (!table->is_shown()) {
     auto view = table->make_view();
     context->naming.directory.publish(view);
     count(*view);
   }
-  bool now_present = !table->publications().empty();
+  if (shown_foreign != table->foreign())
+    note_used_sites();
+  bool now_present = table->is_present();
   if (std::exchange(present, now_present) != now_present)
     self->send(context->push.fuzzy_watch.get(), presence_changed{table->key(), now_present});
   if (now_present)
@@ -289,6 +315,14 @@ void service_state::on(const delete_service& msg) {
   note_use();
 }
 
+void service_state::on(const foreign_lists_changed& msg) {
+  bool visible = load_foreign();
+  if (!visible && !rebuild)
+    publish_view(); // operators also see the lists that callers don't get
+  finish_change(visible, msg.answer);
+  note_use();
+}
+
 void service_state::on(const shard_asks_rows& msg) {
   service_gives_rows answer;
   answer.attempt = msg.attempt;
@@ -392,6 +426,7 @@ void service_state::on(const verify_connection& msg) {
 
 void service_state::finish_rebuilding() {
   reconcile_connections();
+  load_foreign(); // a notice may have gone to the failed actor
   auto done = std::move(rebuild);
   remember(change_kind::rebuilt, {change_reason::restart}, nullptr);
   finish_change(true, nullptr);
@@ -402,7 +437,7 @@ void service_state::finish_rebuilding() {
 
 void service_state::note_use() {
   empty_since = context->clock.steady();
-  if (end_watched || rebuild || !table->publications().empty())
+  if (end_watched || rebuild || table->is_present())
     return;
   end_watched = true;
   self->delayed_send(self, context->options.cleaning.empty_service_expired, caf::tick_atom_v);
@@ -412,7 +447,7 @@ void service_state::on(const caf::tick_atom&) {
   if (rebuild)
     return ask_silent_shards();
   end_watched = false;
-  if (!table->publications().empty())
+  if (table->is_present())
     return;
   auto left =
     empty_since + context->options.cleaning.empty_service_expired - context->clock.steady();
@@ -427,7 +462,7 @@ void service_state::on(const caf::tick_atom&) {
     table->unlist(context->next_ref_time());
     publish_view();
   }
-  if (table->subscribers().empty())
+  if (table->subscribers().empty() && !table->foreign())
     retire();
 }
 

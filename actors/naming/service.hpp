@@ -26,6 +26,7 @@ struct service_state : actor_state, numerous_tag {
   void on(const service_metadata_changed& msg);
   void on(const instance_metadata_changed& msg);
   void on(const delete_service& msg);
+  void on(const foreign_lists_changed& msg);
   void on(const release_first_lists& msg);
   void on(const shard_asks_rows& msg);
   void on(const verify_connection& msg);
@@ -89,15 +90,21 @@ private:
   /// Applies the stored settings and overrides.
   /// @returns whether queries can see a difference
   bool load_stored();
+  /// The same for the lists of other sites.
+  bool load_foreign();
+  /// Records which sites callers start or stop to get instances of.
+  void note_used_sites();
 
   service_actor::pointer self;
   node_context_ptr context;
   std::optional<service_table> table;
   std::unique_ptr<rebuilding> rebuild;
   share counted{};
+  /// `foreign` of the published view.
+  source_choice_ptr shown_foreign;
   /// Answers to subscribers that wait for the first publisher while the node warms up.
   std::vector<ticket_ptr> first_lists;
-  /// Whether the published view has publishers.
+  /// `is_present` of the published view.
   bool present = false;
   /// When the service was last used. Only relevant without publishers.
   steady_time empty_since{};

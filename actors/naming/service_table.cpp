@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocol/sites/rules.hpp"
+
 namespace nacre {
 
 namespace {
@@ -35,6 +37,47 @@ service_view& service_table::change() {
 }
 
 void service_table::touch(service_view& x, wall_time now) {
+  ++x.own_revision;
+  if (x.foreign)
+    choose(x, *x.foreign);
+  renew(x, now);
+}
+
+void service_table::choose(service_view& x, source_choice sources) {
+  own_source own;
+  own.addresses.reserve(x.instances);
+  copy_filter filter(x);
+  x.publications.for_each([&](const publication_ptr& published) {
+    for (auto& one : published->instances) {
+      if (x.copies > 0 && filter.hides(*published, one))
+        continue;
+      auto note = [&](const instance& effective) {
+        own.lists_any = own.lists_any || effective.enabled;
+        own.addresses.push_back({{one.ip, one.port}, is_usable(effective)});
+      };
+      x.overrides ? note(x.effective(one)) : note(one);
+    }
+  });
+  choose_sources(sources, std::move(own));
+  x.listed = x.listed || !sources.added.empty();
+  x.foreign = std::make_shared<const source_choice>(std::move(sources));
+}
+
+bool service_table::set_foreign(std::optional<source_choice> sources, wall_time now) {
+  if (!sources && !view_->foreign)
+    return false;
+  auto& next = change();
+  auto before = std::exchange(next.foreign, nullptr);
+  if (sources)
+    choose(next, *std::move(sources));
+  if (same_for_callers(before.get(), next.foreign.get())
+      && sites::holds(sites::rule::push_only_differences))
+    return false;
+  renew(next, now);
+  return true;
+}
+
+void service_table::renew(service_view& x, wall_time now) {
   ++x.revision;
   // Later than the time of any earlier list, even within one millisecond. Lists of a service that
   // does not exist have the time of the wall clock.
@@ -184,6 +227,7 @@ void service_table::unlist(wall_time now) {
 void service_table::continue_after(const service_view& last) {
   auto& next = change();
   next.revision = last.revision;
+  next.own_revision = last.own_revision;
   next.ref_time = last.ref_time;
   next.kind = last.kind;
   next.listed = last.listed;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "actors/tables/service_view.hpp"
 
@@ -47,6 +48,10 @@ public:
   /// @returns whether queries can see a difference
   bool set_stored(override_table_ptr overrides, service_metadata_ptr metadata, wall_time now);
 
+  /// Applies what the `site_table` has for this service.
+  /// @returns whether queries can see a difference
+  bool set_foreign(std::optional<source_choice> sources, wall_time now);
+
   /// Turns an ephemeral service into a persistent one, which removes its ephemeral instances.
   /// @returns what was removed
   std::vector<publication_ptr> become_persistent(wall_time now);
@@ -73,6 +78,8 @@ public:
   std::size_t instances() const { return view_->instances; }
   const publication_set& publications() const { return view_->publications; }
   const subscriber_set& subscribers() const { return view_->subscribers; }
+  const source_choice_ptr& foreign() const { return view_->foreign; }
+  bool is_present() const { return view_->is_present(); }
   const service_ref& key() const { return view_->key; }
   const service_metadata_ptr& metadata() const { return view_->metadata; }
 
@@ -81,8 +88,12 @@ private:
   service_view& change();
   /// Adds the publication of a client that has none.
   static void add(service_view& to, const publication_ptr& x);
-  /// Gives `x` a new revision and time.
+  /// Call this after a change at this site.
   static void touch(service_view& x, wall_time now);
+  /// Gives `x` a new revision and time.
+  static void renew(service_view& x, wall_time now);
+  /// Decides what callers get of `sources`.
+  static void choose(service_view& x, source_choice sources);
 
   /// Copies the timeouts in the instance's metadata, overrides included, to the lease.
   void apply_terms(const publication& x) const;

@@ -21,6 +21,8 @@
 #include "actors/push/push_engine.hpp"
 #include "actors/push/udp_push.hpp"
 #include "actors/review/draft_scheduler.hpp"
+#include "actors/sites/config_mirror.hpp"
+#include "actors/sites/site_follower.hpp"
 #include "actors/store/store.hpp"
 #include "actors/store/store_writer.hpp"
 #include "actors/xds/xds_catalog.hpp"
@@ -87,6 +89,8 @@ void node_state::add_children() {
   add<health_check_state>(c.naming.health_check, health_check);
   add<service_bridge_state>(c.bridges.services, service_bridge);
   add<config_bridge_state>(c.bridges.configs, config_bridge);
+  add<site_follower_state>(c.sites.follower, site_follower);
+  add<config_mirror_state>(c.sites.config_mirror, config_mirror);
   add<draft_scheduler_state>(c.configs.draft_scheduler, draft_scheduler);
   if (c.options.xds.enabled)
     add<xds_catalog_state>(c.discovery.xds.catalog, xds_catalog);

@@ -59,7 +59,7 @@ void push_engine_state::on(const service_subscribed& msg) {
 
 bool push_engine_state::hold_back(const service_view& view, const push_delay_task& task,
                                   steady_time now) {
-  if (view.instances != 0 || !context->warming_up(now))
+  if (view.has_instances() || !context->warming_up(now))
     return false;
   tasks->submit_later(view.key, task, now, context->warm_from() - now);
   run();

@@ -24,9 +24,12 @@ public:
         is_complete = configs::take_upload(state_.configs_, *publish) && is_complete;
     if (!is_complete)
       return {ec::unavailable, "a part of the content is missing, try again"};
-    for (auto& part : x.configs)
+    for (auto& part : x.configs) {
+      if (auto why = state_.mirrors_->refusal_of(key_of(part)))
+        return {ec::review_refused, std::move(*why)};
       if (auto why = reviews::refusal_of_part(*state_.reviews_, part, from_.by))
         return {ec::review_refused, std::move(*why)};
+    }
     if (!std::all_of(x.reads.begin(), x.reads.end(), [&](auto& one) { return is_unchanged(one); })
         || has_tag_twice(x))
       return {ec::config_conflict, "other changes keep getting in between, try again"};

@@ -35,7 +35,8 @@ constexpr std::size_t clusters_max = 1'000;
 /// - 6: with links to Nacos clusters
 /// - 7: with reviews and drafts
 /// - 8: with the accounts of outside users
-constexpr std::uint8_t newest_format = 8;
+/// - 9: with joined sites
+constexpr std::uint8_t newest_format = 9;
 
 std::string text_of(const switch_domain& x) {
   json_writer out;
@@ -102,8 +103,9 @@ replicated_state::find(const replicated::service_name& x) const {
 /// Applies one command, with one function for each kind.
 class replicated_state::applier {
 public:
-  applier(replicated_state& state, const replicated::request& from, applied& out)
-    : state_(state), from_(from), out_(out) {}
+  applier(replicated_state& state, const replicated::request& from, std::uint64_t index,
+          applied& out)
+    : state_(state), from_(from), index_(index), out_(out) {}
 
   // --- instances and their overrides ---
 
@@ -289,6 +291,9 @@ public:
 
   /// On success, the text is the id of the draft.
   outcome run(const replicated::change_review& x) {
+    if (auto* draft = reviews::submitted_by(x.what))
+      if (auto why = state_.mirrors_->refusal_of(key_of(*draft)))
+        return {ec::review_refused, std::move(*why)};
     auto next = std::make_shared<review_state>(*state_.reviews_);
     auto result = reviews::apply(*next, state_.configs_, x.what, from_.at_ms);
     if (result.what != reviews::result::code::done)
@@ -308,6 +313,9 @@ public:
 
   /// Every change of a configuration without a draft passes here.
   outcome run(replicated::change_config x) {
+    if (auto* key = configs::changed_key(x.what))
+      if (auto why = state_.mirrors_->refusal_of(*key))
+        return {ec::review_refused, std::move(*why)};
     if (auto why = reviews::refusal_of(*state_.reviews_, x.what, from_.by))
       return {ec::review_refused, std::move(*why)};
     reviews::remove_approver(x.what);
@@ -331,6 +339,16 @@ public:
 
   outcome run(const replicated::change_release& x) {
     return state_.apply_release(x, from_, out_.steps);
+  }
+
+  // --- joined sites ---
+
+  outcome run(const replicated::change_sites& x) {
+    return state_.apply_sites(x.what, from_, index_, out_);
+  }
+
+  outcome run(const replicated::copy_configs& x) {
+    return state_.apply_copies(x, from_, index_, out_);
   }
 
 private:
@@ -378,6 +396,7 @@ private:
 
   replicated_state& state_;
   const replicated::request& from_;
+  std::uint64_t index_;
   applied& out_;
 };
 
@@ -392,7 +411,7 @@ replicated_state::applied replicated_state::apply(const replicated::request& x,
     if (auto known = of.done.find(x.number); known != of.done.end())
       return {known->second, std::nullopt};
   }
-  applier one(*this, x, out);
+  applier one(*this, x, index, out);
   out.done = std::visit([&](auto& command) { return one.run(command); }, x.what);
   of.answered_below = std::max(of.answered_below, x.answered_below);
   of.done[x.number] = out.done;
@@ -430,6 +449,8 @@ std::vector<replicated::change> replicated_state::everything() const {
   for (auto& [of, limits] : configs_.capacities)
     all.push_back(configs::capacity_effect{of, limits});
   all.push_back(replicated::reviews_changed{reviews_});
+  all.emplace_back(replicated::mirrors_changed{mirrors_});
+  all.emplace_back(replicated::sites_changed{sites_});
   return all;
 }
 
@@ -445,6 +466,8 @@ bool replicated_state::has_override_terms() const {
 }
 
 std::uint8_t replicated_state::format() const {
+  if (!sites_->empty()) // there are no mirrors without sites
+    return 9;
   if (!access_->accounts.empty()
       || std::any_of(reviews_->drafts.begin(), reviews_->drafts.end(),
                      [](auto& x) { return !x.second->author_account.empty(); }))
@@ -487,6 +510,8 @@ std::string replicated_state::save() const {
         out(draft->author_account);
     }
   }
+  if (written_as >= 9)
+    out(*sites_, *mirrors_);
   count(services_);
   for (auto& [service, x] : services_) {
     out(service, x.metadata != nullptr);
@@ -536,6 +561,10 @@ replicated_state replicated_state::load(std::string_view bytes) {
     x.bridges_ = read_shared<bridge_state>(in);
   if (written_as >= 7)
     x.reviews_ = load_reviews(in, written_as >= 8);
+  if (written_as >= 9) {
+    x.sites_ = read_shared<site_state>(in);
+    x.mirrors_ = read_shared<mirror_state>(in);
+  }
   each([&] {
     replicated::service_name name;
     bool has_metadata = false;

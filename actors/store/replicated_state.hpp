@@ -57,12 +57,15 @@ public:
   const config_state& configs() const { return configs_; }
   const bridge_state& bridges() const { return *bridges_; }
   const review_state& reviews() const { return *reviews_; }
+  const site_state& sites() const { return *sites_; }
+  const mirror_state& mirrors() const { return *mirrors_; }
   std::size_t instances() const { return instances_; }
   /// Whether a cluster loses nothing if it adopts the state of another one. So this must ignore
   /// anything that nodes write on their own in a new group.
   bool is_empty() const {
     return services_.empty() && namespaces_.empty() && switch_settings_.empty()
-           && access_->users.empty() && configs_.empty() && bridges_->empty() && reviews_->empty();
+           && access_->users.empty() && configs_.empty() && bridges_->empty() && reviews_->empty()
+           && sites_->empty();
   }
 
   /// Returns changes that create this state from an empty one.
@@ -88,6 +91,11 @@ private:
   outcome apply_release(replicated::change_release x, const replicated::request& from,
                         std::vector<replicated::change>& steps);
 
+  outcome apply_sites(const sites::change& x, const replicated::request& from, std::uint64_t index,
+                      applied& out);
+  outcome apply_copies(replicated::copy_configs x, const replicated::request& from,
+                       std::uint64_t index, applied& out);
+
   /// Whether any override has a reason or an end.
   bool has_override_terms() const;
   /// The oldest version of the format that can hold this state. Nodes of earlier releases can read
@@ -104,6 +112,8 @@ private:
   config_state configs_;
   std::shared_ptr<const bridge_state> bridges_ = std::make_shared<const bridge_state>();
   std::shared_ptr<const review_state> reviews_ = std::make_shared<const review_state>();
+  std::shared_ptr<const site_state> sites_ = std::make_shared<const site_state>();
+  std::shared_ptr<const mirror_state> mirrors_ = std::make_shared<const mirror_state>();
   std::map<std::uint64_t, session> sessions_;
   std::size_t instances_ = 0;
 };

@@ -121,6 +121,7 @@ void store_state::publish_view(const std::string& conflict) {
   if (x.problem.empty())
     x.problem = conflict;
   if (core) {
+    x.group = identity.group;
     x.term = core->term();
     x.leads_here = core->leads();
     for (auto id : core->entries().members().voters)

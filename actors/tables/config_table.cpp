@@ -33,7 +33,7 @@ config_entry_ptr config_table::find(const config_key& key) const {
 
 std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
   std::unique_lock guard(lock_);
-  ++version_;
+  group_versions_[keyed_hash({key.namespace_id, key.group}) % group_versions_.size()] = ++version_;
   if (entry) {
     auto [place, is_new] = entries_.try_emplace(key);
     auto& known = place->second;
@@ -52,6 +52,12 @@ std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
     count_down(per_group_, key.group);
   }
   return 0;
+}
+
+std::uint64_t config_table::version_of(std::string_view namespace_id,
+                                       std::string_view group) const {
+  std::shared_lock guard(lock_);
+  return group_versions_[keyed_hash({namespace_id, group}) % group_versions_.size()];
 }
 
 std::uint64_t config_table::version() const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -27,6 +28,8 @@ public:
 
   /// Changes with each call of `set`.
   std::uint64_t version() const;
+  /// Changes with each call of `set` for this group, and with few others.
+  std::uint64_t version_of(std::string_view namespace_id, std::string_view group) const;
 
   /// All entries, or those of one namespace, in the order in which they were created.
   std::vector<config_entry_ptr> all(std::string_view namespace_id = {}) const;
@@ -87,6 +90,8 @@ private:
   std::map<std::string, std::size_t> per_group_;
   std::map<std::string, config_capacity> capacities_;
   std::uint64_t version_ = 0;
+  /// By the hash of the group.
+  std::array<std::uint64_t, 1024> group_versions_{};
 };
 
 } // namespace nacre

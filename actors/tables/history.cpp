@@ -19,11 +19,11 @@ constexpr std::size_t next_capacity(std::size_t size) {
 
 std::string_view to_string(change_kind x) {
   constexpr std::string_view names[] = {
-    "registered",      "updated",         "removed",          "unhealthy",
-    "healthy",         "subscribed",      "unsubscribed",     "rebuilt",
-    "offline",         "online",          "weight",           "metadata",
-    "service created", "service removed", "service settings", "cluster settings"};
-  static_assert(std::size(names) == static_cast<std::size_t>(change_kind::cluster_changed) + 1);
+    "registered",       "updated",      "removed",         "unhealthy",       "healthy",
+    "subscribed",       "unsubscribed", "rebuilt",         "offline",         "online",
+    "weight",           "metadata",     "service created", "service removed", "service settings",
+    "cluster settings", "site used",    "site unused"};
+  static_assert(std::size(names) == static_cast<std::size_t>(change_kind::site_unused) + 1);
   return names[static_cast<std::size_t>(x)];
 }
 
@@ -39,8 +39,9 @@ std::string_view to_string(change_reason x) {
                                         "node lost",
                                         "service became persistent",
                                         "probe",
-                                        "override ended"};
-  static_assert(std::size(names) == static_cast<std::size_t>(change_reason::override_ended) + 1);
+                                        "override ended",
+                                        "sites"};
+  static_assert(std::size(names) == static_cast<std::size_t>(change_reason::sites) + 1);
   return names[static_cast<std::size_t>(x)];
 }
 

@@ -38,6 +38,9 @@ enum class change_kind : std::uint8_t {
   deleted,
   settings_changed,
   cluster_changed,
+  // Callers start or stop to get the instances of another site:
+  site_used,
+  site_unused,
 };
 
 /// Why it changed. Nodes exchange these values as numbers, so add new ones at the end.
@@ -66,6 +69,8 @@ enum class change_reason : std::uint8_t {
   probe,
   /// An operator's change has ended by itself.
   override_ended,
+  /// The instances or the settings of joined sites have changed.
+  sites,
 };
 
 std::string_view to_string(change_kind x);
@@ -82,7 +87,8 @@ struct change_event {
   change_kind what = change_kind::registered;
   change_reason why = change_reason::request;
   /// Addresses of the instances, separated by commas. For `cluster_changed`, the name of the
-  /// cluster. Empty for an ip:port client, whose only instance has its address.
+  /// cluster, and for `site_used` and `site_unused` that of the site. Empty for an ip:port client,
+  /// whose only instance has its address.
   std::string about = {};
 };
 

@@ -59,8 +59,8 @@ public:
     json_document document(line);
     auto x = document.root();
     auto at = x["at"].number();
-    auto what = number(x["what"], change_kind::cluster_changed);
-    auto why = number(x["why"], change_reason::override_ended);
+    auto what = number(x["what"], change_kind::site_unused);
+    auto why = number(x["why"], change_reason::sites);
     if (!at || !what || !why || !x["service"].string())
       return;
     service_key_view name{text(x["namespace"]), text(x["group"]), text(x["service"])};

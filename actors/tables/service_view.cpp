@@ -67,7 +67,8 @@ void drop_repeated(std::vector<selected_instance>& all) {
 
 } // namespace
 
-selection_result service_view::select(const instance_selection& wanted) const {
+selection_result service_view::select(const instance_selection& wanted,
+                                      const source_choice* others) const {
   auto clusters = clusters_of(wanted.clusters);
   auto in_cluster = [&](const instance& x) {
     return clusters.empty() || std::binary_search(clusters.begin(), clusters.end(), x.cluster_name);
@@ -75,14 +76,19 @@ selection_result service_view::select(const instance_selection& wanted) const {
   selection_result result;
   if (clusters.empty())
     result.instances.reserve(instances);
-  for_each_instance([&](const publication&, instance x) {
-    if (!in_cluster(x) || (wanted.enabled_only && !x.enabled))
-      return;
-    bool shown = x.healthy;
-    result.instances.push_back({std::move(x), shown});
-  });
+  if (!others || !others->hides_own)
+    for_each_instance([&](const publication&, instance x) {
+      if (!in_cluster(x) || (wanted.enabled_only && !x.enabled))
+        return;
+      bool shown = x.healthy;
+      result.instances.push_back({std::move(x), shown});
+    });
   if (connections > 0)
     drop_repeated(result.instances);
+  if (others)
+    for (auto* x : others->added)
+      if (in_cluster(*x))
+        result.instances.push_back({*x});
   auto is_healthy = [](const selected_instance& x) { return x.effective.healthy; };
   auto healthy = std::count_if(result.instances.begin(), result.instances.end(), is_healthy);
   if (wanted.healthy_only)
@@ -114,6 +120,8 @@ rendered_hosts_ptr service_view::hosts_of(const instance_selection& wanted) cons
       for (auto& one : x->instances)
         names.insert(one.cluster_name);
     });
+    for (std::size_t i = 0; i < foreign_instances(); ++i)
+      names.insert(foreign->added[i]->cluster_name);
     made.names.assign(names.begin(), names.end());
   });
   rendered_lists::choice choice;
@@ -128,14 +136,15 @@ rendered_hosts_ptr service_view::hosts_of(const instance_selection& wanted) cons
   auto keeps = [&](const rendered_hosts_ptr& x) {
     if (choice.is_all())
       return true;
-    auto max = std::max(hosts_of_parts_max, std::size_t{2} * instances);
+    auto max = std::max(hosts_of_parts_max, 2 * (instances + foreign_instances()));
     if (made.hosts_of_parts.fetch_add(x->count) + x->count <= max)
       return true;
     made.hosts_of_parts -= x->count;
     return false;
   };
   return made.hosts.get(
-    choice, [&] { return render_hosts(key->view(), select(wanted)); }, keeps, choice.is_all());
+    choice, [&] { return render_hosts(key->view(), select_for_callers(wanted)); }, keeps,
+    choice.is_all());
 }
 
 rendered_list_ptr service_view::rendered(const instance_selection& wanted,
@@ -156,7 +165,7 @@ const service_targets_ptr& service_view::targets() const {
   std::call_once(made.targets_once, [&] {
     std::vector<service_target> callable;
     // With `healthy_only`, the protection threshold would have no effect.
-    for (auto& x : select({}).instances)
+    for (auto& x : select_for_callers({}).instances)
       if (x.shown_healthy && x.effective.weight > 0)
         if (auto target = target_of(x.effective))
           callable.push_back(*std::move(target));

@@ -18,6 +18,7 @@
 #include "protocol/discovery/targets.hpp"
 #include "protocol/model/service_metadata.hpp"
 #include "protocol/nacos/shared_part.hpp"
+#include "protocol/sites/choose_sources.hpp"
 
 namespace nacre {
 
@@ -225,7 +226,11 @@ struct service_facts {
   override_table_ptr overrides;
   /// Null if the service has no stored settings.
   service_metadata_ptr metadata;
+  /// Null if no followed site has the service.
+  source_choice_ptr foreign;
   lists_on_need lists;
+  /// Like `revision`, but other sites don't change it. Only to be compared with the previous one.
+  std::uint32_t own_revision = 0;
   /// Number of publications by gRPC connections.
   std::uint32_t connections = 0;
   /// Number of publications with copies from Nacos, see `client_id::is_bridge`.
@@ -243,8 +248,21 @@ struct service_facts {
 class service_view : public service_facts,
                      public boost::intrusive_ref_counter<service_view, boost::thread_safe_counter> {
 public:
-  /// As Nacos' `ServiceUtil.selectInstancesWithHealthyProtection`.
-  selection_result select(const instance_selection& wanted) const;
+  /// As Nacos' `ServiceUtil.selectInstancesWithHealthyProtection`. Only instances of this site.
+  selection_result select(const instance_selection& wanted) const {
+    return select(wanted, nullptr);
+  }
+
+  /// The same with the instances of other sites that callers get.
+  selection_result select_for_callers(const instance_selection& wanted) const {
+    return select(wanted, foreign.get());
+  }
+
+  /// The number of instances of other sites that callers get.
+  std::size_t foreign_instances() const { return foreign ? foreign->added.size() : 0; }
+  bool has_instances() const { return instances > 0 || foreign_instances() > 0; }
+  /// Whether fuzzy watches report the service.
+  bool is_present() const { return !publications.empty() || foreign_instances() > 0; }
 
   /// The list response for `wanted`. `cache_millis` is part of it.
   rendered_list_ptr rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
@@ -255,7 +273,8 @@ public:
   /// Whether `rendered` would take too long for an I/O thread.
   bool is_slow_to_render(const instance_selection& wanted, std::int64_t cache_millis) const {
     constexpr std::uint32_t quick_instances_max = 50;
-    return instances > quick_instances_max && !has_rendered(wanted, cache_millis);
+    return instances + foreign_instances() > quick_instances_max
+           && !has_rendered(wanted, cache_millis);
   }
 
   /// The instance that an ip:port client published for its own address, without overrides. Null if
@@ -291,6 +310,7 @@ public:
   double protect_threshold() const { return metadata ? metadata->protect_threshold : 0.0; }
 
 private:
+  selection_result select(const instance_selection& wanted, const source_choice* others) const;
   bool has_rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
   rendered_hosts_ptr hosts_of(const instance_selection& wanted) const;
 };

@@ -10,6 +10,8 @@ namespace nacre {
 /// The state of the Raft group as this node knows it. Immutable, published by the `store` actor for
 /// all threads.
 struct store_view {
+  /// Identifies the group. 0 until this node has joined one.
+  std::uint64_t group = 0;
   std::uint64_t term = 0;
   /// `host:port`. Empty if there is no leader, or this node doesn't know it.
   std::string leader;

@@ -163,6 +163,27 @@ groups:
             Clients of this member may get old lists. GET /nacre/admin/cluster shows the link. Check
             the network and the load of both machines.
 
+      # --- joined sites ---
+
+      - alert: NacreSiteStale
+        expr: nacre_site_age_seconds > 60
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has had no news from the site {{ $labels.site }} for {{ $value | humanizeDuration }}"
+          description: >-
+            Callers get the instances of that site only where there are no others. Run nacre sites
+            to see the reason.
+
+      - alert: NacreMirrorStale
+        expr: nacre_site_mirror_age_seconds > 60
+        labels:
+          severity: warning
+        annotations:
+          summary: "Configurations from the site {{ $labels.site }} are {{ $value | humanizeDuration }} old on {{ $labels.instance }}"
+          description: >-
+            Clients still get the last copies. Run nacre sites to see the groups and the reason.
+
       # --- disk and certificates ---
 
       - alert: NacreDiskFull

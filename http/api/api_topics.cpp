@@ -44,6 +44,8 @@ const std::vector<api_topic>& api_topics() {
     {"Taking a node out of service", drain_calls},
     {"Replicated data", store_calls},
     {"Bridges to Nacos", bridge_calls},
+    {"Joined sites", site_calls},
+    {"Feeds for other sites", site_feed_calls},
     {"Actors", actor_calls},
     {"Charts", chart_calls},
     {"Limits", limit_calls},

@@ -53,6 +53,8 @@ std::vector<api_call> connection_calls();
 std::vector<api_call> drain_calls();
 std::vector<api_call> store_calls();
 std::vector<api_call> bridge_calls();
+std::vector<api_call> site_calls();
+std::vector<api_call> site_feed_calls();
 std::vector<api_call> actor_calls();
 std::vector<api_call> chart_calls();
 std::vector<api_call> limit_calls();

@@ -6,7 +6,6 @@
 #include "http/api/api_topics.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/bridge/server_url.hpp"
-#include "protocol/review/direct_change.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -133,8 +132,7 @@ std::optional<reply> resolve_conflict(http_call& c) {
   // The bridge would replace nacre's version only after this answer.
   auto ours = c.context().configs.table.find(key);
   if (ours && ours->formal.md5 == outdated)
-    if (auto why = reviews::refusal_of(*c.context().configs.reviews.get(),
-                                       configs::remove{key, {}, {}, {}}, {}))
+    if (auto why = refusal_of(c.context(), configs::remove{key, {}, {}, {}}, {}))
       return own_error(403, *why);
   return change(c, bridges::note_synced{std::string(c.optional("name")), {{key, outdated}}});
 }

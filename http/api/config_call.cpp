@@ -7,7 +7,6 @@
 #include "actors/distro/cluster_context.hpp"
 #include "http/api/access_call.hpp"
 #include "protocol/configs/config_rules.hpp"
-#include "protocol/review/direct_change.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -254,9 +253,8 @@ configs::publish required_publish(const http_call& c, configs::publish_fields x)
 
 void refuse_unreviewed(const http_call& c, const std::vector<configs::change>& changes) {
   auto by = c.asked_by();
-  auto state = c.context().configs.reviews.get();
   for (auto& x : changes)
-    if (auto why = reviews::refusal_of(*state, x, by))
+    if (auto why = refusal_of(c.context(), x, by))
       throw refusal{done_reply(c.speaks, {ec::review_refused, std::move(*why)})};
 }
 

@@ -25,6 +25,8 @@ std::string instance_state::why() const {
   if (effective.weight <= 0)
     return "consumers don't call instances with weight 0; "
            + who(changed != nullptr && reported.weight > 0);
+  if (is_avoided)
+    return "this site is evacuated, so callers get the instances of other sites";
   if (!effective.healthy)
     return "it is unhealthy, but so few instances are healthy that the protect threshold applies";
   return "it is online and healthy";
@@ -32,7 +34,7 @@ std::string instance_state::why() const {
 
 void for_each_state(const service_view& service, std::string_view address,
                     const std::function<void(const instance_state&)>& f) {
-  bool is_protected = service.select({}).reaches_protection;
+  bool is_protected = service.select_for_callers({}).reaches_protection;
   service.publications.for_each([&](const publication_ptr& x) {
     for (auto& one : x->instances) {
       if (!address.empty() && !is_address_of(address, one.ip, one.port))
@@ -43,7 +45,8 @@ void for_each_state(const service_view& service, std::string_view address,
           changed = i->second.get();
       auto effective = changed ? with_override(one, *changed) : one;
       bool shown_healthy = effective.healthy || is_protected;
-      f({*x, one, changed, std::move(effective), shown_healthy});
+      f({*x, one, changed, std::move(effective), shown_healthy,
+         service.foreign && service.foreign->hides_own});
     }
   });
 }

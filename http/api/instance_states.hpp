@@ -18,6 +18,8 @@ struct instance_state {
   instance effective;
   /// Differs from `effective.healthy` if the protect threshold is reached.
   bool shown_healthy;
+  /// This site is evacuated, and callers get other sites instead.
+  bool is_avoided = false;
 
   /// One word for scripts: `available`, `offline`, `unhealthy` or `unweighted`.
   std::string_view name() const;

@@ -7,6 +7,7 @@
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
 #include "http/api/override_plan.hpp"
+#include "http/api/service_sites.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -125,11 +126,14 @@ service_view_ptr view_of(const node_context& node, const service_ref& service) {
   return rest;
 }
 
-std::vector<override_plan> plans_of(const override_task& x) {
+/// @param site set to another site that has the instance, if there is one
+std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
   std::vector<override_plan> plans;
   auto consider = [&](const service_view& view) {
     if (auto plan = plan_overrides(view, x.wish); plan.found)
       plans.push_back(std::move(plan));
+    else if (site.empty())
+      site = site_with_instance(view, x.wish.address);
   };
   auto is_wanted = [&](const service_ref& service) {
     return x.namespace_id == "*" || service->namespace_id == x.namespace_id;
@@ -210,7 +214,11 @@ std::vector<replicated::expire_overrides::mark> marks_of(const node_context& nod
 }
 
 void run(const override_task& x) {
-  auto plans = plans_of(x);
+  std::string site;
+  auto plans = plans_of(x, site);
+  if (plans.empty() && !site.empty())
+    return complete(x.answer, {ec::illegal_value, x.wish.address + " is registered at the site "
+                                                    + site + ". Change it there"});
   if (plans.empty() && !x.wish.removes)
     return complete(x.answer,
                     {ec::service_not_found,

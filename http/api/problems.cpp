@@ -5,6 +5,7 @@
 #include "actors/distro/cluster_context.hpp"
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
+#include "http/api/site_problems.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/readiness.hpp"
 #include "http/server/server_status.hpp"
@@ -57,6 +58,7 @@ public:
       check_members(*node_.cluster);
     check_login_provider();
     check_discovery();
+    add_site_problems(all_, node_, self_);
     check_certificates();
     check_limits();
     if (auto count = node_.naming.unhealthy_persistent.load(); count > 0)
@@ -70,10 +72,10 @@ public:
 
 private:
   void error(std::string_view name, std::string node, std::string what, std::string remedy) {
-    all_.push_back({name, true, std::move(node), std::move(what), std::move(remedy)});
+    all_.push_back({std::string(name), true, std::move(node), std::move(what), std::move(remedy)});
   }
   void warning(std::string_view name, std::string node, std::string what, std::string remedy) {
-    all_.push_back({name, false, std::move(node), std::move(what), std::move(remedy)});
+    all_.push_back({std::string(name), false, std::move(node), std::move(what), std::move(remedy)});
   }
 
   void check_readiness() {

@@ -11,7 +11,7 @@ namespace nacre {
 /// Something that an operator has to look at.
 struct problem {
   /// Stable, so that scripts can look for it.
-  std::string_view name;
+  std::string name;
   /// Whether the cluster needs help now. Otherwise, this is a warning.
   bool is_error = true;
   /// The address of the node with the problem.

@@ -64,7 +64,7 @@ void write_service(json_writer& out, const service_view& view, bool v3, bool wit
   write(out.key("metadata"), metadata_of(view));
   out.field("protectThreshold", view.protect_threshold());
   write(out.key("selector"), selector_of(view));
-  out.field("ephemeral", view.kind == service_kind::ephemeral).end_object();
+  out.field("ephemeral", view.kind != service_kind::persistent).end_object();
 }
 
 std::pair<std::int32_t, std::int32_t> read_page(const http_call& c) {

@@ -7,6 +7,7 @@
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/problems.hpp"
+#include "http/api/site_problems.hpp"
 #include "http/metrics/disk_space.hpp"
 
 namespace nacre {
@@ -80,24 +81,16 @@ void write_close_limits(json_writer& out, const node_context& node) {
   out.end_array();
 }
 
-std::optional<reply> show_status(http_call& c) {
+/// An object with all fields that don't depend on problems.
+std::string status_figures(const http_call& c) {
   auto& node = c.context();
-  auto problems = find_problems(c);
-  bool is_healthy =
-    std::none_of(problems.begin(), problems.end(), [](auto& x) { return x.is_error; });
   json_writer out;
   out.begin_object()
-    .field("healthy", is_healthy)
     .field("ready", c.env.ready())
     .field("self", c.own_address())
     .field("mode", node.cluster ? "cluster" : "standalone")
     .field("version", NACRE_VERSION)
-    .field("commit", own_build().commit)
-    .key("problems")
-    .begin_array();
-  for (auto& x : problems)
-    write(out, x);
-  out.end_array();
+    .field("commit", own_build().commit);
   write_members(out, c);
   out.field("services", node.naming.directory.listed())
     .field("instances", node.naming.instances.load())
@@ -109,9 +102,30 @@ std::optional<reply> show_status(http_call& c) {
   out.key("expiringCertificates").begin_array();
   for (auto& x : expiring_certificates(node))
     out.begin_object().field("port", x.port).field("expiresAt", to_ms(x.at)).end_object();
-  out.end_array();
-  out.end_object();
-  return json_reply(out.take());
+  return out.end_array().end_object().take();
+}
+
+std::string status_text(const std::vector<problem>& problems, std::string_view figures) {
+  bool is_healthy =
+    std::none_of(problems.begin(), problems.end(), [](auto& x) { return x.is_error; });
+  json_writer out;
+  out.begin_object().field("healthy", is_healthy).key("problems").begin_array();
+  for (auto& x : problems)
+    write(out, x);
+  return out.end_array().take().append(",").append(figures.substr(1));
+}
+
+std::optional<reply> show_status(http_call& c) {
+  auto problems = find_problems(c);
+  auto figures = status_figures(c);
+  if (c.context().sites.settings.get()->followed.empty())
+    return json_reply(status_text(problems, figures));
+  // Each node reads other sites for itself.
+  return merge_with_peers(c, [problems, figures](const std::vector<peer_answer>& peers) {
+    auto all = problems;
+    add_site_problems(all, peers);
+    return status_text(all, figures);
+  });
 }
 
 } // namespace

@@ -7,6 +7,7 @@
 #include "http/api/discovery_states.hpp"
 #include "http/api/instance_states.hpp"
 #include "http/api/service_json.hpp"
+#include "http/api/service_sites.hpp"
 #include "protocol/nacos/model_json.hpp"
 #include "protocol/text/text.hpp"
 
@@ -65,20 +66,24 @@ void write_state(json_writer& out, const node_context& node, const service_ref& 
   out.key("override");
   x.changed ? write_override(out, *x.changed) : (void)out.null();
   out.key("consumers");
-  x.effective.enabled ? write_values(out, x.effective, x.shown_healthy) : (void)out.null();
+  x.effective.enabled && !x.is_avoided ? write_values(out, x.effective, x.shown_healthy)
+                                       : (void)out.null();
   write_discovery(out, node, x);
   out.end_object();
 }
 
-void write_settings(json_writer& out, const node_context& node, const service_view& x) {
+void write_settings(json_writer& out, const node_context& node, const service_view& x,
+                    std::string_view address) {
   out.begin_object()
     .field("namespaceId", x.key->namespace_id)
     .field("service", x.key->grouped_name())
     .field("protectThreshold", x.protect_threshold())
-    .field("ephemeral", x.kind == service_kind::ephemeral)
+    .field("ephemeral", x.kind != service_kind::persistent)
     .key("metadata");
   write(out, metadata_of(x));
   write_discovery(out, node, x.key);
+  if (x.foreign)
+    write_sites(out, node, x, address);
   out.end_object();
 }
 
@@ -87,6 +92,8 @@ struct present_states {
   std::string instances;
   std::string services;
   std::size_t found = 0;
+  /// The services that have the instance at another site.
+  std::size_t foreign_services = 0;
   /// The request is about a service that exists, maybe without instances.
   bool has_service = false;
 };
@@ -100,15 +107,19 @@ present_states states_here(const node_context& node, const history_filter& wante
   auto add = [&](const service_ref& service, const service_view_ptr& view) {
     if (!view)
       return;
-    bool is_written = !wanted.service.empty() && view->listed;
-    result.has_service = is_written && wanted.address.empty();
+    bool is_named = !wanted.service.empty() && (view->listed || view->foreign);
+    bool is_foreign = !wanted.address.empty() && result.foreign_services < states_max
+                      && !site_with_instance(*view, wanted.address).empty();
+    result.has_service = is_named && wanted.address.empty();
+    result.foreign_services += is_foreign ? 1 : 0;
+    bool is_written = is_named || is_foreign;
     if (is_written)
-      write_settings(services, node, *view);
+      write_settings(services, node, *view, wanted.address);
     for_each_state(*view, wanted.address, [&](const instance_state& x) {
       if (result.found++ >= states_max)
         return;
       if (!std::exchange(is_written, true))
-        write_settings(services, node, *view);
+        write_settings(services, node, *view, wanted.address);
       write_state(out, node, service, x);
     });
   };
@@ -145,7 +156,7 @@ void write_row(json_writer& out, const history_row& x) {
 
 outcome report(const present_states& now, const std::vector<node_history>& nodes) {
   auto history = merged_history(nodes);
-  if (now.found == 0 && !now.has_service && history.empty())
+  if (now.found == 0 && now.foreign_services == 0 && !now.has_service && history.empty())
     return {ec::service_not_found, "no node remembers such a service or instance"};
   json_writer out;
   out.begin_object()

@@ -55,6 +55,9 @@ void add_bridge_metrics(metric_families& out, const bridge_part& bridges);
 /// The answers of DNS and xDS, if they are on.
 void add_discovery_metrics(metric_families& out, const node_context& node);
 
+/// The age and size of what this node has of other sites.
+void add_site_metrics(metric_families& out, const node_context& node);
+
 /// How long requests take, under Nacos' names and as histograms of nacre.
 void add_request_metrics(metric_families& out, const request_times& times, steady_time now);
 

@@ -167,6 +167,7 @@ void add_node_metrics(metric_families& out, const http_call& c) {
     add_member_metrics(out, node, now);
   add_bridge_metrics(out, node.bridges);
   add_discovery_metrics(out, node);
+  add_site_metrics(out, node);
 }
 
 } // namespace nacre

@@ -33,6 +33,8 @@ std::string replication_problem(const api_environment& env) {
 std::string unready_reason(const api_environment& env) {
   auto& cluster = env.context->cluster;
   auto problem = cluster ? cluster->now()->problem() : std::string();
+  if (problem.empty() && env.context->sites.is_loading)
+    return "it is loading the services of other sites";
   return problem.empty() ? "it is starting" : problem;
 }
 

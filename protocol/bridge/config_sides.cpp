@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocol/sites/dubbo.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -21,7 +22,7 @@ config_step next_step(const config_sides& x) {
   return is_changed_here ? publish_there : publish_here;
 }
 
-bool is_merged(std::string_view group) { return group == "mapping"; }
+bool is_merged(std::string_view group) { return group == dubbo_mapping_group; }
 
 std::string merged_items(std::string_view ours, std::string_view theirs) {
   std::string result(ours);

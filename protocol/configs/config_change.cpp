@@ -57,7 +57,7 @@ config_event removal(config_state& state, const remove& x, std::string gray,
           x.ip};
 }
 
-result run(config_state& state, publish& x, std::int64_t at_ms) {
+result run(config_state& state, publish& x, std::int64_t at_ms, bool is_copy = false) {
   if (!take_upload(state, x))
     return failure(result::code::incomplete, "a part of the content is missing, try again");
   auto known = state.entries.find(x.key);
@@ -78,9 +78,12 @@ result run(config_state& state, publish& x, std::int64_t at_ms) {
   // A message belongs to the publish that has created the version.
   if (is_news)
     version->details.erase(message_detail);
-  else
+  else if (!is_copy)
     x.details.erase(message_detail);
-  take_details(*version, x.details);
+  if (is_copy)
+    version->details = std::move(x.details);
+  else
+    take_details(*version, x.details);
   version->user = x.user;
   version->ip = x.ip;
   version->modified_ms = at_ms;
@@ -187,6 +190,17 @@ std::string_view refusal_before_level_8(const change& x) {
   return {};
 }
 
+const config_key* changed_key(const change& x) {
+  return std::visit(
+    [](auto& what) -> const config_key* {
+      if constexpr (requires { what.key; })
+        return &what.key;
+      else
+        return nullptr;
+    },
+    x);
+}
+
 bool take_upload(config_state& state, publish& x) {
   if (x.upload == 0)
     return true;
@@ -202,6 +216,10 @@ bool take_upload(config_state& state, publish& x) {
 
 result apply(config_state& state, change x, std::int64_t at_ms) {
   return std::visit([&](auto& what) { return run(state, what, at_ms); }, x);
+}
+
+result apply_copy(config_state& state, publish x, std::int64_t at_ms) {
+  return run(state, x, at_ms, true);
 }
 
 } // namespace nacre::configs

@@ -91,6 +91,9 @@ struct set_details {
 /// The index is part of the format on the disk, so add new changes at the end.
 using change = std::variant<publish, remove, add_part, set_capacity, set_details>;
 
+/// Null if `x` is not about one configuration.
+const config_key* changed_key(const change& x);
+
 /// Why `x` can't be applied while a member has a `node_level` below 8. Empty if it can.
 std::string_view refusal_before_level_8(const change& x);
 
@@ -134,5 +137,8 @@ bool take_upload(config_state& state, publish& x);
 /// Applies `x`, or changes nothing and returns an error.
 /// @param at_ms when the change was requested, in milliseconds since 1970
 result apply(config_state& state, change x, std::int64_t at_ms);
+
+/// The same for a version of another site, which gets exactly the details of `x`.
+result apply_copy(config_state& state, publish x, std::int64_t at_ms);
 
 } // namespace nacre::configs

@@ -226,6 +226,12 @@ std::optional<std::string> lack_of_room(const review_state& state, const submit&
   return std::nullopt;
 }
 
+const proposal* submitted_by(const change& x) {
+  auto* linked = std::get_if<submit_with_account>(&x);
+  auto* draft = linked ? &linked->what : std::get_if<submit>(&x);
+  return draft ? &draft->what : nullptr;
+}
+
 result apply(review_state& state, config_state& all, change x, std::int64_t at_ms) {
   review_applier applier(state, all, at_ms);
   return std::visit([&](auto& what) { return applier.run(what); }, x);

@@ -72,9 +72,17 @@ struct reviews_changed {
   std::optional<configs::effect> published{};
 };
 
-using change =
-  std::variant<overrides_changed, metadata_changed, service_removed, instance_put, instance_removed,
-               namespace_put, namespace_removed, switches_changed, access_changed, configs::effect,
-               configs::capacity_effect, bridges_changed, reviews_changed>;
+struct sites_changed {
+  std::shared_ptr<const site_state> now;
+};
+
+struct mirrors_changed {
+  std::shared_ptr<const mirror_state> now;
+};
+
+using change = std::variant<overrides_changed, metadata_changed, service_removed, instance_put,
+                            instance_removed, namespace_put, namespace_removed, switches_changed,
+                            access_changed, configs::effect, configs::capacity_effect,
+                            bridges_changed, reviews_changed, sites_changed, mirrors_changed>;
 
 } // namespace nacre::replicated

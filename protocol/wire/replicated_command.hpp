@@ -15,6 +15,7 @@
 #include "protocol/model/override_change.hpp"
 #include "protocol/model/service_metadata.hpp"
 #include "protocol/review/review_change.hpp"
+#include "protocol/sites/site_change.hpp"
 #include "protocol/wire/unreadable_frame.hpp"
 
 namespace nacre::configs {
@@ -251,6 +252,28 @@ struct change_release {
   auto fields() { return std::tie(reads, list, unique_tag, configs, new_addresses, old_addresses); }
 };
 
+/// Changes the settings of joined sites.
+struct change_sites {
+  static constexpr needed_level needs{
+    10, "sites need all members to have this release; update all nodes first"};
+  sites::change what;
+
+  auto fields() { return std::tie(what); }
+};
+
+/// Changes a mirror. Fails with `ec::config_conflict` if it has changed since the versions were
+/// read, so that a deposed leader can't bring back old ones.
+struct copy_configs {
+  static constexpr needed_level needs = change_sites::needs;
+  config_group group;
+  /// `mirror::counter` before the versions were read.
+  std::uint64_t counter = 0;
+  /// Formal versions without conditions, and removals.
+  std::vector<proposal> configs{};
+
+  auto fields() { return std::tie(group, counter, configs); }
+};
+
 /// The group of the services that releases create for their addresses.
 inline constexpr std::string_view release_services_group = "mcp-endpoints";
 
@@ -266,7 +289,7 @@ using command =
   std::variant<put_overrides, expire_overrides, create_service, update_service, put_cluster,
                remove_service, put_instance, remove_instance, put_namespace, remove_namespace,
                set_switch, set_health, change_access, change_config, put_limited_overrides,
-               change_bridge, change_review, change_release>;
+               change_bridge, change_review, change_release, change_sites, copy_configs>;
 
 /// Release 0.1.0 understands the commands that have no `needs`.
 inline needed_level needs_of(const command& x) {

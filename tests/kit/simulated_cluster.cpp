@@ -54,6 +54,8 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
   x.context->prober = x.prober;
   x.context->run_id = rng();
   x.context->bridges.network = nacos;
+  if (prepare_node)
+    prepare_node(i);
   net->listen(x.address, handlers_of(x.context));
   spawn_node(sys, x.context);
   settle();
@@ -98,6 +100,8 @@ void simulated_cluster::run(std::chrono::milliseconds span) {
     if (nacos)
       nacos->run(now_ms());
     settle();
+    if (after_step)
+      after_step();
   }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdlib>
+#include <functional>
 #include <iostream>
 #include <map>
 #include <memory>
@@ -133,6 +134,11 @@ public:
   /// How the first node's member list spells the address of the second one. By default, as that
   /// node spells it itself.
   std::map<std::pair<std::size_t, std::size_t>, std::string> spelled;
+
+  /// Called before the actors of a node start.
+  std::function<void(std::size_t)> prepare_node;
+  /// Called after each step of `run`.
+  std::function<void()> after_step;
 
   static constexpr auto step_length = std::chrono::milliseconds(50);
 

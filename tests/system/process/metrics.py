@@ -19,8 +19,10 @@ def families(node):
 def test_the_dashboard_the_alerts_and_the_documentation_use_series_that_exist(node):
     node.start(settings=["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.port + 1}",
                          "nacos.istio.mcp.server.enabled=true", f"nacos.istio.mcp.server.port={node.port - 1000}"])
-    # Some series only exist with a bridge. This one leads to the node itself.
+    # Some series only exist with a bridge, or with a site. These lead to the node itself.
     node.request("POST", "/nacre/admin/bridges", servers=f"http://{node.address}")
+    node.request("POST", "/nacre/admin/sites", name="east", servers=node.address)
+    node.request("POST", "/nacre/admin/sites/home", home="east", store="1")
     wait_for(lambda: "nacre_bridge_differences" in families(node), "the bridge compares both sides")
     known = families(node) | {"nacre_certificate_expiry_timestamp_seconds"}  # only with TLS
     node.stop()

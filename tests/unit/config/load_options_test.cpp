@@ -83,7 +83,7 @@ TEST_CASE_FIXTURE(in_folder,
   const std::string whole_port = ", expected a whole number from 1 to 64534";
   const std::string log_levels =
     ", expected trace, debug, info, warn or error; then levels of subjects (node, "
-    "cluster, store, clients, health, api, auth, bridge), as in info,store=debug";
+    "cluster, store, clients, health, api, auth, bridge, sites), as in info,store=debug";
   const struct {
     std::string text, wanted;
   } cases[] = {
@@ -602,7 +602,7 @@ TEST_CASE("validate applies the same rules to options that are set in code") {
      "server.servlet.contextPath = '/nacos/', expected a path that starts with /, such as /nacos"},
     {[](auto& x) { x.log.levels = ""; },
      "nacre.log.level = '', expected trace, debug, info, warn or error; then levels of subjects "
-     "(node, cluster, store, clients, health, api, auth, bridge), as in info,store=debug"},
+     "(node, cluster, store, clients, health, api, auth, bridge, sites), as in info,store=debug"},
     {[](auto& x) {
        x.log.file = "logs/nacre.log";
        x.log.access_file = "./logs/nacre.log";

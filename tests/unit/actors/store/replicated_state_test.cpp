@@ -474,11 +474,21 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     change_review{reviews::reject{1, "bob", "why"}},
     change_review{reviews::withdraw{1, "ann"}},
     change_review{reviews::publish_due{1, "full"}},
+    change_sites{sites::put_site{{"east", {"10.1.0.1"}}, 1}},
+    change_sites{sites::remove_site{"east"}},
+    change_sites{sites::put_min{{"prod"}, {30, true}}},
+    change_sites{sites::remove_min{{"prod"}}},
+    change_sites{sites::evacuate{"east", "why"}},
+    change_sites{sites::end_evacuation{"east"}},
+    change_sites{sites::put_home{{"prod", "G"}, "east", "7"}},
+    change_sites{sites::forget_former_home{{"prod", "G"}}},
+    copy_configs{{"prod", "G"}, 7, {publishing("one")}},
   };
   // These commands contain a list of changes.
   const std::array nested = {
     std::variant_size_v<access::change>, std::variant_size_v<configs::change>,
-    std::variant_size_v<bridges::change>, std::variant_size_v<reviews::change>};
+    std::variant_size_v<bridges::change>, std::variant_size_v<reviews::change>,
+    std::variant_size_v<sites::change>};
   auto plain = std::variant_size_v<command> - nested.size();
   REQUIRE(std::size(all) == std::accumulate(nested.begin(), nested.end(), plain));
   for (auto& x : all) {

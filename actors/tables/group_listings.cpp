@@ -1,0 +1,35 @@
+#include "actors/tables/group_listings.hpp"
+
+#include <vector>
+
+#include "protocol/sites/config_feed.hpp"
+
+namespace nacre {
+
+std::shared_ptr<const group_listing> group_listings::of(const config_table& table,
+                                                        const config_group& group) {
+  constexpr std::size_t known_max = 10'000;
+  auto version = table.version_of(group.namespace_id, group.group);
+  {
+    std::lock_guard guard(lock_);
+    if (auto i = known_.find(group); i != known_.end() && i->second.version == version)
+      return i->second.listing;
+  }
+  std::vector<config_entry_ptr> entries;
+  table.for_each_from(group.key(), [&](const config_entry_ptr& x) {
+    if (group.contains(x->key) && x->formal)
+      entries.push_back(x);
+    return group.contains(x->key);
+  });
+  auto listing = std::make_shared<group_listing>();
+  for (auto& x : entries)
+    listing->hashes.emplace_hint(listing->hashes.end(), x->key.data_id, version_hash(x->formal));
+  listing->seal();
+  std::lock_guard guard(lock_);
+  if (known_.size() >= known_max)
+    known_.clear();
+  known_[group] = {version, listing};
+  return listing;
+}
+
+} // namespace nacre

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <mutex>
+
+#include "actors/tables/config_table.hpp"
+#include "protocol/sites/site_state.hpp"
+
+namespace nacre {
+
+struct group_listing;
+
+/// Keeps the listings of groups until they change, because each node of each follower asks for them
+/// all the time. Thread-safe.
+class group_listings {
+public:
+  std::shared_ptr<const group_listing> of(const config_table& table, const config_group& group);
+
+private:
+  struct entry {
+    std::uint64_t version = 0;
+    std::shared_ptr<const group_listing> listing;
+  };
+
+  std::mutex lock_;
+  std::map<config_group, entry> known_;
+};
+
+} // namespace nacre

@@ -1,0 +1,21 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "actors/node_context.hpp"
+#include "protocol/text/json_writer.hpp"
+
+/// What other sites have of a service, for operators.
+namespace nacre {
+
+/// Writes the field `sites`: which sites callers get, and why. It is null if no other site has the
+/// service.
+/// @param address only this foreign instance, as `ip` or `ip:port`. Empty: all
+void write_sites(json_writer& out, const node_context& node, const service_view& service,
+                 std::string_view address = {});
+
+/// The first followed site that has this instance of the service. Empty if there is none.
+std::string site_with_instance(const service_view& service, std::string_view address);
+
+} // namespace nacre

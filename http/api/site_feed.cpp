@@ -1,0 +1,169 @@
+// What other sites read of this one. They are ordinary users, and the node keeps nothing about
+// them.
+#include "actors/configs/read_config.hpp"
+#include "actors/distro/cluster_context.hpp"
+#include "actors/sites/feed_page.hpp"
+#include "http/api/admin_call.hpp"
+#include "http/api/api_topics.hpp"
+#include "http/api/caller_rights.hpp"
+#include "http/server/readiness.hpp"
+#include "net/gzip.hpp"
+#include "protocol/sites/config_feed.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// A follower believes each answer, so only a node that has everything gives one.
+void require_complete_node(const http_call& c) {
+  auto& node = c.context();
+  auto problem = readiness_problem(c.env, c.env.ready());
+  if (problem.empty() && node.cluster && !node.cluster->now()->has_quorum_contact())
+    problem = "it can't reach most nodes of its site";
+  if (problem.empty() && store_id(node).empty())
+    problem = "it is starting";
+  if (!problem.empty())
+    throw refusal{own_error(503, problem)};
+}
+
+reply feed_reply(const http_call& c, std::string json) {
+  constexpr std::size_t plain_bytes_max = 512;
+  if (json.size() <= plain_bytes_max || !names_encoding(c.request.accept_encoding, "gzip"))
+    return json_reply(std::move(json));
+  auto answer = json_reply(gzip_packed(json));
+  answer.more_headers = "Content-Encoding: gzip\r\n";
+  return answer;
+}
+
+std::vector<std::string_view> repeated_values(const http_call& c, std::string_view key,
+                                              std::size_t max) {
+  auto all = c.params.all(key);
+  if (all.size() > max)
+    refuse_parameter(std::string(key) + " can be given at most " + std::to_string(max) + " times");
+  return all;
+}
+
+// --- services ---
+
+std::vector<watch_pattern> permitted_patterns(const http_call& c) {
+  auto rights = rights_of(c);
+  std::vector<watch_pattern> all;
+  for (auto text : repeated_values(c, "match", site_patterns_max)) {
+    auto x = text.size() > watch_text_bytes_max ? std::nullopt : parse_watch_pattern(text);
+    if (!x)
+      refuse_parameter("match must have the form namespace>>group>>name");
+    if (!rights.may_read(service_key_view{x->namespace_id, x->group, x->name}))
+      throw refusal{
+        own_error(403, c.caller->name + " may not read the services " + services_of_pattern(text))};
+    all.push_back(*std::move(x));
+  }
+  return all;
+}
+
+std::optional<reply> feed_services(http_call& c) {
+  auto& node = c.context();
+  auto patterns = permitted_patterns(c);
+  require_complete_node(c);
+  if (!patterns.empty() && node.warming_up(node.clock.steady()))
+    return own_error(503, "it has just started, and waits for its clients");
+  auto cursor = feed_cursor::parse(c.optional("cursor"));
+  if (!is_up_to_date(node, cursor))
+    c.continue_in(c.env.answer_site);
+  return feed_reply(c, feed_page(node, patterns, cursor));
+}
+
+// --- configurations ---
+
+bool is_home_of(const node_context& node, const config_group& group) {
+  return node.sites.mirrors.get()->find(group) == nullptr;
+}
+
+/// @param wanted `namespace/group/digest`
+void write_group(json_writer& out, const http_call& c, const read_rights& rights,
+                 std::string_view wanted) {
+  auto& node = c.context();
+  auto parts = split(wanted, '/');
+  if (parts.size() < 2 || parts[0].empty() || parts[1].empty()
+      || wanted.size() > http_call::searched_name_bytes_max)
+    refuse_parameter("group must have the form namespace/group/digest");
+  config_group group{std::string(parts[0]), std::string(parts[1])};
+  auto digest = parts.size() > 2 ? parts[2] : std::string_view();
+  out.begin_object();
+  if (!rights.may_read(group.key())) {
+    out.field("problem", c.caller->name + " may not read the configurations of " + group.text());
+  } else {
+    out.field("isHome", is_home_of(node, group));
+    if (digest != no_listing)
+      if (auto listing = node.sites.listings.of(node.configs.table, group);
+          listing->digest != digest)
+        write_listing(out, *listing);
+  }
+  out.end_object();
+}
+
+std::optional<reply> feed_listings(http_call& c) {
+  auto wanted = repeated_values(c, "group", config_feed_names_max);
+  require_complete_node(c);
+  c.continue_in(c.env.answer_site);
+  auto rights = rights_of(c);
+  json_writer out;
+  out.begin_object().field("store", store_id(c.context())).key("groups").begin_array();
+  for (auto i = wanted.begin();
+       i != wanted.end() && out.size() < c.context().options.sites.page_bytes; ++i)
+    write_group(out, c, rights, *i);
+  return feed_reply(c, out.end_array().end_object().take());
+}
+
+config_key whole_group(const http_call& c) {
+  return {std::string(c.namespace_id()), std::string(c.optional("groupName", default_group)), {}};
+}
+
+std::optional<reply> feed_versions(http_call& c) {
+  auto& node = c.context();
+  auto wanted = repeated_values(c, "dataId", config_feed_names_max);
+  require_complete_node(c);
+  c.continue_in(c.env.answer_site);
+  auto named = whole_group(c);
+  config_group group{named.namespace_id, named.group};
+  bool was_home = is_home_of(node, group);
+  json_writer out;
+  out.begin_object().key("versions").begin_array();
+  for (auto i = wanted.begin(); i != wanted.end() && out.size() < content_page_bytes; ++i) {
+    auto entry = node.configs.table.find(group.key(std::string(*i)));
+    if (!entry || !entry->formal)
+      write_version(out, *i, {}, nullptr);
+    else if (auto content = read_content(node, entry->formal))
+      write_version(out, *i, entry->formal, content.get());
+    else
+      return own_error(503, "it is loading configurations from another node");
+  }
+  // The home may have moved while the contents were read.
+  out.end_array()
+    .field("store", store_id(node))
+    .field("isHome", was_home && is_home_of(node, group));
+  return feed_reply(c, out.end_object().take());
+}
+
+} // namespace
+
+std::vector<api_call> site_feed_calls() {
+  using enum http_method;
+  using enum api_style;
+  constexpr auto permitted = needs_login(reveals::permitted);
+  return {
+    {get, service_feed_path, feed_services, own, permitted,
+     "The lists of usable instances that have changed since the cursor",
+     call_details{.basic_login = true, .parameters = "match, cursor"}},
+    {get, config_feed_path, feed_listings, own, permitted,
+     "The data ids of groups, each with a hash of its version",
+     call_details{.basic_login = true, .parameters = "group"}},
+    {get, content_feed_path, feed_versions, own, needs_config,
+     "The current versions of configurations in one group",
+     call_details{.config = whole_group,
+                  .basic_login = true,
+                  .parameters = "namespaceId, groupName, dataId, consistency"}},
+  };
+}
+
+} // namespace nacre

@@ -1,0 +1,255 @@
+#include "http/api/site_previews.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "actors/sites/service_poll.hpp"
+#include "actors/sites/site_client.hpp"
+#include "config/visible_text.hpp"
+#include "protocol/sites/config_feed.hpp"
+#include "protocol/sites/dubbo.hpp"
+#include "protocol/sites/site_change.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// A preview lists this many names of each kind, and counts the others.
+constexpr std::size_t previewed_names_max = 100;
+
+std::string problem_in(const json_value& group) {
+  return with_visible_characters(shortened(group["problem"].string().value_or(""), 300));
+}
+
+// --- a site ---
+
+class site_preview : public std::enable_shared_from_this<site_preview> {
+public:
+  site_preview(node_context_ptr node, followed_site site, ticket_ptr answer)
+    : node_(std::move(node)),
+      site_(std::move(site)),
+      reader_(site_, node_->checks),
+      answer_(std::move(answer)) {}
+
+  void read_page(std::string_view cursor) {
+    ask(feed_target(site_.patterns, cursor), &site_preview::take_page);
+  }
+
+private:
+  /// The other site could send pages without end.
+  static constexpr unsigned pages_max = 500;
+
+  void ask(std::string target, void (site_preview::*take)(const json_value&)) {
+    ask_site(node_, site_, std::move(target), [self = shared_from_this(), take](outcome got) {
+      if (!got.ok())
+        return self->fail(got.text);
+      (self.get()->*take)(json_document(got.text).root());
+    });
+  }
+
+  void fail(const std::string& why) const {
+    complete(answer_, {ec::unavailable, "can't read from " + site_.name + ": " + why});
+  }
+
+  void take_page(const json_value& page) {
+    if (page["fresh"].boolean() == true) {
+      totals_ = {};
+      services_ = gains_ = 0;
+    }
+    for (auto& x : page["services"].elements())
+      if (auto service = reader_.service_of(x); service && x["instances"].size() > 0)
+        count(service->view(), reader_.list_of(x));
+    needs_login_ = page["needsLogin"].boolean() == true;
+    is_complete_ = page["more"].boolean() != true;
+    // Behind a load balancer, each page may start again.
+    bool repeats = ++pages_ > 1 && page["fresh"].boolean() == true;
+    if (!is_complete_ && !repeats && pages_ < pages_max)
+      return read_page(page["cursor"].string().value_or(""));
+    if (!site_.dubbo)
+      return finish();
+    std::map<config_group, std::string> groups;
+    for (auto& text : site_.patterns)
+      groups[{text.substr(0, text.find(">>")), std::string(dubbo_mapping_group)}] = no_listing;
+    ask(listing_target(groups), &site_preview::take_mappings);
+  }
+
+  void count(const service_key_view& service, const foreign_list& list) {
+    ++services_;
+    totals_.add(list);
+    if (list.instances.empty() || node_->sites.settings.get()->min_of(service).value == 0)
+      return;
+    bool has_own = false;
+    if (auto view = node_->naming.directory.find(service))
+      view->for_each_instance([&](auto&, const instance& x) { has_own = has_own || is_usable(x); });
+    gains_ += has_own ? 0 : 1;
+  }
+
+  void take_mappings(const json_value& listings) {
+    for (auto& x : listings["groups"].elements())
+      if (auto problem = problem_in(x); !problem.empty())
+        return fail(problem + ". Dubbo needs nacre sites allow --configs there");
+    finish();
+  }
+
+  void finish() const {
+    json_writer out;
+    out.begin_object()
+      .field("services", services_)
+      .field("instances", totals_.instances + totals_.left_out())
+      .field("networks", site_.networks)
+      .field("outsideNetworks", totals_.outside)
+      .field("invalid", totals_.invalid)
+      .field("servicesWithoutOwnInstances", gains_)
+      .field("complete", is_complete_)
+      .field("followsServices", !site_.patterns.empty())
+      .field("needsLogin", needs_login_);
+    complete(answer_, {ec::none, out.end_object().take()});
+  }
+
+  const node_context_ptr node_;
+  const followed_site site_;
+  const feed_reader reader_;
+  const ticket_ptr answer_;
+  foreign_totals totals_;
+  std::size_t services_ = 0;
+  std::size_t gains_ = 0;
+  unsigned pages_ = 0;
+  bool is_complete_ = false;
+  bool needs_login_ = false;
+};
+
+// --- an evacuation ---
+
+/// The usable instances of a service at the evacuated site, and at the preferred other ones.
+struct moved_service {
+  service_ref key;
+  std::uint32_t there = 0;
+  std::uint32_t elsewhere = 0;
+};
+
+moved_service move_from(std::string_view site, const service_view& view) {
+  moved_service x{view.key};
+  if (!view.foreign) {
+    if (site == this_site && is_exported(view.key->view()))
+      view.for_each_instance(
+        [&](auto&, const instance& one) { x.there += is_usable(one) ? 1 : 0; });
+    return x;
+  }
+  (site == this_site ? x.there : x.elsewhere) = view.foreign->own_usable;
+  for (auto& one : view.foreign->sources)
+    if (one.list->site.str() == site)
+      x.there = one.is_used ? one.counted : 0;
+    else if (one.state == source_state::preferred && view.foreign->min.value > 0)
+      x.elsewhere += one.counted;
+  return x;
+}
+
+void write_moved(json_writer& out, std::string_view key, std::vector<moved_service> all) {
+  std::sort(all.begin(), all.end(), [](auto& a, auto& b) {
+    return std::pair(b.there - b.elsewhere, a.key) < std::pair(a.there - a.elsewhere, b.key);
+  });
+  out.key(key).begin_object().field("count", all.size()).key("services").begin_array();
+  all.resize(std::min(all.size(), previewed_names_max));
+  for (auto& x : all)
+    out.begin_object()
+      .field("namespaceId", x.key->namespace_id)
+      .field("service", x.key->grouped_name())
+      .field("instances", x.there)
+      .field("instancesElsewhere", x.elsewhere)
+      .end_object();
+  out.end_array().end_object();
+}
+
+// --- a home ---
+
+void write_data_ids(json_writer& out, std::string_view key, const std::vector<std::string>& all) {
+  out.key(key).begin_object().field("count", all.size()).key("dataIds").begin_array();
+  for (std::size_t i = 0; i < std::min(all.size(), previewed_names_max); ++i)
+    out.string(all[i]);
+  out.end_array().end_object();
+}
+
+/// @param got the answer of `site` with its listing
+outcome compare_with_site(node_context& node, const config_group& group, const std::string& site,
+                          const outcome& got) {
+  json_document document(got.text);
+  auto parts = document.root()["groups"].elements();
+  auto theirs = parts.empty() ? std::nullopt : read_listing(parts.front());
+  if (!got.ok() || !theirs)
+    return {ec::unavailable, "can't read from " + site + ": "
+                               + (!got.ok()       ? got.text
+                                  : parts.empty() ? "its answer is not a list of groups"
+                                                  : problem_in(parts.front()))};
+  listing_differences found(*node.sites.listings.of(node.configs.table, group), *theirs);
+  json_writer out;
+  out.begin_object()
+    .field("site", site)
+    .field("store", document.root()["store"].string().value_or(""))
+    .field("isHome", parts.front()["isHome"].boolean() == true)
+    .field("configurations", theirs->hashes.size());
+  write_data_ids(out, "onlyThere", found.added);
+  write_data_ids(out, "different", found.replaced);
+  write_data_ids(out, "onlyHere", found.removed);
+  return {ec::none, out.end_object().take()};
+}
+
+bool has_gray_versions(const config_table& table, const config_group& group) {
+  bool found = false;
+  table.for_each_from(group.key(), [&](const config_entry_ptr& x) {
+    found = group.contains(x->key) && !x->grays.empty();
+    return !found && group.contains(x->key);
+  });
+  return found;
+}
+
+} // namespace
+
+void preview_site(const node_context_ptr& node, followed_site site, ticket_ptr answer) {
+  std::make_shared<site_preview>(node, std::move(site), std::move(answer))->read_page({});
+}
+
+std::string preview_evacuation(const node_context& node, std::string_view site) {
+  std::size_t moving = 0;
+  std::vector<moved_service> staying;
+  std::vector<moved_service> shrinking;
+  node.naming.directory.for_each([&](auto&, auto&, const service_view_ptr& view) {
+    auto x = view ? move_from(site, *view) : moved_service();
+    moving += x.there > 0 && x.elsewhere > 0 ? 1 : 0;
+    if (x.elsewhere < x.there)
+      (x.elsewhere == 0 ? staying : shrinking).push_back(std::move(x));
+  });
+  json_writer out;
+  out.begin_object().field("moving", moving);
+  write_moved(out, "staying", std::move(staying));
+  write_moved(out, "shrinking", std::move(shrinking));
+  return out.end_object().take();
+}
+
+void preview_home(const node_context_ptr& node, const config_group& group, const std::string& home,
+                  ticket_ptr answer) {
+  bool moves_here = home == this_site;
+  auto mirrors = node->sites.mirrors.get();
+  auto* known = mirrors->find(group);
+  if (moves_here && !known)
+    return complete(answer, {ec::none, R"({"site":"here"})"});
+  auto settings = node->sites.settings.get();
+  auto* site = settings->find(moves_here ? known->home : home);
+  if (!site)
+    return complete(answer, {ec::service_not_found, sites::no_such_site(home)});
+  if (auto why = sites::hindrance_to_mirror(group, has_gray_versions(node->configs.table, group),
+                                            *node->configs.reviews.get());
+      why && !moves_here)
+    return complete(answer, {ec::illegal_value, *std::move(why)});
+  auto compare = [=, name = site->name, answer = std::move(answer)](const outcome& got) {
+    auto result = compare_with_site(*node, group, name, got);
+    if (result.ok() || !moves_here)
+      return complete(answer, std::move(result));
+    json_writer out; // a lost home must not prevent the move
+    out.begin_object().field("site", name).field("problem", result.text).end_object();
+    complete(answer, {ec::none, out.take()});
+  };
+  ask_site(node, *site, listing_target({{group, ""}}), std::move(compare));
+}
+
+} // namespace nacre

@@ -1,0 +1,98 @@
+#include "http/api/site_problems.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "http/api/site_ages.hpp"
+
+namespace nacre {
+
+namespace {
+
+std::string groups_text(std::size_t count) {
+  return std::to_string(count) + (count == 1 ? " group" : " groups");
+}
+
+void check_followed(std::vector<problem>& all, const node_context& node, const std::string& self) {
+  auto view = node.sites.table.view.get();
+  for (auto& x : view->sites) {
+    auto site = "the site " + x.name;
+    if (age_of_site(*view, x, node.clock.steady()).state == "stale")
+      all.push_back({"site-stale", true, self,
+                     site + " is stale, so callers get its instances only if there are no others",
+                     "nacre sites shows the age and the reason"});
+    else if (x.says_evacuated)
+      all.push_back({"site-evacuated", false, self, site + " is evacuated by its operators",
+                     "end that with nacre sites evacuate --undo at that site"});
+    if (x.lacks_services || node.sites.table.totals_of(x.name).too_many > 0)
+      all.push_back({"site-limit", true, self, "some lists of " + site + " exceed a limit",
+                     "follow fewer services, or raise the limit that the log names"});
+  }
+  for (auto& [name, x] : view->settings->evacuations) {
+    bool is_here = name == this_site;
+    all.push_back({"site-evacuated", false, self,
+                   (is_here ? "this site" : "the site " + name) + " is evacuated"
+                     + (x.reason.empty() ? "" : ": " + x.reason),
+                   "end that with nacre sites evacuate " + (is_here ? "" : name + ' ') + "--undo"});
+  }
+}
+
+void check_mirrors(std::vector<problem>& all, const node_context& node, const std::string& self) {
+  auto homes = node.sites.mirrors.get();
+  auto copies = node.sites.copies.get();
+  // The number of groups, by site:
+  std::map<std::string, std::size_t> replaced, stale, disputed;
+  for (auto& [group, x] : homes->mirrors) {
+    if (auto status = copies->groups.find(group);
+        status != copies->groups.end() && status->second.has_other_store)
+      ++replaced[x.home];
+    else if (age_of_mirror(*copies, group, node.clock.steady()).state == "stale")
+      ++stale[x.home];
+  }
+  for (auto& [group, site] : homes->former_homes)
+    ++disputed[site];
+  for (auto& [site, count] : replaced)
+    all.push_back(
+      {"site-store-changed", true, self,
+       "the site " + site + " has lost its data or was restored, so nothing is copied for "
+         + groups_text(count),
+       "nacre sites home " + site + " shows the differences, and starts to copy again"});
+  for (auto& [site, count] : stale)
+    all.push_back({"site-mirror-stale", true, self,
+                   "changes from the site " + site + " don't arrive for " + groups_text(count),
+                   "nacre sites shows the age and the reason"});
+  for (auto& [site, count] : disputed)
+    all.push_back({"site-second-home", false, self,
+                   "the site " + site + " may still accept changes for " + groups_text(count)
+                     + " whose home is here now",
+                   "make them mirrors there, with nacre sites home. nacre sites lists them"});
+  for (auto& [site, why] : copies->dubbo_problems)
+    all.push_back({"site-dubbo", false, self,
+                   "Dubbo's mappings or metadata of the site " + site + " can't be copied",
+                   "nacre sites shows the reason"});
+}
+
+} // namespace
+
+void add_site_problems(std::vector<problem>& all, const node_context& node,
+                       const std::string& self) {
+  check_followed(all, node, self);
+  check_mirrors(all, node, self);
+}
+
+void add_site_problems(std::vector<problem>& all, const std::vector<peer_answer>& peers) {
+  auto own = all;
+  for (auto& peer : peers)
+    for (auto& x : peer.json["problems"].elements()) {
+      auto text = [&](std::string_view key) { return std::string(x[key].string().value_or("")); };
+      problem found{text("name"), text("severity") == "error", peer.node, text("what"),
+                    text("remedy")};
+      if (found.name.starts_with("site-") && std::none_of(own.begin(), own.end(), [&](auto& one) {
+            return one.what == found.what;
+          }))
+        all.push_back(std::move(found));
+    }
+  std::stable_partition(all.begin(), all.end(), [](auto& x) { return x.is_error; });
+}
+
+} // namespace nacre

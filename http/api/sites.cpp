@@ -1,0 +1,291 @@
+// The operators' calls for joined sites.
+#include <algorithm>
+
+#include "actors/sites/feed_page.hpp"
+#include "http/api/admin_call.hpp"
+#include "http/api/api_topics.hpp"
+#include "http/api/service_sites.hpp"
+#include "http/api/site_list.hpp"
+#include "http/api/site_previews.hpp"
+#include "protocol/bridge/server_url.hpp"
+#include "protocol/configs/config_rules.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+constexpr std::size_t site_name_chars_max = 32;
+constexpr std::size_t site_servers_max = 32;
+constexpr std::size_t site_text_bytes_max = 4'096;
+constexpr std::size_t site_reason_bytes_max = 256;
+
+std::optional<reply> change_sites(const http_call& c, sites::change what) {
+  return c.change(replicated::change_sites{std::move(what)}, c.later([](const outcome& done) {
+    return report_or_error(done.ok() ? outcome{ec::none, R"({"done":true})"} : done);
+  }));
+}
+
+std::string limited_text(const http_call& c, std::string_view key, std::size_t bytes_max) {
+  auto text = c.optional(key);
+  if (text.size() > bytes_max)
+    refuse_parameter(std::string(key) + " may have at most " + std::to_string(bytes_max)
+                     + " bytes");
+  return std::string(text);
+}
+
+/// The site that a parameter names, which may be `this_site`.
+std::string known_site(const http_call& c, std::string_view key) {
+  auto name = c.optional(key, this_site);
+  if (name != this_site && !c.context().sites.settings.get()->find(name))
+    throw refusal{own_error(404, sites::no_such_site(name))};
+  return std::string(name);
+}
+
+// --- followed sites ---
+
+std::vector<std::string> listed_texts(const http_call& c, std::string_view key) {
+  std::vector<std::string> all;
+  for (auto value : c.params.all(key))
+    for (auto part : split(value, ','))
+      if (!is_blank(part))
+        all.emplace_back(trim(part));
+  return all;
+}
+
+std::vector<std::string> read_site_servers(const http_call& c) {
+  auto all = listed_texts(c, "servers");
+  for (auto& text : all)
+    if (text.size() > site_text_bytes_max || !parse_server_url(text))
+      refuse_parameter("a server needs an address such as https://10.1.0.1:8848, without a login");
+  return all;
+}
+
+std::vector<std::string> read_site_patterns(const http_call& c) {
+  std::vector<std::string> all;
+  for (auto& text : listed_texts(c, "services")) {
+    auto pattern = pattern_of_services(text);
+    if (!pattern)
+      refuse_parameter("'" + shortened(text, 100)
+                       + "' is not a choice of services such as prod, prod/shop or prod/pay@@*");
+    all.push_back(*std::move(pattern));
+  }
+  if (all.size() > site_patterns_max)
+    refuse_parameter("a site can have at most " + std::to_string(site_patterns_max)
+                     + " choices of services");
+  return all;
+}
+
+void check_site(const followed_site& x) {
+  auto is_allowed = [](unsigned char one) { return std::isalnum(one) || one == '-'; };
+  if (x.name.empty() || x.name.size() > site_name_chars_max || x.name.starts_with('-')
+      || !std::all_of(x.name.begin(), x.name.end(), is_allowed))
+    refuse_parameter("the name of a site has 1 to 32 letters, digits and hyphens");
+  if (x.name == this_site)
+    refuse_parameter("the name here stands for this site. Choose another one");
+  if (x.servers.empty() || x.servers.size() > site_servers_max)
+    refuse_parameter("name 1 to 32 nodes of the site, for example "
+                     "https://10.1.0.1:8848,https://10.1.0.2:8848");
+  if (!x.username.empty() && (x.password.empty() || x.username.find(':') != std::string::npos))
+    refuse_parameter("the user needs a password, and a name without a colon");
+  if (!x.patterns.empty() && x.networks.empty())
+    refuse_parameter("to follow services, also name the networks of the site that callers can "
+                     "reach, for example --networks 10.1.0.0/16, or --networks any");
+  if (!x.networks.empty() && x.networks != any_network && !network_list::parse(x.networks))
+    refuse_parameter("the networks must be a list such as 10.1.0.0/16,fd00::/8, or any");
+  if (x.dubbo && x.patterns.empty())
+    refuse_parameter("--dubbo also needs --services");
+}
+
+/// A known site keeps the settings that the request doesn't name.
+followed_site read_site(const http_call& c) {
+  auto settings = c.context().sites.settings.get();
+  auto* known = settings->find(c.optional("name"));
+  auto x = known ? *known : followed_site{std::string(c.optional("name")), {}};
+  if (c.params.find("servers"))
+    x.servers = read_site_servers(c);
+  if (c.params.find("services"))
+    x.patterns = read_site_patterns(c);
+  for (auto [key, value] : {std::pair("username", &x.username), std::pair("networks", &x.networks),
+                            std::pair("caFile", &x.ca_file), std::pair("keyFile", &x.key_file),
+                            std::pair("certificateFile", &x.certificate_file)})
+    if (c.params.find(key))
+      *value = limited_text(c, key, site_text_bytes_max);
+  if (c.params.find("username") || c.params.find("password"))
+    x.password = c.params.find("password").value_or("").substr(0, site_text_bytes_max);
+  if (auto dubbo = c.optional("dubbo"); dubbo == "true" || dubbo == "false")
+    x.dubbo = dubbo == "true";
+  else if (!dubbo.empty())
+    refuse_parameter("dubbo must be true or false");
+  check_site(x);
+  return x;
+}
+
+std::optional<reply> add_site(http_call& c) {
+  auto order = c.optional("order");
+  auto place = order.empty() ? 0 : parse_int32(order).value_or(0);
+  if (!order.empty() && place < 1)
+    refuse_parameter("the order is a number from 1");
+  return change_sites(c, sites::put_site{read_site(c), static_cast<std::uint32_t>(place)});
+}
+
+std::optional<reply> show_site_preview(http_call& c) {
+  auto site = read_site(c);
+  preview_site(c.env.context, std::move(site), c.later(report_or_error));
+  return std::nullopt;
+}
+
+std::optional<reply> remove_site(http_call& c) {
+  auto name = known_site(c, "name");
+  if (name == this_site)
+    refuse_parameter("name a followed site");
+  return change_sites(c, sites::remove_site{std::move(name)});
+}
+
+// --- what callers get ---
+
+min_scope read_min_scope(const http_call& c) {
+  min_scope x{std::string(c.namespace_id())};
+  if (auto service = named_service(c, "service"))
+    x = {service->namespace_id, service->group, service->name};
+  else if (!c.optional("service").empty())
+    refuse_parameter("the service needs a name");
+  if (auto why =
+        check_names({.namespace_id = x.namespace_id, .service_name = x.name, .group = x.group}))
+    refuse_parameter(*why);
+  if (x.name.find('*') != std::string::npos || x.group.find('*') != std::string::npos)
+    refuse_parameter("min is set for one service or for a whole namespace, not for a pattern");
+  return x;
+}
+
+std::optional<reply> set_min(http_call& c) {
+  auto min = min_rule::parse(c.optional("min"));
+  if (!min)
+    refuse_parameter("min is a number of instances such as 3, or a share such as 30%");
+  return change_sites(c, sites::put_min{read_min_scope(c), *min});
+}
+
+std::optional<reply> remove_min(http_call& c) {
+  return change_sites(c, sites::remove_min{read_min_scope(c)});
+}
+
+std::optional<reply> show_evacuation_preview(http_call& c) {
+  return json_reply(preview_evacuation(c.context(), known_site(c, "name")));
+}
+
+std::optional<reply> evacuate_site(http_call& c) {
+  return change_sites(
+    c, sites::evacuate{known_site(c, "name"), limited_text(c, "reason", site_reason_bytes_max)});
+}
+
+std::optional<reply> end_site_evacuation(http_call& c) {
+  return change_sites(c, sites::end_evacuation{known_site(c, "name")});
+}
+
+service_ref service_of_sites(const http_call& c) { return named_service(c, "service"); }
+
+std::optional<reply> show_sites_of_service(http_call& c) {
+  auto service = service_of_sites(c);
+  if (!service)
+    refuse_parameter("name a service, for example service=shop");
+  auto view = c.context().naming.directory.find(service->view());
+  if (!view)
+    return json_reply(R"({"sites":null})");
+  if (view->foreign)
+    c.continue_in(c.env.run_in_background);
+  json_writer out;
+  write_sites(out.begin_object(), c.context(), *view);
+  return json_reply(out.end_object().take());
+}
+
+// --- homes ---
+
+config_key group_with_home(const http_call& c) {
+  return {std::string(c.namespace_id()), std::string(c.optional("groupName", default_group)),
+          std::string(c.optional("dataId"))};
+}
+
+config_group read_mirrored_group(const http_call& c) {
+  auto key = group_with_home(c);
+  key.data_id = "any";
+  if (auto why = check_config_key(key))
+    refuse_parameter(*why);
+  return {key.namespace_id, key.group};
+}
+
+std::optional<reply> show_home(http_call& c) {
+  auto mirrors = c.context().sites.mirrors.get();
+  auto* known = mirrors->find(read_mirrored_group(c));
+  json_writer out;
+  out.begin_object().field("home", known ? std::string_view(known->home) : this_site);
+  return json_reply(out.end_object().take());
+}
+
+std::optional<reply> show_home_preview(http_call& c) {
+  auto group = read_mirrored_group(c);
+  auto home = known_site(c, "home");
+  preview_home(c.env.context, group, home, c.later(report_or_error));
+  return std::nullopt;
+}
+
+std::optional<reply> move_home(http_call& c) {
+  if (c.optional("home").empty())
+    refuse_parameter("home must be the name of a site, or here");
+  sites::put_home x{read_mirrored_group(c), known_site(c, "home"), limited_text(c, "store", 64)};
+  if (x.home != this_site && x.store.empty())
+    refuse_parameter("store is required. Take it from /nacre/admin/sites/home/preview");
+  return change_sites(c, std::move(x));
+}
+
+std::optional<reply> show_held_lists(http_call& c) {
+  return json_reply(held_page(c.context(), c.optional("site"), c.optional("cursor")));
+}
+
+} // namespace
+
+std::vector<api_call> site_calls() {
+  using enum http_method;
+  using enum api_style;
+  constexpr call_details settings{.parameters =
+                                    "name, servers, services, networks, dubbo, order, "
+                                    "username, password, caFile, certificateFile, keyFile"};
+  constexpr call_details only_name{.parameters = "name"};
+  return {
+    {get, "/nacre/admin/sites", list_sites, own, needs_admin,
+     "The followed sites and the mirrors, with their age on the worst node"},
+    {post, "/nacre/admin/sites", add_site, own, needs_admin,
+     "Follows a site, or changes the given settings", settings},
+    {del, "/nacre/admin/sites", remove_site, own, needs_admin,
+     "Stops following a site, and drops its lists", only_name},
+    {post, "/nacre/admin/sites/preview", show_site_preview, own, needs_admin,
+     "What this site would get of another one. Changes nothing", settings},
+    {post, "/nacre/admin/sites/min", set_min, own, needs_admin,
+     "Sets below how many instances callers also get other sites",
+     call_details{.parameters = "min, namespaceId, service, groupName"}},
+    {del, "/nacre/admin/sites/min", remove_min, own, needs_admin, "Removes such a rule",
+     call_details{.parameters = "namespaceId, service, groupName"}},
+    {post, "/nacre/admin/sites/evacuation", evacuate_site, own, needs_admin,
+     "Makes callers avoid this site, or a followed one",
+     call_details{.parameters = "name, reason"}},
+    {del, "/nacre/admin/sites/evacuation", end_site_evacuation, own, needs_admin,
+     "Ends an evacuation", only_name},
+    {get, "/nacre/admin/sites/evacuation/preview", show_evacuation_preview, own, needs_admin,
+     "Which services an evacuation would move", call_details{.slow = always, .parameters = "name"}},
+    {get, "/nacre/admin/sites/service", show_sites_of_service, own, needs_naming,
+     "The instances that other sites have of a service, and which of them callers get",
+     call_details{.service = service_of_sites, .parameters = "service, groupName, namespaceId"}},
+    {get, "/nacre/admin/sites/home", show_home, own, needs_config,
+     "The site at which a group is changed",
+     call_details{.config = group_with_home, .parameters = "namespaceId, groupName, dataId"}},
+    {post, "/nacre/admin/sites/home", move_home, own, needs_admin, "Sets the home of a group",
+     call_details{.parameters = "home, store, namespaceId, groupName"}},
+    {get, "/nacre/admin/sites/home/preview", show_home_preview, own, needs_admin,
+     "How a group differs from that of another site",
+     call_details{.parameters = "home, namespaceId, groupName"}},
+    {get, held_lists_path, show_held_lists, own, needs_admin,
+     "This node's lists of a followed site, for a node that has started during a cut",
+     call_details{.slow = always, .parameters = "site, cursor"}},
+  };
+}
+
+} // namespace nacre

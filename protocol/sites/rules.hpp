@@ -1,0 +1,29 @@
+#pragma once
+
+#include <cstdint>
+
+namespace nacre::sites {
+
+/// The rules that the invariants of joined sites depend on. A test breaks them one at a time, and
+/// checks that the simulation notices.
+enum class rule : std::uint8_t {
+  none,
+  export_only_usable,
+  /// A complete pass ends the lists that it has not named.
+  drop_unnamed_lists,
+  keep_lists_after_failures,
+  stop_at_min,
+  /// Without a usable instance of a preferred source, take one of another source.
+  fall_back,
+  avoid_stale_sites,
+  push_only_differences,
+  /// A lagging node of the home must not bring back an old version.
+  read_linearizably,
+  refuse_writes_to_mirrors,
+  copy_removals,
+};
+
+/// Always true. Only the program with the tests replaces this function.
+bool holds(rule x);
+
+} // namespace nacre::sites

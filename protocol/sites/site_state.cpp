@@ -1,0 +1,59 @@
+#include "protocol/sites/site_state.hpp"
+
+#include <algorithm>
+
+#include "protocol/sites/rules.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+std::uint32_t min_rule::needed_of(std::uint32_t total) const {
+  if (!is_percent || value == 0)
+    return value;
+  return std::max(1U, static_cast<std::uint32_t>((std::uint64_t{total} * value + 99) / 100));
+}
+
+std::optional<min_rule> min_rule::parse(std::string_view text) {
+  bool has_percent = text.ends_with('%');
+  auto number = parse_int32(text.substr(0, text.size() - (has_percent ? 1 : 0)));
+  if (!number || *number < 0 || (has_percent && *number > 100))
+    return std::nullopt;
+  return min_rule{static_cast<std::uint32_t>(*number), has_percent};
+}
+
+const followed_site* site_state::find(std::string_view name) const {
+  auto i = std::find_if(followed.begin(), followed.end(), [&](auto& x) { return x.name == name; });
+  return i == followed.end() ? nullptr : &*i;
+}
+
+min_rule site_state::min_of(const service_key_view& service) const {
+  if (minimums.empty())
+    return {};
+  min_scope whole{std::string(service.namespace_id)};
+  auto i =
+    minimums.find({whole.namespace_id, std::string(service.group), std::string(service.name)});
+  if (i == minimums.end())
+    i = minimums.find(whole);
+  return i == minimums.end() ? min_rule() : i->second;
+}
+
+bool site_state::follows_services() const {
+  return std::any_of(followed.begin(), followed.end(), [](auto& x) { return !x.patterns.empty(); });
+}
+
+const mirror* mirror_state::find(const config_group& x) const {
+  auto i = mirrors.find(x);
+  return i == mirrors.end() ? nullptr : &i->second;
+}
+
+std::optional<std::string> mirror_state::refusal_of(const config_key& key) const {
+  if (mirrors.empty() || !sites::holds(sites::rule::refuse_writes_to_mirrors))
+    return std::nullopt;
+  config_group group{key.namespace_id, key.group};
+  auto* known = find(group);
+  if (!known)
+    return std::nullopt;
+  return group.text() + std::string(mirror_refusal) + known->home;
+}
+
+} // namespace nacre

@@ -1,0 +1,142 @@
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <vector>
+
+#include "protocol/configs/config_entry.hpp"
+#include "protocol/model/service_key.hpp"
+
+/// What a cluster stores about other sites. Pure, any thread.
+namespace nacre {
+
+/// Stands for the own site wherever a command names one.
+inline constexpr std::string_view this_site = "here";
+
+/// Another site that this one reads from.
+struct followed_site {
+  /// Chosen by the operator. Only this site knows it.
+  std::string name;
+  /// `https://10.1.0.1:8848`, one per node.
+  std::vector<std::string> servers;
+  /// Empty if the site needs no login.
+  std::string username{};
+  std::string password{};
+  /// PEM files on each node, as for a bridge.
+  std::string ca_file{};
+  std::string certificate_file{};
+  std::string key_file{};
+  /// The followed services, as texts of `watch_pattern`. Without any, the site is only a home.
+  std::vector<std::string> patterns{};
+  /// The addresses that are kept: a `network_list`, or `any`.
+  std::string networks{};
+  /// Copy what Dubbo's discovery by application needs.
+  bool dubbo = false;
+
+  auto fields() {
+    return std::tie(name, servers, username, password, ca_file, certificate_file, key_file,
+                    patterns, networks, dubbo);
+  }
+  friend bool operator==(const followed_site&, const followed_site&) = default;
+};
+
+/// Below this number of usable instances, callers also get those of other sites.
+struct min_rule {
+  std::uint32_t value = 1;
+  bool is_percent = false;
+
+  auto fields() { return std::tie(value, is_percent); }
+  friend bool operator==(const min_rule&, const min_rule&) = default;
+
+  /// @param total the usable instances of all preferred sources
+  std::uint32_t needed_of(std::uint32_t total) const;
+  std::string text() const { return std::to_string(value) + (is_percent ? "%" : ""); }
+  /// Reads `3` or `30%`.
+  static std::optional<min_rule> parse(std::string_view text);
+};
+
+/// One service, or a whole namespace if group and name are empty.
+struct min_scope {
+  std::string namespace_id;
+  std::string group{};
+  std::string name{};
+
+  auto fields() { return std::tie(namespace_id, group, name); }
+  friend auto operator<=>(const min_scope&, const min_scope&) = default;
+};
+
+struct evacuation {
+  std::string reason;
+  std::string by;
+  std::int64_t since_ms = 0;
+
+  auto fields() { return std::tie(reason, by, since_ms); }
+};
+
+struct site_state {
+  /// In the order in which callers get their instances.
+  std::vector<followed_site> followed;
+  std::map<min_scope, min_rule> minimums;
+  /// By the name of the site, which may be `this_site`.
+  std::map<std::string, evacuation, std::less<>> evacuations;
+
+  auto fields() { return std::tie(followed, minimums, evacuations); }
+  bool empty() const { return followed.empty() && minimums.empty() && evacuations.empty(); }
+
+  /// Null if there is none.
+  const followed_site* find(std::string_view name) const;
+  min_rule min_of(const service_key_view& service) const;
+  bool follows_services() const;
+};
+
+struct config_group {
+  std::string namespace_id;
+  std::string group;
+
+  auto fields() { return std::tie(namespace_id, group); }
+  friend auto operator<=>(const config_group&, const config_group&) = default;
+
+  /// `namespace/group`. Neither part can contain a slash.
+  std::string text() const { return namespace_id + '/' + group; }
+  config_key key(std::string data_id = {}) const {
+    return {namespace_id, group, std::move(data_id)};
+  }
+  bool contains(const config_key& x) const {
+    return x.namespace_id == namespace_id && x.group == group;
+  }
+};
+
+/// A group whose home is another site.
+struct mirror {
+  std::string home;
+  /// The id of the home's Raft group. A home that has lost its disks has another one.
+  std::string store;
+  /// The position in the log of the last change. Copies that were read before it are refused.
+  std::uint64_t counter = 0;
+
+  auto fields() { return std::tie(home, store, counter); }
+};
+
+/// Part of each text that refuses a change of a mirror.
+inline constexpr std::string_view mirror_refusal = " is a copy; publish at ";
+
+struct mirror_state {
+  std::map<config_group, mirror> mirrors;
+  /// For groups whose home has moved here: the site that may still accept writes.
+  std::map<config_group, std::string> former_homes;
+
+  auto fields() { return std::tie(mirrors, former_homes); }
+  bool empty() const { return mirrors.empty() && former_homes.empty(); }
+
+  /// Null if this site is the home.
+  const mirror* find(const config_group& x) const;
+  /// Why this configuration can't be changed here. Nothing if it can.
+  std::optional<std::string> refusal_of(const config_key& key) const;
+};
+
+} // namespace nacre

@@ -1,0 +1,117 @@
+// Two joined sites in virtual time, one case at a time.
+#include "tests/kit/simulated_sites.hpp"
+
+#include "actors/distro/has_all_data.hpp"
+#include "actors/sites/feed_page.hpp"
+
+TEST_SUITE_BEGIN("sites");
+
+using namespace nacre;
+using namespace nacre::test;
+
+namespace {
+
+const config_group shared_group{"public", "G"};
+
+/// Site `a` has node 0, and site `b` the nodes 1 to 3.
+class two_sites : public simulated_sites {
+public:
+  two_sites() : simulated_sites(1, {1, 3}) {}
+
+  outcome change(std::size_t i, replicated::command x) {
+    auto write = request_change(*nodes[i].context, std::move(x));
+    REQUIRE(run_until([&] { return write.done(); }, 30s));
+    return write.results->at(0);
+  }
+
+  outcome command(sites::change x) { return change(1, replicated::change_sites{std::move(x)}); }
+
+  /// `b` follows `a`, which has one instance of `shop`.
+  void join() {
+    start_sites();
+    register_instance(0, "shop", ip_at(0, 1), {}, false);
+    REQUIRE(command(sites::put_site{settings_of(0)}).ok());
+    run(3s);
+  }
+
+  bool says(std::size_t i, const std::string& path, const std::string& text) {
+    auto answer = ask(i, http_method::get, path).text;
+    CAPTURE(answer);
+    return answer.find(text) != answer.npos;
+  }
+};
+
+configs::publish version_of(std::string content) {
+  configs::publish x;
+  x.key = shared_group.key("a");
+  x.content = std::move(content);
+  return x;
+}
+
+} // namespace
+
+TEST_CASE("sites are refused until all members have this release") {
+  two_sites world;
+  world.net->old_nodes[world.nodes[3].address] = replicated::change_sites::needs.level - 1;
+  world.start_sites();
+  CHECK(world.command(sites::put_site{world.settings_of(0)}).text
+        == replicated::change_sites::needs.otherwise);
+}
+
+TEST_CASE("each node reports the one that can't reach a site") {
+  two_sites world;
+  world.join();
+  world.line.cuts.insert({3, 0});
+  world.run(25s);
+  auto node = "\"node\":\"" + world.nodes[3].address + '"';
+  CHECK(world.says(1, "/nacre/admin/status", R"("name":"site-stale","severity":"error",)" + node));
+  CHECK(world.says(1, "/nacre/admin/sites", R"(no answer in 5 s",)" + node));
+  CHECK(world.says(1, "/nacre/admin/sites?node=" + world.nodes[2].address, R"("state":"current")"));
+}
+
+TEST_CASE("a node that starts is not ready before it has the lists of other sites") {
+  two_sites world;
+  world.join();
+  world.line.bytes_per_s = 50;
+  world.crash(3);
+  world.start_node(3);
+  REQUIRE(world.run_until([&] { return has_all_data(*world.nodes[3].context); }, 20s));
+  CHECK(world.listed(3, "shop") == world.ip_at(0, 1));
+}
+
+TEST_CASE("sites that start together don't wait for each other") {
+  two_sites world;
+  world.join();
+  REQUIRE(world.change(0, replicated::change_sites{sites::put_site{world.settings_of(1)}}).ok());
+  for (std::size_t i = 0; i < world.nodes.size(); ++i)
+    world.crash(i);
+  world.start_sites();
+  CHECK(world.run_until([&] { return world.listed(2, "shop") == world.ip_at(0, 1); }, 10s));
+}
+
+TEST_CASE("copies that were read before other ones are refused") {
+  two_sites world;
+  world.join();
+  world.line.cuts = {{1, 0}, {2, 0}, {3, 0}};
+  REQUIRE(
+    world.command(sites::put_home{shared_group, "a", store_id(*world.nodes[0].context)}).ok());
+  auto counter = world.nodes[1].context->sites.mirrors.get()->find(shared_group)->counter;
+  CHECK(world.change(1, replicated::copy_configs{shared_group, counter, {version_of("new")}}).ok());
+  CHECK(world.change(1, replicated::copy_configs{shared_group, counter, {version_of("old")}}).code
+        == ec::config_conflict);
+}
+
+TEST_CASE("a site follows at most 16 others, in the order of the operator") {
+  two_sites world;
+  world.start_sites();
+  auto add = [&](int number, std::uint32_t place) {
+    return world.command(sites::put_site{{std::to_string(number), {"10.9.0.1"}}, place});
+  };
+  for (int number = 1; number <= 16; ++number)
+    REQUIRE(add(number, 0).ok());
+  CHECK(add(17, 0).text == "there can be at most 16 followed sites");
+  CHECK(add(16, 2).ok());
+  CHECK(world.nodes[1].context->sites.settings.get()->followed[1].name == "16");
+}
+
+TEST_SUITE_END();
