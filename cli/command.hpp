@@ -24,6 +24,8 @@ struct option {
   std::string help = {};
   /// The only valid values, if any.
   std::vector<std::string> choices = {};
+  /// If it is given more than once, its values are joined with commas. Otherwise, the last counts.
+  bool is_list = false;
 
   std::string long_name() const { return names.substr(names.find("--")); }
   /// Empty if it has none.

@@ -9,6 +9,7 @@
 #include "cli/progress.hpp"
 #include "config/config_error.hpp"
 #include "config/visible_text.hpp"
+#include "protocol/sites/site_state.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 
@@ -42,6 +43,9 @@ std::string refusal_in(const std::string& body) {
   return is_login ? "unknown user or wrong password" : reason;
 }
 
+/// No login would help with a change of a mirror.
+bool is_about_login(std::string_view reason) { return reason.find(mirror_refusal) == reason.npos; }
+
 /// The code of an error in a result object, or 0.
 double error_code(const std::string& body) {
   json_document text(body);
@@ -72,7 +76,7 @@ std::string node_client::send(const std::string& method, const std::string& path
     return std::move(answer.body);
   auto reason = reason_in(answer.body);
   if (answer.status == 401 || answer.status == 403)
-    throw failure(node_.authorization.empty()
+    throw failure(node_.authorization.empty() && is_about_login(reason)
                     ? name_
                         + " needs a login. Use sudo on its own machine, or see nacre context add "
                           "--help"

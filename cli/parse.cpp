@@ -157,7 +157,9 @@ parsed parse(const command& what, const words& line) {
       app
         .add_option_function<std::string>(
           x.names, [&result, name](auto& value) { result.values[name] = value; })
-        ->take_last();
+        ->multi_option_policy(x.is_list ? CLI::MultiOptionPolicy::Join
+                                        : CLI::MultiOptionPolicy::TakeLast)
+        ->delimiter(x.is_list ? ',' : '\0');
   };
   std::for_each(all.begin(), all.end(), add);
   std::reverse(rest.begin(), rest.end()); // CLI11 expects them in this order

@@ -2,6 +2,7 @@
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/pages.hpp"
+#include "cli/site_texts.hpp"
 #include "cli/units.hpp"
 
 namespace nacre::cli {
@@ -46,15 +47,44 @@ std::string metadata_of(const json_value& instance) {
   return result;
 }
 
+/// What other sites have of the service. Scripts that read names or JSON only get own instances,
+/// which they can change.
+std::string foreign_instances(call& c) {
+  if (c.has("--output") && c["--output"] != "table")
+    return {};
+  try {
+    return c.node().get(std::string(sites_path) + "/service", c.admin_service());
+  } catch (const failure&) {
+    return {}; // an older release
+  }
+}
+
 void list_instances(call& c) {
   auto json = c.node().get(instances_path, c.service());
   json_document answer(json);
-  text_table rows({"INSTANCE", "STATE", "WEIGHT", "CLUSTER", "KIND", "METADATA"});
+  json_document foreign(foreign_instances(c));
+  auto sites = foreign.root()["sites"];
+  text_table::cells header = {"INSTANCE", "STATE", "WEIGHT", "CLUSTER", "KIND", "METADATA"};
+  if (sites.is_object())
+    header.insert(header.begin() + 1, "SITE");
+  text_table rows(header);
+  auto add = [&](const json_value& x, const std::string& site, const std::string& state) {
+    text_table::cells row = {cell(x["ip"]) + ':' + cell(x["port"]),
+                             state,
+                             cell(x["weight"]),
+                             cell(x["clusterName"]),
+                             x["ephemeral"].boolean().value_or(true) ? "ephemeral" : "persistent",
+                             metadata_of(x)};
+    if (sites.is_object())
+      row.insert(row.begin() + 1, site);
+    rows.add(std::move(row));
+  };
+  bool is_avoided = sites["hidesOwnInstances"].boolean() == true;
   for (auto& x : answer.root()["data"].elements())
-    rows.add({cell(x["ip"]) + ':' + cell(x["port"]), state_of(x), cell(x["weight"]),
-              cell(x["clusterName"]),
-              x["ephemeral"].boolean().value_or(true) ? "ephemeral" : "persistent",
-              metadata_of(x)});
+    add(x, "here", is_avoided && state_of(x) == "healthy" ? "unused" : state_of(x));
+  for (auto& site : sites["others"].elements())
+    for (auto& x : site["instances"].elements())
+      add(x, cell(site["name"]), x["used"].boolean() == true ? "healthy" : "unused");
   c.show(json, rows);
 }
 

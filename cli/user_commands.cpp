@@ -9,7 +9,7 @@
 #include "cli/local_node.hpp"
 #include "cli/pages.hpp"
 #include "cli/read_password.hpp"
-#include "cli/units.hpp"
+#include "cli/user_calls.hpp"
 #include "config/config_error.hpp"
 #include "protocol/access/access_state.hpp"
 #include "protocol/access/outside_user.hpp"
@@ -22,20 +22,6 @@ void append(std::string& list, const std::string& item) {
   list += (list.empty() ? "" : ", ") + item;
 }
 
-std::string joined(const std::vector<std::string>& names) {
-  std::string result;
-  for (auto& x : names)
-    append(result, printable(x));
-  return result;
-}
-
-bool user_exists(call& c) {
-  bool exists = false;
-  read_pages(c.node(), "/v3/auth/user/list", {{"search", "accurate"}, {"username", c["USER"]}},
-             [&](const json_value&) { exists = true; });
-  return exists;
-}
-
 std::string no_such_user(const call& c) {
   return "there is no user " + in_quotes(c["USER"]) + ", see nacre users";
 }
@@ -43,36 +29,6 @@ std::string no_such_user(const call& c) {
 /// A removal that has nothing to remove succeeds, so that a script can run twice.
 void warn_of_nothing_to_remove(const std::string& why) {
   std::cerr << "warning: " << why << std::endl;
-}
-
-/// The users who have the role with the name of the user.
-std::vector<std::string> users_with_own_role(call& c) {
-  std::vector<std::string> users;
-  read_pages(c.node(), "/v3/auth/role/list", {{"search", "accurate"}, {"role", c["USER"]}},
-             [&](const json_value& x) { users.push_back(cell(x["username"])); });
-  return users;
-}
-
-/// Those of the role with the name of the user, as in `public:*:* rw`.
-std::vector<std::string> own_permissions(call& c) {
-  std::vector<std::string> permissions;
-  read_pages(c.node(), "/v3/auth/permission/list", {{"search", "accurate"}, {"role", c["USER"]}},
-             [&](const json_value& x) {
-               permissions.push_back(cell(x["resource"]) + ' ' + cell(x["action"]));
-             });
-  return permissions;
-}
-
-/// Removes the permissions that `users allow` gave a removed user. Otherwise, another user with
-/// this name would get them with the first permission. Nacos' API keeps them, as another user could
-/// take over the role.
-void remove_own_permissions(call& c) {
-  auto permissions = own_permissions(c);
-  if (permissions.empty())
-    return;
-  c.node().send("DELETE", "/v3/auth/role", {{"role", c["USER"]}});
-  c.out << "removed " << counted(static_cast<std::int64_t>(permissions.size()), "permission")
-        << " of the former user: " << joined(permissions) << '\n';
 }
 
 void list_users(call& c) {
@@ -143,7 +99,7 @@ void change_password_here(call& c) {
 }
 
 void remove_user(call& c) {
-  if (!user_exists(c))
+  if (!user_exists(c.node(), c["USER"]))
     return warn_of_nothing_to_remove(no_such_user(c));
   auto name = printable(c["USER"]);
   if (!c.has("--yes"))
@@ -151,32 +107,24 @@ void remove_user(call& c) {
                         + '?');
   c.node().send("DELETE", "/v3/auth/user", {{"username", c["USER"]}});
   c.out << "user removed: " << name << '\n';
-  if (auto others = users_with_own_role(c); others.empty())
-    remove_own_permissions(c);
+  if (auto others = users_with_role(c.node(), c["USER"]); others.empty())
+    remove_own_permissions(c.node(), c["USER"], c.out);
   else
-    c.out << "the role " << name << " stays, because others have it: " << joined(others) << '\n';
+    c.out << "the role " << name << " stays, because others have it: " << name_list(others) << '\n';
 }
 
-/// Nacos gives permissions to roles. Each user gets a role of the same name.
 void allow(call& c) {
-  if (!user_exists(c))
+  if (!user_exists(c.node(), c["USER"]))
     throw failure(no_such_user(c), exit_status::not_found);
   auto& user = c["USER"];
-  auto others = users_with_own_role(c);
-  if (std::erase(others, user) == 0) {
-    if (others.empty())
-      remove_own_permissions(c);
-    c.node().send("POST", "/v3/auth/role", {{"username", user}, {"role", user}});
-  }
-  c.node().send("POST", "/v3/auth/permission",
-                {{"role", user}, {"resource", c["RESOURCE"]}, {"action", c["ACTION"]}});
+  auto others = grant(c.node(), user, c["RESOURCE"], c["ACTION"], c.out);
   c.out << printable(user) << " may now access " << printable(c["RESOURCE"]) << '\n';
   if (!others.empty())
-    c.out << "others have the role " << printable(user) << " too: " << joined(others) << '\n';
+    c.out << "others have the role " << printable(user) << " too: " << name_list(others) << '\n';
 }
 
 void forbid(call& c) {
-  auto known = own_permissions(c);
+  auto known = permissions_of_role(c.node(), c["USER"]);
   if (std::find(known.begin(), known.end(), c["RESOURCE"] + ' ' + c["ACTION"]) == known.end())
     return warn_of_nothing_to_remove("the role " + printable(c["USER"]) + " has no permission "
                                      + in_quotes(c["RESOURCE"] + ' ' + c["ACTION"])

@@ -1,9 +1,11 @@
 // nacre why: where an instance is, its present state, and what happened to it.
+#include <algorithm>
 #include <sstream>
 
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/service_name.hpp"
+#include "cli/site_texts.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
 #include "config/network_list.hpp"
@@ -45,11 +47,42 @@ std::string addresses_of(const json_value& x) {
 }
 
 text_table instances_table(const json_value& answer) {
-  text_table rows({"INSTANCE", "SERVICE", "REPORTED", "OVERRIDE", "CONSUMERS GET", "WHY"});
+  auto services = answer["services"].elements();
+  bool has_sites =
+    std::any_of(services.begin(), services.end(), [](auto& x) { return x["sites"].is_object(); });
+  auto with_site = [&](std::string site, text_table::cells row) {
+    if (has_sites)
+      row.insert(row.begin() + 1, std::move(site));
+    return row;
+  };
+  text_table rows(
+    with_site("SITE", {"INSTANCE", "SERVICE", "REPORTED", "OVERRIDE", "CONSUMERS GET", "WHY"}));
   for (auto& x : answer["instances"].elements())
-    rows.add({cell(x["instance"]), service_name(x), values_of(x["reported"]),
-              override_of(x["override"]), values_of(x["consumers"]), cell(x["why"])});
+    rows.add(
+      with_site("here", {cell(x["instance"]), service_name(x), values_of(x["reported"]),
+                         override_of(x["override"]), values_of(x["consumers"]), cell(x["why"])}));
+  for (auto& service : services)
+    for (auto& site : service["sites"]["others"].elements())
+      for (auto& x : site["instances"].elements()) {
+        bool is_used = x["used"].boolean() == true;
+        auto values = "healthy, weight " + cell(x["weight"]);
+        rows.add(with_site(cell(site["name"]),
+                           {cell(x["ip"]) + ':' + cell(x["port"]) + ':' + cell(x["clusterName"]),
+                            service_name(service), values, "-", is_used ? values : "nothing",
+                            is_used ? "callers use this site" : "not used"}));
+      }
   return rows;
+}
+
+void print_sites(std::ostream& out, const json_value& answer) {
+  for (auto& x : answer["services"].elements()) {
+    if (!x["sites"].is_object())
+      continue;
+    if (answer["services"].size() > 1)
+      out << printable(service_name(x)) << ":\n";
+    explain_sites(out, x["sites"]);
+    out << '\n';
+  }
 }
 
 text_table history_table(const json_value& answer) {
@@ -99,6 +132,7 @@ void explain(call& c) {
   if (c["--output"] == "name")
     return c.show(json, rows);
   std::ostringstream text;
+  print_sites(text, x);
   if (rows.size() == 0)
     text << "There is no such instance at present.\n";
   else

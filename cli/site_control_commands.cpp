@@ -1,0 +1,179 @@
+// The commands that move calls and homes between sites.
+#include <iostream>
+#include <sstream>
+
+#include "cli/call.hpp"
+#include "cli/command_table.hpp"
+#include "cli/confirm.hpp"
+#include "cli/service_name.hpp"
+#include "cli/site_texts.hpp"
+#include "cli/units.hpp"
+#include "config/config_error.hpp"
+#include "config/visible_text.hpp"
+#include "protocol/sites/site_state.hpp"
+
+namespace nacre::cli {
+
+namespace {
+
+std::string site_path(std::string_view rest) { return std::string(sites_path).append(rest); }
+
+void confirm_effect(const call& c, const std::string& effect) {
+  std::cerr << effect << std::flush;
+  if (!c.has("--yes"))
+    confirm("Continue?", "nothing was changed; use --yes if you want this");
+}
+
+void set_min(call& c) {
+  auto scope = c.has("SERVICE") ? c.admin_service() : fields{{"namespaceId", c.namespace_id()}};
+  if (!c.has("SERVICE") && c.has("--group"))
+    throw failure("min is set for one service or for a whole namespace, not for a group",
+                  exit_status::wrong_usage);
+  auto what = printable(c.has("SERVICE") ? c["SERVICE"] + " in " + c.namespace_id()
+                                         : "the namespace " + c.namespace_id());
+  if (c["MIN"] == "default")
+    return c.show(c.node().send("DELETE", site_path("/min"), scope),
+                  what + " has no rule of its own now\n");
+  scope.emplace_back("min", c["MIN"]);
+  auto json = c.node().send("POST", site_path("/min"), scope);
+  c.show(json, "min of " + what + " is " + printable(c["MIN"]) + '\n');
+}
+
+// --- evacuation ---
+
+std::string evacuation_effect(const std::string& site, const json_value& x) {
+  bool is_here = site == this_site;
+  auto name = is_here ? "this site" : printable(site);
+  auto there = is_here ? "here" : "at " + name;
+  std::ostringstream out;
+  out << "Callers will avoid " << name << " for " << counted(integer(x["moving"]), "service")
+      << ".\n";
+  std::vector<std::string> names;
+  for (auto& one : x["staying"]["services"].elements())
+    names.push_back(service_name(one));
+  if (auto count = integer(x["staying"]["count"]); count > 0)
+    out << "For " << count << ", no other site can be used, so calls stay " << there << ": "
+        << some_names(names, count) << ".\n";
+  names.clear();
+  for (auto& one : x["shrinking"]["services"].elements())
+    names.push_back(service_name(one) + " (" + cell(one["instances"]) + ' ' + there + ", "
+                    + cell(one["instancesElsewhere"]) + " elsewhere)");
+  if (auto count = integer(x["shrinking"]["count"]); count > 0)
+    out << "For " << count << ", the other sites have fewer instances: " << some_names(names, count)
+        << ".\n";
+  return out.str();
+}
+
+void evacuate(call& c) {
+  auto site = c.has("SITE") ? c["SITE"] : std::string(this_site);
+  auto name = site == this_site ? "this site" : printable(site);
+  fields parameters = {{"name", site}};
+  if (c.has("--undo"))
+    return c.show(c.node().send("DELETE", site_path("/evacuation"), parameters),
+                  "the evacuation of " + name + " has ended\n");
+  json_document preview(c.node().get(site_path("/evacuation/preview"), parameters));
+  confirm_effect(c, evacuation_effect(site, preview.root()));
+  parameters.emplace_back("reason", c["--reason"]);
+  c.show(c.node().send("POST", site_path("/evacuation"), parameters),
+         name + " is evacuated. Clients cache lists, so wait a minute before you stop anything\n");
+}
+
+// --- homes ---
+
+/// As in `2 will be removed here: a, b.` Empty if there is none.
+std::string data_id_line(const json_value& x, std::string_view what) {
+  std::vector<std::string> names;
+  for (auto& one : x["dataIds"].elements())
+    names.push_back(cell(one));
+  auto count = integer(x["count"]);
+  return count == 0 ? ""
+                    : std::string(what) + " (" + std::to_string(count)
+                        + "): " + some_names(names, count) + '\n';
+}
+
+std::string effect_of_mirror(const std::string& group, const json_value& x) {
+  auto site = printable(cell(x["site"]));
+  auto changes = data_id_line(x["onlyThere"], "To be added here")
+                 + data_id_line(x["different"], "To be replaced here")
+                 + data_id_line(x["onlyHere"], "To be removed here");
+  auto text = site + " has " + counted(integer(x["configurations"]), "configuration") + " in "
+              + group + (changes.empty() ? ", the same as this site.\n" : ".\n" + changes)
+              + "The group will be read-only here.\n";
+  if (x["isHome"].boolean() != true)
+    text += "It is a mirror at " + site
+            + " too. Nothing is copied until you run there: nacre "
+              "sites home here\n";
+  if (group.ends_with("/dubbo"))
+    text += "Dubbo's providers write to the group dubbo when they start, and will get errors.\n";
+  return text;
+}
+
+std::string effect_of_home_here(const std::string& group, const json_value& x) {
+  auto site = printable(cell(x["site"]));
+  auto text = "This site will accept changes for " + group + ", and stop copying it.\n";
+  if (auto problem = x["problem"].string())
+    return text + "Changes that have not arrived will be missing. It "
+           + with_visible_characters(*problem) + '\n';
+  text += data_id_line(x["onlyThere"], "Only at " + site)
+          + data_id_line(x["different"], "Different at " + site)
+          + data_id_line(x["onlyHere"], "Only here");
+  if (x["isHome"].boolean() == true)
+    text += site
+            + " still accepts changes too, and they will not arrive here. For a planned move, "
+              "run nacre sites home there first.\n";
+  return text;
+}
+
+void move_home(call& c) {
+  auto group_name = c.has("--group") ? c["--group"] : "DEFAULT_GROUP";
+  auto group = printable(c.namespace_id() + '/' + group_name);
+  fields parameters = {
+    {"home", c["SITE"]}, {"namespaceId", c.namespace_id()}, {"groupName", group_name}};
+  auto json = c.node().get(site_path("/home/preview"), parameters);
+  json_document document(json);
+  auto preview = document.root();
+  if (cell(preview["site"]) == this_site)
+    return c.show(json, "this site is already the home of " + group + '\n');
+  bool moves_here = c["SITE"] == this_site;
+  confirm_effect(c, (moves_here ? effect_of_home_here : effect_of_mirror)(group, preview));
+  if (!moves_here)
+    parameters.emplace_back("store", cell(preview["store"]));
+  c.show(c.node().send("POST", site_path("/home"), parameters),
+         "the home of " + group + " is " + (moves_here ? "this site" : printable(c["SITE"]))
+           + '\n');
+}
+
+} // namespace
+
+void add_site_control_commands(command_table& table) {
+  const option yes{"--yes", "", "Don't ask."};
+  table.push_back(
+    {.subject = sites_subject,
+     .name = "sites min",
+     .help = "Sets below how many instances callers also get those of other sites.",
+     .arguments = {{"MIN", "A number such as 3, or a share of all sites such as 30%. 0 never uses "
+                           "other sites. default removes the rule. Without a rule, it is 1."},
+                   {"SERVICE", "Default: all services of the namespace.", true}},
+     .run = set_min});
+  table.push_back(
+    {.subject = sites_subject,
+     .name = "sites evacuate",
+     .help = "Moves calls away from a site, where other sites have instances.",
+     .arguments = {{"SITE",
+                    "A followed site, which only the callers of this site then avoid. Default: "
+                    "this site, for all callers.",
+                    true}},
+     .options = {{"--reason", "TEXT", "A reason that other operators see."},
+                 {"--undo", "", "End the evacuation."},
+                 yes},
+     .run = evacuate});
+  table.push_back({.subject = sites_subject,
+                   .name = "sites home",
+                   .help = "Makes a group of configurations a read-only copy of another site's. "
+                           "Shows the differences first.",
+                   .arguments = {{"SITE", "A followed site, or here to accept changes again."}},
+                   .options = {yes},
+                   .run = move_home});
+}
+
+} // namespace nacre::cli
