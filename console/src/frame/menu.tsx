@@ -27,6 +27,8 @@ const pictures: Record<string, string> = {
   node: "M2.500 10.500h3.500l2-6 4 11 2-5h3.500",
   actors: "M3 3.500h14M3 3.500v4h14v-4M3 7.500v4h8v-4M3 11.500v5h4v-5M7 16.500h4v-5",
   bridges: "M2.500 7h13M12 3.500 15.500 7 12 10.500M17.500 13h-13M8 9.500 4.500 13 8 16.500",
+  sites:
+    "M10 2.500a7.500 7.500 0 1 0 0 15 7.500 7.500 0 0 0 0-15ZM2.500 10h15M10 2.500c-4 4-4 11 0 15M10 2.500c4 4 4 11 0 15",
   users: "M10 3.500a3 3 0 1 0 0 6 3 3 0 0 0 0-6ZM4 16.500c.5-3.500 3-5 6-5s5.500 1.500 6 5",
   audit: "M3.500 5h1M7 5h9.500M3.500 10h1M7 10h9.500M3.500 15h1M7 15h9.500",
 };
@@ -58,6 +60,7 @@ export const menu = (): [string, Entry[]][] => [
       { page: "cluster", name: t("Cluster"), picture: "cluster" },
       { page: "node", name: t("This node"), picture: "node" },
       { page: "actors", name: t("Actors"), picture: "actors" },
+      { page: "sites", name: t("Sites"), picture: "sites", isForAdmins: true },
       { page: "bridges", name: t("Nacos migration"), picture: "bridges", isForAdmins: true },
     ],
   ],

@@ -23,6 +23,7 @@ const pages: Record<string, () => Promise<Page>> = {
   node: async () => (await import("./operation/node")).NodePage,
   actors: async () => (await import("./operation/actors")).ActorsPage,
   bridges: async () => (await import("./operation/bridges")).BridgesPage,
+  sites: async () => (await import("./operation/sites")).SitesPage,
   users: async () => (await import("./access/users")).UsersPage,
   login: async () => (await import("../frame/login-page")).LoginPage,
   audit: async () => (await import("./access/audit")).AuditPage,

@@ -6,10 +6,12 @@ import { frame } from "./zh/frame";
 import { operation } from "./zh/operation";
 import { review } from "./zh/review";
 import { services } from "./zh/services";
+import { sites } from "./zh/sites";
 import { terms } from "./zh/terms";
 
 export const zh: Readonly<Record<string, string>> = {
   ...terms,
+  ...sites,
   ...services,
   ...access,
   ...ai,

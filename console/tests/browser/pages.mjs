@@ -133,6 +133,7 @@ const awkwardPages = [
 const pagesForAdmins = [
   { name: "clients", place: "clients", content: ".columns" },
   { name: "bridges", place: "bridges", content: ".answer" },
+  { name: "sites", place: "sites", content: ".answer" },
   { name: "audit", place: "audit", content: "table" },
 ];
 

@@ -12,7 +12,7 @@ from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.sample import mall
 from tests.harness.sample.site import ADMIN, Site
-from tests.system.console import browser, own_features
+from tests.system.console import browser, other_site, own_features
 from tests.system.console.many_services import register_many
 from tests.system.console.names import names_of
 from tests.system.console.sdks import connect_sdks
@@ -77,7 +77,9 @@ def test(run):
         node = run.node()
         dns = ["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.port + 1}"]
         single = start_site([node], has_logins=False, settings=dns)
-        passed = browse(run, single, ["visits", "host-names", "instances", "configurations"], run.options.texts or SHORT)
+        other_site.follow_east(run, node)
+        parts = ["visits", "host-names", "sites", "instances", "configurations"]
+        passed = browse(run, single, parts, run.options.texts or SHORT)
     check(passed, "tests in the browser")
 
 

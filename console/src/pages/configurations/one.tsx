@@ -27,6 +27,7 @@ import { ContentPart } from "./content";
 import { readDraft } from "./drafts";
 import { GrayPart } from "./gray";
 import { HistoryPart } from "./history";
+import { useOtherHome } from "./home";
 import { added } from "./listeners";
 import {
   fieldsOf,
@@ -103,7 +104,8 @@ export function ConfigPage({
   /** The number of a change in the history. */
   change: string;
 }) {
-  const canChange = mayChange(useMe(), key);
+  const home = useOtherHome(key);
+  const canChange = mayChange(useMe(), key) && !home;
   const needsReview = useNeedsReview([key]);
   const { known, version, counts, grayCount, last, isReady, isUnknown } = useConfig(key);
   if (isReady && isUnknown) return <NoConfig configKey={key} canChange={canChange} />;
@@ -143,6 +145,9 @@ export function ConfigPage({
       />
       <div class="stack">
         {version && <About version={version} />}
+        {home && (
+          <p class="strong">{sentence("This is a copy. Change it at the site {0}.", home)}</p>
+        )}
         <OpenDrafts configKey={key} />
         <Tabs
           current={shown}

@@ -5,6 +5,7 @@ import { clock, number, phrase, plural, t } from "../../words/language";
 import type { Happening, Instance, Override, Why } from "./answers";
 import { isLoss, newestFirst } from "./events";
 import { addressOf, ipOf, partsOf, personOf } from "./names";
+import { UsedSites } from "./other-sites";
 
 const day = 86_400_000;
 
@@ -133,6 +134,7 @@ export function ServiceAnswer({
   counted?: { works: number; all: number } | undefined;
 }) {
   const { instances } = why;
+  const sites = why.services[0]?.sites;
   const absent = instances.filter(x => x.state !== "available");
   const isProtected = instances.some(x => x.consumers?.healthy && !x.reported.healthy);
   const lost = goneOf(why).find(
@@ -140,10 +142,15 @@ export function ServiceAnswer({
   );
   return (
     <>
-      <HowMany
-        works={counted?.works ?? instances.length - absent.length}
-        all={counted?.all ?? why.found}
-      />{" "}
+      {sites && why.found === 0 ? (
+        t("No instances are registered at this site.")
+      ) : (
+        <HowMany
+          works={counted?.works ?? instances.length - absent.length}
+          all={counted?.all ?? why.found}
+        />
+      )}{" "}
+      {sites && <UsedSites of={sites} />}
       {!counted && <Exceptions of={absent} />}
       {isProtected && (
         <>

@@ -1,4 +1,5 @@
 /** Answers of the node about services and their instances. */
+import type { LeftOut, StateOfSite } from "../../parts/sites";
 
 export type Metadata = Readonly<Record<string, string>>;
 
@@ -59,7 +60,25 @@ export interface HostNameState {
   problem: string | null;
 }
 
+/** Which other sites have a service, and which of them callers get. */
+export interface ServiceSites {
+  min: string;
+  /** `min` as a number of instances. */
+  needed: number;
+  hidesOwnInstances: boolean;
+  others: {
+    name: string;
+    state: StateOfSite;
+    used: boolean;
+    usable: number;
+    leftOut: LeftOut;
+    instances: { ip: string; port: number; clusterName: string; weight: number; used: boolean }[];
+  }[];
+}
+
 export interface ServiceSummary {
+  /** Missing if no other site has the service. */
+  sites?: ServiceSites;
   /** Null if the protocol is off. Older nodes send neither. */
   dns?: HostNameState | null;
   xds?: HostNameState | null;

@@ -49,6 +49,10 @@ export function wordOf(what: string): string {
       return t("settings changed");
     case "cluster settings":
       return t("health check changed");
+    case "site used":
+      return t("is used by consumers");
+    case "site unused":
+      return t("is no longer used by consumers");
     default:
       return t(what); // a word of the node
   }
@@ -110,12 +114,12 @@ function Event({ of: { event: x, addresses }, withService }: { of: Line; withSer
         )}
         {addresses.slice(0, shownAddresses).map(y => (
           <span key={y}>
-            <AddressLink address={y} />{" "}
+            {x.why === "sites" ? phrase("Site {0}", y) : <AddressLink address={y} />}{" "}
           </span>
         ))}
         {more > 0 && <>{phrase("and {0}", plural(more, "other address", "other addresses"))} </>}
         <span class="strong">{wordOf(x.what)}</span>
-        {x.why !== "request" && <span class="soft">: {t(x.why)}</span>}
+        {x.why !== "request" && x.why !== "sites" && <span class="soft">: {t(x.why)}</span>}
         {x.by && (
           <span class="soft">
             {" "}

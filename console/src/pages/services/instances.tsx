@@ -79,7 +79,9 @@ export function InstancesPart({ service, why }: { service: ServiceId; why: Why }
   const { instances, waitsFor } = useFound(service, why, text);
   const hasSearch = why.found > 1;
   if (why.found === 0 && goneRows(why).length === 0)
-    return <p>{t("No instances are registered, and there is no recent history.")}</p>;
+    return why.services[0]?.sites ? null : (
+      <p>{t("No instances are registered, and there is no recent history.")}</p>
+    );
   return (
     <section class="stack" aria-label={t("Instances")}>
       {hasSearch && (

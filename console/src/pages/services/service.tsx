@@ -13,6 +13,7 @@ import { HostName } from "./host-name";
 import { InstancesPart } from "./instances";
 import { fullName, type ServiceId } from "./names";
 import { NodesPart } from "./nodes";
+import { OtherSites } from "./other-sites";
 import { SettingsPart } from "./settings/part";
 import { SubscribersPart } from "./subscribers";
 
@@ -94,7 +95,12 @@ function ServicePart({
 }) {
   switch (part) {
     case "instances":
-      return <InstancesPart service={service} why={why} />;
+      return (
+        <>
+          <InstancesPart service={service} why={why} />
+          {why.services[0]?.sites && <OtherSites of={why.services[0].sites} />}
+        </>
+      );
     case "history":
       return <HistoryPart why={why} />;
     case "subscribers":

@@ -67,5 +67,8 @@ export const terms: Readonly<Record<string, string>> = {
   "bytes of incomplete requests": "未接收完的请求的字节数",
   "HTTP connections": "HTTP 连接",
   "gRPC connections": "gRPC 连接",
+  "instances of other sites": "其他站点的实例",
+  "services of other sites": "其他站点的服务",
+  "bytes of other sites": "其他站点占用的字节数",
   "UDP targets": "UDP 推送目标",
 };

@@ -1,0 +1,84 @@
+/** The instances that other sites have of a service. */
+import { useState } from "preact/hooks";
+import { Section } from "../../parts/basics";
+import { leftOutCount, SiteState } from "../../parts/sites";
+import { Pager, Table } from "../../parts/table";
+import { number, phrase, plural, sentence, t } from "../../words/language";
+import type { ServiceSites } from "./answers";
+
+const pageSize = 100;
+
+/** A sentence for each site whose instances consumers get. */
+export const UsedSites = ({ of: sites }: { of: ServiceSites }) => (
+  <>
+    {sites.hidesOwnInstances && (
+      <>
+        <span class="warns strong">
+          {t("This site is evacuated, so consumers don't get its instances.")}
+        </span>{" "}
+      </>
+    )}
+    {sites.others
+      .filter(x => x.used)
+      .map(x => (
+        <span key={x.name}>
+          {phrase(
+            "Consumers get {0} of {1}.",
+            <span class="works strong">{plural(x.usable, "instance")}</span>,
+            x.name,
+          )}{" "}
+        </span>
+      ))}
+  </>
+);
+
+export function OtherSites({ of: sites }: { of: ServiceSites }) {
+  const [offset, go] = useState(0);
+  const rows = sites.others.flatMap(site => site.instances.map(x => ({ ...x, site })));
+  return (
+    <Section title={t("At other sites")}>
+      <p class="soft">
+        {sites.needed === 0
+          ? t("Consumers never get other sites, because min is 0.")
+          : sentence(
+              "Consumers get other sites while this one has less than {0} (min: {1}).",
+              plural(sites.needed, "usable instance"),
+              sites.min,
+            )}
+      </p>
+      {rows.length > 0 && (
+        <Table
+          label={t("At other sites")}
+          rows={rows.slice(offset, offset + pageSize)}
+          keyOf={x => `${x.site.name} ${x.ip} ${x.port} ${x.clusterName}`}
+          kindOf={x => (x.used ? undefined : "gone")}
+          columns={[
+            { title: t("Instance"), cell: x => <code>{`${x.ip}:${x.port}`}</code> },
+            { title: t("Site"), cell: x => x.site.name },
+            { title: t("State of the site"), cell: x => <SiteState state={x.site.state} /> },
+            { title: t("Weight"), kind: "number", cell: x => String(x.weight) },
+            {
+              title: t("Consumers"),
+              phone: "side",
+              cell: x => (x.used ? t("get it") : t("don't get it")),
+            },
+          ]}
+        />
+      )}
+      {rows.length > pageSize && (
+        <Pager offset={offset} limit={pageSize} found={rows.length} onGo={go} />
+      )}
+      {sites.others
+        .filter(x => leftOutCount(x.leftOut) > 0)
+        .map(x => (
+          <p key={x.name} class="soft">
+            {sentence(
+              "Instances of {0} that are left out: {1}. nacre why shows the reason.",
+              x.name,
+              number(leftOutCount(x.leftOut)),
+            )}
+          </p>
+        ))}
+    </Section>
+  );
+}
