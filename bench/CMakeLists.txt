@@ -21,6 +21,8 @@ add_test(NAME bench_ten_million COMMAND Python3::Interpreter -m bench.ten_millio
                                         --instances 10000 --rounds 1 --seconds 1)
 add_test(NAME bench_discovery COMMAND Python3::Interpreter -m bench.discovery --nacre $<TARGET_FILE:nacre>
                                       --echo $<TARGET_FILE:udp_echo> --streams 20 --rounds 1)
+add_test(NAME bench_sites COMMAND Python3::Interpreter -m bench.sites --nacre $<TARGET_FILE:nacre> --services 1000
+                                  --followers 2 --branches 3 --seconds 1)
 set_tests_properties(bench_memory_parts bench_compare bench_figures bench_instructions bench_large_lists
-                     bench_replication bench_crowd_return bench_ten_million bench_discovery
+                     bench_replication bench_crowd_return bench_ten_million bench_discovery bench_sites
                      PROPERTIES LABELS bench TIMEOUT 300 RUN_SERIAL ON WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

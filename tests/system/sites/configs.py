@@ -1,0 +1,78 @@
+"""Mirrors, and the configurations that Dubbo needs."""
+
+from tests.harness.checks import check, check_equal, wait_for
+from tests.system.sites.services import FOLLOW_PROD, check_text, joined
+from tests.system.sites.site import CONFIGS
+
+HOME_EAST = ("sites", "home", "east", "-n", "prod", "--yes")
+KEY = {"dataId": "a.yaml", "group": "DEFAULT_GROUP", "tenant": "prod"}
+
+
+def test_a_mirror_has_all_of_its_home_and_refuses_changes(run):
+    east, west = joined(run)
+    contents = {"a.yaml": "name: 商城\r\n", "large.txt": "0123456789" * 300_000, **{f"c{x}": str(x) for x in range(120)}}
+    for data_id, content in contents.items():
+        east.publish(data_id, content, desc="a shop", type="yaml")
+    west.follow(east)
+    west.type(*HOME_EAST)
+    for data_id, content in contents.items():
+        west.await_content(data_id, content)
+    details = west.nodes[0].get(CONFIGS, **KEY, show="all")
+    check_equal((details["desc"], details["type"]), ("a shop", "yaml"), "the details")
+
+    refusal = "prod/DEFAULT_GROUP is a copy; publish at east"
+    for status, text in (west.try_to_publish("a.yaml", "b"), west.try_to_publish("new", "b"),
+                         west.try_to_publish("a.yaml", "b", tag="gray"), west.nodes[0].request("DELETE", CONFIGS, **KEY)):
+        check_equal(status, 403, text)
+        check_text(text, refusal)
+    check_text(west.type("configs", "publish", "a.yaml", "-", "-n", "prod", typed="b", status=1), refusal)
+    check_text(west.type("sites", "remove", "east", status=1), "is the home of prod/DEFAULT_GROUP")
+    west.publish("a.yaml", "local", group="LOCAL")
+
+    east.nodes[0].request("DELETE", CONFIGS, **KEY)
+    west.await_content("a.yaml", None)
+    east.kill()
+    west.restart(west.nodes[0])
+    check_equal(west.content("c1"), "1", "a copy after a restart without the home")
+
+
+def test_a_home_without_its_disks_removes_nothing(run):
+    east, west = joined(run)
+    east.publish("a.yaml", "a")
+    west.follow(east)
+    west.type(*HOME_EAST)
+    west.await_content("a.yaml", "a")
+    east.kill()
+    east.start()
+    east.publish("b.yaml", "b")
+    wait_for(lambda: "site-store-changed" in west.problems(), "the status reports the new store")
+    check_equal((west.content("a.yaml"), west.content("b.yaml")), ("a", None), "the mirror")
+    check_text(west.type(*HOME_EAST), "To be removed here (1): a.yaml")
+    west.await_content("b.yaml", "b")
+    west.await_content("a.yaml", None)
+
+
+def test_some_groups_cannot_be_mirrors(run):
+    east, west = joined(run)
+    west.follow(east)
+    check_text(west.type(*HOME_EAST, "-g", "mapping", status=1), "--dubbo")
+    west.publish("a.yaml", "a", tag="gray")
+    check_text(west.type(*HOME_EAST, status=1), "has gray versions here")
+
+
+def test_a_provider_of_dubbo_is_listed_once_its_metadata_is_here(run):
+    east, west = joined(run)
+    revision = "0a1b2c3d"
+    east.publish("a.Shop", "shop-east", group="mapping")
+    west.publish("a.Shop", "shop-west", group="mapping")
+    east.register("shop-east", "10.1.0.1", metadata={"dubbo.metadata.storage-type": "remote",
+                                                      "dubbo.metadata.revision": revision})
+    west.follow(east, *FOLLOW_PROD, "--dubbo")
+    wait_for(lambda: west.report()["sites"][0]["leftOut"]["withoutDubboMetadata"] == 1, "the provider waits")
+    check_equal(west.ips("shop-east"), [], "the list without the metadata")
+    east.publish("shop-east", "{}", group=revision)
+    west.await_ips("shop-east", "10.1.0.1")
+    check_equal(west.content("shop-east", group=revision), "{}", "the metadata")
+    wait_for(lambda: sorted(west.content("a.Shop", group="mapping").split(",")) == ["shop-east", "shop-west"],
+             "the mapping has both applications")
+    check(east.content("a.Shop", group="mapping") == "shop-east", "the follower has written at the other site")

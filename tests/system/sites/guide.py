@@ -1,0 +1,81 @@
+"""Types the commands of docs/sites.md. The prompt of each names its site."""
+
+import re
+import subprocess
+
+from tests.harness.checks import Failed, eventually
+from tests.harness.program import ROOT
+from tests.system.guides.guides_test import blocks_of, matches
+from tests.system.sites.site import RECOVERY_S, Site
+
+NETWORKS = {"east": "10.1", "west": "10.2"}
+# They depend on what has arrived, so they are repeated until the output is right.
+REPEATABLE = re.compile(r"nacre (sites$|why|status|instances|configs get)")
+
+
+def commands_of(section):
+    text = (ROOT / "docs/sites.md").read_text(encoding="utf-8").split(f"# {section}\n")[1].split("\n#")[0]
+    for _, block in blocks_of(text):
+        yield from re.findall(r"^(\w+)\$ ((?:.*\\\n)*.*)\n((?:(?!\w+\$ ).*\n)*)", block, re.MULTILINE)
+
+
+class Reader:
+    def __init__(self, run):
+        self.sites = {x: Site(run, x) for x in ("east", "west", "branch")}
+        self.folder = run.new_folder("reader")
+        (self.folder / "nacre").symlink_to(run.nacre)
+        for x in self.sites.values():
+            x.start()
+
+    def follow(self, section):
+        commands = list(commands_of(section))
+        if not commands:
+            raise Failed(f"no commands in '{section}'")
+        for site, command, expected in commands:
+            self.type(self.sites[site], command, expected)
+
+    def type(self, site, command, expected):
+        script = command + (" --yes" if "Continue?" in expected else "")
+        for name, network in NETWORKS.items():
+            script = re.sub(rf"https://{network}\.0\.1\S+", self.sites[name].servers, script)
+            script = script.replace(f"/etc/nacre/{name}-ca.pem", str(self.sites[name].certificate))
+        environment = {**site.environment, "PATH": f"{self.folder}:{site.environment['PATH']}"}
+        output = ""
+
+        def is_right():
+            nonlocal output
+            done = subprocess.run(["bash", "-c", script], cwd=self.folder, env=environment, stdin=subprocess.DEVNULL,
+                                  stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+            output = done.stdout
+            return matches(output, expected.replace("Continue? [y/N] y", ""))
+
+        try:
+            eventually(is_right, RECOVERY_S if REPEATABLE.match(command) else 0, command)
+        except Failed:
+            raise Failed(f"{site.name}$ {command}\n{output}\nexpected:\n{expected}") from None
+
+
+def test_the_commands_of_the_guide_print_what_it_shows(run):
+    reader = Reader(run)
+    east, west, branch = reader.sites.values()
+    east.register("shop", "10.1.4.7", "10.1.4.8", "10.1.4.9")
+    east.register("billing", "10.1.5.1", "10.1.5.2", "172.17.0.2")
+    west.register("shop", "10.2.4.7")
+    west.register("search", "10.2.6.1")
+    for data_id in ("shop.yaml", "billing.yaml"):
+        east.publish(data_id, "timeout: 3\n")
+    west.publish("shop.yaml", "timeout: 5\n")
+    west.publish("old.yaml", "timeout: 5\n")
+    for section in ("Share services", "Share configurations", "What callers get"):
+        reader.follow(section)
+    east.await_state("west", "current")
+    for section in ("Planned work", "A standby site", "A branch office with one node"):
+        reader.follow(section)
+    branch.await_ips("shop", "10.1.4.7", "10.1.4.8", "10.1.4.9")
+    branch.await_content("shop.yaml", "timeout: 3\n")
+    east.kill()
+    reader.follow("Losing a site")
+    west.publish("shop.yaml", "timeout: 9\n")
+    east.start(same_data=True)
+    reader.follow("The site returns")
+    east.await_content("shop.yaml", "timeout: 9\n")

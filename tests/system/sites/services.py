@@ -1,0 +1,137 @@
+"""The services of another site."""
+
+import base64
+import json
+import signal
+
+from tests.harness import dns_wire
+from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.ports import PORTS
+from tests.system.sites.site import Site
+
+FOLLOW_PROD = ("--services", "prod", "--networks", "10.1.0.0/16")
+
+
+def joined(run, is_secure=False, settings=(), hosts=(None,)):
+    east, west = Site(run, "east", is_secure=is_secure), Site(run, "west", hosts, is_secure, settings)
+    east.start()
+    west.start()
+    return east, west
+
+
+def check_text(output, text):
+    check(text in output, f"'{text}' is missing in:\n{output}")
+
+
+def test_callers_and_dns_get_another_site_only_without_own_instances(run):
+    port = PORTS.take()
+    east, west = joined(run, settings=["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={port}"])
+    east.register("shop", "10.1.0.1", "10.9.0.1", metadata={"version": "2"})
+    west.follow(east, *FOLLOW_PROD)
+    west.await_ips("shop", "10.1.0.1")
+    metadata = west.hosts("shop")[0]["metadata"]
+    check_equal((metadata["nacre.site"], metadata["version"]), ("east", "2"), "the metadata")
+    check_equal(len(dns_wire.ask(("127.0.0.1", port), "shop.DEFAULT-GROUP.prod.nacos").records), 1, "records in DNS")
+    check_equal(west.nodes[0].get("/nacos/v1/ns/service/list", namespaceId="prod", pageNo=1, pageSize=9)["doms"],
+                ["shop"], "the names of services")
+    check_text(west.type("offline", "shop", "10.1.0.1", "-n", "prod", status=1), "registered at the site east")
+    check_text(west.type("why", "10.1.0.1"), "callers use this site")
+    check_equal([west.metric(f'nacre_site_{x}{{site="east"}}') for x in ("instances", "left_out", "services_using")],
+                [1, 1, 1], "the metrics")
+
+    west.register("shop", "10.2.0.1")
+    check_equal(west.ips("shop"), ["10.2.0.1"], "the list with an own instance")
+    check_text(" ".join(west.type("instances", "shop", "-n", "prod").split()), "10.1.0.1:8080 east unused")
+    west.register("shop", "10.2.0.1", method="DELETE")
+    check_equal(west.ips("shop"), ["10.1.0.1"], "the list without it")
+    east.type("offline", "shop", "10.1.0.1", "-n", "prod", "--yes")
+    west.await_ips("shop")
+    east.type("online", "shop", "10.1.0.1", "-n", "prod")
+    west.await_ips("shop", "10.1.0.1")
+    check_text(west.type("sites", "remove", "east", status=1), "would lose the instances of east")
+    west.type("sites", "remove", "east", "--yes")
+    check_equal(west.ips("shop"), [], "the list after the removal")
+
+
+def test_a_frozen_site_is_used_only_where_nothing_else_is_left(run):
+    east, west = joined(run, hosts=[None] * 3)
+    east.register("shop", "10.1.0.1")
+    east.register("billing", "10.1.0.2")
+    west.register("shop", "10.2.0.1")
+    west.follow(east, *FOLLOW_PROD)
+    west.type("sites", "min", "100%", "-n", "prod")
+    west.await_ips("shop", "10.1.0.1", "10.2.0.1")
+    west.await_ips("billing", "10.1.0.2")
+    east.nodes[0].process.send_signal(signal.SIGSTOP)
+    west.await_ips("shop", "10.2.0.1")
+    check_text(west.type("status", status=10), "the site east is stale")
+    west.restart(west.nodes[1])
+    west.await_ips("billing", "10.1.0.2")  # from its neighbours
+    check(west.metric('nacre_site_age_seconds{site="east"}', node=1) > 20, "the age comes with the lists")
+
+
+def test_a_follower_reads_only_what_its_user_may(run):
+    east, west = joined(run, is_secure=True)
+    east.register("shop", "10.1.0.1")
+    east.register("secret", "10.1.0.2", namespace="hr")
+    login, password = east.login_for(west)
+    add = ["sites", "add", "east", east.servers, "--networks", "any"]
+    for options, typed, text in (
+        ([*login, "--services", "prod", "--services", "hr"], password, "site-west may not read the services hr"),
+        ([*login, "--services", "prod"], "wrong", "refuses the name or the password of site-west"),
+        ([*login[2:], "--services", "prod"], "", "it requires a login"),
+        ([*login[:2], "--services", "prod"], password, "certificate verify failed"),
+    ):
+        check_text(west.type(*add, *options, typed=typed, status=1), text)
+    check_equal(west.report()["sites"], [], "the sites after failed commands")
+    west.type(*add, *login, "--services", "prod", typed=password)
+    west.await_ips("shop", "10.1.0.1")
+    check(password not in json.dumps(west.report()) + west.type("audit"), "the password is shown")
+
+    node = east.nodes[0]
+    token, node.token = node.token, ""
+    basic = {"Authorization": "Basic " + base64.b64encode(f"site-west:{password}".encode()).decode()}
+    check_equal(node.request("GET", "/nacre/sites/services", basic, match="*>>*>>*")[0], 403, "all namespaces")
+    check_equal(node.request("GET", "/nacre/sites/configs/versions", basic, namespaceId="hr", dataId="a")[0], 403,
+                "a configuration of another namespace")
+    node.token = token
+    east.type("users", "remove", "site-west", "--yes")
+    wait_for(lambda: "refuses the name" in west.report()["sites"][0]["problem"], "the follower is refused")
+    check_equal(west.ips("shop"), ["10.1.0.1"], "what it has read")
+
+
+def test_wrong_commands_change_nothing(run):
+    east, west = joined(run)
+    for words, text in (
+        (f"add here {east.servers}", "stands for this site"),
+        (f"add a/b {east.servers}", "letters, digits and hyphens"),
+        ("add east", "name 1 to 32 nodes"),
+        ("add east http://a:b@127.0.0.1:1", "without a login"),
+        (f"add east {west.servers}", "it is a node of this site"),
+        (f"add east {east.servers} --services prod", "--networks"),
+        (f"add east {east.servers} --services prod/a*b --networks any", "not a choice of services"),
+        (f"add east {east.servers} --services prod --networks 10.1.0.0/99", "the networks must be"),
+        (f"add east {east.servers} --order 0", "a number from 1"),
+        ("min 101%", "a share such as 30%"),
+        ("min 2 sh*p", "not for a pattern"),
+        ("evacuate", "use --yes"),
+    ):
+        done = west.attempt("sites", *words.split())
+        check(done.returncode != 0, f"sites {words} has succeeded")
+        check_text(done.stderr, text)
+    for command in ("remove", "evacuate", "home"):
+        check_text(west.attempt("sites", command, "north").stderr, "there is no site 'north'")
+    check_equal(west.report(), {"evacuation": None, "sites": [], "mirrors": [], "secondHomes": [], "minimums": []},
+                "the settings")
+
+
+def test_a_list_that_exceeds_the_limit_counts_as_empty(run):
+    east, west = joined(run, settings=["nacre.sites.instances-max=3"])
+    east.register("small", "10.1.0.1")
+    east.register("large", *(f"10.1.1.{x}" for x in range(3)))
+    west.follow(east, *FOLLOW_PROD)
+    wait_for(lambda: "site-limit" in west.problems(), "the status reports the limit")
+    check_equal((west.ips("small"), west.ips("large")), (["10.1.0.1"], []), "the lists")
+    east.register("large", "10.1.1.0", method="DELETE")
+    west.await_ips("large", "10.1.1.1", "10.1.1.2")
+    wait_for(lambda: "site-limit" not in west.problems(), "the problem ends")

@@ -1,0 +1,208 @@
+"""A site as its operators and clients use it: with logins and TLS, on this host or on hosts of its own."""
+
+import http.client
+import json
+import os
+import secrets
+import ssl
+import subprocess
+import urllib.parse
+
+from tests.harness import nodes as plain_nodes
+from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
+from tests.harness.sample.frameworks import LASTING
+
+PASSWORD = "a-long-password"
+INSTANCE, CONFIGS = "/nacos/v1/ns/instance", "/nacos/v1/cs/configs"
+# Longer than it takes a site to become stale, and current again.
+RECOVERY_S = 120
+
+
+def on_host(host):
+    """The words before a command that is to run on a host of `Network`."""
+    return ["nsenter", f"--net=/proc/{os.getpid()}/fd/{host.namespace}"]
+
+
+class SiteNode(plain_nodes.Node):
+    def __init__(self, run, name, host, certificate):
+        super().__init__(run.nacre, run.new_folder(name), run.log(name))
+        self.ip = host.address if host else "127.0.0.1"
+        self.address = f"{self.ip}:{self.port}"
+        self.runner = on_host(host) if host else []
+        self.certificate = certificate
+
+    def request(self, method, path, headers=None, body=None, **parameters):
+        if self.certificate:
+            context = ssl.create_default_context(cafile=self.certificate)
+            connection = http.client.HTTPSConnection(self.ip, self.port, timeout=TIMEOUT_S, context=context)
+        else:
+            connection = http.client.HTTPConnection(self.ip, self.port, timeout=TIMEOUT_S)
+        login = {"accessToken": self.token} if self.token else {}
+        try:
+            target = f"{path}?{urllib.parse.urlencode(parameters, doseq=True)}"
+            connection.request(method, target, body, headers={**login, **(headers or {})})
+            answer = connection.getresponse()
+            return answer.status, answer.read().decode()
+        except ssl.SSLEOFError as error:  # the node has stopped
+            raise ConnectionError(error) from error
+        finally:
+            connection.close()
+
+
+class Site:
+    def __init__(self, run, name, hosts=(None,), is_secure=True, settings=(), nodes=None):
+        """`hosts` has one entry per node. `nodes` are running ones instead."""
+        self.run, self.name, self.is_secure = run, name, is_secure
+        self.folder = run.new_folder(name)
+        self.certificate = self.folder / "cert.pem" if is_secure else None
+        self.nodes = nodes or [SiteNode(run, f"{name}-{i}", x, self.certificate) for i, x in enumerate(hosts, 1)]
+        self.urls = [f"http{'s' * is_secure}://{x.address}" for x in self.nodes]
+        self.servers = ",".join(self.urls)
+        self.environment = {**os.environ, "XDG_CONFIG_HOME": str(self.folder)}
+        self.settings = ["nacre.push.warm-up-ms=0", *settings] if len(self.nodes) == 1 else [*settings]
+        if is_secure:
+            self.make_secure()
+        if len(self.nodes) > 1:
+            self.make_cluster()
+        if nodes:
+            self.use_node(0)
+
+    def make_secure(self):
+        key = self.folder / "key.pem"
+        names = ",".join(f"IP:{ip}" for ip in {x.ip for x in self.nodes})
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes",
+                        "-days", "90", "-subj", f"/CN={self.name}", "-addext", f"subjectAltName={names}",
+                        "-keyout", key, "-out", self.certificate], check=True, capture_output=True)
+        grpc = "nacos.remote.server.rpc.tls"
+        self.settings += ["nacos.core.auth.enabled=true", f"server.ssl.certificate={self.certificate}",
+                          f"server.ssl.certificate-private-key={key}", f"{grpc}.enableTls=true",
+                          f"{grpc}.certChainFile={self.certificate}", f"{grpc}.certPrivateKey={key}"]
+
+    def make_cluster(self):
+        members = ",".join(x.address for x in self.nodes)
+        identity = {"NACOS_AUTH_IDENTITY_KEY": "nacre-peer", "NACOS_AUTH_IDENTITY_VALUE": secrets.token_hex(16)}
+        for x in self.nodes:
+            x.options = ["--mode", "cluster", "--members", members, "--server-ip", x.ip]
+            x.environment = identity
+
+    # --- nodes ---
+
+    def start(self, same_data=False):
+        """Starts all nodes. A new site also gets its administrator."""
+        for x in self.nodes:
+            x.launch(same_data, self.settings)
+        for x in self.nodes:
+            eventually(x.is_ready, RECOVERY_S, f"{x.address} is ready")
+        if self.is_secure and not same_data:
+            self.add_admin()
+        self.use_node(0)
+
+    def kill(self):
+        for x in self.nodes:
+            x.kill()
+
+    def restart(self, node):
+        node.stop()
+        node.launch(same_data=True, settings=self.settings)
+        eventually(node.is_ready, RECOVERY_S, f"{node.address} is ready")
+
+    def add_admin(self):
+        first = self.nodes[0]
+        file = first.folder / f"node-data-{first.starts}/first-admin-code"
+        code = wait_for(lambda: file.exists() and file.read_text().strip(), "the code for the administrator")
+        first.token = ""
+        wait_for(lambda: first.send_form("POST", "/nacos/v1/auth/users/admin", code=code, password=PASSWORD)[0] == 200,
+                 "the administrator is created")
+        for x in self.nodes:
+            x.token = ""
+            x.token = wait_for(lambda x=x: self.log_in(x, "nacos", PASSWORD), "the administrator logs in")
+
+    @staticmethod
+    def log_in(node, user, password):
+        status, text = node.send_form("POST", "/nacos/v1/auth/login", username=user, password=password)
+        return status == 200 and json.loads(text)["accessToken"]
+
+    # --- operators ---
+
+    def use_node(self, number):
+        login = ["--user", "nacos", "--ca-file", str(self.certificate)] if self.is_secure else []
+        self.attempt("context", "remove", self.name)
+        self.type("context", "add", self.name, self.urls[number], *login, typed=PASSWORD)
+        self.type("context", "use", self.name)
+
+    def attempt(self, *words, typed=""):
+        """@returns the finished process"""
+        return subprocess.run([self.run.nacre, *words, "--timeout", str(TIMEOUT_S)], input=f"{typed}\n", check=False,
+                              env=self.environment, capture_output=True, text=True)
+
+    def type(self, *words, typed="", status=0):
+        """@returns all output"""
+        done = self.attempt(*words, typed=typed)
+        output = done.stderr + done.stdout
+        check(done.returncode == status, f"nacre {' '.join(words)}: status {done.returncode}\n{output}")
+        return output
+
+    def login_for(self, follower, namespace="prod"):
+        """Lets a site read everything in a namespace. @returns the options of `sites add`, and the password"""
+        if not self.is_secure:
+            return [], ""
+        done = self.attempt("sites", "allow", follower.name, "-n", namespace, "--configs", "--new-password")
+        check(done.returncode == 0, done.stderr)
+        return ["--user", f"site-{follower.name}", "--ca-file", str(self.certificate)], done.stdout.strip()
+
+    def follow(self, other, *options, namespace="prod"):
+        login, password = other.login_for(self, namespace)
+        # The user has to reach each node of a cluster first.
+        wait_for(lambda: self.attempt("sites", "add", other.name, other.servers, *login, *options,
+                                      typed=password).returncode == 0, f"{self.name} follows {other.name}")
+
+    def report(self):
+        return self.nodes[0].get("/nacre/admin/sites")
+
+    def await_state(self, site, state, kind="sites"):
+        def has_state():
+            return next((x for x in self.report()[kind] if x["name"] == site and x["state"] == state), None)
+
+        return eventually(has_state, RECOVERY_S, f"{site} is {state} at {self.name}")
+
+    def problems(self):
+        return {x["name"] for x in self.nodes[0].get("/nacre/admin/status")["problems"]}
+
+    def metric(self, series, node=0):
+        lines = self.nodes[node].request("GET", "/nacos/actuator/prometheus")[1].splitlines()
+        return next(float(x.rsplit(" ", 1)[1]) for x in lines if x.startswith(series + " "))
+
+    # --- clients ---
+
+    def register(self, service, *ips, method="POST", namespace="prod", metadata=None):
+        for ip in ips:
+            answer = self.nodes[0].request(method, INSTANCE, serviceName=service, ip=ip, port=8080, namespaceId=namespace,
+                                           metadata=json.dumps({**LASTING, **(metadata or {})}))
+            check_equal(answer, (200, "ok"), f"{method} of {ip} in {service}")
+
+    def hosts(self, service, node=0, namespace="prod"):
+        return self.nodes[node].get(f"{INSTANCE}/list", serviceName=service, namespaceId=namespace)["hosts"]
+
+    def ips(self, service, node=0, namespace="prod"):
+        return sorted(x["ip"] for x in self.hosts(service, node, namespace))
+
+    def await_ips(self, service, *ips, namespace="prod"):
+        for node in range(len(self.nodes)):
+            eventually(lambda node=node: self.ips(service, node, namespace) == sorted(ips), RECOVERY_S,
+                       f"{self.name} lists {ips} for {service}")
+
+    def try_to_publish(self, data_id, content, namespace="prod", group="DEFAULT_GROUP", **more):
+        return self.nodes[0].send_form("POST", CONFIGS, dataId=data_id, group=group, tenant=namespace, content=content,
+                                       **more)
+
+    def publish(self, data_id, content, **more):
+        wait_for(lambda: self.try_to_publish(data_id, content, **more) == (200, "true"), f"{data_id} is published")
+
+    def content(self, data_id, node=0, namespace="prod", group="DEFAULT_GROUP"):
+        """None if there is no such configuration."""
+        status, text = self.nodes[node].request("GET", CONFIGS, dataId=data_id, group=group, tenant=namespace)
+        return text if status == 200 else None if status == 404 else (status, text)
+
+    def await_content(self, data_id, content, **where):
+        for node in range(len(self.nodes)):
+            wait_for(lambda node=node: self.content(data_id, node, **where) == content, f"{data_id} at {self.name}")

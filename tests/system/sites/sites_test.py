@@ -1,0 +1,14 @@
+"""Operators join sites of real nodes, with the commands of docs/sites.md."""
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.program import main, require
+from tests.system.sites import configs, guide, services
+
+
+def test(run):
+    require("openssl")
+    run_cases(cases_of(guide, services, configs, names=run.options.names), lambda case: case(run), at_a_time=4)
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_names)
