@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "http/api/peer_answers.hpp"
-#include "http/api/site_ages.hpp"
+#include "http/metrics/site_ages.hpp"
 #include "protocol/sites/service_feed.hpp"
 
 namespace nacre {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "http/api/site_ages.hpp"
+#include "http/metrics/site_ages.hpp"
 
 namespace nacre {
 

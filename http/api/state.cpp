@@ -26,7 +26,7 @@ std::optional<reply> liveness(http_call& c) {
 
 /// The console of v3 reports a problem by the status too, other calls of v2 and v3 only in the
 /// body.
-std::optional<reply> readiness(http_call& c) {
+std::optional<reply> show_readiness(http_call& c) {
   if (c.speaks != dialect::result)
     return readiness_v1(c);
   auto problem = readiness_problem(c);
@@ -130,10 +130,10 @@ std::vector<api_call> state_calls() {
     {get, "/v3/console/health/liveness", liveness, result, open_to_all, alive},
     {get, "/actuator/health/liveness", spring_liveness, v1, open_to_all, alive},
 
-    {get, "/v1/console/health/readiness", readiness, v1, open_to_all, ready},
-    {get, "/v2/console/health/readiness", readiness, result, open_to_all, ready},
-    {get, "/v3/admin/core/state/readiness", readiness, result, open_to_all, ready},
-    {get, "/v3/console/health/readiness", readiness, result, open_to_all, ready},
+    {get, "/v1/console/health/readiness", show_readiness, v1, open_to_all, ready},
+    {get, "/v2/console/health/readiness", show_readiness, result, open_to_all, ready},
+    {get, "/v3/admin/core/state/readiness", show_readiness, result, open_to_all, ready},
+    {get, "/v3/console/health/readiness", show_readiness, result, open_to_all, ready},
     {get, "/actuator/health/readiness", spring_readiness, v1, open_to_all, ready},
     {get, "/actuator/health", spring_health, v1, open_to_all,
      "Says whether the node serves clients"},

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <map>
 
-#include "http/api/site_ages.hpp"
 #include "http/metrics/metric_families.hpp"
+#include "http/metrics/site_ages.hpp"
 
 namespace nacre {
 

@@ -16,8 +16,8 @@ HEAL_S = 1.0
 VERIFY_S = 5.0
 MANY = 4
 # Of a node with gRPC clients: `tests/simulation/actor_tree_test.cpp` compares the kinds with the sources.
-KINDS_ALONE = 24
-KINDS_IN_CLUSTER = 30
+KINDS_ALONE = 26
+KINDS_IN_CLUSTER = 32
 
 
 def actors(node, **wanted):

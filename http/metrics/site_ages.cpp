@@ -1,4 +1,4 @@
-#include "http/api/site_ages.hpp"
+#include "http/metrics/site_ages.hpp"
 
 namespace nacre {
 
