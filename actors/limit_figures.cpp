@@ -15,6 +15,18 @@ limit_figures figures_of(std::string_view name, std::string_view metric, std::st
   return {name, metric, key, n(now.max.all), n(now.used), n(now.peak), n(now.refused)};
 }
 
+void add_foreign_limits(std::vector<limit_figures>& all, const node_context& node) {
+  auto held = node.sites.table.totals();
+  auto room = foreign_limits_of(node);
+  all.push_back({"instances of other sites", "foreign_instances", "nacre.sites.instances-max",
+                 room.instances, held.instances + held.waiting, std::nullopt,
+                 n(node.sites.refused_lists.total())});
+  all.push_back({"services of other sites", "foreign_services", "nacre.limits.services",
+                 room.services, n(node.sites.table.services())});
+  all.push_back(
+    {"bytes of other sites", "foreign_bytes", "nacre.limits.memory-bytes", room.bytes, held.bytes});
+}
+
 } // namespace
 
 foreign_limits foreign_limits_of(const node_context& node) {
@@ -70,17 +82,8 @@ std::vector<limit_figures> limits_of(const node_context& node) {
      n(connections.refused.grpc.total() + connections.refused.grpc_per_address.total())},
     {"UDP targets", "udp_targets", "", 0, n(node.push.targets.size())},
   };
-  if (node.sites.settings.get()->follows_services()) {
-    auto held = node.sites.table.totals();
-    auto room = foreign_limits_of(node);
-    all.push_back({"instances of other sites", "foreign_instances", "nacre.sites.instances-max",
-                   room.instances, held.instances + held.waiting, std::nullopt,
-                   n(node.sites.refused_lists.total())});
-    all.push_back({"services of other sites", "foreign_services", "nacre.limits.services",
-                   room.services, n(node.sites.table.services())});
-    all.push_back({"bytes of other sites", "foreign_bytes", "nacre.limits.memory-bytes", room.bytes,
-                   held.bytes});
-  }
+  if (node.sites.settings.get()->follows_services())
+    add_foreign_limits(all, node);
   if (auto& dns = node.discovery.dns; node.options.dns.enabled)
     all.push_back({"DNS connections", "dns_connections", "nacre.dns.connections-max",
                    n(node.options.dns.connections_max), n(dns.connections.load()), std::nullopt,

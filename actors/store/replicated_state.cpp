@@ -57,6 +57,15 @@ config_state load_configs(wire::frame_reader& in) {
   return x;
 }
 
+std::shared_ptr<access_state> load_access(wire::frame_reader& in, std::uint8_t written_as) {
+  auto access = std::make_shared<access_state>();
+  if (written_as >= 3)
+    in(*access);
+  if (written_as >= 8)
+    in(access->accounts);
+  return access;
+}
+
 std::shared_ptr<const review_state> load_reviews(wire::frame_reader& in, bool has_accounts) {
   auto x = std::make_shared<review_state>();
   std::uint32_t count = 0;
@@ -549,12 +558,7 @@ replicated_state replicated_state::load(std::string_view bytes) {
       f();
   };
   in(x.namespaces_, x.switch_settings_);
-  auto access = std::make_shared<access_state>();
-  if (written_as >= 3)
-    in(*access);
-  if (written_as >= 8)
-    in(access->accounts);
-  x.access_ = std::move(access);
+  x.access_ = load_access(in, written_as);
   if (written_as >= 4)
     x.configs_ = load_configs(in);
   if (written_as >= 6)
