@@ -80,11 +80,11 @@ private:
       std::lock_guard guard(lock_);
       requests_.emplace_back(target);
     }
-    auto [status, body] = answer_(target);
-    auto head = "HTTP/1.1 " + std::to_string(status)
-                + " Mock\r\nConnection: close\r\nContent-Length: " + std::to_string(body.size())
-                + "\r\n\r\n";
-    boost::asio::write(client, boost::asio::buffer(head + body), failed);
+    auto answer = answer_(target);
+    auto head = "HTTP/1.1 " + std::to_string(answer.status)
+                + " Mock\r\nConnection: close\r\nContent-Length: "
+                + std::to_string(answer.body.size()) + "\r\n\r\n";
+    boost::asio::write(client, boost::asio::buffer(head + answer.body), failed);
   }
 
   answer_function answer_;
