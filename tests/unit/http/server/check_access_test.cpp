@@ -275,7 +275,8 @@ TEST_CASE("unusual paths and headers never bypass the check (CVE-2021-29441)") {
     auto request = request_of(x.method, "M", x.target);
     request.user_agent = "Nacos-Server:v2.5.1";
     request.set_header("serverIdentity", "security");
-    if (!path.starts_with("/nacos/prometheus")) // which checks the password
+    // These calls check the password in this header.
+    if (!path.starts_with("/nacos/prometheus") && !path.starts_with("/nacre/sites/"))
       request.set_header("Authorization", "Basic bmFjb3M6bmFjb3M=");
     CHECK(node.result_of(node.ask(request)) == "user not found!");
   }
