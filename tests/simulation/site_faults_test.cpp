@@ -359,6 +359,8 @@ TEST_CASE("simulation: joined sites under random work and faults keep their inva
     50);
 }
 
+// Too slow with sanitizers. The stage `unit` runs it without them.
+#ifndef NACRE_SANITIZED
 TEST_CASE("simulation: each invariant of joined sites fails if the code breaks a rule") {
   struct mutation {
     sites::rule broken;
@@ -379,5 +381,6 @@ TEST_CASE("simulation: each invariant of joined sites fails if the code breaks a
     CHECK_MESSAGE(seed <= seeds_max, x.invariant, " still holds");
   }
 }
+#endif
 
 TEST_SUITE_END();
