@@ -31,7 +31,7 @@ struct limit_figures {
   }
 };
 
-/// What all followed sites together may take. The rest stays for the clients of this site.
+/// The limits for all followed sites together. The rest is reserved for local clients.
 struct foreign_limits {
   std::int64_t instances = 0;
   std::int64_t services = 0;

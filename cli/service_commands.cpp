@@ -47,7 +47,7 @@ std::string metadata_of(const json_value& instance) {
   return result;
 }
 
-/// What other sites have of the service. Scripts that read names or JSON only get own instances,
+/// The instances at other sites. Scripts that read names or JSON only get own instances,
 /// which they can change.
 std::string foreign_instances(call& c) {
   if (c.has("--output") && c["--output"] != "table")

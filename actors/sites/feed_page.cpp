@@ -60,7 +60,7 @@ std::string feed_page(const node_context& node, const std::vector<watch_pattern>
   std::vector<directory::stamped_view> changes;
   if (!is_fresh && at.position < last) {
     changes = services.changed_after(at.position);
-    // Read after the scan: the follower may still have the list of a service that is gone.
+    // Checked after the scan: only a fresh pass tells the follower about removed services.
     is_fresh = services.last_dropped_stamp() > std::max(at.position, at.began);
   }
   if (is_fresh) {

@@ -73,7 +73,7 @@ public:
   /// Never null.
   cell<site_view_ptr> view{std::make_shared<const site_view>()};
 
-  /// What `choose_sources` needs for a service. Nothing if no other site has it.
+  /// The input of `choose_sources`. Empty if no other site has the service.
   std::optional<source_choice> sources_of(const service_ref& service) const;
 
   /// Null if there is none.

@@ -6,7 +6,7 @@
 #include "actors/node_context.hpp"
 #include "protocol/text/json_writer.hpp"
 
-/// What other sites have of a service, for operators.
+/// Shows operators a service's instances at other sites.
 namespace nacre {
 
 /// Writes the field `sites`: which sites callers get, and why. It is null if no other site has the

@@ -5,7 +5,7 @@
 
 #include "actors/node_context.hpp"
 
-/// What a change of the joined sites would do, as JSON. Changes nothing. Any thread.
+/// JSON previews of changes to the joined sites. Changes nothing. Any thread.
 namespace nacre {
 
 /// Reads all followed services of a site, and checks its user's permissions.

@@ -120,7 +120,7 @@ std::optional<std::string> lack_of_room(const review_state& state, const submit&
 /// @param at_ms when the change was requested, in milliseconds since 1970
 result apply(review_state& state, config_state& all, change x, std::int64_t at_ms);
 
-/// What a new draft would change. Null if `x` submits none.
+/// The change that `x` submits as a draft. Null if it submits none.
 const proposal* submitted_by(const change& x);
 
 } // namespace nacre::reviews

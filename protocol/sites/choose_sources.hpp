@@ -79,7 +79,7 @@ struct source_choice {
   std::uint32_t preferred_usable = 0;
   /// Callers don't get the instances of this site, although it has some.
   bool hides_own = false;
-  /// What callers get of `sources`, sorted by address.
+  /// The instances from `sources` that callers get, sorted by address.
   std::vector<const instance*> added{};
 };
 

@@ -6,7 +6,7 @@
 #include "protocol/configs/config_entry.hpp"
 #include "protocol/model/instance.hpp"
 
-/// What Dubbo's discovery by application needs besides instances. Pure, any thread.
+/// The configurations that Dubbo's discovery by application needs. Pure, any thread.
 namespace nacre {
 
 /// Each configuration of this group lists the applications that provide an interface.

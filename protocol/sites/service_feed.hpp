@@ -29,7 +29,7 @@ inline constexpr std::size_t site_patterns_max = 100;
 inline constexpr std::size_t feed_list_bytes_max = std::size_t{16} * 1024 * 1024;
 inline constexpr std::size_t feed_answer_bytes_max = std::size_t{32} * 1024 * 1024;
 
-/// What a follower has read of one node. Followers treat it as a text.
+/// A follower's position in the feed of one node. It is opaque to followers.
 struct feed_cursor {
   /// `node_context::run_id`
   std::uint64_t run = 0;

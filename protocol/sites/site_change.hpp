@@ -74,7 +74,7 @@ struct forget_former_home {
 using change = std::variant<put_site, remove_site, put_min, remove_min, evacuate, end_evacuation,
                             put_home, forget_former_home>;
 
-/// What a change depends on besides the settings.
+/// The inputs of a change, other than the settings.
 struct change_context {
   const config_state& configs;
   const review_state& reviews;
