@@ -1,5 +1,4 @@
-// What other sites read of this one. They are ordinary users, and the node keeps nothing about
-// them.
+// The API for followers. They log in as ordinary users, and the node keeps no state for them.
 #include "actors/configs/read_config.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "actors/sites/feed_page.hpp"
