@@ -46,7 +46,7 @@ struct listed_service {
   const service_view* view;
   absent_instances absent;
 
-  bool is_empty() const { return view->instances == 0; }
+  bool is_empty() const { return !view->has_instances(); }
 
   /// 0 for the services that need attention most, and 3 for those without problems.
   int rank() const {
@@ -135,11 +135,12 @@ std::size_t subscribers_count(const node_context& node, const service_view& serv
 void write(json_writer& out, const node_context& node, const listed_service& x) {
   auto& view = *x.view;
   // Protection needs stored settings, which few services have.
-  bool is_protected = view.metadata && view.select({}).reaches_protection;
+  bool is_protected = view.metadata && view.select_for_callers({}).reaches_protection;
   out.begin_object()
     .field("groupName", view.key->group)
     .field("name", view.key->name)
     .field("instances", view.instances)
+    .field("foreignInstances", view.foreign_instances())
     .field("unhealthy", x.absent.unhealthy)
     .field("offline", x.absent.offline)
     .field("clusters", cluster_names(view).size())
@@ -198,7 +199,7 @@ bool is_outage(const listed_service& x, wall_time now) {
   auto& view = *x.view;
   if (x.is_empty())
     return !view.subscribers.empty() || now - view.ref_time < recently;
-  return x.absent.unhealthy + x.absent.offline == view.instances;
+  return x.absent.unhealthy + x.absent.offline == view.instances && view.foreign_instances() == 0;
 }
 
 std::optional<reply> list_outages(http_call& c) {

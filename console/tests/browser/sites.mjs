@@ -20,6 +20,11 @@ test("page of a service that only another site has", async page => {
   await keepPicture(page, "foreign-service");
 });
 
+test("list with a service that only another site has", async page => {
+  await open(page, "services?ns=public&text=east-only", "text=2 at other sites");
+  await keepPicture(page, "foreign-service-list");
+});
+
 test("page of a mirrored configuration", async page => {
   await open(
     page,

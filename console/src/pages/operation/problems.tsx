@@ -6,11 +6,14 @@ import { to } from "../../frame/place";
 import { ButtonLink, NodeLink, Notice, WithLinks } from "../../parts/basics";
 import { t } from "../../words/language";
 
+/** A node can have the same problem with several sites, and it also reports those of its peers. */
+const keyOf = (x: Problem) => `${x.name} ${x.name.startsWith("site-") ? x.what : x.node}`;
+
 /** The problems that any node reports, errors first. Several nodes report the same ones. */
 export function problemsOf(all: AllNodes<Status> | undefined, own: Status): Problem[] {
   const found = new Map<string, Problem>();
   for (const x of [own, ...answersOf(all).map(x => x.answer)].flatMap(x => x.problems))
-    if (!found.has(`${x.name} ${x.node}`)) found.set(`${x.name} ${x.node}`, x);
+    if (!found.has(keyOf(x))) found.set(keyOf(x), x);
   return [...found.values()].sort(
     (a, b) => Number(b.severity === "error") - Number(a.severity === "error"),
   );
@@ -26,7 +29,7 @@ export const Problems = ({
   <div class="notices">
     {problems.map(x => (
       <Notice
-        key={`${x.name} ${x.node}`}
+        key={keyOf(x)}
         kind={x.severity === "error" ? "fails" : "warns"}
         title={
           <span class="first">

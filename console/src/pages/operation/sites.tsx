@@ -85,7 +85,7 @@ const Followed = ({ sites }: { sites: Site[] }) => (
       columns={[
         { title: t("Site"), cell: x => <span class="strong">{x.name}</span> },
         ...ageColumns(),
-        { title: t("Follows"), cell: x => x.follows.join(", ") },
+        { title: t("Follows"), cell: x => <div class="long-name">{x.follows.join(", ")}</div> },
         { title: t("Services"), kind: "number", cell: x => number(x.services) },
         { title: t("Instances"), kind: "number", cell: x => number(x.instances) },
         { title: t("Left out"), kind: "number", cell: x => number(leftOutCount(x.leftOut)) },
@@ -124,10 +124,10 @@ const Rules = ({ rules }: { rules: Rule[] }) => (
       columns={[
         {
           title: t("Service"),
-          cell: x =>
+          cell: x => <div class="long-name">{
             x.serviceName
               ? `${x.groupName}@@${x.serviceName}`.replace(/^DEFAULT_GROUP@@/, "")
-              : t("All services"),
+              : t("All services")}</div>,
         },
         { title: t("Namespace"), cell: x => <Namespace id={x.namespaceId} /> },
         { title: t("Minimum of instances"), kind: "number", cell: x => x.min },

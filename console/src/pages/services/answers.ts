@@ -104,6 +104,8 @@ export interface ServiceRow {
   groupName: string;
   name: string;
   instances: number;
+  /** Those of other sites that consumers get. Older nodes don't send it. */
+  foreignInstances?: number;
   unhealthy: number;
   offline: number;
   clusters: number;

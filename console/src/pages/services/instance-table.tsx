@@ -253,16 +253,21 @@ function Returned({ of: { state, consumers, reported } }: { of: Instance }) {
         </div>
       </>
     );
+  if (!consumers)
+    return (
+      <>
+        <State kind="idle">{t("no")}</State>
+        <div class="faint small">{t("this site is evacuated")}</div>
+      </>
+    );
   const isProtected = !reported.healthy;
   return (
     <>
       <State kind={isProtected ? "warns" : "works"}>{t("yes")}</State>
       {isProtected && <div class="faint small">{t("protection threshold reached")}</div>}
-      {consumers && (
-        <div class="faint small">
-          {phrase("weight {0}", number(consumers.weight, digitsOf(consumers.weight)))}
-        </div>
-      )}
+      <div class="faint small">
+        {phrase("weight {0}", number(consumers.weight, digitsOf(consumers.weight)))}
+      </div>
     </>
   );
 }

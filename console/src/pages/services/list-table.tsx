@@ -130,6 +130,8 @@ const columnsFor = (
 ];
 
 function ServiceState({ of: x }: { of: ServiceRow }) {
+  if (!x.instances && x.foreignInstances)
+    return <State kind="works">{phrase("{0} at other sites", number(x.foreignInstances))}</State>;
   if (!x.instances) return <State kind="fails">{t("no instances")}</State>;
   if (!x.unhealthy && !x.offline)
     return <State kind="works">{phrase("{0} available", number(x.instances))}</State>;

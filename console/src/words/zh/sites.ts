@@ -34,6 +34,8 @@ export const sites: Readonly<Record<string, string>> = {
   "This site is evacuated, so consumers don't get its instances.":
     "本站点已撤离，消费者不会获取其实例。",
   "Consumers get {0} of {1}.": "消费者获取 {1} 的 {0}。",
+  "this site is evacuated": "本站点已撤离",
+  "{0} at other sites": "{0} 个在其他站点",
   "At other sites": "其他站点",
   "Consumers never get other sites, because min is 0.": "min 为 0，消费者不会获取其他站点的实例。",
   "Consumers get other sites while this one has less than {0} (min: {1}).":
