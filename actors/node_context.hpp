@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <memory>
 #include <optional>
@@ -41,7 +42,9 @@ struct node_context {
 
   /// Whether the node started so recently that some clients may not have reconnected yet.
   bool warming_up(steady_time now) const { return now < warm_from(); }
-  steady_time warm_from() const { return started.load() + options.push.warm_up; }
+  steady_time warm_from() const {
+    return std::max(started.load(), sites.loaded_at.load()) + options.push.warm_up;
+  }
   /// The first start of the root actor. Restarts of that actor don't change it.
   std::atomic<steady_time> started{never};
 

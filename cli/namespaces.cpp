@@ -1,6 +1,7 @@
 #include "cli/namespaces.hpp"
 
 #include <algorithm>
+#include <iostream>
 
 #include "cli/failure.hpp"
 #include "cli/text_table.hpp"
@@ -48,6 +49,14 @@ void require_namespace(node_client& node, const std::string& id) {
     return; // this user may not find out
   }
   throw failure(no_namespace(id, known), exit_status::not_found);
+}
+
+void warn_of_unknown_namespace(node_client& node, const std::string& id) {
+  try {
+    require_namespace(node, id);
+  } catch (const failure& missing) {
+    std::cerr << "warning: " << missing.what() << std::endl;
+  }
 }
 
 std::string no_namespace(const std::string& id, const std::vector<created_namespace>& known) {

@@ -32,6 +32,9 @@ namespace_content content_of(node_client& node, const std::string& id);
 /// Fails if there is no such namespace, with a suggestion.
 void require_namespace(node_client& node, const std::string& id);
 
+/// For commands that may also prepare a namespace before its first use.
+void warn_of_unknown_namespace(node_client& node, const std::string& id);
+
 /// The message for a missing namespace.
 std::string no_namespace(const std::string& id, const std::vector<created_namespace>& known);
 

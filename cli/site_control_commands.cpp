@@ -5,6 +5,7 @@
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/confirm.hpp"
+#include "cli/namespaces.hpp"
 #include "cli/service_name.hpp"
 #include "cli/site_texts.hpp"
 #include "cli/units.hpp"
@@ -36,6 +37,12 @@ void set_min(call& c) {
                   what + " has no rule of its own now\n");
   scope.emplace_back("min", c["MIN"]);
   auto json = c.node().send("POST", site_path("/min"), scope);
+  if (!c.has("SERVICE"))
+    warn_of_unknown_namespace(c.node(), c.namespace_id());
+  else if (!json_document(c.node().get(site_path("/service"), c.admin_service()))
+              .root()["sites"]
+              .is_object())
+    std::cerr << "warning: no followed site has " << what << " at present" << std::endl;
   c.show(json, "min of " + what + " is " + printable(c["MIN"]) + '\n');
 }
 
@@ -138,6 +145,8 @@ void move_home(call& c) {
   confirm_effect(c, (moves_here ? effect_of_home_here : effect_of_mirror)(group, preview));
   if (!moves_here)
     parameters.emplace_back("store", cell(preview["store"]));
+  if (!moves_here && !c.has("--yes"))
+    parameters.emplace_back("digest", cell(preview["digest"]));
   c.show(c.node().send("POST", site_path("/home"), parameters),
          "the home of " + group + " is " + (moves_here ? "this site" : printable(c["SITE"]))
            + '\n');

@@ -6,12 +6,15 @@
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/confirm.hpp"
+#include "cli/namespaces.hpp"
 #include "cli/read_password.hpp"
 #include "cli/site_texts.hpp"
 #include "cli/units.hpp"
 #include "cli/user_calls.hpp"
 #include "config/config_error.hpp"
+#include "config/visible_text.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/sites/site_state.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
@@ -21,8 +24,9 @@ namespace {
 /// Only the password goes to standard output, so that it can be saved in a file.
 void allow_site(call& c) {
   constexpr std::size_t password_chars = 32;
-  auto user = "site-" + c["SITE"];
+  auto user = user_of_site(c["SITE"]);
   auto password = random_secret().substr(0, password_chars);
+  warn_of_unknown_namespace(c.node(), c.namespace_id());
   bool is_new = !user_exists(c.node(), user);
   if (is_new)
     c.node().send("POST", "/v3/auth/user", {{"username", user}, {"password", password}});
@@ -36,15 +40,19 @@ void allow_site(call& c) {
     resources.push_back(place + ":config/*");
   auto known = is_new ? std::vector<std::string>() : permissions_of_role(c.node(), user);
   for (auto& x : resources)
-    if (std::find(known.begin(), known.end(), x + " r") == known.end())
+    if (std::erase(known, x + " r") == 0)
       grant(c.node(), user, x, "r", std::cerr);
-  std::cerr << (is_new ? "created the user " + printable(user) + ", which" : printable(user))
-            << " may read the services " << (c.has("--configs") ? "and configurations " : "")
-            << "of " << printable(c.namespace_id() + (c.has("--group") ? '/' + c["--group"] : ""))
-            << (is_new                    ? ""
-                : c.has("--new-password") ? ", and has a new password"
-                                          : ". Its password stays the same")
-            << std::endl;
+  std::cerr
+    << (is_new ? "created the user " + printable(user) + ", which" : printable(user))
+    << " may read the services " << (c.has("--configs") ? "and configurations " : "") << "of "
+    << printable(c.namespace_id() + (c.has("--group") ? '/' + c["--group"] : ""))
+    << (is_new ? ""
+        : c.has("--new-password")
+          ? ", and has a new password"
+          : ". Its password stays the same, so none is printed. For a new one, use --new-password")
+    << std::endl;
+  if (!known.empty())
+    std::cerr << "It keeps its other permissions: " << name_list(known) << std::endl;
 }
 
 fields site_fields(const call& c) {
@@ -67,6 +75,8 @@ fields site_fields(const call& c) {
 }
 
 void describe_site(std::ostream& out, const std::string& site, const json_value& x) {
+  for (auto& one : x["warnings"].elements())
+    std::cerr << "warning: " << with_visible_characters(cell(one)) << '\n';
   if (x["needsLogin"].boolean() != true)
     std::cerr << "warning: " << site
               << " has no authentication, so everyone who can reach its port can write there\n";
@@ -89,6 +99,15 @@ void describe_site(std::ostream& out, const std::string& site, const json_value&
         << (count == 1 ? " that has" : " that have") << " none here.\n";
 }
 
+/// @param services the number of services whose callers would lose instances of the site
+void confirm_loss(const call& c, std::int64_t services) {
+  if (services == 0 || c.has("--yes"))
+    return;
+  auto effect = "The callers of " + counted(services, "service") + " would lose instances of "
+                + printable(c["SITE"]);
+  confirm(effect + ".\nContinue?", effect + "; use --yes if you want this");
+}
+
 void add_site(call& c) {
   auto parameters = site_fields(c);
   auto site = printable(c["SITE"]);
@@ -102,6 +121,7 @@ void add_site(call& c) {
   if (!c.has("--force")) {
     json_document preview(c.node().send("POST", std::string(sites_path) + "/preview", parameters));
     describe_site(text, site, preview.root());
+    confirm_loss(c, integer(preview.root()["servicesLosingInstances"]));
   }
   auto json = c.node().send("POST", sites_path, parameters);
   c.show(json, text.str() + "This site follows " + site + ". See: nacre sites\n");
@@ -110,12 +130,8 @@ void add_site(call& c) {
 void remove_site(call& c) {
   json_document document(c.node().get(sites_path));
   for (auto& x : document.root()["sites"].elements())
-    if (auto count = integer(x["usedBy"]);
-        cell(x["name"]) == c["SITE"] && count > 0 && !c.has("--yes")) {
-      auto effect = "The callers of " + counted(count, "service") + " would lose the instances of "
-                    + printable(c["SITE"]);
-      confirm(effect + ".\nContinue?", effect + "; use --yes if you want this");
-    }
+    if (cell(x["name"]) == c["SITE"])
+      confirm_loss(c, integer(x["usedBy"]));
   auto json = c.node().send("DELETE", sites_path, {{"name", c["SITE"]}});
   c.show(json, "site removed: " + printable(c["SITE"]) + '\n');
 }
@@ -137,7 +153,9 @@ void add_site_setup_commands(command_table& table) {
      .name = "sites add",
      .help = "Follows another site. For a known site, changes only the settings that you give.",
      .arguments = {{"SITE", "Your name for the other site."},
-                   {"SERVERS", "Its nodes, such as https://10.1.0.1:8848,https://10.1.0.2:8848.",
+                   {"SERVERS",
+                    "Its nodes, such as https://10.1.0.1:8848,https://10.1.0.2:8848. The default "
+                    "port is 8848.",
                     true}},
      .options =
        {{.names = "--services",
@@ -150,7 +168,9 @@ void add_site_setup_commands(command_table& table) {
          .help = "The addresses that callers of this site can reach, such as 10.1.0.0/16. Other "
                  "instances are left out. any keeps all, also host names.",
          .is_list = true},
-        {"--user", "NAME", "The user from sites allow. The command asks for the password."},
+        {"--user", "NAME",
+         "The user from sites allow. The command asks for the password, so also use this to change "
+         "that."},
         {"--order", "NUMBER", "Its place among the followed sites. Callers get site 1 first."},
         {"--dubbo", "", "Also copy what Dubbo's discovery by application needs."},
         {"--no-dubbo", "", "Stop copying that."},
@@ -158,7 +178,8 @@ void add_site_setup_commands(command_table& table) {
          "PEM file on each node of this site: the authority of the other site's certificates."},
         {"--cert-file", "FILE", "PEM file on each node, if the other site demands a certificate."},
         {"--key-file", "FILE", "The key of --cert-file."},
-        {"--force", "", "Don't check that the site answers."}},
+        {"--yes", "", "Don't ask, even if callers lose instances."},
+        {"--force", "", "Don't check the site, and don't ask."}},
      .run = add_site});
   table.push_back({.subject = sites_subject,
                    .name = "sites remove",

@@ -20,8 +20,6 @@ struct mirror_status {
   steady_time equal_at{};
   /// The home has answered at least once.
   bool is_compared = false;
-  /// Those of this site.
-  std::size_t configurations = 0;
   std::size_t different = 0;
   /// The home is not the cluster that the operator has chosen.
   bool has_other_store = false;
@@ -48,6 +46,8 @@ struct site_part {
   group_listings listings;
   /// The node is starting, and waits for the lists of followed sites.
   std::atomic<bool> is_loading{false};
+  /// When that has ended. Clients can only return from then on.
+  std::atomic<steady_time> loaded_at{never};
   refusal_counter refused_lists;
 
   /// Null in tests without a network. Then nothing is read.

@@ -63,8 +63,8 @@ void dubbo_copy::compare_mapping(const config_group& group) {
     auto parts = answer["groups"].elements();
     if (parts.size() != 1)
       return "its answer is not a list of groups";
-    if (auto problem = parts[0]["problem"].string())
-      problem_of_round_ = with_visible_characters(shortened(*problem, 300));
+    if (auto problem = problem_of_group(parts[0]); !problem.empty())
+      problem_of_round_ = std::move(problem);
     if (auto sent = read_listing(parts[0]))
       state.theirs = *std::move(sent);
     std::erase_if(state.merged, [&](auto& x) { return x.second != hashes_of(group.key(x.first)); });
@@ -99,19 +99,24 @@ void dubbo_copy::copy(const config_group& group, const std::vector<std::string>&
         changes.emplace_back(replicated::change_config{*std::move(addition)});
     }
     if (!changes.empty())
-      client.propose(std::move(changes), [this](const outcome& done) {
-        if (!done.ok() && done.code != ec::config_conflict)
-          problem_of_round_ = done.text;
-      });
+      client.propose(std::move(changes), [this](const outcome& done) { note_result(done); });
     return {};
   };
   client.get(versions_target(group, data_ids), use);
 }
 
+void dubbo_copy::note_result(const outcome& done) {
+  if (done.code == ec::review_refused && done.text.find(mirror_refusal) == std::string::npos)
+    problem_of_round_ = "a review blocks Dubbo's configurations. Add "
+                        + user_of_site(client.site().name) + " to nacre review on --exempt-users";
+  else if (!done.ok() && done.code != ec::config_conflict)
+    problem_of_round_ = done.text;
+}
+
 std::optional<configs::publish> dubbo_copy::addition_for(configs::publish theirs) {
   auto hashes = hashes_of(theirs.key); // first, so that a later change here is noticed
   auto ours = node_->configs.table.find(theirs.key);
-  theirs.user.clear();
+  theirs.user = user_of_site(client.site().name); // a review can exempt it
   theirs.ip = "site " + client.site().name;
   if (!ours || !ours->formal) {
     theirs.only_if = configs::publish::condition::is_new;

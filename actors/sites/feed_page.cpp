@@ -9,6 +9,9 @@ namespace nacre {
 
 namespace {
 
+/// After a restart of a whole site, its clients take up to this time to register again.
+constexpr milliseconds clients_return_within{30'000};
+
 std::vector<instance> exported_instances(const service_view& service) {
   std::vector<instance> all;
   service.for_each_instance([&](const publication& published, instance x) {
@@ -85,6 +88,7 @@ std::string feed_page(const node_context& node, const std::vector<watch_pattern>
     .field("store", store_id(node))
     .field("evacuated", node.sites.settings.get()->evacuations.contains(this_site))
     .field("needsLogin", node.access.table.protects(access_scope::client))
+    .field("justStarted", node.clock.steady() < node.warm_from() + clients_return_within)
     .field("fresh", is_fresh)
     .field("more", has_more)
     .field("cursor", at.text());

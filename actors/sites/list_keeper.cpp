@@ -41,7 +41,8 @@ void list_keeper::take_page(const json_value& answer) {
     if (put(service, reader_.list_of(one)) && named_)
       named_->insert(service);
   }
-  if (!named_ || answer["more"].boolean() == true)
+  // A node that has just started may only lack a service because its providers aren't back yet.
+  if (!named_ || answer["more"].boolean() == true || answer["justStarted"].boolean() == true)
     return;
   for (auto& [service, list] : table_.lists_of(site_))
     if (!named_->contains(service) && sites::holds(sites::rule::drop_unnamed_lists))

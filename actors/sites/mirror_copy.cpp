@@ -50,8 +50,8 @@ const mirror* mirror_copy::find(const mirror_state& all, const config_group& gro
 
 std::string mirror_copy::doubt_about(const mirror& known, const json_value& answer,
                                      const json_value& part) const {
-  if (auto problem = part["problem"].string())
-    return known.home + ": " + with_visible_characters(shortened(*problem, 300));
+  if (auto problem = problem_of_group(part); !problem.empty())
+    return known.home + ": " + problem;
   if (answer["store"].string() != known.store)
     return known.home + " has lost its data, or was restored from a backup";
   return part["isHome"].boolean() == true ? "" : known.home + " is not the home, but a mirror too";
@@ -134,7 +134,6 @@ void mirror_copy::compare(const config_group& group, const json_value& answer,
   else
     note_differences(group, state, *ours);
   state.status.is_compared = true;
-  state.status.configurations = ours->hashes.size();
   state.compared_at = client.asked_at();
 }
 

@@ -31,7 +31,13 @@ service_poll::service_poll(const node_context_ptr& node, const followed_site& si
   : client(node, site, owner, number),
     lists(node, site, owner),
     node_(node),
-    status_(std::move(status)) {}
+    status_(std::move(status)) {
+  // The client tries one server after the other, and clients of this node would wait for all of
+  // them.
+  if (node->sites.is_loading && !site.patterns.empty())
+    ask_servers(node, site, feed_target({}, {}),
+                [flag = is_unreachable_](auto& all) { *flag = !first_answer(all).ok(); });
+}
 
 void service_poll::step(steady_time now) {
   status_.age.update(now);
@@ -58,8 +64,9 @@ void service_poll::step(steady_time now) {
 bool service_poll::is_settled() const {
   bool has_asked_neighbours =
     !node_->cluster || (neighbours_chosen_ != never && neighbours_.empty());
+  bool has_failed = *is_unreachable_ || client.failures() >= client.site().servers.size();
   return client.site().patterns.empty() || status_.age.is_loaded()
-         || (client.failures() >= client.site().servers.size() && has_asked_neighbours);
+         || (has_failed && has_asked_neighbours);
 }
 
 std::string service_poll::take_answer(const json_value& x) {
@@ -71,6 +78,7 @@ std::string service_poll::take_answer(const json_value& x) {
   lists.take_page(x);
   cursor_ = cursor;
   fresh_answers_ = is_fresh ? fresh_answers_ + 1 : 0;
+  status_.store = shortened(x["store"].string().value_or(""), cursor_bytes_max);
   status_.says_evacuated = x["evacuated"].boolean() == true;
   bool has_more = x["more"].boolean() == true;
   if (!has_more)

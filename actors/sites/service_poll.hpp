@@ -1,5 +1,7 @@
 #pragma once
 
+#include <atomic>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -46,6 +48,8 @@ private:
   /// Answers in a row that have begun a new pass.
   unsigned fresh_answers_ = 0;
   bool is_reported_stale_ = false;
+  /// No server has answered while the node was starting.
+  const std::shared_ptr<std::atomic<bool>> is_unreachable_ = std::make_shared<std::atomic<bool>>();
   /// The nodes that are still to be asked. The last one is being asked.
   std::vector<cluster_peer_ptr> neighbours_;
   steady_time neighbours_chosen_ = never;

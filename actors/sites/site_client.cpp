@@ -22,38 +22,19 @@ std::string refusal_of_site(const followed_site& site, const json_value& body) {
   return "it refuses the name or the password of " + site.username;
 }
 
-struct single_request {
-  node_context_ptr node;
-  followed_site site;
-  std::shared_ptr<site_link> link;
-  std::string target;
-  std::function<void(outcome)> done;
-  std::string problems{};
-};
-
-void ask_server(const std::shared_ptr<single_request>& x, std::size_t server) {
-  if (server == x->site.servers.size())
-    return x->done({ec::unavailable, x->problems});
-  x->link->get(server, x->target, [x, server](site_response got) {
-    json_document body(got.body);
-    auto problem = problem_of_answer(*x->node, x->site, got, body.root());
-    if (problem.empty())
-      return x->done({ec::none, std::move(got.body)});
-    x->problems += (server == 0 ? "" : "; ") + x->site.servers[server] + ": " + problem;
-    ask_server(x, got.status == 403 ? x->site.servers.size() : server + 1);
-  });
-}
-
-} // namespace
-
+/// Why the answer of a site can't be used, for operators. Empty if it can.
 std::string problem_of_answer(const node_context& node, const followed_site& site,
                               const site_response& x, const json_value& body) {
+  if (site.ca_file.empty() && x.problem.find("certificate verify failed") != std::string::npos)
+    return x.problem + ". Name its authority with --ca-file";
   if (!x.problem.empty())
     return x.problem;
   if (x.status == 401 || x.status == 403)
     return with_visible_characters(refusal_of_site(site, body));
   if (x.status == 404)
     return "it is not nacre, or its release has no sites (status 404)";
+  if (x.status == 400 && !body.is_object())
+    return "status 400. If it uses TLS, its address must start with https://";
   if (x.status != 200) {
     auto text = body["message"].string().value_or(body["error"].string().value_or(""));
     return "status " + std::to_string(x.status) + (text.empty() ? "" : ", ")
@@ -65,13 +46,30 @@ std::string problem_of_answer(const node_context& node, const followed_site& sit
   return store == store_id(node) ? "it is a node of this site" : "";
 }
 
-void ask_site(const node_context_ptr& node, const followed_site& site, std::string target,
-              std::function<void(outcome)> done) {
+} // namespace
+
+void ask_servers(const node_context_ptr& node, const followed_site& site, const std::string& target,
+                 std::function<void(const std::vector<outcome>&)> done) {
   if (!node->sites.network)
-    return done({ec::unavailable, "this node has no network"});
-  ask_server(std::make_shared<single_request>(single_request{
-               node, site, node->sites.network->open(site), std::move(target), std::move(done)}),
-             0);
+    return done({{ec::unavailable, "this node has no network"}});
+  auto tickets = joined_tickets(site.servers.size(), std::move(done));
+  for (std::size_t i = 0; i < tickets.size(); ++i)
+    node->sites.network->open(site)->get(i, target, [=, answer = tickets[i]](site_response got) {
+      auto problem = problem_of_answer(*node, site, got, json_document(got.body).root());
+      complete(answer, problem.empty()
+                         ? outcome{ec::none, std::move(got.body)}
+                         : outcome{ec::unavailable, site.servers[i] + ": " + problem});
+    });
+}
+
+outcome first_answer(const std::vector<outcome>& all) {
+  std::string problems;
+  for (auto& x : all) {
+    if (x.ok())
+      return x;
+    problems += (problems.empty() ? "" : "; ") + x.text;
+  }
+  return {ec::unavailable, problems};
 }
 
 site_client::site_client(node_context_ptr node, followed_site site,
@@ -140,7 +138,8 @@ void site_client::propose(std::vector<replicated::command> all,
     caf::anon_send(to, site_changes_finished{number, first_error(x)});
   });
   for (std::size_t i = 0; i < all.size(); ++i)
-    send_change(*node_, {std::move(all[i]), "site " + site_.name, std::move(tickets[i])});
+    send_change(*node_, {std::move(all[i]), user_of_site(site_.name) + '@' + site_.name,
+                         std::move(tickets[i])});
 }
 
 void site_client::take(const site_answered& msg) {

@@ -12,14 +12,13 @@
 
 namespace nacre {
 
-/// Why the answer of a site can't be used, for operators. Empty if it can.
-std::string problem_of_answer(const node_context& node, const followed_site& site,
-                              const site_response& x, const json_value& body);
+/// Sends a request to all servers of a site at once. Any thread.
+/// @param done gets for each server its JSON, or `ec::unavailable` with the problem
+void ask_servers(const node_context_ptr& node, const followed_site& site, const std::string& target,
+                 std::function<void(const std::vector<outcome>&)> done);
 
-/// Sends one request, to each server in turn until one answers. Any thread.
-/// @param done gets the JSON, or `ec::unavailable` with the problems
-void ask_site(const node_context_ptr& node, const followed_site& site, std::string target,
-              std::function<void(outcome)> done);
+/// The first JSON among the results of `ask_servers`, or an error with all problems.
+outcome first_answer(const std::vector<outcome>& all);
 
 /// Asks one site, or proposes what it has read. Does one thing at a time, and chooses the server.
 /// Part of an actor, which passes its messages on to `take`.

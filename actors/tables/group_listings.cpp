@@ -1,10 +1,18 @@
 #include "actors/tables/group_listings.hpp"
 
-#include <vector>
-
 #include "protocol/sites/config_feed.hpp"
 
 namespace nacre {
+
+std::vector<config_entry_ptr> entries_of(const config_table& table, const config_group& group) {
+  std::vector<config_entry_ptr> entries;
+  table.for_each_from(group.key(), [&](const config_entry_ptr& x) {
+    if (group.contains(x->key))
+      entries.push_back(x);
+    return group.contains(x->key);
+  });
+  return entries;
+}
 
 std::shared_ptr<const group_listing> group_listings::of(const config_table& table,
                                                         const config_group& group) {
@@ -15,16 +23,7 @@ std::shared_ptr<const group_listing> group_listings::of(const config_table& tabl
     if (auto i = known_.find(group); i != known_.end() && i->second.version == version)
       return i->second.listing;
   }
-  std::vector<config_entry_ptr> entries;
-  table.for_each_from(group.key(), [&](const config_entry_ptr& x) {
-    if (group.contains(x->key) && x->formal)
-      entries.push_back(x);
-    return group.contains(x->key);
-  });
-  auto listing = std::make_shared<group_listing>();
-  for (auto& x : entries)
-    listing->hashes.emplace_hint(listing->hashes.end(), x->key.data_id, version_hash(x->formal));
-  listing->seal();
+  auto listing = std::make_shared<const group_listing>(listing_of(entries_of(table, group)));
   std::lock_guard guard(lock_);
   if (known_.size() >= known_max)
     known_.clear();

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <vector>
 
 #include "actors/tables/config_table.hpp"
 #include "protocol/sites/site_state.hpp"
@@ -11,6 +12,8 @@
 namespace nacre {
 
 struct group_listing;
+
+std::vector<config_entry_ptr> entries_of(const config_table& table, const config_group& group);
 
 /// Keeps the listings of groups until they change, because each node of each follower asks for them
 /// all the time. Thread-safe.

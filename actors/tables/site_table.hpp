@@ -29,6 +29,8 @@ struct site_status {
   bool lacks_services = false;
   /// The server that has answered last.
   std::string server{};
+  /// The id of its Raft group in that answer.
+  std::string store{};
   /// Why the last request has failed. Empty if it hasn't.
   std::string problem{};
   std::uint64_t received_bytes = 0;

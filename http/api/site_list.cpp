@@ -5,6 +5,7 @@
 
 #include "http/api/peer_answers.hpp"
 #include "http/metrics/site_ages.hpp"
+#include "protocol/sites/config_feed.hpp"
 #include "protocol/sites/service_feed.hpp"
 
 namespace nacre {
@@ -117,7 +118,7 @@ void write_minimums(json_writer& out, const site_state& settings) {
   out.end_array();
 }
 
-void write_mirrors(json_writer& out, const node_context& node, const std::string& self,
+void write_mirrors(json_writer& out, node_context& node, const std::string& self,
                    const peer_ages& others) {
   auto homes = node.sites.mirrors.get();
   auto copies = node.sites.copies.get();
@@ -130,9 +131,9 @@ void write_mirrors(json_writer& out, const node_context& node, const std::string
     write_names(group, x.home);
     others.write_worst(out, self, age_of_mirror(*copies, group, node.clock.steady()));
     auto status = copies->groups.find(group);
-    auto found = status == copies->groups.end() ? mirror_status() : status->second;
-    out.field("configurations", found.configurations).field("different", found.different);
-    out.end_object();
+    out.field("configurations", node.sites.listings.of(node.configs.table, group)->hashes.size())
+      .field("different", status == copies->groups.end() ? 0 : status->second.different)
+      .end_object();
   }
   out.end_array().key("secondHomes").begin_array();
   for (auto& [group, site] : homes->former_homes) {

@@ -5,11 +5,9 @@
 
 #include "actors/sites/service_poll.hpp"
 #include "actors/sites/site_client.hpp"
-#include "config/visible_text.hpp"
 #include "protocol/sites/config_feed.hpp"
 #include "protocol/sites/dubbo.hpp"
 #include "protocol/sites/site_change.hpp"
-#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -17,10 +15,6 @@ namespace {
 
 /// A preview lists this many names of each kind, and counts the others.
 constexpr std::size_t previewed_names_max = 100;
-
-std::string problem_in(const json_value& group) {
-  return with_visible_characters(shortened(group["problem"].string().value_or(""), 300));
-}
 
 // --- a site ---
 
@@ -32,24 +26,57 @@ public:
       reader_(site_, node_->checks),
       answer_(std::move(answer)) {}
 
-  void read_page(std::string_view cursor) {
-    ask(feed_target(site_.patterns, cursor), &site_preview::take_page);
+  void start() {
+    ask_servers(node_, site_, feed_target({}, {}),
+                [self = shared_from_this()](auto& all) { self->choose_server(all); });
   }
 
 private:
   /// The other site could send pages without end.
   static constexpr unsigned pages_max = 500;
 
-  void ask(std::string target, void (site_preview::*take)(const json_value&)) {
-    ask_site(node_, site_, std::move(target), [self = shared_from_this(), take](outcome got) {
-      if (!got.ok())
-        return self->fail(got.text);
-      (self.get()->*take)(json_document(got.text).root());
+  /// Checks that the servers which answer belong to one site, and that it has no other name here.
+  void choose_server(const std::vector<outcome>& all) {
+    if (auto got = first_answer(all); !got.ok())
+      return fail_to_read(got.text);
+    std::map<std::string, std::string> server_by_store;
+    for (std::size_t i = 0; i < all.size(); ++i)
+      if (all[i].ok())
+        server_by_store.try_emplace(
+          std::string(json_document(all[i].text).root()["store"].string().value_or("")),
+          site_.servers[i]);
+      else
+        warnings_.push_back(all[i].text);
+    auto first = server_by_store.begin();
+    if (server_by_store.size() > 1)
+      return complete(answer_,
+                      {ec::illegal_value, first->second + " and " + std::next(first)->second
+                                            + " belong to different sites"});
+    auto view = node_->sites.table.view.get();
+    for (auto& x : view->sites)
+      if (x.store == first->first && x.name != site_.name)
+        return complete(
+          answer_,
+          {ec::illegal_value, "this site already follows these nodes, under the name " + x.name});
+    site_.servers = {first->second};
+    read_page({});
+  }
+
+  void ask(const std::string& target, void (site_preview::*take)(const json_value&)) {
+    ask_servers(node_, site_, target, [self = shared_from_this(), take](auto& all) {
+      if (!all.front().ok())
+        return self->fail_to_read(all.front().text);
+      (self.get()->*take)(json_document(all.front().text).root());
     });
   }
 
-  void fail(const std::string& why) const {
-    complete(answer_, {ec::unavailable, "can't read from " + site_.name + ": " + why});
+  void fail_to_read(const std::string& why) const {
+    complete(answer_, {ec::unavailable, "can't read from " + site_.name + ": " + why
+                                          + ". To save the settings anyway, use --force"});
+  }
+
+  void read_page(std::string_view cursor) {
+    ask(feed_target(site_.patterns, cursor), &site_preview::take_page);
   }
 
   void take_page(const json_value& page) {
@@ -70,7 +97,8 @@ private:
       return finish();
     std::map<config_group, std::string> groups;
     for (auto& text : site_.patterns)
-      groups[{text.substr(0, text.find(">>")), std::string(dubbo_mapping_group)}] = no_listing;
+      if (auto pattern = parse_watch_pattern(text))
+        groups[{pattern->namespace_id, std::string(dubbo_mapping_group)}] = no_listing;
     ask(listing_target(groups), &site_preview::take_mappings);
   }
 
@@ -87,9 +115,25 @@ private:
 
   void take_mappings(const json_value& listings) {
     for (auto& x : listings["groups"].elements())
-      if (auto problem = problem_in(x); !problem.empty())
-        return fail(problem + ". Dubbo needs nacre sites allow --configs there");
+      if (auto problem = problem_of_group(x); !problem.empty())
+        return fail_to_read(problem + ". Dubbo needs nacre sites allow --configs there");
     finish();
+  }
+
+  /// The services whose callers get instances of the site now, and would lose some.
+  std::size_t losses() const {
+    std::size_t count = 0;
+    for (auto& [service, list] : node_->sites.table.lists_of(site_.name)) {
+      foreign_list kept{list->site};
+      if (reader_.follows(service->view()))
+        for (auto& x : list->instances)
+          reader_.keep(x, kept);
+      auto view = node_->naming.directory.find(service->view());
+      if (kept.instances.size() < list->instances.size() && view
+          && used_sites(view->foreign.get()).contains(site_.name))
+        ++count;
+    }
+    return count;
   }
 
   void finish() const {
@@ -101,16 +145,23 @@ private:
       .field("outsideNetworks", totals_.outside)
       .field("invalid", totals_.invalid)
       .field("servicesWithoutOwnInstances", gains_)
+      .field("servicesLosingInstances", losses())
       .field("complete", is_complete_)
       .field("followsServices", !site_.patterns.empty())
-      .field("needsLogin", needs_login_);
-    complete(answer_, {ec::none, out.end_object().take()});
+      .field("needsLogin", needs_login_)
+      .key("warnings")
+      .begin_array();
+    for (auto& x : warnings_)
+      out.string(x);
+    complete(answer_, {ec::none, out.end_array().end_object().take()});
   }
 
   const node_context_ptr node_;
-  const followed_site site_;
+  /// Has only one server once that is chosen.
+  followed_site site_;
   const feed_reader reader_;
   const ticket_ptr answer_;
+  std::vector<std::string> warnings_;
   foreign_totals totals_;
   std::size_t services_ = 0;
   std::size_t gains_ = 0;
@@ -180,12 +231,14 @@ outcome compare_with_site(node_context& node, const config_group& group, const s
     return {ec::unavailable, "can't read from " + site + ": "
                                + (!got.ok()       ? got.text
                                   : parts.empty() ? "its answer is not a list of groups"
-                                                  : problem_in(parts.front()))};
-  listing_differences found(*node.sites.listings.of(node.configs.table, group), *theirs);
+                                                  : problem_of_group(parts.front()))};
+  auto ours = node.sites.listings.of(node.configs.table, group);
+  listing_differences found(*ours, *theirs);
   json_writer out;
   out.begin_object()
     .field("site", site)
     .field("store", document.root()["store"].string().value_or(""))
+    .field("digest", ours->digest)
     .field("isHome", parts.front()["isHome"].boolean() == true)
     .field("configurations", theirs->hashes.size());
   write_data_ids(out, "onlyThere", found.added);
@@ -194,19 +247,10 @@ outcome compare_with_site(node_context& node, const config_group& group, const s
   return {ec::none, out.end_object().take()};
 }
 
-bool has_gray_versions(const config_table& table, const config_group& group) {
-  bool found = false;
-  table.for_each_from(group.key(), [&](const config_entry_ptr& x) {
-    found = group.contains(x->key) && !x->grays.empty();
-    return !found && group.contains(x->key);
-  });
-  return found;
-}
-
 } // namespace
 
 void preview_site(const node_context_ptr& node, followed_site site, ticket_ptr answer) {
-  std::make_shared<site_preview>(node, std::move(site), std::move(answer))->read_page({});
+  std::make_shared<site_preview>(node, std::move(site), std::move(answer))->start();
 }
 
 std::string preview_evacuation(const node_context& node, std::string_view site) {
@@ -237,19 +281,20 @@ void preview_home(const node_context_ptr& node, const config_group& group, const
   auto* site = settings->find(moves_here ? known->home : home);
   if (!site)
     return complete(answer, {ec::service_not_found, sites::no_such_site(home)});
-  if (auto why = sites::hindrance_to_mirror(group, has_gray_versions(node->configs.table, group),
+  if (auto why = sites::hindrance_to_mirror(group, entries_of(node->configs.table, group),
                                             *node->configs.reviews.get());
       why && !moves_here)
     return complete(answer, {ec::illegal_value, *std::move(why)});
-  auto compare = [=, name = site->name, answer = std::move(answer)](const outcome& got) {
-    auto result = compare_with_site(*node, group, name, got);
+  auto compare = [=, name = site->name,
+                  answer = std::move(answer)](const std::vector<outcome>& all) {
+    auto result = compare_with_site(*node, group, name, first_answer(all));
     if (result.ok() || !moves_here)
       return complete(answer, std::move(result));
     json_writer out; // a lost home must not prevent the move
     out.begin_object().field("site", name).field("problem", result.text).end_object();
     complete(answer, {ec::none, out.take()});
   };
-  ask_site(node, *site, listing_target({{group, ""}}), std::move(compare));
+  ask_servers(node, *site, listing_target({{group, ""}}), std::move(compare));
 }
 
 } // namespace nacre

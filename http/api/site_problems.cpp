@@ -22,7 +22,10 @@ void check_followed(std::vector<problem>& all, const node_context& node, const s
                      site + " is stale, so callers get its instances only if there are no others",
                      "nacre sites shows the age and the reason"});
     else if (x.says_evacuated)
-      all.push_back({"site-evacuated", false, self, site + " is evacuated by its operators",
+      all.push_back({"site-evacuated",
+                     false,
+                     {},
+                     site + " is evacuated by its operators",
                      "end that with nacre sites evacuate --undo at that site"});
     if (x.lacks_services || node.sites.table.totals_of(x.name).too_many > 0)
       all.push_back({"site-limit", true, self, "some lists of " + site + " exceed a limit",
@@ -30,7 +33,9 @@ void check_followed(std::vector<problem>& all, const node_context& node, const s
   }
   for (auto& [name, x] : view->settings->evacuations) {
     bool is_here = name == this_site;
-    all.push_back({"site-evacuated", false, self,
+    all.push_back({"site-evacuated",
+                   false,
+                   {},
                    (is_here ? "this site" : "the site " + name) + " is evacuated"
                      + (x.reason.empty() ? "" : ": " + x.reason),
                    "end that with nacre sites evacuate " + (is_here ? "" : name + ' ') + "--undo"});
@@ -52,17 +57,21 @@ void check_mirrors(std::vector<problem>& all, const node_context& node, const st
   for (auto& [group, site] : homes->former_homes)
     ++disputed[site];
   for (auto& [site, count] : replaced)
-    all.push_back(
-      {"site-store-changed", true, self,
-       "the site " + site + " has lost its data or was restored, so nothing is copied for "
-         + groups_text(count),
-       "nacre sites home " + site + " shows the differences, and starts to copy again"});
+    all.push_back({"site-store-changed", true, self,
+                   "the site " + site
+                     + " has lost its data or was restored, so nothing is copied for "
+                     + groups_text(count),
+                   "for each group in nacre sites, run nacre sites home here -n NAMESPACE -g GROUP "
+                   "to keep the copy. With "
+                     + site + " instead of here, it shows the differences and replaces the copy"});
   for (auto& [site, count] : stale)
     all.push_back({"site-mirror-stale", true, self,
                    "changes from the site " + site + " don't arrive for " + groups_text(count),
                    "nacre sites shows the age and the reason"});
   for (auto& [site, count] : disputed)
-    all.push_back({"site-second-home", false, self,
+    all.push_back({"site-second-home",
+                   false,
+                   {},
                    "the site " + site + " may still accept changes for " + groups_text(count)
                      + " whose home is here now",
                    "make them mirrors there, with nacre sites home. nacre sites lists them"});

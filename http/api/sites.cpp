@@ -86,8 +86,11 @@ void check_site(const followed_site& x) {
   if (x.servers.empty() || x.servers.size() > site_servers_max)
     refuse_parameter("name 1 to 32 nodes of the site, for example "
                      "https://10.1.0.1:8848,https://10.1.0.2:8848");
-  if (!x.username.empty() && (x.password.empty() || x.username.find(':') != std::string::npos))
-    refuse_parameter("the user needs a password, and a name without a colon");
+  if (x.username.find(':') != std::string::npos)
+    refuse_parameter("the name of the user can't contain a colon");
+  if (!x.username.empty() && x.password.empty())
+    refuse_parameter("the password is empty. To get a new one, run nacre sites allow "
+                     "--new-password at the other site");
   if (!x.patterns.empty() && x.networks.empty())
     refuse_parameter("to follow services, also name the networks of the site that callers can "
                      "reach, for example --networks 10.1.0.0/16, or --networks any");
@@ -231,7 +234,8 @@ std::optional<reply> show_home_preview(http_call& c) {
 std::optional<reply> move_home(http_call& c) {
   if (c.optional("home").empty())
     refuse_parameter("home must be the name of a site, or here");
-  sites::put_home x{read_mirrored_group(c), known_site(c, "home"), limited_text(c, "store", 64)};
+  sites::put_home x{read_mirrored_group(c), known_site(c, "home"), limited_text(c, "store", 64),
+                    limited_text(c, "digest", 64)};
   if (x.home != this_site && x.store.empty())
     refuse_parameter("store is required. Take it from /nacre/admin/sites/home/preview");
   return change_sites(c, std::move(x));
@@ -278,7 +282,7 @@ std::vector<api_call> site_calls() {
      "The site at which a group is changed",
      call_details{.config = group_with_home, .parameters = "namespaceId, groupName, dataId"}},
     {post, "/nacre/admin/sites/home", move_home, own, needs_admin, "Sets the home of a group",
-     call_details{.parameters = "home, store, namespaceId, groupName"}},
+     call_details{.parameters = "home, store, digest, namespaceId, groupName"}},
     {get, "/nacre/admin/sites/home/preview", show_home_preview, own, needs_admin,
      "How a group differs from that of another site",
      call_details{.parameters = "home, namespaceId, groupName"}},

@@ -1,6 +1,7 @@
 #include "protocol/sites/config_feed.hpp"
 
 #include "config/base64.hpp"
+#include "config/visible_text.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/configs/make_publish.hpp"
 #include "protocol/sites/rules.hpp"
@@ -46,6 +47,15 @@ void group_listing::seal() {
   digest = hex_md5(text);
 }
 
+group_listing listing_of(const std::vector<config_entry_ptr>& entries) {
+  group_listing listing;
+  for (auto& x : entries)
+    if (x->formal)
+      listing.hashes.emplace_hint(listing.hashes.end(), x->key.data_id, version_hash(x->formal));
+  listing.seal();
+  return listing;
+}
+
 void write_listing(json_writer& out, const group_listing& x) {
   out.key("configs").begin_object();
   for (auto& [data_id, hash] : x.hashes)
@@ -61,6 +71,10 @@ std::optional<group_listing> read_listing(const json_value& group) {
     x.hashes.emplace(data_id, hash.string().value_or("-"));
   x.seal();
   return x;
+}
+
+std::string problem_of_group(const json_value& group) {
+  return with_visible_characters(shortened(group["problem"].string().value_or(""), 300));
 }
 
 listing_differences::listing_differences(const group_listing& ours, const group_listing& theirs) {

@@ -43,10 +43,15 @@ struct group_listing {
   void seal();
 };
 
+/// @param entries the configurations of one group
+group_listing listing_of(const std::vector<config_entry_ptr>& entries);
+
 /// Writes the field `configs`.
 void write_listing(json_writer& out, const group_listing& x);
 /// Reads an element of `groups`. Nothing if it has no list, because the digests are equal.
 std::optional<group_listing> read_listing(const json_value& group);
+/// Why an element of `groups` has no list, for operators. Empty if the site names no reason.
+std::string problem_of_group(const json_value& group);
 
 /// Data ids, by what it takes to make `ours` equal to `theirs`.
 struct listing_differences {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocol/sites/config_feed.hpp"
 #include "protocol/sites/dubbo.hpp"
 #include "protocol/text/text.hpp"
 
@@ -83,8 +84,12 @@ public:
     }
     if (!state_.find(x.home))
       return no_such_site(x.home);
-    if (auto why = hindrance_to_mirror(x.group, has_grays(x.group), context_.reviews))
+    auto entries = entries_of(x.group);
+    if (auto why = hindrance_to_mirror(x.group, entries, context_.reviews))
       return why;
+    if (!x.digest.empty() && x.digest != listing_of(entries).digest)
+      return x.group.text()
+             + " has changed here since the differences were shown. Run the command again";
     // Former homes count too, because they are polled like mirrors.
     if (!known && !mirrors_.former_homes.contains(x.group)
         && mirrors_.mirrors.size() + mirrors_.former_homes.size() >= mirrors_max)
@@ -104,12 +109,12 @@ private:
     return "there can be at most " + std::to_string(max) + ' ' + std::string(what);
   }
 
-  bool has_grays(const config_group& group) const {
+  std::vector<config_entry_ptr> entries_of(const config_group& group) const {
     auto& all = context_.configs.entries;
+    std::vector<config_entry_ptr> found;
     for (auto i = all.lower_bound(group.key()); i != all.end() && group.contains(i->first); ++i)
-      if (!i->second->grays.empty())
-        return true;
-    return false;
+      found.push_back(i->second);
+    return found;
   }
 
   site_state& state_;
@@ -125,13 +130,15 @@ std::optional<std::string> apply(site_state& state, mirror_state& mirrors, const
   return std::visit([&](auto& what) { return changes.run(what); }, x);
 }
 
-std::optional<std::string> hindrance_to_mirror(const config_group& group, bool has_grays,
+std::optional<std::string> hindrance_to_mirror(const config_group& group,
+                                               const std::vector<config_entry_ptr>& entries,
                                                const review_state& reviews) {
   if (group.group == dubbo_mapping_group)
     return "the group mapping can't be a mirror, because Dubbo's providers write to it. Use nacre "
            "sites add --dubbo instead";
-  if (has_grays)
-    return group.text() + " has gray versions here. Publish or remove them first";
+  for (auto& x : entries)
+    if (!x->grays.empty())
+      return x->key.data_id + " has a gray version here. Publish or remove it first";
   for (auto& [id, draft] : reviews.drafts)
     if (draft->is_open() && group.contains(key_of(draft->what)))
       return group.text() + " has the open draft " + std::to_string(id)

@@ -5,6 +5,7 @@
 #include <string>
 #include <tuple>
 #include <variant>
+#include <vector>
 
 #include "protocol/review/review_state.hpp"
 #include "protocol/sites/site_state.hpp"
@@ -59,8 +60,10 @@ struct put_home {
   config_group group;
   std::string home;
   std::string store{};
+  /// That of the group here when the operator saw the differences. Empty accepts any.
+  std::string digest{};
 
-  auto fields() { return std::tie(group, home, store); }
+  auto fields() { return std::tie(group, home, store, digest); }
 };
 
 /// The former home of a group has become a mirror too.
@@ -89,8 +92,9 @@ std::optional<std::string> apply(site_state& state, mirror_state& mirrors, const
                                  const change_context& context);
 
 /// Why the group can't become a mirror now. Nothing if it can.
-/// @param has_grays whether one of its configurations has a gray version
-std::optional<std::string> hindrance_to_mirror(const config_group& group, bool has_grays,
+/// @param entries all configurations of the group
+std::optional<std::string> hindrance_to_mirror(const config_group& group,
+                                               const std::vector<config_entry_ptr>& entries,
                                                const review_state& reviews);
 
 std::string no_such_site(std::string_view name);

@@ -79,6 +79,46 @@ TEST_CASE("a node that starts is not ready before it has the lists of other site
   CHECK(world.listed(3, "shop") == world.ip_at(0, 1));
 }
 
+TEST_CASE("a node that starts during a cut waits for all servers at once, and then warms up") {
+  two_sites world;
+  world.join();
+  REQUIRE(world.change(0, replicated::change_sites{sites::put_site{world.settings_of(1)}}).ok());
+  world.line.cuts.insert({0, 1});
+  world.node_options.push.warm_up = 5s;
+  world.crash(0);
+  world.start_node(0);
+  auto& node = *world.nodes[0].context;
+  REQUIRE(world.run_until([&] { return has_all_data(node); }, 7s));
+  CHECK(node.warming_up(node.clock.steady()));
+}
+
+TEST_CASE("lists stay while the providers of a restarted site return") {
+  two_sites world;
+  world.join();
+  world.register_instance(0, "pay", world.ip_at(0, 2));
+  world.run(2s);
+  world.crash(0);
+  world.start_node(0);
+  world.run(25s);
+  CHECK(world.says(1, "/nacre/admin/sites", R"("state":"current")"));
+  CHECK(world.listed(1, "pay") == world.ip_at(0, 2));
+  CHECK(world.run_until([&] { return world.listed(1, "pay").empty(); }, 15s));
+}
+
+TEST_CASE("a mirror shows its configurations after a restart without its home") {
+  two_sites world;
+  world.join();
+  REQUIRE(world.change(0, replicated::change_config{version_of("1")}).ok());
+  REQUIRE(
+    world.command(sites::put_home{shared_group, "a", store_id(*world.nodes[0].context)}).ok());
+  world.run(3s);
+  world.crash(0);
+  world.crash(1);
+  world.start_node(1);
+  world.run(15s);
+  CHECK(world.says(1, "/nacre/admin/sites", R"("configurations":1)"));
+}
+
 TEST_CASE("sites that start together don't wait for each other") {
   two_sites world;
   world.join();

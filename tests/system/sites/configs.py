@@ -1,6 +1,11 @@
 """Mirrors, and the configurations that Dubbo needs."""
 
-from tests.harness.checks import check, check_equal, wait_for
+import os
+import pty
+import subprocess
+
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.processes import PROCESSES
 from tests.system.sites.services import FOLLOW_PROD, check_text, joined
 from tests.system.sites.site import CONFIGS
 
@@ -46,10 +51,46 @@ def test_a_home_without_its_disks_removes_nothing(run):
     east.start()
     east.publish("b.yaml", "b")
     wait_for(lambda: "site-store-changed" in west.problems(), "the status reports the new store")
+    check_text(west.type("status", status=10), "nacre sites home here -n NAMESPACE -g GROUP")
     check_equal((west.content("a.yaml"), west.content("b.yaml")), ("a", None), "the mirror")
     check_text(west.type(*HOME_EAST), "To be removed here (1): a.yaml")
     west.await_content("b.yaml", "b")
     west.await_content("a.yaml", None)
+
+
+def test_a_change_while_the_operator_reads_the_differences_is_not_replaced(run):
+    east, west = joined(run)
+    east.publish("a.yaml", "a")
+    west.follow(east)
+
+    def confirm_after(meanwhile):
+        terminal, its_end = pty.openpty()
+        process = PROCESSES.start([run.nacre, *HOME_EAST[:-1]], stdin=its_end, stderr=subprocess.PIPE,
+                                  env=west.environment)
+        check(any(b"read-only" in x for x in process.stderr), "the differences are not shown")
+        meanwhile()
+        os.write(terminal, b"y\n")
+        status = PROCESSES.wait(process, TIMEOUT_S)
+        for x in (terminal, its_end):
+            os.close(x)
+        return status
+
+    check_equal(confirm_after(lambda: west.publish("late.yaml", "b")), 1, "the status after a change")
+    check_equal((west.content("late.yaml"), west.report()["mirrors"]), ("b", []), "the group")
+    check_equal(confirm_after(lambda: None), 0, "the status without a change")
+    west.await_content("late.yaml", None)
+
+
+def test_a_review_can_exempt_the_copies_for_dubbo(run):
+    east, west = joined(run, is_secure=True)
+    east.publish("a.Shop", "shop-east", group="mapping")
+    west.type("namespaces", "add", "prod")
+    west.type("review", "on", "-n", "prod", "--yes")
+    west.follow(east, *FOLLOW_PROD, "--dubbo")
+    wait_for(lambda: "Add site-east to nacre review on" in west.report()["sites"][0]["problem"], "the review is named")
+    check_equal(west.content("a.Shop", group="mapping"), None, "the mapping during the review")
+    west.type("review", "on", "-n", "prod", "--exempt-users", "site-east", "--yes")
+    west.await_content("a.Shop", "shop-east", group="mapping")
 
 
 def test_some_groups_cannot_be_mirrors(run):
@@ -57,7 +98,7 @@ def test_some_groups_cannot_be_mirrors(run):
     west.follow(east)
     check_text(west.type(*HOME_EAST, "-g", "mapping", status=1), "--dubbo")
     west.publish("a.yaml", "a", tag="gray")
-    check_text(west.type(*HOME_EAST, status=1), "has gray versions here")
+    check_text(west.type(*HOME_EAST, status=1), "a.yaml has a gray version here")
 
 
 def test_a_provider_of_dubbo_is_listed_once_its_metadata_is_here(run):

@@ -38,6 +38,7 @@ def test_callers_and_dns_get_another_site_only_without_own_instances(run):
     check_text(west.type("why", "10.1.0.1"), "callers use this site")
     check_equal([west.metric(f'nacre_site_{x}{{site="east"}}') for x in ("instances", "left_out", "services_using")],
                 [1, 1, 1], "the metrics")
+    check_equal(west.nodes[0].get("/nacre/admin/services/unavailable")["found"], 0, "services that count as down")
 
     west.register("shop", "10.2.0.1")
     check_equal(west.ips("shop"), ["10.2.0.1"], "the list with an own instance")
@@ -48,7 +49,7 @@ def test_callers_and_dns_get_another_site_only_without_own_instances(run):
     west.await_ips("shop")
     east.type("online", "shop", "10.1.0.1", "-n", "prod")
     west.await_ips("shop", "10.1.0.1")
-    check_text(west.type("sites", "remove", "east", status=1), "would lose the instances of east")
+    check_text(west.type("sites", "remove", "east", status=1), "would lose instances of east")
     west.type("sites", "remove", "east", "--yes")
     check_equal(west.ips("shop"), [], "the list after the removal")
 
@@ -80,9 +81,11 @@ def test_a_follower_reads_only_what_its_user_may(run):
         ([*login, "--services", "prod", "--services", "hr"], password, "site-west may not read the services hr"),
         ([*login, "--services", "prod"], "wrong", "refuses the name or the password of site-west"),
         ([*login[2:], "--services", "prod"], "", "it requires a login"),
-        ([*login[:2], "--services", "prod"], password, "certificate verify failed"),
+        ([*login[:2], "--services", "prod"], password, "Name its authority with --ca-file"),
+        ([*login, "--services", "prod"], "", "the password is empty"),
     ):
         check_text(west.type(*add, *options, typed=typed, status=1), text)
+    check_text(west.type("sites", "add", "east", east.nodes[0].address, status=1), "must start with https://")
     check_equal(west.report()["sites"], [], "the sites after failed commands")
     west.type(*add, *login, "--services", "prod", typed=password)
     west.await_ips("shop", "10.1.0.1")
@@ -98,6 +101,44 @@ def test_a_follower_reads_only_what_its_user_may(run):
     east.type("users", "remove", "site-west", "--yes")
     wait_for(lambda: "refuses the name" in west.report()["sites"][0]["problem"], "the follower is refused")
     check_equal(west.ips("shop"), ["10.1.0.1"], "what it has read")
+
+
+def test_an_operator_changes_what_a_follower_may_read(run):
+    east, west = joined(run, is_secure=True)
+    east.register("shop", "10.1.0.1")
+    west.follow(east, *FOLLOW_PROD)
+    output = east.type("sites", "allow", "west", "-n", "hr")
+    for text in ("there is no namespace 'hr'", "none is printed", "other permissions: prod:*:"):
+        check_text(output, text)
+    password = east.attempt("sites", "allow", "west", "-n", "hr", "--new-password").stdout
+    west.type("sites", "add", "east", "--user", "site-west", "--services", "prod,hr", typed=password)
+    west.await_state("east", "current")
+
+    east.type("users", "forbid", "site-west", "hr:*:naming/*", "r")
+    wait_for(lambda: "may not read the services hr" in west.report()["sites"][0]["problem"], "the namespace is named")
+    west.type("sites", "add", "east", "--services", "prod")
+    east.register("shop", "10.1.0.2")
+    west.await_ips("shop", "10.1.0.1", "10.1.0.2")
+
+
+def test_typing_errors_are_noticed(run):
+    east, west = joined(run)
+    north = Site(run, "north", is_secure=False)
+    north.start()
+    east.register("shop", "10.1.0.1")
+    add, nobody = ("sites", "add", "east"), f"127.0.0.1:{PORTS.take()}"
+    check_text(west.type(*add, f"{east.servers},{north.servers}", status=1), "belong to different sites")
+    check_text(west.type(*add, nobody, status=1), "use --force")
+    check_text(west.type(*add, f"{east.servers},{nobody}", *FOLLOW_PROD), f"warning: {nobody}: ")
+    west.await_ips("shop", "10.1.0.1")
+    check_text(west.type("sites", "add", "again", east.servers, status=1), "under the name east")
+    for option in (("--services", "prod/shpo"), ("--networks", "10.11.0.0/16")):
+        check_text(west.type(*add, *option, status=1), "The callers of 1 service would lose instances of east")
+    check_text(west.type("sites", "min", "2", "shpo", "-n", "prod"), "warning: no followed site has shpo")
+    check_text(west.type("sites", "min", "2", "-n", "prdo"), "warning: there is no namespace")
+    check_equal(west.ips("shop"), ["10.1.0.1"], "the list after refused commands")
+    west.type(*add, "--services", "prod/pay", "--yes")
+    check_equal(west.ips("shop"), [], "the list after a confirmed one")
 
 
 def test_wrong_commands_change_nothing(run):

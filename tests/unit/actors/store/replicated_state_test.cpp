@@ -480,7 +480,7 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     change_sites{sites::remove_min{{"prod"}}},
     change_sites{sites::evacuate{"east", "why"}},
     change_sites{sites::end_evacuation{"east"}},
-    change_sites{sites::put_home{{"prod", "G"}, "east", "7"}},
+    change_sites{sites::put_home{{"prod", "G"}, "east", "7", "digest"}},
     change_sites{sites::forget_former_home{{"prod", "G"}}},
     copy_configs{{"prod", "G"}, 7, {publishing("one")}},
   };
