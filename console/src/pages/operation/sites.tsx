@@ -124,10 +124,13 @@ const Rules = ({ rules }: { rules: Rule[] }) => (
       columns={[
         {
           title: t("Service"),
-          cell: x => <div class="long-name">{
-            x.serviceName
-              ? `${x.groupName}@@${x.serviceName}`.replace(/^DEFAULT_GROUP@@/, "")
-              : t("All services")}</div>,
+          cell: x => (
+            <div class="long-name">
+              {x.serviceName
+                ? `${x.groupName}@@${x.serviceName}`.replace(/^DEFAULT_GROUP@@/, "")
+                : t("All services")}
+            </div>
+          ),
         },
         { title: t("Namespace"), cell: x => <Namespace id={x.namespaceId} /> },
         { title: t("Minimum of instances"), kind: "number", cell: x => x.min },
