@@ -116,14 +116,14 @@ void site_judge::check_held_lists(std::size_t i, const followed_site& site) {
   auto& table = world_.nodes[i].context->sites.table;
   auto& seen = seen_[i].lists[site.name];
   auto rows = table.lists_of(site.name);
-  bool is_commanded = seen.settings != site;
+  // Compares the objects, because two commands in one step can undo each other.
+  auto settings = table.view.get()->settings;
+  bool is_commanded = std::exchange(seen.settings, settings) != settings;
   // Until the first load, answers also come from the other nodes of its site.
   bool may_ask_neighbours = !seen.is_loaded && world_.members[world_.site_of[i]].size() > 1;
   if (rows != seen.rows && !seen.has_new_answer && !is_commanded && !may_ask_neighbours)
     complain("S3", "node " + std::to_string(i) + " has changed its lists of " + site.name);
   seen.rows = std::move(rows);
-  if (is_commanded)
-    seen.settings = site;
   seen.is_loaded = table.view.get()->find(site.name)->age.is_loaded();
   seen.has_new_answer = false;
 }

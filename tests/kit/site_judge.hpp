@@ -28,7 +28,7 @@ public:
 private:
   struct held_lists {
     std::vector<site_table::row> rows{};
-    followed_site settings{};
+    std::shared_ptr<const site_state> settings{};
     bool is_loaded = false;
     bool has_new_answer = false;
   };
