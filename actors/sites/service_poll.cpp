@@ -32,8 +32,7 @@ service_poll::service_poll(const node_context_ptr& node, const followed_site& si
     lists(node, site, owner),
     node_(node),
     status_(std::move(status)) {
-  // The client tries one server after the other, and clients of this node would wait for all of
-  // them.
+  // `client` tries the servers in turn, which takes too long for a node that isn't serving yet.
   if (node->sites.is_loading && !site.patterns.empty())
     ask_servers(node, site, feed_target({}, {}),
                 [flag = is_unreachable_](auto& all) { *flag = !first_answer(all).ok(); });

@@ -57,8 +57,8 @@ TEST_CASE("services that need attention come first, with the totals of the names
   CHECK(text.starts_with(R"({"namespaceId":"public","totals":{"services":5,"instances":5,)"
                          R"("unhealthy":1,"offline":1,"empty":1},"found":5,"services":[)"
                          R"({"groupName":"DEFAULT_GROUP","name":"sick","instances":1,)"
-                         R"("unhealthy":1,"offline":0,"clusters":1,"protected":false,)"
-                         R"("subscribers":0,"changedAt":)"));
+                         R"("foreignInstances":0,"unhealthy":1,"offline":0,"clusters":1,)"
+                         R"("protected":false,"subscribers":0,"changedAt":)"));
   CHECK(names(node, "only=problems") == "sick empty resting");
 }
 
