@@ -63,7 +63,7 @@ std::string feed_page(const node_context& node, const std::vector<watch_pattern>
   std::vector<directory::stamped_view> changes;
   if (!is_fresh && at.position < last) {
     changes = services.changed_after(at.position);
-    // Checked after the scan: only a fresh pass tells the follower about removed services.
+    // The scan can't report a service that was removed before or during it, so start a new pass.
     is_fresh = services.last_dropped_stamp() > std::max(at.position, at.began);
   }
   if (is_fresh) {
