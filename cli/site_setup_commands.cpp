@@ -169,8 +169,8 @@ void add_site_setup_commands(command_table& table) {
                  "instances are left out. any keeps all, also host names.",
          .is_list = true},
         {"--user", "NAME",
-         "The user from sites allow. The command asks for the password, so also use this to change "
-         "that."},
+         "The user that sites allow created at the other site. Asks for the password. Use it again "
+         "after the password has changed."},
         {"--order", "NUMBER", "Its place among the followed sites. Callers get site 1 first."},
         {"--dubbo", "", "Also copy what Dubbo's discovery by application needs."},
         {"--no-dubbo", "", "Stop copying that."},
