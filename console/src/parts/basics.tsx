@@ -64,11 +64,15 @@ export const Name = ({ text }: { text: string }) => (
   </span>
 );
 
-export const AddressLink = ({ address, children }: { address: string; children?: string }) => (
-  <a href={toAddress(address)}>
-    <code>{children ?? address}</code>
-  </a>
-);
+export function AddressLink({ address, children }: { address: string; children?: string }) {
+  // Copied configurations have a source such as "site east" instead of an address.
+  if (address.startsWith("site ")) return <>{address}</>;
+  return (
+    <a href={toAddress(address)}>
+      <code>{children ?? address}</code>
+    </a>
+  );
+}
 
 export const ServiceLink = ({
   namespace,

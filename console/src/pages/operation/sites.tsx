@@ -116,9 +116,9 @@ const Mirrors = ({ mirrors }: { mirrors: Mirror[] }) => (
 );
 
 const Rules = ({ rules }: { rules: Rule[] }) => (
-  <Section title={t("When callers get other sites")}>
+  <Section title={t("When consumers get other sites")}>
     <Table
-      label={t("When callers get other sites")}
+      label={t("When consumers get other sites")}
       rows={rules}
       keyOf={x => `${x.namespaceId} ${x.groupName} ${x.serviceName}`}
       columns={[
@@ -133,7 +133,7 @@ const Rules = ({ rules }: { rules: Rule[] }) => (
           ),
         },
         { title: t("Namespace"), cell: x => <Namespace id={x.namespaceId} /> },
-        { title: t("Minimum of instances"), kind: "number", cell: x => x.min },
+        { title: t("Minimum instances"), kind: "number", cell: x => x.min },
       ]}
     />
   </Section>
@@ -173,9 +173,9 @@ function summaryOf({ sites, mirrors }: Sites) {
   if (sites.length === 0)
     return t("Join data centres to share services and configurations. Each keeps working alone.");
   return [...sites, ...mirrors].some(x => x.state === "stale") ? (
-    <span class="fails strong">{t("Some data of other sites is stale.")}</span>
+    <span class="fails strong">{t("Some data from other sites is stale.")}</span>
   ) : (
-    <span class="works strong">{t("No data of other sites is stale.")}</span>
+    <span class="works strong">{t("No data from other sites is stale.")}</span>
   );
 }
 

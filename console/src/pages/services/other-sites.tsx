@@ -23,7 +23,7 @@ export const UsedSites = ({ of: sites }: { of: ServiceSites }) => (
       .map(x => (
         <span key={x.name}>
           {phrase(
-            "Consumers get {0} of {1}.",
+            "Consumers get {0} from {1}.",
             <span class="works strong">{plural(x.usable, "instance")}</span>,
             x.name,
           )}{" "}
@@ -41,7 +41,7 @@ export function OtherSites({ of: sites }: { of: ServiceSites }) {
         {sites.needed === 0
           ? t("Consumers never get other sites, because min is 0.")
           : sentence(
-              "Consumers get other sites while this one has less than {0} (min: {1}).",
+              "Consumers get other sites while this one has fewer than {0} (min: {1}).",
               plural(sites.needed, "usable instance"),
               sites.min,
             )}
@@ -55,12 +55,12 @@ export function OtherSites({ of: sites }: { of: ServiceSites }) {
           columns={[
             { title: t("Instance"), cell: x => <code>{`${x.ip}:${x.port}`}</code> },
             { title: t("Site"), cell: x => x.site.name },
-            { title: t("State of the site"), cell: x => <SiteState state={x.site.state} /> },
+            { title: t("Site status"), cell: x => <SiteState state={x.site.state} /> },
             { title: t("Weight"), kind: "number", cell: x => String(x.weight) },
             {
-              title: t("Consumers"),
+              title: t("Returned to consumers"),
               phone: "side",
-              cell: x => (x.used ? t("get it") : t("don't get it")),
+              cell: x => (x.used ? t("yes") : t("no")),
             },
           ]}
         />
