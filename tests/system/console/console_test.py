@@ -68,18 +68,29 @@ def browse_all(run):
     return browse(run, start_site(run.cluster(3, "open"), has_logins=False), ["visits", *CHANGES], texts) and passed
 
 
+def start_single(run):
+    """A node without logins that answers DNS and follows another site."""
+    node = run.node()
+    dns = ["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.port + 1}"]
+    single = start_site([node], has_logins=False, settings=dns)
+    other_site.follow_east(run, node)
+    return single
+
+
+def take_pictures(run):
+    passed = browse(run, start_site(run.cluster(3), has_logins=True), ["pictures"], run.options.texts)
+    PROCESSES.kill_all()
+    return browse(run, start_single(run), ["sites"], run.options.texts) and passed
+
+
 def test(run):
     if run.options.screenshots:
-        passed = browse(run, start_site(run.cluster(3), has_logins=True), ["pictures"], run.options.texts)
+        passed = take_pictures(run)
     elif run.options.full:
         passed = browse_all(run)
     else:
-        node = run.node()
-        dns = ["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.port + 1}"]
-        single = start_site([node], has_logins=False, settings=dns)
-        other_site.follow_east(run, node)
         parts = ["visits", "host-names", "sites", "instances", "configurations"]
-        passed = browse(run, single, parts, run.options.texts or SHORT)
+        passed = browse(run, start_single(run), parts, run.options.texts or SHORT)
     check(passed, "tests in the browser")
 
 
