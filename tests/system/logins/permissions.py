@@ -47,7 +47,7 @@ def check_relays(site, token, name):
     def found(user, node):
         status, text = first.request("GET", "/nacre/admin/services", bearer(user), node=node.address)
         check_equal(status, 200, text)
-        return {x for x in ("mine", "foreign") if x in text}
+        return {x["name"] for x in json.loads(text)["services"]} & {"mine", "foreign"}
 
     for node in others:
         eventually(lambda: found(site.admin, node) == {"mine", "foreign"}, TIMEOUT_S, "both services are listed")
