@@ -172,6 +172,11 @@ export async function open(page, place, content = "h1") {
   await page.locator("main").locator(content).filter({ visible: true }).first().waitFor();
 }
 
+/** Saves a picture if the test runs with `--screenshots`. */
+export async function keepPicture(page, name) {
+  if (plan.pictures) await page.screenshot({ path: join(plan.pictures, `${name}.png`) });
+}
+
 export const button = (place, name) => place.getByRole("button", { name, exact: true }).first();
 
 /**

@@ -1,14 +1,9 @@
 /** The login at an OIDC provider. tests/system/logins/logins_test.py prepares the provider. */
 import assert from "node:assert/strict";
-import { join } from "node:path";
-import { button, change, plan, test } from "./kit.mjs";
+import { button, change, keepPicture, plan, test } from "./kit.mjs";
 
 const options = { user: "", expects: /request to another host/ };
 const companyButton = "Log in with SSO";
-
-async function picture(page, name) {
-  if (plan.pictures) await page.screenshot({ path: join(plan.pictures, `${name}.png`) });
-}
 
 for (const [way, address] of Object.entries(plan.addresses))
   test(
@@ -19,10 +14,10 @@ for (const [way, address] of Object.entries(plan.addresses))
       await button(page, "carol").click();
       await page.getByText("Your groups: developers").waitFor();
       assert.equal(page.url(), `${address}#/users`);
-      await picture(page, "rights");
+      await keepPicture(page, "rights");
       await button(page, "Log out").click();
       await button(page, companyButton).waitFor();
-      await picture(page, "login");
+      await keepPicture(page, "login");
     },
     options,
   );
@@ -36,7 +31,7 @@ test(
     await page.goto(`${page.address}#/users`);
     await change(page, "Create user…", "Create", { Name: "group:testers" });
     await page.getByRole("rowheader", { name: "group:testers" }).waitFor();
-    await picture(page, "users");
+    await keepPicture(page, "users");
   },
   options,
 );
@@ -48,7 +43,7 @@ test(
     await button(page, "使用公司账号登录").click();
     await button(page, "cancel").click();
     await page.getByText("身份提供方拒绝了登录：access_denied").waitFor();
-    await picture(page, "refused");
+    await keepPicture(page, "refused");
   },
   { ...options, language: "zh-CN" },
 );

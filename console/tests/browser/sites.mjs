@@ -1,10 +1,6 @@
 /** Joined sites. The node must follow the site of tests/system/console/other_site.py. */
 import assert from "node:assert/strict";
-import { ask, button, open, plan, test } from "./kit.mjs";
-
-async function keepPicture(page, name) {
-  if (plan.pictures) await page.screenshot({ path: `${plan.pictures}/${name}.png` });
-}
+import { ask, button, keepPicture, open, test } from "./kit.mjs";
 
 /** @param names those of sites. `here` is this one. */
 async function whileEvacuated(names, steps) {

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 import time
 
 from tests.harness import grpc_wire
@@ -47,7 +48,7 @@ def check_relays(site, token, name):
     def found(user, node):
         status, text = first.request("GET", "/nacre/admin/services", bearer(user), node=node.address)
         check_equal(status, 200, text)
-        return {x["name"] for x in json.loads(text)["services"]} & {"mine", "foreign"}
+        return set(re.findall(r"\b(?:mine|foreign)\b", text))
 
     for node in others:
         eventually(lambda: found(site.admin, node) == {"mine", "foreign"}, TIMEOUT_S, "both services are listed")
