@@ -41,7 +41,7 @@ fs::path source_of_backup(const local_settings& node) {
   auto& opts = node.values;
   if (node.names_folder)
     return opts.data_dir;
-  auto running = data_folder_of(opts.http.port);
+  auto running = data_folder_of(local_address(opts));
   std::error_code hidden;
   bool has_folder = fs::exists(opts.data_dir / "store.db", hidden)
                     && (opts.http.port == options{}.http.port || running.empty());

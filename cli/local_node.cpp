@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <cstring>
 #include <fstream>
 #include <map>
 #include <sstream>
@@ -9,6 +10,7 @@
 #include <pwd.h>
 
 #include "config/local_credential_file.hpp"
+#include "config/network_list.hpp"
 
 namespace nacre {
 
@@ -16,11 +18,30 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// The sockets that listen on this port: their links, as /proc/PID/fd shows them, and the ids of
-/// their users.
-std::map<std::string, std::string> listening_sockets(std::uint16_t port) {
+std::uint32_t hex_number(std::string_view digits) {
+  std::uint32_t number = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), number, 16);
+  return number;
+}
+
+/// /proc/net writes an address as one or four numbers, each in the byte order of the machine.
+ip_address address_in_proc(std::string_view digits) {
+  constexpr std::size_t word_bytes = 4, word_digits = 8;
+  auto address = *parse_ip_address("0.0.0.0");
+  for (auto end = address.size(); end > 0 && digits.size() >= word_digits; end -= word_bytes) {
+    auto word = hex_number(digits.substr(digits.size() - word_digits));
+    std::memcpy(&address[end - word_bytes], &word, word_bytes);
+    digits.remove_suffix(word_digits);
+  }
+  return address;
+}
+
+/// The sockets that listen on the node's port: their links, as /proc/PID/fd shows them, and the ids
+/// of their users. Nodes can share a port, so sockets with the node's address take precedence.
+std::map<std::string, std::string> listening_sockets(const http_address& node) {
   constexpr std::string_view listens = "0A";
-  std::map<std::string, std::string> found;
+  auto wanted = parse_ip_address(node.host == "localhost" ? "127.0.0.1" : node.host);
+  std::map<std::string, std::string> exact, others;
   for (auto* table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
     std::ifstream in(table);
     std::string line;
@@ -30,14 +51,14 @@ std::map<std::string, std::string> listening_sockets(std::uint16_t port) {
       std::string slot, local, remote, state, queues, timer, retries, user, timeout, inode;
       columns >> slot >> local >> remote >> state >> queues >> timer >> retries >> user >> timeout
         >> inode;
-      auto digits = std::string_view(local).substr(std::min(local.rfind(':') + 1, local.size()));
-      unsigned number = 0;
-      std::from_chars(digits.data(), digits.data() + digits.size(), number, 16);
-      if (state == listens && number == port)
-        found.emplace("socket:[" + inode + ']', user);
+      auto colon = local.find(':');
+      if (state != listens || hex_number(local.substr(colon + 1)) != node.port)
+        continue;
+      auto& found = address_in_proc(local.substr(0, colon)) == wanted ? exact : others;
+      found.emplace("socket:[" + inode + ']', user);
     }
   }
-  return found;
+  return exact.empty() ? others : exact;
 }
 
 /// The folder of the open store, if this process listens on one of the sockets.
@@ -66,8 +87,8 @@ http_address local_address(const options& opts) {
   return {listens_everywhere ? "127.0.0.1" : address, opts.http.port, std::move(tls), true};
 }
 
-fs::path data_folder_of(std::uint16_t port) {
-  auto sockets = listening_sockets(port);
+fs::path data_folder_of(const http_address& node) {
+  auto sockets = listening_sockets(node);
   std::error_code ignored;
   for (fs::directory_iterator process("/proc", ignored), end; process != end && !sockets.empty();
        process.increment(ignored))
@@ -76,16 +97,16 @@ fs::path data_folder_of(std::uint16_t port) {
   return {};
 }
 
-bool listens_as(const std::string& user, std::uint16_t port) {
+bool listens_as(const std::string& user, const http_address& node) {
   auto* account = getpwnam(user.c_str());
-  auto sockets = listening_sockets(port);
+  auto sockets = listening_sockets(node);
   return account && std::any_of(sockets.begin(), sockets.end(), [&](auto& x) {
            return x.second == std::to_string(account->pw_uid);
          });
 }
 
-std::string local_authorization(std::uint16_t port, const fs::path& data_dir) {
-  auto folder = data_folder_of(port);
+std::string local_authorization(const http_address& node, const fs::path& data_dir) {
+  auto folder = data_folder_of(node);
   return read_local_credential(folder.empty() ? data_dir : folder);
 }
 

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstdint>
 #include <filesystem>
 #include <string>
 
@@ -13,16 +12,16 @@ namespace nacre {
 /// The HTTP port of a node with these options on this machine.
 http_address local_address(const options& opts);
 
-/// The data folder of the node that listens on this port. Empty if there is none, or if this user
-/// may not know.
-std::filesystem::path data_folder_of(std::uint16_t port);
+/// The data folder of the node that listens on this address. Empty if there is none, or if this
+/// user may not know.
+std::filesystem::path data_folder_of(const http_address& node);
 
-/// Whether a process of this user listens on the port.
-bool listens_as(const std::string& user, std::uint16_t port);
+/// Whether a process of this user listens on the address.
+bool listens_as(const std::string& user, const http_address& node);
 
-/// The `Authorization` header for the node on this port, with the secret in its data folder.
+/// The `Authorization` header for this node, with the secret in its data folder.
 /// @param data_dir where to look if the node's data folder can't be found
 /// @throws std::runtime_error if this user can't read the secret
-std::string local_authorization(std::uint16_t port, const std::filesystem::path& data_dir);
+std::string local_authorization(const http_address& node, const std::filesystem::path& data_dir);
 
 } // namespace nacre

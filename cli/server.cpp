@@ -30,9 +30,10 @@ std::optional<std::uint16_t> port_in(const std::string& text) {
 
 /// The secret of the node on this machine. Empty if this user can't read it: without
 /// authentication, the node accepts requests anyway.
-std::string authorization_if_known(std::uint16_t port, const std::filesystem::path& data_dir) {
+std::string authorization_if_known(const http_address& node,
+                                   const std::filesystem::path& data_dir) {
   try {
-    return local_authorization(port, data_dir);
+    return local_authorization(node, data_dir);
   } catch (const std::runtime_error&) {
     return {};
   }
@@ -47,8 +48,8 @@ server local_server(std::optional<std::uint16_t> port) {
   if (!found.problem.empty() && found.denied.empty() && !found.names_port)
     throw failure(found.problem + ". To ask a node anyway, use --server");
   auto address = local_address(found.values);
-  auto authorization = authorization_if_known(address.port, found.values.data_dir);
-  auto doubt = listens_as(found.user, address.port) ? "" : found.doubt();
+  auto authorization = authorization_if_known(address, found.values.data_dir);
+  auto doubt = listens_as(found.user, address) ? "" : found.doubt();
   return {.address = std::move(address),
           .context_path = found.values.http.context_path,
           .authorization = std::move(authorization),
@@ -61,7 +62,7 @@ server server_at(const std::string& text, std::uint16_t url_port = 0) {
     return local_server(port);
   auto result = parse_server(text, url_port);
   if (is_this_machine(result.address.host))
-    result.authorization = authorization_if_known(result.address.port, {});
+    result.authorization = authorization_if_known(result.address, {});
   return result;
 }
 

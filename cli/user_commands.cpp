@@ -86,11 +86,11 @@ void change_password_here(call& c) {
   if (!found.problem.empty() && !found.names_port)
     throw failure(found.denied.empty() ? found.problem
                                        : "can't read " + found.denied.string() + ". Use sudo");
-  auto secret = local_authorization(opts.http.port, opts.data_dir);
-  node_client node({.address = local_address(opts),
-                    .context_path = opts.http.context_path,
-                    .authorization = secret},
-                   c.timeout());
+  auto address = local_address(opts);
+  auto secret = local_authorization(address, opts.data_dir);
+  node_client node(
+    {.address = address, .context_path = opts.http.context_path, .authorization = secret},
+    c.timeout());
   auto password = read_new_password(c);
   if (c["USER"] == admin_name && create_admin(node, secret.substr(secret.rfind(' ') + 1), password))
     c.out << "administrator created: " << admin_name << '\n';

@@ -11,6 +11,7 @@ import subprocess
 import termios
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.nodes import Node
 from tests.harness.processes import PROCESSES
 
 AUTH_ON = "nacos.core.auth.enabled=true"
@@ -67,6 +68,25 @@ def test_passwords_are_set_through_the_running_node(node):
     node.stop()
     node.start(same_data=True, settings=[AUTH_ON])
     check_equal(node.request("GET", "/nacre/admin/store", {name: value})[0], 403, "status with the old credential")
+
+
+def test_commands_find_their_node_among_those_with_the_same_port(node):
+    other = Node(node.binary, node.folder / "other", node.log)
+    other.folder.mkdir()
+    other.port = node.port
+
+    def run_at(address, *words):
+        return subprocess.run([node.binary, *words, "--port", str(node.port)], input="secret", capture_output=True,
+                              text=True, env={**os.environ, "SERVER_ADDRESS": address}, timeout=TIMEOUT_S)
+
+    nodes = {"127.0.0.1": node, "127.0.0.2": other}
+    for address, one in nodes.items():
+        one.launch(settings=[AUTH_ON, f"server.address={address}"])
+        wait_for(lambda x=address: run_at(x, "users").returncode == 0, f"{address} accepts a local command")
+    for address in nodes:
+        run = run_at(address, "password", "nacos")
+        check_equal(run.stdout + run.stderr, "administrator created: nacos\n", f"the output for {address}")
+    other.stop()
 
 
 def test_the_first_administrator_can_be_created_as_soon_as_the_node_is_ready(node):
