@@ -1,13 +1,13 @@
 # Spends the compiler's time on the code that frequent requests run. docs/architecture.md has the
 # reasons, and bench/instructions.py shows the effect of a change.
 
-# These folders and files get -O1, because no frequent request runs them...
+# These folders and files are compiled for size and build time, because no frequent request runs them...
 set(rare_code
     actors/access/ actors/ai/ actors/bridge/ actors/node/ actors/review/ actors/sites/ actors/store/
     actors/xds/
     "actors/connections/(client_shares|connection_balancer|connection_metrics|connection_moves|draining)"
     "actors/distro/([a-z]+_survey|cluster_report|distro_load|member_table|membership)"
-    bridge/ client/ http/api/ http/metrics/ probe/
+    app/ bridge/ cli/ client/ config/ http/api/ http/metrics/ identity/ probe/ sites/
     "net/(choose_mode|http_client|member_lookup|own_address|stateful_set)"
     "protocol/(bridge/|identity/|review/|wire/store_codec)")
 # ...except for these, which get -O2 like all unlisted code.
@@ -15,8 +15,6 @@ set(frequent_code
     "actors/access/(audit_log|authenticate)" "actors/ai/(ai_store|mcp_queries)"
     "http/api/(beat|config_call|config_query|configs|instance_form|instances|service_lookup|spring_parameters)"
     http/metrics/request_metrics)
-# These libraries only start a node, or wait for other programs, and get -Og.
-set(waiting_libraries nacre_app nacre_cli nacre_config nacre_identity nacre_sites)
 
 # -O2 implies these options. Without them, g++ 13 and later reject a header precompiled with -O2.
 set(as_precompiled)
@@ -24,6 +22,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GRE
    AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
   set(as_precompiled -munroll-only-small-loops -mvzeroupper)
 endif()
+# -Os makes the smallest code, but g++ rejects the precompiled headers with it.
+set(uses_precompiled $<BOOL:$<TARGET_PROPERTY:PRECOMPILE_HEADERS_REUSE_FROM>>)
+set(rare_options "$<IF:${uses_precompiled},-O1,-Os>" -g0 ${as_precompiled})
 
 # add_optimized_library(TARGET SOURCE...)
 # Adds a static library. If it has both kinds of code, TARGET_rare compiles the rare code.
@@ -33,12 +34,9 @@ function(add_optimized_library target)
     return()
   endif()
   split_by_use(${ARGN})
-  if(target IN_LIST waiting_libraries)
-    add_library(${target} STATIC ${ARGN})
-    target_compile_options(${target} PRIVATE -Og -g0 ${as_precompiled})
-  elseif(NOT frequent)
+  if(NOT frequent)
     add_library(${target} STATIC ${rare})
-    target_compile_options(${target} PRIVATE -O1 -g0 ${as_precompiled})
+    target_compile_options(${target} PRIVATE ${rare_options})
   else()
     add_library(${target} STATIC ${frequent})
     # In large units, g++ would stop inlining before it reaches all small functions.
@@ -46,7 +44,7 @@ function(add_optimized_library target)
     set_property(GLOBAL APPEND PROPERTY frequent_objects $<TARGET_OBJECTS:${target}>)
     if(rare)
       add_library(${target}_rare OBJECT ${rare})
-      target_compile_options(${target}_rare PRIVATE -O1 -g0 ${as_precompiled})
+      target_compile_options(${target}_rare PRIVATE ${rare_options})
       target_link_libraries(${target}_rare PRIVATE $<TARGET_PROPERTY:${target},LINK_LIBRARIES>)
       target_sources(${target} PRIVATE $<TARGET_OBJECTS:${target}_rare>)
     endif()
