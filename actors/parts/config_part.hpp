@@ -38,6 +38,8 @@ struct config_part {
   std::atomic<std::uint64_t> searches{0};
   /// See `config_archive::counted_bytes`.
   std::atomic<std::uint64_t> history_bytes{0};
+  /// The highest `config_state::last_number` that `store` has applied.
+  std::atomic<std::uint64_t> last_change{0};
 
   struct {
     refusal_counter configs;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "config/visible_text.hpp"
+#include "protocol/sites/rules.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -195,6 +196,9 @@ std::string mirror_copy::take_versions(const config_group& group, std::uint64_t 
     return {};
   }
   replicated::copy_configs copies{group, counter};
+  if (sites::holds(sites::rule::read_linearizably)) // or a lagging node would seem restored
+    copies.home_change = static_cast<std::uint64_t>(
+      parse_int64(answer["lastChange"].string().value_or("")).value_or(0));
   for (auto& x : versions) {
     if (auto part = change_for(state, group.key(state.to_copy.front()), x))
       copies.configs.push_back(*std::move(part));

@@ -31,6 +31,15 @@ outcome replicated_state::apply_copies(replicated::copy_configs x, const replica
     return {ec::unavailable, "a part of the content is missing, try again"};
   if (auto* known = mirrors_->find(x.group); !known || known->counter != x.counter)
     return {ec::config_conflict, x.group.text() + " has changed since its home was read"};
+  auto next = std::make_shared<mirror_state>(*mirrors_);
+  auto& target = next->mirrors[x.group];
+  target.counter = index;
+  if (x.home_change < target.home_change) {
+    target.store.clear();
+    x.configs.clear();
+  } else {
+    target.home_change = x.home_change;
+  }
   for (auto& part : x.configs) {
     auto* publish = std::get_if<configs::publish>(&part);
     auto result = publish ? configs::apply_copy(configs_, std::move(*publish), from.at_ms)
@@ -38,8 +47,6 @@ outcome replicated_state::apply_copies(replicated::copy_configs x, const replica
     if (auto* changed = std::get_if<configs::effect>(&result.effect))
       out.steps.emplace_back(std::move(*changed));
   }
-  auto next = std::make_shared<mirror_state>(*mirrors_);
-  next->mirrors[x.group].counter = index;
   mirrors_ = std::move(next);
   out.change = replicated::mirrors_changed{mirrors_};
   return {};

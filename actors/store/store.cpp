@@ -126,6 +126,9 @@ void store_state::apply_committed() {
   entries_committed out;
   for (auto& x : core->take_committed())
     apply(x, out);
+  // A restarted actor applies its log again.
+  if (auto last = state.configs().last_number; last > context->configs.last_change)
+    context->configs.last_change = last;
   if (!shown && may_show())
     return show_state();
   if (!shown || out.effects.empty())

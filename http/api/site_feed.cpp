@@ -140,6 +140,7 @@ std::optional<reply> feed_versions(http_call& c) {
   // The home may have moved while the contents were read.
   out.end_array()
     .field("store", store_id(node))
+    .field("lastChange", std::to_string(node.configs.last_change))
     .field("isHome", was_home && is_home_of(node, group));
   return feed_reply(c, out.end_object().take());
 }

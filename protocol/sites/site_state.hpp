@@ -117,12 +117,15 @@ struct config_group {
 /// A group whose home is another site.
 struct mirror {
   std::string home;
-  /// The id of the home's Raft group. A home that has lost its disks has another one.
+  /// The id of the home's Raft group. A home that has lost its disks has another one. Empty once
+  /// the home has gone back to older data.
   std::string store;
   /// The position in the log of the last change. Copies that were read before it are refused.
   std::uint64_t counter = 0;
+  /// `copy_configs::home_change` of the last copies.
+  std::uint64_t home_change = 0;
 
-  auto fields() { return std::tie(home, store, counter); }
+  auto fields() { return std::tie(home, store, counter, home_change); }
 };
 
 /// Part of each text that refuses a change of a mirror.

@@ -270,8 +270,11 @@ struct copy_configs {
   std::uint64_t counter = 0;
   /// Formal versions without conditions, and removals.
   std::vector<proposal> configs{};
+  /// The number of the home's last change of any configuration. If it has decreased, the home runs
+  /// on an old copy of its disks, and the mirror stops copying.
+  std::uint64_t home_change = 0;
 
-  auto fields() { return std::tie(group, counter, configs); }
+  auto fields() { return std::tie(group, counter, configs, home_change); }
 };
 
 /// The group of the services that releases create for their addresses.

@@ -2,6 +2,7 @@
 
 import os
 import pty
+import shutil
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
@@ -56,6 +57,33 @@ def test_a_home_without_its_disks_removes_nothing(run):
     check_text(west.type(*HOME_EAST), "To be removed here (1): a.yaml")
     west.await_content("b.yaml", "b")
     west.await_content("a.yaml", None)
+
+
+def test_a_home_on_an_old_copy_of_its_disks_undoes_nothing(run):
+    east, west = joined(run)
+    data, snapshot = east.nodes[0].folder / "node-data-1", east.folder / "snapshot"
+    east.publish("a.yaml", "old")
+    west.follow(east)
+    west.type(*HOME_EAST)
+    east.kill()
+    shutil.copytree(data, snapshot)
+    east.start(same_data=True)
+    for data_id in ("a.yaml", "b.yaml"):
+        east.publish(data_id, "new")
+        west.await_content(data_id, "new")
+    east.kill()
+    west.restart(west.nodes[0])
+    shutil.rmtree(data)
+    snapshot.rename(data)
+    east.start(same_data=True)
+    wait_for(lambda: "site-store-changed" in west.problems(), "the status reports the old data")
+    for number in range(5):
+        east.publish("a.yaml", f"later {number}")
+    west.restart(west.nodes[0])
+    wait_for(lambda: "site-store-changed" in west.problems(), "the problem outlasts further changes and a restart")
+    check_equal((west.content("a.yaml"), west.content("b.yaml")), ("new", "new"), "the mirror")
+    check_text(west.type(*HOME_EAST), "To be removed here (1): b.yaml")
+    west.await_content("a.yaml", "later 4")
 
 
 def test_a_change_while_the_operator_reads_the_differences_is_not_replaced(run):
