@@ -34,6 +34,11 @@ void allow_site(call& c) {
     c.node().send("PUT", "/v3/auth/user", {{"username", user}, {"newPassword", password}});
   if (is_new || c.has("--new-password"))
     c.out << password << std::endl;
+  if (!is_new && c.has("--new-password") && !c.has("--namespace") && !c.has("--group")
+      && !c.has("--configs")) {
+    std::cerr << printable(user) << " has a new password, and keeps its permissions" << std::endl;
+    return;
+  }
   auto place = c.namespace_id() + ':' + (c.has("--group") ? c["--group"] : "*");
   std::vector resources = {place + ":naming/*"};
   if (c.has("--configs"))

@@ -27,7 +27,8 @@ std::string version_text(const json_value& member) {
 void print_problems(std::ostream& out, const json_value& problems) {
   for (auto& x : problems.elements())
     out << '\n'
-        << printable(cell(x["severity"])) << ": " << printable(cell(x["node"])) << ": "
+        << printable(cell(x["severity"])) << ": "
+        << (cell(x["node"]).empty() ? "" : printable(cell(x["node"])) + ": ")
         << with_visible_characters(cell(x["what"])) << "\n  "
         << with_visible_characters(cell(x["remedy"])) << '\n';
 }

@@ -20,6 +20,11 @@ bool is_same_list(const foreign_list& a, const foreign_list& b) {
 
 } // namespace
 
+bool lacks_dubbo_metadata(const node_context& node, const service_key& service, const instance& x) {
+  auto key = metadata_config(service, x);
+  return key && !node.configs.table.find(*key);
+}
+
 list_keeper::list_keeper(node_context_ptr node, const followed_site& site, caf::local_actor* owner)
   : node_(std::move(node)),
     table_(node_->sites.table),
@@ -123,9 +128,8 @@ void list_keeper::hold_back_providers(const service_key& service, foreign_list& 
   if (!needs_metadata_)
     return;
   for (auto& x : std::exchange(list.instances, {})) {
-    auto key = metadata_config(service, x);
-    (key && !node_->configs.table.find(*key) ? list.waiting : list.instances)
-      .push_back(std::move(x));
+    auto& part = lacks_dubbo_metadata(*node_, service, x) ? list.waiting : list.instances;
+    part.push_back(std::move(x));
   }
 }
 

@@ -8,6 +8,9 @@
 
 namespace nacre {
 
+/// Whether `x` is a provider of Dubbo with remote metadata that this node doesn't have.
+bool lacks_dubbo_metadata(const node_context& node, const service_key& service, const instance& x);
+
 /// Writes the lists of one site into the `site_table`, within the limits of this node, and notifies
 /// their services. Part of `site_follower`.
 class list_keeper {

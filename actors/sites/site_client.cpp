@@ -34,7 +34,7 @@ std::string problem_of_answer(const node_context& node, const followed_site& sit
   if (x.status == 404)
     return "it is not nacre, or its release has no sites (status 404)";
   if (x.status == 400 && !body.is_object())
-    return "status 400. If it uses TLS, its address must start with https://";
+    return "status 400. Name its HTTP port. If it uses TLS, its address must start with https://";
   if (x.status != 200) {
     auto text = body["message"].string().value_or(body["error"].string().value_or(""));
     return "status " + std::to_string(x.status) + (text.empty() ? "" : ", ")

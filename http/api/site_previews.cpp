@@ -46,7 +46,9 @@ private:
           std::string(json_document(all[i].text).root()["store"].string().value_or("")),
           site_.servers[i]);
       else
-        warnings_.push_back(all[i].text);
+        warnings_.push_back(all[i].text
+                            + ". Check this address: nacre can't verify that it belongs to "
+                            + site_.name);
     auto first = server_by_store.begin();
     if (server_by_store.size() > 1)
       return complete(answer_,
@@ -54,12 +56,19 @@ private:
                                             + " belong to different sites"});
     auto view = node_->sites.table.view.get();
     for (auto& x : view->sites)
-      if (x.store == first->first && x.name != site_.name)
+      if (x.name != site_.name
+          && (x.store == first->first || shares_a_server(*view->settings->find(x.name))))
         return complete(
           answer_,
           {ec::illegal_value, "this site already follows these nodes, under the name " + x.name});
     site_.servers = {first->second};
     read_page({});
+  }
+
+  bool shares_a_server(const followed_site& other) const {
+    return std::find_first_of(other.servers.begin(), other.servers.end(), site_.servers.begin(),
+                              site_.servers.end())
+           != other.servers.end();
   }
 
   void ask(const std::string& target, void (site_preview::*take)(const json_value&)) {
@@ -83,6 +92,7 @@ private:
     if (page["fresh"].boolean() == true) {
       totals_ = {};
       services_ = gains_ = 0;
+      unmatched_ = site_.patterns;
     }
     for (auto& x : page["services"].elements())
       if (auto service = reader_.service_of(x); service && x["instances"].size() > 0)
@@ -105,6 +115,10 @@ private:
   void count(const service_key_view& service, const foreign_list& list) {
     ++services_;
     totals_.add(list);
+    std::erase_if(unmatched_, [&](auto& text) {
+      auto pattern = parse_watch_pattern(text);
+      return pattern && pattern->matches(service);
+    });
     if (list.instances.empty() || node_->sites.settings.get()->min_of(service).value == 0)
       return;
     bool has_own = false;
@@ -127,7 +141,8 @@ private:
       foreign_list kept{list->site};
       if (reader_.follows(service->view()))
         for (auto& x : list->instances)
-          reader_.keep(x, kept);
+          if (!site_.dubbo || !lacks_dubbo_metadata(*node_, *service, x))
+            reader_.keep(x, kept);
       auto view = node_->naming.directory.find(service->view());
       if (kept.instances.size() < list->instances.size() && view
           && used_sites(view->foreign.get()).contains(site_.name))
@@ -153,6 +168,9 @@ private:
       .begin_array();
     for (auto& x : warnings_)
       out.string(x);
+    if (is_complete_)
+      for (auto& x : unmatched_)
+        out.string(site_.name + " has no instances for --services " + services_of_pattern(x));
     complete(answer_, {ec::none, out.end_array().end_object().take()});
   }
 
@@ -162,6 +180,8 @@ private:
   const feed_reader reader_;
   const ticket_ptr answer_;
   std::vector<std::string> warnings_;
+  /// The patterns that no service has matched so far.
+  std::vector<std::string> unmatched_;
   foreign_totals totals_;
   std::size_t services_ = 0;
   std::size_t gains_ = 0;

@@ -86,6 +86,10 @@ void check_site(const followed_site& x) {
   if (x.servers.empty() || x.servers.size() > site_servers_max)
     refuse_parameter("name 1 to 32 nodes of the site, for example "
                      "https://10.1.0.1:8848,https://10.1.0.2:8848");
+  if (!x.ca_file.empty() && !std::all_of(x.servers.begin(), x.servers.end(), [](auto& one) {
+        return one.find("://") != std::string::npos;
+      }))
+    refuse_parameter("with --ca-file, start each address with https://");
   if (x.username.find(':') != std::string::npos)
     refuse_parameter("the name of the user can't contain a colon");
   if (!x.username.empty() && x.password.empty())
@@ -104,6 +108,9 @@ void check_site(const followed_site& x) {
 followed_site read_site(const http_call& c) {
   auto settings = c.context().sites.settings.get();
   auto* known = settings->find(c.optional("name"));
+  if (!known && !c.params.find("servers"))
+    refuse_parameter(sites::no_such_site(c.optional("name"))
+                     + ". To add it, name 1 to 32 nodes, such as https://10.1.0.1:8848");
   auto x = known ? *known : followed_site{std::string(c.optional("name")), {}};
   if (c.params.find("servers"))
     x.servers = read_site_servers(c);

@@ -136,7 +136,10 @@ def test_a_provider_of_dubbo_is_listed_once_its_metadata_is_here(run):
     west.publish("a.Shop", "shop-west", group="mapping")
     east.register("shop-east", "10.1.0.1", metadata={"dubbo.metadata.storage-type": "remote",
                                                       "dubbo.metadata.revision": revision})
-    west.follow(east, *FOLLOW_PROD, "--dubbo")
+    west.follow(east, *FOLLOW_PROD)
+    west.await_ips("shop-east", "10.1.0.1")
+    check_text(west.type("sites", "add", "east", "--dubbo", status=1), "would lose instances of east")
+    west.type("sites", "add", "east", "--dubbo", "--yes")
     wait_for(lambda: west.report()["sites"][0]["leftOut"]["withoutDubboMetadata"] == 1, "the provider waits")
     check_equal(west.ips("shop-east"), [], "the list without the metadata")
     east.publish("shop-east", "{}", group=revision)

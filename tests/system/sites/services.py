@@ -101,6 +101,9 @@ def test_a_follower_reads_only_what_its_user_may(run):
     east.type("users", "remove", "site-west", "--yes")
     wait_for(lambda: "refuses the name" in west.report()["sites"][0]["problem"], "the follower is refused")
     check_equal(west.ips("shop"), ["10.1.0.1"], "what it has read")
+    west.restart(west.nodes[0])  # it no longer knows the id of east's store
+    login, password = east.login_for(west)
+    check_text(west.type("sites", "add", "again", east.servers, *login, typed=password, status=1), "under the name east")
 
 
 def test_an_operator_changes_what_a_follower_may_read(run):
@@ -110,7 +113,8 @@ def test_an_operator_changes_what_a_follower_may_read(run):
     output = east.type("sites", "allow", "west", "-n", "hr")
     for text in ("there is no namespace 'hr'", "none is printed", "other permissions: prod:*:"):
         check_text(output, text)
-    password = east.attempt("sites", "allow", "west", "-n", "hr", "--new-password").stdout
+    password = east.attempt("sites", "allow", "west", "--new-password").stdout
+    check("public" not in east.type("sites", "allow", "west", "-n", "hr"), "a new password has added a permission")
     west.type("sites", "add", "east", "--user", "site-west", "--services", "prod,hr", typed=password)
     west.await_state("east", "current")
 
@@ -134,11 +138,21 @@ def test_typing_errors_are_noticed(run):
     check_text(west.type("sites", "add", "again", east.servers, status=1), "under the name east")
     for option in (("--services", "prod/shpo"), ("--networks", "10.11.0.0/16")):
         check_text(west.type(*add, *option, status=1), "The callers of 1 service would lose instances of east")
+    output = west.type(*add, "--services", "prod/shop,prod/biling")
+    check_equal([x for x in output.splitlines() if "no instances" in x],
+                ["warning: east has no instances for --services prod/biling"], "the warnings about services")
     check_text(west.type("sites", "min", "2", "shpo", "-n", "prod"), "warning: no followed site has shpo")
     check_text(west.type("sites", "min", "2", "-n", "prdo"), "warning: there is no namespace")
     check_equal(west.ips("shop"), ["10.1.0.1"], "the list after refused commands")
     west.type(*add, "--services", "prod/pay", "--yes")
     check_equal(west.ips("shop"), [], "the list after a confirmed one")
+
+
+def test_the_status_names_no_node_for_a_problem_of_the_whole_site(run):
+    site = Site(run, "east", is_secure=False)
+    site.start()
+    site.type("sites", "evacuate", "--yes")
+    check_text(site.type("status"), "\nwarning: this site is evacuated")
 
 
 def test_wrong_commands_change_nothing(run):
@@ -148,6 +162,8 @@ def test_wrong_commands_change_nothing(run):
         (f"add a/b {east.servers}", "letters, digits and hyphens"),
         ("add east", "name 1 to 32 nodes"),
         ("add east http://a:b@127.0.0.1:1", "without a login"),
+        ("add esat --order 1", "there is no site 'esat'"),
+        ("add east 127.0.0.1:1 --ca-file ca.pem", "start each address with https://"),
         (f"add east {west.servers}", "it is a node of this site"),
         (f"add east {east.servers} --services prod", "--networks"),
         (f"add east {east.servers} --services prod/a*b --networks any", "not a choice of services"),
