@@ -69,7 +69,12 @@ def test_the_commands_of_the_guide_print_what_it_shows(run):
     for section in ("Share services", "Share configurations", "What callers get"):
         reader.follow(section)
     east.await_state("west", "current")
-    for section in ("Planned work", "A standby site", "A branch office with one node"):
+    reader.follow("Planned work")
+    # Once west lists a newer instance, it also knows that the evacuation has ended.
+    east.register("shop", "10.1.4.10")
+    eventually(lambda: "10.1.4.10" in west.ips("shop"), RECOVERY_S, "west uses east again")
+    east.register("shop", "10.1.4.10", method="DELETE")
+    for section in ("A standby site", "A branch office with one node"):
         reader.follow(section)
     branch.await_ips("shop", "10.1.4.7", "10.1.4.8", "10.1.4.9")
     branch.await_content("shop.yaml", "timeout: 3\n")
