@@ -188,6 +188,9 @@ std::string mirror_copy::take_versions(const config_group& group, std::uint64_t 
     if (i >= asked || versions[i]["dataId"].string() != state.to_copy[i]
         || !versions[i]["exists"].boolean())
       return "its answer has other configurations than the request";
+  auto last_change = parse_int64(answer["lastChange"].string().value_or(""));
+  if (!versions.empty() && last_change.value_or(-1) < 0)
+    return "its answer has no valid lastChange";
   turns_.pop_front();
   auto all = node_->sites.mirrors.get();
   auto* known = find(*all, group);
@@ -197,8 +200,7 @@ std::string mirror_copy::take_versions(const config_group& group, std::uint64_t 
   }
   replicated::copy_configs copies{group, counter};
   if (sites::holds(sites::rule::read_linearizably)) // or a lagging node would seem restored
-    copies.home_change = static_cast<std::uint64_t>(
-      parse_int64(answer["lastChange"].string().value_or("")).value_or(0));
+    copies.home_change = static_cast<std::uint64_t>(last_change.value_or(0));
   for (auto& x : versions) {
     if (auto part = change_for(state, group.key(state.to_copy.front()), x))
       copies.configs.push_back(*std::move(part));

@@ -21,9 +21,9 @@ copy_age age_of_mirror(const mirror_view& view, const config_group& group, stead
   auto& x = found->second;
   auto age = now - x.equal_at;
   return {group.text(), age,
-          age > stale_age ? "stale"
-          : x.is_compared ? "current"
-                          : "loading",
+          age > stale_age || x.has_other_store ? "stale"
+          : x.is_compared                      ? "current"
+                                               : "loading",
           x.problem};
 }
 

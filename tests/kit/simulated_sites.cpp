@@ -150,7 +150,7 @@ void simulated_sites::send(std::size_t from, std::size_t to, const std::string& 
   auto delay = [this] {
     return static_cast<std::int64_t>(pick(static_cast<std::size_t>(line.delay_max_ms) + 1));
   };
-  auto send_back = [=, this](const response& x) {
+  auto send_back = [=, this](response x) {
     if (x.status == 200 && on_answer && up(to))
       on_answer(to, target, x.text);
     if (!*waiting || !passes())

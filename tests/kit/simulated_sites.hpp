@@ -67,9 +67,8 @@ public:
   std::vector<std::vector<std::size_t>> members;
   std::vector<std::size_t> site_of;
 
-  /// A node has given another site an answer with status 200.
-  std::function<void(std::size_t node, const std::string& target, const std::string& body)>
-    on_answer;
+  /// A node has given another site an answer with status 200. A test may change its body.
+  std::function<void(std::size_t node, const std::string& target, std::string& body)> on_answer;
   /// Such an answer has arrived at a node.
   std::function<void(std::size_t node, std::size_t from_site)> on_arrival;
   /// Called whenever all messages have been handled.

@@ -119,6 +119,27 @@ TEST_CASE("a mirror shows its configurations after a restart without its home") 
   CHECK(world.says(1, "/nacre/admin/sites", R"("configurations":1)"));
 }
 
+TEST_CASE("an answer without the home's last change is not taken for a restored home") {
+  two_sites world;
+  world.join();
+  REQUIRE(world.change(0, replicated::change_config{version_of("1")}).ok());
+  REQUIRE(
+    world.command(sites::put_home{shared_group, "a", store_id(*world.nodes[0].context)}).ok());
+  world.run(3s);
+  world.on_answer = [](std::size_t, const std::string&, std::string& body) {
+    if (auto field = body.find("lastChange"); field != body.npos)
+      body[field] = 'p';
+  };
+  REQUIRE(world.change(0, replicated::change_config{version_of("2")}).ok());
+  world.run(10s);
+  world.on_answer = nullptr;
+  auto md5_at = [&](std::size_t i) {
+    return world.nodes[i].context->configs.table.find(shared_group.key("a"))->formal.md5;
+  };
+  CHECK(md5_at(1) != md5_at(0));
+  CHECK(world.run_until([&] { return md5_at(1) == md5_at(0); }, 15s));
+}
+
 TEST_CASE("sites that start together don't wait for each other") {
   two_sites world;
   world.join();

@@ -52,6 +52,7 @@ def test_a_home_without_its_disks_removes_nothing(run):
     east.start()
     east.publish("b.yaml", "b")
     wait_for(lambda: "site-store-changed" in west.problems(), "the status reports the new store")
+    check_equal(west.report()["mirrors"][0]["state"], "stale", "the state of the mirror")
     check_text(west.type("status", status=10), "nacre sites home here -n NAMESPACE -g GROUP")
     check_equal((west.content("a.yaml"), west.content("b.yaml")), ("a", None), "the mirror")
     check_text(west.type(*HOME_EAST), "To be removed here (1): a.yaml")
