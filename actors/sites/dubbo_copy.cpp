@@ -99,14 +99,15 @@ void dubbo_copy::copy(const config_group& group, const std::vector<std::string>&
         changes.emplace_back(replicated::change_config{*std::move(addition)});
     }
     if (!changes.empty())
-      client.propose(std::move(changes), [this](const outcome& done) { note_result(done); });
+      client.propose(std::move(changes),
+                     [this, group](const outcome& done) { note_result(group, done); });
     return {};
   };
   client.get(versions_target(group, data_ids), use);
 }
 
-void dubbo_copy::note_result(const outcome& done) {
-  if (done.code == ec::review_refused && done.text.find(mirror_refusal) == std::string::npos)
+void dubbo_copy::note_result(const config_group& group, const outcome& done) {
+  if (done.code == ec::review_refused && !node_->sites.mirrors.get()->find(group))
     problem_of_round_ = "a review blocks Dubbo's configurations. Add "
                         + user_of_site(client.site().name) + " to nacre review on --exempt-users";
   else if (!done.ok() && done.code != ec::config_conflict)

@@ -36,7 +36,7 @@ private:
   void compare_mapping(const config_group& group);
   /// Reads these configurations, and adds what this site lacks.
   void copy(const config_group& group, const std::vector<std::string>& data_ids);
-  void note_result(const outcome& done);
+  void note_result(const config_group& group, const outcome& done);
   /// Nothing if this site has all of `theirs`.
   std::optional<configs::publish> addition_for(configs::publish theirs);
   std::string hashes_of(const config_key& key) const;

@@ -92,7 +92,7 @@ private:
     if (page["fresh"].boolean() == true) {
       totals_ = {};
       services_ = gains_ = 0;
-      unmatched_ = site_.patterns;
+      unmatched_ = reader_.patterns();
     }
     for (auto& x : page["services"].elements())
       if (auto service = reader_.service_of(x); service && x["instances"].size() > 0)
@@ -106,19 +106,15 @@ private:
     if (!site_.dubbo)
       return finish();
     std::map<config_group, std::string> groups;
-    for (auto& text : site_.patterns)
-      if (auto pattern = parse_watch_pattern(text))
-        groups[{pattern->namespace_id, std::string(dubbo_mapping_group)}] = no_listing;
+    for (auto& x : reader_.patterns())
+      groups[{x.namespace_id, std::string(dubbo_mapping_group)}] = no_listing;
     ask(listing_target(groups), &site_preview::take_mappings);
   }
 
   void count(const service_key_view& service, const foreign_list& list) {
     ++services_;
     totals_.add(list);
-    std::erase_if(unmatched_, [&](auto& text) {
-      auto pattern = parse_watch_pattern(text);
-      return pattern && pattern->matches(service);
-    });
+    std::erase_if(unmatched_, [&](auto& x) { return x.matches(service); });
     if (list.instances.empty() || node_->sites.settings.get()->min_of(service).value == 0)
       return;
     bool has_own = false;
@@ -181,7 +177,7 @@ private:
   const ticket_ptr answer_;
   std::vector<std::string> warnings_;
   /// The patterns that no service has matched so far.
-  std::vector<std::string> unmatched_;
+  std::vector<watch_pattern> unmatched_;
   foreign_totals totals_;
   std::size_t services_ = 0;
   std::size_t gains_ = 0;

@@ -68,7 +68,10 @@ std::optional<std::string> pattern_of_services(std::string_view text) {
 }
 
 std::string services_of_pattern(std::string_view pattern) {
-  auto x = parse_watch_pattern(pattern).value_or(watch_pattern());
+  return services_of_pattern(parse_watch_pattern(pattern).value_or(watch_pattern()));
+}
+
+std::string services_of_pattern(const watch_pattern& x) {
   if (x.group == "*" && x.name == "*")
     return x.namespace_id;
   return x.namespace_id + '/' + (x.group == default_group ? "" : x.group + "@@") + x.name;

@@ -49,6 +49,7 @@ bool is_exported(const service_key_view& service);
 std::optional<std::string> pattern_of_services(std::string_view text);
 /// The reverse.
 std::string services_of_pattern(std::string_view pattern);
+std::string services_of_pattern(const watch_pattern& x);
 
 /// Writes an element of `services`. A list that is too long is written as empty, with the reason.
 void write_feed_list(json_writer& out, const service_key_view& service,
@@ -63,6 +64,7 @@ public:
   service_ref service_of(const json_value& list) const;
   foreign_list list_of(const json_value& list) const;
 
+  const std::vector<watch_pattern>& patterns() const { return patterns_; }
   bool follows(const service_key_view& service) const;
   /// Adds `x` to the instances of `list`, or counts it if it is outside of the networks.
   void keep(instance x, foreign_list& list) const;
