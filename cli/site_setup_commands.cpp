@@ -34,9 +34,11 @@ void allow_site(call& c) {
     c.node().send("PUT", "/v3/auth/user", {{"username", user}, {"newPassword", password}});
   if (is_new || c.has("--new-password"))
     c.out << password << std::endl;
-  if (!is_new && c.has("--new-password") && !c.has("--namespace") && !c.has("--group")
-      && !c.has("--configs")) {
-    std::cerr << printable(user) << " has a new password, and keeps its permissions" << std::endl;
+  if (!is_new && c.has("--new-password")) {
+    std::cerr << printable(user)
+              << " has a new password, and keeps its permissions. To add one, leave out "
+                 "--new-password"
+              << std::endl;
     return;
   }
   auto place = c.namespace_id() + ':' + (c.has("--group") ? c["--group"] : "*");
@@ -51,9 +53,8 @@ void allow_site(call& c) {
     << (is_new ? "created the user " + printable(user) + ", which" : printable(user))
     << " may read the services " << (c.has("--configs") ? "and configurations " : "") << "of "
     << printable(c.namespace_id() + (c.has("--group") ? '/' + c["--group"] : ""))
-    << (is_new ? ""
-        : c.has("--new-password")
-          ? ", and has a new password"
+    << (is_new
+          ? ""
           : ". Its password stays the same, so none is printed. For a new one, use --new-password")
     << std::endl;
   if (!known.empty())
@@ -148,10 +149,11 @@ void add_site_setup_commands(command_table& table) {
     {.subject = sites_subject,
      .name = "sites allow",
      .help = "Lets another site read a namespace. Creates the user site-SITE, and prints its "
-             "password. With --group, it may read only that group.",
+             "password. With --group, it may read only that group. Needs an administrator.",
      .arguments = {{"SITE", "Your name for the site that will follow this one."}},
      .options = {{"--configs", "", "It may also read configurations, for mirrors and for Dubbo."},
-                 {"--new-password", "", "Replace the password of an existing user."}},
+                 {"--new-password", "",
+                  "Replace the password of an existing user. Its permissions stay the same."}},
      .run = allow_site});
   table.push_back(
     {.subject = sites_subject,

@@ -83,6 +83,8 @@ void print_sites(std::ostream& out, const json_value& answer) {
     explain_sites(out, x["sites"]);
     out << '\n';
   }
+  for (auto& x : answer["unloadedSites"].elements())
+    out << "The site " << printable(cell(x)) << " has not been loaded, see nacre sites.\n\n";
 }
 
 text_table history_table(const json_value& answer) {

@@ -85,4 +85,12 @@ bool network_list::contains(const ip_address& x) const {
   });
 }
 
+bool network_list::has_host_bits() const {
+  for (auto& x : networks_)
+    for (auto bit = x.bits; bit < 8 * x.base.size(); ++bit)
+      if ((x.base[bit / 8] & (0x80 >> bit % 8)) != 0)
+        return true;
+  return false;
+}
+
 } // namespace nacre

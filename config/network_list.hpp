@@ -32,6 +32,9 @@ public:
 
   bool contains(const ip_address& x) const;
 
+  /// Whether an address has bits after its prefix, as in `10.1.0.0/1`.
+  bool has_host_bits() const;
+
 private:
   struct network {
     ip_address base{};

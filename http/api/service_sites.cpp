@@ -5,6 +5,7 @@
 
 #include "protocol/model/instance_address.hpp"
 #include "protocol/nacos/model_json.hpp"
+#include "protocol/sites/service_feed.hpp"
 
 namespace nacre {
 
@@ -68,6 +69,16 @@ void write_sites(json_writer& out, const node_context& node, const service_view&
     out.end_array().end_object();
   }
   out.end_array().end_object();
+}
+
+std::vector<std::string> unloaded_sites(const node_context& node, const service_key_view& service) {
+  auto view = node.sites.table.view.get();
+  std::vector<std::string> names;
+  for (auto& x : view->sites)
+    if (!x.age.is_loaded()
+        && feed_reader(*view->settings->find(x.name), node.checks).follows(service))
+      names.push_back(x.name);
+  return names;
 }
 
 std::string site_with_instance(const service_view& service, std::string_view address) {

@@ -76,6 +76,29 @@ std::vector<std::string> read_site_patterns(const http_call& c) {
   return all;
 }
 
+void check_site_tls(const followed_site& x) {
+  if (x.ca_file.empty())
+    return;
+  for (auto& text : x.servers)
+    if (!parse_server_url(text).value_or(server_url()).uses_tls)
+      refuse_parameter("with --ca-file, start each address with https://. To stop using TLS, add "
+                       "--ca-file ''");
+}
+
+void check_site_networks(const followed_site& x) {
+  if (!x.patterns.empty() && x.networks.empty())
+    refuse_parameter("to follow services, also name the networks of the site that callers can "
+                     "reach, for example --networks 10.1.0.0/16, or --networks any");
+  if (x.networks == any_network)
+    return;
+  auto networks = network_list::parse(x.networks);
+  if (!networks)
+    refuse_parameter("the networks must be a list such as 10.1.0.0/16,fd00::/8, or any");
+  else if (networks->has_host_bits())
+    refuse_parameter("a network in " + shortened(x.networks, 100)
+                     + " has host bits set. Check its address and prefix length");
+}
+
 void check_site(const followed_site& x) {
   auto is_allowed = [](unsigned char one) { return std::isalnum(one) || one == '-'; };
   if (x.name.empty() || x.name.size() > site_name_chars_max || x.name.starts_with('-')
@@ -86,20 +109,13 @@ void check_site(const followed_site& x) {
   if (x.servers.empty() || x.servers.size() > site_servers_max)
     refuse_parameter("name 1 to 32 nodes of the site, for example "
                      "https://10.1.0.1:8848,https://10.1.0.2:8848");
-  if (!x.ca_file.empty() && !std::all_of(x.servers.begin(), x.servers.end(), [](auto& one) {
-        return one.find("://") != std::string::npos;
-      }))
-    refuse_parameter("with --ca-file, start each address with https://");
+  check_site_tls(x);
   if (x.username.find(':') != std::string::npos)
     refuse_parameter("the name of the user can't contain a colon");
   if (!x.username.empty() && x.password.empty())
     refuse_parameter("the password is empty. To get a new one, run nacre sites allow "
                      "--new-password at the other site");
-  if (!x.patterns.empty() && x.networks.empty())
-    refuse_parameter("to follow services, also name the networks of the site that callers can "
-                     "reach, for example --networks 10.1.0.0/16, or --networks any");
-  if (!x.networks.empty() && x.networks != any_network && !network_list::parse(x.networks))
-    refuse_parameter("the networks must be a list such as 10.1.0.0/16,fd00::/8, or any");
+  check_site_networks(x);
   if (x.dubbo && x.patterns.empty())
     refuse_parameter("--dubbo also needs --services");
 }

@@ -96,6 +96,7 @@ struct present_states {
   std::size_t foreign_services = 0;
   /// The request is about a service that exists, maybe without instances.
   bool has_service = false;
+  std::vector<std::string> unloaded_sites;
 };
 
 present_states states_here(const node_context& node, const history_filter& wanted) {
@@ -132,6 +133,7 @@ present_states states_here(const node_context& node, const history_filter& wante
   } else {
     auto service = make_service_ref({wanted.namespace_id, wanted.group, wanted.service});
     add(service, node.naming.directory.find(service->view()));
+    result.unloaded_sites = unloaded_sites(node, service->view());
   }
   result.instances = out.end_array().take();
   result.services = services.end_array().take();
@@ -156,8 +158,12 @@ void write_row(json_writer& out, const history_row& x) {
 
 outcome report(const present_states& now, const std::vector<node_history>& nodes) {
   auto history = merged_history(nodes);
-  if (now.found == 0 && now.foreign_services == 0 && !now.has_service && history.empty())
-    return {ec::service_not_found, "no node remembers such a service or instance"};
+  if (now.found == 0 && now.foreign_services == 0 && !now.has_service && history.empty()) {
+    std::string text = "no node remembers such a service or instance";
+    if (!now.unloaded_sites.empty())
+      text += ". The site " + now.unloaded_sites.front() + " has not been loaded, see nacre sites";
+    return {ec::service_not_found, text};
+  }
   json_writer out;
   out.begin_object()
     .key("instances")
@@ -165,7 +171,10 @@ outcome report(const present_states& now, const std::vector<node_history>& nodes
     .field("found", now.found)
     .key("services")
     .raw(now.services);
-  out.key("history").begin_array();
+  out.key("unloadedSites").begin_array();
+  for (auto& x : now.unloaded_sites)
+    out.string(x);
+  out.end_array().key("history").begin_array();
   for (auto& x : history)
     write_row(out, x);
   out.end_array().key("missingNodes").begin_array();

@@ -113,8 +113,10 @@ def test_an_operator_changes_what_a_follower_may_read(run):
     output = east.type("sites", "allow", "west", "-n", "hr")
     for text in ("there is no namespace 'hr'", "none is printed", "other permissions: prod:*:"):
         check_text(output, text)
+    check_text(east.type("sites", "allow", "west", "-n", "payroll", "--new-password"), "keeps its permissions")
     password = east.attempt("sites", "allow", "west", "--new-password").stdout
-    check("public" not in east.type("sites", "allow", "west", "-n", "hr"), "a new password has added a permission")
+    permissions = east.type("sites", "allow", "west", "-n", "hr")
+    check("public" not in permissions and "payroll" not in permissions, "a new password has added a permission")
     west.type("sites", "add", "east", "--user", "site-west", "--services", "prod,hr", typed=password)
     west.await_state("east", "current")
 
@@ -148,6 +150,20 @@ def test_typing_errors_are_noticed(run):
     check_equal(west.ips("shop"), [], "the list after a confirmed one")
 
 
+def test_why_names_a_site_that_was_never_loaded(run):
+    east, west = joined(run)
+    east.register("shop", "10.1.0.1")
+    west.register("billing", "10.2.0.1")
+    west.register("other", "10.2.0.1", namespace="hr")
+    west.type("sites", "add", "east", f"https://127.0.0.1:{PORTS.take()}", "--ca-file", "ca.pem", *FOLLOW_PROD, "--force")
+    unloaded = "The site east has not been loaded"
+    check_text(west.attempt("why", "shop", "-n", "prod").stderr, unloaded)
+    check_text(west.type("why", "billing", "-n", "prod"), unloaded)
+    check(unloaded not in west.type("why", "other", "-n", "hr"), "a site is named for a service that it doesn't supply")
+    west.type("sites", "add", "east", east.servers, "--ca-file", "")
+    wait_for(lambda: unloaded not in west.type("why", "billing", "-n", "prod"), "the site is loaded")
+
+
 def test_the_status_names_no_node_for_a_problem_of_the_whole_site(run):
     site = Site(run, "east", is_secure=False)
     site.start()
@@ -164,10 +180,12 @@ def test_wrong_commands_change_nothing(run):
         ("add east http://a:b@127.0.0.1:1", "without a login"),
         ("add esat --order 1", "there is no site 'esat'"),
         ("add east 127.0.0.1:1 --ca-file ca.pem", "start each address with https://"),
+        ("add east https://127.0.0.1:1,http://127.0.0.1:2 --ca-file ca.pem", "start each address with https://"),
         (f"add east {west.servers}", "it is a node of this site"),
         (f"add east {east.servers} --services prod", "--networks"),
         (f"add east {east.servers} --services prod/a*b --networks any", "not a choice of services"),
         (f"add east {east.servers} --services prod --networks 10.1.0.0/99", "the networks must be"),
+        (f"add east {east.servers} --services prod --networks 10.1.0.0/1", "has host bits set"),
         (f"add east {east.servers} --order 0", "a number from 1"),
         ("min 101%", "a share such as 30%"),
         ("min 2 sh*p", "not for a pattern"),

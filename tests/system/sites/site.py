@@ -146,7 +146,8 @@ class Site:
         """Lets a site read everything in a namespace. @returns the options of `sites add`, and the password"""
         if not self.is_secure:
             return [], ""
-        done = self.attempt("sites", "allow", follower.name, "-n", namespace, "--configs", "--new-password")
+        self.type("sites", "allow", follower.name, "-n", namespace, "--configs")
+        done = self.attempt("sites", "allow", follower.name, "--new-password")
         check(done.returncode == 0, done.stderr)
         return ["--user", f"site-{follower.name}", "--ca-file", str(self.certificate)], done.stdout.strip()
 

@@ -41,4 +41,14 @@ TEST_CASE("a list contains the addresses of its networks") {
     CHECK_MESSAGE(!network_list::parse(wrong), wrong);
 }
 
+TEST_CASE("a list knows whether an address has bits after its prefix") {
+  auto has_host_bits = [](const char* text) {
+    return network_list::parse(text).value_or(network_list()).has_host_bits();
+  };
+  for (auto text : {"10.1.0.0/1", "10.1.0.5/16", "10.0.0.0/8,fd00::1/64", "192.168.7.192/25"})
+    CHECK_MESSAGE(has_host_bits(text), text);
+  for (auto text : {"", "10.1.0.0/16", "10.1.2.3", "0.0.0.0/0,::/0", "192.168.7.128/25", "::1"})
+    CHECK_MESSAGE(!has_host_bits(text), text);
+}
+
 TEST_SUITE_END();
