@@ -68,7 +68,7 @@ TEST_CASE("the settings of each service are part of the answer") {
   auto services = [&](const std::string& question) {
     auto text = node.done(http_method::get, path + question);
     auto begin = text.find("\"services\":") + 11;
-    return text.substr(begin, text.find(",\"history\":") - begin);
+    return text.substr(begin, text.find(",\"unloadedSites\":") - begin);
   };
   CHECK(services("instance=10.0.0.1")
         == R"([{"namespaceId":"public","service":"DEFAULT_GROUP@@shop","protectThreshold":0.0,)"
