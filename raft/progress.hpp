@@ -21,6 +21,8 @@ struct progress {
   state how = state::probe;
   /// Up to this index, the member has the same log as the leader, on its disk.
   std::uint64_t matched = 0;
+  /// The latest heartbeat when `matched` last rose. Later requests find these entries on the disk.
+  std::uint64_t matched_round = 0;
   /// The index of the next entry to send. Invariant: `matched` < `next`.
   /// - probe: an estimate, which is lowered whenever the member rejects it
   /// - replicate: the entries from `matched` + 1 to `next` - 1 have been sent, but not confirmed
@@ -40,6 +42,12 @@ struct progress {
   position state_last;
   std::uint64_t state_bytes = 0;
 
+  void note_match(std::uint64_t index, std::uint64_t latest_round) {
+    if (index <= matched)
+      return;
+    matched = index;
+    matched_round = latest_round;
+  }
   void become_probe() {
     how = state::probe;
     next = matched + 1;

@@ -219,13 +219,16 @@ void core::on(const message& from, const append_answer& x) {
     return;
   auto& to = *heard;
   ensure(x.index <= log_.last_index());
+  // The member has lost confirmed entries, because it runs on an old copy of its disk.
+  if (!x.accepted && x.asked <= to.matched && x.round > to.matched_round)
+    to.matched = 0;
   if (x.accepted) {
     bool found_place = to.how == progress::state::probe && x.index + 1 >= to.next;
     bool has_state = to.how == progress::state::state && x.index >= log_.base().index;
     bool had_entries = x.index > x.asked;
     if (had_entries && to.in_flight > 0)
       --to.in_flight;
-    to.matched = std::max(to.matched, x.index);
+    to.note_match(x.index, round_);
     if (found_place || has_state)
       to.become_replicate();
     to.next = std::max(to.next, to.matched + 1);
@@ -251,7 +254,7 @@ void core::on(const message& from, const state_answer& x) {
     to.waits = false;
     to.state_bytes = std::min<std::uint64_t>(x.received, offered_->bytes->size());
     if (x.received >= offered_->bytes->size()) {
-      to.matched = std::max(to.matched, x.last.index);
+      to.note_match(x.last.index, round_);
       to.become_replicate();
     }
   }

@@ -37,7 +37,7 @@ struct group {
     how.seed = self;
     how.chunk_bytes = 10;
     how.waiting_bytes_max = 10'000;
-    auto [i, is_new] = members_.try_emplace(
+    auto [i, is_new] = members_.insert_or_assign(
       self, std::make_unique<core>(how, stored_member{{}, {}, std::move(members), {}, 0}, now));
     return *i->second;
   }
@@ -336,6 +336,26 @@ TEST_CASE("a member that doesn't know its group learns it from the leader's firs
   g.cut = {1};
   g.pass(3'000ms);
   CHECK(g.leaders().count(3) == 1); // only this member has all committed entries
+}
+
+TEST_CASE("a member that starts on an old copy of its disk gets the entries again") {
+  group g(3);
+  g.elect(1);
+  CHECK(g[1].propose("a"));
+  g.settle();
+  g.add(3, {{1, 2, 3}, {}});
+  g.applied.erase(3);
+  CHECK(g[1].propose("b"));
+  g.pass(200ms);
+  CHECK(g[1].leads());
+  CHECK(g.commands(3) == "ab");
+}
+
+TEST_CASE("a late rejection is not taken for lost entries") {
+  auto x = new_leader();
+  x.step({2, 1, 5, append_answer{true, 2, 3, 0}});
+  x.step({2, 1, 5, append_answer{false, 2, 1, 0}});
+  CHECK(x.members().at(2).matched == 3);
 }
 
 TEST_CASE("a follower with a blocked disk has a limit of entries that it receives") {
