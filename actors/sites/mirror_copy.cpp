@@ -3,10 +3,22 @@
 #include <algorithm>
 
 #include "config/visible_text.hpp"
+#include "logging/logs.hpp"
 #include "protocol/sites/rules.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
+
+namespace {
+
+std::optional<std::uint64_t> last_change_of(const json_value& answer) {
+  if (!sites::holds(sites::rule::read_linearizably)) // or a lagging node would seem restored
+    return 0;
+  auto number = parse_int64(answer["lastChange"].string().value_or("")).value_or(-1);
+  return number < 0 ? std::nullopt : std::optional(static_cast<std::uint64_t>(number));
+}
+
+} // namespace
 
 milliseconds comparison_interval(const node_context& node) {
   return std::max(milliseconds(1'000), node.options.sites.interval);
@@ -104,10 +116,12 @@ std::string mirror_copy::take_listings(const json_value& answer,
   for (auto i = asked.begin(); auto& part : parts) {
     auto& [group, digest] = *i++;
     std::erase(unasked_, group);
-    if (digest != no_listing)
-      compare(group, answer, part);
-    else if (part["isHome"].boolean() == false)
-      changes.emplace_back(replicated::change_sites{sites::forget_former_home{group}});
+    if (digest == no_listing) {
+      if (part["isHome"].boolean() == false)
+        changes.emplace_back(replicated::change_sites{sites::forget_former_home{group}});
+    } else if (auto mark = compare(group, answer, part)) {
+      changes.emplace_back(*std::move(mark));
+    }
   }
   next_round_ = node_->clock.steady() + comparison_interval(*node_);
   if (!changes.empty())
@@ -115,27 +129,34 @@ std::string mirror_copy::take_listings(const json_value& answer,
   return {};
 }
 
-void mirror_copy::compare(const config_group& group, const json_value& answer,
-                          const json_value& listing) {
+std::optional<replicated::copy_configs> mirror_copy::compare(const config_group& group,
+                                                             const json_value& answer,
+                                                             const json_value& listing) {
   auto all = node_->sites.mirrors.get();
   auto* known = find(*all, group);
   if (!known)
-    return;
+    return std::nullopt;
   auto& state = groups_.at(group);
   state.status.has_other_store = answer["store"].string() != known->store;
   if (auto doubt = doubt_about(*known, answer, listing); !doubt.empty()) {
-    state.status.problem = std::move(doubt);
-    return;
+    if (std::exchange(state.status.problem, doubt) != doubt)
+      logs::sites.warn("mirror-stopped {}: {}", group.text(), doubt);
+    return std::nullopt;
   }
   auto ours = node_->sites.listings.of(node_->configs.table, group);
   if (auto sent = read_listing(listing))
     state.theirs = *std::move(sent);
-  if (state.theirs.digest.empty() || state.theirs.digest == ours->digest)
+  bool is_equal = state.theirs.digest.empty() || state.theirs.digest == ours->digest;
+  if (is_equal)
     state = {{client.asked_at()}};
   else
     note_differences(group, state, *ours);
   state.status.is_compared = true;
   state.compared_at = client.asked_at();
+  auto last_change = last_change_of(answer).value_or(0);
+  if (!is_equal || known->home_change > 0 || last_change == 0 || !leads_here(*node_))
+    return std::nullopt;
+  return replicated::copy_configs{group, known->counter, {}, last_change};
 }
 
 /// A configuration that changes faster than it is copied never equals the home's. It is only as old
@@ -188,8 +209,8 @@ std::string mirror_copy::take_versions(const config_group& group, std::uint64_t 
     if (i >= asked || versions[i]["dataId"].string() != state.to_copy[i]
         || !versions[i]["exists"].boolean())
       return "its answer has other configurations than the request";
-  auto last_change = parse_int64(answer["lastChange"].string().value_or(""));
-  if (!versions.empty() && last_change.value_or(-1) < 0)
+  auto last_change = last_change_of(answer);
+  if (!versions.empty() && !last_change)
     return "its answer has no valid lastChange";
   turns_.pop_front();
   auto all = node_->sites.mirrors.get();
@@ -198,9 +219,7 @@ std::string mirror_copy::take_versions(const config_group& group, std::uint64_t 
     state.to_copy.clear(); // the next comparison reports the reason
     return {};
   }
-  replicated::copy_configs copies{group, counter};
-  if (sites::holds(sites::rule::read_linearizably)) // or a lagging node would seem restored
-    copies.home_change = static_cast<std::uint64_t>(last_change.value_or(0));
+  replicated::copy_configs copies{group, counter, {}, last_change.value_or(0)};
   for (auto& x : versions) {
     if (auto part = change_for(state, group.key(state.to_copy.front()), x))
       copies.configs.push_back(*std::move(part));

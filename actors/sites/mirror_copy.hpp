@@ -50,7 +50,10 @@ private:
   void ask_for_listings();
   std::string take_listings(const json_value& answer,
                             const std::map<config_group, std::string>& asked);
-  void compare(const config_group& group, const json_value& answer, const json_value& listing);
+  /// @returns an empty copy if the mirror has never needed one. It records the home's last change,
+  /// without which a home that goes back to old data can't be noticed.
+  std::optional<replicated::copy_configs>
+  compare(const config_group& group, const json_value& answer, const json_value& listing);
   void note_differences(const config_group& group, group_state& state, const group_listing& ours);
 
   void ask_for_versions(const config_group& group);

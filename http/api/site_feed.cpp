@@ -107,7 +107,11 @@ std::optional<reply> feed_listings(http_call& c) {
   c.continue_in(c.env.answer_site);
   auto rights = rights_of(c);
   json_writer out;
-  out.begin_object().field("store", store_id(c.context())).key("groups").begin_array();
+  out.begin_object()
+    .field("store", store_id(c.context()))
+    .field("lastChange", std::to_string(c.context().configs.last_change))
+    .key("groups")
+    .begin_array();
   for (auto i = wanted.begin();
        i != wanted.end() && out.size() < c.context().options.sites.page_bytes; ++i)
     write_group(out, c, rights, *i);

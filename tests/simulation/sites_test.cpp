@@ -1,6 +1,8 @@
 // Two joined sites in virtual time, one case at a time.
 #include "tests/kit/simulated_sites.hpp"
 
+#include <regex>
+
 #include "actors/distro/has_all_data.hpp"
 #include "actors/sites/feed_page.hpp"
 
@@ -32,6 +34,11 @@ public:
     register_instance(0, "shop", ip_at(0, 1), {}, false);
     REQUIRE(command(sites::put_site{settings_of(0)}).ok());
     run(3s);
+  }
+
+  /// `a` becomes the home of `shared_group`.
+  void mirror() {
+    REQUIRE(command(sites::put_home{shared_group, "a", store_id(*nodes[0].context)}).ok());
   }
 
   bool says(std::size_t i, const std::string& path, const std::string& text) {
@@ -109,8 +116,7 @@ TEST_CASE("a mirror shows its configurations after a restart without its home") 
   two_sites world;
   world.join();
   REQUIRE(world.change(0, replicated::change_config{version_of("1")}).ok());
-  REQUIRE(
-    world.command(sites::put_home{shared_group, "a", store_id(*world.nodes[0].context)}).ok());
+  world.mirror();
   world.run(3s);
   world.crash(0);
   world.crash(1);
@@ -123,8 +129,7 @@ TEST_CASE("an answer without the home's last change is not taken for a restored 
   two_sites world;
   world.join();
   REQUIRE(world.change(0, replicated::change_config{version_of("1")}).ok());
-  REQUIRE(
-    world.command(sites::put_home{shared_group, "a", store_id(*world.nodes[0].context)}).ok());
+  world.mirror();
   world.run(3s);
   world.on_answer = [](std::size_t, const std::string&, std::string& body) {
     if (auto field = body.find("lastChange"); field != body.npos)
@@ -138,6 +143,21 @@ TEST_CASE("an answer without the home's last change is not taken for a restored 
   };
   CHECK(md5_at(1) != md5_at(0));
   CHECK(world.run_until([&] { return md5_at(1) == md5_at(0); }, 15s));
+}
+
+TEST_CASE("a mirror that has never needed a copy notices that its home went back to old data") {
+  two_sites world;
+  world.join();
+  for (std::size_t i : {0U, 1U})
+    REQUIRE(world.change(i, replicated::change_config{version_of("new")}).ok());
+  world.mirror();
+  world.run(3s);
+  world.on_answer = [](std::size_t, const std::string&, std::string& body) {
+    body = std::regex_replace(body, std::regex(R"("lastChange":"\d+")"), R"("lastChange":"0")");
+  };
+  REQUIRE(world.change(0, replicated::change_config{version_of("old")}).ok());
+  world.run(5s);
+  CHECK(world.says(1, "/nacre/admin/status", "site-store-changed"));
 }
 
 TEST_CASE("sites that start together don't wait for each other") {
@@ -154,8 +174,7 @@ TEST_CASE("copies that were read before other ones are refused") {
   two_sites world;
   world.join();
   world.line.cuts = {{1, 0}, {2, 0}, {3, 0}};
-  REQUIRE(
-    world.command(sites::put_home{shared_group, "a", store_id(*world.nodes[0].context)}).ok());
+  world.mirror();
   auto counter = world.nodes[1].context->sites.mirrors.get()->find(shared_group)->counter;
   CHECK(world.change(1, replicated::copy_configs{shared_group, counter, {version_of("new")}}).ok());
   CHECK(world.change(1, replicated::copy_configs{shared_group, counter, {version_of("old")}}).code

@@ -1,6 +1,7 @@
 """Mirrors, and the configurations that Dubbo needs."""
 
 import os
+import pathlib
 import pty
 import shutil
 import subprocess
@@ -52,6 +53,8 @@ def test_a_home_without_its_disks_removes_nothing(run):
     east.start()
     east.publish("b.yaml", "b")
     wait_for(lambda: "site-store-changed" in west.problems(), "the status reports the new store")
+    log = pathlib.Path(west.nodes[0].log.name)
+    wait_for(lambda: "mirror-stopped prod/DEFAULT_GROUP: east has lost" in log.read_text(), "the log has the event")
     check_equal(west.report()["mirrors"][0]["state"], "stale", "the state of the mirror")
     check_text(west.type("status", status=10), "nacre sites home here -n NAMESPACE -g GROUP")
     check_equal((west.content("a.yaml"), west.content("b.yaml")), ("a", None), "the mirror")
