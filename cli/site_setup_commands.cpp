@@ -28,18 +28,22 @@ void allow_site(call& c) {
   auto password = random_secret().substr(0, password_chars);
   warn_of_unknown_namespace(c.node(), c.namespace_id());
   bool is_new = !user_exists(c.node(), user);
-  if (is_new)
-    c.node().send("POST", "/v3/auth/user", {{"username", user}, {"password", password}});
-  else if (c.has("--new-password"))
+  if (c.has("--new-password")) {
+    if (is_new)
+      throw failure("there is no user " + printable(user)
+                      + ". To create it, leave out --new-password",
+                    exit_status::not_found);
     c.node().send("PUT", "/v3/auth/user", {{"username", user}, {"newPassword", password}});
-  if (is_new || c.has("--new-password"))
     c.out << password << std::endl;
-  if (!is_new && c.has("--new-password")) {
     std::cerr << printable(user)
               << " has a new password, and keeps its permissions. To add one, leave out "
                  "--new-password"
               << std::endl;
     return;
+  }
+  if (is_new) {
+    c.node().send("POST", "/v3/auth/user", {{"username", user}, {"password", password}});
+    c.out << password << std::endl;
   }
   auto place = c.namespace_id() + ':' + (c.has("--group") ? c["--group"] : "*");
   std::vector resources = {place + ":naming/*"};

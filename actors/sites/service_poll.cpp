@@ -94,7 +94,8 @@ void service_poll::log_state(steady_time now) {
     return;
   if (is_stale)
     logs::sites.warn("site-stale {}: {}", status_.name,
-                     status_.problem.empty() ? "its changes arrive too slowly" : status_.problem);
+                     status_.problem.empty() ? "no complete answer has arrived in time"
+                                             : status_.problem);
   else
     logs::sites.info("site-current {}", status_.name);
 }

@@ -61,6 +61,13 @@ private:
         return complete(
           answer_,
           {ec::illegal_value, "this site already follows these nodes, under the name " + x.name});
+    is_replaced_ = std::ranges::any_of(view->sites, [&](auto& x) {
+      return x.name == site_.name && !x.store.empty() && x.store != first->first;
+    });
+    if (is_replaced_)
+      warnings_.push_back(first->second
+                          + " belongs to another cluster than the one that was followed as "
+                          + site_.name);
     site_.servers = {first->second};
     read_page({});
   }
@@ -135,7 +142,7 @@ private:
     std::size_t count = 0;
     for (auto& [service, list] : node_->sites.table.lists_of(site_.name)) {
       foreign_list kept{list->site};
-      if (reader_.follows(service->view()))
+      if (!is_replaced_ && reader_.follows(service->view()))
         for (auto& x : list->instances)
           if (!site_.dubbo || !lacks_dubbo_metadata(*node_, *service, x))
             reader_.keep(x, kept);
@@ -184,6 +191,8 @@ private:
   unsigned pages_ = 0;
   bool is_complete_ = false;
   bool needs_login_ = false;
+  /// The name has belonged to another cluster so far.
+  bool is_replaced_ = false;
 };
 
 // --- an evacuation ---

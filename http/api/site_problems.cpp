@@ -19,7 +19,10 @@ void check_followed(std::vector<problem>& all, const node_context& node, const s
     auto site = "the site " + x.name;
     if (age_of_site(*view, x, node.clock.steady()).state == "stale")
       all.push_back({"site-stale", true, self,
-                     site + " is stale, so callers get its instances only if there are no others",
+                     site
+                       + (x.age.is_loaded()
+                            ? " is stale, so callers get its instances only if there are no others"
+                            : " has not been loaded, so callers miss its instances"),
                      "nacre sites shows the age and the reason"});
     else if (x.says_evacuated)
       all.push_back({"site-evacuated",

@@ -114,6 +114,7 @@ def test_an_operator_changes_what_a_follower_may_read(run):
     for text in ("there is no namespace 'hr'", "none is printed", "other permissions: prod:*:"):
         check_text(output, text)
     check_text(east.type("sites", "allow", "west", "-n", "payroll", "--new-password"), "keeps its permissions")
+    check_text(east.type("sites", "allow", "wset", "--new-password", status=3), "there is no user site-wset")
     password = east.attempt("sites", "allow", "west", "--new-password").stdout
     permissions = east.type("sites", "allow", "west", "-n", "hr")
     check("public" not in permissions and "payroll" not in permissions, "a new password has added a permission")
@@ -138,6 +139,7 @@ def test_typing_errors_are_noticed(run):
     check_text(west.type(*add, f"{east.servers},{nobody}", *FOLLOW_PROD), f"warning: {nobody}: ")
     west.await_ips("shop", "10.1.0.1")
     check_text(west.type("sites", "add", "again", east.servers, status=1), "under the name east")
+    check_text(west.type(*add, north.servers, status=1), "The callers of 1 service would lose instances of east")
     for option in (("--services", "prod/shpo"), ("--networks", "10.11.0.0/16")):
         check_text(west.type(*add, *option, status=1), "The callers of 1 service would lose instances of east")
     output = west.type(*add, "--services", "prod/shop,prod/biling")
