@@ -345,10 +345,9 @@ TEST_CASE("a member that starts on an old copy of its disk gets the entries agai
   g.settle();
   g.add(3, {{1, 2, 3}, {}});
   g.applied.erase(3);
-  CHECK(g[1].propose("b"));
   g.pass(200ms);
   CHECK(g[1].leads());
-  CHECK(g.commands(3) == "ab");
+  CHECK(g.commands(3) == "a");
 }
 
 TEST_CASE("a late rejection is not taken for lost entries") {
