@@ -30,7 +30,7 @@ constexpr mutation mutations[] = {
   {raft::rule::count_persisted_only, "the leader counts what is not on its own disk", 8},
   {raft::rule::one_change_at_a_time, "the group changes twice at a time", 4},
   {raft::rule::vote_for_up_to_date, "a vote goes to who lacks entries", 7},
-  {raft::rule::keep_matching_entries, "a late request takes back what follows it", 3},
+  {raft::rule::keep_matching_entries, "a late request takes back what follows it", 41},
   {raft::rule::check_previous, "entries are taken behind any other", 3},
   {raft::rule::commit_matched_only, "a follower commits what it did not match", 6},
   {raft::rule::refuse_older_state, "an older state is restored", 87},
