@@ -9,7 +9,8 @@ class Authority:
     def __init__(self, folder, name):
         self.folder = folder
         self.file, self.key = folder / f"{name}.pem", folder / f"{name}.key"
-        self.run("-subj", f"/CN={name}", "-keyout", self.key, "-out", self.file)
+        # Newer versions of Python reject an authority without a key usage.
+        self.run("-subj", f"/CN={name}", "-keyout", self.key, "-out", self.file, "-addext", "keyUsage=keyCertSign")
 
     def issue(self, host):
         """@param host such as IP:127.0.0.1
