@@ -219,7 +219,8 @@ void core::on(const message& from, const append_answer& x) {
     return;
   auto& to = *heard;
   ensure(x.index <= log_.last_index());
-  // The member has lost confirmed entries, because it runs on an old copy of its disk.
+  // The member has lost confirmed entries, because it runs on an old copy of its disk. Only the
+  // answer to a later heartbeat proves that; other rejections of such entries may just be late.
   if (!x.accepted && x.asked <= to.matched && x.round > to.matched_round)
     to.matched = 0;
   if (x.accepted) {
@@ -236,9 +237,9 @@ void core::on(const message& from, const append_answer& x) {
       to.in_flight = 0;
     advance_commit();
     finish_transfer(from.from);
-  } else if (to.how == progress::state::replicate
-               ? x.asked > to.matched
-               : x.asked + 1 == to.next && to.how == progress::state::probe) {
+  } else if (x.asked > to.matched
+             && (to.how == progress::state::replicate
+                 || (to.how == progress::state::probe && x.asked + 1 == to.next))) {
     to.become_probe();
     to.next = std::max(to.matched + 1, std::min(x.asked, x.index + 1));
   }

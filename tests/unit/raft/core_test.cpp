@@ -350,6 +350,20 @@ TEST_CASE("a member that starts on an old copy of its disk gets the entries agai
   CHECK(g.commands(3) == "a");
 }
 
+TEST_CASE("a leader waits for the next heartbeat if a member rejects entries that it confirmed") {
+  group g(3);
+  g.elect(1);
+  CHECK(g[1].propose("a"));
+  g.settle();
+  g.add(3, {{1, 2, 3}, {}});
+  g.applied.erase(3);
+  CHECK(g[1].propose("b"));
+  g.settle(); // doesn't end if the leader repeats its request at once
+  CHECK(g.commands(1) == "ab");
+  g.pass(200ms);
+  CHECK(g.commands(3) == "ab");
+}
+
 TEST_CASE("a late rejection is not taken for lost entries") {
   auto x = new_leader();
   x.step({2, 1, 5, append_answer{true, 2, 3, 0}});
