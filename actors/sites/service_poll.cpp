@@ -94,8 +94,7 @@ void service_poll::log_state(steady_time now) {
     return;
   if (is_stale)
     logs::sites.warn("site-stale {}: {}", status_.name,
-                     status_.problem.empty() ? "no complete answer has arrived in time"
-                                             : status_.problem);
+                     status_.problem.empty() ? no_answer_in_time : status_.problem);
   else
     logs::sites.info("site-current {}", status_.name);
 }

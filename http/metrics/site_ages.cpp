@@ -9,7 +9,7 @@ copy_age age_of_site(const site_view& view, const site_status& x, steady_time no
                   x.problem};
   if (result.state == "stale" && result.problem.empty())
     result.problem = age > stale_age
-                       ? "no complete answer has arrived in time"
+                       ? no_answer_in_time
                        : "it answers again, and is current after 30 s without trouble";
   return result;
 }

@@ -6,6 +6,8 @@ namespace nacre {
 
 /// Above this age, a copy is stale.
 inline constexpr milliseconds stale_age{20'000};
+/// Why a site is that old although no request to it has failed.
+inline constexpr auto no_answer_in_time = "no complete answer has arrived in time";
 
 /// How old the lists of a site are, by the follower's own clock. This one number covers a dead
 /// site, a cut, a slow link and a wrong password. Pure.
