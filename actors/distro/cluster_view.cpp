@@ -124,6 +124,14 @@ const member* cluster_view::awaited() const {
   return refuses;
 }
 
+const member* cluster_view::awaited_link() const {
+  if (own_.awaits_links)
+    for (auto& x : members_)
+      if (x.address != self_ && x.is_only_reached_by_others())
+        return &x;
+  return nullptr;
+}
+
 bool cluster_view::is_refused() const {
   std::size_t refusing = 0;
   bool is_removed = false;

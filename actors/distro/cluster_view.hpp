@@ -102,6 +102,9 @@ struct member {
   /// because the member may only be restarting.
   bool seems_stopped() const { return !link_open && silent_since(refused_since); }
 
+  /// Whether other nodes hear it, while this one has no link to it.
+  bool is_only_reached_by_others() const { return state == member_state::up && !link_open; }
+
   /// Whether the link to it has closed, and nothing has arrived since. The next attempt to connect
   /// shows whether its port is open.
   bool has_closed_link() const { return !link_open && silent_since(link_closed_at); }
@@ -130,6 +133,8 @@ struct own_state {
   /// The node started recently. Clients of removed members may still be reconnecting, so their
   /// instances are kept.
   bool awaits_clients = true;
+  /// The node started recently, and has not had a link to every running member yet.
+  bool awaits_links = true;
   /// It was ready, but the cluster no longer accepts it; see `cluster_view::is_refused`.
   bool shut_out = false;
 
@@ -193,6 +198,10 @@ public:
   /// is not down. If there is none and all members that respond refuse this node, it is one of
   /// those.
   const member* awaited() const;
+
+  /// A running member that this node has to reach before it is ready, or null. Otherwise, the next
+  /// node that is restarted may be the only one that reaches both.
+  const member* awaited_link() const;
 
   /// Whether the cluster no longer accepts this node. That is the case if a member says that this
   /// node was removed, or if more than half of the members refuse it. A single refusal for another

@@ -12,6 +12,10 @@ namespace {
 /// be restarting.
 constexpr milliseconds refusal{500};
 
+/// A starting node waits this long for links to the running members. Name servers may remember for
+/// about as long that a restarted member's name was missing.
+constexpr milliseconds link_patience{30'000};
+
 } // namespace
 
 member_table::member_table(const cluster_options& terms, cluster_view_ptr last, steady_time now)
@@ -255,6 +259,13 @@ void member_table::detect_state(member& x, steady_time now) const {
   }
 }
 
+/// Until it has loaded the data, a node may not know which members are running.
+bool member_table::may_lack_links() const {
+  return !own.loaded || std::any_of(members_.begin(), members_.end(), [&](auto& x) {
+    return x.address != last_->self() && x.is_only_reached_by_others();
+  });
+}
+
 cluster_view_ptr member_table::view(steady_time now) {
   for (auto& x : members_) {
     if (x.address != last_->self()) {
@@ -269,6 +280,7 @@ cluster_view_ptr member_table::view(steady_time now) {
   }
   for (auto& x : removed_)
     detect_state(x, now);
+  own.awaits_links = own.awaits_links && now - began_ < link_patience && may_lack_links();
   // Forget nodes that joined without being listed, once their connections are lost.
   std::erase_if(members_, [](auto& x) { return x.listed_as.empty() && x.lost; });
   if (members_ != last_->members() || removed_ != last_->removed() || own != last_->own())

@@ -66,6 +66,7 @@ private:
   static bool observe_incarnation(member& x, std::int64_t heard, steady_time at);
   void detect_state(member& x, steady_time now) const;
   bool joined_elsewhere(const other_heard& x, steady_time now) const;
+  bool may_lack_links() const;
 
   const cluster_options& terms_;
   cluster_view_ptr last_;

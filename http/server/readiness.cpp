@@ -15,6 +15,10 @@ std::string readiness_problem(const api_environment& env, bool is_up) {
   auto group = node.store.view.get();
   if (node.cluster && (!group || !group->ready))
     return "it has no vote in the Raft group yet";
+  auto view = node.cluster ? node.cluster->now() : nullptr;
+  if (auto* x = view ? view->awaited_link() : nullptr)
+    return "it can't reach " + x->address + " yet"
+           + (x->link_failure.empty() ? std::string() : ": " + x->link_failure);
   return {};
 }
 

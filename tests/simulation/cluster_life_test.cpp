@@ -93,7 +93,7 @@ private:
 
   bool may_restart_next(std::size_t i) const {
     auto group = up(i) ? nodes[i].context->store.view.get() : nullptr;
-    return ready(i) && group && group->ready;
+    return ready(i) && group && group->ready && !nodes[i].context->cluster->now()->awaited_link();
   }
 
   void stop_pod(std::size_t i) {

@@ -4,6 +4,7 @@ node may miss an instance that lives, no subscriber may hear that one is gone, n
 nodes agreed on gets lost, and a node that is ready stays so."""
 
 import asyncio
+import json
 import os
 import time
 
@@ -102,8 +103,17 @@ async def shrink(cluster):
 async def late_names(cluster):
     """A pod's name leads to it only some seconds after it began."""
     cluster.controller.name_after_s = LATE_NAME_S
-    await cluster.controller.replace()
+    for pod in reversed(cluster.controller.pods):
+        await cluster.controller.replace(lambda x, wanted=pod: x is wanted)
+        await check_links(cluster, pod)
     cluster.controller.name_after_s = 0
+
+
+async def check_links(cluster, pod):
+    """The next pod stops now, so this one must not depend on it to reach another."""
+    members = json.loads(await pod.get("/nacre/admin/cluster"))["members"]
+    if unlinked := [x["address"] for x in members if "peer" in x and not x["peer"]["connected"]]:
+        cluster.complaints.add("ready without a link", pod.name, pod.name, str(unlinked))
 
 
 async def shutdown(cluster):

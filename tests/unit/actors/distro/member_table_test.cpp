@@ -584,4 +584,30 @@ TEST_CASE("clients of a node that was removed before the start have time to regi
   CHECK(x.table.view(at(15'000))->is_lost({"d:1", 1}));
 }
 
+TEST_CASE("a starting node waits for a link to a member that other nodes hear") {
+  three_nodes x;
+  auto awaited_at = [&](std::int64_t at_ms) {
+    x.hear("b:1", at_ms, 1, telling_of("c:1", 1, at_ms));
+    auto* member = x.table.view(at(at_ms))->awaited_link();
+    return member ? member->address : "";
+  };
+  x.table.view(at(0)); // no member is known to run yet
+  x.table.own.loaded = true;
+  CHECK(awaited_at(100) == "c:1");
+  SUBCASE("until the link opens, even if it closes again") {
+    x.hear("c:1", 200);
+    CHECK(awaited_at(200).empty());
+    x.table.apply(link_changed{"c:1", false, link_end::closed}, at(300));
+    CHECK(awaited_at(300).empty());
+  }
+  SUBCASE("until the member stops") {
+    x.hear("b:1", 200, 1, telling_death_of("c:1", 1));
+    CHECK_FALSE(x.table.view(at(200))->awaited_link());
+  }
+  SUBCASE("for 30 s at most") {
+    CHECK(awaited_at(29'999) == "c:1");
+    CHECK(awaited_at(30'000).empty());
+  }
+}
+
 TEST_SUITE_END();
