@@ -156,7 +156,7 @@ void add_connection_commands(command_table& table) {
     {.subject = subject,
      .name = "drain",
      .help = "Drains a node before you stop it. Load balancers no longer use it, "
-             "and its clients move to other nodes, without a failed call.",
+             "and its clients move to other nodes.",
      .options = {{"--wait", "", "Return when the node can be stopped, or fail after 3 minutes."},
                  {"--undo", "", "Undrain the node."},
                  {"--force", "", "Drain it even if no other node can take its clients."}},

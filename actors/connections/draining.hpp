@@ -6,7 +6,7 @@
 
 #include "actors/node_context.hpp"
 
-/// Takes a node out of service, so that it can be stopped without a failed call. Any thread.
+/// Takes a node out of service, so that it can be stopped without interrupting calls. Any thread.
 namespace nacre {
 
 /// Starts to move the clients to other nodes. Has no effect if the node is drained already.
