@@ -102,7 +102,7 @@ class Java(Kit):
     gets_gzip = True
     language = "java"
     tools = ("java", "javac", "mvn")
-    inputs = tuple(HERE / "java" / name for name in ("pom.xml", "Driver.java", "Configs.java"))
+    inputs = tuple(HERE / "java" / name for name in ("pom.xml", "Driver.java", "Configs.java", "ConnectionSwitch.java"))
     hears_of_empty_lists = True
 
     def install_commands(self):

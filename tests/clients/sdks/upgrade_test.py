@@ -1,6 +1,6 @@
 """Replaces the three nodes of a cluster one after another, while real SDKs use it: first by another
-program, as in an upgrade, then by the same one after draining each node. No call of an SDK may fail,
-and nothing that a client registered or published may be missing."""
+program, as in an upgrade, then by the same one. No call of an SDK may fail, and nothing that a client
+registered or published may be missing."""
 
 import http.client
 import json
@@ -21,7 +21,7 @@ SERVICE, GROUP = "upgraded", "DEFAULT_GROUP"
 DRAINED_WITHIN_S = 90
 # All SDKs have registered again at another node; Python looks every 30 s.
 SETTLED_AFTER_S = 40
-# The previous release can't be drained, so it interrupts calls when it stops.
+# The first release can't be drained, so it interrupts calls when it stops.
 INTERRUPTED_FOR_S = 5
 # How long the lists are watched after the last node has returned.
 WATCHED_AFTER_S = 5
@@ -48,6 +48,9 @@ class Member(Node):
     def listed(self):
         hosts = self.get("/nacos/v1/ns/instance/list", serviceName=SERVICE, groupName=GROUP)["hosts"]
         return {x["ip"] for x in hosts}
+
+    def can_be_drained(self):
+        return self.request("GET", "/nacre/admin/drain")[0] == 200
 
     def drain(self):
         status, text = self.request("POST", "/nacre/admin/drain")
@@ -179,21 +182,32 @@ def replace(node, program, watch):
     watch.away.discard(node)
 
 
+def drain_and_replace(node, program, watch):
+    took_s = node.drain()
+    check(node.get("/nacre/admin/connections")["found"] == 0, "it still has clients")
+    replace(node, program, watch)
+    print(f"drained in {took_s:.1f} s and replaced {node.address}", flush=True)
+
+
+def interrupt_and_replace(node, program, watch, users):
+    for x in users:
+        x.interrupted_until = time.monotonic() + INTERRUPTED_FOR_S
+    replace(node, program, watch)
+    print(f"replaced {node.address}", flush=True)
+    time.sleep(SETTLED_AFTER_S)
+
+
 def run_steps(options, members, users, watch):
     if "upgrade" in options.steps:
         for node in members:
-            for x in users:
-                x.interrupted_until = time.monotonic() + INTERRUPTED_FOR_S
-            replace(node, options.nacre, watch)
-            print(f"upgraded {node.address}", flush=True)
-            time.sleep(SETTLED_AFTER_S)
+            if node.can_be_drained():
+                drain_and_replace(node, options.nacre, watch)
+            else:
+                interrupt_and_replace(node, options.nacre, watch, users)
     if "drain" in options.steps:
         for node in members:
-            took_s = node.drain()
-            check(node.get("/nacre/admin/connections")["found"] == 0, "it still has clients")
-            replace(node, options.nacre, watch)
-            print(f"drained in {took_s:.1f} s and restarted {node.address}", flush=True)
-        time.sleep(WATCHED_AFTER_S)
+            drain_and_replace(node, options.nacre, watch)
+    time.sleep(WATCHED_AFTER_S)
 
 
 def check_published(node, users):

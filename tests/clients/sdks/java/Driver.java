@@ -41,6 +41,7 @@ public final class Driver {
             root.removeHandler(handler);
         }
         root.addHandler(new ClientLog());
+        root.addHandler(new ConnectionSwitch());
         CLIENT_LOG.setLevel(Level.FINE);
 
         Properties properties = new Properties();
