@@ -24,6 +24,8 @@ namespace {
 /// Only the password goes to standard output, so that it can be saved in a file.
 void allow_site(call& c) {
   constexpr std::size_t password_chars = 32;
+  if (auto why = site_name_problem(c["SITE"]); !why.empty())
+    throw failure(why, exit_status::wrong_usage);
   auto user = user_of_site(c["SITE"]);
   auto password = random_secret().substr(0, password_chars);
   warn_of_unknown_namespace(c.node(), c.namespace_id());

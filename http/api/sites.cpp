@@ -15,7 +15,6 @@ namespace nacre {
 
 namespace {
 
-constexpr std::size_t site_name_chars_max = 32;
 constexpr std::size_t site_servers_max = 32;
 constexpr std::size_t site_text_bytes_max = 4'096;
 constexpr std::size_t site_reason_bytes_max = 256;
@@ -100,12 +99,8 @@ void check_site_networks(const followed_site& x) {
 }
 
 void check_site(const followed_site& x) {
-  auto is_allowed = [](unsigned char one) { return std::isalnum(one) || one == '-'; };
-  if (x.name.empty() || x.name.size() > site_name_chars_max || x.name.starts_with('-')
-      || !std::all_of(x.name.begin(), x.name.end(), is_allowed))
-    refuse_parameter("the name of a site has 1 to 32 letters, digits and hyphens");
-  if (x.name == this_site)
-    refuse_parameter("the name here stands for this site. Choose another one");
+  if (auto why = site_name_problem(x.name); !why.empty())
+    refuse_parameter(why);
   if (x.servers.empty() || x.servers.size() > site_servers_max)
     refuse_parameter("name 1 to 32 nodes of the site, for example "
                      "https://10.1.0.1:8848,https://10.1.0.2:8848");

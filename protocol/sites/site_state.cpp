@@ -1,11 +1,21 @@
 #include "protocol/sites/site_state.hpp"
 
 #include <algorithm>
+#include <cctype>
 
 #include "protocol/sites/rules.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
+
+std::string site_name_problem(std::string_view name) {
+  constexpr std::size_t chars_max = 32;
+  auto is_allowed = [](unsigned char one) { return std::isalnum(one) || one == '-'; };
+  if (name.empty() || name.size() > chars_max || name.starts_with('-')
+      || !std::all_of(name.begin(), name.end(), is_allowed))
+    return "the name of a site has 1 to 32 letters, digits and hyphens";
+  return name == this_site ? "the name here stands for this site. Choose another one" : "";
+}
 
 std::uint32_t min_rule::needed_of(std::uint32_t total) const {
   if (!is_percent || value == 0)

@@ -18,6 +18,9 @@ namespace nacre {
 /// Stands for the own site wherever a command names one.
 inline constexpr std::string_view this_site = "here";
 
+/// Why a site can't have this name. Empty if it can.
+std::string site_name_problem(std::string_view name);
+
 /// The user as whom another site reads here, and under whose name its copies are stored.
 inline std::string user_of_site(const std::string& site) { return "site-" + site; }
 

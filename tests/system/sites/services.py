@@ -115,6 +115,7 @@ def test_an_operator_changes_what_a_follower_may_read(run):
         check_text(output, text)
     check_text(east.type("sites", "allow", "west", "-n", "payroll", "--new-password"), "keeps its permissions")
     check_text(east.type("sites", "allow", "wset", "--new-password", status=3), "there is no user site-wset")
+    check_text(east.type("sites", "allow", "we st", status=2), "letters, digits and hyphens")
     password = east.attempt("sites", "allow", "west", "--new-password").stdout
     permissions = east.type("sites", "allow", "west", "-n", "hr")
     check("public" not in permissions and "payroll" not in permissions, "a new password has added a permission")
