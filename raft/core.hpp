@@ -161,6 +161,9 @@ public:
   /// commit index of the group.
   bool knows_commit() const { return commit_ >= term_began_; }
   bool changes_members() const { return log_.members_index() > commit_; }
+  /// Whether a leader lacks entries that this member knows to be committed. That is only possible
+  /// if another member ran on an old copy of its disk. This one then keeps its log as it is.
+  bool has_diverged() const { return has_diverged_; }
   member_id transfers_to() const { return transfer_to_; }
 
 private:
@@ -228,6 +231,7 @@ private:
   std::uint64_t commit_;
   /// The greatest commit index that a leader has reported.
   std::uint64_t leader_commit_ = 0;
+  bool has_diverged_ = false;
   std::uint64_t applied_;
   /// The log is on the disk up to this index.
   std::uint64_t persisted_;

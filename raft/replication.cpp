@@ -21,6 +21,13 @@ void core::follow_leader(member_id from) {
 void core::on(const message& from, append_request& x) {
   ensure(!leads());
   follow_leader(from.from);
+  auto conflicts = [&](position at) {
+    return at.index <= commit_ && log_.knows(at.index) && !log_.matches(at);
+  };
+  has_diverged_ =
+    has_diverged_ || conflicts(x.previous) || std::ranges::any_of(x.entries, conflicts, &entry::at);
+  if (has_diverged_)
+    return;
   leader_commit_ = std::max(leader_commit_, x.commit);
   append_answer answer{false, x.previous.index, 0, x.round};
   if (x.previous.index < commit_) {
@@ -70,6 +77,8 @@ void core::take_entries(std::vector<entry>& entries) {
 void core::on(const message& from, state_chunk& x) {
   ensure(!leads());
   follow_leader(from.from);
+  if (has_diverged_)
+    return;
   if (log_.matches(x.last))
     commit_ = std::max(commit_, x.last.index);
   if (x.last.index <= commit_ && holds(rule::refuse_older_state)) {
@@ -218,7 +227,8 @@ void core::on(const message& from, const append_answer& x) {
   if (!heard)
     return;
   auto& to = *heard;
-  ensure(x.index <= log_.last_index());
+  if (x.index > log_.last_index()) // see `has_diverged`
+    return;
   // The member has lost confirmed entries, because it runs on an old copy of its disk. Only the
   // answer to a later heartbeat proves that; other rejections of such entries may just be late.
   if (!x.accepted && x.asked <= to.matched && x.round > to.matched_round)

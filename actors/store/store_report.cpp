@@ -37,6 +37,10 @@ std::string store_state::hindrance() const {
            + " has a copy of this node's data folder, so both nodes are inactive. Stop one of "
              "them, "
              "and start it again with an empty data folder";
+  if (core && core->has_diverged())
+    return "the leader lacks changes that this node has confirmed, because another node started on "
+           "an old copy of its data folder. Stop this node, save its data with \"nacre backup "
+           "FILE\" and its --data-dir, and start it with an empty data folder";
   return disk.failure.empty() ? std::string()
                               : "this node can't write to its disk: " + disk.failure;
 }
@@ -100,6 +104,8 @@ void store_state::note_participation(steady_time now, const std::string& conflic
     else
       logs::store.error("data-from-another-cluster: {}", conflict);
   }
+  if (core && core->has_diverged() && complained_of.insert(hindrance()).second)
+    logs::store.error("store-diverged: {}", hindrance());
   if (leader() != raft::nobody || members->any_has_leader(now))
     leader_heard = now;
   auto patience = members->hears_majority(now) ? beginning_patience : lonely_patience;

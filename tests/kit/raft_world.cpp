@@ -162,6 +162,10 @@ void raft_world::deliver() {
     auto* to = find(x.to);
     if (!to || !to->core || is_cut(x.from, x.to))
       continue;
+    if (auto* answer = std::get_if<raft::append_answer>(&x.body);
+        answer && to->core->leads() && x.term == to->core->term()
+        && answer->index > to->core->entries().last_index())
+      violated(std::to_string(x.from) + " confirms entries that the leader lacks");
     to->core->step(std::move(x));
     check_leader(*to);
     check_commit(*to);
@@ -400,6 +404,8 @@ void raft_world::check_commit(node& x) {
   }
   if (x.core->commit() < x.seen_commit)
     violated("what is committed at " + std::to_string(x.self) + " became less");
+  if (x.core->has_diverged())
+    violated("the leader lacks what is committed at " + std::to_string(x.self));
   x.seen_commit = x.core->commit();
 }
 

@@ -12,7 +12,7 @@ using namespace nacre;
 
 namespace {
 
-constexpr std::uint64_t seeds_max = 5'000;
+constexpr std::uint64_t seeds_max = 20'000;
 
 struct mutation {
   raft::rule broken;
@@ -23,14 +23,14 @@ struct mutation {
 
 constexpr mutation mutations[] = {
   {raft::rule::answer_after_entries_persist, "entries are acknowledged before they are on the disk",
-   178},
+   310},
   {raft::rule::answer_after_vote_persists, "a vote is told before it is on the disk", 787},
-  {raft::rule::commit_own_term_only, "entries of earlier terms are committed by counting", 2175},
+  {raft::rule::commit_own_term_only, "entries of earlier terms are committed by counting", 9803},
   {raft::rule::remember_vote, "a restart forgets the vote", 59},
   {raft::rule::count_persisted_only, "the leader counts what is not on its own disk", 8},
   {raft::rule::one_change_at_a_time, "the group changes twice at a time", 4},
   {raft::rule::vote_for_up_to_date, "a vote goes to who lacks entries", 7},
-  {raft::rule::keep_matching_entries, "a late request takes back what follows it", 41},
+  {raft::rule::keep_matching_entries, "a late request takes back what follows it", 267},
   {raft::rule::check_previous, "entries are taken behind any other", 3},
   {raft::rule::commit_matched_only, "a follower commits what it did not match", 6},
   {raft::rule::refuse_older_state, "an older state is restored", 87},
@@ -39,7 +39,7 @@ constexpr mutation mutations[] = {
   {raft::rule::vote_once, "two votes in a term", 3},
   {raft::rule::count_voters_only, "learners count", 66},
   {raft::rule::state_brings_members, "a state comes without its group", 16},
-  {raft::rule::remember_term, "a restart forgets the term", 77},
+  {raft::rule::remember_term, "a restart forgets the term", 81},
   {raft::rule::follow_later_term, "a leader goes on in a later term", 36},
   {raft::rule::apply_once, "a request that is sent twice takes effect twice", 2},
 };

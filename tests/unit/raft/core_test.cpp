@@ -364,6 +364,34 @@ TEST_CASE("a leader waits for the next heartbeat if a member rejects entries tha
   CHECK(g.commands(3) == "ab");
 }
 
+TEST_CASE("a member keeps its log if a leader lacks committed entries, and the others go on") {
+  group g(3);
+  g.elect(1);
+  g.cut = {2};
+  for (auto* command : {"a", "b", "c"})
+    CHECK(g[1].propose(command));
+  g.pass(200ms);
+  REQUIRE(g.commands(3) == "abc");
+  g.add(1, {{1, 2, 3}, {}}); // an old copy of its disk
+  g.applied.erase(1);
+  g.cut = {3};
+  g.pass(3'000ms);
+  REQUIRE(g[2].leads());
+  std::string later;
+  SUBCASE("the leader's log is shorter") { later = "d"; }
+  SUBCASE("the leader's log is longer") { later = "defgh"; }
+  for (char command : later)
+    CHECK(g[2].propose({command}));
+  g.settle();
+  g.cut = {};
+  g.pass(1'000ms);
+  CHECK(g[3].has_diverged());
+  CHECK(g.commands(3) == "abc");
+  CHECK(g[2].propose("z"));
+  g.pass(200ms);
+  CHECK(g.commands(1) == later + "z");
+}
+
 TEST_CASE("a late rejection is not taken for lost entries") {
   auto x = new_leader();
   x.step({2, 1, 5, append_answer{true, 2, 3, 0}});
