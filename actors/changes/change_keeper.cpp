@@ -6,6 +6,20 @@
 
 namespace nacre {
 
+namespace {
+
+std::string why_not_understood(const replicated::needed_level& needed, const cluster_view& view) {
+  if (view.common_level(node_level) >= needed.level)
+    for (auto& x : view.members())
+      if (x.address != view.self() && !x.was_reached)
+        return "the version of " + x.address
+               + " is unknown, and may be too old for this change. Start that node, or remove it "
+                 "from the member lists";
+  return std::string(needed.otherwise);
+}
+
+} // namespace
+
 void change_keeper_state::start(node_context_ptr ctx) { context = std::move(ctx); }
 
 outcome change_keeper_state::check(propose& msg) const {
@@ -14,7 +28,7 @@ outcome change_keeper_state::check(propose& msg) const {
   use_older_command(*context, msg.what);
   if (auto needed = replicated::needs_of(msg.what);
       !members_understand(needed.level, context->cluster))
-    return {ec::unavailable, std::string(needed.otherwise)};
+    return {ec::unavailable, why_not_understood(needed, *context->cluster->now())};
   return check_change(*context, msg);
 }
 

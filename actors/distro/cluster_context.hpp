@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -46,6 +47,12 @@ struct cluster_context {
   /// Whether this node may answer clients.
   bool serves() const { return now()->serves(); }
 
+  /// The newest level that all members understand (see `node_level`).
+  std::uint32_t common_level() const { return now()->common_level(assumed_level_); }
+
+  /// The cluster has had this level, so it also applies to members that this node can't reach.
+  void assume_level(std::uint32_t level);
+
   /// @returns false if the message is dropped, because there is no link or its queue is full
   bool send(cluster_peer& to, cluster_message message) const {
     return to.send(now()->incarnation(), std::move(message));
@@ -55,6 +62,7 @@ struct cluster_context {
   connection_owner_ptr owner(const std::string& node, std::int64_t incarnation);
 
 private:
+  std::atomic<std::uint32_t> assumed_level_{0};
   std::mutex owners_lock_;
   std::map<std::string, connection_owner_ptr> owners_;
 };
@@ -63,7 +71,7 @@ private:
 /// @param cluster null in a standalone node, which has no other members
 inline bool members_understand(std::uint32_t level,
                                const std::shared_ptr<cluster_context>& cluster) {
-  return !cluster || cluster->now()->common_level() >= level;
+  return !cluster || cluster->common_level() >= level;
 }
 
 /// Why `peer` can't answer messages of `level` now, for operators. Empty if it can.

@@ -91,11 +91,11 @@ cluster_view::cluster_view(const cluster_view& before, own_state own, std::vecto
   reunited_ = reunited ? now : before.reunited_;
 }
 
-std::uint32_t cluster_view::common_level() const {
+std::uint32_t cluster_view::common_level(std::uint32_t assumed) const {
   auto level = node_level;
   for (auto& x : members_)
     if (x.address != self_)
-      level = std::min(level, x.level);
+      level = std::min(level, x.was_reached ? x.level : assumed);
   return level;
 }
 
@@ -124,11 +124,10 @@ const member* cluster_view::awaited() const {
   return refuses;
 }
 
-const member* cluster_view::awaited_link() const {
-  if (own_.awaits_links)
-    for (auto& x : members_)
-      if (x.address != self_ && x.is_only_reached_by_others())
-        return &x;
+const member* cluster_view::unreached() const {
+  for (auto& x : members_)
+    if (x.address != self_ && x.is_only_reached_by_others())
+      return &x;
   return nullptr;
 }
 

@@ -19,7 +19,7 @@ namespace nacre {
 
 /// Version of the messages, log entries and snapshots that this release writes. Increase it when
 /// the previous release can't read them. Release 0.1.0 has level 0.
-inline constexpr std::uint32_t node_level = 10;
+inline constexpr std::uint32_t node_level = 11;
 
 enum class member_state : std::uint8_t {
   up,
@@ -82,6 +82,8 @@ struct member {
   std::uint64_t records = 0;
   /// Newest level of messages and log entries that it understands, see `node_level`. 0 until known.
   std::uint32_t level = 0;
+  /// Whether a link to it has opened since this node started. Only then is its level known.
+  bool was_reached = false;
   /// Whether it reports that an operator has taken it out of service.
   bool drained = false;
   /// Its release, as in `build_name`. Empty until known.
@@ -160,7 +162,8 @@ public:
 
   /// Level of the oldest release among the members. Use a new format only once all members
   /// understand it.
-  std::uint32_t common_level() const;
+  /// @param assumed the level of members that this node has never reached
+  std::uint32_t common_level(std::uint32_t assumed = 0) const;
 
   const std::vector<member>& members() const { return members_; }
   const member* find(std::string_view address) const;
@@ -199,9 +202,12 @@ public:
   /// those.
   const member* awaited() const;
 
-  /// A running member that this node has to reach before it is ready, or null. Otherwise, the next
-  /// node that is restarted may be the only one that reaches both.
-  const member* awaited_link() const;
+  /// A member that only other nodes reach, or null.
+  const member* unreached() const;
+
+  /// Such a member, if this node has to reach it before it is ready. Otherwise, the next node that
+  /// is restarted may be the only one that reaches both.
+  const member* awaited_link() const { return own_.awaits_links ? unreached() : nullptr; }
 
   /// Whether the cluster no longer accepts this node. That is the case if a member says that this
   /// node was removed, or if more than half of the members refuse it. A single refusal for another

@@ -271,6 +271,8 @@ void distro_peer_state::send_heartbeat() {
                           other.dead ? -1 : to_ms(std::max(0ms, now - other.last_alive))});
   send(std::move(x));
   report_clients(*context, *peer);
+  if (auto known = view->find(peer->address); known && known->level >= cluster_level::needs)
+    send(cluster_level{context->cluster->common_level()});
 }
 
 // --- messages from the peer ---
@@ -450,6 +452,10 @@ void distro_peer_state::on_peer(probe_findings& msg) { take_answer(msg.id, msg);
 
 void distro_peer_state::on_peer(removed_members& msg) {
   notify_membership(removals_reported{peer->address, std::move(msg.addresses)});
+}
+
+void distro_peer_state::on_peer(const cluster_level& msg) {
+  context->cluster->assume_level(msg.level);
 }
 
 // --- clients ---

@@ -118,6 +118,7 @@ void member_table::apply(const peer_introduced& msg, steady_time now) {
   }
   if (x) {
     x->level = msg.level;
+    x->was_reached = true;
     x->release = msg.release;
   }
 }

@@ -1,6 +1,7 @@
 #include "actors/store/replicated_state.hpp"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "protocol/model/naming_rules.hpp"
@@ -420,6 +421,7 @@ replicated_state::applied replicated_state::apply(const replicated::request& x,
     if (auto known = of.done.find(x.number); known != of.done.end())
       return {known->second, std::nullopt};
   }
+  used_level_ = std::max(used_level_, replicated::needs_of(x.what).level);
   applier one(*this, x, index, out);
   out.done = std::visit([&](auto& command) { return one.run(command); }, x.what);
   of.answered_below = std::max(of.answered_below, x.answered_below);
@@ -552,6 +554,10 @@ replicated_state replicated_state::load(std::string_view bytes) {
   replicated_state x;
   wire::frame_reader in(bytes);
   auto written_as = in.take_version_up_to(newest_format);
+  // By format: the level of the commands that make it necessary.
+  constexpr std::array levels{0U, 0U, 0U, 2U, 3U, 4U, 7U, 8U, 9U, 10U};
+  static_assert(levels.size() == newest_format + 1);
+  x.used_level_ = levels.at(written_as);
   auto each = [&](auto f) {
     std::uint32_t count = 0;
     for (in(count); count > 0; --count)

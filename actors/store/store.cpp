@@ -110,6 +110,8 @@ void store_state::work() {
     complete(std::exchange(transfer, nullptr));
   }
   apply_committed();
+  if (context->cluster)
+    context->cluster->assume_level(state.used_level());
   send_writes();
   send_messages();
   take_reads();

@@ -423,6 +423,16 @@ struct difference_answer {
   auto fields() { return std::tie(id, found, is_cut); }
 };
 
+// --- only for members with level 11 or higher ---
+
+/// The level of the oldest member, as far as the sender knows. Sent with each heartbeat.
+struct cluster_level {
+  static constexpr std::uint32_t needs = 11;
+  std::uint32_t level = 0;
+
+  auto fields() { return std::tie(level); }
+};
+
 /// The index is part of the format, so add new messages at the end.
 using cluster_message =
   std::variant<heartbeat, farewell, record_batch, batch_ack, client_verify_failed, renewals,
@@ -430,7 +440,7 @@ using cluster_message =
                service_answer, subscriber_query, subscriber_answer, store_message, probe_query,
                probe_findings, removed_members, history_query, history_answer, client_load,
                rebalance_request, drain_state, read_query, read_answer, difference_query,
-               difference_answer>;
+               difference_answer, cluster_level>;
 
 struct cluster_frame {
   /// Increases with each start of the sender.

@@ -412,6 +412,41 @@ TEST_CASE("nodes that can't be compared are named, and then the nodes don't coun
   CHECK(cluster.get(0, differing_path).text == missing("older release"));
 }
 
+TEST_CASE("a node that starts while a member is down publishes configurations") {
+  cluster_api cluster;
+  cluster.run_all();
+  const std::string publish = "/nacos/v3/admin/cs/config?dataId=a&groupName=G&content=1";
+  std::vector<std::size_t> restarted;
+  SUBCASE("another node knows the member's level") { restarted = {0}; }
+  SUBCASE("the cluster has published before") {
+    REQUIRE(cluster.ask(0, http_method::post, publish).status == 200);
+    cluster.run(1s);
+    restarted = {0, 1};
+  }
+  cluster.crash(2);
+  for (auto i : restarted)
+    cluster.crash(i);
+  for (auto i : restarted)
+    cluster.start(i);
+  cluster.run(30s);
+  CHECK(cluster.ask(0, http_method::post, publish).status == 200);
+}
+
+TEST_CASE("a member that is down may still be too old for a change") {
+  cluster_api cluster;
+  cluster.net->old_nodes = {{cluster.address(2), 2}};
+  cluster.run_all();
+  cluster.crash(2);
+  cluster.crash(0);
+  cluster.start(0);
+  cluster.run(30s);
+  const std::string publish = "/nacos/v3/admin/cs/config?dataId=a&groupName=G&content=1";
+  auto refused = cluster.ask(0, http_method::post, publish);
+  CHECK(refused.status == 503);
+  CHECK(refused.has("the version of " + cluster.address(2) + " is unknown"));
+  CHECK(cluster.ask(1, http_method::post, publish).has("update all nodes first"));
+}
+
 TEST_CASE("newer features of configurations are refused until all members have them") {
   cluster_api cluster;
   cluster.net->old_nodes = {{cluster.address(2), 7}};

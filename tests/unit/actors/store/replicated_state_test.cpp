@@ -347,6 +347,8 @@ TEST_CASE("overrides keep their reason and end, in a format that older releases 
   CHECK(saved.front() == 5);
   auto loaded = replicated_state::load(saved);
   CHECK(loaded.save() == saved);
+  CHECK(s.state.used_level() == put_limited_overrides::needs.level);
+  CHECK(loaded.used_level() == s.state.used_level());
   auto& x = *loaded.find(orders)->overrides->at("a:1:DEFAULT");
   CHECK(x.reason == "reboot");
   CHECK(x.until_ms == 5'000);
