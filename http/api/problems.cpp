@@ -112,7 +112,8 @@ private:
       error("no-leader", self_,
             "the Raft group has no leader, so changes of persistent instances, settings and "
             "configurations fail",
-            "start more than half of the members, and check that they reach each other");
+            "start more than half of the members, including those that ran last, and check that "
+            "they reach each other");
   }
 
   void check_disk() {

@@ -4,6 +4,23 @@
 
 namespace nacre {
 
+namespace {
+
+std::string joining_problem(const node_context& node) {
+  auto group = node.store.view.get();
+  auto view = node.cluster->now();
+  bool has_joined = group && group->ready;
+  if (!has_joined && group && !group->problem.empty())
+    return group->problem;
+  // Without a vote, this member may be the leader.
+  if (auto* x = has_joined ? view->awaited_link() : view->unreached())
+    return "it can't reach " + x->address + " yet"
+           + (x->link_failure.empty() ? std::string() : ": " + x->link_failure);
+  return has_joined ? "" : "it has no vote in the Raft group yet";
+}
+
+} // namespace
+
 std::string readiness_problem(const api_environment& env, bool is_up) {
   auto& node = *env.context;
   if (node.connections.descriptors_scarce)
@@ -12,14 +29,7 @@ std::string readiness_problem(const api_environment& env, bool is_up) {
     return unready_reason(env);
   if (node.is_draining())
     return "it is being drained";
-  auto group = node.store.view.get();
-  if (node.cluster && (!group || !group->ready))
-    return "it has no vote in the Raft group yet";
-  auto view = node.cluster ? node.cluster->now() : nullptr;
-  if (auto* x = view ? view->awaited_link() : nullptr)
-    return "it can't reach " + x->address + " yet"
-           + (x->link_failure.empty() ? std::string() : ": " + x->link_failure);
-  return {};
+  return node.cluster ? joining_problem(node) : std::string();
 }
 
 std::string replication_problem(const api_environment& env) {
@@ -37,6 +47,8 @@ std::string replication_problem(const api_environment& env) {
 std::string unready_reason(const api_environment& env) {
   auto& cluster = env.context->cluster;
   auto problem = cluster ? cluster->now()->problem() : std::string();
+  if (auto group = env.context->store.view.get(); problem.empty() && group)
+    problem = group->problem;
   if (problem.empty() && env.context->sites.is_loading)
     return "it is loading the services of other sites";
   return problem.empty() ? "it is starting" : problem;
