@@ -354,6 +354,7 @@ TEST_CASE("nodes that support it get the reason why a connection lost its instan
     self.address = "a:1";
     peer.address = "b:1";
     peer.level = level;
+    peer.was_reached = true;
     cluster_view view("a:1", {}, {self, peer});
     replica x{publication_of({"1.1.1.1"})->lease, 1, record_state::removed};
     x.gone_why = why;
