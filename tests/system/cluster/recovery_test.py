@@ -1,0 +1,93 @@
+"""Nodes of a cluster return after failures, as docs/backup.md describes them."""
+
+import shutil
+import subprocess
+import sys
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
+from tests.harness.program import main
+
+CONFIGS = "/nacos/v1/cs/configs"
+READINESS = "/nacos/v1/console/health/readiness"
+# More than the log entries that the elections of the other nodes add.
+CHANGES = 30
+
+
+def start(nodes, same_data=True):
+    for x in nodes:
+        x.launch(same_data, ["nacre.cluster.rejoin-patience-ms=0"])
+    for x in nodes:
+        x.await_ready()
+
+
+def kill(nodes):
+    for x in nodes:
+        x.kill()
+
+
+def term_of(node):
+    return node.get("/nacre/admin/store")["term"]
+
+
+def publish(node, content):
+    """Tries again, because the nodes may be electing a leader."""
+    eventually(lambda: node.request("POST", CONFIGS, dataId="a", group="G", content=content) == (200, "true"),
+               TIMEOUT_S, f"{content} is published")
+
+
+def await_content(node, content):
+    eventually(lambda: node.request("GET", CONFIGS, dataId="a", group="G") == (200, content),
+               TIMEOUT_S, f"{node.address} has {content}")
+
+
+def test_two_nodes_publish_after_a_power_failure_that_the_third_has_not_survived(run):
+    nodes = run.cluster()
+    start(nodes, same_data=False)
+    publish(nodes[0], "before")
+    kill(nodes)
+    start(nodes[:2])
+    publish(nodes[0], "after")
+    await_content(nodes[1], "after")
+
+
+def test_a_node_keeps_changes_that_the_others_lost_to_an_old_copy(run):
+    rolled_back, absent, current = nodes = run.cluster()
+    data, copy = rolled_back.folder / "node-data-1", run.new_folder("copy") / "data"
+    start(nodes, same_data=False)
+    publish(current, "first")
+    for x in nodes:
+        await_content(x, "first")
+    kill(nodes)
+    shutil.copytree(data, copy)
+    start([rolled_back, current])
+    for number in range(CHANGES):
+        publish(current, f"confirmed {number}")
+    lost_term = term_of(current)
+    kill([rolled_back, current])
+    shutil.rmtree(data)
+    copy.rename(data)
+    start([rolled_back, absent])
+    while term_of(absent) <= lost_term:  # Raft can't tell entries of one term apart
+        kill([rolled_back, absent])
+        start([rolled_back, absent])
+    publish(absent, "other")
+
+    current.launch(same_data=True)
+    eventually(lambda: "the leader lacks changes" in current.request("GET", READINESS)[1],
+               TIMEOUT_S, "the node says why it doesn't take part")
+    publish(absent, "last")
+    current.stop()
+    backup = [run.nacre, "backup", copy, "--data-dir", current.folder / "node-data-1"]
+    check_equal(subprocess.run(backup, timeout=TIMEOUT_S, check=False).returncode, 0, "exit status of the backup")
+    check(b"confirmed" in copy.read_bytes(), "the backup has the confirmed change")
+    current.start()
+    await_content(current, "last")
+
+
+def test(run):
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(run), at_a_time=2)
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_names)
