@@ -38,6 +38,9 @@ constexpr std::size_t clusters_max = 1'000;
 /// - 8: with the accounts of outside users
 /// - 9: with joined sites
 constexpr std::uint8_t newest_format = 9;
+/// For each format, the level of the commands that make it necessary.
+constexpr std::array level_of_format{0U, 0U, 0U, 2U, 3U, 4U, 7U, 8U, 9U, 10U};
+static_assert(level_of_format.size() == newest_format + 1);
 
 std::string text_of(const switch_domain& x) {
   json_writer out;
@@ -554,10 +557,7 @@ replicated_state replicated_state::load(std::string_view bytes) {
   replicated_state x;
   wire::frame_reader in(bytes);
   auto written_as = in.take_version_up_to(newest_format);
-  // By format: the level of the commands that make it necessary.
-  constexpr std::array levels{0U, 0U, 0U, 2U, 3U, 4U, 7U, 8U, 9U, 10U};
-  static_assert(levels.size() == newest_format + 1);
-  x.used_level_ = levels.at(written_as);
+  x.used_level_ = level_of_format.at(written_as);
   auto each = [&](auto f) {
     std::uint32_t count = 0;
     for (in(count); count > 0; --count)
