@@ -104,7 +104,7 @@ struct member {
   /// because the member may only be restarting.
   bool seems_stopped() const { return !link_open && silent_since(refused_since); }
 
-  /// Whether other nodes hear it, while this one has no link to it.
+  /// Whether other nodes report it as up, although this node has no link to it.
   bool is_only_reached_by_others() const { return state == member_state::up && !link_open; }
 
   /// Whether the link to it has closed, and nothing has arrived since. The next attempt to connect

@@ -12,8 +12,8 @@ namespace {
 /// be restarting.
 constexpr milliseconds refusal{500};
 
-/// A starting node waits this long for links to the running members. Name servers may remember for
-/// about as long that a restarted member's name was missing.
+/// A starting node waits this long for links to the running members. DNS servers may cache a failed
+/// lookup of a restarted member for about as long.
 constexpr milliseconds link_patience{30'000};
 
 } // namespace

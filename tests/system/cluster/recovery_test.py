@@ -68,7 +68,7 @@ def test_a_node_keeps_changes_that_the_others_lost_to_an_old_copy(run):
     shutil.rmtree(data)
     copy.rename(data)
     start([rolled_back, absent])
-    while term_of(absent) <= lost_term:  # Raft can't tell entries of one term apart
+    while term_of(absent) <= lost_term:  # Raft only detects a conflict if the terms differ
         kill([rolled_back, absent])
         start([rolled_back, absent])
     publish(absent, "other")
