@@ -7,6 +7,7 @@ answer to its registration until it begins to drop."""
 
 import asyncio
 import collections
+import json
 import random
 import re
 import time
@@ -19,6 +20,7 @@ from tests.system.hostile.node import Node
 SERVICES = 20
 BEATING_SERVICES = 5
 BEAT_EVERY_S = 5.0
+BEAT_TIMEOUT_S = 15.0  # the default of Nacos
 TERM_S = 2.0  # how long an instance may be seen after its connection began to end
 # The term is counted in ticks: a pause, then a write that the node answers. They slow down with the machine.
 TICK_S = 0.05
@@ -27,7 +29,6 @@ TERM_TICKS = round(TERM_S / TICK_S)
 SETTINGS = [f"nacre.grpc.setup-patience-ms={TIMEOUT_S * 1000}"]
 SHOWN_MAX = 20
 IP = re.compile(rb'"ip":"([\d.]+)"')
-UNHEALTHY = re.compile(rb'"healthy":false')
 WAYS = ("close", "reset", "cancel_stream", "close_half", "deregister")
 
 
@@ -52,7 +53,9 @@ class Churn:
         self.gone = {}  # ip -> when it began to drop: time and ticks
         self.begun = set()  # registration sent, and not yet known to be done
         self.last_push = {}
-        self.lives = self.ticks = self.registered_beating = 0
+        self.beat_sent = {}  # instance -> when its last confirmed heartbeat or registration was sent
+        self.overdue = set()
+        self.lives = self.ticks = 0
         self.count = collections.Counter()
         self.complaints = []
         self.longest_ghost_s = self.latest_beat_s = 0.0
@@ -122,40 +125,55 @@ class Churn:
     # --- those that stay ---
 
     @staticmethod
-    def beating(i):
-        return f"serviceName=beat-{i % BEATING_SERVICES}&ip=11.0.{i >> 8}.{i & 255}&port=80"
+    def beating_ip(i):
+        return f"11.0.{i >> 8}.{i & 255}"
+
+    def beating(self, i):
+        return f"serviceName=beat-{i % BEATING_SERVICES}&ip={self.beating_ip(i)}&port=80"
+
+    def may_have_expired(self, i):
+        """A busy machine can delay a heartbeat beyond its timeout. The node must then expire the instance."""
+        if not self.options.full and time.monotonic() - self.beat_sent[i] >= BEAT_TIMEOUT_S:
+            self.overdue.add(i)
+        return i in self.overdue
 
     async def beat(self, mine):
         http = await Http().open(self.node.port)
         for i in mine:
+            sent = time.monotonic()
             answer = await http.ask("POST", "/nacos/v1/ns/instance?" + self.beating(i))
             if answer != b"ok":
                 self.complain(f"registration of a beating instance: {answer[:200]}")
-            self.registered_beating += 1
+            self.beat_sent[i] = sent
         due = time.monotonic()
         while True:
             for i in mine:
                 due += BEAT_EVERY_S / len(mine)
                 if not await self.pause(max(due - time.monotonic(), 0)):
                     return
-                self.latest_beat_s = max(self.latest_beat_s, time.monotonic() - due)
+                sent = time.monotonic()
+                self.latest_beat_s = max(self.latest_beat_s, sent - due)
                 answer = await http.ask("PUT", "/nacos/v1/ns/instance/beat?" + self.beating(i))
                 self.count["beats"] += 1
-                if b'"code":10200' not in answer:
+                if not self.may_have_expired(i) and b'"code":10200' not in answer:
                     self.complain(f"beat: {answer[:200]}")
+                self.beat_sent[i] = sent
 
     async def watch_beating(self):
         http = await Http().open(self.node.port)
-        wanted = collections.Counter(i % BEATING_SERVICES for i in range(self.options.beating))
         while await self.pause(0.1):
-            for service, count in wanted.items():
-                target = f"/nacos/v1/ns/instance/list?serviceName=beat-{service}"
-                seen = await http.ask("GET", target)
+            for service in range(BEATING_SERVICES):
+                seen = await http.ask("GET", f"/nacos/v1/ns/instance/list?serviceName=beat-{service}")
+                hosts = json.loads(seen)["hosts"]
                 self.count["samples of beating"] += 1
-                if len(IP.findall(seen)) != count or UNHEALTHY.search(seen):
+                members = range(service, self.options.beating, BEATING_SERVICES)
+                excused = {self.beating_ip(i) for i in members if self.may_have_expired(i)}
+                wanted = sorted((ip, True) for ip in map(self.beating_ip, members) if ip not in excused)
+                found = sorted((x["ip"], x["healthy"]) for x in hosts if x["ip"] not in excused)
+                if found != wanted:
                     self.complain(
-                        f"beat-{service}: {len(IP.findall(seen))} of {count} instances,"
-                        f" {len(UNHEALTHY.findall(seen))} unhealthy"
+                        f"beat-{service}: {len(found)} of {len(wanted)} instances,"
+                        f" {sum(not healthy for _, healthy in found)} unhealthy"
                     )
 
     # --- those that look ---
@@ -217,7 +235,7 @@ class Churn:
             *(self.flap() for _ in range(self.options.clients)),
         ]
         tasks = [asyncio.create_task(x) for x in tasks]
-        check(await self.until(lambda: self.registered_beating == self.options.beating), "all instances register")
+        check(await self.until(lambda: len(self.beat_sent) == self.options.beating), "all instances register")
         tasks.append(asyncio.create_task(self.watch_beating()))
         await asyncio.sleep(self.options.seconds)
         self.count["most at once"] = sum(map(len, self.living))
@@ -260,7 +278,8 @@ def test(run):
         churn.complain(f"{len(bad)} bad lines in the log, such as {bad[:3]}")
     print(f"{churn.lives} lives; " + ", ".join(f"{n} {x}" for x, n in churn.count.items()))
     print(f"an instance stayed at most {churn.longest_ghost_s:.2f} s after its end began;"
-          f" heartbeats were late by at most {churn.latest_beat_s:.2f} s")
+          f" heartbeats were late by at most {churn.latest_beat_s:.2f} s,"
+          f" and beyond their timeout for {len(churn.overdue)} instances")
     check(not churn.complaints, f"{churn.count['complaints']} complaints with seed {options.seed}")
 
 
