@@ -331,6 +331,19 @@ TEST_CASE("a starting node reports that it is not ready until it has the cluster
   CHECK(cluster.get(0, "/nacos/v2/ns/instance/list?serviceName=s").status == 200);
 }
 
+TEST_CASE("a starting node names a running member that it can't reach, until it reaches it") {
+  cluster_api cluster;
+  cluster.run_all().crash(2);
+  cluster.cut(1, 2);
+  cluster.start(2);
+  auto readiness = [&] { return cluster.get(2, "/nacos/v1/console/health/readiness"); };
+  REQUIRE(cluster.run_until([&] { return cluster.ready(2); }, 20s));
+  CHECK(readiness().status == 500);
+  CHECK(readiness().has("it can't reach " + cluster.address(1) + " yet"));
+  cluster.net->heal();
+  CHECK(cluster.run_until([&] { return readiness().status == 200; }, 10s));
+}
+
 // --- clients ---
 
 TEST_CASE("connections of other nodes are listed, with the node that owns them") {
