@@ -361,7 +361,7 @@ void use_older_command(const node_context& node, replicated::command& x) {
     review->what = std::move(without_account);
   }
   auto overrides = std::get_if<replicated::put_overrides>(&x);
-  if (overrides && !members_understand(1, node.cluster)) {
+  if (overrides && !members_understand(wire_level::two_way_links, node.cluster)) {
     auto known = node.naming.metadata.overrides(overrides->service.view());
     overrides->changes =
       as_replacements(std::move(overrides->changes), known ? *known : override_table());

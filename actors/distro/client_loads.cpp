@@ -14,11 +14,6 @@ milliseconds report_term(const cluster_options& options) {
   return std::max(usual, 2 * options.heartbeat_interval);
 }
 
-/// Members need this level to report their clients, see `node_level`.
-constexpr std::uint32_t reporting_level = 4;
-/// Members need this level to report whether an operator drains them.
-constexpr std::uint32_t draining_level = 5;
-
 } // namespace
 
 bool takes_clients(const node_context& context) {
@@ -30,10 +25,10 @@ bool takes_clients(const node_context& context) {
 void report_clients(const node_context& context, cluster_peer& to) {
   auto view = context.cluster->now();
   auto known = view->find(to.address);
-  if (!known || known->level < reporting_level)
+  if (!known || known->level < wire_level::operations)
     return;
   context.cluster->send(to, client_load{context.connections.table.size(), takes_clients(context)});
-  if (known->level >= draining_level)
+  if (known->level >= wire_level::drain_state)
     context.cluster->send(to, drain_state{context.is_draining()});
 }
 
@@ -52,7 +47,7 @@ std::vector<node_load> loads_of_others(const node_context& context) {
     x.address = peer->address;
     x.incarnation = known->incarnation;
     auto& clients = peer->clients;
-    bool reports = known->level >= reporting_level;
+    bool reports = known->level >= wire_level::operations;
     bool is_up = known->state == member_state::up && known->loaded && !known->left;
     if (is_up && reports && now - clients.reported.load() <= term)
       x.clients = clients.count;

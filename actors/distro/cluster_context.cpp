@@ -33,14 +33,14 @@ connection_owner_ptr cluster_context::owner(const std::string& node, std::int64_
   return last;
 }
 
-void cluster_context::assume_level(std::uint32_t level) {
+void cluster_context::assume_level(wire_level level) {
   auto before = assumed_level_.load();
   while (before < level && !assumed_level_.compare_exchange_weak(before, level)) {
   }
 }
 
 std::string_view silent_because(const cluster_context& cluster, const cluster_peer& peer,
-                                std::uint32_t level) {
+                                wire_level level) {
   if (!peer.open())
     return "not connected";
   auto view = cluster.now();

@@ -47,11 +47,11 @@ struct cluster_context {
   /// Whether this node may answer clients.
   bool serves() const { return now()->serves(); }
 
-  /// The newest level that all members understand (see `node_level`).
-  std::uint32_t common_level() const { return now()->common_level(assumed_level_); }
+  /// The newest level that all members understand.
+  wire_level common_level() const { return now()->common_level(assumed_level_); }
 
   /// The cluster has had this level, so it also applies to members that this node can't reach.
-  void assume_level(std::uint32_t level);
+  void assume_level(wire_level level);
 
   /// @returns false if the message is dropped, because there is no link or its queue is full
   bool send(cluster_peer& to, cluster_message message) const {
@@ -62,20 +62,19 @@ struct cluster_context {
   connection_owner_ptr owner(const std::string& node, std::int64_t incarnation);
 
 private:
-  std::atomic<std::uint32_t> assumed_level_{0};
+  std::atomic<wire_level> assumed_level_{wire_level::first};
   std::mutex owners_lock_;
   std::map<std::string, connection_owner_ptr> owners_;
 };
 
-/// Whether all members understand messages and log entries of `level` (see `node_level`).
+/// Whether all members understand messages and log entries of `level`.
 /// @param cluster null in a standalone node, which has no other members
-inline bool members_understand(std::uint32_t level,
-                               const std::shared_ptr<cluster_context>& cluster) {
+inline bool members_understand(wire_level level, const std::shared_ptr<cluster_context>& cluster) {
   return !cluster || cluster->common_level() >= level;
 }
 
 /// Why `peer` can't answer messages of `level` now, for operators. Empty if it can.
 std::string_view silent_because(const cluster_context& cluster, const cluster_peer& peer,
-                                std::uint32_t level);
+                                wire_level level);
 
 } // namespace nacre

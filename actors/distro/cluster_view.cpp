@@ -91,7 +91,7 @@ cluster_view::cluster_view(const cluster_view& before, own_state own, std::vecto
   reunited_ = reunited ? now : before.reunited_;
 }
 
-std::uint32_t cluster_view::common_level(std::uint32_t assumed) const {
+wire_level cluster_view::common_level(wire_level assumed) const {
   auto level = node_level;
   for (auto& x : members_)
     if (x.address != self_)

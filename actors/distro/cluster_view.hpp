@@ -13,13 +13,10 @@
 #include "actors/tables/replica_table.hpp"
 #include "protocol/model/client_id.hpp"
 #include "protocol/model/responsible_node.hpp"
+#include "protocol/wire/level.hpp"
 
 /// A snapshot of what a node knows about its cluster.
 namespace nacre {
-
-/// Version of the messages, log entries and snapshots that this release writes. Increase it when
-/// the previous release can't read them. Release 0.1.0 has level 0.
-inline constexpr std::uint32_t node_level = 11;
 
 enum class member_state : std::uint8_t {
   up,
@@ -80,8 +77,8 @@ struct member {
   bool loaded = false;
   /// Number of its records, as it reports.
   std::uint64_t records = 0;
-  /// Newest level of messages and log entries that it understands, see `node_level`. 0 until known.
-  std::uint32_t level = 0;
+  /// Newest level of messages and log entries that it understands. The first one until known.
+  wire_level level = wire_level::first;
   /// Whether a link to it has opened since this node started. Only then is its level known.
   bool was_reached = false;
   /// Whether it reports that an operator has taken it out of service.
@@ -163,7 +160,7 @@ public:
   /// Level of the oldest release among the members. Use a new format only once all members
   /// understand it.
   /// @param assumed the level of members that this node has never reached
-  std::uint32_t common_level(std::uint32_t assumed = 0) const;
+  wire_level common_level(wire_level assumed = wire_level::first) const;
 
   const std::vector<member>& members() const { return members_; }
   const member* find(std::string_view address) const;

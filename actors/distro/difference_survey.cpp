@@ -14,9 +14,6 @@ namespace nacre {
 
 namespace {
 
-/// The first release that answers has this level, see `node_level`.
-constexpr std::uint32_t difference_level = 6;
-
 /// Number of records after which an answer contains no further buckets.
 constexpr std::size_t records_max = 5'000;
 
@@ -123,7 +120,7 @@ void survey_differences(const node_context& context, render_differences render, 
   std::vector<cluster_peer_ptr> asked;
   for (auto& peer : cluster->peers.all()) {
     auto known = view->find(peer->address);
-    bool understands = known && known->level >= difference_level;
+    bool understands = known && known->level >= wire_level::relayed_calls;
     survey->expect(peer->address, !peer->open() ? "not connected"
                                   : understands ? "no answer"
                                                 : "older release");

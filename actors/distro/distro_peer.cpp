@@ -271,7 +271,7 @@ void distro_peer_state::send_heartbeat() {
                           other.dead ? -1 : to_ms(std::max(0ms, now - other.last_alive))});
   send(std::move(x));
   report_clients(*context, *peer);
-  if (auto known = view->find(peer->address); known && known->level >= cluster_level::needs)
+  if (auto known = view->find(peer->address); known && known->level >= wire_level::cluster_level)
     send(cluster_level{context->cluster->common_level()});
 }
 

@@ -15,9 +15,6 @@ namespace nacre {
 
 namespace {
 
-/// The first release that answers has this level, see `node_level`.
-constexpr std::uint32_t history_level = 4;
-
 /// Nodes learn of the same change within this time.
 constexpr std::int64_t same_change_ms = 5'000;
 
@@ -150,7 +147,7 @@ void survey_history(const node_context& context, history_filter wanted, render_h
     return;
   std::vector<cluster_peer_ptr> asked;
   for (auto& peer : cluster->peers.all()) {
-    std::string missing(silent_because(*cluster, *peer, history_level));
+    std::string missing(silent_because(*cluster, *peer, wire_level::operations));
     if (missing.empty()) {
       asked.push_back(peer);
       missing = "no answer";

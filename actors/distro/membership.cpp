@@ -192,7 +192,7 @@ void membership_state::on(const removals_reported& msg) {
 void membership_state::report_removals(cluster_peer& to) const {
   auto view = context->cluster->now();
   auto known = view->find(to.address);
-  if (!known || known->level < 1 || view->removed().empty())
+  if (!known || known->level < wire_level::two_way_links || view->removed().empty())
     return;
   removed_members message;
   for (auto& x : view->removed())

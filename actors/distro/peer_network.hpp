@@ -13,8 +13,8 @@ namespace nacre {
 struct peer_info {
   /// `host:port`, as the peer's own member list spells it.
   std::string address;
-  /// Newest level of messages that it understands, see `node_level`.
-  std::uint32_t level = 0;
+  /// Newest level of messages that it understands.
+  wire_level level = wire_level::first;
   /// Its release, as in `build_name`.
   std::string release = {};
 };

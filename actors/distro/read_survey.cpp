@@ -6,9 +6,6 @@ namespace nacre {
 
 namespace {
 
-/// The first release that answers has this level, see `node_level`.
-constexpr std::uint32_t read_level = 6;
-
 read_answer no_answer(std::string why) {
   read_answer x;
   x.problem = std::move(why);
@@ -43,7 +40,8 @@ void ask_peers(const cluster_context& cluster, const std::vector<cluster_peer_pt
                const std::shared_ptr<read_survey>& survey) {
   std::vector<cluster_peer_ptr> asked;
   for (auto& peer : peers)
-    if (auto missing = silent_because(cluster, *peer, read_level); !missing.empty()) {
+    if (auto missing = silent_because(cluster, *peer, wire_level::relayed_calls);
+        !missing.empty()) {
       survey->expect(peer->address, missing);
     } else {
       survey->expect(peer->address);

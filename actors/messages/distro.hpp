@@ -96,7 +96,7 @@ struct peer_introduced {
   std::string listed;
   /// The peer's address in its own member list.
   std::string name;
-  std::uint32_t level = 0;
+  wire_level level = wire_level::first;
   /// Sends frames back over a link that the peer dialled. May be null.
   std::shared_ptr<peer_link> back = nullptr;
   /// Empty if the peer doesn't report it.
@@ -144,7 +144,7 @@ struct link_opened {
   std::uint64_t dial = 0;
   /// As the peer's own member list spells it.
   std::string name;
-  std::uint32_t level = 0;
+  wire_level level = wire_level::first;
   /// Empty if the peer doesn't report it.
   std::string release = {};
 };

@@ -27,20 +27,42 @@ constexpr std::size_t sessions_max = 64;
 /// Clients choose the names of clusters, so their number needs a limit.
 constexpr std::size_t clusters_max = 1'000;
 
-/// The versions of the format:
-/// - 1: without the time since when an instance has been unhealthy
-/// - 2: release 0.1.0
-/// - 3: with users
-/// - 4: with configurations
-/// - 5: with reasons and ends of overrides
-/// - 6: with links to Nacos clusters
-/// - 7: with reviews and drafts
-/// - 8: with the accounts of outside users
-/// - 9: with joined sites
-constexpr std::uint8_t newest_format = 9;
-/// For each format, the level of the commands that make it necessary.
-constexpr std::array level_of_format{0U, 0U, 0U, 2U, 3U, 4U, 7U, 8U, 9U, 10U};
-static_assert(level_of_format.size() == newest_format + 1);
+/// The versions of a snapshot's format. Each one adds what its name says.
+namespace snapshot_format {
+/// Release 0.1.0. Version 1 lacks the time since when an instance has been unhealthy.
+constexpr std::uint8_t unhealthy_since = 2;
+constexpr std::uint8_t users = 3;
+constexpr std::uint8_t configs = 4;
+constexpr std::uint8_t override_terms = 5;
+constexpr std::uint8_t bridges = 6;
+constexpr std::uint8_t reviews = 7;
+constexpr std::uint8_t accounts = 8;
+constexpr std::uint8_t sites = 9;
+constexpr std::uint8_t newest = sites;
+} // namespace snapshot_format
+
+/// The level of the commands that make a format necessary.
+wire_level level_of_format(std::uint8_t format) {
+  static_assert(snapshot_format::newest == snapshot_format::sites, "add the new format here");
+  switch (format) {
+    case snapshot_format::users:
+      return wire_level::users;
+    case snapshot_format::configs:
+      return wire_level::configs;
+    case snapshot_format::override_terms:
+      return wire_level::operations;
+    case snapshot_format::bridges:
+      return wire_level::bridges;
+    case snapshot_format::reviews:
+      return wire_level::reviews;
+    case snapshot_format::accounts:
+      return wire_level::accounts;
+    case snapshot_format::sites:
+      return wire_level::sites;
+    default:
+      return wire_level::first;
+  }
+}
 
 std::string text_of(const switch_domain& x) {
   json_writer out;
@@ -63,9 +85,9 @@ config_state load_configs(wire::frame_reader& in) {
 
 std::shared_ptr<access_state> load_access(wire::frame_reader& in, std::uint8_t written_as) {
   auto access = std::make_shared<access_state>();
-  if (written_as >= 3)
+  if (written_as >= snapshot_format::users)
     in(*access);
-  if (written_as >= 8)
+  if (written_as >= snapshot_format::accounts)
     in(access->accounts);
   return access;
 }
@@ -481,21 +503,22 @@ bool replicated_state::has_override_terms() const {
 
 std::uint8_t replicated_state::format() const {
   if (!sites_->empty()) // there are no mirrors without sites
-    return 9;
+    return snapshot_format::sites;
   if (!access_->accounts.empty()
       || std::any_of(reviews_->drafts.begin(), reviews_->drafts.end(),
                      [](auto& x) { return !x.second->author_account.empty(); }))
-    return 8;
+    return snapshot_format::accounts;
   if (!reviews_->empty())
-    return 7;
+    return snapshot_format::reviews;
   if (!bridges_->empty())
-    return 6;
+    return snapshot_format::bridges;
   if (has_override_terms())
-    return 5;
+    return snapshot_format::override_terms;
   if (!configs_.empty() || configs_.last_number != 0)
-    return 4;
-  return access_->users.empty() && access_->permissions.empty() && access_->token_key.empty() ? 2
-                                                                                              : 3;
+    return snapshot_format::configs;
+  return access_->users.empty() && access_->permissions.empty() && access_->token_key.empty()
+           ? snapshot_format::unhealthy_since
+           : snapshot_format::users;
 }
 
 std::string replicated_state::save() const {
@@ -503,28 +526,28 @@ std::string replicated_state::save() const {
   auto count = [&](auto& all) { out(static_cast<std::uint32_t>(all.size())); };
   auto written_as = format();
   out(written_as, namespaces_, switch_settings_);
-  if (written_as >= 3)
+  if (written_as >= snapshot_format::users)
     out(*access_);
-  if (written_as >= 8)
+  if (written_as >= snapshot_format::accounts)
     out(access_->accounts);
-  if (written_as >= 4) {
+  if (written_as >= snapshot_format::configs) {
     out(configs_.last_number, configs_.capacities, configs_.uploads);
     count(configs_.entries);
     for (auto& [key, entry] : configs_.entries)
       out(*entry);
   }
-  if (written_as >= 6)
+  if (written_as >= snapshot_format::bridges)
     out(*bridges_);
-  if (written_as >= 7) {
+  if (written_as >= snapshot_format::reviews) {
     out(reviews_->policies, reviews_->last_id);
     count(reviews_->drafts);
     for (auto& [id, draft] : reviews_->drafts) {
       out(*draft);
-      if (written_as >= 8)
+      if (written_as >= snapshot_format::accounts)
         out(draft->author_account);
     }
   }
-  if (written_as >= 9)
+  if (written_as >= snapshot_format::sites)
     out(*sites_, *mirrors_);
   count(services_);
   for (auto& [service, x] : services_) {
@@ -536,7 +559,7 @@ std::string replicated_state::save() const {
     count(overrides);
     for (auto& [id, content] : overrides) {
       out(id, *content);
-      if (written_as >= 5)
+      if (written_as >= snapshot_format::override_terms)
         out(content->reason, content->until_ms);
     }
     count(x.instances);
@@ -556,8 +579,8 @@ std::string replicated_state::save() const {
 replicated_state replicated_state::load(std::string_view bytes) {
   replicated_state x;
   wire::frame_reader in(bytes);
-  auto written_as = in.take_version_up_to(newest_format);
-  x.used_level_ = level_of_format.at(written_as);
+  auto written_as = in.take_version_up_to(snapshot_format::newest);
+  x.used_level_ = level_of_format(written_as);
   auto each = [&](auto f) {
     std::uint32_t count = 0;
     for (in(count); count > 0; --count)
@@ -565,13 +588,13 @@ replicated_state replicated_state::load(std::string_view bytes) {
   };
   in(x.namespaces_, x.switch_settings_);
   x.access_ = load_access(in, written_as);
-  if (written_as >= 4)
+  if (written_as >= snapshot_format::configs)
     x.configs_ = load_configs(in);
-  if (written_as >= 6)
+  if (written_as >= snapshot_format::bridges)
     x.bridges_ = read_shared<bridge_state>(in);
-  if (written_as >= 7)
-    x.reviews_ = load_reviews(in, written_as >= 8);
-  if (written_as >= 9) {
+  if (written_as >= snapshot_format::reviews)
+    x.reviews_ = load_reviews(in, written_as >= snapshot_format::accounts);
+  if (written_as >= snapshot_format::sites) {
     x.sites_ = read_shared<site_state>(in);
     x.mirrors_ = read_shared<mirror_state>(in);
   }
@@ -588,7 +611,7 @@ replicated_state replicated_state::load(std::string_view bytes) {
       std::string id;
       auto content = std::make_shared<instance_override>();
       in(id, *content);
-      if (written_as >= 5)
+      if (written_as >= snapshot_format::override_terms)
         in(content->reason, content->until_ms);
       (*overrides)[id] = *contents.insert(std::move(content)).first;
     });
@@ -598,7 +621,7 @@ replicated_state replicated_state::load(std::string_view bytes) {
       auto one = std::make_shared<instance>();
       std::int64_t unhealthy_since_ms = 0;
       in(*one);
-      if (written_as >= 2)
+      if (written_as >= snapshot_format::unhealthy_since)
         in(unhealthy_since_ms);
       instance_key where{one->ip, one->port};
       record.instances[where] = {std::move(one), unhealthy_since_ms};

@@ -60,8 +60,8 @@ public:
   const site_state& sites() const { return *sites_; }
   const mirror_state& mirrors() const { return *mirrors_; }
   std::size_t instances() const { return instances_; }
-  /// A level that all members had when this state was written (see `node_level`).
-  std::uint32_t used_level() const { return used_level_; }
+  /// A level that all members had when this state was written.
+  wire_level used_level() const { return used_level_; }
   /// Whether a cluster loses nothing if it adopts the state of another one. So this must ignore
   /// anything that nodes write on their own in a new group.
   bool is_empty() const {
@@ -118,7 +118,7 @@ private:
   std::shared_ptr<const mirror_state> mirrors_ = std::make_shared<const mirror_state>();
   std::map<std::uint64_t, session> sessions_;
   std::size_t instances_ = 0;
-  std::uint32_t used_level_ = 0;
+  wire_level used_level_ = wire_level::first;
 };
 
 } // namespace nacre

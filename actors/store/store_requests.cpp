@@ -57,7 +57,7 @@ void store_state::on(propose& msg) {
   x.by = std::move(msg.by);
   x.at_ms = to_ms(context->clock.wall());
   x.what = std::move(msg.what);
-  if (!depends_on_rules(x.what) || !members_understand(1, context->cluster))
+  if (!depends_on_rules(x.what) || !members_understand(wire_level::two_way_links, context->cluster))
     x.rules = 1;
   auto request = encode_request(x);
   if (request.size() > request_bytes_max)

@@ -194,7 +194,7 @@ const link_refusal* accepted_link::on_hello(const wire::Payload& message) {
   set_header(reply, link_header::nonce, said_.acceptor_nonce);
   set_header(reply, link_header::proof, link_proof(link_role::acceptor, identity, *secret_, said_));
   set_header(reply, link_header::name, desk_->self);
-  set_header(reply, link_header::level, std::to_string(node_level));
+  set_header(reply, link_header::level, std::to_string(static_cast<std::uint32_t>(node_level)));
   set_header(reply, link_header::release, own_build().text());
   phase_ = phase::proving;
   frames_.send_message(*this, serialized(reply));
@@ -216,7 +216,7 @@ const link_refusal* accepted_link::on_proof(const wire::Payload& message) {
     older->close(replaced);
   logs::cluster.info("link-accepted from {}", said_.dialer);
   frames_.send_message(*this, serialized(make_link_message(link_message::welcome)));
-  bool reads_frames = peer_.level >= 1;
+  bool reads_frames = peer_.level >= wire_level::two_way_links;
   if (reads_frames)
     frames_.open();
   desk_->handlers.on_accepted(peer_,

@@ -26,11 +26,11 @@ std::string release_of(const wire::Payload& message) {
   return release.empty() ? "0.1.0" : release; // the only one that doesn't send it
 }
 
-std::uint32_t level_of(const wire::Payload& message) {
+wire_level level_of(const wire::Payload& message) {
   auto text = header(message, link_header::level);
   std::uint32_t level = 0;
   std::from_chars(text.data(), text.data() + text.size(), level);
-  return level;
+  return wire_level{level};
 }
 
 std::size_t cut_frame(std::string frame, std::vector<outgoing_message>& messages) {

@@ -8,6 +8,7 @@
 
 #include "config/options.hpp"
 #include "grpc/payload.hpp"
+#include "protocol/wire/level.hpp"
 
 /// The link between two nodes: a stream of `BiRequestStream/requestBiStream` in Nacos' envelope, on
 /// the main port + 1001. Nodes dial each other, so there are usually two links between them. Each
@@ -98,8 +99,8 @@ std::string header(const wire::Payload& message, const char* key);
 /// The peer's release. At most a few bytes long.
 std::string release_of(const wire::Payload& message);
 
-/// The peer's `node_level`. 0 if the message has none.
-std::uint32_t level_of(const wire::Payload& message);
+/// The peer's `node_level`. The first level if the message has none.
+wire_level level_of(const wire::Payload& message);
 
 /// Splits a frame into messages and appends them. @returns their number
 std::size_t cut_frame(std::string frame, std::vector<outgoing_message>& messages);

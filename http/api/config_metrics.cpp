@@ -11,9 +11,6 @@ namespace nacre {
 
 namespace {
 
-/// Earlier releases answer without asking their clients, see `node_level`.
-constexpr std::uint32_t client_metrics_level = 8;
-
 constexpr auto node_metrics_path = "/v1/cs/metrics/current";
 
 std::string_view required_client_ip(const http_call& c) {
@@ -67,7 +64,8 @@ std::optional<reply> client_metrics_of_cluster(http_call& c) {
   if (auto& cluster = c.context().cluster) {
     std::vector<cluster_peer_ptr> asked;
     for (auto& peer : cluster->peers.all())
-      if (auto missing = silent_because(*cluster, *peer, client_metrics_level); missing.empty())
+      // Earlier releases answer without asking their clients.
+      if (auto missing = silent_because(*cluster, *peer, wire_level::reviews); missing.empty())
         asked.push_back(peer);
       else
         survey->expect(peer->address, missing);

@@ -173,7 +173,7 @@ result run(config_state& state, const set_details& x, std::int64_t) {
 
 } // namespace
 
-std::string_view refusal_before_level_8(const change& x) {
+std::string_view refusal_before_reviews(const change& x) {
   if (std::holds_alternative<set_details>(x))
     return "an older node in the cluster can't change details without a publish; update all nodes "
            "first";

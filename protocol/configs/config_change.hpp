@@ -94,8 +94,8 @@ using change = std::variant<publish, remove, add_part, set_capacity, set_details
 /// Null if `x` is not about one configuration.
 const config_key* changed_key(const change& x);
 
-/// Why `x` can't be applied while a member has a `node_level` below 8. Empty if it can.
-std::string_view refusal_before_level_8(const change& x);
+/// Why `x` can't be applied while a member is below `wire_level::reviews`. Empty if it can.
+std::string_view refusal_before_reviews(const change& x);
 
 /// The result of a change, for queries, listeners and the disk.
 struct effect {

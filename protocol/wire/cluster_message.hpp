@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "protocol/model/instance.hpp"
+#include "protocol/wire/level.hpp"
 #include "protocol/wire/store_message.hpp"
 
 /// Messages between the nodes of a cluster. Each one may get lost, or arrive twice or in the wrong
@@ -285,7 +286,7 @@ struct probe_findings {
   auto fields() { return std::tie(id, well, failed); }
 };
 
-// --- only for members with level 1 or higher ---
+// --- only for members with `wire_level::two_way_links` or higher ---
 
 /// Members that were removed from the sender's member list.
 struct removed_members {
@@ -294,7 +295,7 @@ struct removed_members {
   auto fields() { return std::tie(addresses); }
 };
 
-// --- only for members with level 4 or higher ---
+// --- only for members with `wire_level::operations` or higher ---
 
 /// Selects changes of one service, or of one instance in all services.
 struct history_filter {
@@ -357,7 +358,7 @@ struct rebalance_request {
   auto fields() { return std::tie(tolerance_percent); }
 };
 
-// --- only for members with level 5 or higher ---
+// --- only for members with `wire_level::drain_state` or higher ---
 
 /// Whether the sender is in service. Sent with each heartbeat.
 struct drain_state {
@@ -367,7 +368,7 @@ struct drain_state {
   auto fields() { return std::tie(drained); }
 };
 
-// --- only for members with level 6 or higher ---
+// --- only for members with `wire_level::relayed_calls` or higher ---
 
 /// For whom a node reads something. The caller's login has been checked.
 struct read_caller {
@@ -423,12 +424,11 @@ struct difference_answer {
   auto fields() { return std::tie(id, found, is_cut); }
 };
 
-// --- only for members with level 11 or higher ---
+// --- only for members with `wire_level::cluster_level` or higher ---
 
 /// The level of the oldest member, as far as the sender knows. Sent with each heartbeat.
 struct cluster_level {
-  static constexpr std::uint32_t needs = 11;
-  std::uint32_t level = 0;
+  wire_level level = wire_level::first;
 
   auto fields() { return std::tie(level); }
 };

@@ -16,6 +16,7 @@
 #include "protocol/model/service_metadata.hpp"
 #include "protocol/review/review_change.hpp"
 #include "protocol/sites/site_change.hpp"
+#include "protocol/wire/level.hpp"
 #include "protocol/wire/unreadable_frame.hpp"
 
 namespace nacre::configs {
@@ -35,8 +36,7 @@ namespace nacre::replicated {
 
 /// The release that all members must have before a node proposes a command.
 struct needed_level {
-  /// See `node_level`.
-  std::uint32_t level = 0;
+  wire_level level = wire_level::first;
   /// The error while a member has a lower one.
   std::string_view otherwise;
 };
@@ -164,7 +164,7 @@ struct set_switch {
 /// Changes users, roles or permissions.
 struct change_access {
   static constexpr needed_level needs{
-    2, "an older node in the cluster has no users yet; update all nodes first"};
+    wire_level::users, "an older node in the cluster has no users yet; update all nodes first"};
   access::change what;
 
   auto fields() { return std::tie(what); }
@@ -173,7 +173,8 @@ struct change_access {
 /// Changes a configuration.
 struct change_config {
   static constexpr needed_level needs{
-    3, "an older node in the cluster has no configurations yet; update all nodes first"};
+    wire_level::configs,
+    "an older node in the cluster has no configurations yet; update all nodes first"};
   configs::change what;
 
   auto fields() { return std::tie(what); }
@@ -182,8 +183,9 @@ struct change_config {
 /// Changes overrides, and replaces their reason and end.
 struct put_limited_overrides {
   static constexpr needed_level needs{
-    4, "overrides can have a reason and an end once this node has reached all members and all have "
-       "its release"};
+    wire_level::operations,
+    "overrides can have a reason and an end once this node has reached all members and all have "
+    "its release"};
   put_overrides what;
   override_terms terms;
 
@@ -193,7 +195,8 @@ struct put_limited_overrides {
 /// Changes the links with Nacos clusters.
 struct change_bridge {
   static constexpr needed_level needs{
-    7, "bridges to Nacos need all members to have this release; update all nodes first"};
+    wire_level::bridges,
+    "bridges to Nacos need all members to have this release; update all nodes first"};
   bridges::change what;
 
   auto fields() { return std::tie(what); }
@@ -202,7 +205,7 @@ struct change_bridge {
 /// Changes a draft of a configuration, or the review of a namespace.
 struct change_review {
   static constexpr needed_level needs{
-    8, "reviews need all members to have this release; update all nodes first"};
+    wire_level::reviews, "reviews need all members to have this release; update all nodes first"};
   reviews::change what;
 
   auto fields() { return std::tie(what); }
@@ -211,7 +214,8 @@ struct change_review {
 /// Changes the configurations of an MCP server or an agent together with its addresses, or nothing.
 struct change_release {
   static constexpr needed_level needs{
-    9, "an older node in the cluster can't store a release as one change; update all nodes first"};
+    wire_level::accounts,
+    "an older node in the cluster can't store a release as one change; update all nodes first"};
 
   /// A configuration as the sender has read it.
   struct expected {
@@ -255,7 +259,7 @@ struct change_release {
 /// Changes the settings of joined sites.
 struct change_sites {
   static constexpr needed_level needs{
-    10, "sites need all members to have this release; update all nodes first"};
+    wire_level::sites, "sites need all members to have this release; update all nodes first"};
   sites::change what;
 
   auto fields() { return std::tie(what); }
@@ -297,13 +301,14 @@ using command =
 /// Release 0.1.0 understands the commands that have no `needs`.
 inline needed_level needs_of(const command& x) {
   if (auto* config = std::get_if<change_config>(&x))
-    if (auto refusal = configs::refusal_before_level_8(config->what); !refusal.empty())
-      return {8, refusal};
+    if (auto refusal = configs::refusal_before_reviews(config->what); !refusal.empty())
+      return {wire_level::reviews, refusal};
   auto* users = std::get_if<change_access>(&x);
   auto* review = std::get_if<change_review>(&x);
   if ((users && std::holds_alternative<access::link_account>(users->what))
       || (review && std::holds_alternative<reviews::submit_with_account>(review->what)))
-    return {9, "an older node in the cluster can't store accounts; update all nodes first"};
+    return {wire_level::accounts,
+            "an older node in the cluster can't store accounts; update all nodes first"};
   return std::visit(
     []<class Command>(const Command&) {
       if constexpr (requires { Command::needs; })

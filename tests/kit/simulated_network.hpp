@@ -34,8 +34,8 @@ public:
   /// The normal form of addresses with several spellings.
   std::map<std::string, std::string> spellings;
 
-  /// Nodes that run an older release: their addresses and levels, see `node_level`.
-  std::map<std::string, std::uint32_t> old_nodes;
+  /// Nodes that run an older release: their addresses and levels.
+  std::map<std::string, wire_level> old_nodes;
 
   /// Accepts connections to `address` until `stop`.
   void listen(const std::string& address, link_handlers node);

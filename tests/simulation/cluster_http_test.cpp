@@ -419,7 +419,7 @@ TEST_CASE("nodes that can't be compared are named, and then the nodes don't coun
            + cluster.address(1) + R"(","why":")" + why + "\"}]}";
   };
   CHECK(cluster.get(0, differing_path).text == missing("not connected"));
-  cluster.net->old_nodes = {{cluster.address(1), 5}};
+  cluster.net->old_nodes = {{cluster.address(1), wire_level::drain_state}};
   cluster.start(1);
   cluster.run(10s);
   CHECK(cluster.get(0, differing_path).text == missing("older release"));
@@ -447,7 +447,7 @@ TEST_CASE("a node that starts while a member is down publishes configurations") 
 
 TEST_CASE("a member that is down may still be too old for a change") {
   cluster_api cluster;
-  cluster.net->old_nodes = {{cluster.address(2), 2}};
+  cluster.net->old_nodes = {{cluster.address(2), wire_level::users}};
   cluster.run_all();
   cluster.crash(2);
   cluster.crash(0);
@@ -462,7 +462,7 @@ TEST_CASE("a member that is down may still be too old for a change") {
 
 TEST_CASE("newer features of configurations are refused until all members have them") {
   cluster_api cluster;
-  cluster.net->old_nodes = {{cluster.address(2), 7}};
+  cluster.net->old_nodes = {{cluster.address(2), wire_level::bridges}};
   cluster.run_all();
   const std::string config = "/nacos/v3/admin/cs/config";
   const std::string key = "?dataId=a&groupName=G";

@@ -59,7 +59,7 @@ configs::publish version_of(std::string content) {
 
 TEST_CASE("sites are refused until all members have this release") {
   two_sites world;
-  world.net->old_nodes[world.nodes[3].address] = replicated::change_sites::needs.level - 1;
+  world.net->old_nodes[world.nodes[3].address] = wire_level::accounts;
   world.start_sites();
   CHECK(world.command(sites::put_site{world.settings_of(0)}).text
         == replicated::change_sites::needs.otherwise);

@@ -169,7 +169,7 @@ TEST_CASE("a drained node doesn't lead the Raft group while another member is in
 TEST_CASE("a member of the previous release gets no message that it doesn't know") {
   moving_clients x;
   x.crash(2);
-  x.net->old_nodes = {{x.nodes[2].address, 4}};
+  x.net->old_nodes = {{x.nodes[2].address, wire_level::operations}};
   x.start(2);
   x.run(10s);
   CHECK(start_draining(*x.nodes[0].context, false) == "");

@@ -468,13 +468,13 @@ TEST_CASE("the death of a process run says nothing about the next run") {
 
 TEST_CASE("an unlisted node joins by proving the secret, and is forgotten when it is lost") {
   three_nodes x;
-  x.table.apply(peer_introduced{"d:1", "d:1", 1}, at(1'000));
+  x.table.apply(peer_introduced{"d:1", "d:1", wire_level::two_way_links}, at(1'000));
   x.hear("d:1", 1'000);
   auto view = x.table.view(at(1'000));
   REQUIRE(view->find("d:1"));
   CHECK(view->find("d:1")->state == up);
   CHECK(view->find("d:1")->listed_as.empty());
-  CHECK(view->find("d:1")->level == 1);
+  CHECK(view->find("d:1")->level == wire_level::two_way_links);
   x.table.list({"a:1", "b:1", "c:1"}, at(2'000)); // the list is not updated yet
   CHECK(x.table.view(at(2'000))->find("d:1"));
   x.table.apply(peer_left{"d:1", 1});
@@ -508,7 +508,7 @@ TEST_CASE("a removed member can't join until it is listed again") {
 
 TEST_CASE("a member that a peer has removed can't join here, unless it is listed here") {
   three_nodes x;
-  x.table.apply(peer_introduced{"d:1", "d:1", 1}, at(1'000));
+  x.table.apply(peer_introduced{"d:1", "d:1", wire_level::two_way_links}, at(1'000));
   x.table.apply(removals_reported{"b:1", {"c:1", "d:1", "e:1", "a:1"}}, at(1'000));
   auto view = x.table.view(at(1'000));
   CHECK(view->find("c:1"));
@@ -521,8 +521,8 @@ TEST_CASE("a member that a peer has removed can't join here, unless it is listed
 TEST_CASE("a member is known by its own address, however the list spells it") {
   three_nodes x;
   x.table.list({"a:1", "B:1", "c.example:1"}, at(0));
-  x.table.apply(peer_introduced{"B:1", "b:1", 1}, at(1'000));
-  x.table.apply(peer_introduced{"c.example:1", "10.0.0.3:1", 1}, at(1'000));
+  x.table.apply(peer_introduced{"B:1", "b:1", wire_level::two_way_links}, at(1'000));
+  x.table.apply(peer_introduced{"c.example:1", "10.0.0.3:1", wire_level::two_way_links}, at(1'000));
   x.hear("b:1", 1'000);
   x.hear("10.0.0.3:1", 1'000);
   auto view = x.table.view(at(1'000));
@@ -541,8 +541,8 @@ TEST_CASE("a member is known by its own address, however the list spells it") {
 TEST_CASE("a member that connects to this node is recognised, however the list spells it") {
   three_nodes x;
   x.table.list({"a:1", "B.:1", "[0:0::1]:1"}, at(0));
-  x.table.apply(peer_introduced{"b:1", "b:1", 1}, at(1'000));
-  x.table.apply(peer_introduced{"[::1]:1", "[::1]:1", 1}, at(1'000));
+  x.table.apply(peer_introduced{"b:1", "b:1", wire_level::two_way_links}, at(1'000));
+  x.table.apply(peer_introduced{"[::1]:1", "[::1]:1", wire_level::two_way_links}, at(1'000));
   auto view = x.table.view(at(1'000));
   CHECK(view->members().size() == 3);
   CHECK(view->find("b:1")->listed_as == "B.:1");
@@ -552,9 +552,9 @@ TEST_CASE("a member that connects to this node is recognised, however the list s
 
 TEST_CASE("two list entries of the same node count once, also for this node") {
   three_nodes x;
-  x.table.apply(peer_introduced{"b:1", "c:1", 1}, at(1'000));
+  x.table.apply(peer_introduced{"b:1", "c:1", wire_level::two_way_links}, at(1'000));
   CHECK(x.table.view(at(1'000))->members().size() == 2);
-  x.table.apply(peer_introduced{"c:1", "a:1", 1}, at(2'000));
+  x.table.apply(peer_introduced{"c:1", "a:1", wire_level::two_way_links}, at(2'000));
   auto view = x.table.view(at(2'000));
   CHECK(view->removed().empty());
   CHECK(view->find("a:1"));

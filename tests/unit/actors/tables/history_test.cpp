@@ -349,7 +349,7 @@ TEST_CASE("each node of a cluster knows why an instance was removed") {
 }
 
 TEST_CASE("nodes that support it get the reason why a connection lost its instance") {
-  auto told_why = [](std::uint32_t level, change_reason why) {
+  auto told_why = [](wire_level level, change_reason why) {
     member self, peer;
     self.address = "a:1";
     peer.address = "b:1";
@@ -362,8 +362,8 @@ TEST_CASE("nodes that support it get the reason why a connection lost its instan
   };
   for (auto why :
        {change_reason::request, change_reason::connection_closed, change_reason::connection_silent})
-    CHECK(told_why(1, why) == why);
-  CHECK(told_why(0, change_reason::connection_closed) == change_reason::peer);
+    CHECK(told_why(wire_level::two_way_links, why) == why);
+  CHECK(told_why(wire_level::first, change_reason::connection_closed) == change_reason::peer);
 }
 
 TEST_SUITE_END();

@@ -320,7 +320,7 @@ TEST_CASE("an acceptor can send frames back to the dialer") {
   raw_dialer old(node.address);
   REQUIRE(old.shake_hands());
   REQUIRE(node.accepted.wait([](auto& x) { return x.size() == 2; }));
-  CHECK(node.accepted.get().back().first.level == 0);
+  CHECK(node.accepted.get().back().first.level == wire_level::first);
   CHECK(!node.accepted.get().back().second);
   dialer.link->close();
   CHECK(dialer.listener->closed());
