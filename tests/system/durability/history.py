@@ -1,0 +1,46 @@
+"""The history of configurations leaves room on a small disk."""
+
+from tests.harness.checks import check
+from tests.harness.disks import MIB
+from tests.system.durability.site import CONFIGS, GROUP, await_answer, check_contents, content_of
+
+DISK_BYTES = 128 * MIB
+LARGE_BYTES = 4_000_000
+# Their history doesn't fit on the disk.
+ROUNDS = DISK_BYTES // LARGE_BYTES + 5
+FULL = "disk is full"
+
+
+def publish_and_remove(node, rounds):
+    """@returns the answer that reports a full disk, or None"""
+    for name in (f"large-{i}" for i in range(rounds)):
+        content = content_of(name, LARGE_BYTES)
+        for change in (lambda: node.try_to_publish(name, content),
+                       lambda: node.request("DELETE", CONFIGS, dataId=name, group=GROUP)):
+            status, text = await_answer(change, lambda x: x[0] == 200 or FULL in x[1], f"a change of {name}")
+            if status != 200:
+                return f"{name}: {status} {text}"
+    return None
+
+
+def test_history_does_not_fill_a_small_disk(site):
+    a = site.node()
+    site.add_disk(a, DISK_BYTES)
+    a.start()
+    refusal = publish_and_remove(a, ROUNDS)
+    check(not refusal, f"the history has filled the disk: {refusal}")
+    check(not a.has_logged(FULL), "the disk was full for a while")
+
+
+def test_node_recovers_from_a_disk_that_is_full_of_history(site):
+    a = site.node()
+    site.add_disk(a, DISK_BYTES)
+    a.start(settings=[f"nacre.configs.history-total-bytes={2 * DISK_BYTES}"])
+    a.publish("app", "1")
+    publish_and_remove(a, ROUNDS)
+    a.stop()
+    a.start(settings=[f"nacre.configs.history-total-bytes={DISK_BYTES // 16}"])
+    a.publish("later", "2")
+    refusal = publish_and_remove(a, 5)
+    check(not refusal, f"the disk is full again: {refusal}")
+    check_contents([a], {"app": "1", "later": "2"}, "after the history was dropped")

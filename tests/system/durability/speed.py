@@ -1,0 +1,34 @@
+"""How fast new nodes get the contents. This needs an idle machine."""
+
+import time
+
+from tests.harness.checks import check, eventually
+from tests.system.durability.site import CONTENT_BYTES, add_stock, check_contents, list_together
+
+STOCK_BYTES = 200_000_000
+PATIENCE_S = 900
+RATIO_MAX = 2
+
+
+def seconds_to_join(nodes, stock):
+    start = time.monotonic()
+    for node in nodes:
+        node.launch()
+    eventually(lambda: all(x.is_ready() for x in nodes), PATIENCE_S, "the new nodes are ready")
+    took_s = time.monotonic() - start
+    check_contents(nodes, stock, "on ready nodes")
+    return took_s
+
+
+def test_two_new_nodes_need_at_most_twice_as_long_as_one(site):
+    a, b, c, d = (site.node() for _ in range(4))
+    a.start()
+    stock = add_stock(a, count=STOCK_BYTES // CONTENT_BYTES)
+    a.stop()
+    list_together(a, b, c, d)
+    a.start()
+    two_s = seconds_to_join([b, c], stock)
+    one_s = seconds_to_join([d], stock)
+    print(f"{STOCK_BYTES // 10**6} MB: {two_s:.1f} s for two new nodes with one source and a member that is down,"
+          f" {one_s:.1f} s for one new node in a sound cluster")
+    check(two_s <= RATIO_MAX * one_s, f"two nodes need {two_s / one_s:.1f} times as long as one")
