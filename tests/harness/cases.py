@@ -4,6 +4,7 @@ import concurrent.futures
 import traceback
 
 from tests.harness.checks import Unavailable, check
+from tests.harness.not_judged import record
 
 # Python misses a signal that arrives just before it starts to wait, until that wait ends.
 SIGNAL_CHECK_S = 0.2
@@ -45,6 +46,8 @@ def run_cases(cases, play, at_a_time=1):
                 concurrent.futures.wait([result], SIGNAL_CHECK_S)
             verdict, details = result.result()
             print(f"{verdict} {case.__name__}{details}")
+            if verdict == "skipped":
+                record(f"skipped {case.__name__}{details}")
             verdicts.append(verdict)
     finally:
         pool.shutdown(wait=False, cancel_futures=True)  # after a signal, a running test may never end

@@ -13,6 +13,7 @@ import traceback
 from tests.harness import nodes
 from tests.harness.checks import Failed, Unavailable
 from tests.harness.linux import leave_the_machines_network
+from tests.harness.not_judged import record
 from tests.harness.processes import PROCESSES, adopt_orphans, kill_descendants
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -96,6 +97,7 @@ def main(test, description, add_options=None, install=None, own_network=True):
         status = PASSED
     except Unavailable as reason:
         print(f"skipped: {reason}")
+        record(f"skipped: {reason}")
         status = SKIPPED
     except (Exception, KeyboardInterrupt) as error:
         run.show_logs()
@@ -127,7 +129,7 @@ def parse_options(description, add_options):
 
 def hide_variables_of_tests():
     """A node warns of each unknown variable that starts with its name."""
-    for name in [x for x in os.environ if x.startswith("NACRE_TEST_NACOS")]:
+    for name in [x for x in os.environ if x.startswith(("NACRE_TEST_NACOS", "NACRE_PREVIOUS"))]:
         del os.environ[name]
 
 

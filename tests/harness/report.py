@@ -5,6 +5,7 @@ import time
 import traceback
 
 from tests.harness.checks import Failed, Unavailable, check
+from tests.harness.not_judged import record
 
 
 class Report:
@@ -18,6 +19,8 @@ class Report:
         with self.lock:
             self.counts[outcome] += 1
             print(f"{outcome} {text}")
+            if outcome == "skipped":
+                record(f"skipped {text}")
 
     def attempt(self, text, function, *arguments):
         """The function fails by raising an exception, and may return a note. @returns whether it passed"""

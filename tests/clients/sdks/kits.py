@@ -7,6 +7,7 @@ import subprocess
 import sys
 
 from tests.harness.downloads import fetch, installed
+from tests.harness.not_judged import not_judged
 from tests.harness.ports import PORTS
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -19,7 +20,7 @@ def install_usable(kinds, options):
     usable = []
     for kit in (kind(options.downloads / "sdks") for kind in kinds):
         if tool := kit.missing_tool():
-            print(f"skipped: {kit.name}, there is no {tool}")
+            not_judged(f"{kit.name}, there is no {tool}")
             continue
         kit.install()
         usable.append(kit)

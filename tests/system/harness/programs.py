@@ -16,9 +16,10 @@ from tests.harness.program import ROOT
 class Sample:
     """sample_program.py, once it has printed its findings."""
 
-    def __init__(self, run, action):
+    def __init__(self, run, action, **variables):
         command = [sys.executable, "-m", "tests.system.harness.sample_program", "--nacre", run.nacre, action]
-        self.process = PROCESSES.start(command, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.process = PROCESSES.start(command, cwd=ROOT, env={**os.environ, **variables}, stdin=subprocess.PIPE,
+                                       stdout=subprocess.PIPE, text=True)
         self.output = ""
         while not (line := self.process.stdout.readline()).startswith("{"):
             check(line, f"the program has ended without findings: {self.output}")
@@ -67,6 +68,15 @@ def test_one_failed_case_fails_the_program_after_all_have_run(run):
     sample.ends_with(1)
     for text in ("failed fail", "skipped skip", "passed succeed"):
         check(text in sample.output, f"'{text}' is missing in {sample.output}")
+
+
+def test_skipped_programs_and_cases_are_recorded_for_the_summary(run):
+    file = run.new_folder("summary") / "not-judged"
+    Sample(run, "skip", NOT_JUDGED_FILE=str(file)).ends_with(77)
+    Sample(run, "fail_in_a_case", NOT_JUDGED_FILE=str(file)).ends_with(1)
+    reason = "not installed: a-program-that-nobody-has"
+    wanted = [f"sample_program: skipped: {reason}", f"sample_program: skipped skip: {reason}"]
+    check_equal(file.read_text().splitlines(), wanted, "the recorded lines")
 
 
 def test_sigterm_ends_a_program_with_all_its_processes(run):
