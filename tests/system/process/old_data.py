@@ -1,8 +1,11 @@
 """Data folders that released versions wrote (tests/data/README.md)."""
 
+import contextlib
+import http.server
 import json
 import pathlib
 import shutil
+import threading
 import time
 
 from tests.harness.checks import check, wait_for
@@ -12,6 +15,8 @@ DATA = pathlib.Path(__file__).resolve().parents[2] / "data"
 
 # Values that differ from one process run to the next.
 CHANGING = {"cacheMillis", "checksum", "lastRefTime", "lastUpdatedTime", "revision", "timestamp"}
+# Around the time of a scheduled draft, either answer is right.
+UNCERTAIN_MS = 60_000
 
 
 def contains(answer, expected):
@@ -63,24 +68,82 @@ def log_in(node, user, password):
     return status == 200 and json.loads(text)["accessToken"]
 
 
-def check_answers(node, folder):
-    """Each user gets what they got from the version that wrote the folder."""
+def applies(request):
+    """Some answers are only right before or after the time of a scheduled draft."""
+    now = time.time() * 1000
+    return request.get("after", 0) + UNCERTAIN_MS < now < request.get("before", float("inf")) - UNCERTAIN_MS
+
+
+def tokens_at(node, folder):
+    node.token = ""  # a login with a token returns the user of that token
     protected = read(folder / "protected.json")
     tokens = {
         user: wait_for(lambda: log_in(node, user, password), f"{folder.name}: {user} logs in")
         for user, password in protected.get("passwords", {}).items()
     }
-    expected = {**read(folder / "expected.json"), **protected.get("requests", {})}
-    for name, wanted in expected.items():
-        node.token = tokens.get(wanted.get("user", "nacos"), "")
+    return tokens | protected.get("company", {}).get("tokens", {})
 
-        def answers_alike():
-            status, text = node.request("GET", wanted["path"], **wanted["params"])
-            if status != 200 or wanted["status"] != 200:
-                return status == wanted["status"]
-            return contains(json.loads(text), without_ended(wanted["json"]))
 
-        wait_for(answers_alike, f"{folder.name}: the old answer to '{name}'")
+def requests_of(folder, kind):
+    """Those of local users, then those of a company's accounts, each with its name."""
+    protected = read(folder / "protected.json")
+    return [*protected.get(kind, {}).items(), *protected.get("company", {}).get(kind, {}).items()]
+
+
+def answers_alike(node, tokens, wanted):
+    node.token = tokens.get(wanted.get("user", "nacos"), "")
+    status, text = node.request(wanted.get("method", "GET"), wanted["path"], **wanted["params"])
+    if status != 200 or wanted["status"] != 200:
+        return status == wanted["status"]
+    answer, expected = json.loads(text), without_ended(wanted["json"])
+    return contains(answer, expected) and all(
+        all(map(contains, answer[key], expected[key])) for key in wanted.get("ordered", ())
+    )
+
+
+def check_answers(node, folder):
+    """Each user gets what they got from the version that wrote the folder."""
+    tokens = tokens_at(node, folder)
+    expected = read(folder / "expected.json").items()
+    for name, wanted in (*expected, *requests_of(folder, "requests"), *requests_of(folder, "timed")):
+        wait_for(lambda: not applies(wanted) or answers_alike(node, tokens, wanted),
+                 f"{folder.name}: the old answer to '{name}'")
+
+
+def check_changes(node, folder):
+    """Stored rules and drafts still have their effect."""
+    tokens = tokens_at(node, folder)
+    for name, wanted in requests_of(folder, "changes"):
+        check(answers_alike(node, tokens, wanted), f"{folder.name}: another answer to '{name}'")
+
+
+@contextlib.contextmanager
+def identity_provider(folder):
+    """Serves the documents of the folder's OIDC provider, as a proxy, because the stored accounts name its
+    address. Yields the settings for the nodes."""
+    company = read(folder / "protected.json").get("company")
+    if not company:
+        yield []
+        return
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            body = json.dumps(company["documents"].get(self.path)).encode()
+            self.send_response(200 if self.path in company["documents"] else 404)
+            self.send_header("Content-Length", str(len(body)))
+            self.end_headers()
+            self.wfile.write(body)
+
+        def log_message(self, *_):
+            pass
+
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        options = {**company["options"], "nacre.auth.oidc.proxy": f"http://127.0.0.1:{server.server_port}"}
+        try:
+            yield [f"{key}={value}" for key, value in options.items()]
+        finally:
+            server.shutdown()
 
 
 def start_together(nodes, settings=()):
@@ -91,15 +154,20 @@ def start_together(nodes, settings=()):
         wait_for(node.is_ready, "the node is ready")
 
 
-def open_folders(nodes, folder):
+def check_folders(nodes, folder):
     """Starts each node on its data folder."""
     for node, stored in zip(nodes, stored_folders(folder)):
         stored.rename(node.folder / f"node-data-{node.starts}")
-    settings = []
-    if (folder / "protected.json").exists():
-        # By default, the history is deleted after 30 days.
-        settings = ["nacos.core.auth.enabled=true", "nacos.config.retention.days=0"]
-    start_together(nodes, settings)
+    with identity_provider(folder) as settings:
+        if (folder / "protected.json").exists():
+            # By default, the history is deleted after 30 days.
+            settings += ["nacos.core.auth.enabled=true", "nacos.config.retention.days=0"]
+        start_together(nodes, settings)
+        for node in nodes:
+            check_answers(node, folder)
+        check_changes(nodes[0], folder)
+        for node in nodes:
+            node.stop()
 
 
 def test_a_lone_node_opens_the_data_of_released_versions(node):
@@ -107,10 +175,7 @@ def test_a_lone_node_opens_the_data_of_released_versions(node):
     check(archives, f"no data in {DATA}")
     for archive in archives:
         folder = unpack(archive, node.folder)
-        lone = Node(node.binary, folder, node.log)
-        open_folders([lone], folder)
-        check_answers(lone, folder)
-        lone.stop()
+        check_folders([Node(node.binary, folder, node.log)], folder)
 
 
 def test_a_cluster_opens_the_data_of_released_versions(node):
@@ -120,9 +185,4 @@ def test_a_cluster_opens_the_data_of_released_versions(node):
         folder = unpack(archive, node.folder)
         home = node.folder / f"{folder.name}-nodes"
         home.mkdir()
-        nodes = cluster(node.binary, home, [node.log] * 3)
-        open_folders(nodes, folder)
-        for member in nodes:
-            check_answers(member, folder)
-        for member in nodes:
-            member.stop()
+        check_folders(cluster(node.binary, home, [node.log] * 3), folder)
