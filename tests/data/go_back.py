@@ -1,12 +1,13 @@
 """Does an older version still open the data that this version wrote, if no new feature was used?
 
-Run it by hand, as the old program has to be built first. It can open only formats that it knows. Each
+The older version is the previous release, or `--from`. It can open only formats that it knows. Each
 change is made on a copy of the data next to this file. The test fails if the old version refuses any
 of them, or shows something else."""
 
 from tests.harness import program
 from tests.harness.checks import Failed, check, wait_for
 from tests.harness.processes import PROCESSES
+from tests.harness.releases import add_previous, install_previous
 from tests.system.process.old_data import DATA, contains, start_together, stored_folders, unpack
 
 INSTANCE = "/nacos/v1/ns/instance"
@@ -14,28 +15,29 @@ V3 = "/nacos/v3/admin/ns/instance"
 CONFIG = "/nacos/v1/cs/configs"
 OVERRIDES = "/nacre/admin/overrides"
 
-# Each archive: a prefix of its names, and the cluster that has this instance.
+# Each archive: a prefix of its names, and the cluster, address and port of an instance.
 ARCHIVES = {
-    "store-1-lone": ("a", "DEFAULT"),
-    "store-1-three": ("b", "DEFAULT"),
-    "store-2-lone": ("a", "east"),
-    "store-2-three": ("b", "east"),
+    "store-1-lone": ("a", "DEFAULT", "10.9.0.13", 8000),
+    "store-1-three": ("b", "DEFAULT", "10.9.0.13", 8000),
+    "store-2-lone": ("a", "east", "10.9.0.13", 8000),
+    "store-2-three": ("b", "east", "10.9.0.13", 8000),
+    "store-5-lone": ("b", "east", "10.74.0.13", 8003),
+    "store-5-three": ("b", "east", "10.74.0.13", 8003),
 }
-IP = "10.9.0.13"
 
 
 def changes(name):
     """Every kind of stored change: name, method, path and parameters."""
-    prefix, cluster_name = ARCHIVES[name]
+    prefix, cluster_name, ip, port = ARCHIVES[name]
     service = f"{prefix}-orders"
-    one = {"serviceName": service, "ip": IP, "port": 8000, "ephemeral": "false"}
+    one = {"serviceName": service, "ip": ip, "port": port, "ephemeral": "false"}
     one["clusterName"] = cluster_name
     batch = {"serviceName": service, "consistencyType": "persist", "metadata": '{"new":"1"}'}
     key = {"serviceName": service, "clusterName": "east", "checkPort": 81}
     check_form = {"useInstancePort4Check": "true", "healthChecker": '{"type":"TCP"}'}
     space = {"customNamespaceId": "new", "namespaceName": "new", "namespaceDesc": ""}
     app = {"dataId": f"{prefix}-app.yaml", "group": "DEFAULT_GROUP"}
-    offline = {"service": service, "instance": IP, "enabled": "false", "for": "7d", "reason": "new"}
+    offline = {"service": service, "instance": ip, "enabled": "false", "for": "7d", "reason": "new"}
     since_2 = [
         ("publish", "POST", CONFIG, {**app, "content": "new: 1"}),
         ("remove a configuration", "DELETE", CONFIG, app),
@@ -92,7 +94,7 @@ def go_back(nodes, options, name, change):
     before = shown(nodes[0], name)
     for node in nodes:
         node.stop()
-    start(nodes, options.old, name)
+    start(nodes, options.previous, name)
     wait_for(lambda: contains(shown(nodes[0], name), before), "the old version shows the same")
     for node in nodes:
         node.stop()
@@ -122,10 +124,10 @@ def test(run):
 
 
 def add_options(parser):
-    parser.add_argument("--old", type=program.absolute, required=True, metavar="PROGRAM", help="the older version")
+    add_previous(parser)
     parser.add_argument("archives", nargs="*", default=list(ARCHIVES), metavar="ARCHIVE",
                         help="such as store-1-lone (default: all)")
 
 
 if __name__ == "__main__":
-    program.main(test, __doc__, add_options)
+    program.main(test, __doc__, add_options, install_previous)

@@ -4,7 +4,6 @@ registered or published may be missing."""
 
 import http.client
 import json
-import os
 import secrets
 import threading
 import time
@@ -15,7 +14,8 @@ from tests.harness.checks import Failed, Unavailable, check, eventually, wait_fo
 from tests.harness.network import become_a_host
 from tests.harness.nodes import Node
 from tests.harness.ports import PORTS
-from tests.harness.program import absolute, main
+from tests.harness.program import main
+from tests.harness.releases import add_previous, install_previous
 
 SERVICE, GROUP = "upgraded", "DEFAULT_GROUP"
 DRAINED_WITHIN_S = 90
@@ -258,10 +258,7 @@ def words(text):
 
 
 def add_options(parser):
-    parser.add_argument(
-        "--from", dest="previous", type=absolute, default=os.environ.get("NACRE_PREVIOUS") or None, metavar="PROGRAM",
-        help="the previous release (default: $NACRE_PREVIOUS)",
-    )
+    add_previous(parser)
     parser.add_argument("--only", type=words, metavar="LANGUAGE,...", help="the SDKs of these languages")
     parser.add_argument("--steps", type=words, default="upgrade,drain", help="upgrade, drain, or both")
 
@@ -273,14 +270,17 @@ def install(options):
         raise Unavailable("no SDK can run here")
 
 
+def install_all(options):
+    install(options)
+    if "upgrade" in options.steps:
+        install_previous(options)
+
+
 def test(run):
-    if "upgrade" in run.options.steps and not run.options.previous:
-        print("skipped: the upgrade, there is no program to upgrade from (--from)")
-        run.options.steps.remove("upgrade")
     become_a_host()
     wrong = play(run)
     check(not wrong, "\n  ".join([f"{len(wrong)} complaints", *(x[:1000] for x in wrong[:50])]))
 
 
 if __name__ == "__main__":
-    main(test, __doc__, add_options, install, own_network=False)
+    main(test, __doc__, add_options, install_all, own_network=False)

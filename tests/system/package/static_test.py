@@ -8,8 +8,8 @@ import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal
-from tests.harness.downloads import installed
 from tests.harness.program import ROOT, main, require
+from tests.harness.releases import built
 from tests.system.package.machine import (
     DATA,
     EXPOSURE_MAX,
@@ -134,16 +134,9 @@ def test_archive(run):
 
 
 def released_package(run):
-    def build(folder):
-        execute("git", "clone", "-q", "--no-checkout", ROOT, folder / "clone")
-        execute("git", "checkout", "-q", RELEASED, cwd=folder / "clone")
-        execute(folder / "clone/scripts/package")
-        shutil.move(next(folder.glob("clone/build/*.deb")), folder / "released.deb")
-        shutil.rmtree(folder / "clone")
-
     if own_suite() != "bookworm":
         raise Unavailable(f"{RELEASED} only builds on Debian 12")
-    return installed(run.options.downloads / f"nacre-{RELEASED}", [RELEASED], build) / "released.deb"
+    return built(run.options.downloads, RELEASED, "scripts/package", "build/*.deb")
 
 
 def test_packages_replace_each_other(run):

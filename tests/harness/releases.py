@@ -1,0 +1,46 @@
+"""Earlier releases, which are built once from the history of this repository."""
+
+import os
+import platform
+import shutil
+import subprocess
+
+from tests.harness.checks import Unavailable, check
+from tests.harness.downloads import installed
+from tests.harness.program import ROOT, absolute
+
+PREVIOUS = "8bfcd704"
+
+
+def built(downloads, commit, command, product):
+    """Runs the shell command in a clone at this commit. @returns the file that matches the pattern `product`"""
+
+    def build(folder):
+        if subprocess.run(["git", "cat-file", "-e", commit], cwd=ROOT, check=False).returncode:
+            raise Unavailable(f"this clone lacks the commit {commit}")
+        clone = folder / "clone"
+        subprocess.run(["git", "clone", "-q", "--no-checkout", ROOT, clone], check=True)
+        subprocess.run(["git", "checkout", "-q", commit], cwd=clone, check=True)
+        status = subprocess.run(command, shell=True, cwd=clone, stdin=subprocess.DEVNULL, check=False).returncode
+        check(status == 0, f"{command} ended with status {status} at {commit}")
+        shutil.move(next(clone.glob(product)), folder / name)
+        shutil.rmtree(clone)
+
+    name = os.path.basename(product).replace("*", "nacre")
+    # The program uses the libraries of the system that has built it.
+    recipe = [commit, command, platform.freedesktop_os_release()["PRETTY_NAME"]]
+    return installed(downloads / f"{name}-{commit}", recipe, build) / name
+
+
+def add_previous(parser):
+    parser.add_argument(
+        "--from", dest="previous", type=absolute, default=os.environ.get("NACRE_PREVIOUS") or None, metavar="PROGRAM",
+        help=f"the previous release (default: $NACRE_PREVIOUS, or a build of commit {PREVIOUS})",
+    )
+
+
+def install_previous(options):
+    """Gives `--from` its default. Needs the machine's network."""
+    if not options.previous:
+        command = "WEB_CONSOLE=OFF scripts/build node"
+        options.previous = built(options.downloads, PREVIOUS, command, "build/release/nacre")
