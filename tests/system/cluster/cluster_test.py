@@ -12,10 +12,11 @@ import time
 
 from tests.harness.checks import TIMEOUT_S, Unavailable
 from tests.harness.grpc_wire import connect_sdk, registration
+from tests.harness.fair_clock import FairClock
 from tests.harness.network import Network
+from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT, main
 from tests.system.cluster.clients import Beating, Connected
-from tests.system.cluster.fair_clock import FairClock
 from tests.system.cluster.member import PORT, Member
 from tests.system.cluster.scene import Scene, add_seed, conclude, play_to_end, some_of
 from tests.system.cluster.watch import BEATS_GONE_S, DEAD_NODE_GONE_S, Watch
@@ -208,7 +209,7 @@ async def loss(world):
     try:
         world.network.lose(LOSS, world.rng)
     except Unavailable as error:
-        world.say(f"skipped: {error}")
+        not_judged(f"lost packets: {error}")
         world.sums.append(f"skipped: {error}")
         world.calm_since = time.monotonic()
         return

@@ -5,8 +5,9 @@ import dataclasses
 import time
 
 SHOWN_MAX = 4  # of each kind during each step
-# A busy machine explains none of these.
-NEVER_EXCUSED = frozenset({"the test itself", "bad log", "bad end", "ended by itself", "never ready", "never back"})
+# The kinds that a delay can explain. Lost data is none of them.
+OF_DELAYS = frozenset({"missing", "unhealthy", "told to be gone", "list refused", "write refused", "no write works",
+                       "does not answer", "no longer ready", "no longer healthy"})
 
 
 @dataclasses.dataclass
@@ -20,38 +21,48 @@ class Complaints:
     def __init__(self, say, clock):
         self.say, self.clock = say, clock
         self.step = "start"
-        self.tolerated = frozenset()  # kinds that are no fault of the nodes under test
         self.running = {}  # (what, who, place) -> (since when, tally)
         self.tallies = collections.defaultdict(Tally)
         self.count = 0
-        self.not_judged = collections.Counter()
-        self.excused = set()  # (what, who) that began while the machine was busy, and isn't over
+        self.postponed = {}  # (what, who, place) -> text, if it began on a busy machine and isn't over
+        self.excused = collections.Counter()  # of each kind: postponed, and over within their step
 
     def add(self, what, who="", place="", text=""):
-        """`who` and `place` may be empty: then it is over at once. @returns whether it is new"""
+        """`who` and `place` may be empty: then it is over at once. @returns whether it is a new failure"""
         key = what, who, place
-        if key in self.running:
+        if key in self.running or key in self.postponed:
             return False
-        is_excused = what not in NEVER_EXCUSED and (self.clock.is_busy() or (what, who) in self.excused)
-        if is_excused and who:
-            self.excused.add((what, who))
-        if is_excused or what in self.tolerated:
-            self.not_judged[what] += 1
+        # Other places may notice the same delay later.
+        if what in OF_DELAYS and who and (self.clock.is_busy() or any(x[:2] == key[:2] for x in self.postponed)):
+            self.postponed[key] = text
             return False
+        self.fail(what, who, place, text)
+        return True
+
+    def fail(self, what, who, place, text):
         self.count += 1
         tally = self.tallies[self.step, what]
         tally.count += 1
         if place:
             tally.places.add(place)
         if who:
-            self.running[key] = time.monotonic(), tally
+            self.running[what, who, place] = time.monotonic(), tally
         if tally.count <= SHOWN_MAX:
             words = "FAILED", what, who, place and f"at {place}:", text
             self.say(" ".join(x for x in words if x))
-        return True
+
+    def end_step(self):
+        """An excuse only postpones the verdict until here."""
+        for key, text in self.postponed.items():
+            self.fail(*key, f"{text}; it began on a busy machine, but has not ended".lstrip("; "))
+        self.postponed.clear()
+
+    def excuse(self, key):
+        if self.postponed.pop(key, None) is not None:
+            self.excused[key[0]] += 1
 
     def is_fine(self, what, who, place):
-        self.excused.discard((what, who))
+        self.excuse((what, who, place))
         since, tally = self.running.pop((what, who, place), (0, None))
         if tally is None:
             return
@@ -62,6 +73,8 @@ class Complaints:
 
     def end(self, place):
         """It stopped, so whatever was wrong there is over."""
+        for key in [x for x in self.postponed if x[2] == place]:
+            self.excuse(key)
         for what, who, where in [x for x in self.running if x[2] == place]:
             since, tally = self.running.pop((what, who, where))
             tally.longest_s = max(tally.longest_s, time.monotonic() - since)
@@ -74,5 +87,3 @@ class Complaints:
             where = f" at {', '.join(sorted(x.places))}" if x.places else ""
             longest = f", for {x.longest_s:.1f} s at most" if x.longest_s else ""
             yield f"FAILED {step}: {x.count} times {what}{where}{longest}"
-        for what, count in self.not_judged.items():
-            yield f"not judged: {count} times {what}"

@@ -25,11 +25,13 @@ class Http:
         self.host, self.port = host, port
         self.idle = []
 
-    async def ask(self, method, target, patience_s=PATIENCE_S, headers=None):
+    async def ask(self, method, target, patience_s=PATIENCE_S, headers=None, content=b""):
         """Status and body."""
-        return await asyncio.wait_for(self.ask_once(method, target, headers or {}), patience_s)
+        return await asyncio.wait_for(self.ask_once(method, target, headers or {}, content), patience_s)
 
-    async def ask_once(self, method, target, headers):
+    async def ask_once(self, method, target, headers, content):
+        if content:
+            headers = {**headers, "Content-Length": len(content)}
         lines = "".join(f"{name}: {value}\r\n" for name, value in headers.items())
         while True:
             kept = bool(self.idle)
@@ -39,7 +41,7 @@ class Http:
                 reader, writer = await asyncio.open_connection(self.host, self.port)
             try:
                 head = f"{method} {target} HTTP/1.1\r\nHost: nacre\r\n{lines}\r\n"
-                writer.write(head.encode())
+                writer.write(head.encode() + content)
                 head = await reader.readuntil(b"\r\n\r\n")
                 size = int(re.search(rb"(?i)content-length: (\d+)", head)[1])
                 body = await reader.readexactly(size)

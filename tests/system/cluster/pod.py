@@ -39,7 +39,6 @@ class Pod(NodeProcess):
         program, members = template
         self.program = str(program)
         self.move_to(self.scene.network.add_host())
-        # The previous release needs the whole list.
         self.environment = {
             "MODE": "cluster", "NACOS_APPLICATION_PORT": str(PORT),
             "SERVICE_NAME": DOMAIN, "NACOS_REPLICAS": str(members),

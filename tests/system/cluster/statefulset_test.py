@@ -5,20 +5,20 @@ nodes agreed on gets lost, and a node that is ready stays so."""
 
 import asyncio
 import json
-import os
 import time
 
 from tests.clients.sdks import kits
-from tests.harness.checks import Unavailable
+from tests.harness.fair_clock import FairClock
 from tests.harness.network import Network
-from tests.harness.program import absolute, main
+from tests.harness.not_judged import not_judged
+from tests.harness.program import main
+from tests.harness.releases import add_previous, install_previous
 from tests.system.cluster import sdks
-from tests.system.cluster.agreed_writes import AgreedWrites
+from tests.system.cluster.agreed_writes import LARGE_BYTES, AgreedWrites
 from tests.system.cluster.clients import Beating, Connected
 from tests.system.cluster.complaints import Complaints
 from tests.system.cluster.continuity import Continuity
 from tests.system.cluster.controller import Controller, NeverReady
-from tests.system.cluster.fair_clock import FairClock
 from tests.system.cluster.names import Names
 from tests.system.cluster.scene import Scene, add_seed, conclude, play_to_end, some_of
 from tests.system.cluster.sdk_like import Subscriber, Unhurried
@@ -30,9 +30,9 @@ BACK_S = 60.0
 CALM_S = 8.0  # after the last change, so that writes have to work
 REGISTERED_S = 35.0  # until all clients that lost a node have registered again
 LATE_NAME_S = 4.0
-# The previous release may do this; what the nodes agreed on has to stay in any case.
-OF_OLD_NODES = frozenset({"missing", "unhealthy", "told to be gone", "list refused",
-                          "write refused", "no longer ready"})
+# So many large configurations make the nodes replace their logs by snapshots.
+LONG_LOG_CONFIGS = 120
+FETCHED = "store-configs-complete"  # a node logs this when it has the contents of a snapshot
 
 
 class Cluster(Scene):
@@ -58,7 +58,15 @@ class Cluster(Scene):
         self.all_pods.append(pod)
         self.tasks += [asyncio.create_task(x) for x in (pod.keep(), self.watch.watch(pod))]
 
-    def begin(self, step):
+    async def end_step(self):
+        """The step lasts until clients had the time to repair what a busy machine has caused."""
+        began = time.monotonic()
+        while self.complaints.postponed and self.clock.since(began) < REGISTERED_S:
+            await asyncio.sleep(0.1)
+        self.complaints.end_step()
+
+    async def begin(self, step):
+        await self.end_step()
         self.complaints.step = step
         self.say(f"step: {step}")
 
@@ -133,10 +141,10 @@ async def life(cluster):
     for name in cluster.options.steps or (STEPS if cluster.options.full else SHORT):
         if name == "shutdown" and not cluster.controller.keeps_volumes:
             continue
-        cluster.begin(name)
+        await cluster.begin(name)
         await STEPS[name](cluster)
     if cluster.options.full:
-        cluster.begin("end")
+        await cluster.begin("end")
         await cluster.calm(REGISTERED_S)
 
 
@@ -150,22 +158,46 @@ async def start(cluster, program):
     await cluster.calm()
 
 
+async def change_program(cluster, ordinal, program, falls_behind=False):
+    """Replaces one pod. If it falls behind, it needs a snapshot, and has to fetch contents from the others."""
+    controller, pod = cluster.controller, cluster.controller.pods[ordinal]
+    controller.template = program, 3
+    await controller.stop(pod)
+    earlier_lines = len(pod.log_lines())
+    if falls_behind:
+        await cluster.writes.add_configs(LONG_LOG_CONFIGS)
+    controller.start(pod)
+    await controller.until_ready(pod)
+    if falls_behind:
+        await cluster.writes.check_all()
+        if not any(FETCHED in x for x in pod.log_lines()[earlier_lines:]):
+            cluster.complaints.add("the test itself", text=f"{pod.name} has not logged {FETCHED}")
+
+
 async def upgrade(cluster):
-    """From the previous release to this one, pod by pod, and back."""
+    """From the previous release to this one. Going back is only promised while a node still runs that release."""
     old, new = cluster.options.previous, cluster.options.nacre
-    cluster.complaints.tolerated = OF_OLD_NODES
+    cluster.writes.config_bytes = LARGE_BYTES
     await start(cluster, old)
-    cluster.begin("upgrade")
-    await cluster.controller.apply(new, 3)
-    await cluster.watch.until_complete(BACK_S)
-    cluster.complaints.tolerated = frozenset()
-    cluster.begin("restart after the upgrade")
-    await cluster.controller.replace()
+    await cluster.writes.add_configs(LONG_LOG_CONFIGS)
+    await cluster.begin("a new node catches up with old nodes")
+    await change_program(cluster, 2, new, falls_behind=True)
+    await cluster.begin("an old node catches up with new nodes")
+    await change_program(cluster, 1, new)
+    await change_program(cluster, 0, old, falls_behind=True)
     await cluster.calm()
-    cluster.begin("downgrade")
-    cluster.complaints.tolerated = OF_OLD_NODES
-    await cluster.controller.apply(old, 3)
+    await cluster.begin("back to the previous release")
+    await change_program(cluster, 2, old)
+    await change_program(cluster, 1, old)
     await cluster.calm()
+    await cluster.writes.check_all()
+    await cluster.begin("upgrade")
+    await change_program(cluster, 2, new)
+    await change_program(cluster, 1, new)
+    await change_program(cluster, 0, new, falls_behind=True)
+    await cluster.calm()
+    await cluster.begin("restart after the upgrade")
+    await restart(cluster)
 
 
 SCENARIOS = {"without_volumes": life, "with_volumes": life, "upgrade": upgrade}
@@ -179,8 +211,11 @@ async def play(cluster, scenario):
     cluster.tasks.append(asyncio.create_task(cluster.clock.run(lambda: cluster.stopping)))
     try:
         await SCENARIOS[scenario](cluster)
+        await cluster.begin("all acknowledged writes are read")
+        await cluster.writes.check_all()
+        await cluster.end_step()
     except NeverReady:
-        pass  # it was told, and Kubernetes would do nothing more
+        cluster.complaints.end_step()  # Kubernetes would do nothing more
     await asyncio.gather(*cluster.watch.questions)
     cluster.stop()
     for outcome in await asyncio.gather(*cluster.tasks, return_exceptions=True):
@@ -211,6 +246,8 @@ def run_scenario(run, network, names, scenario):
 def show_sums(cluster):
     for text in cluster.complaints.sums():
         print(text)
+    for what, count in cluster.complaints.excused.items():
+        not_judged(f"{count} times {what}, on a busy machine")
     print(", ".join(f"{n} {x}" for x, n in cluster.count.items()))
     heard = f", SDKs heard {cluster.sdks.heard}" if cluster.sdks else ""
     print(
@@ -222,11 +259,8 @@ def show_sums(cluster):
 
 
 def add_options(parser):
-    parser.add_argument(
-        "--from", dest="previous", type=absolute, default=os.environ.get("NACRE_PREVIOUS") or None, metavar="PROGRAM",
-        help="the previous release, for the upgrade (default: $NACRE_PREVIOUS)",
-    )
-    parser.add_argument("--full", action="store_true", help="everything, with real SDKs")
+    add_previous(parser)
+    parser.add_argument("--full", action="store_true", help="all steps, with and without volumes, with real SDKs")
     parser.add_argument("--sdks", action="store_true", help="with real SDKs")
     parser.add_argument("--scenarios", type=some_of(SCENARIOS), metavar="NAME,...",
                         help=f"some of {','.join(SCENARIOS)}")
@@ -237,24 +271,16 @@ def add_options(parser):
 
 def install(options):
     options.kits = kits.install_usable(sdks.KITS, options) if options.full or options.sdks else []
-
-
-def chosen_scenarios(options):
-    scenarios = options.scenarios or (list(SCENARIOS) if options.full else ["without_volumes"])
-    if "upgrade" in scenarios and not options.previous:
-        print("skipped: upgrade, there is no program to upgrade from (--from)")
-        scenarios.remove("upgrade")
-    if not scenarios:
-        raise Unavailable("no scenario is left")
-    return scenarios
+    options.scenarios = options.scenarios or ["without_volumes", *(["with_volumes"] if options.full else [])]
+    if "upgrade" in options.scenarios:
+        install_previous(options)
 
 
 def test(run):
     print(f"seed {run.options.seed}")
-    scenarios = chosen_scenarios(run.options)
     network = Network(0)
     names = Names(run.new_folder("names"))
-    conclude(run, sum(run_scenario(run, network, names, x) for x in scenarios))
+    conclude(run, sum(run_scenario(run, network, names, x) for x in run.options.scenarios))
 
 
 if __name__ == "__main__":

@@ -1,10 +1,10 @@
-"""The harness itself: what it promises for test programs, and the faults of its proxy."""
+"""The harness itself: what it promises for test programs, what a busy machine excuses, and the faults of its proxy."""
 
 import asyncio
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main
-from tests.system.harness import programs, proxy_faults
+from tests.system.harness import excuses, programs, proxy_faults
 
 
 def test(run):
@@ -12,7 +12,7 @@ def test(run):
         if asyncio.iscoroutine(started := case(run)):
             asyncio.run(started)
 
-    run_cases(cases_of(programs, proxy_faults, names=run.options.names), play)
+    run_cases(cases_of(programs, excuses, proxy_faults, names=run.options.names), play)
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ from pathlib import Path
 TICK_S = 0.1
 KEPT_S = 300.0
 USUAL_WAIT_S = 0.05  # also on a machine that has twice as much to do as it can
-# More than this within so many seconds, and nothing that takes time is judged.
+# More than this within so many seconds, and the machine counts as busy.
 BUSY_S, BUSY_WITHIN_S = 15.0, 30.0
 
 
@@ -75,6 +75,10 @@ class FairClock:
     def since(self, begin):
         return self.between(begin, time.monotonic())
 
+    def measured_since(self, begin):
+        """Like `since`, up to the last tick. After a stall, the caller may run before the tick that notes it."""
+        return self.between(begin, min(time.monotonic(), self.measured_until))
+
     async def sleep(self, seconds):
         """Returns when all could use so many seconds."""
         began = time.monotonic()
@@ -90,13 +94,12 @@ class FairClock:
                 await asyncio.wait([task], timeout=max(left, TICK_S))
                 if task.done():
                     return task.result()
-                # After a stall, this task may run before the tick that notes the lost time.
-                left = seconds - self.between(began, min(time.monotonic(), self.measured_until))
+                left = seconds - self.measured_since(began)
             raise asyncio.TimeoutError
         finally:
             task.cancel()
 
     def is_busy(self):
-        """Whether the machine has too much else to do for any verdict."""
+        """Whether the machine has so much else to do that it may explain a delay."""
         now = time.monotonic()
         return BUSY_WITHIN_S - self.between(now - BUSY_WITHIN_S, now) > BUSY_S
