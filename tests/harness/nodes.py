@@ -78,6 +78,9 @@ class Node:
         check(self.process.poll() is None, f"the node ended with status {self.process.returncode}")
         return self.request("GET", "/nacos/v1/console/health/readiness")[0] == 200
 
+    def runs(self):
+        return self.process is not None and self.process.poll() is None
+
     def kill(self):
         PROCESSES.end(self.process, signal.SIGKILL)
 

@@ -14,7 +14,9 @@ import time
 
 from tests.harness import program
 from tests.harness.checks import TIMEOUT_S, check
+from tests.harness.fair_clock import FairClock
 from tests.harness.grpc_wire import CallFailed, connect_sdk, registration, subscription
+from tests.harness.not_judged import not_judged
 from tests.system.hostile.node import Node
 
 SERVICES = 20
@@ -54,7 +56,8 @@ class Churn:
         self.begun = set()  # registration sent, and not yet known to be done
         self.last_push = {}
         self.beat_sent = {}  # instance -> when its last confirmed heartbeat or registration was sent
-        self.overdue = set()
+        self.excused_until = {}  # instance -> when a heartbeat ended its last excuse
+        self.clock = FairClock(lambda: [node])
         self.lives = self.ticks = 0
         self.count = collections.Counter()
         self.complaints = []
@@ -131,19 +134,37 @@ class Churn:
     def beating(self, i):
         return f"serviceName=beat-{i % BEATING_SERVICES}&ip={self.beating_ip(i)}&port=80"
 
-    def may_have_expired(self, i):
-        """A busy machine can delay a heartbeat beyond its timeout. The node must then expire the instance."""
-        if not self.options.full and time.monotonic() - self.beat_sent[i] >= BEAT_TIMEOUT_S:
-            self.overdue.add(i)
-        return i in self.overdue
+    def is_excused(self, i):
+        """Whether waits for a processor have delayed its heartbeat beyond the timeout. The node may then expire it."""
+        sent = self.beat_sent[i]
+        is_late = time.monotonic() - sent >= BEAT_TIMEOUT_S
+        return is_late and not self.options.full and self.clock.measured_since(sent) < BEAT_TIMEOUT_S
+
+    async def register(self, http, i):
+        answer = await http.ask("POST", "/nacos/v1/ns/instance?" + self.beating(i))
+        if answer != b"ok":
+            self.complain(f"registration of a beating instance: {answer[:200]}")
+
+    async def beat_once(self, http, i):
+        sent = time.monotonic()
+        answer = await http.ask("PUT", "/nacos/v1/ns/instance/beat?" + self.beating(i))
+        self.count["beats"] += 1
+        is_excused, silent_s = self.is_excused(i), time.monotonic() - self.beat_sent[i]
+        if is_excused and b'"code":20404' in answer:
+            await self.register(http, i)
+        elif b'"code":10200' not in answer:
+            self.complain(f"beat: {answer[:200]}")
+        if is_excused:
+            self.excused_until[i] = time.monotonic()
+        elif silent_s >= BEAT_TIMEOUT_S:
+            self.complain(f"{self.beating_ip(i)}: the node confirmed no heartbeat for {silent_s:.1f} s")
+        self.beat_sent[i] = sent
 
     async def beat(self, mine):
         http = await Http().open(self.node.port)
         for i in mine:
             sent = time.monotonic()
-            answer = await http.ask("POST", "/nacos/v1/ns/instance?" + self.beating(i))
-            if answer != b"ok":
-                self.complain(f"registration of a beating instance: {answer[:200]}")
+            await self.register(http, i)
             self.beat_sent[i] = sent
         due = time.monotonic()
         while True:
@@ -151,23 +172,21 @@ class Churn:
                 due += BEAT_EVERY_S / len(mine)
                 if not await self.pause(max(due - time.monotonic(), 0)):
                     return
-                sent = time.monotonic()
-                self.latest_beat_s = max(self.latest_beat_s, sent - due)
-                answer = await http.ask("PUT", "/nacos/v1/ns/instance/beat?" + self.beating(i))
-                self.count["beats"] += 1
-                if not self.may_have_expired(i) and b'"code":10200' not in answer:
-                    self.complain(f"beat: {answer[:200]}")
-                self.beat_sent[i] = sent
+                self.latest_beat_s = max(self.latest_beat_s, time.monotonic() - due)
+                await self.beat_once(http, i)
 
     async def watch_beating(self):
         http = await Http().open(self.node.port)
         while await self.pause(0.1):
             for service in range(BEATING_SERVICES):
+                began = time.monotonic()
                 seen = await http.ask("GET", f"/nacos/v1/ns/instance/list?serviceName=beat-{service}")
                 hosts = json.loads(seen)["hosts"]
                 self.count["samples of beating"] += 1
                 members = range(service, self.options.beating, BEATING_SERVICES)
-                excused = {self.beating_ip(i) for i in members if self.may_have_expired(i)}
+                excused = {
+                    self.beating_ip(i) for i in members if self.is_excused(i) or self.excused_until.get(i, 0) > began
+                }
                 wanted = sorted((ip, True) for ip in map(self.beating_ip, members) if ip not in excused)
                 found = sorted((x["ip"], x["healthy"]) for x in hosts if x["ip"] not in excused)
                 if found != wanted:
@@ -226,7 +245,7 @@ class Churn:
 
     async def run(self):
         subscriber = await self.subscribe()
-        clock = asyncio.create_task(self.keep_time())
+        clocks = [asyncio.create_task(x) for x in (self.keep_time(), self.clock.run(lambda: False))]
         memory = self.node.memory_kib()
         share = self.options.beating // 10
         tasks = [
@@ -237,7 +256,7 @@ class Churn:
         tasks = [asyncio.create_task(x) for x in tasks]
         check(await self.until(lambda: len(self.beat_sent) == self.options.beating), "all instances register")
         tasks.append(asyncio.create_task(self.watch_beating()))
-        await asyncio.sleep(self.options.seconds)
+        await self.clock.sleep(self.options.seconds)
         self.count["most at once"] = sum(map(len, self.living))
         self.stopping.set()
         for outcome in await asyncio.gather(*tasks, return_exceptions=True):
@@ -245,7 +264,8 @@ class Churn:
                 self.complain(f"{outcome!r}")
         end = self.ticks + TERM_TICKS
         check(await self.until(lambda: self.ticks > end), "the node still answers writes")
-        clock.cancel()
+        for clock in clocks:
+            clock.cancel()
         await self.until(lambda: not any(self.last_push.values()))
         http = await Http().open(self.node.port)
         for service in range(SERVICES):
@@ -278,8 +298,10 @@ def test(run):
         churn.complain(f"{len(bad)} bad lines in the log, such as {bad[:3]}")
     print(f"{churn.lives} lives; " + ", ".join(f"{n} {x}" for x, n in churn.count.items()))
     print(f"an instance stayed at most {churn.longest_ghost_s:.2f} s after its end began;"
-          f" heartbeats were late by at most {churn.latest_beat_s:.2f} s,"
-          f" and beyond their timeout for {len(churn.overdue)} instances")
+          f" heartbeats were late by at most {churn.latest_beat_s:.2f} s;"
+          f" processes waited {churn.clock.lost_s:.1f} s for a processor")
+    if churn.excused_until:
+        not_judged(f"{len(churn.excused_until)} instances, while a busy machine delayed their heartbeats")
     check(not churn.complaints, f"{churn.count['complaints']} complaints with seed {options.seed}")
 
 
