@@ -79,7 +79,7 @@ endif()
 add_program(interop clients.sdks.sdks_test sdks ALONE TIMEOUT 1200)
 add_program(distant_sites system.sites.distant_test sdks ALONE TIMEOUT 1800)
 add_program(statefulset_full system.cluster.statefulset_test sdks TIMEOUT 1800 OPTIONS --full)
-add_program(upgrade clients.sdks.upgrade_test sdks ALONE TIMEOUT 1200)
+add_program(drain clients.sdks.upgrade_test sdks ALONE TIMEOUT 1200 OPTIONS --steps drain)
 add_program(migration clients.sdks.migration_test sdks TIMEOUT 1200)
 add_program(ai clients.sdks.ai_test sdks TIMEOUT 900)
 add_program(java_configs clients.sdks.configs_test sdks TIMEOUT 900)
@@ -87,6 +87,13 @@ if(TARGET grpc_echo_server)
   add_program(grpc_stacks clients.grpc.grpc_test sdks ALONE TIMEOUT 900
               OPTIONS --echo-server $<TARGET_FILE:grpc_echo_server>)
 endif()
+
+# --- upgrade ---
+
+# Any of them may have to build the previous release first.
+add_program(upgrade_statefulset system.cluster.statefulset_test upgrade TIMEOUT 3600 OPTIONS --scenarios upgrade)
+add_program(upgrade_sdks clients.sdks.upgrade_test upgrade ALONE TIMEOUT 3600 OPTIONS --steps upgrade)
+add_program(go_back data.go_back upgrade TIMEOUT 3600)
 
 # --- peers ---
 
