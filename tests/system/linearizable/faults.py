@@ -1,21 +1,27 @@
 """What happens to the nodes while clients write. Each fault begins and ends itself."""
 
 import asyncio
-import shutil
 import signal
 
 from tests.harness.network import Network
+from tests.system.linearizable.disk_faults import (
+    DOWN_S,
+    WRITES_S,
+    flipped_bits,
+    full_disk,
+    power_failure,
+    power_failure_of_all,
+    replaced_disk,
+    stalled_disk,
+)
 
 TWO_AT_ONCE = 0.3
 REST_S = (0.5, 2.0)
-DOWN_S = (0.0, 4.0)
 FROZEN_S = (1.0, 6.0)
 CUT_S = (2.0, 8.0)
 CLOCK_OFF_S = (1.0, 30.0)
 CLOCK_OFF_FOR_S = (1.0, 6.0)
 CLOCK_SHOWN_S = 20.0
-# A leader takes a lost identity out of the group only after it led for 20 s.
-VOTERS_AGAIN_S = 90.0
 
 
 # --- of one process ---
@@ -106,37 +112,57 @@ async def restart_all(world, _):
         await asyncio.sleep(world.rng.choice((0, world.rng.uniform(*DOWN_S))))
 
 
-async def wipe(world, node):
-    """The others have to be healthy until it votes again: it may have had the second of two copies
-    of what was acknowledged."""
-    await world.heal()
-    world.say(f"fault: kill -9 of {node.name}, and its disk is lost")
+async def long_absence(world, node):
+    """The node needs a snapshot afterwards, and must fetch the contents that it has missed."""
+    world.say(f"fault: kill -9 of {node.name}, until no log has what it has missed")
     await world.end(node, signal.SIGKILL)
-    shutil.rmtree(node.folder / "data")
+    missed = max((x.get("lastIndex", 0) for x in await world.stores() if x), default=0) + 1
+
+    async def logs_are_shortened():
+        await world.stock.publish_some()
+        return sum(x.get("firstIndex", 0) > missed for x in await world.stores() if x) == len(world.nodes) - 1
+
+    await world.until(WRITES_S, "the other nodes shorten their logs", logs_are_shortened)
     world.start(node)
-    took = await world.until(VOTERS_AGAIN_S, "all three nodes vote again", world.all_vote)
-    world.say(f"all three nodes voted again after {took:.1f} s")
 
 
-OF_A_PROCESS = (kill, restart, freeze, step_clock)
+OF_A_PROCESS = (kill, restart, freeze, step_clock, power_failure, stalled_disk, full_disk)
 OF_THE_NETWORK = (isolate, one_way)
-WEIGHTS = {
-    kill: 6, restart: 4, freeze: 6, step_clock: 6, isolate: 8, one_way: 8, restart_all: 6, wipe: 1
+NEED_DISKS = (power_failure, power_failure_of_all, stalled_disk, full_disk)
+# How often each fault occurs in a round.
+ROUND = {
+    kill: 3, restart: 2, freeze: 3, step_clock: 3, isolate: 4, one_way: 4, restart_all: 2, long_absence: 2,
+    power_failure: 3, power_failure_of_all: 2, stalled_disk: 2, full_disk: 3, flipped_bits: 2, replaced_disk: 1,
 }
+FAULTS = {x.__name__.replace("_", "-"): x for x in ROUND}
 
 
-def plan(rng, has_clocks):
-    """The next faults: one, or two that can be at the same time."""
-    weights = {x: n for x, n in WEIGHTS.items() if has_clocks or x is not step_clock}
-    first = rng.choices(list(weights), weights.values())[0]
-    if first not in OF_A_PROCESS + OF_THE_NETWORK or rng.random() >= TWO_AT_ONCE:
-        return [first]
-    others = OF_A_PROCESS if first in OF_THE_NETWORK else OF_A_PROCESS + OF_THE_NETWORK
-    return [first, rng.choice([x for x in others if x in weights])]
+def name_of(fault):
+    return fault.__name__.replace("_", " ")
 
 
-async def next_fault(world):
-    faults = plan(world.rng, bool(world.clocks))
+def possible_faults(world):
+    """Those of the options that this machine can cause."""
+    return [
+        x for x in (FAULTS[name] for name in world.options.faults)
+        if (world.clocks or x is not step_clock) and (world.disks or x not in NEED_DISKS)
+    ]
+
+
+def plans(rng, faults):
+    """One fault after the other, or two that can be at the same time. They are drawn in rounds, so
+    that no kind is left out for long."""
+    while True:
+        waiting = [x for x in faults for _ in range(ROUND[x])]
+        for first in rng.sample(waiting, len(waiting)):
+            others = OF_A_PROCESS if first in OF_THE_NETWORK else OF_A_PROCESS + OF_THE_NETWORK
+            # Both would publish through the same sessions.
+            others = [x for x in others if x in faults and (x, first) != (full_disk, full_disk)]
+            is_pair = first in OF_A_PROCESS + OF_THE_NETWORK and others and rng.random() < TWO_AT_ONCE
+            yield [first, rng.choice(others)] if is_pair else [first]
+
+
+async def cause(world, faults):
     leader = await world.leader()
     followers = [x for x in world.nodes if x is not leader]
     # As often the leader as not; two faults are of two nodes.
@@ -144,7 +170,7 @@ async def next_fault(world):
     second = world.rng.choice([x for x in world.nodes if x is not first])
     await asyncio.gather(*(x(world, node) for x, node in zip(faults, (first, second))))
     for x in faults:
-        world.count[x.__name__.replace("_", " ")] += 1
+        world.count[name_of(x)] += 1
     # Half of the time the next fault comes while the nodes still have to do with this one.
     if world.rng.random() < 0.5:
         await world.heal()

@@ -1,33 +1,47 @@
-"""A cluster of three real processes, each on a host of its own, while nodes are killed, frozen and
-restarted, lose their disk, have their wall clock stepped, and the network between them is cut.
-Clients write, delete and read keys at all nodes; porcupine judges whether all that they were
-answered is linearizable.
+"""A cluster of five real processes, each with a host and a disk of its own. Nodes are killed, frozen
+and restarted, their wall clocks are stepped, and the network between them is cut. Disks lose power,
+fill up, stall, flip bits and are replaced. Clients write, delete and read keys at all nodes; porcupine
+judges whether all that they were answered is linearizable. Other clients publish large configurations
+over gRPC, and listen to them.
 
 With `--reads local` reads while faults happen are load only; only the last ones of all keys at all
 nodes, after everything healed, are judged."""
 
 import asyncio
 import collections
+import itertools
 import json
 import random
 import signal
+import subprocess
 import time
 import traceback
 
 from tests.clients.sdks.kits import install_usable
 from tests.harness.checks import Unavailable, check
+from tests.harness.disks import MIB, Disks
+from tests.harness.fair_clock import FairClock
 from tests.harness.network import Network
+from tests.harness.not_judged import not_judged
 from tests.harness.processes import is_sanitized
 from tests.harness.program import main
-from tests.system.cluster.fair_clock import FairClock
 from tests.system.cluster.member import Member
-from tests.system.cluster.scene import add_seed, conclude, play_to_end
+from tests.system.cluster.scene import add_seed, conclude, play_to_end, some_of
 from tests.system.linearizable.clock import Clock, built_library
-from tests.system.linearizable.faults import next_fault
+from tests.system.linearizable.disk_faults import WRITES_FAILED
+from tests.system.linearizable.faults import FAULTS, cause, full_disk, name_of, plans, possible_faults
 from tests.system.linearizable.history import Checker, History, with_a_stale_read, wrong_verdicts
 from tests.system.linearizable.load import SUBJECTS, Load
+from tests.system.linearizable.stock import Stock
 
-NODES = 3
+NODES = 5
+DISK_BYTES = 256 * MIB
+# The history reaches this limit in a long run, and leaves room on the disk.
+SETTINGS = [f"nacre.configs.history-total-bytes={32 * MIB}"]
+# A run of this length fails unless each kind of fault has occurred.
+LONG_RUN_S = 900
+FILL_S = 120.0
+LISTENERS_S = 20.0
 READY_S = 20.0
 AGREE_S = 10.0
 LAST_READ_S = 10.0
@@ -45,16 +59,19 @@ class Stuck(Exception):
 
 
 class World:
-    def __init__(self, run, network, library):
+    def __init__(self, run, network, library, disks):
         self.network, self.options = network, run.options
         self.rng = random.Random(run.options.seed)
         self.nodes = [Member(run, network.hosts, i) for i in range(NODES)]
+        self.disks = {} if disks.hindrance else {x: disks.add(x.folder / "data", DISK_BYTES) for x in self.nodes}
         self.fair_clock = FairClock(lambda: self.nodes)
         self.clocks = {x: Clock(x, library) for x in self.nodes} if library else {}
         self.began = time.monotonic()
         self.history = History()
         self.load = Load(self)
+        self.stock = Stock(self, first_client=run.options.clients + 1 + NODES)
         self.well = set()  # nodes that were ready since they started
+        self.impaired = set()  # nodes whose disk is full or stalls
         self.count = collections.Counter()  # of faults
         self.complaints = 0
         self.silence_s, self.silent_at = 0.0, 0.0
@@ -80,7 +97,7 @@ class World:
     # --- nodes ---
 
     def start(self, node):
-        node.start()
+        node.start(SETTINGS)
         self.tasks.append(asyncio.create_task(self.watch_start(node, node.starts)))
 
     async def watch_start(self, node, starts):
@@ -116,6 +133,12 @@ class World:
         """What each node says of its store; None for those that do not answer."""
         bodies = await asyncio.gather(*(x.get("/nacre/admin/store") for x in self.nodes))
         return [json.loads(x) if x else None for x in bodies]
+
+    async def store_problem(self, node):
+        """What `nacre store check` finds in its data folder; empty if the store is sound."""
+        command = [node.program, "store", "check", node.folder / "data"]
+        done = await asyncio.to_thread(subprocess.run, command, capture_output=True, text=True, check=False)
+        return f"status {done.returncode}: {done.stdout}{done.stderr}" if done.returncode else ""
 
     async def leader(self):
         """The node that leads, None if there is none or it does not answer."""
@@ -155,9 +178,10 @@ class World:
 
     def majority_is_well(self):
         now = time.monotonic()
-        able = [x for x in self.well if x.runs()]
+        able = [x for x in self.well - self.impaired if x.runs()]
         return any(
-            a is not b and self.network.passes(a.i, b.i, now, now) for a in able for b in able
+            all(self.network.passes(a.i, b.i, now, now) for a, b in itertools.combinations(majority, 2))
+            for majority in itertools.combinations(able, NODES // 2 + 1)
         )
 
     async def feel_pulse(self):
@@ -188,6 +212,11 @@ async def play(world):
     for node in world.nodes:
         world.start(node)
     await world.heal()
+    stock = world.stock
+    await world.until(FILL_S, "the large configurations are published", stock.is_filled)
+    await world.until(AGREE_S, "all nodes show the large configurations", world.all_caught_up)
+    world.say(f"{len(stock.keys)} large configurations are published")
+    listeners = [asyncio.create_task(x.live()) for x in stock.listeners]
     world.load.began = world.load.last_acknowledged = time.monotonic()
     pulse = asyncio.create_task(world.feel_pulse())
     clients = [asyncio.create_task(world.load.live(i)) for i in range(world.options.clients)]
@@ -195,23 +224,51 @@ async def play(world):
     end = time.monotonic() + world.options.seconds
     try:
         await asyncio.sleep(1)
-        while time.monotonic() < end:
-            await next_fault(world)
+        for faults in plans(world.rng, possible_faults(world)):
+            if time.monotonic() >= end:
+                break
+            await cause(world, faults)
     finally:
         world.load.stopping = True
         await asyncio.gather(pulse, *clients)
     await world.heal()
+    while stock.publishing and not any(x.done() for x in listeners):
+        await asyncio.sleep(PULSE_S)
     await world.until(AGREE_S, "all nodes show all that was agreed on", world.all_caught_up)
-    await read_last(world)
+    await await_listeners(world, await read_last(world))
+    stock.stopping = True
+    await asyncio.gather(*listeners)
+    for node in world.nodes:
+        if problem := await world.store_problem(node):
+            world.complain(f"the store of {node.name} is not sound: {problem}")
+
+
+async def await_listeners(world, last_values):
+    began = time.monotonic()
+    while outdated := world.stock.outdated_listeners(last_values):
+        if world.fair_clock.since(began) > LISTENERS_S:
+            return world.complain(f"{len(outdated)} listeners lack the last content: {outdated[:3]}")
+        await asyncio.sleep(PULSE_S)
+    world.say("all listeners have the last contents")
 
 
 async def read_last(world):
-    """All keys at all nodes; nothing changes any more."""
+    """All keys at all nodes; nothing changes any more. @returns their values"""
+    large = set(world.stock.keys)
+
+    async def read_once(client, node, key):
+        if key not in large:
+            return await world.load.read_last(client, node, key)
+        call = time.monotonic_ns()
+        value = await world.stock.value_at(node, key)
+        if value is not None:
+            world.history.add("read", key, value, client, call, time.monotonic_ns())
+        return value
 
     async def read(node, key):
         began = time.monotonic()
         while True:
-            value = await world.load.read_last(world.options.clients + 1 + node.i, node, key)
+            value = await read_once(world.options.clients + 1 + node.i, node, key)
             if value is not None:
                 return value
             if world.fair_clock.since(began) > LAST_READ_S:
@@ -226,6 +283,7 @@ async def read_last(world):
         if len(set(of_key)) != 1:
             world.complain(f"the nodes end with different values of {key}: {of_key}")
     world.say(f"{len(keys)} keys were read at all nodes")
+    return dict(zip(keys, values[0]))
 
 
 async def play_and_stop(world):
@@ -275,6 +333,7 @@ def show_sums(world):
         return ", ".join(f"{n} {x}" for x, n in sorted(count.items())) or "none"
 
     print(f"operations: {listed(world.load.count)}")
+    print(f"large configurations: {listed(world.stock.count)}")
     print(f"faults: {listed(world.count)}")
     print(
         f"no write was acknowledged for {world.silence_s:.2f} s at most, until"
@@ -283,8 +342,20 @@ def show_sums(world):
     )
 
 
+def judge_faults(world):
+    """A long run is evidence only for the faults that it had."""
+    wanted = [FAULTS[x] for x in world.options.faults]
+    kinds = [name_of(x) for x in wanted] + ([WRITES_FAILED] if full_disk in wanted else [])
+    missing = [x for x in kinds if not world.count[x]]
+    if missing and world.options.seconds >= LONG_RUN_S:
+        world.complain(f"these faults never occurred: {', '.join(missing)}")
+
+
 def add_options(parser):
-    parser.add_argument("--seconds", type=float, default=45)
+    parser.add_argument("--seconds", type=float, default=45,
+                        help=f"of faults. From {LONG_RUN_S} on, each kind must occur")
+    parser.add_argument("--faults", type=some_of(FAULTS), default=list(FAULTS), help=f"some of {','.join(FAULTS)}")
+    parser.add_argument("--stock-mb", type=float, default=40, help="size of all large configurations, at least 3")
     parser.add_argument("--clients", type=int, default=12)
     parser.add_argument("--keys", type=int, help="at a time")
     parser.add_argument("--subject", choices=SUBJECTS, default="instances", help="what a key is")
@@ -308,12 +379,22 @@ def clock_library(options, folder):
 
 
 def test(run):
+    network = Network(NODES)
+    with Disks(run.folder) as disks:
+        if disks.hindrance:
+            not_judged(f"power failures, and disks that fill up or stall: {disks.hindrance}")
+        play_and_judge(run, network, disks)
+
+
+def play_and_judge(run, network, disks):
     options, [checker] = run.options, run.options.kits
     options.keys = options.keys or KEYS[options.reads]
     print(f"seed {options.seed}")
     wrong = wrong_verdicts(checker, run.new_folder("known-histories"))
     check(not wrong, f"the checker is wrong about: {', '.join(wrong)}")
-    world = World(run, Network(NODES), clock_library(options, run.folder))
+    world = World(run, network, clock_library(options, run.folder), disks)
+    if not possible_faults(world):
+        raise Unavailable("this machine can cause none of these faults")
     try:
         play_to_end(play_and_stop(world))
     except Exception:  # the history until then may show the reason
@@ -321,6 +402,7 @@ def test(run):
     (run.folder / "stores.json").write_text(json.dumps(world.last_stores, indent=1))
     if judge(world, checker, run.folder) and not world.complaints:
         judge_doctored(world, checker, run.new_folder("stale-read"))
+    judge_faults(world)
     show_sums(world)
     conclude(run, world.complaints)
 

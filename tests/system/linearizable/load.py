@@ -116,6 +116,11 @@ class Load:
         era = int((time.monotonic() - self.began) / ROTATE_S)
         return f"k{era}-{rng.randrange(self.world.options.keys)}"
 
+    def new_value(self, key):
+        self.values += 1
+        self.key_of[self.values] = key
+        return self.values
+
     async def live(self, client):
         """One client, until all stop."""
         rng = random.Random(f"{self.world.options.seed} client {client}")
@@ -150,9 +155,7 @@ class Load:
         """Whether it was acknowledged."""
         value, expected = ABSENT, None
         if kind != "delete":
-            self.values += 1
-            value = self.values
-            self.key_of[value] = key
+            value = self.new_value(key)
         if kind == "replace":
             expected = self.known.get(key, ABSENT)
         request = self.subject.change(key, value, expected)
