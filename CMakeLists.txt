@@ -73,7 +73,7 @@ find_package(Boost 1.74 CONFIG REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(simdjson REQUIRED)
 find_package(ZLIB REQUIRED)
-find_package(SQLite3 3.33 REQUIRED) # quick_check of a table
+find_package(SQLite3 3.35 REQUIRED) # RETURNING
 find_package(CLI11 REQUIRED)
 find_package(Protobuf REQUIRED)
 find_package(OpenSSL 3 REQUIRED)

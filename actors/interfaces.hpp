@@ -224,6 +224,8 @@ using store_actor = caf::typed_actor<
   caf::reacts_to<published_up_to>,
   caf::reacts_to<configs_written>,
   caf::reacts_to<config_rows_read>,
+  caf::reacts_to<contents_verified>,
+  caf::reacts_to<history_written>,
   // INTERNAL
   caf::reacts_to<work_on_store>,
   // INTERNAL: advance the clock of the Raft core, and time out requests.
@@ -247,10 +249,12 @@ using store_writer_actor = caf::typed_actor<
   caf::reacts_to<found_store>,
   caf::reacts_to<write_round>,
   caf::reacts_to<write_state_part>,
+  caf::reacts_to<write_level>,
   caf::reacts_to<write_configs>,
   caf::reacts_to<trim_history>,
   caf::reacts_to<read_config_rows>,
-  caf::reacts_to<config_rows_received>>::extend_with<status_actor>;
+  caf::reacts_to<verify_contents>,
+  caf::reacts_to<write_history>>::extend_with<status_actor>;
 
 /// The messages that every bridge actor handles.
 using bridge_actor = caf::typed_actor<

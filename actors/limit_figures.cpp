@@ -60,7 +60,8 @@ std::vector<limit_figures> limits_of(const node_context& node) {
     {.name = "bytes of the history of configurations",
      .metric = "history_bytes",
      .key = "nacre.configs.history-total-bytes",
-     .max = n(node.options.configs.history_total_bytes_max),
+     .max = n(
+       std::min<std::uint64_t>(node.options.configs.history_total_bytes_max, configs.history_room)),
      .use = n(configs.history_bytes.load()),
      .drops_oldest = true},
     {"open drafts", "drafts", "nacre.configs.drafts-max", n(node.options.configs.drafts_max),

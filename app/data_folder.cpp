@@ -25,8 +25,13 @@ void create_data_folder(const std::filesystem::path& folder) {
 void open_store(node_context& context) {
   auto& opts = context.options;
   auto disk = std::make_shared<sqlite_disk>(opts.data_dir);
-  disk->configs().set_limits({opts.configs.history_events_max, opts.configs.history_bytes_max,
-                              opts.configs.history_total_bytes_max});
+  std::error_code unknown;
+  // The other half is for current contents, the log and snapshots.
+  if (auto space = std::filesystem::space(opts.data_dir, unknown); !unknown && space.capacity > 0)
+    context.configs.history_room = space.capacity / 2;
+  disk->configs().set_limits(
+    {opts.configs.history_events_max, opts.configs.history_bytes_max,
+     std::min<std::uint64_t>(opts.configs.history_total_bytes_max, context.configs.history_room)});
   context.configs.history_bytes = disk->configs().counted_bytes();
   auto found = disk->load();
   if (found)

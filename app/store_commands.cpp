@@ -1,5 +1,8 @@
 #include "app/store_commands.hpp"
 
+#include <iostream>
+#include <optional>
+
 #include <sys/stat.h>
 
 #include "actors/store/scratch_folder.hpp"
@@ -17,7 +20,24 @@ namespace fs = std::filesystem;
 
 namespace {
 
-void back_up_running_node(const local_settings& node, const std::string& file) {
+if_incomplete wanted_if_incomplete(const cli::call& c) {
+  return c.has("--incomplete") ? if_incomplete::write : if_incomplete::refuse;
+}
+
+/// Names what the store lacks. @returns the start of an error, or nothing if it has all contents
+std::optional<std::string> report_gaps(const store_gaps& gaps) {
+  if (gaps.lacks_history)
+    std::cerr << "nacre: warning: a part of the history of configurations is damaged or missing\n";
+  for (auto& line : gaps.contents)
+    std::cerr << printable(line) << '\n';
+  if (gaps.contents.empty())
+    return std::nullopt;
+  return "the store lacks the content of " + std::to_string(gaps.contents.size())
+         + (gaps.contents.size() == 1 ? " configuration" : " configurations");
+}
+
+store_gaps back_up_running_node(const local_settings& node, const std::string& file,
+                                if_incomplete how) {
   auto& opts = node.values;
   auto name = "the store of the node on port " + std::to_string(opts.http.port);
   auto fetch = [&](const fs::path& to) {
@@ -31,7 +51,7 @@ void back_up_running_node(const local_settings& node, const std::string& file) {
         + opts.data_dir.string() + ", and " + name + " can't be copied: " + failed.what() + hint);
     }
   };
-  back_up_store(fetch, name, file);
+  return back_up_store(fetch, name, file, how);
 }
 
 /// The folder to copy, or an empty path if only the running node can copy its store. A folder that
@@ -49,33 +69,43 @@ fs::path source_of_backup(const local_settings& node) {
 }
 
 /// From another machine. The file appears when it is complete.
-void download_backup(cli::call& c) {
+store_gaps download_backup(cli::call& c) {
   for (auto& x : cli::folder_options())
     if (c.has(x.long_name()))
       throw cli::failure(x.long_name() + " is only for a node on this machine",
                          cli::exit_status::wrong_usage);
-  fs::path file = c["FILE"], draft = c["FILE"] + ".part";
+  fs::path file = c["FILE"];
   if (fs::exists(file))
     throw cli::failure(printable(file.string()) + " exists already");
-  fs::remove(draft);
-  c.node().download("/nacre/admin/store/copy", draft);
-  fs::rename(draft, file);
-  c.out << "written: " << printable(file.string()) << '\n';
+  auto fetch = [&](const fs::path& to) { c.node().download("/nacre/admin/store/copy", to); };
+  return back_up_store(fetch, "the store of the node", file, wanted_if_incomplete(c));
+}
+
+/// @param origin is added to the name of the file
+void report_backup(cli::call& c, const store_gaps& gaps, const std::string& origin = {}) {
+  auto lack = report_gaps(gaps);
+  if (lack && wanted_if_incomplete(c) == if_incomplete::refuse)
+    throw cli::failure(*lack
+                       + ", so no backup was written. Use another node, or pass --incomplete");
+  c.out << "written: " << printable(c["FILE"]) << origin << '\n';
+  if (lack)
+    throw cli::failure(*lack + ", so the backup is incomplete");
 }
 
 void back_up(cli::call& c) {
   if (c.has("--server") || c.has("--context"))
-    return download_backup(c);
+    return report_backup(c, download_backup(c));
   auto node = c.node_here();
   auto folder = source_of_backup(node);
   auto& file = c["FILE"];
+  auto how = wanted_if_incomplete(c);
+  store_gaps gaps;
   cli::run_with_progress("writing " + file, [&] {
-    folder.empty() ? back_up_running_node(node, file) : back_up_store(folder, file);
+    gaps =
+      folder.empty() ? back_up_running_node(node, file, how) : back_up_store(folder, file, how);
   });
-  c.out << "written: " << file;
-  if (!node.names_folder && !node.names_port && !folder.empty())
-    c.out << ", from " << shown_folder(folder);
-  c.out << '\n';
+  bool was_found = !node.names_folder && !node.names_port && !folder.empty();
+  report_backup(c, gaps, was_found ? ", from " + shown_folder(folder) : "");
 }
 
 void restore(cli::call& c) {
@@ -90,16 +120,23 @@ void restore(cli::call& c) {
                  name + " already has a store; --replace moves it to a subfolder");
     replace = true;
   }
+  auto how = wanted_if_incomplete(c);
+  store_gaps gaps;
   cli::run_with_progress("restoring " + c["FILE"] + " to " + name, [&] {
-    restore_store(c["FILE"], folder, {random_id(), random_id()}, replace);
+    gaps = restore_store(c["FILE"], folder, {random_id(), random_id()}, replace, how);
   });
+  if (auto lack = report_gaps(gaps); lack && how == if_incomplete::refuse)
+    throw cli::failure(*lack
+                       + ", so nothing was restored. Use another backup, or pass --incomplete");
   c.out << "restored to " << name << '\n';
 }
 
 void check(cli::call& c) {
-  std::string found;
+  checked_store found;
   cli::run_with_progress("checking " + c["FILE"], [&] { found = check_store(c["FILE"]); });
-  c.out << c["FILE"] << ": " << found << '\n';
+  c.out << c["FILE"] << ": " << found.summary << '\n';
+  if (auto lack = report_gaps(found.gaps))
+    throw cli::failure(*lack);
 }
 
 void show(cli::call& c) { show_store(c["FILE"], c.out); }
@@ -121,6 +158,9 @@ void with_files(cli::call& c) {
 void add_store_commands(cli::command_table& table) {
   constexpr auto subject = "Cluster";
   const cli::argument source{"FILE", "A data folder or a backup."};
+  auto backup_options = cli::folder_options();
+  backup_options.push_back(
+    {"--incomplete", "", "Write it even if contents of configurations are missing."});
   table.push_back({.subject = subject,
                    .name = "store check",
                    .help = "Checks a data folder or a backup, without a running node.",
@@ -138,7 +178,7 @@ void add_store_commands(cli::command_table& table) {
                    .help = "Writes a backup of the replicated data of a node. Without --server or "
                            "--context, this is a node on this machine, running or not.",
                    .arguments = {{"FILE", "The new file."}},
-                   .options = cli::folder_options(),
+                   .options = std::move(backup_options),
                    .on = cli::machine::either,
                    .run = with_files<back_up>});
   table.push_back({.subject = subject,
@@ -147,7 +187,9 @@ void add_store_commands(cli::command_table& table) {
                            "before it replaces other data, which moves to a subfolder.",
                    .arguments = {{"FILE", "The backup."}},
                    .options = {cli::folder_options()[0],
-                               {"--replace", "", "Replace other data without a question."}},
+                               {"--replace", "", "Replace other data without a question."},
+                               {"--incomplete", "",
+                                "Restore it even if contents of configurations are missing."}},
                    .on = cli::machine::this_one,
                    .run = with_files<restore>});
 }

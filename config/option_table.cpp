@@ -1100,8 +1100,8 @@ std::vector<option_row> config_rows() {
             .help = "Bytes of all contents of one configuration in the history."},
            at(x, &config_options::history_bytes_max), 1, 1'000'000'000'000),
     number({.keys = {"nacre.configs.history-total-bytes"},
-            .help = "Bytes of the history of all configurations. Beyond this, the oldest changes "
-                    "are removed."},
+            .help = "Bytes of the history of all configurations. Beyond this, or beyond half of "
+                    "the file system, the oldest changes are removed."},
            at(x, &config_options::history_total_bytes_max), 1, 1'000'000'000'000'000),
     number({.keys = {"nacre.configs.cache-bytes"},
             .help = "Bytes of contents that the node keeps in memory. It reads others from the "
@@ -1237,6 +1237,10 @@ std::vector<option_row> kubernetes_rows() {
             .help = "Number of pods in the StatefulSet. The cluster keeps at least this many "
                     "voters when nodes are missing from the member list."},
            at(x, &cluster_options::replicas), 0, 100),
+    boolean({.keys = {"nacre.cluster.shrink-on-stop"},
+             .help = "A node that stops gives up its vote if the others would have no majority, as "
+                     "in a cluster of two. Writes are then on fewer disks."},
+            at(x, &cluster_options::shrinks_on_stop)),
   };
 }
 

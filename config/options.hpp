@@ -220,6 +220,7 @@ struct cluster_options : grpc_tls_options {
   /// 0: not set.
   std::size_t replicas = 0;
   milliseconds unlisted_voters_after{600'000};
+  bool shrinks_on_stop = false;
   // Name and value of a header that proves that a request comes from another node.
   std::string identity_key;
   std::string identity_value;

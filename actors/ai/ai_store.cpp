@@ -55,9 +55,7 @@ stored_object_ptr read_object(node_context& node, const config_key& key, patienc
   if (!text && how == patience::none)
     throw not_in_memory();
   if (!text)
-    text = read_content(node, entry->formal);
-  if (!text)
-    return nullptr;
+    text = required_content(node, entry->formal);
   auto stored = std::make_unique<const stored_object>(std::move(text));
   // Answers contain these texts as they are.
   return stored->root().is_object() ? std::move(stored) : nullptr;

@@ -73,8 +73,7 @@ struct stored_object {
 };
 using stored_object_ptr = std::unique_ptr<const stored_object>;
 
-/// Null if the configuration doesn't exist, if this node doesn't have its content yet, or if that
-/// is no JSON object.
+/// Null if the configuration doesn't exist, or is no JSON object. @throws missing_content
 stored_object_ptr read_object(node_context& node, const config_key& key,
                               patience how = patience::disk);
 

@@ -77,7 +77,7 @@ struct release_run : std::enable_shared_from_this<release_run> {
     try {
       if (auto refused = fill(plan))
         return refused;
-    } catch (const not_in_memory&) {
+    } catch (const missing_content&) {
       return {503, server_error, "this node doesn't have all versions yet, try again"};
     }
     for (auto& part : plan.change.configs)
@@ -111,10 +111,7 @@ stored_object_ptr release_plan::read(const config_key& key) {
   auto entry = find(key);
   if (!entry)
     return nullptr;
-  auto text = read_content(node, entry->formal);
-  if (!text)
-    throw not_in_memory();
-  auto stored = std::make_unique<const stored_object>(std::move(text));
+  auto stored = std::make_unique<const stored_object>(required_content(node, entry->formal));
   return stored->root().is_object() ? std::move(stored) : nullptr;
 }
 

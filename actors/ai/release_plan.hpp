@@ -14,7 +14,7 @@ public:
   release_plan(node_context& context, const author& changed_by) : node(context), by(changed_by) {}
 
   /// Null if the configuration doesn't exist, or is no JSON object.
-  /// @throws not_in_memory if this node doesn't have its content yet
+  /// @throws missing_content
   stored_object_ptr read(const config_key& key);
   /// The same without the content. Null if the configuration doesn't exist.
   config_entry_ptr find(const config_key& key);

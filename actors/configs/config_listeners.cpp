@@ -244,8 +244,11 @@ void config_listeners_state::on(const release_polls&) {
 
 void config_listeners_state::on(const config_data_changed& msg) {
   if (auto i = clients.find(msg.key); i != clients.end())
-    for (auto& client : i->second)
+    for (auto& client : i->second) {
+      if (auto& x = client->configs.at(msg.key); msg.was_missing)
+        x.told_md5 = x.md5; // a client that could not read the version is notified again
       notify_of_change(client, msg.key);
+    }
   auto has_changed = [&](const config_polls::poll& x, const config_and_version& config) {
     return visible_md5({.ip = x.ip, .tag = x.tag}, config.key) != config.md5;
   };

@@ -23,25 +23,34 @@ message_body body_with(shared_part_ptr part) {
 
 std::shared_ptr<const std::string> recent_content(node_context& node,
                                                   const config_version& version) {
-  return node.configs.contents.find(version.number);
+  return node.configs.contents.find(version);
 }
 
 std::shared_ptr<const std::string> read_content(node_context& node, const config_version& version) {
   if (auto known = recent_content(node, version))
     return known;
-  auto read = node.store.disk ? node.store.disk->configs().content(version.number) : std::nullopt;
-  // While another node sends it, only a part may have arrived.
-  if (!read || read->size() != version.bytes)
-    return recent_content(node, version); // it may have been written since the first look
+  auto read = node.store.disk ? node.store.disk->configs().content(version) : std::nullopt;
+  if (!read) {
+    node.configs.contents.suspect(version.number);
+    return nullptr;
+  }
   auto content = std::make_shared<const std::string>(std::move(*read));
-  node.configs.contents.add(version.number, content);
+  node.configs.contents.add(version, content);
+  return content;
+}
+
+std::shared_ptr<const std::string> required_content(node_context& node,
+                                                    const config_version& version) {
+  auto content = read_content(node, version);
+  if (!content)
+    throw missing_content();
   return content;
 }
 
 std::optional<message_body> ready_content(node_context& node, const config_version& version,
                                           content_form form) {
   if (is_long(version)) {
-    if (auto part = node.configs.contents.find(version.number, form))
+    if (auto part = node.configs.contents.find(version, form))
       return body_with(std::move(part));
   } else if (auto content = recent_content(node, version)) {
     return in_form(*content, form);
@@ -59,8 +68,8 @@ std::optional<message_body> prepare_content(node_context& node, const config_ver
   if (!is_long(version))
     return in_form(*content, form);
   auto part = std::make_shared<const shared_part>(make_shared_part(in_form(*content, form)));
-  node.configs.contents.add(version.number, content); // it may not be on the disk yet
-  node.configs.contents.add(version.number, form, part);
+  node.configs.contents.add(version, content); // it may not be on the disk yet
+  node.configs.contents.add(version, form, part);
   return body_with(std::move(part));
 }
 

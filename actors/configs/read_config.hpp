@@ -2,6 +2,7 @@
 
 #include <memory>
 #include <optional>
+#include <stdexcept>
 #include <string>
 
 #include "actors/node_context.hpp"
@@ -17,9 +18,19 @@ namespace nacre {
 std::shared_ptr<const std::string> recent_content(node_context& node,
                                                   const config_version& version);
 
-/// The same, otherwise reads it from the disk. Null if the node does not have it yet: another one
-/// sends it after a snapshot. @throws store_error
+/// The same, otherwise reads it from the disk. Null if it is missing or damaged there. That is
+/// never an empty content or a missing configuration, but an error: the node then fetches the
+/// content.
 std::shared_ptr<const std::string> read_content(node_context& node, const config_version& version);
+
+/// This node lacks a content. The call that needs it fails, and may be repeated.
+struct missing_content : std::runtime_error {
+  missing_content() : std::runtime_error("this node lacks the content of a configuration") {}
+};
+
+/// Like `read_content`, but never null. @throws missing_content
+std::shared_ptr<const std::string> required_content(node_context& node,
+                                                    const config_version& version);
 
 /// The content of a version for an answer, if that needs neither the disk nor much work. All
 /// answers share a long content.
@@ -27,7 +38,6 @@ std::optional<message_body> ready_content(node_context& node, const config_versi
                                           content_form form);
 
 /// The same, otherwise reads and compresses it. Nothing if `read_content` would return null.
-/// @throws store_error
 std::optional<message_body> prepare_content(node_context& node, const config_version& version,
                                             content_form form);
 

@@ -62,12 +62,17 @@ std::vector<std::string> awaited_while_draining(const node_context& context) {
   auto lasted = now - since;
   if (lasted < context.options.connections.drain_notice)
     awaited.push_back("load balancers to notice that this node is not ready");
+  auto group = context.store.view.get();
+  if (group && !context.draining_is_forced)
+    for (auto& x : group->incomplete_members)
+      if (x.needs_this_node)
+        awaited.push_back(x.address + " to copy the replicated data");
   if (nodes_for_clients(context).empty()) {
     if (!context.draining_is_forced)
       awaited.push_back("another node that is ready to take clients");
     return awaited;
   }
-  if (auto group = context.store.view.get(); group && group->leads_here)
+  if (group && group->leads_here)
     awaited.push_back("another node to lead the Raft group");
   auto opened = context.clock.wall(since), present = context.clock.wall();
   // A client from the future was here before the clock was set back.

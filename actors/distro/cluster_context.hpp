@@ -52,6 +52,8 @@ struct cluster_context {
 
   /// The cluster has had this level, so it also applies to members that this node can't reach.
   void assume_level(wire_level level);
+  /// This node joins another cluster.
+  void forget_level() { assumed_level_ = wire_level::first; }
 
   /// @returns false if the message is dropped, because there is no link or its queue is full
   bool send(cluster_peer& to, cluster_message message) const {

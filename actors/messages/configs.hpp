@@ -56,6 +56,8 @@ struct release_polls {};
 /// Queries return a new version (Nacos `LocalDataChangeEvent`).
 struct config_data_changed {
   config_key key;
+  /// The version is the same, but queries for it may have failed until now.
+  bool was_missing = false;
 };
 
 /// A gRPC client acknowledged a request of this node, maybe a notification.

@@ -8,7 +8,9 @@
 
 #include "actors/base/local_message.hpp"
 #include "actors/base/ticket.hpp"
+#include "protocol/configs/named_content.hpp"
 #include "protocol/time.hpp"
+#include "protocol/wire/level.hpp"
 #include "protocol/wire/replicated_change.hpp"
 #include "protocol/wire/store_message.hpp"
 
@@ -115,6 +117,11 @@ struct state_part_written {
   bool is_last = false;
 };
 
+/// Records the level that all members have.
+struct write_level {
+  wire_level level = wire_level::first;
+};
+
 using config_changes_ptr = std::shared_ptr<const std::vector<configs::effect>>;
 
 /// Writes contents and history of configurations.
@@ -133,10 +140,34 @@ struct trim_history {
   std::int64_t before_ms = 0;
 };
 
-/// Another node sent contents and history of configurations.
-struct config_rows_received {
+/// Checks whether the disk has these contents.
+struct verify_contents {
+  std::uint64_t step = 0;
+  std::vector<named_content> contents;
+  /// Whether to read them. Otherwise, only their sizes are compared, which is fast.
+  bool reads = false;
+};
+
+struct contents_verified {
+  std::uint64_t step = 0;
+  /// Only those that were read.
+  std::vector<std::uint64_t> intact;
+  /// Missing or damaged.
+  std::vector<named_content> lacking;
+};
+
+/// Writes history of configurations that another node has sent.
+struct write_history {
+  /// The gap for which the rows were requested.
+  config_gap gap;
   std::vector<config_row> rows;
   /// Rows that are still missing afterwards.
+  config_gap left;
+};
+
+/// The rows are on the disk.
+struct history_written {
+  config_gap gap;
   config_gap left;
 };
 
@@ -151,6 +182,8 @@ struct config_rows_read {
   raft::member_id to = raft::nobody;
   config_gap gap;
   std::vector<config_row> rows;
+  /// The numbers of the changes whose rows are damaged, and were left out.
+  std::vector<std::uint64_t> damaged;
 };
 
 /// The last request to the disk failed.

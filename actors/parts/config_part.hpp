@@ -38,6 +38,8 @@ struct config_part {
   std::atomic<std::uint64_t> searches{0};
   /// See `config_archive::counted_bytes`.
   std::atomic<std::uint64_t> history_bytes{0};
+  /// The most that the file system leaves for the history. Set before the actors start.
+  std::uint64_t history_room = UINT64_MAX;
   /// The highest `config_state::last_number` that `store` has applied.
   std::atomic<std::uint64_t> last_change{0};
 

@@ -12,12 +12,32 @@ namespace nacre {
 class store_disk;
 struct stored_contents;
 
+/// The sizes at which the store divides its work. Simulations choose tiny ones, so that little data
+/// takes the paths of much data.
+struct store_sizes {
+  /// A shorter log isn't worth a snapshot.
+  std::size_t long_log_bytes = 8 * 1024 * 1024;
+  /// The parts in which a snapshot is sent.
+  std::size_t snapshot_chunk_bytes = 256 * 1024;
+  /// The parts in which a long content is proposed.
+  std::size_t upload_part_bytes = 256 * 1024;
+  /// Contents that are requested from other nodes at the same time.
+  std::size_t fetches_max = 32;
+  /// Configurations in one step of a check of their contents.
+  std::size_t checked_max = 500;
+  /// The pause between two regular checks of all contents.
+  milliseconds check_pause{600'000};
+};
+
 /// Replicated data: the Raft group that agrees on changes, and its disk.
 struct store_part {
   cell<change_keeper_actor> change_keeper;
   cell<store_actor> raft;
   cell<store_writer_actor> writer;
   cell<state_publisher_actor> publisher;
+
+  /// Set before the actors start.
+  store_sizes sizes;
 
   /// The Raft group. Null until the `store` has read its disk.
   cell<store_view_ptr> view;
@@ -28,6 +48,9 @@ struct store_part {
   std::shared_ptr<store_disk> disk;
   /// The contents of the disk at the start of the process. The first `store` actor takes them.
   std::shared_ptr<stored_contents> read_from_disk;
+
+  /// True while this node fetches contents of configurations that other nodes may have.
+  std::atomic<bool> loads_contents{false};
 
   /// Changes by any node that were committed and then published here.
   std::atomic<std::uint64_t> published_changes{0};

@@ -9,22 +9,36 @@
 
 #include "actors/store/sealed_row.hpp"
 #include "actors/store/sqlite_statement.hpp"
+#include "actors/store/sqlite_transaction.hpp"
+#include "protocol/configs/named_content.hpp"
 
 namespace nacre {
 
 namespace {
 
-/// A content is stored in parts, so that a long one can be sent to another node piece by piece. The
-/// parts of change n, and then the change itself, have the places from n * `places` on.
+/// The parts of the content of change n, and then the change itself, have the places from
+/// n * `places` on.
 constexpr std::uint64_t places = 64;
 constexpr std::uint64_t event_place = places - 1;
-constexpr std::size_t part_bytes = 256 * 1024;
 
-/// Maximum size of the rows that are sent to another node at once.
-constexpr std::size_t rows_bytes_max = 512 * 1024;
+/// On a full disk, a transaction must fit into the space that the WAL already has.
+constexpr std::uint64_t excess_step_bytes = 1024 * 1024;
+
+std::optional<config_event> event_in(std::string row) {
+  try {
+    return from_row<config_event>(std::move(row), "a change");
+  } catch (const store_error&) {
+    return std::nullopt;
+  }
+}
 
 std::string text_of(const config_key& x) {
   return x.namespace_id + '\2' + x.group + '\2' + x.data_id;
+}
+
+std::uint64_t sum_of_history(sqlite3* database) {
+  sqlite_statement sum(database, "SELECT sum(bytes) FROM config_history_size");
+  return sum.step() ? sum.number(0) : 0;
 }
 
 } // namespace
@@ -41,8 +55,7 @@ void config_archive::create_tables() {
               " until INTEGER);"
               "CREATE TABLE IF NOT EXISTS config_history_size (number INTEGER PRIMARY KEY,"
               " bytes INTEGER)");
-  if (sqlite_statement sum(database_, "SELECT sum(bytes) FROM config_history_size"); sum.step())
-    counted_bytes_ = sum.number(0);
+  counted_bytes_ = sum_of_history(database_);
   try {
     execute_sql(database_, "CREATE INDEX IF NOT EXISTS config_history_by_number"
                            " ON config_history (number)");
@@ -51,17 +64,21 @@ void config_archive::create_tables() {
   }
 }
 
+void config_archive::count_bytes() {
+  std::lock_guard guard(in_use_);
+  counted_bytes_ = sum_of_history(database_);
+}
+
 template <class Work>
 void config_archive::transaction(Work work) {
   std::lock_guard guard(in_use_);
-  execute_sql(database_, "BEGIN IMMEDIATE");
+  sqlite_transaction changes(database_);
   auto counted_before = counted_bytes_.load();
   try {
     work();
-    execute_sql(database_, "COMMIT");
+    changes.commit();
   } catch (...) { // not only `store_error`: memory may run out too
     counted_bytes_ = counted_before;
-    sqlite3_exec(database_, "ROLLBACK", nullptr, nullptr, nullptr);
     throw;
   }
 }
@@ -103,16 +120,28 @@ void config_archive::put_event(writer& to, const config_event& x, const std::str
     counted_bytes_ += size;
 }
 
+void config_archive::put_content(writer& to, const configs::effect& change) {
+  auto first = change.content_number * places;
+  if (change.events.empty()) {
+    if (find_content(*change.now->version(change.content_number)))
+      return;
+    remove_places(first, first + event_place - 1);
+  }
+  auto part_bytes = limits_.part_bytes;
+  for (std::size_t at = 0; at <= change.content->size(); at += part_bytes)
+    to.put(first + at / part_bytes, sealed(change.content->substr(at, part_bytes)));
+}
+
 void config_archive::add(const std::vector<configs::effect>& changes) {
   transaction([&] {
     writer to(database_);
     for (auto& change : changes) {
-      for (std::size_t at = 0; change.content && at <= change.content->size(); at += part_bytes)
-        to.put(change.events.front().number * places + at / part_bytes,
-               sealed(change.content->substr(at, part_bytes)));
+      if (change.content)
+        put_content(to, change);
       for (auto& x : change.events)
         put_event(to, x, to_row(x));
-      trim(change.key, to.events);
+      if (!change.events.empty())
+        trim(change.key, to.events);
     }
     trim_total();
   });
@@ -131,37 +160,35 @@ void config_archive::trim(const config_key& key, sqlite_statement& events) {
   }
   events.reset();
   for (auto number : old)
-    remove_event(text, number);
+    remove_event(number);
 }
 
 /// Removes the oldest changes that count, whichever configuration they belong to.
-void config_archive::trim_total() {
-  while (counted_bytes_ > limits_.total_bytes_max) {
+void config_archive::trim_total(std::uint64_t bytes_max) {
+  auto before = counted_bytes_.load();
+  while (counted_bytes_ > limits_.total_bytes_max && before - counted_bytes_ < bytes_max) {
     sqlite_statement oldest(database_, "SELECT number FROM config_history_size ORDER BY number");
     if (!oldest.step())
       return;
     auto number = oldest.number(0);
     oldest.reset();
-    auto x = find_event(number);
-    remove_event(x ? text_of(x->key) : std::string(), number);
+    remove_event(number);
   }
 }
 
+void config_archive::remove_places(std::uint64_t first, std::uint64_t last) {
+  sqlite_statement(database_, "DELETE FROM config WHERE place BETWEEN ? AND ?")
+    .bind(1, first)
+    .bind(2, last)
+    .run();
+}
+
 /// Also removes the content that the change has replaced. Later changes don't need it.
-void config_archive::remove_event(const std::string& key, std::uint64_t number) {
-  auto remove_places = [this](std::uint64_t first, std::uint64_t last) {
-    sqlite_statement(database_, "DELETE FROM config WHERE place BETWEEN ? AND ?")
-      .bind(1, first)
-      .bind(2, last)
-      .run();
-  };
+void config_archive::remove_event(std::uint64_t number) {
   if (auto x = find_event(number); x && x->before)
     remove_places(x->before.number * places, x->before.number * places + event_place - 1);
   remove_places(number * places + event_place, number * places + event_place);
-  sqlite_statement(database_, "DELETE FROM config_history WHERE key = ? AND number = ?")
-    .bind(1, key)
-    .bind(2, number)
-    .run();
+  sqlite_statement(database_, "DELETE FROM config_history WHERE number = ?").bind(1, number).run();
   sqlite_statement size(database_,
                         "DELETE FROM config_history_size WHERE number = ? RETURNING bytes");
   for (size.bind(1, number); size.step();)
@@ -170,43 +197,70 @@ void config_archive::remove_event(const std::string& key, std::uint64_t number) 
 
 void config_archive::remove_before(std::int64_t ms) {
   transaction([&] {
-    std::vector<std::pair<std::string, std::uint64_t>> old;
+    std::vector<std::uint64_t> old;
     {
-      sqlite_statement all(database_,
-                           "SELECT key, number FROM config_history WHERE at < ? LIMIT 10000");
+      sqlite_statement all(database_, "SELECT number FROM config_history WHERE at < ? LIMIT 10000");
       all.bind(1, static_cast<std::uint64_t>(std::max<std::int64_t>(ms, 0)));
       while (all.step())
-        old.emplace_back(all.blob(0), all.number(1));
+        old.push_back(all.number(0));
     }
-    for (auto& [key, number] : old)
-      remove_event(key, number);
+    for (auto number : old)
+      remove_event(number);
   });
+}
+
+bool config_archive::drop_excess_history() {
+  auto before = counted_bytes();
+  if (before > limits_.total_bytes_max)
+    transaction([this] { trim_total(excess_step_bytes); });
+  return counted_bytes() < before;
+}
+
+void config_archive::remove_all() {
+  execute_sql(database_, "DELETE FROM config; DELETE FROM config_history;"
+                         "DELETE FROM config_history_size; DELETE FROM config_gap");
 }
 
 // --- reading ---
 
-std::optional<std::string> config_archive::content(std::uint64_t number) const {
-  std::lock_guard guard(in_use_);
-  sqlite_statement parts(database_,
-                         "SELECT bytes FROM config WHERE place BETWEEN ? AND ? ORDER BY place");
-  parts.bind(1, number * places).bind(2, number * places + event_place - 1);
-  std::optional<std::string> result;
-  while (parts.step()) {
-    auto part = unsealed(parts.blob(0), "a configuration");
-    if (result)
-      result->append(part);
-    else
-      result = std::move(part);
+std::optional<std::string> config_archive::find_content(const config_version& version) const {
+  std::string content;
+  try {
+    sqlite_statement parts(database_,
+                           "SELECT bytes FROM config WHERE place BETWEEN ? AND ? ORDER BY place");
+    parts.bind(1, version.number * places).bind(2, end_of(version.number) - 1);
+    while (parts.step())
+      content += unsealed(parts.blob(0), "a content");
+  } catch (const store_error&) {
+    return std::nullopt;
   }
-  return result;
+  return is_content_of(version, content) ? std::optional(std::move(content)) : std::nullopt;
+}
+
+std::optional<std::string> config_archive::content(const config_version& version) const {
+  std::lock_guard guard(in_use_);
+  return find_content(version);
+}
+
+bool config_archive::has_content(const config_version& version) const {
+  std::lock_guard guard(in_use_);
+  try {
+    sqlite_statement parts(database_,
+                           "SELECT length(bytes) FROM config WHERE place BETWEEN ? AND ?");
+    parts.bind(1, version.number * places).bind(2, end_of(version.number) - 1);
+    std::uint64_t bytes = 0;
+    while (parts.step())
+      bytes += parts.number(0) - seal_bytes;
+    return bytes == version.bytes;
+  } catch (const store_error&) {
+    return false;
+  }
 }
 
 std::optional<config_event> config_archive::find_event(std::uint64_t number) const {
   sqlite_statement found(database_, "SELECT bytes FROM config WHERE place = ?");
   found.bind(1, number * places + event_place);
-  if (!found.step())
-    return std::nullopt;
-  return from_row<config_event>(found.blob(0), "the history of a configuration");
+  return found.step() ? event_in(found.blob(0)) : std::nullopt;
 }
 
 std::optional<config_event> config_archive::event(std::uint64_t number) const {
@@ -273,6 +327,8 @@ std::vector<config_event> config_archive::latest(std::uint64_t before, std::size
 
 std::uint64_t config_archive::end_of(std::uint64_t number) { return number * places + event_place; }
 
+std::uint64_t config_archive::first_in(const config_gap& gap) { return (gap.after + 1) / places; }
+
 config_gap config_archive::gap() const {
   std::lock_guard guard(in_use_);
   sqlite_statement found(database_, "SELECT after, until FROM config_gap");
@@ -286,31 +342,36 @@ void config_archive::put_gap(const config_gap& x) {
     .run();
 }
 
-void config_archive::set_gap(const config_gap& x) {
-  transaction([&] { put_gap(x); });
-}
-
-std::vector<config_row> config_archive::rows(const config_gap& gap) const {
+sound_rows config_archive::rows(const config_gap& gap) const {
   std::lock_guard guard(in_use_);
   sqlite_statement found(
     database_, "SELECT place, bytes FROM config WHERE place > ? AND place < ? ORDER BY place");
   found.bind(1, gap.after).bind(2, (gap.until + 1) * places);
-  std::vector<config_row> rows;
-  for (std::size_t bytes = 0; bytes < rows_bytes_max && found.step();) {
-    rows.push_back({found.number(0), found.blob(1)});
-    bytes += rows.back().bytes.size();
+  sound_rows result;
+  for (std::size_t bytes = 0; bytes < limits_.rows_bytes && found.step();) {
+    config_row x{found.number(0), found.blob(1)};
+    if (is_intact(x.bytes)) {
+      bytes += x.bytes.size();
+      result.rows.push_back(std::move(x));
+    } else {
+      result.damaged.push_back(x.place / places);
+    }
   }
-  return rows;
+  return result;
 }
 
 void config_archive::add_rows(const std::vector<config_row>& rows, const config_gap& left) {
   transaction([&] {
     writer to(database_);
+    // A part that is here may belong to a verified content.
+    sqlite_statement part(database_, "INSERT OR IGNORE INTO config VALUES (?, ?)");
     for (auto& x : rows)
-      if (x.place % places == event_place)
-        put_event(to, from_row<config_event>(x.bytes, "a row of another node"), x.bytes);
-      else
-        to.put(x.place, x.bytes);
+      if (x.place % places != event_place) {
+        if (is_intact(x.bytes))
+          part.bind(1, x.place).bind(2, x.bytes).run();
+      } else if (auto event = event_in(x.bytes)) {
+        put_event(to, *event, x.bytes);
+      }
     put_gap(left);
     trim_total();
   });

@@ -24,9 +24,16 @@ struct config_history {
   std::size_t total = 0;
 };
 
+/// Rows for another node.
+struct sound_rows {
+  std::vector<config_row> rows;
+  /// The numbers of the changes with damaged rows, which are left out.
+  std::vector<std::uint64_t> damaged;
+};
+
 /// Contents and history of configurations, in the database of the store. They follow from the
-/// replicated log, so the log repeats what is missing after a failure. Any thread. All functions
-/// throw `store_error`.
+/// replicated log, so the log repeats what is missing after a failure. Any thread. Functions throw
+/// `store_error`, but damage is no error: a damaged content or change counts as missing.
 class config_archive {
 public:
   /// How much history a node keeps.
@@ -36,6 +43,10 @@ public:
     std::size_t bytes_max = 16 * 1024 * 1024;
     /// The limit for all configurations together, see `counted_bytes`.
     std::uint64_t total_bytes_max = std::uint64_t{1} << 30;
+    /// A content is stored in parts of this size, so that a long one can be sent piece by piece.
+    std::size_t part_bytes = 256 * 1024;
+    /// `rows` adds no further row to a result of this size.
+    std::size_t rows_bytes = 512 * 1024;
   };
 
   /// @param in_use is held while the database is used
@@ -50,14 +61,26 @@ public:
   /// without `total_bytes_max` has written don't count, so that an upgrade removes none.
   std::uint64_t counted_bytes() const { return counted_bytes_; }
 
-  /// Writes committed changes. Writing them twice changes nothing.
+  /// Updates `counted_bytes` from the disk.
+  void count_bytes();
+
+  /// Writes committed changes. Writing them twice changes nothing. A change without events replaces
+  /// its content if that is missing or damaged.
   void add(const std::vector<configs::effect>& changes);
 
   /// Removes the history from before this time.
   void remove_before(std::int64_t ms);
 
-  /// @param number see `config_version` @returns nothing if it is missing
-  std::optional<std::string> content(std::uint64_t number) const;
+  /// Removes a little of the history beyond the total limit. @returns false if there is none
+  bool drop_excess_history();
+
+  /// Removes everything, as a part of the caller's transaction. Call `count_bytes` after that.
+  void remove_all();
+
+  /// The verified content. @returns nothing if it is missing, damaged or can't be read
+  std::optional<std::string> content(const config_version& version) const;
+  /// Whether there is a content of the right size. Doesn't read it.
+  bool has_content(const config_version& version) const;
 
   std::optional<config_event> event(std::uint64_t number) const;
   /// @param unwritten changes that are also part of the history, even if they are not written yet
@@ -74,14 +97,16 @@ public:
 
   /// The place after which the rows of later changes are.
   static std::uint64_t end_of(std::uint64_t number);
+  /// The number of the first change that may have rows in the gap.
+  static std::uint64_t first_in(const config_gap& gap);
 
   /// The changes that a node lacks, after it has received a snapshot.
   config_gap gap() const;
-  void set_gap(const config_gap& x);
 
   /// The first rows in `gap`.
-  std::vector<config_row> rows(const config_gap& gap) const;
-  /// Adds rows of another node. @param left what is still missing afterwards
+  sound_rows rows(const config_gap& gap) const;
+  /// Adds the rows of another node that are intact and new here. @param left what is still missing
+  /// afterwards
   void add_rows(const std::vector<config_row>& rows, const config_gap& left);
 
 private:
@@ -92,9 +117,13 @@ private:
   void put_gap(const config_gap& x);
   /// @param events searches the changes of a configuration
   void trim(const config_key& key, sqlite_statement& events);
-  void trim_total();
+  /// @param bytes_max it stops after it has removed this much
+  void trim_total(std::uint64_t bytes_max = UINT64_MAX);
+  void put_content(writer& to, const configs::effect& change);
+  std::optional<std::string> find_content(const config_version& version) const;
   void put_event(writer& to, const config_event& x, const std::string& bytes);
-  void remove_event(const std::string& key, std::uint64_t number);
+  void remove_places(std::uint64_t first, std::uint64_t last);
+  void remove_event(std::uint64_t number);
   bool has_event(const std::string& key, std::uint64_t number) const;
   std::optional<config_event> find_event(std::uint64_t number) const;
 

@@ -24,6 +24,13 @@ public:
   /// @returns the changes of the batch. Null if it was confirmed before
   config_changes_ptr confirm(std::uint64_t batch);
 
+  /// The number of the batch that `take` returned last.
+  std::uint64_t last_batch() const { return last_batch_; }
+  /// Whether this batch and all earlier ones are confirmed.
+  bool is_written(std::uint64_t batch) const {
+    return unconfirmed_.empty() || unconfirmed_.front().batch > batch;
+  }
+
   /// Batches that the disk has not confirmed, oldest first.
   const std::deque<write_configs>& unconfirmed() const { return unconfirmed_; }
 

@@ -38,8 +38,8 @@ std::shared_ptr<const raft::disk_round> disk_progress::finish_round(const round_
   return std::exchange(round, nullptr);
 }
 
-write_state_part disk_progress::start_snapshot(std::shared_ptr<const raft::state_image> x) {
-  snapshot = std::move(x);
+write_state_part disk_progress::start_snapshot() {
+  snapshot_waits_for.reset();
   snapshot_part = 0;
   return {snapshot, snapshot_part};
 }

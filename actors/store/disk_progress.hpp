@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "actors/messages/store.hpp"
@@ -26,6 +27,8 @@ struct disk_progress {
   /// being written.
   std::shared_ptr<const raft::state_image> snapshot;
   std::size_t snapshot_part = 0;
+  /// The batch of configurations that must be on the disk before `snapshot` is sent there.
+  std::optional<std::uint64_t> snapshot_waits_for;
   /// The size of the latest snapshot, which may still be on its way to the disk.
   std::size_t snapshot_bytes = 0;
 
@@ -42,7 +45,7 @@ struct disk_progress {
   /// @returns the round, or null if the message is about an outdated one
   std::shared_ptr<const raft::disk_round> finish_round(const round_written& x);
 
-  write_state_part start_snapshot(std::shared_ptr<const raft::state_image> x);
+  write_state_part start_snapshot();
   bool is_current_part(const state_part_written& x) const;
   write_state_part next_part() { return {snapshot, ++snapshot_part}; }
   void finish_snapshot();

@@ -65,13 +65,13 @@ ticket_ptr pending_writes::take_committed(const replicated::request& x) {
   return answer;
 }
 
-std::vector<ticket_ptr> pending_writes::take_expired(steady_time now) {
-  std::vector<ticket_ptr> answers;
+std::vector<pending_writes::expired> pending_writes::take_expired(steady_time now) {
+  std::vector<expired> answers;
   std::erase_if(writes_, [&](auto& x) {
     if (x.second.until > now)
       return false;
     bytes_ -= x.second.request.size();
-    answers.push_back(std::move(x.second.answer));
+    answers.push_back({std::move(x.second.answer), x.second.sent != never});
     return true;
   });
   return answers;

@@ -40,7 +40,13 @@ public:
 
   /// Removes a committed write. @returns null if it was requested elsewhere or has expired
   ticket_ptr take_committed(const replicated::request& x);
-  std::vector<ticket_ptr> take_expired(steady_time now);
+
+  struct expired {
+    ticket_ptr answer;
+    /// A leader may have the request, so it can still take effect.
+    bool was_sent;
+  };
+  std::vector<expired> take_expired(steady_time now);
 
   /// On the leader: requests of all nodes that are in its log but not applied yet, so that a
   /// repeated request isn't added twice.

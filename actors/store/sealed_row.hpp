@@ -10,8 +10,13 @@
 /// Values in the database. Each has a checksum, because SQLite does not notice all damage.
 namespace nacre {
 
-/// Appends a checksum.
+inline constexpr std::size_t seal_bytes = 4;
+
+/// Appends a checksum of `seal_bytes`.
 std::string sealed(std::string bytes);
+
+/// Whether the checksum at the end is right.
+bool is_intact(std::string_view row);
 
 /// Removes the checksum. @throws store_error if it is wrong @param what names the value
 std::string unsealed(std::string bytes, const char* what);

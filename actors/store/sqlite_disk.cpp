@@ -13,6 +13,7 @@
 #include "actors/store/file_owner.hpp"
 #include "actors/store/sealed_row.hpp"
 #include "actors/store/sqlite_statement.hpp"
+#include "actors/store/sqlite_transaction.hpp"
 
 namespace nacre {
 
@@ -56,6 +57,12 @@ struct identity_row {
   std::uint64_t group = 0;
 
   auto fields() { return std::tie(self, group); }
+};
+
+struct level_row {
+  std::uint32_t level = 0;
+
+  auto fields() { return std::tie(level); }
 };
 
 struct mark_row {
@@ -195,18 +202,13 @@ void sqlite_disk::transaction(Work work) {
   std::lock_guard guard(in_use_);
   if (!has_all_tables_)
     create_tables();
-  run("BEGIN IMMEDIATE");
+  sqlite_transaction changes(database_.get());
   auto next = progress_;
-  try {
-    ++next.count;
-    work(next);
-    put_meta("progress", to_row(progress_row{next.count, next.vote.term, next.vote.vote,
-                                             next.last_index, next.commit}));
-    run("COMMIT");
-  } catch (...) { // not only `store_error`: memory may run out too
-    roll_back();
-    throw;
-  }
+  ++next.count;
+  work(next);
+  put_meta("progress", to_row(progress_row{next.count, next.vote.term, next.vote.vote,
+                                           next.last_index, next.commit}));
+  changes.commit();
   progress_ = next;
   auto mark = to_row(mark_row{progress_.count});
   // This doesn't wait for the disk, and may fail: see `marked_count`.
@@ -260,7 +262,7 @@ std::optional<stored_contents> sqlite_disk::load() {
 std::optional<stored_contents> sqlite_disk::load_checked() {
   if (is_empty() && marked_count() == 0)
     return std::nullopt;
-  // Contents of configurations are only checked when they are read: there can be very many.
+  // The `store` checks the contents of configurations later, and can fetch them again.
   for (auto sql :
        {"PRAGMA quick_check(meta)", "PRAGMA quick_check(log)", "PRAGMA quick_check(state)"})
     if (sqlite_statement check(database_.get(), sql); !check.step() || check.blob(0) != "ok")
@@ -282,6 +284,9 @@ std::optional<stored_contents> sqlite_disk::load_checked() {
   auto base = from_row<state_row>(*state, "the state");
   stored_contents found;
   found.identity = {who.self, who.group};
+  if (auto level = meta("level")) // earlier releases have none
+    found.level =
+      std::min(node_level, static_cast<wire_level>(from_row<level_row>(*level, "the level").level));
   found.member.vote = progress_.vote;
   found.member.commit = progress_.commit;
   found.member.base = base.last;
@@ -337,10 +342,12 @@ void sqlite_disk::found(const store_identity& identity, const raft::membership& 
     next.last_index = 0;
     run("DELETE FROM log");
     run("DELETE FROM state");
-    run("DELETE FROM config; DELETE FROM config_history; DELETE FROM config_gap");
+    run("DELETE FROM meta WHERE key = 'level'");
+    configs_->remove_all();
     put_meta("identity", to_row(identity_row{identity.self, identity.group}));
     put_meta("state", to_row(state_row{{}, 0, 0, members}));
   });
+  configs_->count_bytes();
 }
 
 void sqlite_disk::write(const raft::disk_round& round) {
@@ -370,6 +377,11 @@ void sqlite_disk::write(const raft::disk_round& round) {
     next.last_index = round.entries.back().at.index;
   });
   generation_ = generation;
+}
+
+void sqlite_disk::write_level(wire_level level) {
+  transaction(
+    [&](progress&) { put_meta("level", to_row(level_row{static_cast<std::uint32_t>(level)})); });
 }
 
 std::size_t sqlite_disk::state_parts(const raft::state_image& state) const {
@@ -409,6 +421,31 @@ void sqlite_disk::install(const raft::state_image& state, std::uint64_t generati
   sqlite_statement(database_.get(), "DELETE FROM state WHERE part < ?")
     .bind(1, generation * parts_max)
     .run();
+}
+
+bool sqlite_disk::overwrite_freed_pages(bool overwrites) {
+  std::lock_guard guard(in_use_);
+  sqlite_statement setting(database_.get(), "PRAGMA secure_delete");
+  bool before = setting.step() && setting.number(0) != 0;
+  setting.reset();
+  run(overwrites ? "PRAGMA secure_delete=ON" : "PRAGMA secure_delete=OFF");
+  return before;
+}
+
+void sqlite_disk::make_room() {
+  auto empty_wal = [this] {
+    std::lock_guard guard(in_use_);
+    sqlite3_wal_checkpoint(database_.get(), "main");
+  };
+  auto before = overwrite_freed_pages(false); // that would need room in the WAL
+  try {
+    do
+      empty_wal();
+    while (configs_->drop_excess_history());
+  } catch (const store_error&) {
+    // The caller already knows that the disk is full.
+  }
+  overwrite_freed_pages(before);
 }
 
 std::uint64_t sqlite_disk::size() const {

@@ -34,8 +34,10 @@ public:
   void found(const store_identity& identity, const raft::membership& members,
              std::uint64_t left = 0) override;
   void write(const raft::disk_round& round) override;
+  void write_level(wire_level level) override;
   void write_state_part(const raft::state_image& state, std::size_t part) override;
   std::size_t state_parts(const raft::state_image& state) const override;
+  void make_room() override;
   std::uint64_t size() const override;
   std::string copy() override;
   config_archive& configs() override { return *configs_; }
@@ -55,6 +57,8 @@ private:
   void open();
   bool is_empty() const;
   void create_tables();
+  /// Sets whether SQLite overwrites the pages that it frees. @returns the previous setting
+  bool overwrite_freed_pages(bool overwrites);
   void copy_pages(sqlite3* to);
   void run(const char* sql) const;
   void roll_back() const;

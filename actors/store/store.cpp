@@ -6,6 +6,7 @@
 #include "actors/distro/client_loads.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "actors/store/config_effects.hpp"
+#include "actors/store/store_rules.hpp"
 #include "logging/logs.hpp"
 #include "protocol/wire/store_codec.hpp"
 
@@ -29,9 +30,6 @@ constexpr milliseconds blank_showing_patience{60'000};
 
 constexpr auto disk_retry = 1s;
 
-/// A shorter log isn't worth a snapshot.
-constexpr std::size_t long_log_bytes = 8 * 1024 * 1024;
-
 } // namespace
 
 void store_state::start(node_context_ptr ctx) {
@@ -44,7 +42,8 @@ void store_state::start(node_context_ptr ctx) {
   reads = pending_reads(random());
   began = without_leader_since = leader_heard = context->clock.steady();
   if (auto before = context->store.view.get())
-    ready = before->ready; // a restarted actor must not make the node unready
+    has_joined = ready = before->ready; // a restarted actor must not make the node unready
+  reset_configs();
   if (context->cluster) {
     members.emplace(context->cluster->self, context->options.cluster);
     list_members(); // a hello without a list would say that this node stops
@@ -72,11 +71,15 @@ void store_state::on(const store_loaded& msg) {
   }
   auto& found = *msg.contents;
   identity = found.identity;
-  configs.gap = found.lacks;
+  stored_level = found.level;
+  if (context->cluster)
+    context->cluster->assume_level(found.level);
+  history.gap = found.lacks;
   state = found.state.empty() ? replicated_state() : replicated_state::load(found.state);
   state_at = found.member.base.index;
   // A failed actor may have missed the confirmation. The log repeats all later changes.
   context->configs.contents.written_up_to(state.configs().last_number);
+  look_for_missing_contents();
   disk.snapshot_bytes = found.state.size();
   // A node that runs alone can commit its whole log: no other node could replace entries.
   if (!context->cluster && !found.member.entries.empty())
@@ -84,9 +87,11 @@ void store_state::on(const store_loaded& msg) {
   raft::settings how;
   how.self = identity.self;
   how.seed = random();
+  how.chunk_bytes = context->store.sizes.snapshot_chunk_bytes;
   core.emplace(how, std::move(found.member), context->clock.steady());
   core->tick(context->clock.steady());
   work();
+  repair_contents(context->clock.steady());
 }
 
 // --- the core ---
@@ -144,7 +149,7 @@ void store_state::apply_committed() {
 bool store_state::may_show() const {
   bool is_current =
     state_at == core->commit() && state_at > 0 && core->entries().term_at(state_at) == core->term();
-  return is_current && leader() != raft::nobody;
+  return is_current && leader() != raft::nobody && !configs.is_loading;
 }
 
 void store_state::show_if_without_leader(steady_time now) {
@@ -152,7 +157,7 @@ void store_state::show_if_without_leader(steady_time now) {
   auto patience = lacks_all ? blank_showing_patience : showing_patience;
   // A node whose disk fails can't follow a leader, so it doesn't matter when there was one.
   auto alone_since = disk.failure.empty() ? std::max(began, without_leader_since) : began;
-  if (!shown && identity.self != raft::nobody && !is_restart(origin)
+  if (!shown && identity.self != raft::nobody && !is_restart(origin) && !configs.is_loading
       && now - alone_since >= patience)
     show_state();
 }
@@ -226,7 +231,7 @@ void store_state::send_to_disk() {
   if (round->state) {
     // An unreadable state must fail this actor before it gets to the disk.
     disk.received_state = replicated_state::load(*round->state->bytes);
-    note_missing_configs(disk.received_state);
+    note_missing_history(disk.received_state);
     disk.snapshot = nullptr; // it is older
   }
   send_to_writer(disk.start_round(std::move(*round), now));
@@ -238,8 +243,12 @@ void store_state::on(const round_written& msg) {
     return;
   disk_works();
   if (done->state) {
+    note_path(store_path::snapshot_received);
+    bool has_new_configs = disk.received_state.configs().last_number != state.configs().last_number;
     state = std::move(disk.received_state);
     state_at = done->state->last.index;
+    if (has_new_configs)
+      look_for_missing_contents();
     disk.snapshot_bytes = done->state->bytes->size();
     if (shown)
       show_state();
@@ -249,6 +258,8 @@ void store_state::on(const round_written& msg) {
 }
 
 void store_state::disk_works() {
+  if (disk.retry_is_scheduled)
+    return; // a small write may succeed after a large one has failed
   if (!std::exchange(disk.failure, {}).empty())
     logs::store.info("store-disk-recovered");
   context->store.fails = false;
@@ -259,6 +270,8 @@ void store_state::disk_fails(const std::string& why) {
     logs::store.error(
       "store-disk-failed: {}; until it works, this node can't confirm replicated writes", why);
   disk.failure = why;
+  if (configs.is_loading)
+    note_path(store_path::disk_failed_while_loading);
   context->store.fails = true;
   if (core && context->cluster)
     core->step_down(); // a node whose disk works should lead
@@ -284,24 +297,41 @@ void store_state::on(const ask_disk_again&) {
     send_to_writer(write_round{disk.round});
   for (auto& batch : configs.writes.unconfirmed())
     send_to_writer(batch);
-  if (!configs.gap.empty())
-    send_to_writer(config_rows_received{{}, configs.gap});
-  if (disk.snapshot)
-    send_to_writer(disk.start_snapshot(disk.snapshot));
-  if (core && !disk.round && !disk.snapshot)
+  if (auto& step = configs.check.under_way())
+    send_to_writer(*step);
+  stored_level = wire_level::first; // it is written again
+  history.is_writing = false;       // the rows are requested again
+  if (!history.gap.empty())
+    send_to_writer(write_history{{}, {}, history.gap});
+  if (disk.snapshot && !disk.snapshot_waits_for)
+    send_to_writer(disk.start_snapshot());
+  if (core && !disk.round && !disk.snapshot && configs.writes.unconfirmed().empty())
     disk_works(); // nothing is left to write; the next round tests the disk
 }
 
 void store_state::shorten_log() {
   auto& log = core->entries();
   if (disk.snapshot || state_at != core->applied()
-      || log.bytes() < std::max(long_log_bytes, disk.snapshot_bytes))
+      || log.bytes() < std::max(context->store.sizes.long_log_bytes, disk.snapshot_bytes))
     return;
   auto bytes = std::make_shared<const std::string>(state.save());
   disk.snapshot_bytes = bytes->size();
-  write_config_changes(); // first, because the snapshot doesn't contain them
-  send_to_writer(disk.start_snapshot(std::make_shared<const raft::state_image>(raft::state_image{
-    {log.term_at(state_at), state_at}, log.members_at(state_at), std::move(bytes)})));
+  disk.snapshot = std::make_shared<const raft::state_image>(raft::state_image{
+    {log.term_at(state_at), state_at}, log.members_at(state_at), std::move(bytes)});
+  write_config_changes();
+  disk.snapshot_waits_for = configs.writes.last_batch();
+  start_snapshot_if_safe();
+}
+
+/// A snapshot replaces the log, which is the only place that has unwritten contents.
+void store_state::start_snapshot_if_safe() {
+  if (!disk.snapshot || !disk.snapshot_waits_for)
+    return;
+  if (configs.writes.is_written(*disk.snapshot_waits_for)
+      || !holds(store_rule::snapshot_after_contents))
+    send_to_writer(disk.start_snapshot());
+  else
+    note_path(store_path::snapshot_waited_for_contents);
 }
 
 void store_state::on(const state_part_written& msg) {
@@ -336,6 +366,7 @@ void store_state::on(const caf::tick_atom&) {
     try_to_leave(now);
     say_hello();
     log_leader(now);
+    store_level();
   }
   auto problem = conflict(now);
   note_participation(now, problem);
@@ -349,7 +380,8 @@ void store_state::on(const caf::tick_atom&) {
     core->tick(now);
   write_config_changes();
   trim_config_history(now);
-  ask_for_configs(now);
+  repair_contents(now);
+  ask_for_history(now);
   resend_writes();
   for (auto& [id, x] : reads.all())
     ask_leader(id, x);

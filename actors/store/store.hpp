@@ -11,7 +11,9 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/store/config_writes.hpp"
+#include "actors/store/content_check.hpp"
 #include "actors/store/disk_progress.hpp"
+#include "actors/store/missing_contents.hpp"
 #include "actors/store/pending_reads.hpp"
 #include "actors/store/pending_writes.hpp"
 #include "actors/store/replicated_state.hpp"
@@ -46,7 +48,9 @@ struct store_state : actor_state {
   void on(const ask_disk_again& msg);
   void on(const published_up_to& msg);
   void on(const configs_written& msg);
-  void on(const config_rows_read& msg);
+  void on(const contents_verified& msg);
+  void on(config_rows_read& msg);
+  void on(const history_written& msg);
   void on(const work_on_store& msg);
   void on(const caf::tick_atom& msg);
 
@@ -70,6 +74,7 @@ private:
   std::uint64_t seen_index() const;
   /// Replaces the start of a long log by a snapshot.
   void shorten_log();
+  void start_snapshot_if_safe();
   /// Gives the core a snapshot for members that need entries which the log no longer has.
   void offer_state();
   template <class Message>
@@ -104,6 +109,9 @@ private:
   // --- store_peers.cpp: the stores of other nodes ---
   void meet_twin(const std::string& address);
   void on_peer(const store_heard& from, const store_hello& x);
+  void on_peer(const store_heard& from, const store_hello_with_report& x);
+  void on_hello(const store_heard& from, const store_hello& x,
+                std::optional<content_report> contents);
   void on_peer(const store_heard& from, const store_offer& x);
   void on_peer(const store_heard& from, store_raft& x);
   void on_peer(const store_heard& from, store_request& x);
@@ -117,6 +125,11 @@ private:
   void list_members();
   void say_hello();
   void greet(const std::string& address);
+  /// Whether the node at this address has `wire_level::content_reports`.
+  bool reports_contents(const std::string& address) const;
+  void store_level();
+  /// This node is about to get the data of another group, so it has to become ready again.
+  void join_anew();
   /// Makes this node a member of a group, which is new or has invited it.
   void found(std::uint64_t group, raft::membership group_members);
   /// Leaves a group that has no data.
@@ -136,15 +149,31 @@ private:
   raft::member_id leader() const { return core ? core->leader() : raft::nobody; }
   std::uint64_t random_id() { return random() | 1; }
 
-  // --- store_configs.cpp: contents and history of configurations ---
-  /// Has a committed change written to the disk.
+  // --- store_configs.cpp: contents of configurations ---
+  /// Forgets all about configurations, because the state is empty again.
+  void reset_configs();
+  /// Has a committed change, or a content that the disk lacks, written to the disk.
   void keep_config(const configs::effect& x);
   void write_config_changes();
-  void trim_config_history(steady_time now);
-  void note_missing_configs(const replicated_state& next);
-  void ask_for_configs(steady_time now);
-  void on_peer(const store_heard& from, const store_config_request& x);
+  /// Call this when the state comes from a snapshot, which has no contents.
+  void look_for_missing_contents();
+  void repair_contents(steady_time now);
+  void fetch_contents(steady_time now);
+  /// @param is_settled whether no reachable member has any of them
+  void log_missing_contents(bool is_settled);
+  content_report own_contents() const;
+  /// The members that may have contents and history, the most promising one first.
+  std::vector<raft::member_id> content_sources(steady_time now) const;
   void on_peer(const store_heard& from, store_config_answer& x);
+  void on_peer(const store_heard& from, const store_config_request& x);
+  /// Whether the requesting member would draw the right conclusion from an answer.
+  bool may_send_rows(raft::member_id to, const config_gap& rows) const;
+
+  // --- store_history.cpp: the history of configurations ---
+  void trim_config_history(steady_time now);
+  void note_missing_history(const replicated_state& next);
+  void ask_for_history(steady_time now);
+  void take_history(store_config_answer& x);
 
   // --- store_report.cpp: what operators and other actors see ---
   /// Why this node can't take part in the group at present; empty if it can.
@@ -157,7 +186,10 @@ private:
   /// Whether this node votes and has applied what was committed when it joined.
   bool votes_here() const;
   void note_participation(steady_time now, const std::string& conflict);
+  /// Whether the disk fails, and this node can serve what it has meanwhile.
+  bool does_without_disk(steady_time now) const;
   void publish_view(const std::string& conflict);
+  void add_contents(store_view& x) const;
   void log_leader(steady_time now);
   void write_members(json_writer& out) const;
 
@@ -173,6 +205,8 @@ private:
 
   /// Its group is 0 as long as this node belongs to none.
   store_identity identity;
+  /// The level of all members, as the disk has it.
+  wire_level stored_level = wire_level::first;
   /// Empty until this node belongs to a group.
   std::optional<raft::core> core;
   replicated_state state;
@@ -217,11 +251,24 @@ private:
 
   struct {
     config_writes writes;
-    /// Changes whose contents another node must send.
+    content_check check;
+    missing_contents missing;
+    /// The state came from a snapshot, and other members may have contents that this node lacks.
+    bool is_loading = false;
+    /// Whether the log has reported missing contents, and contents that no member has.
+    bool logged_missing = false;
+    bool logged_lost = false;
+  } configs;
+
+  struct {
+    /// Changes whose rows are not on the disk. Another node must send them.
     config_gap gap;
     steady_time asked = never;
+    /// Requests without an answer. Each selects the next member.
+    std::size_t silences = 0;
+    bool is_writing = false;
     steady_time trimmed = never;
-  } configs;
+  } history;
 
   /// Empty if the node runs alone.
   std::optional<store_members> members;
@@ -235,12 +282,14 @@ private:
   /// The commit index of the group when this node joined it, and whether queries include it.
   std::uint64_t joined_at = 0;
   bool caught_up = false;
+  /// Whether this node votes, or has found out that it can't at present.
+  bool has_joined = false;
   /// Whether a rolling restart may continue with the next node, see `store_view`.
   bool ready = false;
 
   steady_time hello_said = never;
   /// Content of the last hello. A change is sent immediately.
-  std::tuple<store_identity, bool, raft::member_id, bool> hello_content;
+  std::tuple<store_identity, bool, raft::member_id, bool, bool> hello_content;
   /// Addresses that got a hello since their link opened.
   std::set<std::string> greeted;
   steady_time offer_sent = never;

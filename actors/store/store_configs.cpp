@@ -1,25 +1,27 @@
-// Configurations: their contents and history go to the disk, but not into snapshots. After a
-// snapshot, this node gets them from another one.
+// Contents of configurations go to the disk, but not into snapshots. What this node lacks follows
+// from comparing its disk with the replicated state, and other nodes send it.
+#include <algorithm>
+
 #include "actors/store/config_archive.hpp"
 #include "actors/store/store.hpp"
+#include "actors/store/store_rules.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {
 
-using namespace std::chrono_literals;
+void store_state::reset_configs() {
+  auto& sizes = context->store.sizes;
+  configs = {{}, content_check(sizes), missing_contents(sizes.fetches_max)};
+  history = {};
+}
 
-namespace {
-
-/// After this time, rows are requested again, from another member.
-constexpr milliseconds rows_patience{1'000};
-
-constexpr milliseconds trim_interval{600'000};
-
-} // namespace
+// --- writing ---
 
 void store_state::keep_config(const configs::effect& x) {
-  if (x.events.empty())
+  if (x.events.empty() && !x.content)
     return;
+  for (auto& event : x.events)
+    configs.missing.remove(event.before.number);
   context->configs.contents.add_unwritten(x);
   configs.writes.add(x);
   if (configs.writes.is_large())
@@ -36,72 +38,156 @@ void store_state::on(const configs_written& msg) {
   if (!changes)
     return;
   disk_works();
-  for (auto& x : *changes)
+  for (auto& x : *changes) {
     context->configs.contents.written(x);
+    if (configs.missing.remove(x.content_number) && shown)
+      caf::anon_send(context->configs.listeners.get(), config_data_changed{x.key, true});
+  }
+  start_snapshot_if_safe();
+  fetch_contents(context->clock.steady());
 }
 
-void store_state::trim_config_history(steady_time now) {
-  auto days = context->options.configs.history_days;
-  if (days == 0 || now - configs.trimmed < trim_interval)
-    return;
-  configs.trimmed = now;
-  send_to_writer(
-    trim_history{to_ms(context->clock.wall()) - std::int64_t{days} * 24 * 3600 * 1000});
+// --- finding what is missing ---
+
+void store_state::look_for_missing_contents() {
+  configs.missing = missing_contents(context->store.sizes.fetches_max);
+  configs.check.restart(state.configs());
+  configs.is_loading =
+    members && configs.check.is_in_fast_pass() && holds(store_rule::ready_after_contents);
+  if (configs.is_loading && shown) { // before queries see the new state
+    ready = false;
+    publish_view(conflict(context->clock.steady()));
+  }
 }
 
-// --- rows of other nodes ---
-
-/// Call this before a snapshot of the leader goes to the disk.
-void store_state::note_missing_configs(const replicated_state& next) {
-  auto known = state.configs().last_number;
-  auto until = next.configs().last_number;
-  if (until <= known)
+void store_state::repair_contents(steady_time now) {
+  auto suspects = context->configs.contents.take_suspects();
+  std::erase_if(suspects, [this](auto number) { return configs.missing.prefer(number); });
+  configs.check.add_suspects(suspects);
+  if (auto step = configs.check.next(state.configs(), context->configs.contents, now))
+    send_to_writer(std::move(*step));
+  fetch_contents(now);
+  if (configs.check.is_in_fast_pass())
     return;
-  write_config_changes();
-  if (configs.gap.empty())
-    configs.gap.after = config_archive::end_of(known);
-  configs.gap.until = until;
-  send_to_writer(config_rows_received{{}, configs.gap});
+  // Right after the start, members that have the contents may not have sent a hello yet.
+  bool knows_members = !members || now - began >= store_members::hello_term;
+  bool is_settled =
+    configs.missing.size() == 0 || (knows_members && !configs.missing.is_any_awaited());
+  log_missing_contents(is_settled);
+  if (configs.is_loading && is_settled) {
+    configs.is_loading = false;
+    work_later();
+  }
 }
 
-void store_state::ask_for_configs(steady_time now) {
-  if (configs.gap.empty() || !members || !core || now - configs.asked < rows_patience)
+void store_state::on(const contents_verified& msg) {
+  if (!configs.check.finish(msg))
     return;
-  std::vector<raft::member_id> others;
-  for (auto id : core->entries().members().voters)
-    if (id != identity.self)
-      others.push_back(id);
-  if (others.empty())
-    return;
-  configs.asked = now;
-  send(others[random() % others.size()], store_config_request{configs.gap});
+  for (auto number : msg.intact)
+    configs.missing.remove(number);
+  for (auto& x : msg.lacking) {
+    auto* current = state.configs().find(x.entry->key);
+    if (!current || !current->version(x.number))
+      continue;
+    if (auto known = context->configs.contents.find(x.version())) {
+      note_path(store_path::content_taken_from_memory);
+      keep_config({x.entry->key, x.entry, {}, std::move(known), x.number});
+    } else {
+      configs.missing.add(x);
+    }
+  }
+  repair_contents(context->clock.steady());
 }
+
+void store_state::log_missing_contents(bool is_settled) {
+  auto count = configs.missing.size();
+  if (count == 0) {
+    configs.logged_lost = false;
+    if (std::exchange(configs.logged_missing, false))
+      logs::store.info(
+        "store-configs-complete: the contents of all configurations are on the disk");
+    return;
+  }
+  if (!std::exchange(configs.logged_missing, true))
+    logs::store.warn("store-configs-missing {}: their contents are not on the disk, or damaged",
+                     count);
+  if (is_settled && !std::exchange(configs.logged_lost, true))
+    logs::store.error("store-configs-lost {}: no reachable node has their contents; nacre status "
+                      "names them",
+                      count);
+}
+
+content_report store_state::own_contents() const {
+  return {configs.is_loading, state_at, configs.missing.size(), !history.gap.empty()};
+}
+
+// --- fetching ---
+
+std::vector<raft::member_id> store_state::content_sources(steady_time now) const {
+  if (!members)
+    return {};
+  auto sources = members->content_sources(identity.group, now);
+  // Its snapshot may arrive before its hello.
+  if (auto id = leader(); id != raft::nobody && id != identity.self
+                          && std::find(sources.begin(), sources.end(), id) == sources.end())
+    sources.push_back(id);
+  return sources;
+}
+
+void store_state::fetch_contents(steady_time now) {
+  if (configs.missing.size() > 0)
+    for (auto& x : configs.missing.requests(content_sources(now), now))
+      send(x.to, store_config_request{x.rows});
+}
+
+void store_state::on_peer(const store_heard& from, store_config_answer& x) {
+  if (!is_of_group(from))
+    return;
+  auto now = context->clock.steady();
+  if (auto fetched = configs.missing.receive(from.what.from, x, now))
+    keep_config(*fetched);
+  fetch_contents(now);
+  take_history(x);
+}
+
+// --- sending ---
 
 void store_state::on_peer(const store_heard& from, const store_config_request& x) {
-  // A node that lacks rows itself can't know whether there are more.
-  if (is_of_group(from) && configs.gap.empty() && state.configs().last_number >= x.gap.until) {
+  if (is_of_group(from) && may_send_rows(from.what.from, x.gap)) {
     write_config_changes();
     send_to_writer(read_config_rows{from.what.from, x.gap});
   }
 }
 
-void store_state::on(const config_rows_read& msg) {
-  send(msg.to, store_config_answer{msg.gap, msg.rows});
+bool store_state::may_send_rows(raft::member_id to, const config_gap& rows) const {
+  if (state.configs().last_number < rows.until)
+    return false;
+  // Earlier releases verify nothing, and take the rows for all that there is.
+  if (!reports_contents(members->address_of(to)))
+    return history.gap.empty() && !configs.is_loading && !configs.missing.is_any_awaited();
+  bool is_one_content = config_archive::first_in(rows) >= rows.until;
+  return is_one_content || history.gap.empty()
+         || members->all_lack_history(context->clock.steady());
 }
 
-void store_state::on_peer(const store_heard& from, store_config_answer& x) {
-  if (!is_of_group(from) || configs.gap.empty() || x.gap.after != configs.gap.after
-      || x.gap.until != configs.gap.until)
+void store_state::on(config_rows_read& msg) {
+  auto& contents = context->configs.contents;
+  for (auto number : msg.damaged) {
+    note_path(store_path::damaged_row_withheld);
+    contents.suspect(number);
+  }
+  if (!core || contents.has_unwritten(config_archive::first_in(msg.gap), msg.gap.until))
+    return; // the answer would leave out what this node has in memory
+  // An earlier release would never ask for a damaged row again, so the repair comes first.
+  auto is_current = [this](std::uint64_t number) {
+    auto& all = state.configs().entries;
+    return std::any_of(all.begin(), all.end(), [&](auto& x) { return x.second->version(number); });
+  };
+  if (!msg.damaged.empty() && !reports_contents(members->address_of(msg.to))
+      && configs.missing.size() == 0
+      && std::any_of(msg.damaged.begin(), msg.damaged.end(), is_current))
     return;
-  if (x.rows.empty())
-    configs.gap = {};
-  else
-    configs.gap.after = x.rows.back().place;
-  if (configs.gap.empty())
-    logs::store.info("store-configs-complete: the contents of all configurations are on the disk");
-  send_to_writer(config_rows_received{std::move(x.rows), configs.gap});
-  configs.asked = never;
-  ask_for_configs(context->clock.steady());
+  send(msg.to, store_config_answer{msg.gap, std::move(msg.rows)});
 }
 
 } // namespace nacre

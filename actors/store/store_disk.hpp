@@ -5,6 +5,7 @@
 #include <stdexcept>
 #include <string>
 
+#include "protocol/wire/level.hpp"
 #include "protocol/wire/store_message.hpp"
 #include "raft/core.hpp"
 
@@ -30,8 +31,10 @@ struct stored_contents {
   raft::stored_member member;
   /// The snapshot that ends at `member.base`; empty if there is none.
   std::string state;
-  /// Contents of configurations that another node still has to send.
+  /// The history of configurations that another node still has to send.
   config_gap lacks = {};
+  /// A level that all members of the group have had.
+  wire_level level = wire_level::first;
 };
 
 class config_archive;
@@ -52,11 +55,16 @@ public:
 
   virtual void write(const raft::disk_round& round) = 0;
 
+  virtual void write_level(wire_level level) = 0;
+
   /// Writes a part of a snapshot. Rounds can be written between the parts. The last part makes the
   /// snapshot valid, and removes the log entries that it includes.
   virtual void write_state_part(const raft::state_image& state, std::size_t part) = 0;
   /// The number of parts of a snapshot.
   virtual std::size_t state_parts(const raft::state_image& state) const = 0;
+
+  /// Frees what it can after a write has failed for lack of space.
+  virtual void make_room() = 0;
 
   /// The number of bytes on the disk.
   virtual std::uint64_t size() const = 0;

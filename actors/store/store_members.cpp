@@ -1,6 +1,9 @@
 #include "actors/store/store_members.hpp"
 
 #include <algorithm>
+#include <tuple>
+
+#include "actors/store/store_rules.hpp"
 
 namespace nacre {
 
@@ -17,6 +20,12 @@ constexpr std::size_t replaced_max = 1'000;
 raft::membership with_demoted(raft::membership members, raft::member_id x) {
   std::erase(members.voters, x);
   members.learners.push_back(x);
+  return members;
+}
+
+raft::membership with_promoted(raft::membership members, raft::member_id x) {
+  std::erase(members.learners, x);
+  members.voters.push_back(x);
   return members;
 }
 
@@ -51,8 +60,15 @@ void store_members::list(std::vector<std::string> addresses, std::set<std::strin
   std::erase_if(senders_, is_unlisted);
 }
 
+bool store_members::shrinks_on_stop() const {
+  // Otherwise, two nodes could not restart without an outage.
+  return expected_voters() < 3 || terms_.shrinks_on_stop
+         || !holds(store_rule::keep_votes_of_stopped);
+}
+
 void store_members::hear(const std::string& address, std::uint64_t group, raft::member_id id,
-                         const store_hello& x, steady_time now) {
+                         const store_hello& x, steady_time now,
+                         std::optional<content_report> contents) {
   // The store may have moved to this address.
   std::erase_if(stores_, [&](auto& y) { return y.second.id == id && y.first != address; });
   auto& known = stores_[address];
@@ -63,6 +79,7 @@ void store_members::hear(const std::string& address, std::uint64_t group, raft::
   bool was_idle = known.id == id && known.group == group && known.idle_since != never;
   auto stop_heard = x.members.empty() ? now : known.id == id ? known.stop_heard : never;
   known = {id, group, x, now, !is_idle ? never : was_idle ? known.idle_since : now, stop_heard};
+  known.contents = contents;
   note_address(address, id);
 }
 
@@ -123,6 +140,31 @@ std::size_t store_members::staying(const raft::membership& group, raft::member_i
   auto count = std::count_if(group.voters.begin(), group.voters.end(),
                              [&](raft::member_id x) { return x != self && stays(x, now); });
   return static_cast<std::size_t>(count);
+}
+
+// --- contents of configurations ---
+
+std::vector<raft::member_id> store_members::content_sources(std::uint64_t group,
+                                                            steady_time now) const {
+  std::vector<std::tuple<bool, std::uint64_t, bool, raft::member_id>> ranked;
+  for (auto& [address, x] : stores_)
+    if (is_fresh(x, now) && x.group == group && !x.said.is_blank && gone_.count(address) == 0) {
+      auto contents = x.contents.value_or(content_report{});
+      ranked.emplace_back(contents.is_loading, contents.missing, contents.lacks_history, x.id);
+    }
+  std::sort(ranked.begin(), ranked.end());
+  std::vector<raft::member_id> ids;
+  ids.reserve(ranked.size());
+  for (auto& x : ranked)
+    ids.push_back(std::get<3>(x));
+  return ids;
+}
+
+bool store_members::all_lack_history(steady_time now) const {
+  auto lacking = std::count_if(stores_.begin(), stores_.end(), [&](auto& x) {
+    return is_fresh(x.second, now) && x.second.contents && x.second.contents->lacks_history;
+  });
+  return static_cast<std::size_t>(lacking) + 1 >= listed_.size();
 }
 
 // --- founding a group ---
@@ -224,9 +266,26 @@ std::optional<raft::membership> store_members::next_members(const raft::core& le
     return next;
   if (auto next = with_new_learner(leader, group, now))
     return next;
-  if (auto next = without_gone(leader, now))
-    return next;
-  return with_promoted(leader, now);
+  auto& members = leader.entries().members();
+  auto gone = next_gone(leader, now);
+  if (gone != raft::nobody && may_remove(gone, members))
+    return without(members, gone);
+  // A lost voter is removed first, unless the others would be too few without its successor.
+  bool has_room = members.voters.size() < listed_.size() || gone != raft::nobody;
+  auto next = next_voter(leader, now);
+  if (next == raft::nobody || !has_room)
+    return std::nullopt;
+  if (gone != raft::nobody)
+    note_path(store_path::successor_promoted_first);
+  return with_promoted(members, next);
+}
+
+/// A write that more than half of the remaining voters have must be on more than half of the nodes.
+bool store_members::may_remove(raft::member_id id, const raft::membership& members) const {
+  auto voters = members.voters.size();
+  bool has_successor = voters > listed_.size() && is_replaced(id, members);
+  return !members.has_voter(id) || (voters - 1) / 2 >= expected_voters() / 2 || has_successor
+         || shrinks_on_stop() || !holds(store_rule::keep_majority_of_list);
 }
 
 void store_members::note_homeless(const raft::core& leader, steady_time now) {
@@ -245,6 +304,8 @@ void store_members::note_homeless(const raft::core& leader, steady_time now) {
 /// vote first, then those that are about to stop.
 std::optional<raft::membership> store_members::without_leavers(const raft::core& leader,
                                                                steady_time now, bool leaves) const {
+  if (!shrinks_on_stop())
+    return std::nullopt;
   auto& members = leader.entries().members();
   auto stops = [&](raft::member_id id) {
     auto x = stores_.find(home_of(id));
@@ -300,8 +361,7 @@ std::size_t store_members::unknown_addresses(const raft::membership& members,
 /// A member is gone for good if its node has lost its disk and has a new id, or if it is at no
 /// listed address for long. But each listed address that has sent nothing yet may still belong to
 /// one of them.
-std::optional<raft::membership> store_members::without_gone(const raft::core& leader,
-                                                            steady_time now) const {
+raft::member_id store_members::next_gone(const raft::core& leader, steady_time now) const {
   auto& members = leader.entries().members();
   auto is_homeless_for = [&](raft::member_id x, milliseconds patience) {
     auto since = homeless_.find(x);
@@ -309,22 +369,22 @@ std::optional<raft::membership> store_members::without_gone(const raft::core& le
   };
   for (auto x : members.learners)
     if (is_homeless_for(x, is_replaced(x, members) ? replaced_patience : moving_patience))
-      return without(members, x);
+      return x;
   std::vector<raft::member_id> homeless;
   for (auto x : members.voters) {
     if (is_replaced(x, members) && is_homeless_for(x, replaced_patience))
-      return without(members, x);
+      return x;
     if (homeless_.count(x) != 0)
       homeless.push_back(x);
   }
   if (homeless.size() <= unknown_addresses(members, now))
-    return std::nullopt;
+    return raft::nobody;
   // An unlisted member may be a pod that restarts, so it keeps its vote unless another node needs
   // it.
   bool needs_place =
     members.voters.size() >= listed_.size() && next_voter(leader, now) != raft::nobody;
   if (!needs_place && members.voters.size() <= terms_.replicas)
-    return std::nullopt;
+    return raft::nobody;
   auto patience =
     needs_place ? moving_patience : std::max(moving_patience, terms_.unlisted_voters_after);
   auto matched = [&](raft::member_id x) {
@@ -333,7 +393,7 @@ std::optional<raft::membership> store_members::without_gone(const raft::core& le
   };
   auto last = std::min_element(homeless.begin(), homeless.end(),
                                [&](auto a, auto b) { return matched(a) < matched(b); });
-  return is_homeless_for(*last, patience) ? std::optional(without(members, *last)) : std::nullopt;
+  return is_homeless_for(*last, patience) ? *last : raft::nobody;
 }
 
 raft::member_id store_members::next_voter(const raft::core& leader, steady_time now) const {
@@ -341,21 +401,12 @@ raft::member_id store_members::next_voter(const raft::core& leader, steady_time 
     auto x = leader.members().find(id);
     bool is_near = x != leader.members().end() && x->second.how == raft::progress::state::replicate
                    && x->second.matched + promoted_within >= leader.entries().last_index();
-    if (is_near && stays(id, now))
+    if (is_near && stays(id, now)
+        && (stores_.at(home_of(id)).has_loaded(leader.entries())
+            || !holds(store_rule::vote_after_contents)))
       return id;
   }
   return raft::nobody;
-}
-
-std::optional<raft::membership> store_members::with_promoted(const raft::core& leader,
-                                                             steady_time now) const {
-  auto members = leader.entries().members();
-  auto next = next_voter(leader, now);
-  if (next == raft::nobody || members.voters.size() >= listed_.size())
-    return std::nullopt; // a lost voter must be removed first
-  std::erase(members.learners, next);
-  members.voters.push_back(next);
-  return members;
 }
 
 } // namespace nacre

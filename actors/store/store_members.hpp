@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
@@ -53,6 +54,13 @@ public:
     steady_time stop_heard = never;
     /// Its node was gone after this hello, so the process that has announced a stop has ended.
     bool was_gone = false;
+    /// Nothing if it has an earlier release.
+    std::optional<content_report> contents = {};
+
+    /// Whether it has all contents that it can get, and the rest is in this log.
+    bool has_loaded(const raft::log& log) const {
+      return !contents || (!contents->is_loading && contents->state_at >= log.base().index);
+    }
   };
 
   /// @param terms must outlive this object
@@ -65,9 +73,13 @@ public:
   void list(std::vector<std::string> addresses, std::set<std::string> gone,
             const std::set<std::string>& removed, steady_time now);
   const std::vector<std::string>& listed() const { return listed_; }
+  /// The size of the cluster according to its operators.
+  std::size_t expected_voters() const { return std::max(listed_.size(), terms_.replicas); }
+  /// Whether voters may give up their votes so that the others remain a majority.
+  bool shrinks_on_stop() const;
 
   void hear(const std::string& address, std::uint64_t group, raft::member_id id,
-            const store_hello& x, steady_time now);
+            const store_hello& x, steady_time now, std::optional<content_report> contents = {});
   /// A message other than a hello arrived from there.
   void note_address(const std::string& address, raft::member_id id);
 
@@ -90,6 +102,11 @@ public:
   bool stays(raft::member_id id, steady_time now) const;
   /// The number of voters that stay, without `self`.
   std::size_t staying(const raft::membership& group, raft::member_id self, steady_time now) const;
+
+  /// The reachable stores of this group, those that lack the fewest contents first.
+  std::vector<raft::member_id> content_sources(std::uint64_t group, steady_time now) const;
+  /// Whether all listed nodes are reachable, and none has the complete history.
+  bool all_lack_history(steady_time now) const;
 
   /// Returns the group that this node should offer, if it is the one to do so. Unreachable members
   /// are represented by placeholder ids, so that a majority is always a majority of the list. Call
@@ -135,8 +152,9 @@ private:
                                                   bool leaves) const;
   std::optional<raft::membership> with_new_learner(const raft::core& leader, std::uint64_t group,
                                                    steady_time now) const;
-  std::optional<raft::membership> without_gone(const raft::core& leader, steady_time now) const;
-  std::optional<raft::membership> with_promoted(const raft::core& leader, steady_time now) const;
+  /// A member that is to be removed, or `nobody`.
+  raft::member_id next_gone(const raft::core& leader, steady_time now) const;
+  bool may_remove(raft::member_id id, const raft::membership& members) const;
 
   struct absent_store {
     raft::member_id id = raft::nobody;

@@ -42,7 +42,8 @@ void store_state::send_messages() {
 void store_state::on(store_heard& msg) {
   if (!members || identity.self == raft::nobody || founding)
     return; // this node does not know its own identity yet
-  bool is_hello = std::holds_alternative<store_hello>(msg.what.what);
+  bool is_hello = std::holds_alternative<store_hello>(msg.what.what)
+                  || std::holds_alternative<store_hello_with_report>(msg.what.what);
   bool is_own = msg.what.from == identity.self;
   if (is_own && is_hello && msg.what.group == identity.group)
     meet_twin(msg.address);
@@ -83,10 +84,25 @@ void store_state::list_members() {
 
 void store_state::greet(const std::string& address) {
   auto listed = leaving.is_announced ? std::vector<std::string>() : members->listed();
-  if (send(address, store_hello{std::move(listed), has_no_data(), leader()}))
+  store_hello hello{std::move(listed), has_no_data(), leader()};
+  if (reports_contents(address)
+        ? send(address, store_hello_with_report{std::move(hello), own_contents()})
+        : send(address, std::move(hello)))
     greeted.insert(address);
   else
     greeted.erase(address);
+}
+
+bool store_state::reports_contents(const std::string& address) const {
+  auto view = context->cluster->now();
+  auto* known = view->find(address);
+  return known && known->level >= wire_level::content_reports;
+}
+
+/// After a restart, members that are down can't report their level.
+void store_state::store_level() {
+  if (auto level = context->cluster->common_level(); core && level > stored_level)
+    send_to_writer(write_level{stored_level = level});
 }
 
 /// Sends a hello regularly, when its content changes, and on each new link.
@@ -94,7 +110,7 @@ void store_state::say_hello() {
   if (identity.self == raft::nobody)
     return;
   auto now = context->clock.steady();
-  std::tuple content(identity, has_no_data(), leader(), leaving.is_announced);
+  std::tuple content(identity, has_no_data(), leader(), leaving.is_announced, configs.is_loading);
   bool is_early = leaving.is_announced || leader() == raft::nobody;
   auto interval = is_early ? early_hello_interval : hello_interval;
   bool to_all = now - hello_said >= interval || content != hello_content;
@@ -107,9 +123,18 @@ void store_state::say_hello() {
 }
 
 void store_state::on_peer(const store_heard& from, const store_hello& x) {
+  on_hello(from, x, std::nullopt);
+}
+
+void store_state::on_peer(const store_heard& from, const store_hello_with_report& x) {
+  on_hello(from, x.hello, x.contents);
+}
+
+void store_state::on_hello(const store_heard& from, const store_hello& x,
+                           std::optional<content_report> contents) {
   auto group = from.what.group;
   bool is_new = members->address_of(from.what.from) != from.address;
-  members->hear(from.address, group, from.what.from, x, context->clock.steady());
+  members->hear(from.address, group, from.what.from, x, context->clock.steady(), contents);
   if (is_new)
     greet(from.address); // it may not know this node either
   if (!core || group == identity.group || group == 0)
@@ -139,15 +164,30 @@ void store_state::leave_group(std::string_view why) {
   identity = {random_id(), 0};
   without_leader_since = context->clock.steady();
   state = {};
-  configs = {};
+  reset_configs();
+  context->configs.contents.written_up_to(UINT64_MAX); // the next group counts from 1 again
+  context->configs.last_change = 0;
+  context->cluster->forget_level();
   state_at = sent = seen = 0;
   showing = random_id(); // log indexes of the old group mean nothing now
   caught_up = false;
   joined_at = 0;
   complete(std::exchange(transfer, nullptr));
+  join_anew();
+}
+
+void store_state::join_anew() {
+  auto now = context->clock.steady();
+  if (!members->any_keeps_something(now))
+    return;
+  has_joined = ready = false;
+  leader_heard = now;
 }
 
 void store_state::found(std::uint64_t group, raft::membership group_members) {
+  // Nodes that are absent from the start have no data that a newer level could break.
+  if (context->cluster && !group_members.voters.empty())
+    context->cluster->assume_level(context->cluster->now()->common_level(node_level));
   founding = found_store{identity.self, group, std::move(group_members), left_group};
   core.reset();
   disk.round = nullptr;
@@ -198,8 +238,10 @@ bool store_state::is_of_group(const store_heard& from) {
 void store_state::on_peer(const store_heard& from, store_raft& x) {
   if (x.to != identity.self)
     return;
-  if (!core && from.what.group != 0)
-    return found(from.what.group, {}); // an invitation; the leader repeats the message later
+  if (!core && from.what.group != 0) { // an invitation; the leader repeats the message later
+    join_anew();
+    return found(from.what.group, {});
+  }
   if (!is_of_group(from))
     return;
   core->step({from.what.from, x.to, x.term, std::move(x.body)});

@@ -72,7 +72,8 @@ std::string store_state::conflict(steady_time now) const {
     return {};
   if (has_lost_majority(now))
     return "more than half of the voters have lost their disks or are not listed, so no "
-           "leader can be elected. To continue with the data of this node, stop it, run "
+           "leader can be elected. If they have their data, list and start them again. To continue "
+           "with the data of this node, stop it, run "
            "\"nacre backup FILE\" and \"nacre restore FILE --replace\" with its --data-dir, and "
            "start it again. Start the others with empty data folders";
   auto other = members->rival(identity.group, now);
@@ -109,8 +110,16 @@ void store_state::note_participation(steady_time now, const std::string& conflic
   if (leader() != raft::nobody || members->any_has_leader(now))
     leader_heard = now;
   auto patience = members->hears_majority(now) ? beginning_patience : lonely_patience;
-  ready = ready || (votes_here() && configs.gap.empty()) || !disk.failure.empty()
-          || !conflict.empty() || now - leader_heard >= patience;
+  has_joined = has_joined || votes_here() || does_without_disk(now) || !conflict.empty()
+               || now - leader_heard >= patience;
+  // A restarted actor has not published the state whose contents it loads.
+  ready = has_joined && (!configs.is_loading || (ready && !shown));
+}
+
+/// A node gets its vote only when it has all data.
+bool store_state::does_without_disk(steady_time now) const {
+  bool had_all = core && core->entries().members().has_voter(identity.self) && state_at > 0;
+  return !disk.failure.empty() && shown && (had_all || !members->any_keeps_something(now));
 }
 
 bool store_state::votes_here() const {
@@ -133,11 +142,38 @@ void store_state::publish_view(const std::string& conflict) {
     for (auto id : core->entries().members().voters)
       if (auto address = address_of(id); !address.empty())
         x.voters.push_back(std::move(address));
+    x.voter_count = core->entries().members().voters.size();
   }
+  if (x.voter_count > 0)
+    x.expected_voters = members ? members->expected_voters() : 1;
+  add_contents(x);
+  context->store.loads_contents = configs.is_loading && shown;
   if (context->store.view.get() && x == published)
     return;
   published = x;
   context->store.view.set(std::make_shared<const store_view>(std::move(x)));
+}
+
+void store_state::add_contents(store_view& x) const {
+  constexpr std::size_t names_max = 20;
+  x.missing_contents = configs.missing.size();
+  x.missing_names = configs.missing.names(names_max);
+  x.awaits_contents = configs.missing.is_any_awaited();
+  if (!members || has_no_data())
+    return;
+  auto now = context->clock.steady();
+  auto own = own_contents();
+  for (auto& [address, other] : members->stores()) {
+    if (!members->stays(other.id, now))
+      continue;
+    auto theirs = other.group == identity.group ? other.contents : std::nullopt;
+    bool needs = other.said.is_blank
+                 || (theirs
+                     && (!other.has_loaded(core->entries()) || theirs->missing > own.missing
+                         || (theirs->lacks_history && !own.lacks_history)));
+    if (auto missing = theirs ? theirs->missing : 0; needs || missing > 0)
+      x.incomplete_members.push_back({address, missing, needs});
+  }
 }
 
 void store_state::log_leader(steady_time now) {
@@ -217,8 +253,9 @@ void store_state::details(json_writer& out) const {
     .field("namespaces", state.namespaces().size())
     .field("configurations", state.configs().entries.size())
     .end_object();
-  if (!configs.gap.empty())
-    out.field("lacksConfigurationsUpTo", configs.gap.until);
+  out.field("missingContents", configs.missing.size());
+  if (!history.gap.empty())
+    out.field("lacksConfigurationsUpTo", history.gap.until);
 }
 
 } // namespace nacre

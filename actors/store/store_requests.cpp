@@ -108,20 +108,19 @@ void store_state::propose_once(std::string bytes) {
 }
 
 void store_state::expire(steady_time now) {
-  auto why = [&]() -> outcome {
-    if (auto cause = hindrance(); !cause.empty())
-      return {ec::unavailable, std::move(cause)};
-    if (leader() == raft::nobody)
-      return {ec::unavailable, no_leader};
-    return {ec::unavailable,
-            "the cluster did not confirm the request within 3 s; a write may still take effect"};
+  auto why = [&](bool may_take_effect) -> outcome {
+    auto cause = hindrance();
+    if (cause.empty())
+      cause =
+        leader() == raft::nobody ? no_leader : "the cluster did not confirm the request within 3 s";
+    return {ec::unavailable, cause + (may_take_effect ? "; a write may still take effect" : "")};
   };
-  for (auto& answer : writes.take_expired(now))
-    complete(answer, why());
+  for (auto& x : writes.take_expired(now))
+    complete(x.answer, why(x.was_sent));
   for (auto& answer : reads.take_expired(now))
-    complete(answer, why());
+    complete(answer, why(false));
   if (removing && removing->until <= now)
-    complete(std::exchange(removing, {})->answer, why());
+    complete(std::exchange(removing, {})->answer, why(true));
   if (transfer && transfer_until <= now)
     complete(std::exchange(transfer, nullptr),
              {ec::unavailable, "the other node did not become the leader within 1 s"});
@@ -247,13 +246,16 @@ bool store_state::is_needed(steady_time now) {
   bool any_answers = others > 0
                      || (leader() != raft::nobody && leader() != identity.self
                          && members->home_of(leader()).empty());
-  bool may_change = any_answers && now - without_leader_since < leaderless_patience
+  bool may_grow = std::any_of(group.learners.begin(), group.learners.end(),
+                              [&](auto id) { return members->stays(id, now); });
+  bool may_change = (may_grow || members->shrinks_on_stop()) && any_answers
+                    && now - without_leader_since < leaderless_patience
                     && now - leaving.group_changed < step_patience;
   return !can_lead && may_change;
 }
 
-/// Meanwhile, hellos tell the leader that this node is about to stop. The leader changes the group
-/// so that the other voters are enough (see `store_members`).
+/// Meanwhile, hellos tell the leader that this node is about to stop. If it may, the leader changes
+/// the group so that the other voters are enough (see `store_members`).
 void store_state::try_to_leave(steady_time now) {
   if (!leaving.answer)
     return;

@@ -4,6 +4,7 @@
 #include <limits>
 #include <memory>
 #include <ostream>
+#include <set>
 
 #include "actors/store/config_effects.hpp"
 #include "actors/store/durable_files.hpp"
@@ -12,6 +13,7 @@
 #include "actors/store/replicated_state_json.hpp"
 #include "actors/store/scratch_folder.hpp"
 #include "actors/store/sqlite_disk.hpp"
+#include "protocol/configs/named_content.hpp"
 #include "protocol/wire/store_codec.hpp"
 
 namespace nacre {
@@ -35,7 +37,7 @@ constexpr std::string_view store_files[] = {"store.db.mark", "store.db", "store.
 replicated_state state_of(const stored_contents& found,
                           std::vector<configs::effect>* changes = nullptr) {
   auto note = [&](const configs::effect& x) {
-    if (changes && !x.events.empty())
+    if (changes && (x.content || !x.events.empty()))
       changes->push_back(x);
   };
   try {
@@ -80,6 +82,34 @@ sound_store read_copy(const fs::path& folder, const std::string& name) {
       why.remove_prefix(text + unusable.size());
     throw store_error(name + std::string(unusable) + std::string(why));
   }
+}
+
+/// Calls `use` with all rows of contents and history, a few at a time.
+template <class Use>
+void for_all_rows(const sound_store& x, Use use) {
+  for (config_gap left{0, x.state.configs().last_number}; !left.empty();) {
+    auto found = x.disk->configs().rows(left);
+    use(found);
+    left = found.rows.empty() ? config_gap{} : config_gap{found.rows.back().place, left.until};
+  }
+}
+
+store_gaps gaps_of(const sound_store& x) {
+  std::set<std::uint64_t> in_log;
+  for (auto& change : x.changes_in_log)
+    in_log.insert(change.content_number);
+  std::set<std::uint64_t> damaged;
+  for_all_rows(x, [&](auto& found) { damaged.insert(found.damaged.begin(), found.damaged.end()); });
+  store_gaps gaps;
+  for (auto& [key, entry] : x.state.configs().entries)
+    for (auto& content : contents_named_by(entry))
+      if (!x.disk->configs().content(content.version())) {
+        bool is_damaged = damaged.erase(content.number) > 0;
+        if (!in_log.contains(content.number))
+          gaps.contents.push_back((is_damaged ? "damaged: " : "missing: ") + content.text());
+      }
+  gaps.lacks_history = !damaged.empty() || !x.found.lacks.empty();
+  return gaps;
 }
 
 /// Copies a file, or removes `to` if there is no such file.
@@ -147,7 +177,11 @@ void require_new(const fs::path& file) {
     throw store_error(file.string() + " already exists");
 }
 
-void write_backup(const sound_store& from, const scratch_folder& scratch, const fs::path& file) {
+store_gaps write_backup(const sound_store& from, const scratch_folder& scratch,
+                        const fs::path& file, if_incomplete how) {
+  auto gaps = gaps_of(from);
+  if (!gaps.contents.empty() && how == if_incomplete::refuse)
+    return gaps;
   auto copy = scratch.path() / "copy";
   from.disk->copy_to(copy.string());
   sync_to_disk(copy);
@@ -158,6 +192,7 @@ void write_backup(const sound_store& from, const scratch_folder& scratch, const 
     fs::remove(file, ignored);
     throw;
   }
+  return gaps;
 }
 
 /// @throws store_in_use if a node uses the store
@@ -221,12 +256,24 @@ void write_fresh_store(const fs::path& folder, const sound_store& from,
   round.commit = last.index;
   to.write(round);
   write_configs_of_log(from);
-  config_gap left{0, from.state.configs().last_number};
-  for (auto rows = from.disk->configs().rows(left); !rows.empty();
-       rows = from.disk->configs().rows(left)) {
-    left.after = rows.back().place;
-    to.configs().add_rows(rows, {});
-  }
+  for_all_rows(from, [&](auto& found) { to.configs().add_rows(found.rows, {}); });
+}
+
+store_gaps restore_into(const fs::path& folder, const fs::path& file,
+                        const store_identity& identity, if_incomplete how) {
+  scratch_folder copy(folder / "store.restoring");
+  scratch_folder fresh(folder / "store.restoring");
+  auto backup = read_store(file, copy);
+  auto gaps = gaps_of(backup);
+  if (!gaps.contents.empty() && how == if_incomplete::refuse)
+    return gaps;
+  write_fresh_store(fresh.path(), backup, identity);
+  for (auto name : {"store.db", "store.db.mark"})
+    take_owner_of(folder, fresh.path() / name);
+  put_aside(folder);
+  for (auto name : {"store.db", "store.db.mark"})
+    rename_durably(fresh.path() / name, folder / name);
+  return gaps;
 }
 
 } // namespace
@@ -236,18 +283,23 @@ bool has_store(const fs::path& folder) {
   return fs::exists(folder / store_name, hidden) || hidden;
 }
 
-std::string check_store(const fs::path& source) {
+checked_store check_store(const fs::path& source) {
   scratch_folder scratch(reading_place());
-  auto [disk, found, state, changes] = read_store(source, scratch);
+  auto store = read_store(source, scratch);
+  auto& found = store.found;
+  auto& state = store.state;
   auto end = end_of(found.member);
   auto& group = found.member.group();
-  return "member " + std::to_string(found.identity.self) + " of group "
-         + std::to_string(found.identity.group) + ", " + std::to_string(group.voters.size())
-         + " voters, log " + std::to_string(found.member.base.index + 1) + " to "
-         + std::to_string(end.index) + " of term " + std::to_string(found.member.vote.term) + ": "
-         + std::to_string(state.instances()) + " instances, "
-         + std::to_string(state.services().size()) + " services, "
-         + std::to_string(state.namespaces().size()) + " namespaces; the store is sound";
+  auto gaps = gaps_of(store);
+  return {"member " + std::to_string(found.identity.self) + " of group "
+            + std::to_string(found.identity.group) + ", " + std::to_string(group.voters.size())
+            + " voters, log " + std::to_string(found.member.base.index + 1) + " to "
+            + std::to_string(end.index) + " of term " + std::to_string(found.member.vote.term)
+            + ": " + std::to_string(state.instances()) + " instances, "
+            + std::to_string(state.services().size()) + " services, "
+            + std::to_string(state.namespaces().size()) + " namespaces; the store is "
+            + (gaps.contents.empty() ? "sound" : "incomplete"),
+          gaps};
 }
 
 void check_contents(const stored_contents& found) { state_of(found); }
@@ -257,38 +309,36 @@ void show_store(const fs::path& source, std::ostream& out) {
   write_json(out, read_store(source, scratch).state);
 }
 
-void back_up_store(const fs::path& source, const fs::path& file) {
+store_gaps back_up_store(const fs::path& source, const fs::path& file, if_incomplete how) {
   require_new(file);
   scratch_folder scratch(file);
-  write_backup(read_store(source, scratch), scratch, file);
+  return write_backup(read_store(source, scratch), scratch, file, how);
 }
 
-void back_up_store(const std::function<void(const fs::path&)>& fetch, const std::string& origin,
-                   const fs::path& file) {
+store_gaps back_up_store(const std::function<void(const fs::path&)>& fetch,
+                         const std::string& origin, const fs::path& file, if_incomplete how) {
   require_new(file);
   scratch_folder scratch(file);
   fetch(scratch.path() / store_name);
-  write_backup(read_copy(scratch.path(), origin), scratch, file);
+  return write_backup(read_copy(scratch.path(), origin), scratch, file, how);
 }
 
-void restore_store(const fs::path& file, const fs::path& folder, const store_identity& identity,
-                   bool replace) {
+store_gaps restore_store(const fs::path& file, const fs::path& folder,
+                         const store_identity& identity, bool replace, if_incomplete how) {
   if (has_store(folder) && !replace)
     throw store_error(folder.string() + " already has a store; --replace moves it to a subfolder");
   auto created = create_folders(folder);
-  try {
-    scratch_folder copy(folder / "store.restoring");
-    scratch_folder fresh(folder / "store.restoring");
-    write_fresh_store(fresh.path(), read_store(file, copy), identity);
-    for (auto name : {"store.db", "store.db.mark"})
-      take_owner_of(folder, fresh.path() / name);
-    put_aside(folder);
-    for (auto name : {"store.db", "store.db.mark"})
-      rename_durably(fresh.path() / name, folder / name);
-  } catch (...) {
-    std::error_code in_use; // only empty folders are removed
+  auto remove_if_empty = [&] {
+    std::error_code in_use;
     for (auto last = created.rbegin(); last != created.rend(); ++last)
       fs::remove(*last, in_use);
+  };
+  try {
+    auto gaps = restore_into(folder, file, identity, how);
+    remove_if_empty();
+    return gaps;
+  } catch (...) {
+    remove_if_empty();
     throw;
   }
 }

@@ -1,9 +1,11 @@
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <iosfwd>
 #include <string>
+#include <vector>
 
 #include "actors/store/store_disk.hpp"
 
@@ -19,19 +21,39 @@ namespace nacre {
 
 bool has_store(const std::filesystem::path& folder);
 
-/// Reads everything like a starting node. @returns one line that describes the contents
-std::string check_store(const std::filesystem::path& source);
+/// What a store lacks, although a node can start with it.
+struct store_gaps {
+  /// The current contents that are missing or damaged, as lines for operators.
+  std::vector<std::string> contents;
+  /// Whether a part of the history is damaged, or was still being copied from another node.
+  bool lacks_history = false;
+};
+
+/// Whether to write a backup or a new store that lacks current contents. Either way, the caller
+/// gets the gaps.
+enum class if_incomplete : std::uint8_t { refuse, write };
+
+struct checked_store {
+  /// One line that describes the data.
+  std::string summary;
+  store_gaps gaps;
+};
+
+/// Reads everything like a starting node, and all contents of configurations.
+checked_store check_store(const std::filesystem::path& source);
 
 /// Writes the state as JSON, with one service per line. docs/backup.md describes the fields.
 void show_store(const std::filesystem::path& source, std::ostream& out);
 
 /// Writes a copy of a store to a new file. The file appears only when it is complete, checked and
 /// on the disk.
-void back_up_store(const std::filesystem::path& source, const std::filesystem::path& file);
+store_gaps back_up_store(const std::filesystem::path& source, const std::filesystem::path& file,
+                         if_incomplete how = if_incomplete::refuse);
 
 /// Writes a copy of a store that `fetch` writes to the given file. @param origin its name in errors
-void back_up_store(const std::function<void(const std::filesystem::path& to)>& fetch,
-                   const std::string& origin, const std::filesystem::path& file);
+store_gaps back_up_store(const std::function<void(const std::filesystem::path& to)>& fetch,
+                         const std::string& origin, const std::filesystem::path& file,
+                         if_incomplete how = if_incomplete::refuse);
 
 /// Checks that this version can read the state and all log entries. A later version may have
 /// written them.
@@ -43,7 +65,8 @@ void check_contents(const stored_contents& found);
 /// owner of the folder, even if root restores them.
 /// @param identity random numbers for the new member and its group
 /// @param replace whether an existing store may be replaced
-void restore_store(const std::filesystem::path& file, const std::filesystem::path& folder,
-                   const store_identity& identity, bool replace);
+store_gaps restore_store(const std::filesystem::path& file, const std::filesystem::path& folder,
+                         const store_identity& identity, bool replace,
+                         if_incomplete how = if_incomplete::refuse);
 
 } // namespace nacre

@@ -2,6 +2,7 @@
 
 #include "actors/caf/batch_threads.hpp"
 #include "actors/store/config_archive.hpp"
+#include "actors/store/sqlite_statement.hpp"
 
 namespace nacre {
 
@@ -25,6 +26,10 @@ void store_writer_state::try_to(Work work) {
   } catch (const store_error& failed) {
     ++failures;
     tell(disk_failed{failed.what()});
+    if (dynamic_cast<const disk_full*>(&failed)) {
+      context->store.disk->make_room();
+      context->configs.history_bytes = context->store.disk->configs().counted_bytes();
+    }
   }
 }
 
@@ -42,6 +47,7 @@ void store_writer_state::on(const load_store&) {
 void store_writer_state::on(const found_store& msg) {
   try_to([&](store_disk& disk) {
     disk.found({msg.self, msg.group}, msg.members, msg.left);
+    context->configs.history_bytes = 0;
     send_contents(disk);
   });
 }
@@ -57,21 +63,24 @@ void store_writer_state::on(const write_round& msg) {
 
 void store_writer_state::on(const write_state_part& msg) {
   try_to([&](store_disk& disk) {
-    // A snapshot replaces the log, which would be the only place that has these contents.
-    if (lacks_configs)
-      throw store_error("configurations must be written first");
     disk.write_state_part(*msg.state, msg.part);
     tell(state_part_written{msg.state->last.index, msg.part,
                             msg.part + 1 == disk.state_parts(*msg.state)});
   });
 }
 
+void store_writer_state::on(const write_level& msg) {
+  try {
+    context->store.disk->write_level(msg.level);
+  } catch (const store_error&) {
+    // No write depends on it. The `store` repeats it together with the next one that fails.
+  }
+}
+
 void store_writer_state::on(const write_configs& msg) {
-  lacks_configs = true;
   try_to([&](store_disk& disk) {
     disk.configs().add(*msg.changes);
     context->configs.history_bytes = disk.configs().counted_bytes();
-    lacks_configs = false;
     tell(configs_written{msg.batch});
   });
 }
@@ -84,15 +93,31 @@ void store_writer_state::on(const trim_history& msg) {
 }
 
 void store_writer_state::on(const read_config_rows& msg) {
-  try_to([&](store_disk& disk) {
-    tell(config_rows_read{msg.to, msg.gap, disk.configs().rows(msg.gap)});
-  });
+  try {
+    auto found = context->store.disk->configs().rows(msg.gap);
+    tell(config_rows_read{msg.to, msg.gap, std::move(found.rows), std::move(found.damaged)});
+  } catch (const store_error&) {
+    // Without an answer, the other node asks elsewhere. Writes may still work.
+    context->configs.contents.suspect(config_archive::first_in(msg.gap));
+  }
 }
 
-void store_writer_state::on(const config_rows_received& msg) {
+void store_writer_state::on(const verify_contents& msg) {
+  auto& archive = context->store.disk->configs();
+  contents_verified result{msg.step, {}, {}};
+  for (auto& x : msg.contents)
+    if (msg.reads ? !archive.content(x.version()) : !archive.has_content(x.version()))
+      result.lacking.push_back(x);
+    else if (msg.reads)
+      result.intact.push_back(x.number);
+  tell(std::move(result));
+}
+
+void store_writer_state::on(const write_history& msg) {
   try_to([&](store_disk& disk) {
     disk.configs().add_rows(msg.rows, msg.left);
     context->configs.history_bytes = disk.configs().counted_bytes();
+    tell(history_written{msg.gap, msg.left});
   });
 }
 

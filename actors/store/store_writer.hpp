@@ -19,10 +19,12 @@ struct store_writer_state : actor_state {
   void on(const found_store& msg);
   void on(const write_round& msg);
   void on(const write_state_part& msg);
+  void on(const write_level& msg);
   void on(const write_configs& msg);
   void on(const trim_history& msg);
   void on(const read_config_rows& msg);
-  void on(const config_rows_received& msg);
+  void on(const verify_contents& msg);
+  void on(const write_history& msg);
 
   std::string summary() const;
   void details(json_writer& out) const;
@@ -38,8 +40,6 @@ private:
   node_context_ptr context;
   std::uint64_t rounds = 0;
   std::uint64_t failures = 0;
-  /// A batch of configurations could not be written, and the `store` has not repeated it yet.
-  bool lacks_configs = false;
 };
 
 store_writer_actor::behavior_type

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -21,10 +22,35 @@ struct store_view {
   /// This node is a voter and has applied everything that was committed when it joined.
   bool votes_here = false;
   /// A rolling restart may continue with the next node: this node votes, or has found out that it
-  /// can't at present. Stays true until the process ends.
+  /// can't at present, and it has all contents that it can get. Stays true until a snapshot names
+  /// contents that it lacks, or it joins another group.
   bool ready = false;
   /// Tells operators why this node is not part of the group. Empty if it is.
   std::string problem = {};
+
+  /// All voters, and how many the member list promises. Both 0 until this node knows its group.
+  std::size_t voter_count = 0;
+  std::size_t expected_voters = 0;
+
+  /// The current contents of configurations that this node lacks, and the names of the first ones.
+  std::size_t missing_contents = 0;
+  std::vector<std::string> missing_names = {};
+  /// Whether a reachable member may have some of them.
+  bool awaits_contents = false;
+
+  /// Another member that lacks data.
+  struct incomplete_member {
+    std::string address;
+    std::uint64_t missing_contents = 0;
+    /// Whether this node may have something that the member is still waiting for.
+    bool needs_this_node = false;
+
+    friend bool operator==(const incomplete_member&, const incomplete_member&) = default;
+  };
+  std::vector<incomplete_member> incomplete_members = {};
+
+  /// Whether a majority of the voters is less than a majority of the listed nodes.
+  bool has_too_few_voters() const { return voter_count / 2 < expected_voters / 2; }
 
   friend bool operator==(const store_view&, const store_view&) = default;
 };

@@ -82,6 +82,28 @@ groups:
             ephemeral instances and all queries still work. More than half of the nodes must run and
             reach each other on their port + 1001: start the missing ones.
 
+      - alert: NacreTooFewVoters
+        expr: floor(nacre_store_voters / 2) < floor(nacre_store_voters_expected / 2)
+        for: 20s
+        labels:
+          severity: warning
+        annotations:
+          summary: "Writes are on fewer disks than the member list of {{ $labels.instance }} promises"
+          description: >-
+            The loss of one disk could lose acknowledged changes. Start the missing nodes, or remove
+            them from the member list. nacre store shows the voters.
+
+      - alert: NacreContentsMissing
+        expr: nacre_config_contents_missing > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} lacks the contents of {{ $value }} configurations"
+          description: >-
+            Keep the other nodes running, and start those that are down. If no node has a content,
+            nacre status names the configuration: publish it again.
+
       - alert: NacreLoginProviderDown
         expr: nacre_login_provider_up == 0
         for: 1m

@@ -1,6 +1,7 @@
 // MCP servers and A2A agents over gRPC (Nacos `ai.remote.handler`).
 #include "actors/ai/agents.hpp"
 #include "actors/ai/mcp_servers.hpp"
+#include "actors/configs/read_config.hpp"
 #include "grpc/sdk/rpc_handler.hpp"
 #include "protocol/nacos/naming_response.hpp"
 #include "protocol/text/text.hpp"
@@ -52,19 +53,24 @@ ai::author author_of(const rpc_call& call) {
 template <class Describe>
 void answer_query(const rpc_call& call, std::string_view response, std::string_view field,
                   Describe describe) {
-  auto render = [response, field](const std::variant<std::string, ai::error>& x) -> rpc_reply {
+  auto render = [response, field, describe](node_context& node, ai::patience waits) -> rpc_reply {
+    std::variant<std::string, ai::error> x;
+    try {
+      x = describe(node, waits);
+    } catch (const missing_content& lacking) {
+      return failure(response, rpc_error::server_error, lacking.what());
+    }
     if (auto* failed = std::get_if<ai::error>(&x))
       return refusal_of(response, *failed);
     return {response, success_body('"' + std::string(field) + "\":" + std::get<std::string>(x))};
   };
   auto& aside = call.env.api.load_config;
   try {
-    return call.reply(
-      render(describe(call.context(), aside ? ai::patience::none : ai::patience::disk)));
+    return call.reply(render(call.context(), aside ? ai::patience::none : ai::patience::disk));
   } catch (const ai::not_in_memory&) {
   }
   auto answer = call.later([=, context = call.env.api.context](const outcome& done) -> rpc_reply {
-    return done.ok() ? render(describe(*context, ai::patience::disk))
+    return done.ok() ? render(*context, ai::patience::disk)
                      : failure(response, rpc_error::server_error, done.text);
   });
   call.complete_in(aside, answer);

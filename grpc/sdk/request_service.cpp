@@ -107,10 +107,12 @@ void request_service::handle(const client_channel_ptr& from, const wire::Payload
   if (cluster_only.contains(type))
     return answer->send(
       error_response(500, rpc_error::bad_gateway, " invoke " + type + " from sdk is forbidden"));
-  if (!env_.api.ready())
+  // An application that starts has no copies of its configurations, and should use another node.
+  bool is_new_client = type == server_check_request;
+  if (!env_.api.ready() || (is_new_client && env_.api.context->store.loads_contents))
     return answer->send(
       error_response(500, rpc_error::starting, "Server is starting,please try later."));
-  if (type == server_check_request) {
+  if (is_new_client) {
     answer->request_type = server_check_request;
     return answer->send(server_check(*from));
   }

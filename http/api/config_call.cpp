@@ -137,18 +137,9 @@ void write_config(json_writer& out, const http_call& c, const config_entry& entr
 }
 
 std::string content_of(const http_call& c, const config_version& version) {
-  auto content = read_content(c.context(), version);
-  auto text = content ? *content : std::string();
+  auto text = *required_content(c.context(), version);
   make_valid_utf8(text); // earlier releases stored other encodings too
   return text;
-}
-
-std::shared_ptr<const std::string> required_content(const http_call& c,
-                                                    const config_version& version) {
-  auto content = read_content(c.context(), version);
-  if (!content)
-    c.refuse(result_code::resource_conflict, content_is_missing, 409);
-  return content;
 }
 
 reply message_reply(int code, std::string_view message, std::string_view data_json) {

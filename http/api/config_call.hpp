@@ -80,12 +80,8 @@ void write_key(json_writer& out, const config_key& key, bool is_v3);
 void write_config(json_writer& out, const http_call& c, const config_entry& entry,
                   const config_version& version);
 
-/// The content for an answer in JSON, or an empty text if the node doesn't have it yet.
+/// The content for an answer in JSON. @throws missing_content
 std::string content_of(const http_call& c, const config_version& version);
-
-/// Refuses the request if the node doesn't have the content yet.
-std::shared_ptr<const std::string> required_content(const http_call& c,
-                                                    const config_version& version);
 
 /// A `RestResult` with a message, which is null if it is empty.
 reply message_reply(int code, std::string_view message, std::string_view data_json);

@@ -47,8 +47,7 @@ bool config_filter::matches(const config_entry& x) const {
 }
 
 std::optional<found_line> config_filter::line_in(const config_entry& x) const {
-  auto content = in_content_ && x.formal ? read_content(node_, x.formal) : nullptr;
-  return content ? text_.line_in(*content) : std::nullopt;
+  return in_content_ && x.formal ? text_.line_in(*required_content(node_, x.formal)) : std::nullopt;
 }
 
 bool config_filter::has_text_outside_content(const config_entry& x) const {

@@ -253,7 +253,7 @@ reply archive_reply(const http_call& c, const std::vector<config_entry_ptr>& fou
     auto details = x.details;
     details.try_emplace("appName"); // Nacos always writes these two
     details.try_emplace("type", x.type());
-    all.push_back({entry->key.group, entry->key.data_id, *required_content(c, x),
+    all.push_back({entry->key.group, entry->key.data_id, *required_content(c.context(), x),
                    std::move(details), x.encrypted_key});
   }
   reply answer;
@@ -328,7 +328,7 @@ std::optional<reply> clone_configs(http_call& c) {
       auto data_id = text("dataId", "targetDataId");
       all.push_back(required_publish(c, {.key = {to, group.empty() ? entry->key.group : group,
                                                  data_id.empty() ? entry->key.data_id : data_id},
-                                         .content = *required_content(c, from),
+                                         .content = *required_content(c.context(), from),
                                          .encrypted_key = from.encrypted_key,
                                          .details = with_all_details(from.details),
                                          .is_stored = true}));

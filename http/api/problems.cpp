@@ -6,6 +6,7 @@
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
 #include "http/api/site_problems.hpp"
+#include "http/api/store_problems.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/readiness.hpp"
 #include "http/server/server_status.hpp"
@@ -52,7 +53,7 @@ public:
     check_readiness();
     check_ignored_members();
     check_draining();
-    check_group();
+    add_store_problems(all_, node_, self_);
     check_disk();
     if (node_.cluster)
       check_members(*node_.cluster);
@@ -102,18 +103,6 @@ private:
   void warn_of_draining(const std::string& address) {
     warning("draining", address, "an operator has taken it out of service for maintenance",
             "put it back with nacre drain --undo on that node, or restart it");
-  }
-
-  void check_group() {
-    auto group = node_.store.view.get();
-    if (group && !group->problem.empty())
-      error("store-problem", self_, group->problem, "nacre store shows who takes part");
-    else if (!group || (!group->leads_here && group->leader.empty()))
-      error("no-leader", self_,
-            "the Raft group has no leader, so changes of persistent instances, settings and "
-            "configurations fail",
-            "start more than half of the members, including those that ran last, and check that "
-            "they reach each other");
   }
 
   void check_disk() {

@@ -103,6 +103,22 @@ void add_certificates(metric_families& out, const node_context& context) {
                          "When the certificate of a port expires", rows));
 }
 
+void add_group(metric_families& out, const node_context& node) {
+  auto view = node.store.view.get();
+  auto group = view ? *view : store_view{};
+  out.push_back(gauges("nacre_raft_has_leader", "1 if the node knows the leader of the Raft group",
+                       {{{}, group.leads_here || !group.leader.empty() ? 1.0 : 0.0}}));
+  out.push_back(gauges("nacre_raft_is_leader", "1 if the node is the leader",
+                       {{{}, group.leads_here ? 1.0 : 0.0}}));
+  out.push_back(
+    gauges("nacre_store_voters", "Voters of the Raft group", {{{}, number(group.voter_count)}}));
+  out.push_back(gauges("nacre_store_voters_expected", "Voters that the member list promises",
+                       {{{}, number(group.expected_voters)}}));
+  out.push_back(gauges("nacre_config_contents_missing",
+                       "Current contents of configurations that the node lacks",
+                       {{{}, number(group.missing_contents)}}));
+}
+
 void add_disk(metric_families& out, const node_context& node) {
   out.push_back(gauges("nacre_store_fails", "1 if the node can't write to its disk",
                        {{{}, node.store.fails ? 1.0 : 0.0}}));
@@ -142,12 +158,7 @@ void add_node_metrics(metric_families& out, const http_call& c) {
     out.push_back(
       gauges("nacre_login_provider_up", "1 if the node can use its LDAP server or OIDC provider",
              {{{{"type", access.type}}, node.access.provider_problem.get().empty() ? 1.0 : 0.0}}));
-  auto group = node.store.view.get();
-  bool has_leader = group && (group->leads_here || !group->leader.empty());
-  out.push_back(gauges("nacre_raft_has_leader", "1 if the node knows the leader of the Raft group",
-                       {{{}, has_leader ? 1.0 : 0.0}}));
-  out.push_back(gauges("nacre_raft_is_leader", "1 if the node is the leader",
-                       {{{}, group && group->leads_here ? 1.0 : 0.0}}));
+  add_group(out, node);
   add_disk(out, node);
   auto& memory = node.memory.all;
   out.push_back(gauges("nacre_memory_limit_used_ratio", "Used share of the memory limit",

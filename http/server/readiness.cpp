@@ -6,12 +6,22 @@ namespace nacre {
 
 namespace {
 
+/// Empty unless the node waits for contents.
+std::string loading_problem(const store_view& group) {
+  return group.ready || !group.awaits_contents
+           ? ""
+           : "it is copying the contents of " + std::to_string(group.missing_contents)
+               + " configurations from other nodes";
+}
+
 std::string joining_problem(const node_context& node) {
   auto group = node.store.view.get();
   auto view = node.cluster->now();
   bool has_joined = group && group->ready;
   if (!has_joined && group && !group->problem.empty())
     return group->problem;
+  if (auto loading = group ? loading_problem(*group) : ""; !loading.empty())
+    return loading;
   // Without a vote, this member may be the leader.
   if (auto* x = has_joined ? view->awaited_link() : view->unreached())
     return "it can't reach " + x->address + " yet"
@@ -48,7 +58,7 @@ std::string unready_reason(const api_environment& env) {
   auto& cluster = env.context->cluster;
   auto problem = cluster ? cluster->now()->problem() : std::string();
   if (auto group = env.context->store.view.get(); problem.empty() && group)
-    problem = group->problem;
+    problem = group->problem.empty() ? loading_problem(*group) : group->problem;
   if (problem.empty() && env.context->sites.is_loading)
     return "it is loading the services of other sites";
   return problem.empty() ? "it is starting" : problem;

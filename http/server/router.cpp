@@ -1,5 +1,6 @@
 #include "http/server/router.hpp"
 
+#include "actors/configs/read_config.hpp"
 #include "config/config_error.hpp"
 #include "http/server/audit.hpp"
 #include "http/server/compression.hpp"
@@ -175,6 +176,8 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
     return answer ? std::move(answer) : c.end();
   } catch (const needs_background& slow) {
     return read_aside(c, made, *slow.queue);
+  } catch (const missing_content&) {
+    c.refuse(result_code::resource_conflict, content_is_missing, 409);
   }
 }
 
@@ -236,7 +239,7 @@ std::optional<reply> router::filter_and_call(http_call& c, std::string_view path
     return method_not_allowed(c.request, *calls);
   c.speaks = c.row->speaks();
   // "There is no such configuration" would make clients delete their own copy.
-  if (c.row->style == api_style::naming || c.row->more.config)
+  if (c.row->style == api_style::naming || c.row->more.config || c.row->more.ai)
     if (auto refused = refuse_unready(c))
       return refused;
   return check_and_call(c, *c.row, made);

@@ -98,12 +98,12 @@ result run(config_state& state, publish& x, std::int64_t at_ms, bool is_copy = f
     next->id = version->number;
     next->created_ms = at_ms;
   }
-  effect out{x.key, next, {}, nullptr};
+  effect out{
+    x.key, next, {}, std::make_shared<const std::string>(std::move(x.content)), version->number};
   if (is_news) {
     auto what = exists ? config_event::kind::updated : config_event::kind::created;
     out.events.push_back({version->number, x.key, x.gray, what, exists ? before : config_version(),
                           *version, at_ms, x.user, x.ip});
-    out.content = std::make_shared<const std::string>(std::move(x.content));
   }
   state.entries[x.key] = std::move(next);
   return {result::code::done, {}, std::move(out)};

@@ -104,8 +104,11 @@ struct effect {
   config_entry_ptr now;
   /// Empty if the content is the same as before.
   std::vector<config_event> events;
-  /// The new content. Null if there is none.
+  /// The content that was published, even if it is the same as before: a node may lack it. Null if
+  /// there is none.
   std::shared_ptr<const std::string> content;
+  /// The number of the version in `now` that has this content.
+  std::uint64_t content_number = 0;
 };
 
 /// New limits of a group or a namespace.

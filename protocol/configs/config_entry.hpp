@@ -108,6 +108,14 @@ struct config_entry {
         return &x;
     return nullptr;
   }
+
+  /// The formal or gray version with this number. Null if there is none.
+  const config_version* version(std::uint64_t number) const {
+    for (auto& x : grays)
+      if (x.version.number == number)
+        return &x.version;
+    return formal && formal.number == number ? &formal : nullptr;
+  }
 };
 
 using config_entry_ptr = std::shared_ptr<const config_entry>;

@@ -33,9 +33,11 @@ enum class wire_level : std::uint32_t {
   sites = 10,
   /// Members report the level of the cluster (8bfcd704).
   cluster_level = 11,
+  /// Stores report which contents they lack, and answer requests for single contents.
+  content_reports = 12,
 };
 
 /// The level of this release.
-inline constexpr wire_level node_level = wire_level::cluster_level;
+inline constexpr wire_level node_level = wire_level::content_reports;
 
 } // namespace nacre

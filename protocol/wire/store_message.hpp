@@ -24,6 +24,27 @@ struct store_hello {
   auto fields() { return std::tie(members, is_blank, leader); }
 };
 
+/// How complete the contents of configurations on a store's disk are.
+struct content_report {
+  /// It is still looking for contents that it lacks, or fetching them.
+  bool is_loading = false;
+  /// The log index of the state to which this report applies.
+  std::uint64_t state_at = 0;
+  /// The number of current contents that it lacks.
+  std::uint64_t missing = 0;
+  bool lacks_history = false;
+
+  auto fields() { return std::tie(is_loading, state_at, missing, lacks_history); }
+};
+
+/// Replaces `store_hello` for members with `wire_level::content_reports`.
+struct store_hello_with_report {
+  store_hello hello;
+  content_report contents;
+
+  auto fields() { return std::tie(hello, contents); }
+};
+
 /// Asks stores without data to form this group.
 struct store_offer {
   raft::membership members;
@@ -72,6 +93,7 @@ struct config_gap {
 
   auto fields() { return std::tie(after, until); }
   bool empty() const { return until == 0; }
+  friend bool operator==(const config_gap&, const config_gap&) = default;
 };
 
 /// A part of a content, or a change in the history, as the disk stores it.
@@ -82,7 +104,8 @@ struct config_row {
   auto fields() { return std::tie(place, bytes); }
 };
 
-/// Asks for rows of the gap. The snapshots of Raft don't contain them, because there can be many.
+/// Asks for rows of the gap: those of one content, or of the history. The snapshots of Raft don't
+/// contain them, because there can be many.
 struct store_config_request {
   config_gap gap;
 
@@ -105,7 +128,7 @@ struct store_message {
   raft::member_id from = raft::nobody;
   /// The index is part of the format, so add new messages at the end.
   std::variant<store_hello, store_offer, store_raft, store_request, store_read, store_read_answer,
-               store_config_request, store_config_answer>
+               store_config_request, store_config_answer, store_hello_with_report>
     what;
 
   auto fields() { return std::tie(group, from, what); }

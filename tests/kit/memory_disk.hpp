@@ -1,15 +1,19 @@
 #pragma once
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <string>
 
 #include <sqlite3.h>
 
 #include "actors/store/config_archive.hpp"
+#include "actors/store/sqlite_statement.hpp"
 #include "actors/store/store_disk.hpp"
 
 namespace nacre::test {
+
+enum class disk_write : std::uint8_t { round, snapshot, configs };
 
 /// A disk in memory that survives restarts of a node and can fail.
 class memory_disk final : public store_disk {
@@ -31,11 +35,14 @@ public:
     if (keeps_log && (left == 0 || contents_.identity.group != left))
       throw store_error("it keeps a log");
     contents_ = {identity, {{}, {}, members, {}, 0}, {}};
-    archive_.reset();
+    if (archive_) {
+      archive_->archive.remove_all();
+      archive_->archive.count_bytes();
+    }
   }
 
   void write(const raft::disk_round& x) override {
-    check();
+    check(disk_write::round);
     auto& member = contents_.member;
     member.commit = x.commit;
     if (x.state) {
@@ -54,10 +61,17 @@ public:
     ++rounds;
   }
 
-  void write_state_part(const raft::state_image& x, std::size_t part) override {
+  void write_level(wire_level level) override {
     check();
+    contents_.level = level;
+  }
+
+  void write_state_part(const raft::state_image& x, std::size_t part) override {
+    check(disk_write::snapshot);
     if (part + 1 < state_parts(x))
       return;
+    if (before_compaction)
+      before_compaction(x);
     auto& member = contents_.member;
     member.base = x.last;
     member.members = x.members;
@@ -67,6 +81,7 @@ public:
   }
 
   std::size_t state_parts(const raft::state_image&) const override { return 2; }
+  void make_room() override {}
   std::uint64_t size() const override { return contents_.state.size(); }
   std::string copy() override {
     check();
@@ -74,16 +89,42 @@ public:
   }
 
   config_archive& configs() override {
-    check();
     if (!archive_)
       archive_ = std::make_shared<memory_archive>();
+    auto refuse_commit = [](void* self) {
+      return static_cast<memory_disk*>(self)->refuses(disk_write::configs) ? 1 : 0;
+    };
+    sqlite3_commit_hook(archive_->database, refuse_commit, this);
     return archive_->archive;
   }
 
-  /// The error of all operations. Empty if the disk works.
+  /// The log and the snapshot, even if the disk fails.
+  const raft::stored_member& member() const { return contents_.member; }
+
+  /// Replaces the first part of a content, or removes it if `change` returns an empty text.
+  void change_content(std::uint64_t number, const std::function<std::string(std::string)>& change) {
+    config_gap gap{config_archive::end_of(number - 1), number};
+    auto row = configs().rows(gap).rows.at(0);
+    auto bytes = change(std::move(row.bytes));
+    sqlite3_commit_hook(archive_->database, nullptr, nullptr);
+    sqlite_statement(archive_->database, "DELETE FROM config WHERE place = ?")
+      .bind(1, row.place)
+      .run();
+    if (!bytes.empty())
+      sqlite_statement(archive_->database, "INSERT INTO config VALUES (?, ?)")
+        .bind(1, row.place)
+        .bind(2, bytes)
+        .run();
+  }
+
+  /// The error of all operations, except for reads of configurations. Empty if the disk works.
   std::string fails;
   /// Whether reading works although `fails` is set.
   bool is_full = false;
+  /// Lets single writes fail.
+  std::function<bool(disk_write)> fails_write;
+  /// Called before a node's own snapshot replaces the start of the log.
+  std::function<void(const raft::state_image&)> before_compaction;
   std::uint64_t lives = 0;
   int rounds = 0;
   int states = 0;
@@ -92,6 +133,15 @@ private:
   void check() const {
     if (!fails.empty())
       throw store_error(fails);
+  }
+
+  bool refuses(disk_write what) const {
+    return !fails.empty() || (fails_write && fails_write(what));
+  }
+
+  void check(disk_write what) const {
+    if (refuses(what))
+      throw store_error(fails.empty() ? "no space left" : fails);
   }
 
   /// Most tests need none, and creating its tables takes long.

@@ -7,6 +7,7 @@
 #include "protocol/text/json_reader.hpp"
 #include "protocol/wire/cluster_codec.hpp"
 #include "tests/kit/captured_log.hpp"
+#include "tests/kit/hanging_disk.hpp"
 #include "tests/kit/simulated_cluster.hpp"
 
 TEST_SUITE_BEGIN("store cluster");
@@ -155,37 +156,6 @@ public:
 
 private:
   int probes_ = 0;
-};
-
-/// Blocks the disk of a node while this object exists: requests to its `store_writer` wait.
-class hanging_disk {
-public:
-  hanging_disk(store_cluster& cluster, std::size_t i)
-    : place_(cluster.context(i).store.writer), writer_(place_.get()) {
-    holder_ = cluster.sys.spawn(hold_all, this);
-    place_.set(caf::actor_cast<store_writer_actor>(holder_));
-  }
-  ~hanging_disk() {
-    place_.set(writer_);
-    caf::anon_send_exit(holder_, caf::exit_reason::user_shutdown);
-    for (auto& [from, what] : waiting_)
-      caf::actor_cast<caf::strong_actor_ptr>(writer_)->enqueue(from, caf::make_message_id(),
-                                                               std::move(what), nullptr);
-  }
-
-private:
-  static caf::behavior hold_all(caf::event_based_actor* self, hanging_disk* disk) {
-    auto hold = [self, disk](auto& x) {
-      disk->waiting_.emplace_back(self->current_sender(), caf::make_message(x));
-    };
-    return {[=](const load_store& x) { hold(x); }, [=](const found_store& x) { hold(x); },
-            [=](const write_round& x) { hold(x); }, [=](const write_state_part& x) { hold(x); }};
-  }
-
-  cell<store_writer_actor>& place_;
-  const store_writer_actor writer_;
-  caf::actor holder_;
-  std::vector<std::pair<caf::strong_actor_ptr, caf::message>> waiting_;
 };
 
 } // namespace
@@ -512,7 +482,7 @@ TEST_CASE("store of a cluster: retrying while the disk is blocked doesn't create
   for (std::size_t i = 0; i < 3; ++i)
     cluster.start(i);
   {
-    hanging_disk hangs(cluster, 0);
+    hanging_disk hangs(cluster.sys, cluster.nodes[0].context);
     cluster.run(1s);
     caf::anon_send(cluster.context(0).store.raft.get(), ask_disk_again{});
     cluster.run(1s);
@@ -527,7 +497,7 @@ TEST_CASE("store of a cluster: a leader with a blocked disk is replaced, and ret
   cluster.start_all();
   auto first = *cluster.leader();
   {
-    hanging_disk hangs(cluster, first);
+    hanging_disk hangs(cluster.sys, cluster.nodes[first].context);
     cluster.put(first, "10.0.0.1");
     auto other_leads = [&] {
       auto x = cluster.leader();
@@ -785,10 +755,53 @@ TEST_CASE("store of a cluster: if all disks are lost one after another, no data 
       10);
 }
 
-TEST_CASE("store of a cluster: nodes that are gone for good don't cost the others the majority") {
+TEST_CASE("store of a cluster: nodes that stop keep their votes, so a minority can't write") {
+  for (std::size_t size : {3, 4, 5}) {
+    store_cluster cluster(size, size);
+    cluster.start_all();
+    captured_log log;
+    for (std::size_t i = 0; i + 1 < size; ++i) {
+      CHECK(cluster.stop(i) < 1s);
+      CHECK(cluster.takes_writes(size - 1) == (size - i - 1 > size / 2));
+    }
+    CHECK(log.count("store-group-changed") == 0);
+  }
+}
+
+TEST_CASE("store of a cluster: a group that has shrunk reports it, and grows again") {
+  store_cluster cluster(1);
+  cluster.node_options.cluster.shrinks_on_stop = true;
+  cluster.start_all();
+  cluster.stop(0);
+  cluster.stop(1);
+  CHECK(cluster.takes_writes(2));
+  CHECK(cluster.view_of(2).has_too_few_voters());
+  cluster.crash(2);
+  cluster.node_options.cluster.shrinks_on_stop = false;
+  cluster.start_all();
+  CHECK(cluster.run_until([&] { return cluster.is_one_group(); }, 10s));
+  CHECK_FALSE(cluster.view_of(2).has_too_few_voters());
+}
+
+TEST_CASE("store of a cluster: a write that a lost leader may have says so") {
+  store_cluster cluster(1);
+  cluster.start_all();
+  auto first = *cluster.leader();
+  cluster.isolate(first);
+  auto sent = cluster.put(first, "10.0.0.1");
+  cluster.run(4s);
+  auto unsent = cluster.put(first, "10.0.0.2");
+  cluster.run(4s);
+  CHECK(sent.results->at(0).text.ends_with("reach each other; a write may still take effect"));
+  CHECK(unsent.results->at(0).text.ends_with("reach each other"));
+}
+
+TEST_CASE(
+  "store of a cluster: with shrink-on-stop, nodes can leave for good before the list says so") {
   under_seeds(
     [](std::uint64_t seed) {
       store_cluster cluster(seed, 5);
+      cluster.node_options.cluster.shrinks_on_stop = true;
       cluster.start_all();
       REQUIRE(cluster.takes_writes(0));
       CHECK(cluster.stop(4) < 1s);
@@ -909,10 +922,12 @@ TEST_CASE("store of a cluster: a rolling restart doesn't change the group") {
     10);
 }
 
-TEST_CASE("store of a cluster: if most nodes stop at once, the others continue") {
+TEST_CASE(
+  "store of a cluster: with shrink-on-stop, a minority continues if the others stop at once") {
   under_seeds(
     [](std::uint64_t seed) {
       store_cluster cluster(seed, 5);
+      cluster.node_options.cluster.shrinks_on_stop = true;
       cluster.start_all();
       std::vector<pending_write> prepared;
       for (std::size_t i = 0; i < 3; ++i)

@@ -22,7 +22,7 @@ class Controller:
     def __init__(self, scene, keeps_volumes):
         self.scene, self.keeps_volumes = scene, keeps_volumes
         self.pods = []
-        self.template = None  # (program, number of members)
+        self.template = None  # (program, number of members, further variables)
         self.changed = time.monotonic()  # when the last pod stopped, started or became ready
         self.name_after_s = 0
 
@@ -32,8 +32,8 @@ class Controller:
         lists = {x.template[1] for x in self.pods if x.template} | {self.template[1]}
         return all(2 * sum(i < members for i in up) > members for members in lists)
 
-    async def apply(self, program, replicas):
-        self.template = program, replicas
+    async def apply(self, program, replicas, **variables):
+        self.template = program, replicas, variables
         grows = bool(self.pods)
         while len(self.pods) < replicas:
             pod = Pod(self.scene, len(self.pods))

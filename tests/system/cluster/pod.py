@@ -26,7 +26,7 @@ class Pod(NodeProcess):
         super().__init__(scene.run, f"nacre-{ordinal}")
         self.scene, self.ordinal = scene, ordinal
         self.host_name = host_name(ordinal)
-        self.template = None  # (program, number of members), as it was started
+        self.template = None  # (program, number of members, further variables), as it was started
         self.ready_since = None
         self.refusal = "not asked yet"  # why it was not ready, as it said last
         self.healthy_since = None
@@ -36,13 +36,13 @@ class Pod(NodeProcess):
 
     def start(self, template, name_after_s=0):
         self.template = template
-        program, members = template
+        program, members, variables = template
         self.program = str(program)
         self.move_to(self.scene.network.add_host())
         self.environment = {
             "MODE": "cluster", "NACOS_APPLICATION_PORT": str(PORT),
             "SERVICE_NAME": DOMAIN, "NACOS_REPLICAS": str(members),
-            "CLUSTER_CONF": str(self.folder / "no-file"),
+            "CLUSTER_CONF": str(self.folder / "no-file"), **variables,
         }
         if self.scene.names_all_members:
             self.environment["NACOS_SERVERS"] = " ".join(

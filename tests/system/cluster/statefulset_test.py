@@ -103,8 +103,12 @@ async def grow(cluster):
 
 
 async def shrink(cluster):
-    """Back to three. The first pods that stop are still on the lists of the others."""
-    await cluster.controller.apply(cluster.controller.template[0], 3)
+    """Back to three, with the steps of the guide. The first pods that stop are still on the lists of
+    the others."""
+    program, members, _ = cluster.controller.template
+    for replicas in (members, 3):
+        await cluster.controller.apply(program, replicas, NACRE_CLUSTER_SHRINK_ON_STOP="true")
+    await cluster.controller.apply(program, 3)
     await cluster.calm()
 
 
@@ -161,7 +165,7 @@ async def start(cluster, program):
 async def change_program(cluster, ordinal, program, falls_behind=False):
     """Replaces one pod. If it falls behind, it needs a snapshot, and has to fetch contents from the others."""
     controller, pod = cluster.controller, cluster.controller.pods[ordinal]
-    controller.template = program, 3
+    controller.template = program, 3, {}
     await controller.stop(pod)
     earlier_lines = len(pod.log_lines())
     if falls_behind:

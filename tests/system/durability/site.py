@@ -100,6 +100,8 @@ class Machine(Node):
         await_answer(self.status, lambda x: x[0] == 0, f"the status of {self.name} is healthy", pause_s=0.5)
 
     def drain(self):
+        """Other nodes report only with their next heartbeat that they are ready."""
+        wait_for(lambda: self.request("POST", "/nacre/admin/drain")[0] == 200, f"{self.name} is drained")
         self.succeed("drain", "--wait", "--server", self.address)
 
     # --- configurations ---

@@ -1,12 +1,8 @@
 """Any majority of the listed nodes can write, and a minority can't."""
 
-import time
-
 from tests.harness.checks import Failed, check, check_equal, wait_for
 from tests.system.durability.site import await_answer, await_contents, await_leader, start
 
-# Longer than a starting node waits for other members and for a leader.
-ALONE_FOR_S = 15
 TRIES_MAX = 5
 
 
@@ -58,7 +54,8 @@ def test_two_of_three_nodes_of_a_new_cluster_can_publish(site):
     a.publish("app", "1")
 
 
-def test_node_that_restarts_alone_does_not_return_an_older_value(site):
+def test_last_write_before_a_crash_returns_with_a_leader(site):
+    """Without a leader, a node can't know whether the end of its log was committed."""
     a, b, c = site.cluster()
     start(a, b, c)
     a.publish("app", "1")
@@ -66,11 +63,8 @@ def test_node_that_restarts_alone_does_not_return_an_older_value(site):
     for node in (a, b, c):
         node.kill()
     a.launch(settings=["nacre.cluster.rejoin-patience-ms=1000"])
-    wait_for(lambda: a.read("app"), "the node answers")
-    end = time.monotonic() + ALONE_FOR_S
-    while (answer := a.read("app"))[0] == 503 and time.monotonic() < end:
-        time.sleep(0.1)
-    check(answer[0] == 503 or answer == (200, "2"), f"the node has acknowledged 2, and answers {answer}")
+    wait_for(lambda: a.read("app"), "the node listens")
+    await_answer(lambda: a.read("app"), lambda x: x in ((200, "1"), (200, "2")), "the node answers alone")
     start(b, c)
     await_contents([a, b, c], {"app": "2"})
 

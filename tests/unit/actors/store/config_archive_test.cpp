@@ -19,16 +19,21 @@ struct publisher {
   config_state state = {};
   config_key key{"public", "G", "a"};
 
-  std::uint64_t publish(std::string content) {
+  config_version publish(std::string content) {
     configs::publish x;
     x.key = key;
     x.content = std::move(content);
-    return write(x);
+    write(x);
+    return state.find(key)->formal;
   }
-  std::uint64_t write(configs::change x) {
+  config_version unknown() const {
+    auto x = state.find(key)->formal;
+    ++x.number;
+    return x;
+  }
+  void write(configs::change x) {
     auto result = configs::apply(state, std::move(x), 1'000);
     archive.add({std::get<configs::effect>(result.effect)});
-    return state.last_number;
   }
 };
 
@@ -42,7 +47,7 @@ TEST_CASE("contents of any length return as they were written") {
     content.back() = '\n';
     CHECK(disk.configs().content(x.publish(content)) == content);
   }
-  CHECK_FALSE(disk.configs().content(99));
+  CHECK_FALSE(disk.configs().content(x.unknown()));
 }
 
 TEST_CASE("the history has the newest changes, and only their contents are kept") {
@@ -55,8 +60,8 @@ TEST_CASE("the history has the newest changes, and only their contents are kept"
   auto history = disk.configs().history(x.key, 0, 10);
   CHECK(history.total == 2);
   REQUIRE(history.events.size() == 2);
-  CHECK(history.events[0].number == third);
-  CHECK(history.events[0].before.number == second);
+  CHECK(history.events[0].number == third.number);
+  CHECK(history.events[0].before.number == second.number);
   CHECK(disk.configs().content(first)); // the oldest change in the history replaced it
   x.publish("four");
   CHECK_FALSE(disk.configs().content(first));
@@ -68,7 +73,7 @@ TEST_CASE("the whole history has a limit, also for configurations that were remo
   disk.configs().set_limits({.total_bytes_max = 50'000});
   publisher x{disk.configs()};
   auto kept = x.publish("stays");
-  std::vector<std::uint64_t> contents;
+  std::vector<config_version> contents;
   for (int i = 0; i < 20; ++i) {
     x.key.data_id = "job-" + std::to_string(i);
     contents.push_back(x.publish(std::string(10'000, 'x')));
@@ -116,24 +121,51 @@ TEST_CASE("the current content stays when the history is removed") {
   CHECK(disk.configs().content(second) == "two");
 }
 
+TEST_CASE("a damaged content is neither returned nor sent, until it is published again") {
+  memory_disk disk;
+  publisher x{disk.configs()};
+  auto version = x.publish("one");
+  disk.change_content(version.number, [](std::string row) { return 'x' + row.substr(1); });
+  CHECK(disk.configs().has_content(version));
+  CHECK_FALSE(disk.configs().content(version));
+  auto sent = disk.configs().rows({0, version.number});
+  CHECK(sent.rows.size() == 1); // only the change
+  CHECK(sent.damaged == std::vector{version.number});
+  CHECK(x.publish("one").number == version.number);
+  CHECK(disk.configs().content(version) == "one");
+  CHECK(disk.configs().history(x.key, 0, 10).total == 1);
+}
+
+TEST_CASE("a damaged change doesn't stop later ones") {
+  memory_disk disk;
+  disk.configs().set_limits({.events_max = 1});
+  publisher x{disk.configs()};
+  x.publish("one");
+  x.write(configs::remove{x.key, "", "", ""});
+  disk.change_content(x.state.last_number, [](std::string row) { return row + 'x'; });
+  CHECK(disk.configs().content(x.publish("two")) == "two");
+  CHECK(disk.configs().history(x.key, 0, 10).total == 1);
+}
+
 TEST_CASE("another node gets everything in parts") {
   memory_disk from, to;
   publisher x{from.configs()};
   x.publish("known");
   auto known = x.state.last_number;
   std::string large(2'000'000, 'y');
-  auto number = x.publish(large);
+  auto version = x.publish(large);
   x.write(configs::remove{x.key, {}, {}, {}});
   config_gap gap{config_archive::end_of(known), x.state.last_number};
   int parts = 0;
-  for (auto rows = from.configs().rows(gap); !rows.empty(); rows = from.configs().rows(gap)) {
+  for (auto rows = from.configs().rows(gap).rows; !rows.empty();
+       rows = from.configs().rows(gap).rows) {
     gap.after = rows.back().place;
     to.configs().add_rows(rows, gap);
     CHECK(to.configs().gap().after == gap.after);
     ++parts;
   }
   CHECK(parts > 2);
-  CHECK(to.configs().content(number) == large);
+  CHECK(to.configs().content(version) == large);
   CHECK(to.configs().history(x.key, 0, 10).total == 2); // without the change it knew
 }
 

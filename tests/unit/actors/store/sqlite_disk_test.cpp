@@ -321,7 +321,7 @@ TEST_CASE("reading a store changes no file") {
   fs::remove(folder.name + "/store.db.mark");
   auto before = contents_of(folder.name + "/store.db");
   std::ostringstream shown;
-  CHECK(check_store(folder.name).find(" 1 services") != std::string::npos);
+  CHECK(check_store(folder.name).summary.find(" 1 services") != std::string::npos);
   show_store(folder.name, shown);
   CHECK(names_in(folder.name) == names{"store.db"});
   CHECK(contents_of(folder.name + "/store.db") == before);
@@ -384,7 +384,7 @@ TEST_CASE("a backup is complete and new, or doesn't exist") {
     back_up();
   }
   CHECK(names_in(target.name) == names{"copy"});
-  CHECK(check_store(file) == check_store(folder.name));
+  CHECK(check_store(file).summary == check_store(folder.name).summary);
   CHECK_THROWS_WITH_AS(back_up(), doctest::Contains("already exists"), store_error);
 
   fs::remove(file);
@@ -412,7 +412,7 @@ TEST_CASE("a failed restore leaves no store behind") {
   CHECK_THROWS_AS(restore_store(path("copy"), path("empty"), {1, 2}, false), store_error);
   restore_store(path("copy"), path("empty"), {1, 2}, true);
   CHECK(names_in(path("empty")) == names{"store.db", "store.db.mark", "store.replaced-1"});
-  CHECK(check_store(path("empty/store.replaced-1")) == check_store(path("empty")));
+  CHECK(check_store(path("empty/store.replaced-1")).summary == check_store(path("empty")).summary);
 
   write_file(path("nothing"), "");
   CHECK_THROWS_WITH_AS(restore_store(path("nothing"), path("other/folder"), {1, 2}, false),

@@ -34,6 +34,7 @@ TEST_CASE("a leader takes no vote away for a node that has already stopped and i
   }
   auto& leader = *cores[leads(0) ? 0 : 1];
   cluster_options terms;
+  terms.shrinks_on_stop = true;
   store_members members("a", terms);
   auto next_voters = [&](std::set<std::string> gone) {
     members.list({"a", "b", "c"}, std::move(gone), {}, now);

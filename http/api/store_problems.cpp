@@ -1,0 +1,77 @@
+#include "http/api/store_problems.hpp"
+
+namespace nacre {
+
+namespace {
+
+std::string configurations_text(std::uint64_t count) {
+  return count == 1 ? "the content of 1 configuration"
+                    : "the contents of " + std::to_string(count) + " configurations";
+}
+
+std::string comma_separated(const std::vector<std::string>& names) {
+  std::string text;
+  for (auto& x : names)
+    text += (text.empty() ? "" : ", ") + x;
+  return text;
+}
+
+problem missing_leader(const store_view& group, const std::string& self) {
+  auto voters = group.voters.empty() ? "" : " (known: " + comma_separated(group.voters) + ')';
+  return {
+    "no-leader", true, self,
+    "the Raft group has no leader, so changes of persistent instances, settings and "
+    "configurations fail",
+    "start more than half of the voters" + voters
+      + ", and check that they reach each other. "
+        "If their disks are lost, stop the node with the newest data, run \"nacre backup FILE\" "
+        "and "
+        "\"nacre restore FILE --replace\" there, and start the others with empty data folders"};
+}
+
+problem too_few_voters(const store_view& group, const std::string& self) {
+  auto disks = group.voter_count / 2 + 1;
+  return {"too-few-voters", false, self,
+          "only " + std::to_string(group.voter_count) + " of "
+            + std::to_string(group.expected_voters)
+            + (group.voter_count == 1 ? " nodes is a voter" : " nodes are voters")
+            + ", so writes are confirmed when they are on "
+            + (disks == 1 ? "one disk" : std::to_string(disks) + " disks"),
+          "start the other nodes, or remove them from the member list. They vote when they have "
+          "all data"};
+}
+
+problem missing_here(const store_view& group, const std::string& self) {
+  auto what = "it lacks " + configurations_text(group.missing_contents);
+  if (group.awaits_contents)
+    return {"contents-missing", true, self, what, "wait until it has copied them from other nodes"};
+  auto more = group.missing_contents - group.missing_names.size();
+  return {
+    "contents-lost", true, self,
+    what + ", and so do all nodes that it reaches: " + comma_separated(group.missing_names)
+      + (more == 0 ? "" : " and " + std::to_string(more) + " more, which nacre store check lists"),
+    "start the nodes that are down, or publish these configurations again"};
+}
+
+} // namespace
+
+void add_store_problems(std::vector<problem>& all, const node_context& node,
+                        const std::string& self) {
+  auto view = node.store.view.get();
+  auto group = view ? *view : store_view{};
+  if (!group.problem.empty())
+    all.push_back({"store-problem", true, self, group.problem, "nacre store shows who takes part"});
+  else if (!group.leads_here && group.leader.empty())
+    all.push_back(missing_leader(group, self));
+  if (group.has_too_few_voters())
+    all.push_back(too_few_voters(group, self));
+  if (group.missing_contents > 0)
+    all.push_back(missing_here(group, self));
+  for (auto& x : group.incomplete_members)
+    if (x.missing_contents > 0)
+      all.push_back({"contents-missing", true, x.address,
+                     "it lacks " + configurations_text(x.missing_contents),
+                     "keep the other nodes running. nacre status on that node has the details"});
+}
+
+} // namespace nacre

@@ -1,0 +1,232 @@
+// How nodes find and fetch the contents of configurations that they lack, one situation at a time.
+#include <doctest/doctest.h>
+
+#include "actors/connections/draining.hpp"
+#include "tests/kit/captured_log.hpp"
+#include "tests/kit/content_cluster.hpp"
+#include "tests/kit/store_probes.hpp"
+
+TEST_SUITE_BEGIN("store contents");
+
+using namespace nacre;
+using namespace nacre::test;
+using namespace std::chrono_literals;
+
+namespace {
+
+struct stocked_cluster : content_cluster {
+  static constexpr std::size_t stock = 12;
+
+  explicit stocked_cluster(std::size_t count = 3) : content_cluster(1, count) {
+    node_options.configs.cache_bytes_max = 0;
+  }
+
+  static std::string text_of(std::size_t key) {
+    return std::string(400, static_cast<char>('a' + key));
+  }
+
+  ec publish(std::size_t at, std::size_t key, std::string content) {
+    configs::publish x;
+    x.key = key_of(key);
+    x.content = std::move(content);
+    auto write = request_change(*nodes[at].context, replicated::change_config{std::move(x)});
+    REQUIRE(run_until([&] { return write.done(); }, 5s));
+    return write.code();
+  }
+
+  /// Afterwards, the first contents are no longer in the log.
+  void fill(std::size_t at) {
+    for (std::size_t key = 0; key < stock; ++key)
+      REQUIRE(publish(at, key, text_of(key)) == ec::none);
+    run(1s);
+    REQUIRE(nodes[at].disk->member().base.index > 0);
+  }
+
+  const config_version& version(std::size_t at, std::size_t key) const {
+    return nodes[at].context->configs.table.find(key_of(key))->formal;
+  }
+
+  std::string read(std::size_t at, std::size_t key) const {
+    auto content = read_content(*nodes[at].context, version(at, key));
+    return content ? *content : "an error";
+  }
+
+  bool has_all(std::size_t i) const {
+    auto all = named_at(i);
+    return all.size() == stock && std::all_of(all.begin(), all.end(), [&](auto& x) {
+             return is_on_disk(i, x.version());
+           });
+  }
+
+  /// Starts a node with an empty disk that has room for the log only.
+  void start_without_room(std::size_t i) {
+    crash(i);
+    lose_disk(i);
+    nodes[i].disk->fails_write = [](disk_write what) { return what == disk_write::configs; };
+    start(i);
+  }
+
+  bool drain_waits_for(std::size_t drained, std::size_t other) const {
+    auto all = awaited_while_draining(*nodes[drained].context);
+    return std::any_of(all.begin(), all.end(),
+                       [&](auto& x) { return x.starts_with(nodes[other].address); });
+  }
+};
+
+} // namespace
+
+TEST_CASE("a node that can't write contents stays unready, and a drain waits for it") {
+  stocked_cluster cluster;
+  cluster.start_all();
+  cluster.fill(0);
+  cluster.start_without_room(2);
+  cluster.run(70s);
+  CHECK_FALSE(cluster.ready(2));
+  CHECK_FALSE(cluster.view_of(2).ready);
+  REQUIRE(cluster.view_of(0).incomplete_members.size() == 1);
+  CHECK(cluster.view_of(0).incomplete_members[0].missing_contents > 0);
+  CHECK(start_draining(*cluster.nodes[0].context, false).empty());
+  CHECK(cluster.drain_waits_for(0, 2));
+  cluster.nodes[2].disk->fails_write = nullptr;
+  REQUIRE(cluster.run_until([&] { return cluster.is_reliable(2); }, 10s));
+  CHECK(cluster.has_all(2));
+  CHECK(cluster.run_until([&] { return !cluster.drain_waits_for(0, 2); }, 20s));
+  CHECK(cluster.nodes[2].disk->configs().history(cluster.key_of(0), 0, 9).total == 1);
+}
+
+TEST_CASE("a node gets its vote only when it has the contents") {
+  auto votes_early = [] {
+    stocked_cluster cluster;
+    cluster.start_all();
+    cluster.fill(0);
+    cluster.start_without_room(2);
+    cluster.run(20s);
+    return cluster.view_of(0).voter_count == 3;
+  };
+  CHECK_FALSE(votes_early());
+  broken_store_rule fault(store_rule::vote_after_contents);
+  CHECK(votes_early());
+}
+
+TEST_CASE("a damaged content is an error until another node has sent it") {
+  for (auto how : {content_cluster::damage::flipped_bit, content_cluster::damage::missing_part,
+                   content_cluster::damage::other_text}) {
+    stocked_cluster cluster;
+    cluster.start_all();
+    cluster.fill(0);
+    cluster.harm(1, cluster.version(1, 0).number, how);
+    CHECK(cluster.read(1, 0) == "an error");
+    cluster.after_step = [&] { CHECK(cluster.is_reliable(1)); };
+    cluster.run(2s);
+    CHECK(cluster.read(1, 0) == cluster.text_of(0));
+    CHECK(cluster.view_of(1).missing_contents == 0);
+  }
+}
+
+TEST_CASE("a content that no node has blocks nothing else, and publishing it again restores it") {
+  stocked_cluster cluster;
+  captured_log log;
+  cluster.start_all();
+  cluster.fill(0);
+  for (std::size_t i = 0; i < 3; ++i)
+    for (std::size_t key : {0, 1})
+      cluster.harm(i, cluster.version(i, key).number, content_cluster::damage::missing_part);
+  for (std::size_t i = 0; i < 3; ++i)
+    cluster.crash(i);
+  cluster.lose_disk(2);
+  for (std::size_t i = 0; i < 3; ++i)
+    cluster.start(i);
+  for (std::size_t i = 0; i < 3; ++i) {
+    REQUIRE(cluster.run_until([&] { return cluster.is_reliable(i); }, 15s));
+    CHECK(cluster.view_of(i).missing_names
+          == std::vector<std::string>{"public@@G@@c0", "public@@G@@c1"});
+    CHECK(cluster.read(i, 0) == "an error");
+    CHECK(cluster.read(i, 2) == cluster.text_of(2));
+  }
+  cluster.run(30s);
+  CHECK(log.count("store-configs-lost") == 3);
+  CHECK(start_draining(*cluster.nodes[0].context, false).empty());
+  CHECK_FALSE(cluster.drain_waits_for(0, 2));
+  CHECK(cluster.publish(1, 0, cluster.text_of(0)) == ec::none);
+  CHECK(cluster.read(1, 0) == cluster.text_of(0));
+  CHECK(cluster.publish(1, 1, "another text") == ec::none);
+  cluster.run(1s);
+  for (std::size_t i = 0; i < 3; ++i) {
+    CHECK(cluster.has_all(i));
+    CHECK(cluster.view_of(i).missing_contents == 0);
+  }
+}
+
+TEST_CASE("a content comes from the member that returns with the last copy") {
+  stocked_cluster cluster;
+  cluster.start_all();
+  cluster.fill(0);
+  cluster.crash(2);
+  for (std::size_t i : {0, 1}) {
+    cluster.harm(i, cluster.version(i, 0).number, content_cluster::damage::flipped_bit);
+    CHECK(cluster.read(i, 0) == "an error");
+  }
+  cluster.run(20s);
+  CHECK(cluster.view_of(0).missing_contents == 1);
+  cluster.after_step = [&] { CHECK(cluster.is_reliable(0)); };
+  cluster.start(2);
+  CHECK(cluster.run_until([&] { return cluster.has_all(0) && cluster.has_all(1); }, 5s));
+}
+
+TEST_CASE("nodes that leave an empty group keep neither its readiness nor its contents") {
+  stocked_cluster cluster;
+  cluster.node_options.configs.cache_bytes_max = 1'000'000;
+  cluster.start(0, {0});
+  for (std::size_t i : {1, 2})
+    cluster.start(i, {1, 2});
+  REQUIRE(cluster.run_until(
+    [&] { return cluster.is_reliable(0) && cluster.is_reliable(1) && cluster.is_reliable(2); },
+    20s));
+  cluster.fill(0);
+  REQUIRE(cluster.publish(1, 99, "a test") == ec::none);
+  auto removed =
+    request_change(*cluster.nodes[1].context,
+                   replicated::change_config{configs::remove{cluster.key_of(99), "", "", ""}});
+  cluster.run(1s);
+  REQUIRE(removed.code() == ec::none);
+  for (std::size_t i = 0; i < 3; ++i)
+    cluster.list(i, {});
+  auto has_joined = [&](std::size_t i) {
+    return cluster.view_of(i).group == cluster.view_of(0).group;
+  };
+  for (std::size_t i : {1, 2}) {
+    REQUIRE(cluster.run_until([&] { return has_joined(i) && cluster.is_reliable(i); }, 30s));
+    CHECK(cluster.has_all(i));
+    CHECK(cluster.read(i, 0) == cluster.text_of(0));
+  }
+}
+
+TEST_CASE("a node fetches contents from members with an earlier release") {
+  stocked_cluster cluster;
+  for (std::size_t i : {0, 1})
+    cluster.net->old_nodes[cluster.nodes[i].address] = wire_level::cluster_level;
+  cluster.start_all();
+  cluster.fill(0);
+  cluster.crash(2);
+  cluster.lose_disk(2);
+  cluster.start(2);
+  REQUIRE(cluster.run_until([&] { return cluster.is_reliable(2); }, 15s));
+  CHECK(cluster.has_all(2));
+}
+
+TEST_CASE("two of three nodes of a new cluster can publish, also after a restart") {
+  stocked_cluster cluster;
+  for (int run = 0; run < 2; ++run) {
+    for (std::size_t i : {0, 1}) {
+      if (cluster.up(i))
+        cluster.crash(i);
+    }
+    cluster.start(0);
+    cluster.start(1);
+    REQUIRE(cluster.run_until(
+      [&] { return cluster.is_reliable(0) && cluster.view_of(0).votes_here; }, 30s));
+  }
+  CHECK(cluster.publish(0, 0, "first") == ec::none);
+}
+
+TEST_SUITE_END();
