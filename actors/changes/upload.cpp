@@ -13,7 +13,7 @@ namespace nacre {
 
 namespace {
 
-constexpr std::size_t part_bytes = 256 * 1024;
+constexpr std::size_t part_bytes = configs::upload_part_bytes;
 /// A link only holds a limited number of bytes.
 constexpr std::size_t parts_at_once = 8;
 

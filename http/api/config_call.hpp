@@ -120,7 +120,9 @@ void refuse_unreviewed(const http_call& c, const std::vector<configs::change>& c
 
 /// Makes several changes, and calls `at_end` with their results, in the same order. Refuses the
 /// whole request if one of them needs a review.
+/// @param stops_at_conflict start no more changes after a conflict. These have no result
 void send_changes(http_call& c, std::vector<configs::change> changes,
-                  std::function<void(const std::vector<outcome>&)> at_end);
+                  std::function<void(const std::vector<outcome>&)> at_end,
+                  bool stops_at_conflict = false);
 
 } // namespace nacre

@@ -27,6 +27,9 @@ std::string name_v1(const archived_config& x) {
   return x.group + '.' + data_id + ".app";
 }
 
+/// Unlike `name_v1`, this differs for all configurations.
+std::string key_name_v1(const archived_config& x) { return x.path() + '.' + key_name; }
+
 std::optional<std::string> text_of(const YAML::Node& x) {
   return x.IsDefined() && x.IsScalar() ? std::optional(x.Scalar()) : std::nullopt;
 }
@@ -42,23 +45,30 @@ void read_details(const YAML::Node& item, archived_config& x) {
 
 std::string write_metadata_v1(const std::vector<archived_config>& all) {
   std::string text;
-  for (auto& x : all)
+  for (auto& x : all) {
     if (auto app = x.details.find("appName"); app != x.details.end() && !app->second.empty())
       text.append(name_v1(x)).append("=").append(app->second).append("\r\n");
+    // Keys often contain `=`, which also separates the name from the value.
+    if (!x.encrypted_key.empty())
+      text.append(key_name_v1(x)).append("=").append(url_encoded(x.encrypted_key)).append("\r\n");
+  }
   return text;
 }
 
 void read_metadata_v1(std::string_view text, std::vector<archived_config>& all) {
-  std::map<std::string_view, std::string_view> apps;
+  std::map<std::string_view, std::string_view> values;
   while (!text.empty()) {
     auto line = text.substr(0, text.find_first_of("\r\n"));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
     if (auto equals = line.find('='); equals != line.npos)
-      apps[line.substr(0, equals)] = line.substr(equals + 1);
+      values[line.substr(0, equals)] = line.substr(equals + 1);
   }
-  for (auto& x : all)
-    if (auto app = apps.find(name_v1(x)); app != apps.end())
+  for (auto& x : all) {
+    if (auto app = values.find(name_v1(x)); app != values.end())
       x.details["appName"] = app->second;
+    if (auto key = values.find(key_name_v1(x)); key != values.end())
+      x.encrypted_key = url_decoded(key->second).value_or(std::string(key->second));
+  }
 }
 
 std::string write_metadata_v2(const std::vector<archived_config>& all) {

@@ -11,7 +11,8 @@
 namespace nacre {
 
 /// One line `<group>.<dataId>.app=<name>` for each configuration with an application. In the data
-/// id, the last dot becomes `~`.
+/// id, the last dot becomes `~`. An encrypted configuration has a line that only nacre knows:
+/// `<group>/<dataId>.encryptedDataKey=<key, encoded as in a URL>`.
 std::string write_metadata_v1(const std::vector<archived_config>& all);
 void read_metadata_v1(std::string_view text, std::vector<archived_config>& all);
 

@@ -122,15 +122,18 @@ std::string replaced_md5(const http_call& c, const configs::publish& x) {
   return entry ? entry->formal.md5 : std::string();
 }
 
-/// Moves the configurations that the policy leaves alone from `all` into the report.
-void apply_policy(const http_call& c, std::vector<configs::publish>& all, transfer_report& report) {
-  auto policy = policy_of(c);
+constexpr auto it_exists = "it exists";
+
+/// Moves the configurations that the policy leaves alone from `all` into the report. The others get
+/// a condition, because they may be created before it is their turn.
+void apply_policy(const http_call& c, existing policy, std::vector<configs::publish>& all,
+                  transfer_report& report) {
   auto exists = [&](const configs::publish& x) {
     return c.context().configs.table.find(x.key) != nullptr;
   };
   if (policy == existing::abort)
     if (auto first = std::find_if(all.begin(), all.end(), exists); first != all.end()) {
-      report.failed.emplace_back(first->key, "it exists");
+      report.failed.emplace_back(first->key, it_exists);
       for (auto i = first + 1; i != all.end(); ++i)
         report.skipped.push_back(i->key);
       all.erase(first, all.end());
@@ -142,6 +145,25 @@ void apply_policy(const http_call& c, std::vector<configs::publish>& all, transf
       report.skipped.push_back(x.key);
       return true;
     });
+  if (policy != existing::overwrite)
+    for (auto& x : all)
+      x.only_if = configs::publish::condition::is_new;
+}
+
+/// Adds the results of the publishes. Those without a result were not started.
+void add_results(transfer_report& report, existing policy, const std::vector<config_key>& keys,
+                 const std::vector<outcome>& results) {
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    bool has_result = i < results.size();
+    bool exists =
+      has_result && results[i].code == ec::config_conflict && policy != existing::overwrite;
+    if (!has_result || (exists && policy == existing::skip))
+      report.skipped.push_back(keys[i]);
+    else if (results[i].ok())
+      ++report.written;
+    else
+      report.failed.emplace_back(keys[i], exists ? it_exists : results[i].text);
+  }
 }
 
 /// Lets each publish replace only the version that exists now.
@@ -172,7 +194,8 @@ bool wants_preview(const http_call& c) {
 /// Publishes `all` and answers with a report.
 std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all,
                                  std::string_view message, transfer_report report) {
-  apply_policy(c, all, report);
+  auto policy = policy_of(c);
+  apply_policy(c, policy, all, report);
   bool is_preview = wants_preview(c);
   if (is_preview)
     report.plan = pin_versions(c, all);
@@ -193,16 +216,13 @@ std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all
   auto answer = c.later([how = c.speaks, text = std::string(message)](const outcome& done) {
     return message_reply(how, done, text, done.text);
   });
-  send_changes(c, std::move(changes),
-               [answer, keys = std::move(keys), report](const std::vector<outcome>& results) {
-                 auto all_done = report;
-                 for (std::size_t i = 0; i < results.size(); ++i)
-                   if (results[i].ok())
-                     ++all_done.written;
-                   else
-                     all_done.failed.emplace_back(keys[i], results[i].text);
-                 complete(answer, {ec::none, all_done.json()});
-               });
+  auto at_end = [answer, policy, keys = std::move(keys),
+                 report](const std::vector<outcome>& results) {
+    auto all_done = report;
+    add_results(all_done, policy, keys, results);
+    complete(answer, {ec::none, all_done.json()});
+  };
+  send_changes(c, std::move(changes), std::move(at_end), policy == existing::abort);
   return std::nullopt;
 }
 
@@ -229,6 +249,10 @@ configs::publish_fields imported(const http_call& c, const std::string& to, arch
   }
   if (result.content.starts_with(utf8_mark))
     result.content.erase(0, utf8_mark.size());
+  // Archives in the old format from earlier releases have encrypted contents without their keys.
+  if (known && result.encrypted_key.empty() && !known->formal.encrypted_key.empty()
+      && known->formal.md5 == hex_md5(result.content))
+    result.encrypted_key = known->formal.encrypted_key;
   return result;
 }
 

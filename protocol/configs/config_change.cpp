@@ -13,9 +13,8 @@ namespace {
 /// Nacos allows ten gray versions of a configuration.
 constexpr std::size_t grays_max = 10;
 
-/// Uploads are removed if their sender has failed, or if there are too many.
+/// Uploads are removed if their sender has failed.
 constexpr std::int64_t upload_term_ms = 60'000;
-constexpr std::size_t uploads_max = 16;
 constexpr std::size_t parts_max = 64;
 
 result failure(result::code what, std::string text) { return {what, std::move(text), {}}; }

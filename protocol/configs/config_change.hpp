@@ -58,6 +58,11 @@ struct remove {
   auto fields() { return std::tie(key, gray, user, ip); }
 };
 
+/// Longer contents are sent in parts of this size.
+inline constexpr std::size_t upload_part_bytes = 256 * 1024;
+/// The number of contents whose parts the whole cluster accepts at the same time.
+inline constexpr std::size_t uploads_max = 16;
+
 /// A part of a content that is published afterwards.
 struct add_part {
   std::uint64_t upload = 0;

@@ -27,12 +27,14 @@ from tests.system.process import (
     service_manager,
     store,
     surprises,
+    transfers,
     udp_push,
 )
 from tests.system.process.timed import is_timed
 
 MODULES = (lifecycle, udp_push, reports, store, old_data, demo_cluster, documentation, health, installed, access,
-           commands, console, surprises, operators, metrics, service_manager, logs, heal, earlier_uses, large_answers)
+           commands, console, surprises, operators, metrics, service_manager, logs, heal, earlier_uses, large_answers,
+           transfers)
 AT_A_TIME = 8
 
 
