@@ -2,6 +2,7 @@
 
 #include <sys/stat.h>
 
+#include "actors/store/durable_files.hpp"
 #include "actors/store/scratch_folder.hpp"
 #include "actors/store/store_tasks.hpp"
 #include "app/random_id.hpp"
@@ -54,12 +55,14 @@ void download_backup(cli::call& c) {
     if (c.has(x.long_name()))
       throw cli::failure(x.long_name() + " is only for a node on this machine",
                          cli::exit_status::wrong_usage);
-  fs::path file = c["FILE"], draft = c["FILE"] + ".part";
+  fs::path file = c["FILE"];
   if (fs::exists(file))
     throw cli::failure(printable(file.string()) + " exists already");
-  fs::remove(draft);
+  scratch_folder scratch(file);
+  auto draft = scratch.path() / "copy";
   c.node().download("/nacre/admin/store/copy", draft);
-  fs::rename(draft, file);
+  sync_to_disk(draft);
+  rename_durably(draft, file);
   c.out << "written: " << printable(file.string()) << '\n';
 }
 

@@ -217,6 +217,7 @@ private:
 
   void open_file() {
     copy_.emplace(std::move(head_));
+    in_.reserve(read_bytes);
     error_code failed;
     copy_->get().body().open(file_.c_str(), boost::beast::file_mode::write_new, failed);
     failed ? finish(file_.string() + ": " + failed.message()) : read_file();

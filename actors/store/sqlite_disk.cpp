@@ -4,7 +4,6 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
-#include <fstream>
 
 #include <fcntl.h>
 #include <sqlite3.h>
@@ -65,23 +64,6 @@ struct mark_row {
 };
 
 std::string error_text() { return std::strerror(errno); }
-
-/// Deletes a temporary database at the end, and at the start, as a killed process may have left
-/// one.
-struct removed_file {
-  explicit removed_file(std::string x) : name(std::move(x)) { remove(); }
-  removed_file(const removed_file&) = delete;
-  removed_file& operator=(const removed_file&) = delete;
-  ~removed_file() { remove(); }
-
-  void remove() const {
-    std::error_code failed;
-    for (auto part : {"", "-wal", "-journal"})
-      fs::remove(name + part, failed);
-  }
-
-  const std::string name;
-};
 
 } // namespace
 
@@ -144,6 +126,7 @@ void sqlite_disk::open() {
     throw store_error("it has format " + std::to_string(format)
                       + ", but this version of nacre only reads format "
                       + std::to_string(format_version));
+  copies_.emplace(database_.get(), in_use_, file_);
   configs_.emplace(database_.get(), in_use_);
   mark_ = ::open((file_ + ".mark").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   if (mark_ < 0)
@@ -163,7 +146,7 @@ bool sqlite_disk::is_empty() const {
 
 /// Creates missing tables: all of them in a new store, some in a store of an earlier version.
 void sqlite_disk::create_tables() {
-  run("PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA wal_autocheckpoint=2000");
+  run("PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL");
   if (is_empty()) {
     auto sql = "BEGIN;"
                "CREATE TABLE meta (key TEXT PRIMARY KEY, value BLOB NOT NULL) WITHOUT ROWID;"
@@ -418,42 +401,6 @@ std::uint64_t sqlite_disk::size() const {
     if (auto size = fs::file_size(name, failed); !failed)
       bytes += size;
   return bytes;
-}
-
-std::string sqlite_disk::copy() {
-  const removed_file file(file_ + ".copy");
-  {
-    auto to = open_file(file.name);
-    execute_sql(to.get(), "PRAGMA locking_mode=EXCLUSIVE; PRAGMA journal_mode=OFF;"
-                          "PRAGMA synchronous=OFF");
-    copy_pages(to.get());
-    execute_sql(to.get(),
-                "PRAGMA journal_mode=DELETE"); // the copy must be a single file without a WAL
-  }
-  std::error_code failed;
-  auto size = fs::file_size(file.name, failed);
-  std::string bytes(failed ? 0 : size, '\0');
-  std::ifstream in(file.name, std::ios::binary);
-  if (failed || !in.read(bytes.data(), static_cast<std::streamsize>(bytes.size())))
-    throw store_error("the copy can't be read");
-  return bytes;
-}
-
-/// Copies a few pages at a time, so that a round never waits for the whole copy. SQLite also
-/// applies changes of this connection to the copy.
-void sqlite_disk::copy_pages(sqlite3* to) {
-  constexpr int pages_of_a_step = 64;
-  auto code = SQLITE_OK;
-  std::unique_lock held(in_use_);
-  auto* pages = sqlite3_backup_init(to, "main", database_.get(), "main");
-  while (pages && code == SQLITE_OK) {
-    code = sqlite3_backup_step(pages, pages_of_a_step);
-    held.unlock();
-    held.lock();
-  }
-  sqlite3_backup_finish(pages);
-  if (code != SQLITE_DONE)
-    throw store_error(std::string("it can't be copied: ") + sqlite3_errmsg(to));
 }
 
 void sqlite_disk::copy_to(const std::string& file) const {

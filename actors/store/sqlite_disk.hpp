@@ -8,6 +8,7 @@
 
 #include "actors/store/config_archive.hpp"
 #include "actors/store/fair_lock.hpp"
+#include "actors/store/sqlite_copies.hpp"
 #include "actors/store/store_disk.hpp"
 
 struct sqlite3;
@@ -37,7 +38,7 @@ public:
   void write_state_part(const raft::state_image& state, std::size_t part) override;
   std::size_t state_parts(const raft::state_image& state) const override;
   std::uint64_t size() const override;
-  std::string copy() override;
+  std::shared_ptr<disk_copy> copy() override { return copies_->start(); }
   config_archive& configs() override { return *configs_; }
 
   /// Writes a compact copy to a new file. Nothing may write to the store meanwhile.
@@ -55,7 +56,6 @@ private:
   void open();
   bool is_empty() const;
   void create_tables();
-  void copy_pages(sqlite3* to);
   void run(const char* sql) const;
   void roll_back() const;
   template <class Work>
@@ -85,6 +85,7 @@ private:
   /// Held while the database is used, because `copy` runs on another thread.
   fair_lock in_use_;
   database_ptr database_;
+  std::optional<sqlite_copies> copies_;
   std::optional<config_archive> configs_;
   /// False if the disk was full when the store was opened.
   bool has_all_tables_ = false;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -34,6 +35,18 @@ struct stored_contents {
   config_gap lacks = {};
 };
 
+/// The whole store at one moment, as a file that is read in parts. One thread at a time. Dropping
+/// it never waits for the disk.
+class disk_copy {
+public:
+  virtual ~disk_copy() = default;
+
+  virtual std::uint64_t size() const = 0;
+
+  /// The next part, or an empty text at the end. The disk must still exist. @throws store_error
+  virtual std::string read() = 0;
+};
+
 class config_archive;
 
 /// Persistent storage for a member of the Raft group. When a call returns, its changes are on the
@@ -61,9 +74,8 @@ public:
   /// The number of bytes on the disk.
   virtual std::uint64_t size() const = 0;
 
-  /// Returns a copy of the whole store as a file. May be called from any thread, one call at a
-  /// time. Calls on the other thread wait only briefly meanwhile.
-  virtual std::string copy() = 0;
+  /// Starts a copy. May be called from any thread. Writes never wait for its reader.
+  virtual std::shared_ptr<disk_copy> copy() = 0;
 
   /// Contents and history of configurations. May be used from any thread.
   virtual config_archive& configs() = 0;

@@ -3,6 +3,7 @@
 #include "actors/store/store_disk.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "logging/logs.hpp"
 #include "protocol/text/json_reader.hpp"
 
 namespace nacre {
@@ -19,20 +20,56 @@ std::optional<reply> show_store(http_call& c) {
   return ask_store(c, describe_store{c.later(report_or_error)});
 }
 
-/// Returns a copy of the store, for `nacre backup` and `nacre restore`. It is held in memory.
+/// Reads a copy of the store on the thread for slow reads, where other requests get their turns.
+class store_download final : public streamed_body,
+                             public std::enable_shared_from_this<store_download> {
+public:
+  explicit store_download(const http_call& c)
+    : disk_(c.context().store.disk),
+      copy_(disk_->copy()),
+      queue_(c.env.run_in_background),
+      address_(c.request.remote_ip) {}
+
+  std::uint64_t size() const override { return copy_->size(); }
+
+  void read(std::function<void(std::string)> done) override {
+    auto task = [self = shared_from_this(), done] { done(self->next_part()); };
+    if (!queue_)
+      task();
+    else if (auto taken = queue_(address_, task); !taken.ok())
+      done(fail(taken.text));
+  }
+
+private:
+  std::string next_part() {
+    try {
+      return copy_->read();
+    } catch (const std::exception& failed) {
+      return fail(failed.what());
+    }
+  }
+
+  std::string fail(std::string_view why) const {
+    logs::store.warn("store-copy-failed for {}: {}", address_, why);
+    return {};
+  }
+
+  const std::shared_ptr<store_disk> disk_;
+  const std::shared_ptr<disk_copy> copy_;
+  const background_queue queue_;
+  const std::string address_;
+};
+
+/// Returns a copy of the store, for `nacre backup` and `nacre restore`.
 std::optional<reply> copy_store(http_call& c) {
-  auto& memory = c.context().memory.all;
-  auto size = static_cast<std::int64_t>(c.context().store.disk->size());
-  if (memory.used() + size > memory.max())
-    return report_or_error({ec::unavailable, "not enough memory for a copy of "
-                                               + std::to_string(size)
-                                               + " bytes, use nacre backup --data-dir"});
   try {
     reply x;
     x.content_type = "application/vnd.sqlite3";
-    x.body = c.context().store.disk->copy();
+    x.stream = std::make_shared<store_download>(c);
     return x;
   } catch (const store_error& failed) {
+    logs::store.warn("store-copy-failed for {}: {}", std::string_view(c.request.remote_ip),
+                     failed.what());
     return report_or_error({ec::unavailable, failed.what()});
   }
 }

@@ -33,7 +33,9 @@ std::string head_of(const reply& answer, const outgoing_response::format& how,
   head.append(date_header()).append(no_sniffing).append(answer.more_headers);
   // With 304, it would be the length of the content that the client has (RFC 9110 §8.6).
   if (answer.status != 304)
-    head.append("Content-Length: "sv).append(std::to_string(answer.body_size())).append(line_end);
+    head.append("Content-Length: "sv)
+      .append(std::to_string(answer.content_length()))
+      .append(line_end);
   if (!how.keep_alive)
     head.append("Connection: close\r\n");
   else if (how.in_http10)
@@ -45,7 +47,7 @@ std::string head_of(const reply& answer, const outgoing_response::format& how,
 } // namespace
 
 outgoing_response::outgoing_response(reply&& answer, format how) {
-  bool is_short = answer.body_size() <= short_body_bytes;
+  bool is_short = !answer.stream && answer.body_size() <= short_body_bytes;
   head_ = head_of(answer, how, head_bytes + (is_short ? answer.body_size() : 0));
   if (!how.without_body && is_short) {
     head_.append(answer.body);
@@ -54,8 +56,20 @@ outgoing_response::outgoing_response(reply&& answer, format how) {
     head_.append(answer.tail);
   } else if (!how.without_body) {
     answer_ = std::move(answer);
+    unread_ = answer_.stream ? answer_.stream->size() : 0;
   }
   unsent_ = head_.size() + answer_.body_size();
+}
+
+bool outgoing_response::continue_with(std::string part) {
+  if (part.empty() || part.size() > unread_)
+    return false;
+  head_.clear();
+  sent_ = 0;
+  unsent_ = part.size();
+  unread_ -= part.size();
+  answer_.body = std::move(part);
+  return true;
 }
 
 outgoing_response::pieces outgoing_response::unsent_pieces() const {

@@ -30,6 +30,13 @@ public:
 
   std::size_t unsent_bytes() const { return unsent_; }
 
+  /// The body, if it has parts that are not in memory yet. Otherwise null.
+  streamed_body* unread_body() const { return unread_ == 0 ? nullptr : answer_.stream.get(); }
+
+  /// Takes the next part of that body, after all earlier bytes were sent.
+  /// @returns false if it is no such part
+  bool continue_with(std::string part);
+
 private:
   using pieces = std::array<std::string_view, 6>;
 
@@ -41,6 +48,7 @@ private:
   reply answer_;
   std::size_t sent_ = 0;
   std::size_t unsent_ = 0;
+  std::uint64_t unread_ = 0;
 };
 
 } // namespace nacre

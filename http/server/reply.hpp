@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "actors/base/error.hpp"
+#include "http/server/streamed_body.hpp"
 #include "protocol/nacos/message_body.hpp"
 #include "protocol/text/json_writer.hpp"
 
@@ -26,12 +27,17 @@ struct reply {
   /// If not null, `shared[1]` is its text.
   const shared_part* long_part = nullptr;
   std::string_view tail;
+  /// If not null, this is the body, and the other parts are empty.
+  std::shared_ptr<streamed_body> stream;
   /// Close the connection after this response.
   bool close = false;
 
+  /// The bytes of the body that are in memory.
   std::size_t body_size() const {
     return body.size() + shared[0].size() + shared[1].size() + shared[2].size() + tail.size();
   }
+
+  std::uint64_t content_length() const { return stream ? stream->size() : body_size(); }
 
   /// Replaces all parts of the body.
   void set_body(message_body parts);

@@ -258,7 +258,7 @@ void http_session::deliver(reply&& answer) {
     times->http.add(route_path, http_result(request_->method(), answer.status), took,
                     steady_tick());
   if (auto request = std::move(logged))
-    server_.routes().requests()->add(*request, answer.status, answer.body_size(), took);
+    server_.routes().requests()->add(*request, answer.status, answer.content_length(), took);
   if (!page_origin_.empty())
     answer.more_headers += readable_by(page_origin_);
   keep_alive_ = keep_alive_ && !leaving_ && !answer.close;
@@ -266,6 +266,11 @@ void http_session::deliver(reply&& answer) {
                              {.in_http10 = request_->speaks_http10(),
                               .keep_alive = keep_alive_,
                               .without_body = request_->method() == http_method::head});
+  if (response.unread_body()) {
+    unsent_ = std::make_unique<unsent>(unsent{std::move(response), {}});
+    set_deadline(server_.options().write_timeout);
+    return send_rest();
+  }
   if (!response.send(socket_))
     return do_close();
   if (response.unsent_bytes() == 0)
@@ -279,10 +284,26 @@ void http_session::deliver(reply&& answer) {
 }
 
 void http_session::send_rest() {
-  if (!unsent_->response.send(socket_))
+  auto& response = unsent_->response;
+  if (response.unsent_bytes() == 0)
+    return; // the next part is being read
+  if (!response.send(socket_))
     return do_close();
-  if (unsent_->response.unsent_bytes() == 0)
-    on_sent();
+  if (response.unsent_bytes() != 0)
+    return;
+  if (!response.unread_body())
+    return on_sent();
+  deadline_.reset();
+  response.unread_body()->read([self = shared_from_this()](std::string part) {
+    self->run_there([self, next = std::move(part)]() mutable { self->send_part(std::move(next)); });
+  });
+}
+
+void http_session::send_part(std::string part) {
+  if (!socket_.is_open() || !unsent_->response.continue_with(std::move(part)))
+    return do_close();
+  set_deadline(server_.options().write_timeout);
+  send_rest();
 }
 
 void http_session::on_sent() {

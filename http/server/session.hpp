@@ -109,6 +109,8 @@ private:
   void discard(std::size_t bytes);
   /// Sends more of a response that the client reads slowly.
   void send_rest();
+  /// Continues a `streamed_body`. The client has the whole time limit for each part.
+  void send_part(std::string part);
   void on_sent();
   /// Closes the connection for sending, and reads on until the client closes it too.
   void finish();

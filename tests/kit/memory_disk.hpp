@@ -68,9 +68,13 @@ public:
 
   std::size_t state_parts(const raft::state_image&) const override { return 2; }
   std::uint64_t size() const override { return contents_.state.size(); }
-  std::string copy() override {
+  std::shared_ptr<disk_copy> copy() override {
+    struct empty_copy final : disk_copy {
+      std::uint64_t size() const override { return 0; }
+      std::string read() override { return {}; }
+    };
     check();
-    return contents_.state;
+    return std::make_shared<empty_copy>();
   }
 
   config_archive& configs() override {

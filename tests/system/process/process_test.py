@@ -21,6 +21,7 @@ from tests.system.process import (
     lifecycle,
     logs,
     metrics,
+    network_backup,
     old_data,
     operators,
     reports,
@@ -34,7 +35,7 @@ from tests.system.process.timed import is_timed
 
 MODULES = (lifecycle, udp_push, reports, store, old_data, demo_cluster, documentation, health, installed, access,
            commands, console, surprises, operators, metrics, service_manager, logs, heal, earlier_uses, large_answers,
-           transfers)
+           transfers, network_backup)
 AT_A_TIME = 8
 
 

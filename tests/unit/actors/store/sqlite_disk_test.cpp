@@ -293,7 +293,8 @@ TEST_CASE("a copy is complete even if the store is written at the same time") {
   std::atomic<bool> done{false};
   std::string bytes;
   std::thread copier([&] {
-    bytes = disk.copy();
+    for (auto copy = disk.copy(); bytes.size() < copy->size();)
+      bytes += copy->read();
     done = true;
   });
   std::uint64_t last = 21;
