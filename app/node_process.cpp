@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <future>
 #include <stdexcept>
 
 #include <caf/all.hpp>
@@ -72,16 +73,23 @@ bool actors_respond(caf::scoped_actor& self, const node_actor& root) {
   return respond;
 }
 
+/// Gets the reason for the end of the root actor. A future waits by the steady clock, while
+/// `caf::after` in a blocking actor waits by the wall clock, which can be set back.
+std::future<caf::error> end_of_root(const node_actor& root) {
+  auto reason = std::make_shared<std::promise<caf::error>>();
+  auto end = reason->get_future();
+  root->attach_functor([reason](const caf::error& why) { reason->set_value(why); });
+  return end;
+}
+
 /// Stops the root actor. @returns false if it failed instead of stopping its children first
-bool stop_root(caf::actor_system& system, const node_actor& root) {
-  caf::scoped_actor self(system);
-  self->monitor(root);
+bool stop_root(const node_actor& root) {
+  if (!root)
+    return false;
+  auto end = end_of_root(root);
   caf::anon_send_exit(root, caf::exit_reason::user_shutdown);
-  bool stopped = false;
-  self->receive(
-    [&](const caf::down_msg& msg) { stopped = msg.reason == caf::exit_reason::user_shutdown; },
-    caf::after(stop_patience) >> [] {});
-  return stopped;
+  return end.wait_for(stop_patience) == std::future_status::ready
+         && end.get() == caf::exit_reason::user_shutdown;
 }
 
 bool wait_for_end_of_actors(caf::actor_system& system, const signal_wait& signals) {
@@ -277,7 +285,7 @@ void node_process::save_history() {
 
 void node_process::serve() {
   caf::scoped_actor self(system_);
-  self->monitor(context_->work.root.get());
+  auto root_end = end_of_root(context_->work.root.get());
   for (;;) {
     if (auto signal = signals_.next(100ms)) {
       logs::node.info("node-stopping on signal {}", signal);
@@ -291,11 +299,9 @@ void node_process::serve() {
     save_history();
     if (manager_.expects_heartbeat() && actors_respond(self, context_->work.root.get()))
       manager_.send_heartbeat();
-    bool failed = false;
-    self->receive([&](const caf::down_msg&) { failed = true; }, caf::after(0s) >> [] {});
-    if (failed) {
+    if (root_end.wait_for(0s) == std::future_status::ready) {
       logs::node.warn("node-failed: restarting its root actor");
-      self->monitor(spawn_node(system_, context_)); // it takes over the children
+      root_end = end_of_root(spawn_node(system_, context_)); // it takes over the children
     }
   }
 }
@@ -320,8 +326,7 @@ void node_process::stop() {
 
 void node_process::stop_actors() {
   // If the root actor has failed, a new one takes over its children and stops them.
-  bool stopped = stop_root(system_, context_->work.root.get())
-                 || stop_root(system_, spawn_node(system_, context_));
+  bool stopped = stop_root(context_->work.root.get()) || stop_root(spawn_node(system_, context_));
   if (!stopped || !wait_for_end_of_actors(system_, signals_)) {
     // The actor system would wait forever, for example for an actor whose thread could not start.
     logs::node.error("node-stuck: {} actors did not stop in time; exiting without them",

@@ -3,6 +3,8 @@
 // steady clocks are not touched. A wait until a moment of the wall clock ends sooner or later when
 // that is stepped, as the kernel does it; gRPC waits so for its timers. (libfaketime hangs in a
 // program with jemalloc, and knows nothing of waits that are system calls.)
+// With STEPPED_CLOCK_FALL_S, the clock is also set back by so many seconds after each reading, so
+// that a step hits every wait.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -23,6 +25,8 @@ enum { LATE_NS = 50 * 1000 * 1000 };
 static const int64_t second = 1000 * 1000 * 1000;
 static const int64_t not_stepped = 0;
 static const volatile int64_t* ahead_ns = &not_stepped;
+static int64_t fall_ns = 0;
+static _Atomic int64_t fallen_ns = 0;
 
 __attribute__((constructor)) static void map_file(void) {
   const char* path = getenv("STEPPED_CLOCK");
@@ -31,6 +35,8 @@ __attribute__((constructor)) static void map_file(void) {
   if (mapped == MAP_FAILED)
     abort();
   ahead_ns = mapped;
+  const char* fall_s = getenv("STEPPED_CLOCK_FALL_S");
+  fall_ns = fall_s ? atoll(fall_s) * second : 0;
 }
 
 static int64_t in_ns(const struct timespec* x) {
@@ -53,8 +59,10 @@ static int machines_clock(clockid_t id, struct timespec* out) {
 
 int clock_gettime(clockid_t id, struct timespec* out) {
   int failed = machines_clock(id, out);
-  if (!failed && (id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE))
-    *out = moment(in_ns(out) + *ahead_ns);
+  if (!failed && (id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE)) {
+    *out = moment(in_ns(out) + *ahead_ns - fallen_ns);
+    fallen_ns += fall_ns;
+  }
   return failed;
 }
 
@@ -80,7 +88,7 @@ time_t time(time_t* out) {
 static int is_over(const struct timespec* end, struct timespec* until) {
   struct timespec now;
   machines_clock(CLOCK_REALTIME, &now);
-  int64_t left = in_ns(end) - *ahead_ns - in_ns(&now);
+  int64_t left = in_ns(end) - *ahead_ns + fallen_ns - in_ns(&now);
   *until = moment(in_ns(&now) + (left < LATE_NS ? left : LATE_NS));
   return left <= 0;
 }
