@@ -2,6 +2,7 @@
 // links fail. actors/bridge/README.md lists the invariants, and each exception that is made here.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <array>
 #include <map>
 #include <optional>
@@ -82,16 +83,24 @@ public:
       reach_time_limits();
     for (int step = 0; step < 24; ++step) {
       auto& app = apps_[pick(apps_.size())];
-      if (has_faults_ && chance(35))
+      if (has_faults_ && chance(35)) {
         change_faults();
-      else if (chance(25))
+        if (!is_cut_ && chance(25))
+          move_after_recovery();
+      } else if (chance(25)) {
         change_config();
-      else if (app.runs() && chance(20))
+      } else if (app.runs() && chance(20)) {
         stop(app);
-      else
+      } else {
         move(app, chance(50));
+      }
       watch(check_interval * (1 + pick(chance(10) ? 280 : 16)));
     }
+    if (has_faults_)
+      lose_nodes();
+    auto judged_before = judged_moves_;
+    move_after_recovery();
+    REQUIRE_MESSAGE(judged_moves_ > judged_before, "B3 has not judged the last move");
     heal();
     check_rest();
     check_configs_agree();
@@ -116,6 +125,35 @@ private:
     watch(std::chrono::milliseconds(removal_ms_max) + 1s);
   }
 
+  /// Moves an application so that no exception of B3 applies. Random steps rarely do: they follow
+  /// each other too quickly.
+  void move_after_recovery() {
+    auto& x = *std::min_element(apps_.begin(), apps_.end(), [&](auto& a, auto& b) {
+      return exceptions_end_ms(a) < exceptions_end_ms(b);
+    });
+    if (x.here.has_value() == x.there.has_value())
+      move(x, chance(50));
+    auto start_ms =
+      std::max({last_fault_ms_ + recovery_ms, name_is_known_ms_, exceptions_end_ms(x)});
+    while (now_ms() <= start_ms)
+      watch(check_interval);
+    bool leaves_nacre = x.here.has_value();
+    move(x, !leaves_nacre);
+    watch(std::chrono::milliseconds(overlap_ms_min) + check_interval * (1 + pick(16)));
+    move(x, leaves_nacre);
+    watch(std::chrono::milliseconds(removal_ms_max) + 1s); // until its registration is removed
+  }
+
+  /// From then on, the past of `x` doesn't excuse a gap in its next move.
+  std::int64_t exceptions_end_ms(const application& x) {
+    auto on_both_until = x.here && x.there ? now_ms() : x.on_both_until;
+    return std::max(
+      {x.stale_in_nacre_until, x.stale_in_nacos_until, on_both_until + unnoticed_gap_ms()});
+  }
+
+  /// nacre may not notice that an application was on one side only for this time.
+  std::int64_t unnoticed_gap_ms() const { return has_faults_ ? healing_ms_max : 5'000; }
+
   /// One step of a start or a move: registers on a side, or leaves one of two.
   void move(application& x, bool is_about_nacre) {
     if (list_of(&application::runs, "").empty())
@@ -129,6 +167,8 @@ private:
       x.stays_in_nacre = x.stays_in_nacre && (has_copy || !is_about_nacre);
       has_copy = has_copy && now_ms() < x.on_both_since + 55'000 && !may_be_stale(x);
       x.stays_in_nacos = x.stays_in_nacos && (is_about_nacre ? overlap_ms > 2'000 : has_copy);
+      if (is_about_nacre ? x.stays_in_nacre : x.stays_in_nacos)
+        ++judged_moves_;
       is_about_nacre ? leave_nacre(x) : leave_nacos(x);
       x.on_both_until = now_ms();
     } else if (x.there || (!x.here && is_about_nacre)) {
@@ -137,7 +177,7 @@ private:
       join_nacos(x);
     }
     x.changed_ms = now_ms();
-    if (x.here && x.there && now_ms() > x.on_both_until + (has_faults_ ? healing_ms_max : 5'000))
+    if (x.here && x.there && now_ms() > x.on_both_until + unnoticed_gap_ms())
       x.on_both_since = now_ms();
   }
 
@@ -208,6 +248,22 @@ private:
     }
   }
 
+  /// Leaves the link working, and a node of one side or of both sides down.
+  void lose_nodes() {
+    end_faults();
+    watch(std::chrono::milliseconds(between_crashes_ms));
+    while (!all_ready() || !nacos_is_complete()) {
+      REQUIRE(now_ms() < last_fault_ms_ + settled_ms_max);
+      watch(1s);
+    }
+    auto sides = pick(3);
+    if (sides != 0)
+      crash_node(pick(nodes_per_side));
+    if (sides != 1)
+      stop_server(pick(nodes_per_side));
+    last_fault_ms_ = now_ms();
+  }
+
   void crash_node(std::size_t i) {
     if (now_ms() < last_restart_ms_ + between_crashes_ms)
       return;
@@ -250,12 +306,17 @@ private:
       }
   }
 
-  void heal() {
+  void end_faults() {
     note("all faults end");
+    last_fault_ms_ = now_ms();
     is_cut_ = false;
     nacos->cut(false);
     restart_nodes();
     restart_servers();
+  }
+
+  void heal() {
+    end_faults();
     auto is_settled = [&] {
       return all_ready() && nacos_is_complete()
              && both_show(service, list_of(&application::runs, "+"),
@@ -447,6 +508,8 @@ private:
   std::array<application, apps_count> apps_{
     {{"10.2.0.1"}, {"10.2.0.2"}, {"10.2.0.3"}, {"10.2.0.4"}}};
   bool is_cut_ = false;
+  /// The moves after which B3 still applied to the side that the application had left.
+  std::size_t judged_moves_ = 0;
   std::int64_t last_fault_ms_ = -1'000'000;
   std::int64_t last_cut_ms_ = 0;
   std::int64_t last_restart_ms_ = 0;
