@@ -38,7 +38,7 @@ void change_keeper_state::on(propose& msg) {
     return complete(msg.answer, std::move(checked));
   }
   ++proposed;
-  if (is_long(msg.what))
+  if (is_long(*context, msg.what))
     // A restarted actor counts from 1 again, so its own id is part of the number.
     return begin_upload(context, context->run_id ^ (std::uint64_t{self->id()} << 32) ^ proposed,
                         std::move(msg));

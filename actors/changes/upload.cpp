@@ -13,7 +13,6 @@ namespace nacre {
 
 namespace {
 
-constexpr std::size_t part_bytes = 256 * 1024;
 /// A link only holds a limited number of bytes.
 constexpr std::size_t parts_at_once = 8;
 
@@ -55,13 +54,16 @@ auto published_by(Command& x) {
   return all;
 }
 
-bool has_long_content(const configs::publish* x) { return x->content.size() > part_bytes; }
+bool has_long_content(const node_context& node, const configs::publish* x) {
+  return x->content.size() > node.store.sizes.upload_part_bytes;
+}
 
 /// Any thread, but only one at a time.
 void send_next_parts(const std::shared_ptr<upload>& x) {
   auto store = x->node->store.raft.get();
+  auto part_bytes = x->node->store.sizes.upload_part_bytes;
   std::erase_if(x->waiting,
-                [](auto& one) { return one.first->parts * part_bytes >= one.second.size(); });
+                [&](auto& one) { return one.first->parts * part_bytes >= one.second.size(); });
   if (x->waiting.empty())
     return caf::anon_send(store, std::move(x->last));
   auto& [publish, content] = x->waiting.front();
@@ -83,15 +85,16 @@ void send_next_parts(const std::shared_ptr<upload>& x) {
 
 } // namespace
 
-bool is_long(const replicated::command& x) {
+bool is_long(const node_context& node, const replicated::command& x) {
   auto all = published_by(x);
-  return std::any_of(all.begin(), all.end(), has_long_content);
+  return std::any_of(all.begin(), all.end(),
+                     [&](auto* one) { return has_long_content(node, one); });
 }
 
 void begin_upload(node_context_ptr node, std::uint64_t id, propose command) {
   auto x = std::make_shared<upload>(upload{std::move(node), std::move(command)});
   for (auto* publish : published_by(x->last.what))
-    if (has_long_content(publish)) {
+    if (has_long_content(*x->node, publish)) {
       publish->upload = id + (std::uint64_t{x->waiting.size()} << content_number_shift);
       x->waiting.emplace_back(publish, "").second.swap(publish->content);
     }

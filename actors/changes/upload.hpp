@@ -9,7 +9,7 @@
 namespace nacre {
 
 /// Whether the command has a content that must be sent in parts.
-bool is_long(const replicated::command& x);
+bool is_long(const node_context& node, const replicated::command& x);
 
 /// Sends the parts, and then the command.
 /// @param id distinguishes this upload from all others

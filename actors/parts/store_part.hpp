@@ -6,6 +6,7 @@
 #include "actors/base/cell.hpp"
 #include "actors/interfaces.hpp"
 #include "actors/tables/store_view.hpp"
+#include "protocol/configs/config_change.hpp"
 
 namespace nacre {
 
@@ -20,7 +21,7 @@ struct store_sizes {
   /// The parts in which a snapshot is sent.
   std::size_t snapshot_chunk_bytes = 256 * 1024;
   /// The parts in which a long content is proposed.
-  std::size_t upload_part_bytes = 256 * 1024;
+  std::size_t upload_part_bytes = configs::upload_part_bytes;
   /// Contents that are requested from other nodes at the same time.
   std::size_t fetches_max = 32;
   /// Configurations in one step of a check of their contents.
