@@ -60,7 +60,14 @@ def http_cases(port: int) -> Cases:
         body = {"cluster": "DEFAULT", "ip": ip, "port": 8080, "serviceName": name_of(number)}
         send("PUT", "/beat", number, ip=ip, port=8080, beat=json.dumps(body))
 
-    return {"register": register, "beat": beat, "query": lambda number: send("GET", "/list", number)}
+    def publish(number: int) -> None:
+        form = {"dataId": f"app-{number % FLEET.services}", "group": "G", "content": f"{number:01000}"}
+        connection.request("POST", "/nacos/v1/cs/configs", urllib.parse.urlencode(form), HEADERS)
+        if (text := connection.getresponse().read()) != b"true":
+            raise SystemExit(f"a publish failed: {text!r}")
+
+    return {"register": register, "beat": beat, "query": lambda number: send("GET", "/list", number),
+            "publish": publish}
 
 
 def grpc_cases(port: int) -> Cases:

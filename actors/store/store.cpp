@@ -293,8 +293,6 @@ void store_state::on(const ask_disk_again&) {
     send_to_writer(*founding);
   else if (!core)
     send_to_writer(load_store{});
-  if (disk.round)
-    send_to_writer(write_round{disk.round});
   for (auto& batch : configs.writes.unconfirmed())
     send_to_writer(batch);
   if (auto& step = configs.check.under_way())
@@ -305,6 +303,8 @@ void store_state::on(const ask_disk_again&) {
     send_to_writer(write_history{{}, {}, history.gap});
   if (disk.snapshot && !disk.snapshot_waits_for)
     send_to_writer(disk.start_snapshot());
+  if (disk.round) // last, as it is the most likely to succeed
+    send_to_writer(write_round{disk.round});
   if (core && !disk.round && !disk.snapshot && configs.writes.unconfirmed().empty())
     disk_works(); // nothing is left to write; the next round tests the disk
 }

@@ -283,9 +283,9 @@ std::optional<raft::membership> store_members::next_members(const raft::core& le
 /// A write that more than half of the remaining voters have must be on more than half of the nodes.
 bool store_members::may_remove(raft::member_id id, const raft::membership& members) const {
   auto voters = members.voters.size();
-  bool has_successor = voters > listed_.size() && is_replaced(id, members);
-  return !members.has_voter(id) || (voters - 1) / 2 >= expected_voters() / 2 || has_successor
-         || shrinks_on_stop() || !holds(store_rule::keep_majority_of_list);
+  return !members.has_voter(id) || (voters - 1) / 2 >= expected_voters() / 2
+         || is_surplus(id, members) || shrinks_on_stop()
+         || !holds(store_rule::keep_majority_of_list);
 }
 
 void store_members::note_homeless(const raft::core& leader, steady_time now) {
@@ -347,6 +347,10 @@ bool store_members::is_replaced(raft::member_id id, const raft::membership& memb
   return x != replaced_.end() && !members.has_voter(x->second);
 }
 
+bool store_members::is_surplus(raft::member_id id, const raft::membership& members) const {
+  return replaced_.contains(id) && members.voters.size() > listed_.size();
+}
+
 std::size_t store_members::unknown_addresses(const raft::membership& members,
                                              steady_time now) const {
   auto is_unknown = [&](const std::string& address) {
@@ -372,7 +376,8 @@ raft::member_id store_members::next_gone(const raft::core& leader, steady_time n
       return x;
   std::vector<raft::member_id> homeless;
   for (auto x : members.voters) {
-    if (is_replaced(x, members) && is_homeless_for(x, replaced_patience))
+    if ((is_replaced(x, members) || is_surplus(x, members))
+        && is_homeless_for(x, replaced_patience))
       return x;
     if (homeless_.count(x) != 0)
       homeless.push_back(x);

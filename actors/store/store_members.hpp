@@ -143,6 +143,8 @@ private:
   void note_replaced(raft::member_id id, raft::member_id by);
   /// Whether a store that isn't a voter has taken over the address of this one.
   bool is_replaced(raft::member_id id, const raft::membership& members) const;
+  /// Whether any store has taken over its address, and there are more voters than listed nodes.
+  bool is_surplus(raft::member_id id, const raft::membership& members) const;
   void note_homeless(const raft::core& leader, steady_time now);
   /// The learner that can get a vote next, or `nobody`.
   raft::member_id next_voter(const raft::core& leader, steady_time now) const;

@@ -41,16 +41,18 @@ problem too_few_voters(const store_view& group, const std::string& self) {
           "all data"};
 }
 
-problem missing_here(const store_view& group, const std::string& self) {
+problem missing_here(const store_view& group, const std::string& self, bool is_alone) {
   auto what = "it lacks " + configurations_text(group.missing_contents);
   if (group.awaits_contents)
     return {"contents-missing", true, self, what, "wait until it has copied them from other nodes"};
   auto more = group.missing_contents - group.missing_names.size();
   return {
     "contents-lost", true, self,
-    what + ", and so do all nodes that it reaches: " + comma_separated(group.missing_names)
+    what + (is_alone ? ": " : ", and so do all nodes that it reaches: ")
+      + comma_separated(group.missing_names)
       + (more == 0 ? "" : " and " + std::to_string(more) + " more, which nacre store check lists"),
-    "start the nodes that are down, or publish these configurations again"};
+    std::string(is_alone ? "restore a backup" : "start the nodes that are down")
+      + ", or publish these configurations again"};
 }
 
 } // namespace
@@ -66,7 +68,7 @@ void add_store_problems(std::vector<problem>& all, const node_context& node,
   if (group.has_too_few_voters())
     all.push_back(too_few_voters(group, self));
   if (group.missing_contents > 0)
-    all.push_back(missing_here(group, self));
+    all.push_back(missing_here(group, self, !node.cluster));
   for (auto& x : group.incomplete_members)
     if (x.missing_contents > 0)
       all.push_back({"contents-missing", true, x.address,

@@ -39,12 +39,11 @@ public:
   /// Whether the readiness probe of Kubernetes succeeds.
   bool is_reliable(std::size_t i) const { return ready(i) && view_of(i).ready; }
 
-  /// Stops a node like SIGTERM does.
-  void stop(std::size_t i) {
+  /// What a node does after SIGTERM, before it leaves.
+  void announce_stop(std::size_t i) {
     pending_write prepared;
     caf::anon_send(nodes[i].context->store.raft.get(), prepare_to_leave{prepared.ticket()});
     CHECK(run_until([&] { return prepared.done(); }, 30s));
-    leave(i);
   }
 
   void lose_disk(std::size_t i) { nodes[i].disk = std::make_shared<memory_disk>(); }

@@ -29,6 +29,9 @@ public:
                                                                std::move(what), nullptr);
   }
 
+  /// The requests that wait never reach the disk, as after a power failure.
+  void drop_requests() { waiting_->clear(); }
+
 private:
   using requests = std::vector<std::pair<caf::strong_actor_ptr, caf::message>>;
 

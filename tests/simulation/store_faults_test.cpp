@@ -37,6 +37,8 @@ public:
              .check_pause = milliseconds(chance(50) ? 2'000 : 15'000)};
     limits = {
       .events_max = 1 + pick(6), .part_bytes = 50 + pick(500), .rows_bytes = 1 + pick(1'000)};
+    // A leader that has restarted doesn't know that a surplus voter was replaced.
+    node_options.cluster.unlisted_voters_after = 30s;
     node_options.configs.cache_bytes_max = chance(70) ? pick(2'000) : 1'000'000;
     for (std::size_t i = 0; i < nodes.size(); ++i)
       watch_disk(i);
@@ -182,8 +184,12 @@ private:
 
   void end_process(std::size_t i, bool is_orderly) {
     note(is_orderly ? "stop " : "crash ", i);
-    is_orderly ? stop(i) : crash(i);
+    if (is_orderly)
+      announce_stop(i);
+    if (facts_[i].hang)
+      facts_[i].hang->drop_requests();
     facts_[i].hang.reset();
+    is_orderly ? leave(i) : crash(i);
   }
 
   void partition(std::size_t i) {
@@ -301,10 +307,8 @@ private:
       auto state = replicated_state::load(*snapshot.bytes);
       for (auto& [key, entry] : state.configs().entries)
         for (auto& x : contents_named_by(entry))
-          if (nodes[i].context->configs.contents.has_unwritten(x.number, x.number)
-              && !is_on_disk(i, x.version())
-              && entry_with(nodes[i].disk->member(), x.version().user)
-              && !facts_[i].harmed.contains(x.number))
+          if (nodes[i].context->configs.contents.unwritten_event(x.number)
+              && !is_on_disk(i, x.version()) && !facts_[i].harmed.contains(x.number))
             fail("log before contents",
                  "node " + std::to_string(i) + " drops the only copy of " + x.text());
     };
@@ -356,7 +360,7 @@ private:
       auto view = view_of(i);
       if (!is_reliable(i) || !view.votes_here || view.voter_count != nodes.size()
           || view.leader.empty())
-        return name + " does not take part: " + view.problem;
+        return name + " does not take part in a group of " + std::to_string(view.voter_count);
       if (view.missing_contents > 0 || !view.incomplete_members.empty()
           || !nodes[i].disk->configs().gap().empty())
         return name + " reports missing data";

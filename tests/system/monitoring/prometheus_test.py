@@ -149,6 +149,16 @@ def play(prometheus, nodes, disk):
     third.start(same_data=True)
     prometheus.expect_calm()
 
+    for node in nodes:
+        node.stop()
+        node.start(same_data=True, settings=["nacre.cluster.shrink-on-stop=true"])
+    for node in (second, third):
+        node.stop()
+    prometheus.expect("NacreTooFewVoters", instance=first.address)
+    for node in (second, third):
+        node.start(same_data=True)
+    prometheus.expect_calm()
+
     third.kill()
     prometheus.expect("NacreNodeDown", instance=third.address)
     names = {name for name, _ in prometheus.firing()}
