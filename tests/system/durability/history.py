@@ -34,10 +34,10 @@ def test_history_does_not_fill_a_small_disk(site):
 
 def test_node_recovers_from_a_disk_that_is_full_of_history(site):
     a = site.node()
-    site.add_disk(a, DISK_BYTES)
-    a.start(settings=[f"nacre.configs.history-total-bytes={2 * DISK_BYTES}"])
+    site.add_disk(a, DISK_BYTES).fill(left_bytes=DISK_BYTES * 3 // 8)  # less than the history may take
+    a.start()
     a.publish("app", "1")
-    publish_and_remove(a, ROUNDS)
+    check(publish_and_remove(a, ROUNDS), "the history has not filled the disk")
     a.stop()
     a.start(settings=[f"nacre.configs.history-total-bytes={DISK_BYTES // 16}"])
     a.publish("later", "2")
