@@ -26,7 +26,10 @@ if_incomplete wanted_if_incomplete(const cli::call& c) {
 
 /// Names what the store lacks. @returns the start of an error, or nothing if it has all contents
 std::optional<std::string> report_gaps(const store_gaps& gaps) {
-  if (gaps.lacks_history)
+  if (gaps.is_damaged)
+    std::cerr
+      << "nacre: warning: pages of the database are damaged, so its history may be incomplete\n";
+  else if (gaps.lacks_history)
     std::cerr << "nacre: warning: a part of the history of configurations is damaged or missing\n";
   for (auto& line : gaps.contents)
     std::cerr << printable(line) << '\n';
@@ -137,6 +140,8 @@ void check(cli::call& c) {
   c.out << c["FILE"] << ": " << found.summary << '\n';
   if (auto lack = report_gaps(found.gaps))
     throw cli::failure(*lack);
+  if (found.gaps.is_damaged)
+    throw cli::failure("the store is damaged. A backup of it has all current data");
 }
 
 void show(cli::call& c) { show_store(c["FILE"], c.out); }

@@ -2,11 +2,11 @@
 
 #include <memory>
 #include <optional>
-#include <stdexcept>
 #include <string>
 
 #include "actors/node_context.hpp"
 #include "actors/store/config_archive.hpp"
+#include "actors/tables/missing_content.hpp"
 #include "protocol/configs/visible_config.hpp"
 #include "protocol/nacos/message_body.hpp"
 
@@ -22,11 +22,6 @@ std::shared_ptr<const std::string> recent_content(node_context& node,
 /// never an empty content or a missing configuration, but an error: the node then fetches the
 /// content.
 std::shared_ptr<const std::string> read_content(node_context& node, const config_version& version);
-
-/// This node lacks a content. The call that needs it fails, and may be repeated.
-struct missing_content : std::runtime_error {
-  missing_content() : std::runtime_error("this node lacks the content of a configuration") {}
-};
 
 /// Like `read_content`, but never null. @throws missing_content
 std::shared_ptr<const std::string> required_content(node_context& node,

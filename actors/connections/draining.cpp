@@ -27,6 +27,14 @@ std::string count_text(std::size_t count, std::string_view what) {
   return std::to_string(count) + (count == 1 ? " client " : " clients ") + std::string(what);
 }
 
+void add_needs_of_group(std::vector<std::string>& awaited, const store_view& group) {
+  for (auto& x : group.incomplete_members)
+    if (x.needs_this_node)
+      awaited.push_back(x.address + " to copy the replicated data");
+  if (group.is_needed_for_majority)
+    awaited.emplace_back("enough other voters to be a majority without this node");
+}
+
 } // namespace
 
 std::string start_draining(node_context& context, bool forced) {
@@ -64,9 +72,7 @@ std::vector<std::string> awaited_while_draining(const node_context& context) {
     awaited.push_back("load balancers to notice that this node is not ready");
   auto group = context.store.view.get();
   if (group && !context.draining_is_forced)
-    for (auto& x : group->incomplete_members)
-      if (x.needs_this_node)
-        awaited.push_back(x.address + " to copy the replicated data");
+    add_needs_of_group(awaited, *group);
   if (nodes_for_clients(context).empty()) {
     if (!context.draining_is_forced)
       awaited.push_back("another node that is ready to take clients");

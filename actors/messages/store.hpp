@@ -133,6 +133,8 @@ struct write_configs {
 /// The batch is on the disk.
 struct configs_written {
   std::uint64_t batch = 0;
+  /// Except for the changes without events, because the file is damaged where their contents are.
+  bool skips_repairs = false;
 };
 
 /// Removes the history of configurations from before this time.
@@ -148,6 +150,7 @@ struct verify_contents {
   bool reads = false;
 };
 
+/// The result of a `verify_contents`.
 struct contents_verified {
   std::uint64_t step = 0;
   /// Only those that were read.

@@ -59,6 +59,8 @@ struct store_part {
   std::atomic<std::int64_t> pending_writes{0};
   /// The disk can't be written, so no change can be committed.
   std::atomic<bool> fails{false};
+  /// A write has found damaged pages in the database.
+  std::atomic<bool> is_damaged{false};
 };
 
 } // namespace nacre

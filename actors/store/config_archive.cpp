@@ -350,7 +350,9 @@ sound_rows config_archive::rows(const config_gap& gap) const {
   sound_rows result;
   for (std::size_t bytes = 0; bytes < limits_.rows_bytes && found.step();) {
     config_row x{found.number(0), found.blob(1)};
-    if (is_intact(x.bytes)) {
+    // The place has no checksum. One out of order would let the reader go in circles.
+    auto before = result.rows.empty() ? gap.after : result.rows.back().place;
+    if (x.place > before && is_intact(x.bytes)) {
       bytes += x.bytes.size();
       result.rows.push_back(std::move(x));
     } else {

@@ -31,7 +31,7 @@ std::optional<verify_contents> content_check::next(const config_state& state,
     take_suspects(state, step);
   else if (is_fast_ || (now >= due_ && holds(store_rule::check_regularly)))
     continue_pass(state, step, now);
-  std::erase_if(step.contents, [&](auto& x) { return memory.has_unwritten(x.number, x.number); });
+  std::erase_if(step.contents, [&](auto& x) { return memory.has_unwritten(x.number); });
   if (step.contents.empty() && !is_fast_)
     return std::nullopt;
   ++steps_;

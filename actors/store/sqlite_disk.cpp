@@ -440,6 +440,15 @@ std::uint64_t sqlite_disk::size() const {
   return bytes;
 }
 
+bool sqlite_disk::is_sound() const {
+  try {
+    sqlite_statement check(database_.get(), "PRAGMA integrity_check(1)");
+    return check.step() && check.blob(0) == "ok";
+  } catch (const damaged_file&) {
+    return false;
+  }
+}
+
 void sqlite_disk::copy_to(const std::string& file) const {
   sqlite_statement(database_.get(), "VACUUM INTO ?").bind(1, file.c_str()).run();
 }

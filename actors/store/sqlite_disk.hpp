@@ -43,6 +43,9 @@ public:
   std::shared_ptr<disk_copy> copy() override { return copies_->start(); }
   config_archive& configs() override { return *configs_; }
 
+  /// Reads the whole file. @returns whether its pages and indexes are consistent
+  bool is_sound() const;
+
   /// Writes a compact copy to a new file. Nothing may write to the store meanwhile.
   /// @throws store_error
   void copy_to(const std::string& file) const;

@@ -9,6 +9,8 @@ namespace {
 [[noreturn]] void fail(int code, const std::string& why) {
   if (code == SQLITE_FULL)
     throw disk_full(why);
+  if (code == SQLITE_CORRUPT)
+    throw damaged_file(why);
   throw store_error(why);
 }
 

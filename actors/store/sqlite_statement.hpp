@@ -14,6 +14,11 @@ struct disk_full : store_error {
   using store_error::store_error;
 };
 
+/// Pages of the database are damaged, not only values. Rows there can't be replaced or removed.
+struct damaged_file : store_error {
+  using store_error::store_error;
+};
+
 /// A statement of SQLite. All functions throw `store_error`.
 class sqlite_statement {
 public:

@@ -9,12 +9,12 @@ namespace nacre {
 namespace {
 
 void reserve_pages(sqlite3* database) {
-  constexpr sqlite3_int64 page_bytes = 4096; // SQLite's default, which all stores have
+  int page_bytes = 4096; // SQLite's default, which all stores have
   sqlite_statement pages(database, "PRAGMA page_count");
   pages.step();
   auto bytes = static_cast<sqlite3_int64>(pages.number(0)) * page_bytes;
-  int chunk_bytes = 256 * 1024; // SQLite follows the hint only with a chunk size
-  sqlite3_file_control(database, "main", SQLITE_FCNTL_CHUNK_SIZE, &chunk_bytes);
+  // SQLite follows the hint only with a chunk size.
+  sqlite3_file_control(database, "main", SQLITE_FCNTL_CHUNK_SIZE, &page_bytes);
   if (sqlite3_file_control(database, "main", SQLITE_FCNTL_SIZE_HINT, &bytes) == SQLITE_IOERR_WRITE)
     throw disk_full(sqlite3_errstr(SQLITE_FULL));
 }

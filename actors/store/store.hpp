@@ -159,6 +159,7 @@ private:
   void look_for_missing_contents();
   void repair_contents(steady_time now);
   void fetch_contents(steady_time now);
+  void set_loading(bool is_loading);
   /// @param is_settled whether no reachable member has any of them
   void log_missing_contents(bool is_settled);
   content_report own_contents() const;
@@ -253,7 +254,9 @@ private:
     config_writes writes;
     content_check check;
     missing_contents missing;
-    /// The state came from a snapshot, and other members may have contents that this node lacks.
+    /// The state came from a snapshot, and this node has not had all its contents since then.
+    bool is_incomplete = false;
+    /// The same, as long as a reachable member may have them.
     bool is_loading = false;
     /// Whether the log has reported missing contents, and contents that no member has.
     bool logged_missing = false;

@@ -9,6 +9,12 @@
 
 namespace nacre {
 
+namespace {
+
+bool is_one_content(const config_gap& rows) { return config_archive::first_in(rows) >= rows.until; }
+
+} // namespace
+
 void store_state::reset_configs() {
   auto& sizes = context->store.sizes;
   configs = {{}, content_check(sizes), missing_contents(sizes.fetches_max)};
@@ -39,6 +45,8 @@ void store_state::on(const configs_written& msg) {
     return;
   disk_works();
   for (auto& x : *changes) {
+    if (msg.skips_repairs && x.events.empty())
+      continue; // queries keep getting it from memory
     context->configs.contents.written(x);
     if (configs.missing.remove(x.content_number) && shown)
       caf::anon_send(context->configs.listeners.get(), config_data_changed{x.key, true});
@@ -52,12 +60,19 @@ void store_state::on(const configs_written& msg) {
 void store_state::look_for_missing_contents() {
   configs.missing = missing_contents(context->store.sizes.fetches_max);
   configs.check.restart(state.configs());
-  configs.is_loading =
+  configs.is_incomplete =
     members && configs.check.is_in_fast_pass() && holds(store_rule::ready_after_contents);
-  if (configs.is_loading && shown) { // before queries see the new state
+  set_loading(configs.is_incomplete);
+}
+
+void store_state::set_loading(bool is_loading) {
+  if (std::exchange(configs.is_loading, is_loading) == is_loading)
+    return;
+  if (is_loading && shown) { // before queries see a new state
     ready = false;
     publish_view(conflict(context->clock.steady()));
   }
+  work_later();
 }
 
 void store_state::repair_contents(steady_time now) {
@@ -67,6 +82,8 @@ void store_state::repair_contents(steady_time now) {
   if (auto step = configs.check.next(state.configs(), context->configs.contents, now))
     send_to_writer(std::move(*step));
   fetch_contents(now);
+  if (members)
+    members->note_own_missing(configs.missing.size());
   if (configs.check.is_in_fast_pass())
     return;
   // Right after the start, members that have the contents may not have sent a hello yet.
@@ -74,10 +91,12 @@ void store_state::repair_contents(steady_time now) {
   bool is_settled =
     configs.missing.size() == 0 || (knows_members && !configs.missing.is_any_awaited());
   log_missing_contents(is_settled);
-  if (configs.is_loading && is_settled) {
-    configs.is_loading = false;
-    work_later();
-  }
+  configs.is_incomplete = configs.is_incomplete && configs.missing.size() > 0;
+  // A member that returns with the same gaps must not make all nodes unready.
+  if (is_settled)
+    set_loading(false);
+  else if (configs.is_incomplete && members->any_has_more(identity.group, now))
+    set_loading(true);
 }
 
 void store_state::on(const contents_verified& msg) {
@@ -165,8 +184,7 @@ bool store_state::may_send_rows(raft::member_id to, const config_gap& rows) cons
   // Earlier releases verify nothing, and take the rows for all that there is.
   if (!reports_contents(members->address_of(to)))
     return history.gap.empty() && !configs.is_loading && !configs.missing.is_any_awaited();
-  bool is_one_content = config_archive::first_in(rows) >= rows.until;
-  return is_one_content || history.gap.empty()
+  return is_one_content(rows) || history.gap.empty()
          || members->all_lack_history(context->clock.steady());
 }
 
@@ -176,7 +194,11 @@ void store_state::on(config_rows_read& msg) {
     note_path(store_path::damaged_row_withheld);
     contents.suspect(number);
   }
-  if (!core || contents.has_unwritten(config_archive::first_in(msg.gap), msg.gap.until))
+  auto newest = contents.latest_unwritten(msg.gap.until + 1, 1);
+  bool lacks_change = !newest.empty() && newest.front().number >= config_archive::first_in(msg.gap);
+  bool lacks_content = is_one_content(msg.gap) && contents.has_unwritten(msg.gap.until)
+                       && (msg.rows.empty() || msg.rows.front().place != msg.gap.after + 1);
+  if (!core || lacks_change || lacks_content)
     return; // the answer would leave out what this node has in memory
   // An earlier release would never ask for a damaged row again, so the repair comes first.
   auto is_current = [this](std::uint64_t number) {

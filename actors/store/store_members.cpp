@@ -144,6 +144,20 @@ std::size_t store_members::staying(const raft::membership& group, raft::member_i
 
 // --- contents of configurations ---
 
+bool store_members::has_loaded(const known& x, const raft::log& log) const {
+  return !x.contents
+         || (!x.contents->is_loading && x.contents->missing <= own_missing_
+             && x.contents->state_at >= log.base().index);
+}
+
+bool store_members::any_has_more(std::uint64_t group, steady_time now) const {
+  return std::any_of(stores_.begin(), stores_.end(), [&](auto& x) {
+    auto contents = x.second.contents.value_or(content_report{});
+    return is_fresh(x.second, now) && x.second.group == group && !x.second.said.is_blank
+           && !contents.is_loading && contents.missing < own_missing_;
+  });
+}
+
 std::vector<raft::member_id> store_members::content_sources(std::uint64_t group,
                                                             steady_time now) const {
   std::vector<std::tuple<bool, std::uint64_t, bool, raft::member_id>> ranked;
@@ -280,11 +294,11 @@ std::optional<raft::membership> store_members::next_members(const raft::core& le
   return with_promoted(members, next);
 }
 
-/// A write that more than half of the remaining voters have must be on more than half of the nodes.
+/// A removal must not let writes succeed on fewer disks than a majority of the listed nodes.
 bool store_members::may_remove(raft::member_id id, const raft::membership& members) const {
   auto voters = members.voters.size();
-  return !members.has_voter(id) || (voters - 1) / 2 >= expected_voters() / 2
-         || is_surplus(id, members) || shrinks_on_stop()
+  bool keeps_majority = (voters - 1) / 2 >= std::min(voters, expected_voters()) / 2;
+  return !members.has_voter(id) || keeps_majority || is_surplus(id, members) || shrinks_on_stop()
          || !holds(store_rule::keep_majority_of_list);
 }
 
@@ -407,7 +421,7 @@ raft::member_id store_members::next_voter(const raft::core& leader, steady_time 
     bool is_near = x != leader.members().end() && x->second.how == raft::progress::state::replicate
                    && x->second.matched + promoted_within >= leader.entries().last_index();
     if (is_near && stays(id, now)
-        && (stores_.at(home_of(id)).has_loaded(leader.entries())
+        && (has_loaded(stores_.at(home_of(id)), leader.entries())
             || !holds(store_rule::vote_after_contents)))
       return id;
   }

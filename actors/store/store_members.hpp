@@ -56,11 +56,6 @@ public:
     bool was_gone = false;
     /// Nothing if it has an earlier release.
     std::optional<content_report> contents = {};
-
-    /// Whether it has all contents that it can get, and the rest is in this log.
-    bool has_loaded(const raft::log& log) const {
-      return !contents || (!contents->is_loading && contents->state_at >= log.base().index);
-    }
   };
 
   /// @param terms must outlive this object
@@ -103,6 +98,12 @@ public:
   /// The number of voters that stay, without `self`.
   std::size_t staying(const raft::membership& group, raft::member_id self, steady_time now) const;
 
+  /// Call this regularly with the number of contents that this node lacks.
+  void note_own_missing(std::uint64_t count) { own_missing_ = count; }
+  /// Whether that store has all contents that this node can send, and the rest is in this log.
+  bool has_loaded(const known& x, const raft::log& log) const;
+  /// Whether a reachable store of this group certainly has a content that this node lacks.
+  bool any_has_more(std::uint64_t group, steady_time now) const;
   /// The reachable stores of this group, those that lack the fewest contents first.
   std::vector<raft::member_id> content_sources(std::uint64_t group, steady_time now) const;
   /// Whether all listed nodes are reachable, and none has the complete history.
@@ -180,6 +181,7 @@ private:
   std::map<raft::member_id, steady_time> homeless_;
   /// Since when a majority has been ready to found a group.
   steady_time agree_since_ = never;
+  std::uint64_t own_missing_ = 0;
 };
 
 } // namespace nacre

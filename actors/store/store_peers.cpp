@@ -40,14 +40,14 @@ void store_state::send_messages() {
 }
 
 void store_state::on(store_heard& msg) {
-  if (!members || identity.self == raft::nobody || founding)
+  if (!members || identity.self == raft::nobody)
     return; // this node does not know its own identity yet
   bool is_hello = std::holds_alternative<store_hello>(msg.what.what)
                   || std::holds_alternative<store_hello_with_report>(msg.what.what);
   bool is_own = msg.what.from == identity.self;
   if (is_own && is_hello && msg.what.group == identity.group)
     meet_twin(msg.address);
-  if (is_own || (has_twin() && !is_hello))
+  if (is_own || ((has_twin() || founding) && !is_hello))
     return;
   std::visit([&](auto& x) { on_peer(msg, x); }, msg.what.what);
 }

@@ -142,7 +142,11 @@ void store_state::publish_view(const std::string& conflict) {
     for (auto id : core->entries().members().voters)
       if (auto address = address_of(id); !address.empty())
         x.voters.push_back(std::move(address));
-    x.voter_count = core->entries().members().voters.size();
+    auto& group = core->entries().members();
+    x.voter_count = group.voters.size();
+    x.is_needed_for_majority =
+      members && leader() != raft::nobody && !members->shrinks_on_stop()
+      && members->staying(group, identity.self, context->clock.steady()) <= group.voters.size() / 2;
   }
   if (x.voter_count > 0)
     x.expected_voters = members ? members->expected_voters() : 1;
@@ -162,15 +166,14 @@ void store_state::add_contents(store_view& x) const {
   if (!members || has_no_data())
     return;
   auto now = context->clock.steady();
-  auto own = own_contents();
   for (auto& [address, other] : members->stores()) {
     if (!members->stays(other.id, now))
       continue;
     auto theirs = other.group == identity.group ? other.contents : std::nullopt;
     bool needs = other.said.is_blank
                  || (theirs
-                     && (!other.has_loaded(core->entries()) || theirs->missing > own.missing
-                         || (theirs->lacks_history && !own.lacks_history)));
+                     && (!members->has_loaded(other, core->entries())
+                         || (theirs->lacks_history && history.gap.empty())));
     if (auto missing = theirs ? theirs->missing : 0; needs || missing > 0)
       x.incomplete_members.push_back({address, missing, needs});
   }

@@ -7,12 +7,14 @@
 #include <set>
 
 #include "actors/store/config_effects.hpp"
+#include "actors/store/config_writes.hpp"
 #include "actors/store/durable_files.hpp"
 #include "actors/store/file_owner.hpp"
 #include "actors/store/replicated_state.hpp"
 #include "actors/store/replicated_state_json.hpp"
 #include "actors/store/scratch_folder.hpp"
 #include "actors/store/sqlite_disk.hpp"
+#include "actors/store/sqlite_statement.hpp"
 #include "protocol/configs/named_content.hpp"
 #include "protocol/wire/store_codec.hpp"
 
@@ -84,11 +86,16 @@ sound_store read_copy(const fs::path& folder, const std::string& name) {
   }
 }
 
-/// Calls `use` with all rows of contents and history, a few at a time.
+/// Calls `use` with all rows of contents and history, a few at a time, up to a damaged page.
 template <class Use>
 void for_all_rows(const sound_store& x, Use use) {
   for (config_gap left{0, x.state.configs().last_number}; !left.empty();) {
-    auto found = x.disk->configs().rows(left);
+    sound_rows found;
+    try {
+      found = x.disk->configs().rows(left);
+    } catch (const damaged_file&) {
+      return;
+    }
     use(found);
     left = found.rows.empty() ? config_gap{} : config_gap{found.rows.back().place, left.until};
   }
@@ -108,7 +115,8 @@ store_gaps gaps_of(const sound_store& x) {
         if (!in_log.contains(content.number))
           gaps.contents.push_back((is_damaged ? "damaged: " : "missing: ") + content.text());
       }
-  gaps.lacks_history = !damaged.empty() || !x.found.lacks.empty();
+  gaps.is_damaged = !x.disk->is_sound();
+  gaps.lacks_history = gaps.is_damaged || !damaged.empty() || !x.found.lacks.empty();
   return gaps;
 }
 
@@ -177,24 +185,6 @@ void require_new(const fs::path& file) {
     throw store_error(file.string() + " already exists");
 }
 
-store_gaps write_backup(const sound_store& from, const scratch_folder& scratch,
-                        const fs::path& file, if_incomplete how) {
-  auto gaps = gaps_of(from);
-  if (!gaps.contents.empty() && how == if_incomplete::refuse)
-    return gaps;
-  auto copy = scratch.path() / "copy";
-  from.disk->copy_to(copy.string());
-  sync_to_disk(copy);
-  try {
-    rename_durably(copy, file);
-  } catch (const store_error&) {
-    std::error_code ignored;
-    fs::remove(file, ignored);
-    throw;
-  }
-  return gaps;
-}
-
 /// @throws store_in_use if a node uses the store
 void require_unused(const fs::path& folder) {
   try {
@@ -232,11 +222,29 @@ void put_aside(const fs::path& folder) {
   sync_to_disk(aside);
 }
 
-/// A restore drops the log, so this first saves the configurations that exist only there.
-void write_configs_of_log(const sound_store& x) {
+/// Copies the history, the changes that only the log has, and then each current content that is
+/// still missing: a search for it may succeed where reading all rows does not.
+void copy_configs(const sound_store& from, config_archive& to) {
   constexpr auto all = std::numeric_limits<std::size_t>::max(); // the node has its own limits
-  x.disk->configs().set_limits({all, all, all});
-  x.disk->configs().add(x.changes_in_log);
+  to.set_limits({all, all, all});
+  for_all_rows(from, [&](auto& found) { to.add_rows(found.rows, {}); });
+  to.add(from.changes_in_log);
+  config_writes found;
+  auto write_found = [&] {
+    if (auto batch = found.take(); batch.changes)
+      to.add(*found.confirm(batch.batch));
+  };
+  for (auto& [key, entry] : from.state.configs().entries)
+    for (auto& x : contents_named_by(entry)) {
+      auto content =
+        to.content(x.version()) ? std::nullopt : from.disk->configs().content(x.version());
+      if (content)
+        found.add(
+          {key, entry, {}, std::make_shared<const std::string>(std::move(*content)), x.number});
+      if (found.is_large())
+        write_found();
+    }
+  write_found();
 }
 
 /// Writes the state as the store of a new group with one member.
@@ -255,8 +263,34 @@ void write_fresh_store(const fs::path& folder, const sound_store& from,
   round.state = raft::state_image{last, alone, std::move(bytes)};
   round.commit = last.index;
   to.write(round);
-  write_configs_of_log(from);
-  for_all_rows(from, [&](auto& found) { to.configs().add_rows(found.rows, {}); });
+  copy_configs(from, to.configs());
+}
+
+store_gaps write_backup(const sound_store& from, const scratch_folder& scratch,
+                        const fs::path& file, if_incomplete how) {
+  if (from.found.member.group().voters.empty())
+    throw store_error("the node has not received the data of its cluster yet");
+  auto gaps = gaps_of(from);
+  if (!gaps.contents.empty() && how == if_incomplete::refuse)
+    return gaps;
+  auto copy = scratch.path() / "copy";
+  if (gaps.is_damaged) {
+    auto rebuilt = scratch.path() / "rebuilt";
+    fs::create_directory(rebuilt);
+    write_fresh_store(rebuilt, from, from.found.identity);
+    sqlite_disk(rebuilt.string()).copy_to(copy.string());
+  } else {
+    from.disk->copy_to(copy.string());
+  }
+  sync_to_disk(copy);
+  try {
+    rename_durably(copy, file);
+  } catch (const store_error&) {
+    std::error_code ignored;
+    fs::remove(file, ignored);
+    throw;
+  }
+  return gaps;
 }
 
 store_gaps restore_into(const fs::path& folder, const fs::path& file,
@@ -297,8 +331,11 @@ checked_store check_store(const fs::path& source) {
             + std::to_string(end.index) + " of term " + std::to_string(found.member.vote.term)
             + ": " + std::to_string(state.instances()) + " instances, "
             + std::to_string(state.services().size()) + " services, "
-            + std::to_string(state.namespaces().size()) + " namespaces; the store is "
-            + (gaps.contents.empty() ? "sound" : "incomplete"),
+            + std::to_string(state.namespaces().size()) + " namespaces, "
+            + std::to_string(state.configs().entries.size()) + " configurations; the store is "
+            + (gaps.is_damaged         ? "damaged"
+               : gaps.contents.empty() ? "sound"
+                                       : "incomplete"),
           gaps};
 }
 

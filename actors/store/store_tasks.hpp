@@ -27,6 +27,8 @@ struct store_gaps {
   std::vector<std::string> contents;
   /// Whether a part of the history is damaged, or was still being copied from another node.
   bool lacks_history = false;
+  /// Whether pages of the database are damaged. A backup or a restore takes what can be read.
+  bool is_damaged = false;
 };
 
 /// Whether to write a backup or a new store that lacks current contents. Either way, the caller

@@ -3,6 +3,7 @@
 #include "actors/caf/batch_threads.hpp"
 #include "actors/store/config_archive.hpp"
 #include "actors/store/sqlite_statement.hpp"
+#include "logging/logs.hpp"
 
 namespace nacre {
 
@@ -21,15 +22,18 @@ void store_writer_state::tell(auto message) {
 
 template <class Work>
 void store_writer_state::try_to(Work work) {
+  auto& disk = *context->store.disk;
   try {
-    work(*context->store.disk);
+    try {
+      work(disk);
+    } catch (const disk_full&) {
+      disk.make_room();
+      context->configs.history_bytes = disk.configs().counted_bytes();
+      work(disk);
+    }
   } catch (const store_error& failed) {
     ++failures;
     tell(disk_failed{failed.what()});
-    if (dynamic_cast<const disk_full*>(&failed)) {
-      context->store.disk->make_room();
-      context->configs.history_bytes = context->store.disk->configs().counted_bytes();
-    }
   }
 }
 
@@ -79,9 +83,20 @@ void store_writer_state::on(const write_level& msg) {
 
 void store_writer_state::on(const write_configs& msg) {
   try_to([&](store_disk& disk) {
-    disk.configs().add(*msg.changes);
+    bool skips_repairs = false;
+    try {
+      disk.configs().add(*msg.changes);
+    } catch (const damaged_file&) {
+      // A repair that can never succeed must not stop all other writes.
+      if (!context->store.is_damaged.exchange(true))
+        logs::store.error("store-damaged: pages of store.db are unreadable; see nacre status");
+      auto changes = *msg.changes;
+      std::erase_if(changes, [](auto& x) { return x.events.empty(); });
+      disk.configs().add(changes);
+      skips_repairs = true;
+    }
     context->configs.history_bytes = disk.configs().counted_bytes();
-    tell(configs_written{msg.batch});
+    tell(configs_written{msg.batch, skips_repairs});
   });
 }
 

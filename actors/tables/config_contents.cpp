@@ -100,10 +100,9 @@ void config_contents::written(const configs::effect& x) {
   unwritten_.erase(x.content_number);
 }
 
-bool config_contents::has_unwritten(std::uint64_t first, std::uint64_t last) const {
+bool config_contents::has_unwritten(std::uint64_t number) const {
   std::lock_guard guard(lock_);
-  auto i = unwritten_.lower_bound(first);
-  return i != unwritten_.end() && i->first <= last;
+  return unwritten_.contains(number);
 }
 
 void config_contents::written_up_to(std::uint64_t number) {

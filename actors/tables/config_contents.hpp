@@ -52,8 +52,8 @@ public:
   /// Like `written`, for all changes up to this number.
   void written_up_to(std::uint64_t number);
 
-  /// Whether the disk still lacks a change or a content with a number from `first` to `last`.
-  bool has_unwritten(std::uint64_t first, std::uint64_t last) const;
+  /// Whether the change or the content with this number is on its way to the disk.
+  bool has_unwritten(std::uint64_t number) const;
   /// The events that are not on the disk yet.
   std::vector<config_event> unwritten_events(const config_key& of) const;
   std::optional<config_event> unwritten_event(std::uint64_t number) const;

@@ -22,8 +22,8 @@ struct store_view {
   /// This node is a voter and has applied everything that was committed when it joined.
   bool votes_here = false;
   /// A rolling restart may continue with the next node: this node votes, or has found out that it
-  /// can't at present, and it has all contents that it can get. Stays true until a snapshot names
-  /// contents that it lacks, or it joins another group.
+  /// can't at present, and it has all contents that it can get. Stays true until it loads
+  /// contents that a snapshot names, or joins another group.
   bool ready = false;
   /// Tells operators why this node is not part of the group. Empty if it is.
   std::string problem = {};
@@ -31,6 +31,8 @@ struct store_view {
   /// All voters, and how many the member list promises. Both 0 until this node knows its group.
   std::size_t voter_count = 0;
   std::size_t expected_voters = 0;
+  /// Whether the voters that this node reaches would lose their majority if it stopped.
+  bool is_needed_for_majority = false;
 
   /// The current contents of configurations that this node lacks, and the names of the first ones.
   std::size_t missing_contents = 0;

@@ -65,6 +65,12 @@ void add_store_problems(std::vector<problem>& all, const node_context& node,
     all.push_back({"store-problem", true, self, group.problem, "nacre store shows who takes part"});
   else if (!group.leads_here && group.leader.empty())
     all.push_back(missing_leader(group, self));
+  if (node.store.is_damaged)
+    all.push_back({"store-damaged", true, self,
+                   "its file store.db is damaged, and can't be repaired in place",
+                   node.cluster ? "drain and stop it, and start it with an empty data folder"
+                                : "stop it, and run \"nacre backup FILE --incomplete\" and \"nacre "
+                                  "restore FILE --incomplete --replace\""});
   if (group.has_too_few_voters())
     all.push_back(too_few_voters(group, self));
   if (group.missing_contents > 0)

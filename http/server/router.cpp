@@ -1,6 +1,6 @@
 #include "http/server/router.hpp"
 
-#include "actors/configs/read_config.hpp"
+#include "actors/tables/missing_content.hpp"
 #include "config/config_error.hpp"
 #include "http/server/audit.hpp"
 #include "http/server/compression.hpp"
@@ -176,8 +176,8 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
     return answer ? std::move(answer) : c.end();
   } catch (const needs_background& slow) {
     return read_aside(c, made, *slow.queue);
-  } catch (const missing_content&) {
-    c.refuse(result_code::resource_conflict, content_is_missing, 409);
+  } catch (const missing_content& lacking) {
+    c.refuse(result_code::resource_conflict, lacking.what(), 409);
   }
 }
 

@@ -29,13 +29,14 @@ public:
 
   void found(const store_identity& identity, const raft::membership& members,
              std::uint64_t left = 0) override {
-    check();
+    check(disk_write::round);
     auto& member = contents_.member;
     bool keeps_log = member.base.index != 0 || !member.entries.empty();
     if (keeps_log && (left == 0 || contents_.identity.group != left))
       throw store_error("it keeps a log");
     contents_ = {identity, {{}, {}, members, {}, 0}, {}};
     if (archive_) {
+      sqlite3_commit_hook(archive_->database, nullptr, nullptr);
       archive_->archive.remove_all();
       archive_->archive.count_bytes();
     }

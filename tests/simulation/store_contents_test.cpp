@@ -94,6 +94,88 @@ TEST_CASE("a node that can't write contents stays unready, and a drain waits for
   CHECK(cluster.nodes[2].disk->configs().history(cluster.key_of(0), 0, 9).total == 1);
 }
 
+TEST_CASE("a node whose disk is full from the start stays unready") {
+  stocked_cluster cluster;
+  cluster.start_all();
+  cluster.fill(0);
+  cluster.start_without_room(2);
+  cluster.nodes[2].disk->fails_write = [](disk_write) { return true; };
+  cluster.after_step = [&] { REQUIRE_FALSE(cluster.is_reliable(2)); };
+  cluster.run(90s);
+}
+
+TEST_CASE(
+  "a node that was partitioned while it loaded contents is unready again until it has them") {
+  stocked_cluster cluster;
+  cluster.start_all();
+  cluster.fill(0);
+  cluster.net->now.delay_min_ms = cluster.net->now.delay_max_ms = 100;
+  cluster.crash(2);
+  cluster.lose_disk(2);
+  cluster.start(2);
+  REQUIRE(cluster.run_until([&] { return cluster.view_of(2).missing_contents > 5; }, 10s));
+  cluster.isolate(2);
+  cluster.run(20s);
+  cluster.net->heal();
+  REQUIRE(cluster.run_until([&] { return cluster.view_of(2).awaits_contents; }, 10s));
+  cluster.run(500ms);
+  REQUIRE_FALSE(cluster.has_all(2));
+  auto is_back = [&] { return cluster.view_of(2).ready || cluster.view_of(0).voter_count == 3; };
+  REQUIRE(cluster.run_until(is_back, 30s));
+  CHECK(cluster.has_all(2));
+}
+
+TEST_CASE("publishing the same content again and again doesn't delay the history") {
+  stocked_cluster cluster;
+  cluster.start_all();
+  cluster.fill(0);
+  cluster.crash(2);
+  cluster.lose_disk(2);
+  cluster.start(2);
+  cluster.after_step = [&] {
+    configs::publish x;
+    x.key = cluster.key_of(5);
+    x.content = cluster.text_of(5);
+    request_change(*cluster.nodes[0].context, replicated::change_config{std::move(x)});
+  };
+  REQUIRE(cluster.run_until([&] { return cluster.is_reliable(2); }, 15s));
+  CHECK(cluster.run_until([&] { return cluster.nodes[2].disk->configs().gap().empty(); }, 8s));
+}
+
+TEST_CASE("a drain waits while the other voters are no majority") {
+  stocked_cluster cluster;
+  cluster.start_all();
+  cluster.leave(2);
+  cluster.run(2s);
+  auto& node = *cluster.nodes[1].context;
+  REQUIRE(start_draining(node, false).empty());
+  cluster.run(30s);
+  CHECK(awaited_while_draining(node)
+        == std::vector<std::string>{"enough other voters to be a majority without this node"});
+  cluster.start(2);
+  CHECK(cluster.run_until([&] { return awaited_while_draining(node).empty(); }, 10s));
+}
+
+TEST_CASE("three nodes without volumes can get a list of four before the fourth starts") {
+  stocked_cluster cluster(4);
+  for (std::size_t i : {0, 1, 2})
+    cluster.start(i, {0, 1, 2});
+  REQUIRE(cluster.run_until([&] { return cluster.is_reliable(0); }, 10s));
+  cluster.run(5s);
+  cluster.fill(0);
+  for (std::size_t i = 0; i < 4; ++i) {
+    if (cluster.up(i)) {
+      cluster.announce_stop(i);
+      cluster.leave(i);
+    }
+    cluster.lose_disk(i);
+    cluster.start(i);
+    REQUIRE(cluster.run_until(
+      [&] { return cluster.is_reliable(i) && cluster.view_of(i).votes_here; }, 20s));
+    CHECK(cluster.has_all(i));
+  }
+}
+
 TEST_CASE("a node gets its vote only when it has the contents") {
   auto votes_early = [] {
     stocked_cluster cluster;

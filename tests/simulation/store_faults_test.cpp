@@ -289,7 +289,8 @@ private:
   }
 
   void judge_disks_of(const change& x, const std::string& mark) {
-    auto index = UINT64_MAX;
+    auto known = compacted_.find(mark);
+    auto index = known == compacted_.end() ? UINT64_MAX : known->second;
     for (auto& one : nodes)
       if (auto* entry = entry_with(one.disk->member(), mark))
         index = std::min(index, entry->at.index);
@@ -304,6 +305,10 @@ private:
 
   void watch_disk(std::size_t i) {
     nodes[i].disk->before_compaction = [this, i](const raft::state_image& snapshot) {
+      for (auto& x : nodes[i].disk->member().entries)
+        if (auto at = x.data.rfind("<write ");
+            at != std::string::npos && x.at.index <= snapshot.last.index)
+          compacted_.emplace(x.data.substr(at, x.data.find('>', at) + 1 - at), x.at.index);
       auto state = replicated_state::load(*snapshot.bytes);
       for (auto& [key, entry] : state.configs().entries)
         for (auto& x : contents_named_by(entry))
@@ -337,7 +342,7 @@ private:
   void judge_contents(std::size_t i, const store_view& view) {
     for (auto& x : named_at(i)) {
       if (facts_[i].harmed.contains(x.number)
-          || nodes[i].context->configs.contents.has_unwritten(x.number, x.number)
+          || nodes[i].context->configs.contents.has_unwritten(x.number)
           || is_on_disk(i, x.version()))
         continue;
       auto what = "node " + std::to_string(i) + " is ready without " + x.text() + " #"
@@ -414,6 +419,8 @@ private:
   std::vector<node_facts> facts_;
   std::list<change> changes_;
   std::map<std::size_t, std::string> contents_;
+  /// Where writes were in the log. A request that is repeated may be there again later.
+  std::map<std::string, std::uint64_t> compacted_;
   std::int64_t replaced_at_ = -1;
   violations found_;
   /// Nodes that stop at the end still answer requests.
@@ -445,7 +452,7 @@ TEST_CASE("simulation: no content is lost, and none is wrong, whatever the disks
 TEST_CASE("simulation: an invariant of the store fails if the code breaks a rule") {
   using enum store_rule;
   const std::pair<store_rule, std::string> all[] = {
-    {verify_received, "right contents"},
+    {verify_received, "I10"},
     {find_missing, "I10"},
     {check_regularly, "repair"},
     {ready_after_contents, "I10"},

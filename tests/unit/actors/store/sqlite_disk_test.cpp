@@ -273,6 +273,13 @@ TEST_CASE("a changed byte is detected, unless it has no effect") {
   CHECK(refused > 500);
 }
 
+TEST_CASE("a node that was only invited to a group has nothing to back up") {
+  temporary_folder folder;
+  sqlite_disk(folder.name).found({1, 2}, {});
+  CHECK_THROWS_WITH_AS(back_up_store(fs::path(folder.name), folder.name + "/backup"),
+                       doctest::Contains("has not received the data"), store_error);
+}
+
 TEST_CASE("a state or a command of a later version is reported, not ignored") {
   stored_contents x;
   CHECK_NOTHROW(check_contents(x));

@@ -57,7 +57,7 @@ TEST_CASE("the same content again changes only the details") {
   auto effect = done(state, std::move(again));
   REQUIRE(effect);
   CHECK(effect->events.empty());
-  CHECK_FALSE(effect->content);
+  CHECK(effect->content_number == effect->now->formal.number); // for nodes that lack it
   CHECK(effect->now->formal.detail("desc") == "words");
 }
 
