@@ -3,12 +3,16 @@
 
 # These folders and files are compiled for size and build time, because no frequent request runs them...
 set(rare_code
-    actors/access/ actors/ai/ actors/bridge/ actors/node/ actors/review/ actors/sites/ actors/store/
-    actors/xds/
+    actors/access/ actors/ai/ actors/bridge/ actors/health/ actors/node/ actors/review/ actors/sites/
+    actors/store/ actors/xds/
+    "actors/(configs/client_metrics|limit_figures|naming/override_keeper|tables/history_file)"
     "actors/connections/(client_shares|connection_balancer|connection_metrics|connection_moves|draining)"
     "actors/distro/([a-z]+_survey|cluster_report|distro_load|member_table|membership)"
     app/ bridge/ cli/ client/ config/ http/api/ http/metrics/ identity/ probe/ sites/
+    "http/server/(console_port|internal_read|live_reads|multipart|relay|web_pages)"
     "net/(choose_mode|http_client|member_lookup|own_address|stateful_set)"
+    "net/tls/(blocking_tls|key_store|pem_file|system_authorities|tls_file|tls_settings|trusting_context)"
+    "protocol/(access/(access_change|mysql_login)|model/(member_list|switch_domain)|sites/site_change)"
     "protocol/(bridge/|identity/|review/|wire/store_codec)")
 # ...except for these, which get -O2 like all unlisted code.
 set(frequent_code
@@ -53,14 +57,19 @@ endfunction()
 
 # Divides these sources into the variables `rare` and `frequent`.
 function(split_by_use)
-  list(JOIN rare_code | rare_expression)
   list(JOIN frequent_code | frequent_expression)
   set(rare)
   set(frequent)
   foreach(source ${ARGN})
     cmake_path(ABSOLUTE_PATH source)
     cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE path)
-    if(path MATCHES "^(${rare_expression})" AND NOT path MATCHES "^(${frequent_expression})\\.cpp")
+    set(is_rare OFF)
+    foreach(expression ${rare_code}) # one by one, because CMake allows only few groups
+      if(path MATCHES "^${expression}")
+        set(is_rare ON)
+      endif()
+    endforeach()
+    if(is_rare AND NOT path MATCHES "^(${frequent_expression})\\.cpp")
       list(APPEND rare ${source})
     else()
       list(APPEND frequent ${source})

@@ -33,6 +33,7 @@ void open_store(node_context& context) {
     {opts.configs.history_events_max, opts.configs.history_bytes_max,
      std::min<std::uint64_t>(opts.configs.history_total_bytes_max, context.configs.history_room)});
   context.configs.history_bytes = disk->configs().counted_bytes();
+  context.store.is_damaged = disk->configs().is_damaged();
   auto found = disk->load();
   if (found)
     check_contents(*found);

@@ -133,8 +133,6 @@ struct write_configs {
 /// The batch is on the disk.
 struct configs_written {
   std::uint64_t batch = 0;
-  /// Except for the changes without events, because the file is damaged where their contents are.
-  bool skips_repairs = false;
 };
 
 /// Removes the history of configurations from before this time.

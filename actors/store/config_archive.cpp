@@ -56,6 +56,8 @@ void config_archive::create_tables() {
               "CREATE TABLE IF NOT EXISTS config_history_size (number INTEGER PRIMARY KEY,"
               " bytes INTEGER)");
   counted_bytes_ = sum_of_history(database_);
+  is_damaged_ =
+    sqlite_statement(database_, "SELECT 1 FROM sqlite_master WHERE name = 'config_spare'").step();
   try {
     execute_sql(database_, "CREATE INDEX IF NOT EXISTS config_history_by_number"
                            " ON config_history (number)");
@@ -72,6 +74,19 @@ void config_archive::count_bytes() {
 template <class Work>
 void config_archive::transaction(Work work) {
   std::lock_guard guard(in_use_);
+  try {
+    try_transaction(work);
+  } catch (const damaged_file&) {
+    execute_sql(
+      database_,
+      "CREATE TABLE IF NOT EXISTS config_spare (place INTEGER PRIMARY KEY, bytes BLOB NOT NULL)");
+    is_damaged_ = true;
+    try_transaction(work);
+  }
+}
+
+template <class Work>
+void config_archive::try_transaction(Work work) {
   sqlite_transaction changes(database_);
   auto counted_before = counted_bytes_.load();
   try {
@@ -125,6 +140,14 @@ void config_archive::put_content(writer& to, const configs::effect& change) {
   if (change.events.empty()) {
     if (find_content(*change.now->version(change.content_number)))
       return;
+    if (is_damaged_) {
+      auto row = sealed(*change.content);
+      sqlite_statement(database_, "INSERT OR REPLACE INTO config_spare VALUES (?, ?)")
+        .bind(1, first)
+        .bind(2, row)
+        .run();
+      return;
+    }
     remove_places(first, first + event_place - 1);
   }
   auto part_bytes = limits_.part_bytes;
@@ -140,7 +163,7 @@ void config_archive::add(const std::vector<configs::effect>& changes) {
         put_content(to, change);
       for (auto& x : change.events)
         put_event(to, x, to_row(x));
-      if (!change.events.empty())
+      if (!change.events.empty() && !is_damaged_)
         trim(change.key, to.events);
     }
     trim_total();
@@ -166,7 +189,8 @@ void config_archive::trim(const config_key& key, sqlite_statement& events) {
 /// Removes the oldest changes that count, whichever configuration they belong to.
 void config_archive::trim_total(std::uint64_t bytes_max) {
   auto before = counted_bytes_.load();
-  while (counted_bytes_ > limits_.total_bytes_max && before - counted_bytes_ < bytes_max) {
+  while (!is_damaged_ && counted_bytes_ > limits_.total_bytes_max
+         && before - counted_bytes_ < bytes_max) {
     sqlite_statement oldest(database_, "SELECT number FROM config_history_size ORDER BY number");
     if (!oldest.step())
       return;
@@ -197,6 +221,8 @@ void config_archive::remove_event(std::uint64_t number) {
 
 void config_archive::remove_before(std::int64_t ms) {
   transaction([&] {
+    if (is_damaged_)
+      return;
     std::vector<std::uint64_t> old;
     {
       sqlite_statement all(database_, "SELECT number FROM config_history WHERE at < ? LIMIT 10000");
@@ -218,16 +244,26 @@ bool config_archive::drop_excess_history() {
 
 void config_archive::remove_all() {
   execute_sql(database_, "DELETE FROM config; DELETE FROM config_history;"
-                         "DELETE FROM config_history_size; DELETE FROM config_gap");
+                         "DELETE FROM config_history_size; DELETE FROM config_gap;"
+                         "DROP TABLE IF EXISTS config_spare");
+  is_damaged_ = false;
 }
 
 // --- reading ---
 
 std::optional<std::string> config_archive::find_content(const config_version& version) const {
+  auto content =
+    read_parts("SELECT bytes FROM config WHERE place BETWEEN ? AND ? ORDER BY place", version);
+  if (!content && is_damaged_)
+    content = read_parts("SELECT bytes FROM config_spare WHERE place BETWEEN ? AND ?", version);
+  return content;
+}
+
+std::optional<std::string> config_archive::read_parts(const char* select,
+                                                      const config_version& version) const {
   std::string content;
   try {
-    sqlite_statement parts(database_,
-                           "SELECT bytes FROM config WHERE place BETWEEN ? AND ? ORDER BY place");
+    sqlite_statement parts(database_, select);
     parts.bind(1, version.number * places).bind(2, end_of(version.number) - 1);
     while (parts.step())
       content += unsealed(parts.blob(0), "a content");
@@ -251,10 +287,12 @@ bool config_archive::has_content(const config_version& version) const {
     std::uint64_t bytes = 0;
     while (parts.step())
       bytes += parts.number(0) - seal_bytes;
-    return bytes == version.bytes;
+    if (bytes == version.bytes)
+      return true;
   } catch (const store_error&) {
-    return false;
+    // The spare table may have it.
   }
+  return is_damaged_ && find_content(version);
 }
 
 std::optional<config_event> config_archive::find_event(std::uint64_t number) const {
@@ -348,7 +386,16 @@ sound_rows config_archive::rows(const config_gap& gap) const {
     database_, "SELECT place, bytes FROM config WHERE place > ? AND place < ? ORDER BY place");
   found.bind(1, gap.after).bind(2, (gap.until + 1) * places);
   sound_rows result;
-  for (std::size_t bytes = 0; bytes < limits_.rows_bytes && found.step();) {
+  auto has_next = [&] {
+    try {
+      return found.step();
+    } catch (const damaged_file&) {
+      if (result.rows.empty())
+        throw;
+      return false; // the next call fails
+    }
+  };
+  for (std::size_t bytes = 0; bytes < limits_.rows_bytes && has_next();) {
     config_row x{found.number(0), found.blob(1)};
     // The place has no checksum. One out of order would let the reader go in circles.
     auto before = result.rows.empty() ? gap.after : result.rows.back().place;

@@ -61,6 +61,10 @@ public:
   /// without `total_bytes_max` has written don't count, so that an upgrade removes none.
   std::uint64_t counted_bytes() const { return counted_bytes_; }
 
+  /// Whether a write has found damaged pages, whose rows can't be replaced or removed. From then
+  /// on, the history is not trimmed, and repaired contents go to a spare table.
+  bool is_damaged() const { return is_damaged_; }
+
   /// Updates `counted_bytes` from the disk.
   void count_bytes();
 
@@ -114,6 +118,8 @@ private:
 
   template <class Work>
   void transaction(Work work);
+  template <class Work>
+  void try_transaction(Work work);
   void put_gap(const config_gap& x);
   /// @param events searches the changes of a configuration
   void trim(const config_key& key, sqlite_statement& events);
@@ -121,6 +127,8 @@ private:
   void trim_total(std::uint64_t bytes_max = UINT64_MAX);
   void put_content(writer& to, const configs::effect& change);
   std::optional<std::string> find_content(const config_version& version) const;
+  /// @param select returns the parts of a content between two places
+  std::optional<std::string> read_parts(const char* select, const config_version& version) const;
   void put_event(writer& to, const config_event& x, const std::string& bytes);
   void remove_places(std::uint64_t first, std::uint64_t last);
   void remove_event(std::uint64_t number);
@@ -132,6 +140,8 @@ private:
   limits limits_;
   /// The sum of the table `config_history_size`.
   std::atomic<std::uint64_t> counted_bytes_{0};
+  /// Whether the table `config_spare` exists.
+  std::atomic<bool> is_damaged_{false};
 };
 
 } // namespace nacre

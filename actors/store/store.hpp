@@ -189,6 +189,7 @@ private:
   void note_participation(steady_time now, const std::string& conflict);
   /// Whether the disk fails, and this node can serve what it has meanwhile.
   bool does_without_disk(steady_time now) const;
+  bool is_needed_for_majority() const;
   void publish_view(const std::string& conflict);
   void add_contents(store_view& x) const;
   void log_leader(steady_time now);

@@ -45,8 +45,6 @@ void store_state::on(const configs_written& msg) {
     return;
   disk_works();
   for (auto& x : *changes) {
-    if (msg.skips_repairs && x.events.empty())
-      continue; // queries keep getting it from memory
     context->configs.contents.written(x);
     if (configs.missing.remove(x.content_number) && shown)
       caf::anon_send(context->configs.listeners.get(), config_data_changed{x.key, true});

@@ -152,9 +152,9 @@ bool store_members::has_loaded(const known& x, const raft::log& log) const {
 
 bool store_members::any_has_more(std::uint64_t group, steady_time now) const {
   return std::any_of(stores_.begin(), stores_.end(), [&](auto& x) {
-    auto contents = x.second.contents.value_or(content_report{});
-    return is_fresh(x.second, now) && x.second.group == group && !x.second.said.is_blank
-           && !contents.is_loading && contents.missing < own_missing_;
+    auto& contents = x.second.contents;
+    return is_fresh(x.second, now) && x.second.group == group && !x.second.said.is_blank && contents
+           && !contents->is_loading && contents->missing < own_missing_;
   });
 }
 

@@ -1,4 +1,6 @@
 // Reports of the store to operators, to the log, and to other actors through `store_view`.
+#include <algorithm>
+
 #include "actors/distro/cluster_context.hpp"
 #include "actors/store/store.hpp"
 #include "logging/logs.hpp"
@@ -127,6 +129,19 @@ bool store_state::votes_here() const {
          && core->entries().members_at(core->commit()).has_voter(identity.self);
 }
 
+bool store_state::is_needed_for_majority() const {
+  if (!members || leader() == raft::nobody || members->shrinks_on_stop())
+    return false;
+  auto view = context->cluster->now();
+  auto& voters = core->entries().members().voters;
+  auto others = std::count_if(voters.begin(), voters.end(), [&](auto id) {
+    auto* x =
+      members->stays(id, context->clock.steady()) ? view->find(members->home_of(id)) : nullptr;
+    return x && !x->drained;
+  });
+  return static_cast<std::size_t>(others) <= voters.size() / 2;
+}
+
 void store_state::publish_view(const std::string& conflict) {
   store_view x;
   x.leader = address_of(leader());
@@ -142,11 +157,8 @@ void store_state::publish_view(const std::string& conflict) {
     for (auto id : core->entries().members().voters)
       if (auto address = address_of(id); !address.empty())
         x.voters.push_back(std::move(address));
-    auto& group = core->entries().members();
-    x.voter_count = group.voters.size();
-    x.is_needed_for_majority =
-      members && leader() != raft::nobody && !members->shrinks_on_stop()
-      && members->staying(group, identity.self, context->clock.steady()) <= group.voters.size() / 2;
+    x.voter_count = core->entries().members().voters.size();
+    x.is_needed_for_majority = is_needed_for_majority();
   }
   if (x.voter_count > 0)
     x.expected_voters = members ? members->expected_voters() : 1;

@@ -86,7 +86,7 @@ sound_store read_copy(const fs::path& folder, const std::string& name) {
   }
 }
 
-/// Calls `use` with all rows of contents and history, a few at a time, up to a damaged page.
+/// Calls `use` with all rows of contents and history, a few at a time, except for damaged ones.
 template <class Use>
 void for_all_rows(const sound_store& x, Use use) {
   for (config_gap left{0, x.state.configs().last_number}; !left.empty();) {
@@ -94,7 +94,10 @@ void for_all_rows(const sound_store& x, Use use) {
     try {
       found = x.disk->configs().rows(left);
     } catch (const damaged_file&) {
-      return;
+      left.after = config_archive::end_of(config_archive::first_in(left));
+      if (config_archive::first_in(left) > left.until)
+        return;
+      continue;
     }
     use(found);
     left = found.rows.empty() ? config_gap{} : config_gap{found.rows.back().place, left.until};
@@ -115,7 +118,7 @@ store_gaps gaps_of(const sound_store& x) {
         if (!in_log.contains(content.number))
           gaps.contents.push_back((is_damaged ? "damaged: " : "missing: ") + content.text());
       }
-  gaps.is_damaged = !x.disk->is_sound();
+  gaps.is_damaged = x.disk->configs().is_damaged() || !x.disk->is_sound();
   gaps.lacks_history = gaps.is_damaged || !damaged.empty() || !x.found.lacks.empty();
   return gaps;
 }

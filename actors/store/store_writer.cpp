@@ -28,13 +28,20 @@ void store_writer_state::try_to(Work work) {
       work(disk);
     } catch (const disk_full&) {
       disk.make_room();
-      context->configs.history_bytes = disk.configs().counted_bytes();
+      report_archive();
       work(disk);
     }
   } catch (const store_error& failed) {
     ++failures;
     tell(disk_failed{failed.what()});
   }
+}
+
+void store_writer_state::report_archive() {
+  auto& archive = context->store.disk->configs();
+  context->configs.history_bytes = archive.counted_bytes();
+  if (archive.is_damaged() && !context->store.is_damaged.exchange(true))
+    logs::store.error("store-damaged: pages of store.db are unreadable; see nacre status");
 }
 
 void store_writer_state::send_contents(store_disk& disk) {
@@ -52,6 +59,7 @@ void store_writer_state::on(const found_store& msg) {
   try_to([&](store_disk& disk) {
     disk.found({msg.self, msg.group}, msg.members, msg.left);
     context->configs.history_bytes = 0;
+    context->store.is_damaged = false;
     send_contents(disk);
   });
 }
@@ -83,27 +91,16 @@ void store_writer_state::on(const write_level& msg) {
 
 void store_writer_state::on(const write_configs& msg) {
   try_to([&](store_disk& disk) {
-    bool skips_repairs = false;
-    try {
-      disk.configs().add(*msg.changes);
-    } catch (const damaged_file&) {
-      // A repair that can never succeed must not stop all other writes.
-      if (!context->store.is_damaged.exchange(true))
-        logs::store.error("store-damaged: pages of store.db are unreadable; see nacre status");
-      auto changes = *msg.changes;
-      std::erase_if(changes, [](auto& x) { return x.events.empty(); });
-      disk.configs().add(changes);
-      skips_repairs = true;
-    }
-    context->configs.history_bytes = disk.configs().counted_bytes();
-    tell(configs_written{msg.batch, skips_repairs});
+    disk.configs().add(*msg.changes);
+    report_archive();
+    tell(configs_written{msg.batch});
   });
 }
 
 void store_writer_state::on(const trim_history& msg) {
   try_to([&](store_disk& disk) {
     disk.configs().remove_before(msg.before_ms);
-    context->configs.history_bytes = disk.configs().counted_bytes();
+    report_archive();
   });
 }
 
@@ -131,7 +128,7 @@ void store_writer_state::on(const verify_contents& msg) {
 void store_writer_state::on(const write_history& msg) {
   try_to([&](store_disk& disk) {
     disk.configs().add_rows(msg.rows, msg.left);
-    context->configs.history_bytes = disk.configs().counted_bytes();
+    report_archive();
     tell(history_written{msg.gap, msg.left});
   });
 }

@@ -34,6 +34,7 @@ private:
   template <class Work>
   void try_to(Work work);
   void tell(auto message);
+  void report_archive();
   void send_contents(store_disk& disk);
 
   store_writer_actor::pointer self;

@@ -31,7 +31,7 @@ struct store_view {
   /// All voters, and how many the member list promises. Both 0 until this node knows its group.
   std::size_t voter_count = 0;
   std::size_t expected_voters = 0;
-  /// Whether the voters that this node reaches would lose their majority if it stopped.
+  /// Whether the other voters that this node reaches, and that are in service, are no majority.
   bool is_needed_for_majority = false;
 
   /// The current contents of configurations that this node lacks, and the names of the first ones.

@@ -23,10 +23,9 @@ problem missing_leader(const store_view& group, const std::string& self) {
     "the Raft group has no leader, so changes of persistent instances, settings and "
     "configurations fail",
     "start more than half of the voters" + voters
-      + ", and check that they reach each other. "
-        "If their disks are lost, stop the node with the newest data, run \"nacre backup FILE\" "
-        "and "
-        "\"nacre restore FILE --replace\" there, and start the others with empty data folders"};
+      + ", and check that they reach each other. If their disks are lost, stop the node with the "
+        "newest data, run \"nacre backup FILE\" and \"nacre restore FILE --replace\" there, and "
+        "start the others with empty data folders"};
 }
 
 problem too_few_voters(const store_view& group, const std::string& self) {
@@ -67,7 +66,7 @@ void add_store_problems(std::vector<problem>& all, const node_context& node,
     all.push_back(missing_leader(group, self));
   if (node.store.is_damaged)
     all.push_back({"store-damaged", true, self,
-                   "its file store.db is damaged, and can't be repaired in place",
+                   "its file store.db is damaged, so old history is no longer removed",
                    node.cluster ? "drain and stop it, and start it with an empty data folder"
                                 : "stop it, and run \"nacre backup FILE --incomplete\" and \"nacre "
                                   "restore FILE --incomplete --replace\""});

@@ -154,6 +154,9 @@ TEST_CASE("a drain waits while the other voters are no majority") {
         == std::vector<std::string>{"enough other voters to be a majority without this node"});
   cluster.start(2);
   CHECK(cluster.run_until([&] { return awaited_while_draining(node).empty(); }, 10s));
+  REQUIRE(start_draining(*cluster.nodes[2].context, true).empty());
+  cluster.run(1s);
+  CHECK_FALSE(awaited_while_draining(node).empty());
 }
 
 TEST_CASE("three nodes without volumes can get a list of four before the fourth starts") {
