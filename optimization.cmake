@@ -29,6 +29,11 @@ endif()
 # -Os makes the smallest code, but g++ rejects the precompiled headers with it.
 set(uses_precompiled $<BOOL:$<TARGET_PROPERTY:PRECOMPILE_HEADERS_REUSE_FROM>>)
 set(rare_options "$<IF:${uses_precompiled},-O1,-Os>" -g0 ${as_precompiled})
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU) # the parts of -Os that merge equal code
+  foreach(option -fcrossjumping -ftree-tail-merge -fipa-icf -fno-tree-ch)
+    list(APPEND rare_options "$<${uses_precompiled}:${option}>")
+  endforeach()
+endif()
 
 # add_optimized_library(TARGET SOURCE...)
 # Adds a static library. If it has both kinds of code, TARGET_rare compiles the rare code.
