@@ -138,8 +138,6 @@ void config_archive::put_event(writer& to, const config_event& x, const std::str
 void config_archive::put_content(writer& to, const configs::effect& change) {
   auto first = change.content_number * places;
   if (change.events.empty()) {
-    if (find_content(*change.now->version(change.content_number)))
-      return;
     if (is_damaged_) {
       auto row = sealed(*change.content);
       sqlite_statement(database_, "INSERT OR REPLACE INTO config_spare VALUES (?, ?)")
@@ -156,9 +154,17 @@ void config_archive::put_content(writer& to, const configs::effect& change) {
 }
 
 void config_archive::add(const std::vector<configs::effect>& changes) {
+  // Not in the transaction: SQLite refuses its writes after a read of a damaged page.
+  std::vector<const configs::effect*> needed;
+  for (auto& x : changes)
+    if (!x.events.empty() || (x.content && !content(*x.now->version(x.content_number))))
+      needed.push_back(&x);
+  if (needed.empty())
+    return;
   transaction([&] {
     writer to(database_);
-    for (auto& change : changes) {
+    for (auto* next : needed) {
+      auto& change = *next;
       if (change.content)
         put_content(to, change);
       for (auto& x : change.events)
