@@ -95,6 +95,11 @@ class Disk:
 
     def make_room(self):
         self.filler.unlink()
+        folder = os.open(self.path, os.O_RDONLY | os.O_DIRECTORY)
+        try:
+            os.fsync(folder)  # otherwise a power failure could bring the filler back
+        finally:
+            os.close(folder)
 
     def freeze(self):
         """Writes block until `thaw`. A process that is blocked like this can't be killed."""
