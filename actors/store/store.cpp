@@ -77,8 +77,6 @@ void store_state::on(const store_loaded& msg) {
   history.gap = found.lacks;
   state = found.state.empty() ? replicated_state() : replicated_state::load(found.state);
   state_at = found.member.base.index;
-  // A failed actor may have missed the confirmation. The log repeats all later changes.
-  context->configs.contents.written_up_to(state.configs().last_number);
   look_for_missing_contents();
   disk.snapshot_bytes = found.state.size();
   // A node that runs alone can commit its whole log: no other node could replace entries.

@@ -56,6 +56,13 @@ void store_state::on(const configs_written& msg) {
 // --- finding what is missing ---
 
 void store_state::look_for_missing_contents() {
+  // What a failed actor has left unwritten would never reach the disk, as the log no longer has it.
+  auto& contents = context->configs.contents;
+  write_config_changes();
+  contents.written_up_to(state.configs().last_number);
+  for (auto& batch : configs.writes.unconfirmed())
+    for (auto& x : *batch.changes)
+      contents.add_unwritten(x);
   configs.missing = missing_contents(context->store.sizes.fetches_max);
   configs.check.restart(state.configs());
   configs.is_incomplete =

@@ -152,11 +152,20 @@ private:
   /// Pods start or stop first. Then the others get the new member list, one by one.
   void scale(std::size_t size) {
     note("scale to ", size);
+    if (size < size_) // the steps of the guide
+      set_shrink_on_stop(true);
     auto before = std::exchange(size_, size);
     for (std::size_t i = before; i-- > size;)
       stop_pod(i);
     for (std::size_t i = before; i < size; ++i)
       start_pod(i);
+    restart_one_by_one();
+    if (size < before)
+      set_shrink_on_stop(false);
+  }
+
+  void set_shrink_on_stop(bool shrinks) {
+    node_options.cluster.shrinks_on_stop = shrinks;
     restart_one_by_one();
   }
 

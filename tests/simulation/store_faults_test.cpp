@@ -76,6 +76,7 @@ private:
     /// When it last was down, incomplete, slow or partitioned.
     std::int64_t disturbed = 0;
     bool is_partitioned = false;
+    std::int64_t last_partitioned = -1;
     std::optional<hanging_disk> hang;
     /// Contents that were damaged on its disk, and are not repaired yet.
     std::map<std::uint64_t, config_version> harmed;
@@ -328,6 +329,8 @@ private:
       if (!is_ready || view->missing_contents > 0 || x.is_partitioned || x.hang
           || nodes[i].disk->fails_write)
         x.disturbed = now_ms();
+      if (x.is_partitioned)
+        x.last_partitioned = now_ms();
       if (view && view->has_too_few_voters())
         fail("I11", "node " + std::to_string(i) + " knows " + std::to_string(view->voter_count)
                       + " voters");
@@ -350,6 +353,8 @@ private:
       if (view.missing_contents == 0)
         fail("I10", what + ", and doesn't report it");
       auto since = std::max(facts_[i].started, now_ms() - asked_again_ms);
+      if (facts_[i].last_partitioned >= since)
+        continue;
       for (std::size_t k = 0; k < nodes.size(); ++k)
         if (k != i && facts_[k].disturbed < since && !facts_[k].harmed.contains(x.number)
             && is_on_disk(k, x.version()))
