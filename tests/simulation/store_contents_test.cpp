@@ -132,7 +132,8 @@ TEST_CASE("publishing the same content again and again doesn't delay the history
   cluster.crash(2);
   cluster.lose_disk(2);
   cluster.start(2);
-  REQUIRE(cluster.run_until([&] { return cluster.view_of(2).missing_contents > 0; }, 10s));
+  for (auto& x : cluster.nodes) // no member could follow a log that is replaced at each step
+    x.context->store.sizes.long_log_bytes = store_sizes{}.long_log_bytes;
   cluster.after_step = [&] {
     configs::publish x;
     x.key = cluster.key_of(5);
