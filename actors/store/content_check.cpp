@@ -8,7 +8,7 @@ namespace {
 
 /// Limits the share of a core and of the disk that a slow pass takes.
 constexpr std::uint64_t checked_bytes_per_s = 1024 * 1024;
-/// What finding a content costs, in addition to its bytes.
+/// The cost of one lookup, counted as bytes read.
 constexpr std::uint64_t lookup_bytes = 4096;
 /// Writes wait for a step.
 constexpr std::uint64_t step_bytes = 512 * 1024;

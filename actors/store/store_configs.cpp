@@ -56,7 +56,7 @@ void store_state::on(const configs_written& msg) {
 // --- finding what is missing ---
 
 void store_state::look_for_missing_contents() {
-  // What a failed actor has left unwritten would never reach the disk, as the log no longer has it.
+  // Drop the pending writes of a failed actor, so that the check finds their contents missing.
   auto& contents = context->configs.contents;
   write_config_changes();
   contents.written_up_to(state.configs().last_number);

@@ -254,8 +254,8 @@ bool store_state::is_needed(steady_time now) {
   return !can_lead && may_change;
 }
 
-/// Meanwhile, hellos tell the leader that this node is about to stop. If it may, the leader changes
-/// the group so that the other voters are enough (see `store_members`).
+/// Hellos announce the stop. In a group that shrinks on a stop, the leader then removes votes until
+/// the other voters are a majority (see `store_members`).
 void store_state::try_to_leave(steady_time now) {
   if (!leaving.answer)
     return;

@@ -21,7 +21,7 @@ namespace nacre {
 
 bool has_store(const std::filesystem::path& folder);
 
-/// What a store lacks, although a node can start with it.
+/// Missing or damaged data that doesn't prevent a node from starting.
 struct store_gaps {
   /// The current contents that are missing or damaged, as lines for operators.
   std::vector<std::string> contents;

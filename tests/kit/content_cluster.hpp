@@ -39,7 +39,7 @@ public:
   /// Whether the readiness probe of Kubernetes succeeds.
   bool is_reliable(std::size_t i) const { return ready(i) && view_of(i).ready; }
 
-  /// What a node does after SIGTERM, before it leaves.
+  /// Announces the stop like SIGTERM does, and waits until the node may leave.
   void announce_stop(std::size_t i) {
     pending_write prepared;
     caf::anon_send(nodes[i].context->store.raft.get(), prepare_to_leave{prepared.ticket()});

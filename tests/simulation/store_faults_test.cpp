@@ -70,7 +70,7 @@ private:
   /// A node has asked a member again if both have been sound and connected for this long.
   static constexpr std::int64_t asked_again_ms = 20'000;
 
-  /// What the judge knows about a node.
+  /// The faults and the last checked state of one node.
   struct node_facts {
     std::int64_t started = 0;
     /// When it last was down, incomplete, slow or partitioned.
@@ -362,7 +362,7 @@ private:
     }
   }
 
-  /// What keeps the cluster from being complete and the same everywhere. Empty if nothing does.
+  /// Describes the first node that lacks data or differs. Empty if there is none.
   std::string incompleteness() const {
     auto first = named_at(0);
     for (std::size_t i = 0; i < nodes.size(); ++i) {
