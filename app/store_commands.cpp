@@ -12,6 +12,7 @@
 #include "cli/confirm.hpp"
 #include "cli/local_node.hpp"
 #include "cli/progress.hpp"
+#include "cli/units.hpp"
 #include "config/config_error.hpp"
 
 namespace nacre {
@@ -35,8 +36,8 @@ std::optional<std::string> report_gaps(const store_gaps& gaps) {
     std::cerr << printable(line) << '\n';
   if (gaps.contents.empty())
     return std::nullopt;
-  return "the store lacks the content of " + std::to_string(gaps.contents.size())
-         + (gaps.contents.size() == 1 ? " configuration" : " configurations");
+  return "the store lacks the content of "
+         + cli::counted(std::ssize(gaps.contents), "configuration");
 }
 
 store_gaps back_up_running_node(const local_settings& node, const std::string& file,

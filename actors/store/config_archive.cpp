@@ -41,6 +41,11 @@ std::uint64_t sum_of_history(sqlite3* database) {
   return sum.step() ? sum.number(0) : 0;
 }
 
+bool has_spare_table(sqlite3* database) {
+  return sqlite_statement(database, "SELECT 1 FROM sqlite_master WHERE name = 'config_spare'")
+    .step();
+}
+
 } // namespace
 
 config_archive::config_archive(sqlite3* database, fair_lock& in_use)
@@ -56,8 +61,7 @@ void config_archive::create_tables() {
               "CREATE TABLE IF NOT EXISTS config_history_size (number INTEGER PRIMARY KEY,"
               " bytes INTEGER)");
   counted_bytes_ = sum_of_history(database_);
-  is_damaged_ =
-    sqlite_statement(database_, "SELECT 1 FROM sqlite_master WHERE name = 'config_spare'").step();
+  is_damaged_ = has_spare_table(database_);
   try {
     execute_sql(database_, "CREATE INDEX IF NOT EXISTS config_history_by_number"
                            " ON config_history (number)");
@@ -66,9 +70,10 @@ void config_archive::create_tables() {
   }
 }
 
-void config_archive::count_bytes() {
+void config_archive::reload() {
   std::lock_guard guard(in_use_);
   counted_bytes_ = sum_of_history(database_);
+  is_damaged_ = has_spare_table(database_);
 }
 
 template <class Work>
@@ -137,20 +142,17 @@ void config_archive::put_event(writer& to, const config_event& x, const std::str
 
 void config_archive::put_content(writer& to, const configs::effect& change) {
   auto first = change.content_number * places;
-  if (change.events.empty()) {
-    if (is_damaged_) {
-      auto row = sealed(*change.content);
-      sqlite_statement(database_, "INSERT OR REPLACE INTO config_spare VALUES (?, ?)")
-        .bind(1, first)
-        .bind(2, row)
-        .run();
-      return;
-    }
+  std::optional<sqlite_statement> spare;
+  if (change.events.empty() && is_damaged_)
+    spare.emplace(database_, "INSERT OR REPLACE INTO config_spare VALUES (?, ?)");
+  else if (change.events.empty())
     remove_places(first, first + event_place - 1);
-  }
+  auto& insert = spare ? *spare : to.row;
   auto part_bytes = limits_.part_bytes;
-  for (std::size_t at = 0; at <= change.content->size(); at += part_bytes)
-    to.put(first + at / part_bytes, sealed(change.content->substr(at, part_bytes)));
+  for (std::size_t at = 0; at <= change.content->size(); at += part_bytes) {
+    auto part = sealed(change.content->substr(at, part_bytes));
+    insert.bind(1, first + at / part_bytes).bind(2, part).run();
+  }
 }
 
 void config_archive::add(const std::vector<configs::effect>& changes) {
@@ -252,7 +254,6 @@ void config_archive::remove_all() {
   execute_sql(database_, "DELETE FROM config; DELETE FROM config_history;"
                          "DELETE FROM config_history_size; DELETE FROM config_gap;"
                          "DROP TABLE IF EXISTS config_spare");
-  is_damaged_ = false;
 }
 
 // --- reading ---
@@ -261,7 +262,8 @@ std::optional<std::string> config_archive::find_content(const config_version& ve
   auto content =
     read_parts("SELECT bytes FROM config WHERE place BETWEEN ? AND ? ORDER BY place", version);
   if (!content && is_damaged_)
-    content = read_parts("SELECT bytes FROM config_spare WHERE place BETWEEN ? AND ?", version);
+    content = read_parts(
+      "SELECT bytes FROM config_spare WHERE place BETWEEN ? AND ? ORDER BY place", version);
   return content;
 }
 
@@ -388,8 +390,18 @@ void config_archive::put_gap(const config_gap& x) {
 
 sound_rows config_archive::rows(const config_gap& gap) const {
   std::lock_guard guard(in_use_);
-  sqlite_statement found(
-    database_, "SELECT place, bytes FROM config WHERE place > ? AND place < ? ORDER BY place");
+  if (is_damaged_ && first_in(gap) == gap.until) {
+    auto repaired = read_rows(
+      "SELECT place, bytes FROM config_spare WHERE place > ? AND place < ? ORDER BY place", gap);
+    if (!repaired.rows.empty())
+      return repaired;
+  }
+  return read_rows("SELECT place, bytes FROM config WHERE place > ? AND place < ? ORDER BY place",
+                   gap);
+}
+
+sound_rows config_archive::read_rows(const char* select, const config_gap& gap) const {
+  sqlite_statement found(database_, select);
   found.bind(1, gap.after).bind(2, (gap.until + 1) * places);
   sound_rows result;
   auto has_next = [&] {

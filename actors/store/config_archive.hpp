@@ -65,8 +65,8 @@ public:
   /// on, the history is not trimmed, and repaired contents go to a spare table.
   bool is_damaged() const { return is_damaged_; }
 
-  /// Updates `counted_bytes` from the disk.
-  void count_bytes();
+  /// Updates `counted_bytes` and `is_damaged` from the disk.
+  void reload();
 
   /// Writes committed changes. Writing them twice changes nothing. A change without events replaces
   /// its content if that is missing or damaged.
@@ -78,7 +78,7 @@ public:
   /// Removes a little of the history beyond the total limit. @returns false if there is none
   bool drop_excess_history();
 
-  /// Removes everything, as a part of the caller's transaction. Call `count_bytes` after that.
+  /// Removes everything, as a part of the caller's transaction. Call `reload` after its commit.
   void remove_all();
 
   /// The verified content. @returns nothing if it is missing, damaged or can't be read
@@ -107,7 +107,7 @@ public:
   /// The changes that a node lacks, after it has received a snapshot.
   config_gap gap() const;
 
-  /// The first rows in `gap`.
+  /// The first rows in `gap`. A gap of one content is also served from the spare table.
   sound_rows rows(const config_gap& gap) const;
   /// Adds the rows of another node that are intact and new here. @param left what is still missing
   /// afterwards
@@ -129,6 +129,8 @@ private:
   std::optional<std::string> find_content(const config_version& version) const;
   /// @param select returns the parts of a content between two places
   std::optional<std::string> read_parts(const char* select, const config_version& version) const;
+  /// @param select returns the places and rows between two places
+  sound_rows read_rows(const char* select, const config_gap& gap) const;
   void put_event(writer& to, const config_event& x, const std::string& bytes);
   void remove_places(std::uint64_t first, std::uint64_t last);
   void remove_event(std::uint64_t number);

@@ -330,7 +330,7 @@ void sqlite_disk::found(const store_identity& identity, const raft::membership& 
     put_meta("identity", to_row(identity_row{identity.self, identity.group}));
     put_meta("state", to_row(state_row{{}, 0, 0, members}));
   });
-  configs_->count_bytes();
+  configs_->reload();
 }
 
 void sqlite_disk::write(const raft::disk_round& round) {

@@ -38,7 +38,7 @@ public:
     if (archive_) {
       sqlite3_commit_hook(archive_->database, nullptr, nullptr);
       archive_->archive.remove_all();
-      archive_->archive.count_bytes();
+      archive_->archive.reload();
     }
   }
 
@@ -120,6 +120,14 @@ public:
         .bind(1, row.place)
         .bind(2, bytes)
         .run();
+  }
+
+  /// As after a write that has found a damaged page.
+  void add_spare_table() {
+    sqlite3_commit_hook(archive_->database, nullptr, nullptr);
+    execute_sql(archive_->database,
+                "CREATE TABLE config_spare (place INTEGER PRIMARY KEY, bytes BLOB NOT NULL)");
+    configs().reload();
   }
 
   /// The error of all operations, except for reads of configurations. Empty if the disk works.

@@ -136,6 +136,26 @@ TEST_CASE("a damaged content is neither returned nor sent, until it is published
   CHECK(disk.configs().history(x.key, 0, 10).total == 1);
 }
 
+TEST_CASE("a content that was repaired in the spare table is sent in parts") {
+  memory_disk from, to;
+  publisher x{from.configs()};
+  std::string large(2'000'000, 'y');
+  auto version = x.publish(large);
+  from.change_content(version.number, [](std::string row) { return 'x' + row.substr(1); });
+  from.add_spare_table();
+  x.publish(large);
+  config_gap gap{config_archive::end_of(version.number - 1), version.number};
+  int answers = 0;
+  for (auto rows = from.configs().rows(gap).rows; !rows.empty();
+       rows = from.configs().rows(gap).rows, ++answers) {
+    gap.after = rows.back().place;
+    to.configs().add_rows(rows, gap);
+  }
+  CHECK(answers > 2);
+  CHECK(to.configs().content(version) == large);
+  CHECK(to.configs().event(version.number));
+}
+
 TEST_CASE("a damaged change doesn't stop later ones") {
   memory_disk disk;
   disk.configs().set_limits({.events_max = 1});
