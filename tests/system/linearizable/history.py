@@ -83,6 +83,10 @@ FINE = {
         ("write", 1, 0, 1), ("delete", ABSENT, 2, None), ("replace", 2, 3, None, 1), ("write", 3, 4, 5),
         ("read", 2, 6, 7),
     ),
+    "many unknown deletions that only unknown replacements may have seen": told(
+        ("write", 1, 0, 1), *[("delete", ABSENT, 2, None)] * 40, *[("replace", x, 3, None, 1) for x in range(2, 42)],
+        ("read", 1, 4, 5),
+    ),
     "two at once, in either order": told(
         ("write", 1, 0, 9), ("write", 2, 0, 9), ("read", 2, 3, 4), ("read", 1, 5, 6),
     ),

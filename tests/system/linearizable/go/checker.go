@@ -87,10 +87,39 @@ func max(a, b int64) int64 {
 	return b
 }
 
+func mayHaveSeen(y, x operation) bool {
+	fits := y.Kind == "read" && y.Value == x.Value ||
+		y.Kind == "replace" && (y.Expected == x.Value || x.Value == absent)
+	return fits && (y.Return == nil || *y.Return >= x.Call)
+}
+
+// The operations with a known outcome, and those whose effect one of the result may have seen.
+func relevant(operations []operation) []operation {
+	var found, unseen []operation
+	for _, x := range operations {
+		if x.Return != nil {
+			found = append(found, x)
+		} else {
+			unseen = append(unseen, x)
+		}
+	}
+	for i := 0; i < len(found); i++ {
+		var rest []operation
+		for _, x := range unseen {
+			if mayHaveSeen(found[i], x) {
+				found = append(found, x)
+			} else {
+				rest = append(rest, x)
+			}
+		}
+		unseen = rest
+	}
+	return found
+}
+
 // The operations of one key as porcupine wants them. One of which nobody knows the outcome may take
 // effect at any later time:
-//   - If no read or replacement can have seen what it leaves, it can as well be the last of all:
-//     it is left out.
+//   - If it is not `relevant`, it can as well be the last of all: it is left out.
 //   - A write that was seen took effect before the first read of its value returned.
 //   - All others return after everything else.
 //
@@ -104,26 +133,16 @@ func settled(operations []operation) []porcupine.Operation {
 		}
 	}
 	var result []porcupine.Operation
-	for _, x := range operations {
+	for _, x := range relevant(operations) {
 		returned := end + 1
 		if x.Return != nil {
 			returned = *x.Return
-		} else {
-			seen := false
+		} else if x.Kind != "delete" {
 			for _, y := range operations {
-				isSeen := y.Kind == "read" && y.Value == x.Value ||
-					y.Kind == "replace" && (y.Expected == x.Value || x.Value == absent)
-				if !isSeen || (y.Return != nil && *y.Return < x.Call) {
-					continue
-				}
-				seen = true
 				// A replacement can also have found the key without a value.
-				if x.Kind != "delete" && y.Kind == "read" {
+				if y.Kind == "read" && mayHaveSeen(y, x) {
 					returned = min(returned, *y.Return)
 				}
-			}
-			if !seen {
-				continue
 			}
 		}
 		result = append(result, porcupine.Operation{
