@@ -20,8 +20,6 @@ using background_queue = std::function<outcome(const std::string& address, std::
 /// Gives the handlers of the APIs access to the actors.
 struct api_environment {
   node_context_ptr context;
-  /// Whether the node answers requests. False while it starts and stops.
-  std::function<bool()> ready;
   /// The address at which other nodes reach this one.
   std::string own_ip;
   /// When the node started to answer requests.

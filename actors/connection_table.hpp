@@ -117,6 +117,8 @@ struct connection {
   cell<connection_client_actor> actor;
   connection_rows rows;
 
+  /// Whether it has asked for configurations while this node served none.
+  std::atomic<bool> was_refused_configs{false};
   /// Whether it listens to configurations.
   std::atomic<bool> listens{false};
   // Used only by `config_listeners`. A restarted one continues with it.

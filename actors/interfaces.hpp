@@ -321,7 +321,8 @@ using inspector_actor = caf::typed_actor<
 /// The root: starts, supervises and stops all other actors.
 using node_actor = caf::typed_actor<
   // INTERNAL
-  caf::reacts_to<respawn_child>>::extend_with<status_actor>;
+  caf::reacts_to<respawn_child>,
+  caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
 
 // clang-format on
 

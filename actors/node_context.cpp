@@ -14,6 +14,7 @@ node_context::node_context(nacre::options opts, std::size_t shards_count, clock_
     push(options.push),
     memory(options.limits),
     discovery(options, static_cast<std::size_t>(memory.all.max())) {
+  warm_up.is_over = options.push.warm_up == milliseconds(0);
   if (options.dns.enabled || options.xds.enabled)
     naming.directory.keep_in(discovery.names);
 }

@@ -40,13 +40,19 @@ struct node_context {
   /// received from other nodes: clients move between nodes and ignore lists that seem older.
   wall_time next_ref_time() const;
 
-  /// Whether the node started so recently that some clients may not have reconnected yet.
-  bool warming_up(steady_time now) const { return now < warm_from(); }
-  steady_time warm_from() const {
-    return std::max(started.load(), sites.loaded_at.load()) + options.push.warm_up;
-  }
   /// The first start of the root actor. Restarts of that actor don't change it.
   std::atomic<steady_time> started{never};
+
+  /// The process has not opened all its ports and files yet.
+  std::atomic<bool> is_starting{false};
+
+  /// The time in which clients return after a start. Only the root actor writes it.
+  struct {
+    /// Since when the node accepts registrations.
+    std::atomic<steady_time> began{never};
+    /// The node has had the instances of all clients at least once.
+    std::atomic<bool> is_over{false};
+  } warm_up;
 
   /// The node is shutting down. From now on, closed connections and missing heartbeats remove no
   /// instances, because the clients are alive and move to other nodes.

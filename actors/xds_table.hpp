@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -66,6 +67,8 @@ public:
   std::uint64_t id = 0;
   cell<xds_stream_actor> actor;
   cell<xds_node> node;
+  /// Its first request for clusters named a version, which it has from an earlier stream.
+  std::atomic<bool> has_earlier_clusters{false};
   /// The last response that the client has rejected, and why.
   cell<std::string> rejection;
 

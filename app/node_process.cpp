@@ -11,7 +11,7 @@
 #include "actors/access/local_credential.hpp"
 #include "actors/caf/actor_threads.hpp"
 #include "actors/caf/batch_threads.hpp"
-#include "actors/distro/has_all_data.hpp"
+#include "actors/distro/readiness.hpp"
 #include "actors/node/node.hpp"
 #include "actors/tables/request_times.hpp"
 #include "app/data_folder.hpp"
@@ -23,8 +23,8 @@
 #include "config/version.hpp"
 #include "grpc/sdk/request_service.hpp"
 #include "http/api/console_file.hpp"
+#include "http/api/store_problems.hpp"
 #include "http/server/api_table.hpp"
-#include "http/server/readiness.hpp"
 #include "http/server/relay.hpp"
 #include "identity/asio_identity_servers.hpp"
 #include "logging/access_log.hpp"
@@ -47,7 +47,7 @@ constexpr std::uint16_t sdk_port_offset = 1000;
 constexpr milliseconds stop_patience = 10s;
 
 /// A crash loses the changes of this time from the history of services.
-constexpr auto history_interval = 5s;
+constexpr auto disk_interval = 5s;
 
 std::size_t actor_thread_count(const options& opts) {
   return opts.actor_threads != 0 ? opts.actor_threads
@@ -125,6 +125,13 @@ void log_public_secret(const options& opts) {
       opts.http.port + cluster_port_offset);
 }
 
+bool is_full(const std::filesystem::path& folder) {
+  constexpr std::uintmax_t needed_bytes = 1024 * 1024;
+  std::error_code unknown;
+  auto space = std::filesystem::space(folder, unknown);
+  return !unknown && space.capacity > 0 && space.available < needed_bytes;
+}
+
 void update_memory_use(memory_budget& memory) {
   bool was_spent = memory.spent();
   memory.observe(resident_memory());
@@ -158,6 +165,7 @@ node_process::node_process(const options& opts, bool mode_is_set,
     io_(opts.http.io_threads),
     http_(io_, context_->options.http, router(environment_, add_test_calls)),
     udp_(std::make_shared<udp_socket>(io_.front(), context_)) {
+  context_->is_starting = true;
   context_->run_id = random_id();
   context_->own_ip = environment_.own_ip;
   context_->ignores_members.set(std::move(ignored));
@@ -170,7 +178,6 @@ node_process::node_process(const options& opts, bool mode_is_set,
 api_environment node_process::make_environment() {
   api_environment result;
   result.context = context_;
-  result.ready = [this] { return ready_ && has_all_data(*context_) && first_admin_.is_settled(); };
   auto& ip = context_->options.server_ip;
   result.own_ip = ip.empty() ? first_own_ip() : ip;
   result.started = context_->clock.wall();
@@ -221,23 +228,19 @@ bool node_process::start() {
   start_actors();
   if (!wait_for_data())
     return false;
-  first_admin_.update(); // scripts read the code as soon as the node is ready
   answer_other_nodes(*context_, http_.routes());
   if (cluster_)
     cluster_->start();
   udp_->start();
   http_.start();
-  auto for_sdks = environment_;
-  // Until their streams are closed: some SDKs don't change the node when a request is refused.
-  for_sdks.ready = [this] { return has_all_data(*context_); };
-  sdk_.emplace(io_, system_, for_sdks, opts.http.address_of_grpc(),
+  sdk_.emplace(io_, system_, environment_, opts.http.address_of_grpc(),
                static_cast<std::uint16_t>(http_.port() + sdk_port_offset));
   if (opts.http.console_port != 0) {
     console_.emplace(io_, environment_);
     console_->start();
   }
   discovery_.emplace(io_, system_, context_);
-  ready_ = true;
+  update_first_admin();
   log_start(opts, context_->own_ip, http_.port(), sdk_->port(), thread_count_);
   log_missing_authentication(context_->access.table);
   log_public_secret(opts);
@@ -266,21 +269,30 @@ bool node_process::wait_for_data() {
   return true;
 }
 
+/// Scripts read the code for the first administrator as soon as the node is ready.
+void node_process::update_first_admin() {
+  first_admin_.update();
+  context_->is_starting = !first_admin_.is_settled();
+}
+
 void node_process::report_readiness() {
-  if (auto problem = readiness_problem(environment_, environment_.ready()); !problem.empty())
-    return manager_.report(false, "not ready: " + problem);
-  auto problem = replication_problem(environment_);
+  if (auto why = why_out_of_service(*context_); why != obstacle::none)
+    return manager_.report(false, "not ready: " + describe(why, *context_));
+  auto problem = replication_problem(*context_);
   manager_.report(true,
                   problem.empty() ? "ready" : "ready, but replicated writes fail: " + problem);
 }
 
-/// Writes to the disk on the thread that also waits for it to read.
-void node_process::save_history() {
+/// Uses the disk on the thread that also waits for it to read.
+void node_process::tend_disk() {
   auto now = std::chrono::steady_clock::now();
-  if (now - history_saved_ < history_interval)
+  if (now - disk_tended_ < disk_interval)
     return;
-  history_saved_ = now;
-  slow_reads_.post({}, [this] { history_->save(); });
+  disk_tended_ = now;
+  slow_reads_.post({}, [this] {
+    history_->save();
+    context_->store.is_full = is_full(context_->options.data_dir);
+  });
 }
 
 void node_process::serve() {
@@ -293,10 +305,10 @@ void node_process::serve() {
     }
     update_memory_use(context_->memory.all);
     charts_.update();
-    first_admin_.update();
+    update_first_admin();
     members_.update();
     report_readiness();
-    save_history();
+    tend_disk();
     if (manager_.expects_heartbeat() && actors_respond(self, context_->work.root.get()))
       manager_.send_heartbeat();
     if (root_end.wait_for(0s) == std::future_status::ready) {
@@ -310,7 +322,6 @@ void node_process::stop() {
   manager_.report_stop();
   if (cluster_)
     cluster_->hand_over_leadership();
-  ready_ = false;
   context_->stopping = true;
   discovery_->stop();
   caf::anon_send(context_->configs.listeners.get(), release_polls{});

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <atomic>
 #include <chrono>
 #include <memory>
 #include <optional>
@@ -54,8 +53,9 @@ private:
 
   api_environment make_environment();
   bool wait_for_data();
+  void update_first_admin();
   void report_readiness();
-  void save_history();
+  void tend_disk();
   void start_actors();
   void stop_actors();
 
@@ -65,12 +65,11 @@ private:
   const std::size_t thread_count_;
   const node_context_ptr context_;
   std::optional<history_file> history_;
-  std::chrono::steady_clock::time_point history_saved_{};
+  std::chrono::steady_clock::time_point disk_tended_{};
   actor_config config_;
   caf::actor_system system_;
   first_admin_file first_admin_;
   member_check members_;
-  std::atomic<bool> ready_{false};
   slow_reads slow_reads_;
   /// All clients behind a proxy may query at the same moment.
   static constexpr std::size_t waiting_queries_max = 40'000;

@@ -1,6 +1,7 @@
 // The commands that move gRPC clients between nodes, so that a node can be stopped.
 #include <algorithm>
 #include <chrono>
+#include <iostream>
 #include <map>
 #include <set>
 #include <sstream>
@@ -21,6 +22,10 @@ constexpr auto drain_path = "/nacre/admin/drain";
 
 /// Scripts must not wait forever, for example if the other nodes have failed since then.
 constexpr std::chrono::minutes drain_limit{3};
+/// Enough for a node that restarts, but the stop of a whole cluster must not hang.
+constexpr std::chrono::seconds blocked_limit{10};
+constexpr std::chrono::seconds report_patience{2};
+constexpr std::chrono::milliseconds drain_interval{500};
 
 /// The reasons why a drained node can't be stopped yet, as in `3 clients to move to other nodes`.
 /// Empty if there are none.
@@ -37,22 +42,48 @@ bool is_draining(const std::string& json) {
   return answer.root()["draining"].boolean().value_or(false);
 }
 
-/// The node can be stopped when this returns.
-void wait_until_drained(call& c, std::string json) {
-  constexpr std::chrono::milliseconds interval{500};
-  auto end = std::chrono::steady_clock::now() + drain_limit;
+/// Whether everything is done, except that the other nodes can't write without this one.
+bool is_only_blocked(const std::string& json) {
+  json_document answer(json);
+  return answer.root()["blockedBy"].string() == awaited_in(json);
+}
+
+/// Nodes report their state once a second, so this one may not know yet that another is ready.
+std::string start_drain(call& c) {
+  auto end = std::chrono::steady_clock::now() + report_patience;
+  for (progress shown("draining " + c.node().name());; shown.wait(drain_interval))
+    try {
+      return c.node().send("POST", drain_path, {{"force", c.has("--force") ? "true" : "false"}});
+    } catch (const state_conflict&) {
+      if (std::chrono::steady_clock::now() > end)
+        throw;
+    }
+}
+
+/// The node can be stopped when this returns. @returns its last answer
+std::string wait_until_drained(call& c, std::string json) {
+  auto began = std::chrono::steady_clock::now();
+  auto advanced = began;
   progress shown("draining " + c.node().name());
   for (auto awaited = awaited_in(json); !awaited.empty(); awaited = awaited_in(json)) {
-    if (std::chrono::steady_clock::now() > end)
+    auto now = std::chrono::steady_clock::now();
+    if (!is_only_blocked(json))
+      advanced = now;
+    if (now - advanced > blocked_limit)
+      throw failure(c.node().name() + " can't be stopped: writes need "
+                    + with_visible_characters(awaited)
+                    + ". It stays drained. Use --force to stop it anyway, or --undo");
+    if (now - began > drain_limit)
       throw failure(c.node().name() + " is still waiting for " + with_visible_characters(awaited));
     shown.update("waiting for " + awaited);
-    shown.wait(interval);
+    shown.wait(drain_interval);
     json = c.node().get(drain_path);
     if (!is_draining(json))
       throw failure(c.node().name()
                     + " is back in service: an operator wants it, or no other node "
                       "is ready");
   }
+  return json;
 }
 
 void drain(call& c) {
@@ -61,12 +92,12 @@ void drain(call& c) {
     c.out << c.node().name() << " is back in service\n";
     return;
   }
-  auto json = c.node().send("POST", drain_path, {{"force", c.has("--force") ? "true" : "false"}});
-  if (c.has("--wait")) {
-    wait_until_drained(c, std::move(json));
-    c.out << c.node().name() << " can be stopped\n";
-    return;
-  }
+  auto json = start_drain(c);
+  if (c.has("--wait"))
+    json = wait_until_drained(c, std::move(json));
+  json_document answer(json);
+  for (auto& x : answer.root()["silentNodes"].elements())
+    std::cerr << "nacre: warning: " << printable(cell(x)) << " doesn't answer\n";
   auto awaited = awaited_in(json);
   c.out << c.node().name()
         << (awaited.empty() ? " can be stopped\n"
@@ -157,9 +188,11 @@ void add_connection_commands(command_table& table) {
      .name = "drain",
      .help = "Drains a node before you stop it. Load balancers no longer use it, "
              "and its clients move to other nodes.",
-     .options = {{"--wait", "", "Return when the node can be stopped, or fail after 3 minutes."},
-                 {"--undo", "", "Undrain the node."},
-                 {"--force", "", "Drain it even if no other node can take its clients."}},
+     .options =
+       {{"--wait", "", "Return when the node can be stopped, or fail and say why not."},
+        {"--undo", "", "Undrain the node."},
+        {"--force", "",
+         "Drain it even if the other nodes can't take its clients, or can't write without it."}},
      .run = drain});
   table.push_back(
     {.subject = subject,

@@ -25,4 +25,9 @@ class wrong_password : public failure {
   using failure::failure;
 };
 
+/// The node's state doesn't allow this at the moment.
+class state_conflict : public failure {
+  using failure::failure;
+};
+
 } // namespace nacre::cli

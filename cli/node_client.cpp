@@ -83,6 +83,8 @@ std::string node_client::send(const std::string& method, const std::string& path
                     : name_ + " refuses this: " + refusal_in(answer.body));
   if (answer.status == 404 && reason == unknown_path)
     throw failure(name_ + " doesn't know this command. It may be older than this program");
+  if (answer.status == 409 && !reason.empty())
+    throw state_conflict(reason);
   bool is_missing = answer.status == 404
                     || std::find(std::begin(codes_of_missing), std::end(codes_of_missing), code)
                          != std::end(codes_of_missing);

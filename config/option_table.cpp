@@ -554,9 +554,9 @@ std::vector<option_row> liveness_and_push_rows() {
                     "immediately, all others within this time as one push."},
            at(push, &push_options::merge_window), 0, year_ms),
     number({.keys = {"nacre.push.warm-up-ms"},
-            .help = "Time after startup without pushes of empty lists. Clients are still "
-                    "registering again then."},
-           at(push, &push_options::warm_up), 0, 60'000),
+            .help = "How long a started node withholds empty lists of instances, while its clients "
+                    "register again."},
+           at(push, &push_options::warm_up), 0, 600'000),
     number({.keys = {"nacre.push.udp-ack-timeout-ms"},
             .help = "Time to wait for the acknowledgement of a datagram. After it, the datagram is "
                     "sent again."},

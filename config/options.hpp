@@ -84,7 +84,7 @@ struct liveness_options {
 struct push_options {
   milliseconds merge_window{500};
   /// For this long after a start, queries for empty lists are answered with a delay.
-  milliseconds warm_up{5'000};
+  milliseconds warm_up{75'000};
   milliseconds udp_ack_timeout{10'000};
   unsigned udp_retransmits = 1;
   std::size_t udp_pending_max = 100'000;

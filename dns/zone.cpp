@@ -2,7 +2,8 @@
 
 #include <algorithm>
 
-#include "actors/distro/has_all_data.hpp"
+#include "actors/distro/cluster_context.hpp"
+#include "actors/distro/readiness.hpp"
 #include "config/host_name.hpp"
 #include "logging/logs.hpp"
 #include "protocol/discovery/address_labels.hpp"
@@ -70,7 +71,7 @@ private:
     if (auto label = take_label(domain); domain == address_domain)
       if (auto address = address_in_label(label))
         return about_address(*address);
-    if (!has_all_data(node_))
+    if (why_not_serving(node_) != obstacle::none)
       return dns_code::servfail;
     return name.starts_with('_') ? about_srv_name(name) : about_name(name);
   }
@@ -133,7 +134,7 @@ private:
     auto& targets = *service.targets();
     auto ttl = options_.ttl_seconds;
     if (targets.all.empty())
-      return unless_in_doubt(dns_code::noerror);
+      return unless_in_doubt(dns_code::noerror, &service);
     if (query_.type == dns_type::any)
       response_.add_hinfo(ttl);
     else if (query_.type == dns_type::srv)
@@ -192,8 +193,8 @@ private:
   }
 
   /// Clients keep their lists after a failure, and ask another node. Not after an empty answer.
-  dns_code unless_in_doubt(dns_code code) const {
-    return may_lack_instances(node_, now_) ? dns_code::servfail : code;
+  dns_code unless_in_doubt(dns_code code, const service_view* service = nullptr) const {
+    return why_in_doubt(node_, service) == obstacle::none ? code : dns_code::servfail;
   }
 
   node_context& node_;

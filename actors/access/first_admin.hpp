@@ -1,6 +1,5 @@
 #pragma once
 
-#include <atomic>
 #include <filesystem>
 #include <string_view>
 
@@ -24,7 +23,7 @@ public:
   /// administrator.
   void update();
 
-  /// Whether the file exists if it has to, or can't be written. Any thread.
+  /// Whether the file exists if it has to, or can't be written.
   bool is_settled() const { return is_settled_; }
 
 private:
@@ -36,7 +35,7 @@ private:
   /// Also at the start, because an earlier run may have left a file.
   bool may_exist_ = true;
   bool can_write_ = true;
-  std::atomic<bool> is_settled_{false};
+  bool is_settled_ = false;
 };
 
 } // namespace nacre

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/readiness.hpp"
 #include "actors/node_context.hpp"
 
 namespace nacre {
@@ -18,8 +19,7 @@ std::vector<std::string> namespaces_in_use(const node_context& node);
 
 /// Whether this node knows everything that it should copy.
 inline bool is_ready_for_bridges(const node_context& node) {
-  return node.bridges.network && node.store.is_shown && !node.stopping
-         && (!node.cluster || node.cluster->serves());
+  return node.bridges.network && why_no_bridges(node) == obstacle::none;
 }
 
 } // namespace nacre

@@ -14,7 +14,7 @@ void config_bridge_state::start(node_context_ptr ctx) {
 void config_bridge_state::on(const caf::tick_atom&) {
   auto state = context->bridges.state.get();
   bridge_duty duty(*context);
-  bool is_ready = is_ready_for_bridges(*context);
+  bool is_ready = is_ready_for_bridges(*context) && why_no_configs(*context) == obstacle::none;
   // A paused link ends here, and starts again with the versions that were equal last.
   std::erase_if(links, [&](auto& x) {
     auto wanted = state->links.find(x.first);

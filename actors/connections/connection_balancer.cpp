@@ -4,6 +4,7 @@
 
 #include "actors/connections/draining.hpp"
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/readiness.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {
@@ -39,11 +40,17 @@ constexpr std::size_t settling_seconds = 300;
 constexpr std::size_t worthwhile_min = 20;
 constexpr std::size_t worthwhile_percent = 20;
 
-/// How many of `clients` to ask in each `moving_interval`.
-std::size_t per_tick(std::size_t clients) {
-  auto per_second = std::max(moved_per_second_min, clients / drain_seconds);
-  return per_second / static_cast<std::size_t>(1s / moving_interval);
+/// How many of `clients` to ask.
+std::size_t per_second(std::size_t clients) {
+  return std::max(moved_per_second_min, clients / drain_seconds);
 }
+
+/// The same for each `moving_interval`.
+std::size_t per_tick(std::size_t clients) {
+  return per_second(clients) / static_cast<std::size_t>(1s / moving_interval);
+}
+
+bool needs_configs(const connection& x) { return x.listens || x.was_refused_configs; }
 
 /// Whether the same runs of the same nodes take clients.
 bool same_nodes(const std::vector<node_load>& a, const std::vector<node_load>& b) {
@@ -76,6 +83,8 @@ void connection_balancer_state::on(const caf::tick_atom&) {
     rebalancing.reset();
   else if (context->is_draining())
     drain(now);
+  else if (why_no_configs(*context) != obstacle::none)
+    move_config_clients(now);
   else if (rebalancing)
     rebalance(now);
   else if (context->options.connections.rebalance)
@@ -120,7 +129,16 @@ void connection_balancer_state::hand_over_leadership(steady_time now) {
   self->send(context->store.raft.get(), transfer_leadership{});
 }
 
-std::size_t connection_balancer_state::move_clients(std::size_t count, steady_time now) {
+void connection_balancer_state::move_config_clients(steady_time now) {
+  rebalancing.reset();
+  if (nodes_for_clients(*context).empty())
+    return;
+  self->send(context->configs.listeners.get(), release_polls{});
+  move_clients(per_second(context->connections.table.size()), now, needs_configs);
+}
+
+std::size_t connection_balancer_state::move_clients(std::size_t count, steady_time now,
+                                                    bool (*is_chosen)(const connection&)) {
   client_shares shares(context->connections.table.size(), nodes_for_clients(*context));
   std::size_t asked = 0;
   auto wall = context->clock.wall();
@@ -129,7 +147,8 @@ std::size_t connection_balancer_state::move_clients(std::size_t count, steady_ti
       break;
     // The difference is negative if the clock was set back.
     bool is_new = std::chrono::abs(wall - x->info.connected_at) < arrival;
-    if (x->asked_to_move.load() != never || is_new || x->info.id.starts_with(bridge_prefix))
+    if (x->asked_to_move.load() != never || is_new || x->info.id.starts_with(bridge_prefix)
+        || (is_chosen && !is_chosen(*x)))
       continue;
     auto to = shares.next();
     if (!to)

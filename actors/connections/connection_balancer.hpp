@@ -41,8 +41,12 @@ private:
   void rebalance_when_settled(steady_time now);
   void start_round(const round& next);
   /// Asks up to `count` clients to move, those that are connected longest first.
+  /// @param is_chosen null for all
   /// @returns how many it has asked
-  std::size_t move_clients(std::size_t count, steady_time now);
+  std::size_t move_clients(std::size_t count, steady_time now,
+                           bool (*is_chosen)(const connection&) = nullptr);
+  /// While this node serves no configurations.
+  void move_config_clients(steady_time now);
 
   connection_balancer_actor::pointer self;
   node_context_ptr context;

@@ -4,6 +4,7 @@
 
 #include "actors/connections/connection_client.hpp"
 #include "actors/connections/watched_keys.hpp"
+#include "actors/distro/readiness.hpp"
 
 namespace nacre {
 
@@ -81,8 +82,11 @@ void connection_client_state::sync_watch(const start_watch& msg,
   for (auto& key : matched)
     if (!received.contains(key))
       changes.push_back({key, true});
+  // The SDK repeats this comparison every few minutes.
+  bool may_return =
+    msg.kind == watch_kind::services && why_withheld(*context, nullptr) != obstacle::none;
   for (auto& key : received)
-    if (!matched.contains(key))
+    if (!matched.contains(key) && !may_return)
       changes.push_back({key, false});
   auto now = context->clock.steady();
   for (auto& x : sync_messages({msg.kind, msg.pattern}, msg.initializing, std::move(changes)))

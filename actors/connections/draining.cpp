@@ -4,6 +4,7 @@
 
 #include "actors/distro/client_loads.hpp"
 #include "actors/distro/cluster_context.hpp"
+#include "actors/store/remaining_voters.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {
@@ -20,19 +21,31 @@ constexpr milliseconds registering{30'000};
 void notify_others(const node_context& context) {
   if (context.cluster)
     for (auto& peer : context.cluster->peers.all())
-      report_clients(context, *peer);
+      report_state(context, *peer);
 }
 
 std::string count_text(std::size_t count, std::string_view what) {
   return std::to_string(count) + (count == 1 ? " client " : " clients ") + std::string(what);
 }
 
-void add_needs_of_group(std::vector<std::string>& awaited, const store_view& group) {
-  for (auto& x : group.incomplete_members)
-    if (x.needs_this_node)
-      awaited.push_back(x.address + " to copy the replicated data");
-  if (group.is_needed_for_majority)
-    awaited.emplace_back("enough other voters to be a majority without this node");
+/// A voter that can't write doesn't count for the majority, and may never get the data.
+bool is_dispensable(const node_context& context, const store_view& group,
+                    const std::string& address) {
+  auto peer = context.cluster->peers.find(address);
+  auto report = peer ? peer->report.get() : nullptr;
+  return report && !report->can_write && std::ranges::count(group.voters, address) > 0;
+}
+
+void add_needs_of_group(drain_progress& progress, const node_context& context) {
+  auto why = why_others_cant_write(context);
+  if (auto group = context.store.view.get())
+    for (auto& x : group->incomplete_members)
+      if (x.needs_this_node && !(why.empty() && is_dispensable(context, *group, x.address)))
+        progress.awaited.push_back(x.address + " to copy the replicated data");
+  if (!why.empty()) {
+    progress.blocked_by = "enough other voters to be a majority without this node (" + why + ')';
+    progress.awaited.push_back(progress.blocked_by);
+  }
 }
 
 } // namespace
@@ -61,24 +74,26 @@ void stop_draining(node_context& context, std::string_view why) {
   logs::clients.info("drain-undone: this node is back in service, {}", why);
 }
 
-std::vector<std::string> awaited_while_draining(const node_context& context) {
-  std::vector<std::string> awaited;
+drain_progress progress_of_drain(const node_context& context) {
+  drain_progress progress;
+  auto& awaited = progress.awaited;
   auto now = context.clock.steady();
   auto since = context.draining_since.load();
   if (since == never)
-    return awaited;
+    return progress;
   auto lasted = now - since;
   if (lasted < context.options.connections.drain_notice)
     awaited.push_back("load balancers to notice that this node is not ready");
-  auto group = context.store.view.get();
-  if (group && !context.draining_is_forced)
-    add_needs_of_group(awaited, *group);
+  if (!context.draining_is_forced)
+    add_needs_of_group(progress, context);
   if (nodes_for_clients(context).empty()) {
     if (!context.draining_is_forced)
       awaited.push_back("another node that is ready to take clients");
-    return awaited;
+    return progress;
   }
-  if (group && group->leads_here)
+  // Without a majority, no other node may be able to lead.
+  if (auto group = context.store.view.get();
+      group && group->leads_here && why_others_cant_write(context).empty())
     awaited.push_back("another node to lead the Raft group");
   auto opened = context.clock.wall(since), present = context.clock.wall();
   // A client from the future was here before the clock was set back.
@@ -97,7 +112,7 @@ std::vector<std::string> awaited_while_draining(const node_context& context) {
     awaited.push_back(count_text(returned, "that came back"));
   if (registering_again > 0)
     awaited.push_back(count_text(registering_again, "to register at their new nodes"));
-  return awaited;
+  return progress;
 }
 
 } // namespace nacre

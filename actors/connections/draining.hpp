@@ -17,7 +17,13 @@ std::string start_draining(node_context& context, bool forced);
 /// Puts the node back into service.
 void stop_draining(node_context& context, std::string_view why);
 
-/// The reasons why a drained node can't be stopped yet, as texts for operators.
-std::vector<std::string> awaited_while_draining(const node_context& context);
+/// Why a drained node can't be stopped yet, as texts for operators.
+struct drain_progress {
+  std::vector<std::string> awaited;
+  /// One of them that waiting may not solve: the other nodes can't write without this one.
+  std::string blocked_by;
+};
+
+drain_progress progress_of_drain(const node_context& context);
 
 } // namespace nacre

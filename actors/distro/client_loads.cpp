@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/readiness.hpp"
 
 namespace nacre {
 
@@ -14,15 +15,25 @@ milliseconds report_term(const cluster_options& options) {
   return std::max(usual, 2 * options.heartbeat_interval);
 }
 
+node_report own_report(const node_context& context, const cluster_view& view) {
+  auto group = context.store.view.get();
+  node_report x;
+  x.is_sure = context.warm_up.is_over && why_in_doubt(context) == obstacle::none;
+  x.can_write = group && group->can_write && !context.store.is_full
+                && why_no_configs(context) == obstacle::none;
+  for (auto& other : view.members())
+    if (other.hears_us(context.clock.steady()))
+      x.linked.push_back(other.address);
+  return x;
+}
+
 } // namespace
 
 bool takes_clients(const node_context& context) {
-  auto group = context.store.view.get();
-  return !context.is_draining() && !context.stopping && context.store.is_shown
-         && (!context.cluster || (context.cluster->serves() && group && group->ready));
+  return why_no_clients(context) == obstacle::none;
 }
 
-void report_clients(const node_context& context, cluster_peer& to) {
+void report_state(const node_context& context, cluster_peer& to) {
   auto view = context.cluster->now();
   auto known = view->find(to.address);
   if (!known || known->level < wire_level::operations)
@@ -30,6 +41,8 @@ void report_clients(const node_context& context, cluster_peer& to) {
   context.cluster->send(to, client_load{context.connections.table.size(), takes_clients(context)});
   if (known->level >= wire_level::drain_state)
     context.cluster->send(to, drain_state{context.is_draining()});
+  if (known->level >= wire_level::node_reports)
+    context.cluster->send(to, own_report(context, *view));
 }
 
 std::vector<node_load> loads_of_others(const node_context& context) {

@@ -25,12 +25,12 @@ struct node_load {
   friend bool operator==(const node_load&, const node_load&) = default;
 };
 
-/// Whether clients may move to this node: it is ready, and neither drained nor stopping.
+/// Whether clients may move to this node.
 bool takes_clients(const node_context& context);
 
-/// Sends to another member the number of clients, and whether an operator drains this node. Leaves
-/// out what its release doesn't understand.
-void report_clients(const node_context& context, cluster_peer& to);
+/// Sends to another member the number of clients, whether an operator drains this node, and its
+/// `node_report`. Leaves out what its release doesn't understand.
+void report_state(const node_context& context, cluster_peer& to);
 
 /// All other members, sorted by address.
 std::vector<node_load> loads_of_others(const node_context& context);

@@ -64,6 +64,8 @@ public:
   cell<distro_load_actor> load;
   peer_counters counters;
   peer_clients clients;
+  /// Its last report. Null if there was none, or it has an older release.
+  cell<std::shared_ptr<const node_report>> report;
 
   /// Whether there is a link to send over.
   bool open() const { return link_.get() != nullptr; }

@@ -89,6 +89,7 @@ cluster_view::cluster_view(const cluster_view& before, own_state own, std::vecto
     return was && is_back(*was, x);
   });
   reunited_ = reunited ? now : before.reunited_;
+  cut_ended_ = before.is_cut_off_ && before.serves() ? now : before.cut_ended_;
 }
 
 wire_level cluster_view::common_level(wire_level assumed) const {

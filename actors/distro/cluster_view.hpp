@@ -190,6 +190,9 @@ public:
   /// serving instances that this node has removed.
   bool is_cut_off() const { return is_cut_off_; }
 
+  /// When this node was last cut off while it served clients, or `never`.
+  steady_time cut_ended() const { return cut_ended_; }
+
   /// When contact with a silent member was last restored, or `never`. Until then, clients may have
   /// sent their heartbeats to that member.
   steady_time reunited() const { return reunited_; }
@@ -234,6 +237,7 @@ private:
   std::uint64_t ring_number_ = 1;
   bool has_quorum_contact_;
   bool is_cut_off_;
+  steady_time cut_ended_ = never;
   steady_time reunited_ = never;
 };
 

@@ -270,7 +270,7 @@ void distro_peer_state::send_heartbeat() {
       x.others.push_back({other.address, other.incarnation,
                           other.dead ? -1 : to_ms(std::max(0ms, now - other.last_alive))});
   send(std::move(x));
-  report_clients(*context, *peer);
+  report_state(*context, *peer);
   if (auto known = view->find(peer->address); known && known->level >= wire_level::cluster_level)
     send(cluster_level{context->cluster->common_level()});
 }
@@ -456,6 +456,10 @@ void distro_peer_state::on_peer(removed_members& msg) {
 
 void distro_peer_state::on_peer(const cluster_level& msg) {
   context->cluster->assume_level(msg.level);
+}
+
+void distro_peer_state::on_peer(node_report& msg) {
+  peer->report.set(std::make_shared<const node_report>(std::move(msg)));
 }
 
 // --- clients ---

@@ -84,6 +84,7 @@ private:
   void on_peer(probe_findings& msg);
   void on_peer(removed_members& msg);
   void on_peer(const cluster_level& msg);
+  void on_peer(node_report& msg);
   void on_peer(history_query& msg);
   void on_peer(history_answer& msg);
   void on_peer(read_query& msg);

@@ -23,6 +23,8 @@ struct xds_content {
   std::vector<std::string> names = {};
   /// The list of all services exceeds its limit, and has no bytes.
   bool is_too_large = false;
+  /// The list of all services may lack some that clients know from before the start of this node.
+  bool is_partial = false;
 };
 
 using xds_content_ptr = std::shared_ptr<const xds_content>;

@@ -19,6 +19,10 @@ constexpr auto rebuild_retry = 200ms;
 /// Maximum time for which a subscriber's first list is held back. SDKs wait 3 s for a response.
 constexpr auto first_list_patience = 2s;
 
+/// Most providers return within this part of the warm-up. Later, waiting would only slow down the
+/// start of applications.
+constexpr auto quick_return = 10s;
+
 } // namespace
 
 void service_state::start(node_context_ptr ctx, service_ref service) {
@@ -134,16 +138,23 @@ void service_state::complete_when_rebuilt(const ticket_ptr& answer) {
 }
 
 void service_state::complete_when_listed(const ticket_ptr& answer) {
-  if (!answer || rebuild || present || !context->warming_up(context->clock.steady()))
+  auto began = context->warm_up.began.load();
+  bool expects_providers =
+    !context->warm_up.is_over && (began == never || context->clock.steady() - began < quick_return);
+  if (!answer || rebuild || present || !expects_providers)
     return complete_when_rebuilt(answer);
-  if (first_lists.empty())
-    self->delayed_send(self, first_list_patience, release_first_lists{});
-  first_lists.push_back(answer);
+  self->delayed_send(self, first_list_patience, release_first_lists{});
+  first_lists.emplace_back(context->clock.steady() + first_list_patience, answer);
 }
 
 void service_state::on(const release_first_lists&) {
-  for (auto& answer : std::exchange(first_lists, {}))
-    complete(answer);
+  auto now = context->clock.steady();
+  // The timer has another clock, and may be a little early.
+  auto end =
+    std::ranges::find_if(first_lists, [&](auto& x) { return !present && x.first > now + 100ms; });
+  for (auto i = first_lists.begin(); i != end; ++i)
+    complete(i->second);
+  first_lists.erase(first_lists.begin(), end);
 }
 
 /// Only ephemeral instances are rejected: a persistent one makes the service persistent.
@@ -259,10 +270,11 @@ void service_state::on(const client_deregister_service& msg) {
   auto known = table->publications().find(msg.lease->client);
   if (!known || (*known)->lease != msg.lease)
     return finish_change(false, msg.answer);
-  auto gone = table->withdraw(msg.lease->client, context->next_ref_time());
+  bool on_request = msg.cause.why == change_reason::request;
+  auto gone = table->withdraw(msg.lease->client, context->next_ref_time(), on_request);
   remember_change(gone.get(), nullptr, msg.cause);
   finish_change(true, msg.answer);
-  if (msg.cause.why == change_reason::request)
+  if (on_request)
     notify_moved(*gone, true);
   note_use();
 }

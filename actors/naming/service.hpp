@@ -102,8 +102,9 @@ private:
   share counted{};
   /// `foreign` of the published view.
   source_choice_ptr shown_foreign;
-  /// Answers to subscribers that wait for the first publisher while the node warms up.
-  std::vector<ticket_ptr> first_lists;
+  /// Answers to subscribers that wait for the first publisher while the node warms up, and until
+  /// when.
+  std::vector<std::pair<steady_time, ticket_ptr>> first_lists;
   /// `is_present` of the published view.
   bool present = false;
   /// When the service was last used. Only relevant without publishers.

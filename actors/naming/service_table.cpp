@@ -1,6 +1,7 @@
 #include "actors/naming/service_table.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "protocol/sites/rules.hpp"
@@ -11,6 +12,14 @@ namespace {
 
 bool is_connection(const publication& x) { return is_connection(x.lease->client.kind); }
 bool is_copy(const publication& x) { return x.lease->client.is_bridge(); }
+
+bool leaves_a_cluster(const publication& before, const publication& now) {
+  std::set<std::string_view> clusters;
+  for (auto& x : now.instances)
+    clusters.insert(x.cluster_name);
+  return std::any_of(before.instances.begin(), before.instances.end(),
+                     [&](auto& x) { return !clusters.contains(x.cluster_name); });
+}
 
 std::uint32_t size_of(const publication& x) {
   return static_cast<std::uint32_t>(x.instances.size());
@@ -137,6 +146,7 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now) {
   if (!is_copy(*x) || next.kind == service_kind::undecided)
     next.kind = kind;
   next.listed = true;
+  next.has_removals = next.has_removals || (before && leaves_a_cluster(*before, *x));
   next.instances += size_of(*x) - (before ? size_of(*before) : 0);
   next.unhealthy += unhealthy_in(*x) - (before ? unhealthy_in(*before) : 0);
   next.disabled += disabled_in(*x) - (before ? disabled_in(*before) : 0);
@@ -146,13 +156,15 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now) {
   return {before ? publish_result::updated : publish_result::added, std::move(before)};
 }
 
-publication_ptr service_table::withdraw(const client_id& client, wall_time now) {
+publication_ptr service_table::withdraw(const client_id& client, wall_time now, bool on_request) {
   auto known = view_->publications.find(client);
   if (!known)
     return nullptr;
   auto gone = *known;
   auto& next = change();
   next.publications = next.publications.without(client);
+  next.has_removals = true;
+  next.was_deregistered = on_request;
   next.instances -= size_of(*gone);
   next.unhealthy -= unhealthy_in(*gone);
   next.disabled -= disabled_in(*gone);
@@ -231,6 +243,8 @@ void service_table::continue_after(const service_view& last) {
   next.ref_time = last.ref_time;
   next.kind = last.kind;
   next.listed = last.listed;
+  next.has_removals = last.has_removals;
+  next.was_deregistered = last.was_deregistered;
   // The rebuilt content may differ from `last`, so it needs a time of its own.
   touch(next, last.ref_time);
 }

@@ -36,7 +36,7 @@ public:
   publish_result publish(const publication_ptr& x, wall_time now);
 
   /// @returns what the client had published, null if nothing
-  publication_ptr withdraw(const client_id& client, wall_time now);
+  publication_ptr withdraw(const client_id& client, wall_time now, bool on_request = false);
 
   /// @returns whether the subscription is new or differs from the client's previous one
   bool subscribe(const subscriber_ptr& x);

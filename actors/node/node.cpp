@@ -13,6 +13,7 @@
 #include "actors/connections/fuzzy_watch.hpp"
 #include "actors/distro/beat_relay.hpp"
 #include "actors/distro/membership.hpp"
+#include "actors/distro/readiness.hpp"
 #include "actors/health/health_check.hpp"
 #include "actors/naming/client_shard.hpp"
 #include "actors/naming/override_keeper.hpp"
@@ -108,6 +109,20 @@ void node_state::start(node_context_ptr ctx) {
   for (std::size_t i = 0; i < places.size(); ++i)
     if (!places[i].take_over()) // otherwise, it is still running after a failure of the root actor
       places[i].spawn(children.next_birth(i));
+  on(caf::tick_atom_v);
+}
+
+void node_state::on(const caf::tick_atom&) {
+  constexpr milliseconds interval{100};
+  auto& warm_up = context->warm_up;
+  if (warm_up.is_over)
+    return;
+  if (why_not_serving(*context) != obstacle::none)
+    warm_up.began = never;
+  else if (warm_up.began.load() == never)
+    warm_up.began = context->clock.steady();
+  warm_up.is_over = why_withheld(*context, nullptr) == obstacle::none;
+  self->delayed_send(self, interval, caf::tick_atom_v);
 }
 
 void node_state::on_down(const caf::down_msg& msg) {
@@ -149,7 +164,7 @@ std::string node_state::summary() const {
 void node_state::details(json_writer& out) const {
   out.field("children", children.size())
     .field("restarts", children.restarts())
-    .field("warmingUp", context->warming_up(context->clock.steady()))
+    .field("warmingUp", !context->warm_up.is_over)
     .field("stopping", stopping);
 }
 

@@ -18,6 +18,8 @@ struct node_state : supervising_state<std::size_t> {
   void start(node_context_ptr context);
 
   void on(const respawn_child& msg);
+  /// Only until the warm-up is over.
+  void on(const caf::tick_atom&);
 
   std::string summary() const;
   void details(json_writer& out) const;

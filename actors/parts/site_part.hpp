@@ -46,8 +46,6 @@ struct site_part {
   group_listings listings;
   /// The node is starting, and waits for the lists of followed sites.
   std::atomic<bool> is_loading{false};
-  /// When that has ended. Clients can only return from then on.
-  std::atomic<steady_time> loaded_at{never};
   refusal_counter refused_lists;
 
   /// Null in tests without a network. Then nothing is read.

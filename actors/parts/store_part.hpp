@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <cstdint>
 #include <memory>
 
 #include "actors/base/cell.hpp"
@@ -30,6 +31,16 @@ struct store_sizes {
   milliseconds check_pause{600'000};
 };
 
+/// How the replicated state of this node compares with that of the others.
+enum class store_standing : std::uint8_t {
+  /// As far as this node knows.
+  current,
+  /// It has never had the whole state of its group.
+  incomplete,
+  /// It can't keep up, and reaches a node with a newer state.
+  behind,
+};
+
 /// Replicated data: the Raft group that agrees on changes, and its disk.
 struct store_part {
   cell<change_keeper_actor> change_keeper;
@@ -44,6 +55,7 @@ struct store_part {
   cell<store_view_ptr> view;
   /// True once queries return the committed state known to this node.
   std::atomic<bool> is_shown{false};
+  std::atomic<store_standing> standing{store_standing::current};
 
   /// Once the node runs, only `store_writer` uses it, except for `copy` and `size`.
   std::shared_ptr<store_disk> disk;
@@ -59,6 +71,8 @@ struct store_part {
   std::atomic<std::int64_t> pending_writes{0};
   /// The disk can't be written, so no change can be committed.
   std::atomic<bool> fails{false};
+  /// The file system has no room left, although no write may have failed yet.
+  std::atomic<bool> is_full{false};
   /// A write has found damaged pages in the database.
   std::atomic<bool> is_damaged{false};
 };

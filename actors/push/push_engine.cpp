@@ -1,5 +1,8 @@
 #include "actors/push/push_engine.hpp"
 
+#include <algorithm>
+
+#include "actors/distro/readiness.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/push_packet.hpp"
 
@@ -13,6 +16,9 @@ constexpr std::size_t tasks_max = 1'000'000;
 
 /// How often to check whether pushes have been switched on again.
 constexpr milliseconds paused_check{500};
+
+/// How often to check whether an empty list may be pushed now.
+constexpr milliseconds doubt_check{1'000};
 
 /// Minimum time between two warnings about the list of one service.
 constexpr milliseconds warned_interval{60'000};
@@ -51,19 +57,23 @@ void push_engine_state::on(const service_subscribed& msg) {
   auto now = context->clock.steady();
   push_delay_task task{false, {msg.who->lease->client}, now};
   auto view = context->naming.directory.find(service->view());
-  if (!view || hold_back(*view, task, now))
+  if (!view || hold_back(*view, task))
     return;
   packets.clear();
   push_to(*view, msg.who, task);
 }
 
-bool push_engine_state::hold_back(const service_view& view, const push_delay_task& task,
-                                  steady_time now) {
-  if (view.has_instances() || !context->warming_up(now))
+bool push_engine_state::hold_back(const service_view& view, const push_delay_task& task) {
+  if (why_withheld(*context, &view) == obstacle::none)
     return false;
-  tasks->submit_later(view.key, task, now, context->warm_from() - now);
-  run();
+  postpone(view, task);
   return true;
+}
+
+void push_engine_state::postpone(const service_view& view, const push_delay_task& task) {
+  auto now = context->clock.steady();
+  tasks->submit_later(view.key, task, now, doubt_check);
+  timer.set(self, now + doubt_check, now);
 }
 
 void push_engine_state::on(const timer_fired& msg) {
@@ -84,7 +94,7 @@ void push_engine_state::run() {
 
 void push_engine_state::push(const service_ref& service, const push_delay_task& task) {
   auto view = context->naming.directory.find(service->view());
-  if (!view || hold_back(*view, task, context->clock.steady()))
+  if (!view || hold_back(*view, task))
     return;
   packets.clear();
   if (task.to_all)
@@ -99,6 +109,9 @@ void push_engine_state::push(const service_ref& service, const push_delay_task& 
 void push_engine_state::push_to(const service_view& view, const subscriber_ptr& who,
                                 const push_delay_task& task) {
   auto& client = who->lease->client;
+  auto is_withheld = [&](auto& x) { return why_withheld(*context, &view, x) != obstacle::none; };
+  if (!context->warm_up.is_over && std::ranges::all_of(who->clusters, is_withheld))
+    return postpone(view, {false, {client}, task.since});
   if (client.kind == client_kind::connection) {
     if (auto x = context->connections.table.find(client.ip))
       self->send(x->actor.get(), view_push{service_view_ptr(&view), task.since});

@@ -3,14 +3,12 @@
 #include <algorithm>
 #include <tuple>
 
+#include "actors/distro/readiness.hpp"
 #include "protocol/sites/rules.hpp"
 
 namespace nacre {
 
 namespace {
-
-/// After a restart of a whole site, its clients take up to this time to register again.
-constexpr milliseconds clients_return_within{30'000};
 
 std::vector<instance> exported_instances(const service_view& service) {
   std::vector<instance> all;
@@ -56,6 +54,7 @@ bool is_up_to_date(const node_context& node, const std::optional<feed_cursor>& c
 std::string feed_page(const node_context& node, const std::vector<watch_pattern>& patterns,
                       const std::optional<feed_cursor>& cursor) {
   auto& services = node.naming.directory;
+  bool is_in_doubt = why_in_doubt(node) != obstacle::none;
   // Read before the scan: the position must not pass a change that the scan may have missed.
   auto last = services.last_stamp();
   auto at = cursor.value_or(feed_cursor());
@@ -78,7 +77,9 @@ std::string feed_page(const node_context& node, const std::vector<watch_pattern>
   for (; next != changes.end() && out.size() < node.options.sites.page_bytes; ++next) {
     auto& [stamp, view] = *next;
     // The end of a pass removes the lists that it has not named.
-    if (auto list = exported_instances(*view); !list.empty() || stamp > at.began)
+    bool has_ended =
+      stamp > at.began && (!is_in_doubt || view->has_removals || view->instances > 0);
+    if (auto list = exported_instances(*view); !list.empty() || has_ended)
       write_feed_list(out, view->key->view(), list);
     at.position = std::min(stamp, last);
   }
@@ -88,7 +89,7 @@ std::string feed_page(const node_context& node, const std::vector<watch_pattern>
     .field("store", store_id(node))
     .field("evacuated", node.sites.settings.get()->evacuations.contains(this_site))
     .field("needsLogin", node.access.table.protects(access_scope::client))
-    .field("justStarted", node.clock.steady() < node.warm_from() + clients_return_within)
+    .field("justStarted", is_in_doubt)
     .field("fresh", is_fresh)
     .field("more", has_more)
     .field("cursor", at.text());

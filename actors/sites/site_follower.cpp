@@ -91,10 +91,7 @@ void site_follower_state::end_loading(steady_time now) {
       && !std::all_of(polls.begin(), polls.end(), [](auto& x) { return x.second->is_settled(); }))
     return;
   has_ended_loading = true;
-  auto done = std::make_shared<countdown>([node = context] {
-    node->sites.loaded_at = node->clock.steady();
-    node->sites.is_loading = false;
-  });
+  auto done = std::make_shared<countdown>([node = context] { node->sites.is_loading = false; });
   for (auto& [site, poll] : polls)
     poll->lists.notify_all(done);
 }

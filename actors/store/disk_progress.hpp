@@ -34,6 +34,7 @@ struct disk_progress {
 
   /// Why the disk failed; empty while it works.
   std::string failure;
+  steady_time failed_at = never;
   bool retry_is_scheduled = false;
 
   /// Whether so much time has passed since the last round that the commit index is worth a round.

@@ -24,8 +24,8 @@ constexpr milliseconds lone_tick_interval{250};
 /// use an old list, but not an empty one.
 constexpr milliseconds showing_patience{5'000};
 
-/// A node without any state waits longer if others have some, as clients would believe its empty
-/// lists. It doesn't wait forever: ephemeral instances need no leader.
+/// A node without any state waits longer if it can get one from others: clients are better off
+/// there. It doesn't wait forever, as ephemeral instances need no leader.
 constexpr milliseconds blank_showing_patience{60'000};
 
 constexpr auto disk_retry = 1s;
@@ -45,6 +45,8 @@ void store_state::start(node_context_ptr ctx) {
     has_joined = ready = before->ready; // a restarted actor must not make the node unready
   reset_configs();
   if (context->cluster) {
+    if (!context->store.is_shown)
+      context->access.table.set_complete(false);
     members.emplace(context->cluster->self, context->options.cluster);
     list_members(); // a hello without a list would say that this node stops
   }
@@ -134,7 +136,8 @@ void store_state::apply_committed() {
   // A restarted actor applies its log again.
   if (auto last = state.configs().last_number; last > context->configs.last_change)
     context->configs.last_change = last;
-  if (!shown && may_show())
+  note_group_commit();
+  if (!shown && leader() != raft::nobody && !configs.is_loading && has_caught_up_at(state_at))
     return show_state();
   if (!shown || out.effects.empty())
     return;
@@ -142,16 +145,21 @@ void store_state::apply_committed() {
   self->send(context->store.publisher.get(), std::move(out));
 }
 
-/// An entry of the current term shows that the state includes everything that earlier leaders
-/// acknowledged.
-bool store_state::may_show() const {
-  bool is_current =
-    state_at == core->commit() && state_at > 0 && core->entries().term_at(state_at) == core->term();
-  return is_current && leader() != raft::nobody && !configs.is_loading;
+/// The leader knows the commit index only once an entry of its own term is committed.
+void store_state::note_group_commit() {
+  if (!caught_up && leader() != raft::nobody && state_at >= joined_at
+      && !has_caught_up_at(state_at))
+    joined_at = holds(store_rule::serve_after_catching_up) ? core->group_commit() : core->commit();
+}
+
+bool store_state::has_caught_up_at(std::uint64_t index) const {
+  auto& log = core->entries();
+  return joined_at > 0 && index >= joined_at && log.knows(joined_at)
+         && log.term_at(joined_at) == core->term();
 }
 
 void store_state::show_if_without_leader(steady_time now) {
-  bool lacks_all = state_at == 0 && members->any_keeps_something(now);
+  bool lacks_all = state_at == 0 && disk.failure.empty() && members->any_keeps_something(now);
   auto patience = lacks_all ? blank_showing_patience : showing_patience;
   // A node whose disk fails can't follow a leader, so it doesn't matter when there was one.
   auto alone_since = disk.failure.empty() ? std::max(began, without_leader_since) : began;
@@ -268,6 +276,7 @@ void store_state::disk_fails(const std::string& why) {
     logs::store.error(
       "store-disk-failed: {}; until it works, this node can't confirm replicated writes", why);
   disk.failure = why;
+  disk.failed_at = context->clock.steady();
   if (configs.is_loading)
     note_path(store_path::disk_failed_while_loading);
   context->store.fails = true;

@@ -65,7 +65,11 @@ private:
   void work();
   void apply_committed();
   void apply(const raft::entry& x, entries_committed& out);
-  bool may_show() const;
+  /// Finds out up to which index this node has to catch up.
+  void note_group_commit();
+  /// Whether the entries up to `index` include all that the group had committed when this node
+  /// joined.
+  bool has_caught_up_at(std::uint64_t index) const;
   void show_if_without_leader(steady_time now);
   /// Publishes the whole state.
   void show_state();
@@ -189,7 +193,11 @@ private:
   void note_participation(steady_time now, const std::string& conflict);
   /// Whether the disk fails, and this node can serve what it has meanwhile.
   bool does_without_disk(steady_time now) const;
-  bool is_needed_for_majority() const;
+  bool is_incomplete(steady_time now) const;
+  /// Updates `lag`, and tells the other actors whether they may serve the replicated state.
+  void note_standing(steady_time now);
+  /// Whether another node has data that this one should get before the next one is restarted.
+  bool awaits_data(steady_time now) const;
   void publish_view(const std::string& conflict);
   void add_contents(store_view& x) const;
   void log_leader(steady_time now);
@@ -286,6 +294,12 @@ private:
   /// The commit index of the group when this node joined it, and whether queries include it.
   std::uint64_t joined_at = 0;
   bool caught_up = false;
+  struct {
+    /// A state that another node had at that time, and this one lacks.
+    store_members::applied_state wanted;
+    steady_time since = never;
+    bool is_behind = false;
+  } lag;
   /// Whether this node votes, or has found out that it can't at present.
   bool has_joined = false;
   /// Whether a rolling restart may continue with the next node, see `store_view`.

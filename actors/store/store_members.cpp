@@ -122,10 +122,13 @@ bool store_members::any_has_leader(steady_time now) const {
   });
 }
 
+std::size_t store_members::reachable(steady_time now) const {
+  return static_cast<std::size_t>(std::count_if(stores_.begin(), stores_.end(),
+                                                [&](auto& x) { return is_fresh(x.second, now); }));
+}
+
 bool store_members::hears_majority(steady_time now) const {
-  auto heard =
-    std::count_if(stores_.begin(), stores_.end(), [&](auto& x) { return is_fresh(x.second, now); });
-  return static_cast<std::size_t>(heard) + 1 > listed_.size() / 2;
+  return reachable(now) + 1 > listed_.size() / 2;
 }
 
 bool store_members::stays(raft::member_id id, steady_time now) const {
@@ -140,6 +143,16 @@ std::size_t store_members::staying(const raft::membership& group, raft::member_i
   auto count = std::count_if(group.voters.begin(), group.voters.end(),
                              [&](raft::member_id x) { return x != self && stays(x, now); });
   return static_cast<std::size_t>(count);
+}
+
+store_members::applied_state store_members::newest_state(std::uint64_t group,
+                                                         steady_time now) const {
+  applied_state newest;
+  for (auto& [address, x] : stores_)
+    if (x.group == group && x.contents && !x.contents->is_loading
+        && x.contents->state_at > newest.index && stays(x.id, now))
+      newest = {x.contents->state_at, address};
+  return newest;
 }
 
 // --- contents of configurations ---

@@ -93,10 +93,19 @@ public:
   bool any_has_leader(steady_time now) const;
   /// Whether this node and all reachable ones are more than half of the listed nodes.
   bool hears_majority(steady_time now) const;
+  bool hears_all(steady_time now) const { return reachable(now) + 1 >= listed_.size(); }
   /// Whether that store is reachable and is not about to stop.
   bool stays(raft::member_id id, steady_time now) const;
   /// The number of voters that stay, without `self`.
   std::size_t staying(const raft::membership& group, raft::member_id self, steady_time now) const;
+
+  /// How much of the log the store at an address has applied.
+  struct applied_state {
+    std::uint64_t index = 0;
+    std::string address;
+  };
+  /// The newest state among the reachable stores of this group that have its contents.
+  applied_state newest_state(std::uint64_t group, steady_time now) const;
 
   /// Call this regularly with the number of contents that this node lacks.
   void note_own_missing(std::uint64_t count) { own_missing_ = count; }
@@ -138,6 +147,7 @@ public:
 
 private:
   bool is_fresh(const known& x, steady_time now) const { return now - x.heard < hello_term; }
+  std::size_t reachable(steady_time now) const;
   bool will_stop(const known& x, steady_time now) const {
     return x.said.members.empty() || now - x.stop_heard < stop_term;
   }

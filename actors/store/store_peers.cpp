@@ -172,6 +172,7 @@ void store_state::leave_group(std::string_view why) {
   showing = random_id(); // log indexes of the old group mean nothing now
   caught_up = false;
   joined_at = 0;
+  lag = {};
   complete(std::exchange(transfer, nullptr));
   join_anew();
 }

@@ -3,6 +3,7 @@
 
 #include "actors/distro/cluster_context.hpp"
 #include "actors/store/store.hpp"
+#include "actors/store/store_rules.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/json_writer.hpp"
 
@@ -22,6 +23,12 @@ constexpr milliseconds first_leader_patience{10'000};
 /// longer if it reaches a majority, as they are likely to elect a leader soon.
 constexpr milliseconds lonely_patience{5'000};
 constexpr milliseconds beginning_patience{30'000};
+
+/// Each follower lags for a moment, and for longer under load.
+constexpr milliseconds lag_patience{3'000};
+
+/// On a full disk, some writes succeed between those that fail.
+constexpr milliseconds disk_probation{5'000};
 
 } // namespace
 
@@ -87,16 +94,7 @@ std::string store_state::conflict(steady_time now) const {
 }
 
 void store_state::note_participation(steady_time now, const std::string& conflict) {
-  if (core && leader() != raft::nobody && !caught_up) {
-    auto& log = core->entries();
-    // The leader knows the commit index only once an entry of its own term is committed.
-    auto is_of_term = [&] {
-      return log.knows(joined_at) && log.term_at(joined_at) == core->term();
-    };
-    if (joined_at == 0 || (seen_index() >= joined_at && !is_of_term()))
-      joined_at = core->group_commit();
-    caught_up = joined_at > 0 && seen_index() >= joined_at && is_of_term();
-  }
+  caught_up = caught_up || (leader() != raft::nobody && has_caught_up_at(seen_index()));
   if (!members) {
     ready = true;
     return;
@@ -114,8 +112,54 @@ void store_state::note_participation(steady_time now, const std::string& conflic
   auto patience = members->hears_majority(now) ? beginning_patience : lonely_patience;
   has_joined = has_joined || votes_here() || does_without_disk(now) || !conflict.empty()
                || now - leader_heard >= patience;
+  note_standing(now);
   // A restarted actor has not published the state whose contents it loads.
-  ready = has_joined && (!configs.is_loading || (ready && !shown));
+  ready = has_joined && (!configs.is_loading || (ready && !shown)) && !awaits_data(now);
+}
+
+/// A state in which this node is a member includes all that was committed before it joined.
+bool store_state::is_incomplete(steady_time now) const {
+  if (!members->rival(identity.group, now).empty() && has_no_data())
+    return true;
+  if (caught_up || !core || state_at == 0)
+    return !caught_up;
+  if (!core->entries().knows(state_at)) // a snapshot is on its way to the disk
+    return context->store.standing == store_standing::incomplete;
+  auto& group = core->entries().members_at(state_at);
+  return !group.has_voter(identity.self) && !group.has_learner(identity.self);
+}
+
+void store_state::note_standing(steady_time now) {
+  if (identity.self == raft::nobody)
+    return;
+  auto own = shown ? seen_index() : state_at;
+  auto newest = members->newest_state(identity.group, now);
+  if (leader() != raft::nobody && members->stays(leader(), now)
+      && core->group_commit() > newest.index)
+    newest = {core->group_commit(), address_of(leader())};
+  bool is_late = now - lag.since >= lag_patience;
+  if (newest.index <= own)
+    lag = {};
+  else if (own >= lag.wanted.index)
+    lag = {std::move(newest), now, lag.is_behind && is_late};
+  else if (is_late || !caught_up || !hindrance().empty())
+    lag.is_behind = true;
+  using enum store_standing;
+  context->store.standing = is_incomplete(now) && holds(store_rule::refuse_when_incomplete)
+                              ? incomplete
+                            : lag.is_behind && holds(store_rule::refuse_when_behind) ? behind
+                                                                                     : current;
+  context->access.table.set_complete(context->store.is_shown && context->store.standing == current);
+}
+
+/// Without a leader, a node can't catch up, and an ordered start must go on with the next one. But
+/// if all are running, the next restart may erase the last copy.
+bool store_state::awaits_data(steady_time now) const {
+  auto standing = context->store.standing.load();
+  if (standing == store_standing::incomplete)
+    return members->any_keeps_something(now)
+           && (members->any_has_leader(now) || members->hears_all(now));
+  return standing == store_standing::behind && members->any_has_leader(now);
 }
 
 /// A node gets its vote only when it has all data.
@@ -129,23 +173,13 @@ bool store_state::votes_here() const {
          && core->entries().members_at(core->commit()).has_voter(identity.self);
 }
 
-bool store_state::is_needed_for_majority() const {
-  if (!members || leader() == raft::nobody || members->shrinks_on_stop())
-    return false;
-  auto view = context->cluster->now();
-  auto& voters = core->entries().members().voters;
-  auto others = std::count_if(voters.begin(), voters.end(), [&](auto id) {
-    auto* x =
-      members->stays(id, context->clock.steady()) ? view->find(members->home_of(id)) : nullptr;
-    return x && !x->drained;
-  });
-  return static_cast<std::size_t>(others) <= voters.size() / 2;
-}
-
 void store_state::publish_view(const std::string& conflict) {
+  auto now = context->clock.steady();
   store_view x;
   x.leader = address_of(leader());
   x.votes_here = votes_here();
+  x.can_write = x.votes_here && now >= disk.failed_at + disk_probation;
+  x.newer_member = lag.is_behind ? lag.wanted.address : "";
   x.ready = ready;
   x.problem = hindrance();
   if (x.problem.empty())
@@ -154,11 +188,14 @@ void store_state::publish_view(const std::string& conflict) {
     x.group = identity.group;
     x.term = core->term();
     x.leads_here = core->leads();
-    for (auto id : core->entries().members().voters)
+    for (auto id : core->entries().members().voters) {
       if (auto address = address_of(id); !address.empty())
         x.voters.push_back(std::move(address));
+      if (members && members->stays(id, now))
+        x.staying_voters.push_back(members->home_of(id));
+    }
     x.voter_count = core->entries().members().voters.size();
-    x.is_needed_for_majority = is_needed_for_majority();
+    x.shrinks_on_stop = members && members->shrinks_on_stop();
   }
   if (x.voter_count > 0)
     x.expected_voters = members ? members->expected_voters() : 1;

@@ -4,7 +4,7 @@
 
 namespace nacre {
 
-/// The rules that keep acknowledged writes safe next to the log. A test breaks them one at a time,
+/// The rules that keep acknowledged writes safe and visible. A test breaks them one at a time,
 /// and checks that the simulation notices.
 enum class store_rule : std::uint8_t {
   none,
@@ -24,6 +24,16 @@ enum class store_rule : std::uint8_t {
   keep_votes_of_stopped,
   /// Remove a voter only if a majority of the rest is a majority of the listed nodes.
   keep_majority_of_list,
+  /// A node that starts and has a leader first applies what the group has committed.
+  serve_after_catching_up,
+  /// Serve no configurations without ever having had the whole state.
+  refuse_when_incomplete,
+  /// Serve none while another node has a newer state, and this one can't follow.
+  refuse_when_behind,
+  /// A drain counts only voters whose disks work.
+  count_only_writing_voters,
+  /// A drain counts only voters that reach each other.
+  count_only_linked_voters,
 };
 
 /// Always true. Only the program with the tests replaces this function.

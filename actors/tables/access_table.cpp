@@ -96,7 +96,8 @@ std::string access_table::identity_of(outside_user x) const {
 bool access_table::protects(access_scope scope) const {
   auto is_on = [this](const std::optional<bool>& own) {
     // Otherwise, nobody could use the API before the first administrator is created.
-    return own ? *own && (options_.enabled || now().view.has_admin()) : options_.enabled;
+    return own ? *own && (options_.enabled || !is_complete_ || now().view.has_admin())
+               : options_.enabled;
   };
   switch (scope) {
     case access_scope::client:

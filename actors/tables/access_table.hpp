@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -42,6 +43,10 @@ public:
 
   void set(std::shared_ptr<const access_state> state);
 
+  /// Whether this node would know an administrator if there were one. Only `store` calls this.
+  void set_complete(bool x) { is_complete_ = x; }
+  bool is_complete() const { return is_complete_; }
+
   /// Valid until the thread calls this again.
   const version& now() const { return current_.get(); }
 
@@ -69,6 +74,7 @@ private:
   /// Outside users in one of these groups are administrators.
   const std::vector<std::string> admin_groups_;
   published<version> current_;
+  std::atomic<bool> is_complete_{true};
 };
 
 } // namespace nacre

@@ -112,7 +112,7 @@ constexpr std::size_t hosts_of_parts_max = 16'384;
 
 } // namespace
 
-rendered_hosts_ptr service_view::hosts_of(const instance_selection& wanted) const {
+const std::vector<std::string>& service_view::cluster_names() const {
   auto& made = lists.get();
   std::call_once(made.names_once, [&] {
     std::set<std::string> names;
@@ -124,14 +124,27 @@ rendered_hosts_ptr service_view::hosts_of(const instance_selection& wanted) cons
       names.insert(foreign->added[i]->cluster_name);
     made.names.assign(names.begin(), names.end());
   });
+  return made.names;
+}
+
+bool service_view::has_instances_in(std::string_view clusters) const {
+  auto wanted = clusters_of(clusters);
+  return wanted.empty() ? has_instances() : std::ranges::any_of(wanted, [this](auto name) {
+    return std::binary_search(cluster_names().begin(), cluster_names().end(), name);
+  });
+}
+
+rendered_hosts_ptr service_view::hosts_of(const instance_selection& wanted) const {
+  auto& made = lists.get();
+  auto& names = cluster_names();
   rendered_lists::choice choice;
   choice.healthy_only = wanted.healthy_only;
   choice.enabled_only = wanted.enabled_only;
   auto asked = clusters_of(wanted.clusters);
-  std::set_intersection(made.names.begin(), made.names.end(), asked.begin(), asked.end(),
+  std::set_intersection(names.begin(), names.end(), asked.begin(), asked.end(),
                         std::back_inserter(choice.clusters));
   choice.none = !asked.empty() && choice.clusters.empty();
-  if (choice.clusters.size() == made.names.size())
+  if (choice.clusters.size() == names.size())
     choice.clusters.clear(); // the same as all
   auto keeps = [&](const rendered_hosts_ptr& x) {
     if (choice.is_all())

@@ -218,6 +218,10 @@ struct service_facts {
   /// Whether lists of services contain it. True after an instance was registered or the service was
   /// created. A service with nothing but subscribers is not listed.
   bool listed = false;
+  /// Whether a client has left the service, or one of its clusters, since the start of this node.
+  bool has_removals = false;
+  /// Whether the last one that left asked for it. Others may only have moved to another node.
+  bool was_deregistered = false;
   /// Number of instances in `publications`.
   std::uint32_t instances = 0;
   publication_set publications;
@@ -261,6 +265,8 @@ public:
   /// The number of instances of other sites that callers get.
   std::size_t foreign_instances() const { return foreign ? foreign->added.size() : 0; }
   bool has_instances() const { return instances > 0 || foreign_instances() > 0; }
+  /// Whether any instance, in any state, is in one of these clusters.
+  bool has_instances_in(std::string_view clusters) const;
   /// Whether fuzzy watches report the service.
   bool is_present() const { return !publications.empty() || foreign_instances() > 0; }
 
@@ -312,6 +318,7 @@ public:
 private:
   selection_result select(const instance_selection& wanted, const source_choice* others) const;
   bool has_rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
+  const std::vector<std::string>& cluster_names() const;
   rendered_hosts_ptr hosts_of(const instance_selection& wanted) const;
 };
 

@@ -21,9 +21,10 @@ struct store_view {
   std::vector<std::string> voters;
   /// This node is a voter and has applied everything that was committed when it joined.
   bool votes_here = false;
+  /// The same, and its disk has not failed lately.
+  bool can_write = false;
   /// A rolling restart may continue with the next node: this node votes, or has found out that it
-  /// can't at present, and it has all contents that it can get. Stays true until it loads
-  /// contents that a snapshot names, or joins another group.
+  /// can't at present, and it has all data that it can get.
   bool ready = false;
   /// Tells operators why this node is not part of the group. Empty if it is.
   std::string problem = {};
@@ -31,8 +32,12 @@ struct store_view {
   /// All voters, and how many the member list promises. Both 0 until this node knows its group.
   std::size_t voter_count = 0;
   std::size_t expected_voters = 0;
-  /// Whether the other voters that this node reaches, and that are in service, are no majority.
-  bool is_needed_for_majority = false;
+  /// The other voters that this node reaches, and that are not about to stop.
+  std::vector<std::string> staying_voters = {};
+  /// Whether a stopping voter gives up its vote.
+  bool shrinks_on_stop = false;
+  /// While this node is behind: the member with the newest state.
+  std::string newer_member = {};
 
   /// The current contents of configurations that this node lacks, and the names of the first ones.
   std::size_t missing_contents = 0;

@@ -34,11 +34,12 @@ xds_content make_xds_content(std::string bytes) {
   return {{std::move(bytes)}, hash};
 }
 
-xds_content all_xds_clusters(const node_context& node) {
-  std::vector<std::string> names;
+xds_content all_xds_clusters(const node_context& node, const xds_content* kept) {
+  auto names = kept ? kept->names : std::vector<std::string>();
   for (auto& service : node.discovery.names.services())
     names.push_back(host_name_of(service->view()).value_or("") + '.' + node.options.xds.suffix);
   std::sort(names.begin(), names.end());
+  names.erase(std::unique(names.begin(), names.end()), names.end());
   std::string bytes;
   for (auto& name : names)
     bytes += xds_cluster(name);
@@ -47,19 +48,28 @@ xds_content all_xds_clusters(const node_context& node) {
   return list;
 }
 
-xds_content service_entry_list::build(const node_context& node) {
+xds_content service_entry_list::build(const node_context& node, bool keeps_earlier) {
   auto earlier = std::exchange(entries_, {});
   std::string bytes;
+  auto add = [&](const service_ref& service, entry x) {
+    if (bytes.size() <= node.options.xds.list_bytes_max)
+      bytes += x.bytes;
+    entries_[service] = std::move(x);
+  };
   for (auto& service : node.discovery.names.services()) {
     auto view = node.naming.directory.find(service->view());
     if (!view)
       continue;
-    auto& x = entries_[service] = std::move(earlier[service]);
-    if (x.targets != view->targets())
-      x = {view->targets(), entry_of(*view, node.options.xds)};
-    if (bytes.size() <= node.options.xds.list_bytes_max)
-      bytes += x.bytes;
+    auto last = earlier.extract(service);
+    bool stays =
+      last
+      && (last.mapped().targets == view->targets() || (keeps_earlier && !view->has_instances()));
+    add(service, stays ? std::move(last.mapped())
+                       : entry{view->targets(), entry_of(*view, node.options.xds)});
   }
+  if (keeps_earlier)
+    for (auto& [service, x] : earlier)
+      add(service, std::move(x));
   return whole_list(std::move(bytes), node.options.xds);
 }
 

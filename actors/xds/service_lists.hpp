@@ -10,13 +10,14 @@ namespace nacre {
 /// Adds the hash to encoded resources.
 xds_content make_xds_content(std::string bytes);
 
-/// A cluster for each visible service.
-xds_content all_xds_clusters(const node_context& node);
+/// A cluster for each visible service. @param kept an earlier list whose clusters stay, or null
+xds_content all_xds_clusters(const node_context& node, const xds_content* kept);
 
 /// Istio's entries of all visible services. Encodes only those that have changed.
 class service_entry_list {
 public:
-  xds_content build(const node_context& node);
+  /// @param keeps_earlier whether a service that is gone or empty keeps its last entry
+  xds_content build(const node_context& node, bool keeps_earlier);
   void clear() { entries_.clear(); }
 
 private:

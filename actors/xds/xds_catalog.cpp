@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/distro/has_all_data.hpp"
-#include "actors/xds/xds_refusal.hpp"
+#include "actors/distro/readiness.hpp"
 #include "actors/xds/xds_stream.hpp"
 #include "logging/logs.hpp"
 #include "protocol/discovery/service_names.hpp"
@@ -94,7 +93,7 @@ void xds_catalog_state::set_watch(stream& x, const xds_watch& next) {
   for (auto& resource : wanted) {
     auto [place, is_new] = names.try_emplace(resource);
     auto& watched = place->second;
-    if (is_new && !(has_all_data(*context) && refresh(resource, watched)))
+    if (is_new && !(why_not_serving(*context) == obstacle::none && refresh(resource, watched)))
       names_version.reset();
     if (watched.streams.insert(id).second && watched.service)
       table.follow(watched.service, id);
@@ -133,23 +132,25 @@ void xds_catalog_state::on(const timer_fired& msg) {
     return;
   auto now = context->clock.steady();
   timer.set(self, now + xds_check_interval, now);
-  if (auto why = why_xds_clients_must_leave(*context); !why.empty())
+  // Clients keep their streams while the node loads data again.
+  if (auto why = why_no_xds_clients(*context); why == obstacle::drained || why == obstacle::cut_off)
     for (auto& [id, x] : streams)
-      end_as_unavailable(*x.client, why);
-  if (!has_all_data(*context))
+      end_as_unavailable(*x.client, describe(why, *context));
+  if (why_not_serving(*context) != obstacle::none)
     return;
   changes all;
   // Read before the names, so that a change during the refresh causes another one.
   auto version = context->naming.directory.version();
-  bool is_sure = !may_lack_instances(*context, now);
-  if (names_version != version || (is_sure && has_held_back)) {
-    names_version = version;
-    has_held_back = false;
-    refresh_names(all);
+  bool is_sure = context->warm_up.is_over && why_in_doubt(*context) == obstacle::none;
+  if (is_sure && std::exchange(has_held_back, false)) {
+    names_version.reset();
+    lists_version.reset();
   }
-  if (lists_version != version && is_sure && now - lists_built >= xds_list_interval) {
+  if (std::exchange(names_version, version) != version)
+    refresh_names(all);
+  if (lists_version != version && now - lists_built >= xds_list_interval) {
     lists_version = version;
-    refresh_lists(all);
+    refresh_lists(all, is_sure);
   }
   for (auto& [id, changed] : all)
     caf::anon_send(streams.at(id).client->actor.get(), std::move(changed));
@@ -174,8 +175,9 @@ bool xds_catalog_state::refresh(const std::string& resource, watched_name& x) {
         discovery.xds.streams.follow(service, id);
     }
   x.service = std::move(service);
-  auto next = localities_of(x.service);
-  if (next->bytes.text.empty() && may_lack_instances(*context, context->clock.steady())) {
+  auto view = x.service ? context->naming.directory.find(x.service->view()) : nullptr;
+  auto next = localities_of(x.service, view.get());
+  if (next->bytes.text.empty() && why_in_doubt(*context, view.get()) != obstacle::none) {
     has_held_back = true;
     return false;
   }
@@ -183,8 +185,8 @@ bool xds_catalog_state::refresh(const std::string& resource, watched_name& x) {
   return !last || last->hash != next->hash;
 }
 
-xds_content_ptr xds_catalog_state::localities_of(const service_ref& service) {
-  auto view = service ? context->naming.directory.find(service->view()) : nullptr;
+xds_content_ptr xds_catalog_state::localities_of(const service_ref& service,
+                                                 const service_view* view) {
   auto targets = view ? view->targets() : nullptr;
   auto& x = encoded[service];
   if (!x.localities || x.targets != targets)
@@ -193,19 +195,26 @@ xds_content_ptr xds_catalog_state::localities_of(const service_ref& service) {
   return x.localities;
 }
 
-void xds_catalog_state::refresh_lists(changes& out) {
+void xds_catalog_state::refresh_lists(changes& out, bool is_sure) {
+  has_held_back = has_held_back || !is_sure;
+  bool is_warm = is_sure || context->warm_up.is_over;
   auto replace = [&](watched_list& list, xds_content next, xds_content_ptr xds_changed::*field) {
     lists_built = context->clock.steady();
-    if (list.content && list.content->hash == next.hash)
+    if (list.content && list.content->hash == next.hash
+        && list.content->is_partial == next.is_partial)
       return;
     list.content = std::make_shared<const xds_content>(std::move(next));
     for (auto id : list.streams)
       out[id].*field = list.content;
   };
-  if (!all_clusters.streams.empty())
-    replace(all_clusters, all_xds_clusters(*context), &xds_changed::all_clusters);
-  if (!service_entries.streams.empty())
-    replace(service_entries, entries.build(*context), &xds_changed::service_entries);
+  if (!all_clusters.streams.empty()) {
+    auto next = all_xds_clusters(*context, is_sure ? nullptr : all_clusters.content.get());
+    next.is_partial = !is_warm;
+    replace(all_clusters, std::move(next), &xds_changed::all_clusters);
+  }
+  // Istio doesn't say whether it has entries from before the start of this node.
+  if (!service_entries.streams.empty() && is_warm)
+    replace(service_entries, entries.build(*context, !is_sure), &xds_changed::service_entries);
 }
 
 // --- status ---

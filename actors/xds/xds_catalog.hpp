@@ -62,9 +62,10 @@ private:
   void unwatch_name(const std::string& resource, std::uint64_t id);
   /// Looks up a name again. @returns whether it has new localities
   bool refresh(const std::string& resource, watched_name& x);
-  xds_content_ptr localities_of(const service_ref& service);
+  xds_content_ptr localities_of(const service_ref& service, const service_view* view);
   void refresh_names(changes& out);
-  void refresh_lists(changes& out);
+  /// @param is_sure if not, they lose no service
+  void refresh_lists(changes& out, bool is_sure);
 
   xds_catalog_actor::pointer self;
   node_context_ptr context;
@@ -80,7 +81,7 @@ private:
   /// The versions of the directory that names and lists show. Nothing if some are missing.
   std::optional<std::uint64_t> names_version;
   std::optional<std::uint64_t> lists_version;
-  /// Some names have an empty list that may be wrong.
+  /// Clients have not got some removals, because the node is in doubt.
   bool has_held_back = false;
   steady_time lists_built = never;
 };

@@ -164,7 +164,7 @@ void xds_stream_state::respond_with_all(const std::string& type_url, subscriptio
   bool is_clusters = x.kind == xds_kind::clusters;
   bool needs_list = x.kind == xds_kind::service_entries || (is_clusters && x.wants_all);
   auto list = !needs_list ? nullptr : is_clusters ? all_clusters : service_entries;
-  if (needs_list && !list)
+  if (needs_list && (!list || (list->is_partial && client->has_earlier_clusters)))
     return;
   if (!x.is_due && (!list || x.sent_list == list->hash))
     return;

@@ -5,6 +5,8 @@
 
 #include <boost/asio/steady_timer.hpp>
 
+#include "actors/distro/client_loads.hpp"
+#include "actors/distro/readiness.hpp"
 #include "grpc/rpc_routes.hpp"
 #include "grpc/sdk/connection_stream.hpp"
 #include "grpc/sdk/request_service.hpp"
@@ -185,7 +187,12 @@ void client_channel::acknowledge_setup(connection_stream& stream, const setup_re
 connection_ptr client_channel::open_connection_of(const setup_request& setup,
                                                   const wire::Payload& message) {
   auto& env = service_.env();
-  if (!env.api.ready())
+  auto& node = *env.api.context;
+  if (why_not_serving(node) != obstacle::none)
+    return nullptr;
+  // An application that starts has no copies of its configurations, and should use another node.
+  if (why_no_configs(node) != obstacle::none && label(setup.labels, "module") == "config"
+      && !nodes_for_clients(node).empty())
     return nullptr;
   connection_info info;
   info.id = id();

@@ -1,7 +1,9 @@
 // Naming over gRPC (Nacos `naming.remote.rpc.handler`).
+#include "actors/distro/readiness.hpp"
 #include "actors/naming/commands.hpp"
 #include "actors/tables/service_info.hpp"
 #include "grpc/sdk/rpc_handler.hpp"
+#include "protocol/nacos/dubbo_queries.hpp"
 #include "protocol/nacos/naming_response.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "protocol/text/text.hpp"
@@ -187,10 +189,35 @@ message_body current_list(const node_context& context, const service_key_view& k
                  context.naming.metadata.switches()->default_push_cache_millis);
 }
 
+/// Stands for a withheld list where an error would stop the start of an application. Java's SDK
+/// keeps its list if the new one has no name. The other SDKs need a name, but ignore empty or
+/// invalid lists.
+message_body placeholder_list(const node_context& node, const service_key_view& key,
+                              std::string_view clusters, const connection& client) {
+  node.bridges.missing.note(key);
+  if (client.info.client_version.starts_with("Nacos-Java-Client"))
+    return message_body(R"("serviceInfo":{"hosts":[]})");
+  auto view = node.naming.directory.find(key);
+  return service_info_field({key, clusters,
+                             node.naming.metadata.switches()->default_push_cache_millis, nullptr,
+                             to_ms(view ? view->ref_time : node.next_ref_time()), false, false});
+}
+
+void withhold_list(const rpc_call& call, const list_request& request, obstacle why) {
+  auto& node = call.context();
+  if (is_query_of_starting_dubbo(request.service_name))
+    return call.reply(query_response, success_body(placeholder_list(
+                                        node, request.key(), request.clusters, *call.client)));
+  node.bridges.missing.note(request.key());
+  call.reply(failure(query_response, rpc_error::over_threshold, withheld_list_text(why, node)));
+}
+
 void query_service(const rpc_call& call, const list_request& request) {
   check_names_of(call, query_response, request, request.clusters);
   auto& node = call.context();
   auto view = node.naming.directory.find(request.key());
+  if (auto why = why_withheld(node, view.get(), request.clusters); why != obstacle::none)
+    return withhold_list(call, request, why);
   auto cache_millis = node.naming.metadata.switches()->default_push_cache_millis;
   instance_selection wanted{request.clusters, request.healthy_only, true};
   if (!view || !view->is_slow_to_render(wanted, cache_millis))
@@ -211,11 +238,15 @@ void subscribe_to_service(const rpc_call& call, list_request& request) {
   check_names_of(call, subscribe_response, request, request.clusters);
   require_service(call, request);
   auto service = shared_service(call, request);
-  auto answer = call.later([context = call.env.api.context, service,
+  auto answer = call.later([context = call.env.api.context, service, client = call.client,
                             clusters = request.clusters](const outcome& done) -> rpc_reply {
     if (!done.ok())
       return failure(subscribe_response, rpc_error::over_threshold, done.text);
-    auto list = current_list(*context, service->view(), {clusters, false, true});
+    auto view = context->naming.directory.find(service->view());
+    auto list = why_withheld(*context, view.get(), clusters) != obstacle::none
+                  ? placeholder_list(*context, service->view(), clusters, *client)
+                  : list_of(*context, service->view(), view.get(), {clusters, false, true},
+                            context->naming.metadata.switches()->default_push_cache_millis);
     list.text.insert(0, "\"message\":\"success\",");
     return {subscribe_response, success_body(std::move(list))};
   });

@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "actors/distro/readiness.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/naming_response.hpp"
 
@@ -109,7 +110,8 @@ void request_service::handle(const client_channel_ptr& from, const wire::Payload
       error_response(500, rpc_error::bad_gateway, " invoke " + type + " from sdk is forbidden"));
   // An application that starts has no copies of its configurations, and should use another node.
   bool is_new_client = type == server_check_request;
-  if (!env_.api.ready() || (is_new_client && env_.api.context->store.loads_contents))
+  auto& node = *env_.api.context;
+  if (why_not_serving(node) != obstacle::none || (is_new_client && node.store.loads_contents))
     return answer->send(
       error_response(500, rpc_error::starting, "Server is starting,please try later."));
   if (is_new_client) {

@@ -1,8 +1,20 @@
 #include "grpc/sdk/rpc_handler.hpp"
 
+#include "actors/distro/readiness.hpp"
 #include "protocol/nacos/naming_response.hpp"
 
 namespace nacre {
+
+void rpc_handler::require_configs(const rpc_call& call) const {
+  // Nacos' code for a configuration that is being changed. All SDKs keep their copies then.
+  constexpr int try_later = 400;
+  auto why = why_no_configs(call.context());
+  if (why == obstacle::none)
+    return;
+  call.client->was_refused_configs = true;
+  auto text = "this node serves no configurations: " + describe(why, call.context());
+  call.refuse(failure(response_, try_later, text, defaults_), text);
+}
 
 bool rpc_handler::is_protected(const rpc_call& call) const {
   return rule_.needed.what != protection::kind::open

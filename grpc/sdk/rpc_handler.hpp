@@ -32,6 +32,7 @@ public:
         std::conditional_t<is_usual, parsed_body, exact_body> body(call.body);
         auto request = Parse(body);
         try {
+          self.require_data(call);
           self.check(call, body, request);
           Answer(call, request);
         } catch (const refused_call& refused) {
@@ -70,6 +71,12 @@ private:
     call.audit = audited_request(call, request);
   }
 
+  /// Answers the request and leaves if it needs configurations, and this node serves none.
+  void require_data(const rpc_call& call) const {
+    if (rule_.needed.what == protection::kind::config || rule_.needed.what == protection::kind::ai)
+      require_configs(call);
+  }
+  void require_configs(const rpc_call& call) const;
   bool is_protected(const rpc_call& call) const;
   [[noreturn]] void refuse(const rpc_call& call, const authenticated& who) const;
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "actors/distro/readiness.hpp"
 #include "actors/xds/xds_stream.hpp"
 #include "grpc/payload.hpp"
 #include "grpc/xds/discovery.pb.h"
-#include "grpc/xds/xds_server.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {
@@ -54,7 +54,7 @@ call_status xds_call::admit() {
     context_->discovery.refusal_of(peer_ip_address(ip_), "xDS", context_->clock.steady());
   if (!refusal.empty())
     return {status_code::permission_denied, std::string(refusal)};
-  if (!takes_xds_streams(*context_))
+  if (why_no_xds_clients(*context_) != obstacle::none)
     return {status_code::unavailable, "the node is not ready"};
   auto client = std::make_shared<xds_client>(ip_, port_, shared());
   if (auto limit = open_xds_stream(system_, context_, client); !limit.empty())
@@ -105,9 +105,11 @@ call_status xds_call::take(const wire::XdsRequest& request) {
   if (requested_.empty())
     client_->node.set({loggable(request.node().id(), xds_text_bytes_max),
                        loggable(request.node().user_agent_name(), xds_text_bytes_max)});
+  auto kind = xds_kind_of(type_url);
+  if (kind == xds_kind::clusters && !requested_.contains(type_url))
+    client_->has_earlier_clusters = !request.version_info().empty();
   if (request.has_error_detail())
     note_rejection(type_url, request.error_detail().message());
-  auto kind = xds_kind_of(type_url);
   bool has_names =
     kind == xds_kind::endpoints || kind == xds_kind::clusters || kind == xds_kind::listeners;
   return subscribe(type_url, has_names ? std::vector(names.begin(), names.end())

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/xds/xds_refusal.hpp"
+#include "actors/distro/readiness.hpp"
 #include "config/usable_descriptors.hpp"
 #include "grpc/xds/xds_call.hpp"
 
@@ -64,17 +64,13 @@ http2_limits xds_limits() {
 
 } // namespace
 
-bool takes_xds_streams(const node_context& node) {
-  return has_all_data(node) && !node.stopping && why_xds_clients_must_leave(node).empty();
-}
-
 xds_server::xds_server(io_threads& threads, caf::actor_system& system,
                        const node_context_ptr& context)
   : port_(threads, xds_listen_options(context->options), xds_limits(), context->discovery.xds.port,
           tls_settings_of(context->options.xds),
           [&system, context](const http2_connection_ptr& connection) {
             // gRPC clients only try their next address if the connection itself fails.
-            return takes_xds_streams(*context)
+            return why_no_xds_clients(*context) == obstacle::none
                      ? std::make_shared<xds_channel>(system, context, connection)
                      : nullptr;
           }) {}

@@ -5,9 +5,6 @@
 
 namespace nacre {
 
-/// Whether new streams should come to this node. Any thread.
-bool takes_xds_streams(const node_context& node);
-
 /// The port for xDS. The main thread starts and stops it.
 class xds_server {
 public:

@@ -1,5 +1,6 @@
 // /nacre/admin/drain: takes this node out of service before it is stopped, and back.
 #include "actors/connections/draining.hpp"
+#include "actors/distro/cluster_context.hpp"
 #include "http/api/api_topics.hpp"
 
 namespace nacre {
@@ -9,7 +10,7 @@ namespace {
 std::optional<reply> show_progress(http_call& c) {
   auto& node = c.context();
   auto since = node.draining_since.load();
-  auto awaited = awaited_while_draining(node);
+  auto [awaited, blocked_by] = progress_of_drain(node);
   json_writer out;
   out.begin_object().field("node", c.own_address()).field("draining", since != never);
   if (since != never)
@@ -17,6 +18,11 @@ std::optional<reply> show_progress(http_call& c) {
   out.field("clients", node.connections.table.size()).key("waitsFor").begin_array();
   for (auto& x : awaited)
     out.string(x);
+  out.end_array().field("blockedBy", blocked_by).key("silentNodes").begin_array();
+  if (auto view = node.cluster ? node.cluster->now() : nullptr)
+    for (auto& x : view->members())
+      if (x.address != view->self() && (x.state != member_state::up || !x.link_open))
+        out.string(x.address);
   out.end_array().field("canStop", since != never && awaited.empty()).end_object();
   return json_reply(out.take());
 }

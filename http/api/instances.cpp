@@ -1,4 +1,5 @@
 // Instances in /v1, /v2 and /v3 (Nacos `InstanceController`).
+#include "actors/distro/readiness.hpp"
 #include "actors/naming/commands.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/beat.hpp"
@@ -10,6 +11,7 @@
 #include "http/api/spring_parameters.hpp"
 #include "net/plain_address.hpp"
 #include "protocol/model/client_agent.hpp"
+#include "protocol/nacos/dubbo_queries.hpp"
 #include "protocol/nacos/host_json.hpp"
 #include "protocol/nacos/model_json.hpp"
 #include "protocol/text/text.hpp"
@@ -127,6 +129,11 @@ rendered_list_ptr list_of(const http_call& c, const service_key_view& key,
   auto view = c.context().naming.directory.find(key);
   if (!view || view->instances == 0)
     c.context().bridges.missing.note(key);
+  // Python's SDK would raise the error in `subscribe`, and never ask again.
+  if (auto why = why_withheld(c.context(), view.get(), wanted.clusters);
+      why != obstacle::none && !c.agent().starts_with("Nacos-Python-Client")
+      && !is_connection_test_of_dubbo(key.name))
+    c.refuse(result_code::server_error, withheld_list_text(why, c.context()), 503);
   if (view && view->is_slow_to_render(wanted, cache_millis))
     c.continue_in(c.env.render_list);
   if (view)

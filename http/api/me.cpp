@@ -43,7 +43,7 @@ reply describe_caller(const node_context& node, const std::string& self,
   auto& view = access.now().view;
   bool needs_logins = access.is_enabled();
   // A starting node doesn't know its users yet.
-  bool has_admin = view.has_admin() || !node.store.is_shown;
+  bool has_admin = view.has_admin() || !node.store.is_shown || !node.access.table.is_complete();
   json_writer out;
   out.begin_object().field("authentication", needs_logins);
   who ? out.field("user", who->name) : out.null_field("user");

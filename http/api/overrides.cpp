@@ -3,6 +3,7 @@
 #include <set>
 
 #include "actors/base/joined_tickets.hpp"
+#include "actors/distro/readiness.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
@@ -254,7 +255,7 @@ std::optional<reply> change_overrides(http_call& c) {
   x.service = named_service(c, "service");
   if ((x.service != nullptr) == is_everywhere(c))
     return report_or_error({ec::illegal_value, "either name a service, or set everywhere=true"});
-  if (!c.env.ready())
+  if (why_no_requests(c.context()) != obstacle::none)
     return report_or_error({ec::unavailable, "this node is not ready"});
   x.node = c.env.context;
   x.wish = read_wish(c);

@@ -16,11 +16,22 @@ struct peer_answer {
   json_value json;
 };
 
+struct peer_answers {
+  struct missing_answer {
+    std::string node;
+    std::string why;
+  };
+
+  std::vector<peer_answer> answered;
+  /// Without the members whose release can't answer.
+  std::vector<missing_answer> missing;
+};
+
 /// Returns the JSON for the caller. Any thread, after the handler has returned.
-using answer_merger = std::function<std::string(const std::vector<peer_answer>&)>;
+using answer_merger = std::function<std::string(const peer_answers&)>;
 
 /// For reads that speak for the whole cluster: also asks the other running nodes, without
-/// parameters. Asks none if the caller has named a node. Nodes that fail are left out.
+/// parameters. Asks none if the caller has named a node.
 std::optional<reply> merge_with_peers(const http_call& c, answer_merger merge);
 
 } // namespace nacre

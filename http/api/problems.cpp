@@ -8,7 +8,6 @@
 #include "http/api/site_problems.hpp"
 #include "http/api/store_problems.hpp"
 #include "http/metrics/disk_space.hpp"
-#include "http/server/readiness.hpp"
 #include "http/server/server_status.hpp"
 
 namespace nacre {
@@ -57,6 +56,7 @@ public:
     check_disk();
     if (node_.cluster)
       check_members(*node_.cluster);
+    check_administrator();
     check_login_provider();
     check_discovery();
     add_site_problems(all_, node_, self_);
@@ -81,9 +81,12 @@ private:
 
   void check_readiness() {
     auto status = server_status(call_);
-    if (!call_.env.ready())
-      error("not-ready", self_, "it does not serve clients: " + unready_reason(call_.env),
+    if (auto why = why_no_requests(node_); why != obstacle::none)
+      error("not-ready", self_, "it does not serve clients: " + describe(why, node_),
             "wait if it has just started, otherwise see its log");
+    else if (auto lack = why_no_configs(node_); lack != obstacle::none)
+      error("configs-unavailable", self_, "it serves no configurations: " + describe(lack, node_),
+            "it catches up when it reaches a Raft leader, and can write to its disk");
     else if (status.overridden && !status.up())
       warning("status-overridden", self_,
               "an operator has set the status " + std::string(status.name),
@@ -109,8 +112,10 @@ private:
     if (node_.store.fails)
       error("disk-fails", self_, "it can't write to its data folder",
             "free space, or replace the disk");
+    else if (node_.store.is_full)
+      error("disk-full", self_, "its data folder has no space left", "free space");
     auto space = disk_space(node_.options.data_dir);
-    if (space && space->available < free_bytes_min
+    if (space && !node_.store.is_full && space->available < free_bytes_min
         && space->available < space->capacity / 100 * free_percent_min)
       warning("disk-almost-full", self_,
               "only " + std::to_string(space->available >> 20) + " MiB are free for its data",
@@ -162,6 +167,19 @@ private:
       warning("members-differ", x.address,
               "its instances have differed from those of this node for " + in_seconds(time),
               "compare a service with /nacre/admin/cluster/diff");
+  }
+
+  void check_administrator() {
+    auto& access = node_.access.table;
+    if (!access.is_enabled() || access.now().view.has_admin() || !access.is_complete())
+      return;
+    bool is_locked = access.protects(access_scope::client)
+                     && access.now().view.state().users.empty()
+                     && !node_.options.access.has_company_login();
+    all_.push_back({"admin-missing", is_locked, "",
+                    is_locked ? "authentication is on, but there is no user, so nobody can log in"
+                              : "authentication is on, but there is no local administrator",
+                    "run nacre password nacos on a node, or open the console"});
   }
 
   void check_login_provider() {

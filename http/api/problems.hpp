@@ -30,7 +30,7 @@ struct certificate_end {
 /// The certificates that expire within a month, or have expired.
 std::vector<certificate_end> expiring_certificates(const node_context& node);
 
-/// Everything that is wrong with the cluster, as this node sees it. Errors come first. Fast, and
+/// The problems that this node sees itself. Errors come first. Fast, and
 /// works while the node starts.
 std::vector<problem> find_problems(const http_call& c);
 

@@ -3,6 +3,7 @@
 #include <cctype>
 #include <map>
 
+#include "actors/distro/readiness.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
 #include "http/metrics/metric_families.hpp"
@@ -78,6 +79,8 @@ std::optional<reply> targets(const http_call& c, const std::vector<std::string>&
   for (auto& x : namespaces)
     write_targets(out, c, rights, x, name);
   out.end_array();
+  if (auto why = why_withheld(c.context(), nullptr); why != obstacle::none && out.view() == "[]")
+    return container_error(503, withheld_list_text(why, c.context()), c.request.uri);
   auto x = json_reply(out.take());
   x.content_type = "application/json;charset=UTF-8";
   return x;

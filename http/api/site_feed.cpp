@@ -1,11 +1,10 @@
 // The API for followers. They log in as ordinary users, and the node keeps no state for them.
 #include "actors/configs/read_config.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/distro/readiness.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
-#include "http/server/readiness.hpp"
 #include "net/gzip.hpp"
 #include "protocol/sites/config_feed.hpp"
 #include "protocol/text/text.hpp"
@@ -17,9 +16,7 @@ namespace {
 /// A follower believes each answer, so only a node that has everything gives one.
 void require_complete_node(const http_call& c) {
   auto& node = c.context();
-  auto problem = readiness_problem(c.env, c.env.ready());
-  if (problem.empty() && node.cluster && !node.cluster->now()->has_quorum_contact())
-    problem = "it can't reach most nodes of its site";
+  auto problem = describe(why_no_feed(node), node);
   if (problem.empty() && store_id(node).empty())
     problem = "it is starting";
   if (!problem.empty())
@@ -64,8 +61,6 @@ std::optional<reply> feed_services(http_call& c) {
   auto& node = c.context();
   auto patterns = permitted_patterns(c);
   require_complete_node(c);
-  if (!patterns.empty() && node.warming_up(node.clock.steady()))
-    return own_error(503, "it has just started, and waits for its clients");
   auto cursor = feed_cursor::parse(c.optional("cursor"));
   if (!is_up_to_date(node, cursor))
     c.continue_in(c.env.answer_site);

@@ -146,10 +146,10 @@ void write_mirrors(json_writer& out, node_context& node, const std::string& self
 } // namespace
 
 std::optional<reply> list_sites(http_call& c) {
-  auto merge = [node = c.env.context, self = c.own_address()](const std::vector<peer_answer>& all) {
+  auto merge = [node = c.env.context, self = c.own_address()](const peer_answers& all) {
     json_writer out;
-    write_followed(out.begin_object(), *node, self, {all, "sites"});
-    write_mirrors(out, *node, self, {all, "mirrors"});
+    write_followed(out.begin_object(), *node, self, {all.answered, "sites"});
+    write_mirrors(out, *node, self, {all.answered, "mirrors"});
     write_minimums(out, *node->sites.settings.get());
     return out.end_object().take();
   };

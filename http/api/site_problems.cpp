@@ -1,6 +1,5 @@
 #include "http/api/site_problems.hpp"
 
-#include <algorithm>
 #include <map>
 
 #include "http/metrics/site_ages.hpp"
@@ -90,21 +89,6 @@ void add_site_problems(std::vector<problem>& all, const node_context& node,
                        const std::string& self) {
   check_followed(all, node, self);
   check_mirrors(all, node, self);
-}
-
-void add_site_problems(std::vector<problem>& all, const std::vector<peer_answer>& peers) {
-  auto own = all;
-  for (auto& peer : peers)
-    for (auto& x : peer.json["problems"].elements()) {
-      auto text = [&](std::string_view key) { return std::string(x[key].string().value_or("")); };
-      problem found{text("name"), text("severity") == "error", peer.node, text("what"),
-                    text("remedy")};
-      if (found.name.starts_with("site-") && std::none_of(own.begin(), own.end(), [&](auto& one) {
-            return one.what == found.what;
-          }))
-        all.push_back(std::move(found));
-    }
-  std::stable_partition(all.begin(), all.end(), [](auto& x) { return x.is_error; });
 }
 
 } // namespace nacre

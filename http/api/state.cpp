@@ -4,7 +4,7 @@
 
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
-#include "http/server/readiness.hpp"
+#include "http/api/store_problems.hpp"
 #include "http/server/server_status.hpp"
 
 namespace nacre {
@@ -14,10 +14,7 @@ namespace {
 constexpr std::string_view not_ready = "naming not in readiness";
 
 std::string readiness_problem(const http_call& c) {
-  auto status = server_status(c);
-  if (status.overridden && !status.up())
-    return "an operator set the status " + std::string(status.name);
-  return readiness_problem(c.env, status.up());
+  return describe(why_unready(c.context()), c.context());
 }
 
 std::optional<reply> liveness(http_call& c) {
@@ -113,7 +110,7 @@ std::optional<reply> no_announcement(http_call& c) { return c.value("null"); }
 reply readiness_v1(const http_call& c) {
   if (auto problem = readiness_problem(c); !problem.empty())
     return text_error(500, std::string(not_ready) + ": " + problem);
-  auto problem = replication_problem(c.env);
+  auto problem = replication_problem(c.context());
   return text_reply(problem.empty() ? "OK" : "OK, but replicated writes fail: " + problem);
 }
 

@@ -1,4 +1,4 @@
-// The health of the whole cluster, as this node sees it.
+// The health of the whole cluster.
 #include <algorithm>
 
 #include "actors/distro/cluster_context.hpp"
@@ -6,9 +6,9 @@
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
-#include "http/api/problems.hpp"
-#include "http/api/site_problems.hpp"
+#include "http/api/cluster_problems.hpp"
 #include "http/metrics/disk_space.hpp"
+#include "http/server/server_status.hpp"
 
 namespace nacre {
 
@@ -86,7 +86,7 @@ std::string status_figures(const http_call& c) {
   auto& node = c.context();
   json_writer out;
   out.begin_object()
-    .field("ready", c.env.ready())
+    .field("ready", answers_clients(c))
     .field("self", c.own_address())
     .field("mode", node.cluster ? "cluster" : "standalone")
     .field("version", NACRE_VERSION)
@@ -118,13 +118,9 @@ std::string status_text(const std::vector<problem>& problems, std::string_view f
 std::optional<reply> show_status(http_call& c) {
   auto problems = find_problems(c);
   auto figures = status_figures(c);
-  if (c.context().sites.settings.get()->followed.empty())
-    return json_reply(status_text(problems, figures));
-  // Each node reads other sites for itself.
-  return merge_with_peers(c, [problems, figures](const std::vector<peer_answer>& peers) {
-    auto all = problems;
-    add_site_problems(all, peers);
-    return status_text(all, figures);
+  bool leads_here = leader_address(c) == c.own_address();
+  return merge_with_peers(c, [problems, figures, leads_here](const peer_answers& peers) {
+    return status_text(with_problems_of_peers(problems, peers, leads_here), figures);
   });
 }
 

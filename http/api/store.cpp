@@ -1,5 +1,6 @@
 // The Raft group: its state, its leader and commands for operators. The calls of Nacos
 // (`CoreOpsController`, and `RaftController` of 1.x) are for existing tools.
+#include "actors/distro/readiness.hpp"
 #include "actors/store/store_disk.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
@@ -62,6 +63,8 @@ private:
 
 /// Returns a copy of the store, for `nacre backup` and `nacre restore`.
 std::optional<reply> copy_store(http_call& c) {
+  if (auto why = why_no_configs(c.context()); why != obstacle::none)
+    return own_error(503, "use another node: " + describe(why, c.context()));
   try {
     reply x;
     x.content_type = "application/vnd.sqlite3";

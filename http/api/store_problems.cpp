@@ -56,6 +56,16 @@ problem missing_here(const store_view& group, const std::string& self, bool is_a
 
 } // namespace
 
+std::string replication_problem(const node_context& node) {
+  auto group = node.store.view.get();
+  if (node.store.fails)
+    return "this node can't write to its disk";
+  bool has_leader = group && (group->leads_here || !group->leader.empty());
+  if (group && !group->problem.empty() && !(has_leader && group->votes_here))
+    return group->problem;
+  return node.cluster && !has_leader ? "the Raft group has no leader" : "";
+}
+
 void add_store_problems(std::vector<problem>& all, const node_context& node,
                         const std::string& self) {
   auto view = node.store.view.get();

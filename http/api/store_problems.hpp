@@ -13,4 +13,8 @@ namespace nacre {
 void add_store_problems(std::vector<problem>& all, const node_context& node,
                         const std::string& self);
 
+/// Why replicated writes fail at the moment. Empty if they work. A node is ready without them, as
+/// clients that send heartbeats don't need them.
+std::string replication_problem(const node_context& node);
+
 } // namespace nacre

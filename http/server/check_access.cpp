@@ -1,6 +1,7 @@
 #include "http/server/check_access.hpp"
 
 #include "actors/access/log_refusal.hpp"
+#include "actors/distro/readiness.hpp"
 #include "config/base64.hpp"
 #include "http/server/internal_read.hpp"
 #include "protocol/text/text.hpp"
@@ -139,7 +140,7 @@ std::optional<reply> check_access(http_call& c, const api_call& found, const aut
   }
   if (may_send(c, found, who.user))
     return std::nullopt;
-  if (!c.context().store.is_shown)
+  if (!c.context().store.is_shown || why_no_configs(c.context()) == obstacle::store_incomplete)
     return container_error(503, "the node is starting and doesn't know its users yet",
                            c.request.uri);
   log_if_hidden(c, found, who);

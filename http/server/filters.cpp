@@ -1,6 +1,5 @@
 #include "http/server/filters.hpp"
 
-#include "http/server/readiness.hpp"
 #include "http/server/server_status.hpp"
 #include "protocol/text/text.hpp"
 
@@ -8,10 +7,10 @@ namespace nacre {
 
 namespace {
 
-std::string unready_text(const http_call& c, const status_now& status) {
+std::string unready_text(const http_call& c, const status_now& status, obstacle why) {
   return "server is " + std::string(status.name) + "now, "
          + (status.overridden ? "please try again later!"
-                              : "detailed error message: " + unready_reason(c.env));
+                              : "detailed error message: " + describe(why, c.context()));
 }
 
 } // namespace
@@ -36,14 +35,20 @@ std::optional<reply> revise_traffic(const http_call& c) {
     return std::nullopt;
   reply x;
   x.status = 503;
-  x.body = unready_text(c, status);
+  x.body = unready_text(c, status, why_no_requests(c.context()));
   return x;
 }
 
 std::optional<reply> refuse_unready(const http_call& c) {
-  if (c.env.ready())
+  bool needs_configs = c.row->more.config || c.row->more.ai;
+  if (c.row->style != api_style::naming && !needs_configs)
     return std::nullopt;
-  return result_error(503, result_code::server_error, unready_text(c, {"STARTING", false}));
+  auto why = why_no_requests(c.context());
+  if (why == obstacle::none && needs_configs)
+    why = why_no_configs(c.context());
+  if (why == obstacle::none)
+    return std::nullopt;
+  return result_error(503, result_code::server_error, unready_text(c, {"STARTING", false}, why));
 }
 
 std::optional<reply> read_service_name(http_call& c) {

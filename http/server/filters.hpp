@@ -14,8 +14,8 @@ namespace nacre {
 /// `TrafficReviseFilter`).
 std::optional<reply> revise_traffic(const http_call& c);
 
-/// Refuses calls of v2 and v3 while the node starts or stops, because its data is incomplete. Nacos
-/// checks this only for `/v1/ns`.
+/// Refuses a call if the node lacks the data that its row needs. Nacos checks this only for
+/// `/v1/ns`.
 std::optional<reply> refuse_unready(const http_call& c);
 
 /// Sets `c.v1_service` from `serviceName` and `groupName` (Nacos `ServiceNameFilter`).

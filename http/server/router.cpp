@@ -239,9 +239,8 @@ std::optional<reply> router::filter_and_call(http_call& c, std::string_view path
     return method_not_allowed(c.request, *calls);
   c.speaks = c.row->speaks();
   // "There is no such configuration" would make clients delete their own copy.
-  if (c.row->style == api_style::naming || c.row->more.config || c.row->more.ai)
-    if (auto refused = refuse_unready(c))
-      return refused;
+  if (auto refused = refuse_unready(c))
+    return refused;
   return check_and_call(c, *c.row, made);
 }
 

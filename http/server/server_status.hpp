@@ -2,6 +2,7 @@
 
 #include <string_view>
 
+#include "actors/distro/readiness.hpp"
 #include "http/server/http_call.hpp"
 
 namespace nacre {
@@ -18,7 +19,12 @@ struct status_now {
 inline status_now server_status(const http_call& c) {
   if (auto& x = c.switches()->overridden_server_status; x && !x->empty())
     return {*x, true};
-  return {c.env.ready() ? "UP" : "STARTING", false};
+  return {why_no_requests(c.context()) == obstacle::none ? "UP" : "STARTING", false};
+}
+
+/// Whether the node really answers clients, whatever status an operator has set.
+inline bool answers_clients(const http_call& c) {
+  return server_status(c).up() && why_no_requests(c.context()) == obstacle::none;
 }
 
 } // namespace nacre

@@ -77,7 +77,7 @@ message_body service_info_field(const service_info& x) {
     // 3.x renamed `allIPs`, and each SDK expects its own spelling.
     .append(",\"checksum\":\"\",\"allIPs\":false,\"allIps\":false,\"reachProtectionThreshold\":")
     .append(x.reaches_protection ? "true" : "false")
-    .append(",\"valid\":true}");
+    .append(x.is_valid ? ",\"valid\":true}" : ",\"valid\":false}");
   return json;
 }
 

@@ -34,6 +34,8 @@ struct service_info {
   shared_part_ptr hosts;
   std::int64_t ref_time_ms = 0;
   bool reaches_protection = false;
+  /// False if the list may lack instances that exist.
+  bool is_valid = true;
 };
 /// Returns `"serviceInfo":{…}`. Shares a long `hosts` instead of copying it.
 message_body service_info_field(const service_info& x);

@@ -433,6 +433,20 @@ struct cluster_level {
   auto fields() { return std::tie(level); }
 };
 
+// --- only for members with `wire_level::node_reports` or higher ---
+
+/// What other members need to know about the sender's state. Sent with each heartbeat.
+struct node_report {
+  /// Its empty lists of instances can be believed.
+  bool is_sure = false;
+  /// It has the replicated data, votes, and its disk works.
+  bool can_write = false;
+  /// The members with which it has recently exchanged messages in both directions.
+  std::vector<std::string> linked;
+
+  auto fields() { return std::tie(is_sure, can_write, linked); }
+};
+
 /// The index is part of the format, so add new messages at the end.
 using cluster_message =
   std::variant<heartbeat, farewell, record_batch, batch_ack, client_verify_failed, renewals,
@@ -440,7 +454,7 @@ using cluster_message =
                service_answer, subscriber_query, subscriber_answer, store_message, probe_query,
                probe_findings, removed_members, history_query, history_answer, client_load,
                rebalance_request, drain_state, read_query, read_answer, difference_query,
-               difference_answer, cluster_level>;
+               difference_answer, cluster_level, node_report>;
 
 struct cluster_frame {
   /// Increases with each start of the sender.

@@ -35,9 +35,11 @@ enum class wire_level : std::uint32_t {
   cluster_level = 11,
   /// Stores report which contents they lack, and answer requests for single contents.
   content_reports = 12,
+  /// Members report whether they have warmed up, can write, and reach each other.
+  node_reports = 13,
 };
 
 /// The level of this release.
-inline constexpr wire_level node_level = wire_level::content_reports;
+inline constexpr wire_level node_level = wire_level::node_reports;
 
 } // namespace nacre

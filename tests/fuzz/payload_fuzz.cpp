@@ -70,7 +70,7 @@ struct recording_link final : connection_link {
 class fuzzed_node : fuzz::virtual_node {
 public:
   explicit fuzzed_node(fuzz::virtual_system& system) : virtual_node(system) {
-    env_.api = {context, [] { return true; }, "127.0.0.1"};
+    env_.api = {context, "127.0.0.1"};
     env_.system = &system.system;
     add_core_handlers(handlers_);
     add_naming_handlers(handlers_);

@@ -80,8 +80,7 @@ void check_answer(const reply& x) {
 class fuzzed_node : fuzz::virtual_node {
 public:
   explicit fuzzed_node(fuzz::virtual_system& system)
-    : virtual_node(system),
-      routes_(api_environment{context, [] { return true; }, "127.0.0.1", context->clock.wall()}) {}
+    : virtual_node(system), routes_(api_environment{context, "127.0.0.1", context->clock.wall()}) {}
 
   void serve(std::string_view text) {
     if (text.starts_with("WAIT "))

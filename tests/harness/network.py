@@ -135,9 +135,10 @@ class Network:
         self.ip("rule", "add", "pref", "100", *self.way(a, b), "blackhole")
         self.cuts[a, b].append([time.monotonic(), None])
 
-    def heal(self):
-        for (a, b), spans in self.cuts.items():
-            if spans and spans[-1][1] is None:
+    def heal(self, hosts=None):
+        """Ends all cuts, or those of the packets to these hosts."""
+        for (a, b), spans in list(self.cuts.items()):
+            if spans and spans[-1][1] is None and (hosts is None or self.hosts[b] in hosts):
                 self.ip("rule", "del", "pref", "100", *self.way(a, b), "blackhole")
                 spans[-1][1] = time.monotonic()
 

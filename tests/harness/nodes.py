@@ -15,6 +15,8 @@ from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 
+WARM_UP = "nacre.push.warm-up-ms"
+
 
 def text_of(body):
     """Of an archive, the names and contents of its files, so that tests can search them too."""
@@ -44,6 +46,8 @@ class Node:
         self.options = []
         # Addresses in most tests are made up: whether anybody listens there is no matter of theirs.
         self.unprobed = "0.0.0.0/0, ::/0"
+        # Most tests ask for empty lists right after the start, when no client has to return.
+        self.warms_up = False
         self.environment = {}
         # Sent with each request if the node has authentication.
         self.token = ""
@@ -59,6 +63,8 @@ class Node:
         data = self.folder / f"node-data-{self.starts}"
         command = [*self.runner, self.binary, "--port", str(self.port), "--data-dir", str(data), *self.options]
         command += ["--set", f"nacre.health.denied-networks={self.unprobed}"]
+        if not self.warms_up and not any(x.startswith(WARM_UP) for x in settings):
+            command += ["--set", f"{WARM_UP}=0"]
         for setting in settings:
             command += ["--set", setting]
         self.process = PROCESSES.start(

@@ -26,7 +26,10 @@ public:
   explicit http_api(options opts = {}, void (*add_more)(api_table&) = nullptr)
     : context(std::make_shared<node_context>(
       std::move(opts), 1, clock_source{[] { return wall_at(1'795'219'402'626); }, steady_now})),
-      routes({context, [this] { return ready; }, "10.1.1.1"}, add_more) {}
+      routes({context, "10.1.1.1"}, add_more) {
+    context->store.is_shown = true;
+    context->warm_up.is_over = true;
+  }
 
   reply ask(const http_request& request) {
     auto sink = std::make_shared<keeping_sink>();
@@ -60,7 +63,6 @@ public:
     context->naming.metadata.set_switches(changed);
   }
 
-  bool ready = true;
   node_context_ptr context;
   router routes;
 };
@@ -98,7 +100,7 @@ public:
     return text;
   }
 
-  router routes{{context, [] { return true; }, "10.1.1.1"}};
+  router routes{{context, "10.1.1.1"}};
 };
 
 } // namespace nacre::test

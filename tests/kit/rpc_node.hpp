@@ -26,7 +26,7 @@ public:
   /// @param info what the client has reported besides its address
   explicit rpc_node(options opts = warm(), connection_info info = {})
     : node_fixture(1, std::move(opts)) {
-    env_.api = {context, [] { return true; }, "10.1.1.1"};
+    env_.api = {context, "10.1.1.1"};
     env_.system = &sys;
     add_core_handlers(handlers);
     add_naming_handlers(handlers);

@@ -34,7 +34,7 @@ public:
     context->store.disk = std::make_shared<memory_disk>();
     spawn_node(system, context);
     REQUIRE(eventually([this] { return context->store.is_shown.load(); }, 30s));
-    api_environment api{context, [this] { return ready.load(); }, "127.0.0.1"};
+    api_environment api{context, "127.0.0.1"};
     api.run_in_background = [this](const std::string&, const std::function<void()>& read) {
       ++reads_aside;
       if (has_room_aside)
@@ -75,7 +75,6 @@ public:
   /// How far the node's wall clock is ahead of the machine's.
   std::atomic<milliseconds> ahead{milliseconds(0)};
   node_context_ptr context;
-  std::atomic<bool> ready{true};
   /// Number of slow reads.
   std::atomic<int> reads_aside{0};
   std::atomic<bool> has_room_aside{true};

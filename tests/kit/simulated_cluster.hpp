@@ -12,6 +12,7 @@
 
 #include "actors/connections/connection_client.hpp"
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/readiness.hpp"
 #include "tests/kit/deterministic.hpp"
 #include "tests/kit/nacos_model.hpp"
 #include "tests/kit/scripted_prober.hpp"
@@ -50,6 +51,9 @@ public:
   bool up(std::size_t i) const { return nodes[i].context != nullptr; }
   bool ready(std::size_t i) const {
     return up(i) && nodes[i].context->cluster->serves() && nodes[i].context->store.is_shown;
+  }
+  bool serves_configs(std::size_t i) const {
+    return ready(i) && why_no_configs(*nodes[i].context) == obstacle::none;
   }
 
   /// Drops everything that `a` sends to `b`, until `net->heal()`.

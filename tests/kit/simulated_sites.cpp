@@ -2,7 +2,6 @@
 
 #include <numeric>
 
-#include "actors/distro/has_all_data.hpp"
 #include "http/server/relay.hpp"
 #include "tests/kit/request_of.hpp"
 
@@ -123,8 +122,7 @@ std::string simulated_sites::listed(std::size_t i, const std::string& service) c
 void simulated_sites::prepare(std::size_t i) {
   auto context = nodes[i].context;
   context->sites.network = std::make_shared<network_of_node>(*this, i);
-  routers_[i] = &all_routers_.emplace_back(
-    api_environment{context, [context] { return has_all_data(*context); }, "10.0.0.99"}, nullptr);
+  routers_[i] = &all_routers_.emplace_back(api_environment{context, "10.0.0.99"}, nullptr);
   answer_other_nodes(*context, *routers_[i]);
 }
 

@@ -48,9 +48,7 @@ public:
 
   response ask(std::size_t i, http_method method, std::string_view target) {
     auto context = nodes[i].context;
-    router routes({context, [context] { return context->cluster->serves(); }, "10.1.1.1",
-                   wall_at(1'700'000'000'000)},
-                  nullptr);
+    router routes({context, "10.1.1.1", wall_at(1'700'000'000'000)}, nullptr);
     auto sink = std::make_shared<keeping_sink>();
     auto answer = routes.handle(request_of(method, "METHOD", target), sink);
     if (!answer) {
@@ -198,7 +196,8 @@ TEST_CASE("/nacre/admin/cluster/diff names the nodes that don't respond") {
 
 TEST_CASE("a stand-alone node has short answers to questions about its cluster") {
   auto context = std::make_shared<node_context>(options{}, 1);
-  router routes({context, [] { return true; }, "10.1.1.1"}, nullptr);
+  context->store.is_shown = true;
+  router routes({context, "10.1.1.1"}, nullptr);
   auto body_of = [&](std::string_view uri, std::string_view query = "") {
     http_request request;
     request.uri = uri;
@@ -327,6 +326,8 @@ TEST_CASE("a starting node reports that it is not ready until it has the cluster
   CHECK(cluster.get(0, "/nacos/v1/core/cluster/health").has("STARTING"));
   REQUIRE(cluster.run_until([&] { return cluster.ready(0); }, 10s));
   CHECK(cluster.get(0, "/nacos/v1/console/health/readiness").status == 200);
+  cluster.register_instance(0, "s", "1.1.1.1");
+  cluster.run(1s);
   CHECK(cluster.get(0, "/nacos/v1/ns/instance/list?serviceName=s").status == 200);
   CHECK(cluster.get(0, "/nacos/v2/ns/instance/list?serviceName=s").status == 200);
 }
@@ -609,7 +610,7 @@ TEST_CASE("a linearizable read is handled on its connection's thread or in the b
   cluster.run_all().register_instance(0, "s", "1.1.1.1");
   cluster.run(1s);
   std::vector<std::function<void()>> aside;
-  api_environment environment{cluster.nodes[0].context, [] { return true; }, "10.1.1.1"};
+  api_environment environment{cluster.nodes[0].context, "10.1.1.1"};
   environment.run_in_background = [&](const std::string&, std::function<void()> read) {
     aside.push_back(std::move(read));
     return outcome{};

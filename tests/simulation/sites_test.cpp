@@ -3,7 +3,7 @@
 
 #include <regex>
 
-#include "actors/distro/has_all_data.hpp"
+#include "actors/distro/readiness.hpp"
 #include "actors/sites/feed_page.hpp"
 
 TEST_SUITE_BEGIN("sites");
@@ -82,7 +82,8 @@ TEST_CASE("a node that starts is not ready before it has the lists of other site
   world.line.bytes_per_s = 50;
   world.crash(3);
   world.start_node(3);
-  REQUIRE(world.run_until([&] { return has_all_data(*world.nodes[3].context); }, 20s));
+  REQUIRE(world.run_until(
+    [&] { return why_not_serving(*world.nodes[3].context) == obstacle::none; }, 20s));
   CHECK(world.listed(3, "shop") == world.ip_at(0, 1));
 }
 
@@ -95,8 +96,8 @@ TEST_CASE("a node that starts during a cut waits for all servers at once, and th
   world.crash(0);
   world.start_node(0);
   auto& node = *world.nodes[0].context;
-  REQUIRE(world.run_until([&] { return has_all_data(node); }, 7s));
-  CHECK(node.warming_up(node.clock.steady()));
+  REQUIRE(world.run_until([&] { return why_not_serving(node) == obstacle::none; }, 7s));
+  CHECK(why_in_doubt(node) == obstacle::warming_up);
 }
 
 TEST_CASE("lists stay while the providers of a restarted site return") {
@@ -104,9 +105,16 @@ TEST_CASE("lists stay while the providers of a restarted site return") {
   world.join();
   world.register_instance(0, "pay", world.ip_at(0, 2));
   world.run(2s);
+  world.node_options.push.warm_up = 30s;
   world.crash(0);
   world.start_node(0);
-  world.run(25s);
+  world.run(10s);
+  auto subscriber = world.connect(0);
+  world.subscribe(subscriber, "pay");
+  world.register_instance(0, "cart", world.ip_at(0, 3));
+  world.run(10s);
+  CHECK(world.listed(1, "cart") == world.ip_at(0, 3));
+  world.run(5s);
   CHECK(world.says(1, "/nacre/admin/sites", R"("state":"current")"));
   CHECK(world.listed(1, "pay") == world.ip_at(0, 2));
   CHECK(world.run_until([&] { return world.listed(1, "pay").empty(); }, 15s));

@@ -515,7 +515,7 @@ TEST_CASE("store of a cluster: a leader with a blocked disk is replaced, and ret
   CHECK(cluster.run_until([&] { return cluster.all_show_the_same(); }, 5s));
 }
 
-TEST_CASE("store of a cluster: a node that starts with a full disk is ready with its data") {
+TEST_CASE("store of a cluster: a node that starts with a full disk serves its instances") {
   store_cluster cluster(1);
   cluster.start_all();
   REQUIRE(cluster.takes_writes(0));
@@ -525,8 +525,9 @@ TEST_CASE("store of a cluster: a node that starts with a full disk is ready with
   cluster.nodes[2].disk->fails = "no space left";
   cluster.nodes[2].disk->is_full = true;
   cluster.start(2);
-  CHECK(cluster.run_until([&] { return cluster.is_reliable(2); }, 10s));
+  CHECK(cluster.run_until([&] { return cluster.ready(2); }, 10s));
   CHECK(cluster.shown(2, "p") == "10.9.9.1+");
+  CHECK_FALSE(cluster.is_reliable(2)); // it has missed a write
   CHECK_FALSE(cluster.view_of(2).votes_here);
   CHECK(cluster.view_of(2).problem.find("no space left") != std::string::npos);
   cluster.nodes[2].disk->fails.clear();

@@ -67,7 +67,7 @@ struct stocked_cluster : content_cluster {
   }
 
   bool drain_waits_for(std::size_t drained, std::size_t other) const {
-    auto all = awaited_while_draining(*nodes[drained].context);
+    auto all = progress_of_drain(*nodes[drained].context).awaited;
     return std::any_of(all.begin(), all.end(),
                        [&](auto& x) { return x.starts_with(nodes[other].address); });
   }
@@ -152,13 +152,24 @@ TEST_CASE("a drain waits while the other voters are no majority") {
   auto& node = *cluster.nodes[1].context;
   REQUIRE(start_draining(node, false).empty());
   cluster.run(30s);
-  CHECK(awaited_while_draining(node)
-        == std::vector<std::string>{"enough other voters to be a majority without this node"});
+  CHECK(progress_of_drain(node).awaited
+        == std::vector<std::string>{
+          "enough other voters to be a majority without this node (10.0.0.3:8848 is down)"});
   cluster.start(2);
-  CHECK(cluster.run_until([&] { return awaited_while_draining(node).empty(); }, 10s));
+  CHECK(cluster.run_until([&] { return progress_of_drain(node).awaited.empty(); }, 10s));
   REQUIRE(start_draining(*cluster.nodes[2].context, true).empty());
   cluster.run(1s);
-  CHECK_FALSE(awaited_while_draining(node).empty());
+  CHECK_FALSE(progress_of_drain(node).awaited.empty());
+}
+
+TEST_CASE("a drain doesn't wait for a full disk if the other voters are a majority") {
+  stocked_cluster cluster(5);
+  cluster.start_all();
+  cluster.nodes[4].disk->fails_write = [](disk_write) { return true; };
+  cluster.fill(0);
+  auto& node = *cluster.nodes[0].context;
+  REQUIRE(start_draining(node, false).empty());
+  CHECK(cluster.run_until([&] { return progress_of_drain(node).awaited.empty(); }, 15s));
 }
 
 TEST_CASE("three nodes without volumes can get a list of four before the fourth starts") {

@@ -6,6 +6,8 @@
 #include <list>
 #include <set>
 
+#include "actors/connections/draining.hpp"
+#include "actors/distro/client_loads.hpp"
 #include "actors/store/replicated_state.hpp"
 #include "tests/kit/content_cluster.hpp"
 #include "tests/kit/hanging_disk.hpp"
@@ -56,6 +58,8 @@ public:
       read();
       run(step_length * (1 + pick(12)));
     }
+    if (chance(40))
+      drain_one();
     heal_all();
     judge_end();
     if (chance(30))
@@ -70,6 +74,11 @@ private:
   /// A node has asked a member again if both have been sound and connected for this long.
   static constexpr std::int64_t asked_again_ms = 20'000;
 
+  /// A node that shows its state within this time after its start has had a leader.
+  static constexpr std::int64_t shown_by_leader_ms = 4'900;
+  /// Enough to connect again, and to notice that another node is ahead.
+  static constexpr std::int64_t lag_noticed_ms = 8'000;
+
   /// The faults and the last checked state of one node.
   struct node_facts {
     std::int64_t started = 0;
@@ -82,6 +91,16 @@ private:
     std::map<std::uint64_t, config_version> harmed;
     bool was_reliable = false;
     std::uint64_t judged_version = 0;
+    /// When it got an empty disk.
+    std::int64_t replaced = 0;
+    /// It must not serve a state that lacks changes which were acknowledged before this time.
+    std::int64_t has_all_before = 0;
+    bool was_shown = false;
+    /// The version of its configurations that was last compared with these changes.
+    std::optional<std::uint64_t> served_version;
+    /// Its last change, and since when a sound node has had a later one.
+    std::uint64_t last_change = 0;
+    std::int64_t level_at = 0;
   };
 
   struct change {
@@ -179,7 +198,9 @@ private:
 
   void begin_process(std::size_t i) {
     note("start ", i);
-    facts_[i].started = now_ms();
+    facts_[i].started = facts_[i].level_at = now_ms();
+    facts_[i].was_shown = false;
+    facts_[i].served_version.reset();
     start(i);
   }
 
@@ -226,7 +247,7 @@ private:
     note("kill the ", is_writer ? "writer" : "store", " of ", i);
     is_writer ? caf::anon_send_exit(store.writer.get(), caf::exit_reason::kill)
               : caf::anon_send_exit(store.raft.get(), caf::exit_reason::kill);
-    facts_[i].disturbed = now_ms();
+    facts_[i].disturbed = facts_[i].level_at = now_ms();
   }
 
   /// Damages only contents that all disks have, so at most one copy of each.
@@ -262,7 +283,7 @@ private:
     lose_disk(i);
     watch_disk(i);
     facts_[i].harmed.clear();
-    replaced_at_ = now_ms();
+    replaced_at_ = facts_[i].replaced = now_ms();
     if (chance(30))
       break_disk(i);
     begin_process(i);
@@ -340,6 +361,98 @@ private:
       x.was_reliable = is_ready;
       x.judged_version = version;
     }
+    for (std::size_t i = 0; i < nodes.size(); ++i)
+      if (up(i)) {
+        judge_state(i);
+        judge_lag(i);
+      }
+  }
+
+  /// The first configuration on this node that a change had replaced before `time`, if any.
+  std::optional<std::string> outdated_at(std::size_t i, std::int64_t time) const {
+    for (std::size_t key = 0; key < keys; ++key) {
+      auto entry = nodes[i].context->configs.table.find(key_of(key));
+      auto mark = entry ? contents_named_by(entry).at(0).version().user : "";
+      std::int64_t latest = -1;
+      for (auto& x : changes_)
+        if (x.key == key && x.ended < time)
+          latest = std::max(latest, x.began);
+      auto may_be_last = [&](auto& x) {
+        return x.key == key && x.mark == mark && x.ended >= latest;
+      };
+      if ((entry || latest >= 0) && std::none_of(changes_.begin(), changes_.end(), may_be_last))
+        return key_of(key).data_id + " as " + (entry ? mark : "missing");
+    }
+    return std::nullopt;
+  }
+
+  void judge_state(std::size_t i) {
+    auto& x = facts_[i];
+    auto& node = *nodes[i].context;
+    if (node.store.is_shown && !std::exchange(x.was_shown, true))
+      x.has_all_before = now_ms() - x.started < shown_by_leader_ms ? x.started : x.replaced;
+    auto version = node.configs.table.version();
+    if (!serves_configs(i) || std::exchange(x.served_version, version) == version)
+      return;
+    if (auto found = outdated_at(i, x.has_all_before))
+      fail("I12", "node " + std::to_string(i) + " serves " + *found);
+  }
+
+  void judge_lag(std::size_t i) {
+    auto& x = facts_[i];
+    auto last = nodes[i].context->configs.last_change.load();
+    bool is_behind = false;
+    for (std::size_t k = 0; k < nodes.size(); ++k)
+      is_behind |= facts_[k].disturbed < x.level_at && nodes[k].context->configs.last_change > last;
+    if (std::exchange(x.last_change, last) != last || !is_behind || x.is_partitioned)
+      x.level_at = now_ms();
+    if (now_ms() - x.level_at > lag_noticed_ms && serves_configs(i))
+      fail("current state", "node " + std::to_string(i) + " serves an older state than another");
+  }
+
+  /// Stops a node if its drain allows that, while the faults last.
+  void drain_one() {
+    // Without writes, no node falls behind, so only the links show a partition.
+    bool is_quiet = chance(25);
+    if (is_quiet) {
+      heal_all();
+      run(4s);
+      partition(pick(nodes.size()));
+    }
+    auto at = some_ready_node();
+    if (!at || !start_draining(*nodes[*at].context, false).empty())
+      return;
+    note("drain ", *at);
+    auto node = nodes[*at].context;
+    for (int seconds = 0; seconds < 12 && node->is_draining(); ++seconds) {
+      if (progress_of_drain(*node).awaited.empty()) {
+        end_process(*at, true);
+        if (!others_work())
+          fail("I13", "clients or writes fail after the stop of node " + std::to_string(*at));
+        return;
+      }
+      for (std::size_t i = 0; i < nodes.size(); ++i)
+        if (ready(i) && !is_quiet)
+          write_at(i, pick(keys));
+      run(1s);
+    }
+    stop_draining(*node, "as the test wants");
+  }
+
+  bool others_work() {
+    std::vector<const change*> writes;
+    for (int seconds = 0; seconds < 20; ++seconds) {
+      for (std::size_t i = 0; i < nodes.size(); ++i)
+        if (up(i) && takes_clients(*nodes[i].context))
+          writes.push_back(&write_at(i, pick(keys)));
+      if (run_until(
+            [&] {
+              return std::ranges::any_of(writes, [](auto* x) { return x->ended != INT64_MAX; });
+            },
+            1s))
+        return true;
+    }
+    return false;
   }
 
   void judge_contents(std::size_t i, const store_view& view) {
@@ -368,8 +481,8 @@ private:
     for (std::size_t i = 0; i < nodes.size(); ++i) {
       auto name = "node " + std::to_string(i);
       auto view = view_of(i);
-      if (!is_reliable(i) || !view.votes_here || view.voter_count != nodes.size()
-          || view.leader.empty())
+      if (!is_reliable(i) || !serves_configs(i) || !view.votes_here
+          || view.voter_count != nodes.size() || view.leader.empty())
         return name + " does not take part in a group of " + std::to_string(view.voter_count);
       if (view.missing_contents > 0 || !view.incomplete_members.empty()
           || !nodes[i].disk->configs().gap().empty())
@@ -393,19 +506,8 @@ private:
         return fail("repair", incompleteness());
       run(1s);
     }
-    for (std::size_t key = 0; key < keys; ++key) {
-      auto entry = nodes[0].context->configs.table.find(key_of(key));
-      auto mark = entry ? contents_named_by(entry).at(0).version().user : "";
-      std::int64_t latest = -1;
-      for (auto& x : changes_)
-        if (x.key == key && x.ended != INT64_MAX)
-          latest = std::max(latest, x.began);
-      auto may_be_last = [&](auto& x) {
-        return x.key == key && x.mark == mark && x.ended >= latest;
-      };
-      if ((entry || latest >= 0) && std::none_of(changes_.begin(), changes_.end(), may_be_last))
-        fail("I3", key_of(key).data_id + " ends as " + mark);
-    }
+    if (auto found = outdated_at(0, INT64_MAX))
+      fail("I3", "the cluster ends with " + *found);
   }
 
   /// Stops all nodes in turn. Then those that stopped first must be able to write.
@@ -463,7 +565,12 @@ TEST_CASE("simulation: an invariant of the store fails if the code breaks a rule
     {ready_after_contents, "I10"},
     {snapshot_after_contents, "log before contents"},
     {keep_votes_of_stopped, "I11"},
-    {keep_majority_of_list, "I11"}};
+    {keep_majority_of_list, "I11"},
+    {serve_after_catching_up, "I12"},
+    {refuse_when_incomplete, "I12"},
+    {refuse_when_behind, "current state"},
+    {count_only_writing_voters, "I13"},
+    {count_only_linked_voters, "I13"}};
   for (auto& x : all) {
     constexpr std::uint64_t seeds_max = 1'000;
     broken_store_rule fault(x.first);

@@ -37,11 +37,11 @@ const std::vector<std::pair<std::string, names>> layers = {
   {"actors", {"actors/messages"}},
   {"actors/caf", {"actors"}},
   {"actors/distro", {"actors"}},
-  {"actors/push", {"actors"}},
+  {"actors/push", {"actors/distro"}},
   {"actors/health", {"actors/distro"}},
   {"actors/naming", {"actors/distro"}},
-  {"actors/connections", {"actors/naming"}},
   {"actors/store", {"actors/caf", "actors/distro", "raft"}},
+  {"actors/connections", {"actors/naming", "actors/store"}},
   {"actors/changes", {"actors/naming"}},
   {"actors/access", {"actors/distro"}},
   {"actors/review", {"actors/access"}},
@@ -338,7 +338,7 @@ TEST_CASE("folders include only folders below them") {
   CHECK(sources().size() > 300);
   check_sources(wrong_includes);
   CHECK(count(wrong_includes, "actors/push/a.cpp", "#include \"protocol/text/b.hpp\"") == 0);
-  CHECK(count(wrong_includes, "actors/push/a.cpp", "#include \"actors/distro/b.hpp\"") == 1);
+  CHECK(count(wrong_includes, "actors/push/a.cpp", "#include \"actors/store/b.hpp\"") == 1);
   CHECK(count(wrong_includes, "http/api/a.cpp", "#include \"tests/b.hpp\"") == 1);
 }
 

@@ -132,7 +132,7 @@ void followed_services::take(std::uint64_t line, sent_list list, bool is_answer)
 bool followed_services::is_doubtful(service& x, const sent_list& list) {
   if (!list.instances.empty() || !x.known || x.known->begin() == x.known->end())
     return false;
-  if (keeps_last_instances_)
+  if (keeps_last_instances_ || !list.is_valid)
     return true;
   if (x.is_known_there)
     return false;

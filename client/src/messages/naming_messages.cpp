@@ -132,6 +132,7 @@ static std::optional<sent_list> read_list(const json_value& info) {
   if (auto group = info["groupName"].string(); group && !group->empty())
     list.service.group = *group;
   list.last_ref_time = read_count(info["lastRefTime"]);
+  list.is_valid = info["valid"].boolean().value_or(true);
   // Servers accept instances without an address. They must not hide the others.
   list.instances.reserve(info["hosts"].size());
   for (auto& host : info["hosts"].elements())

@@ -51,6 +51,8 @@ struct sent_list {
   /// Increases with each change, but each server has its own clock.
   std::int64_t last_ref_time = 0;
   std::vector<instance> instances;
+  /// False if the server says that it may lack instances.
+  bool is_valid = true;
 };
 
 /// Reads the list in an answer or a push. Nothing if there is no valid one.

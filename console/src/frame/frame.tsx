@@ -79,7 +79,7 @@ function LiveButton({ isLost, isPaused }: { isLost: boolean; isPaused: boolean }
 /** Why nothing can be changed, or an empty text. */
 function stuckBy(isLost: boolean, status: Status | undefined): string {
   if (isLost) return t("Changes are disabled until the node responds");
-  if (status?.problems.some(x => x.name === "no-leader"))
+  if (status?.problems.some(x => x.name === "no-leader" && x.node === status.self))
     return t("Changes are disabled until the cluster has a leader");
   return "";
 }

@@ -72,6 +72,9 @@ class Kit:
     missing_config = None
     # From the return of its node to the call of a listener.
     catches_up_within_s = 10
+    # How many of its calls for one service may return no instances when all nodes have restarted.
+    # None: any number. docs/cluster.md has the reasons.
+    empty_lists_after_restart = 0
 
     def __init__(self, build):
         self.folder = pathlib.Path(build) / self.name.replace(" ", "-")
@@ -131,6 +134,7 @@ class GrpcJava(Java):
     compares_and_sets = True
     # It looks every 3 s for what is to be done again.
     is_back_within_s = 10
+    empty_lists_after_restart = 1
 
 
 class Java20(GrpcJava):
@@ -211,6 +215,7 @@ class Python01(Python):
     version = "0.1.17"
     name = f"python {version}"
     is_pushed_to = False
+    empty_lists_after_restart = None
     # It publishes in the query string, which is limited to 512 KiB with its escapes.
     largest_config = 450_000
 
@@ -219,6 +224,7 @@ class Python10(Python):
     version = "1.0.0"
     name = f"python {version}"
     is_pushed_to = False
+    empty_lists_after_restart = None
     # Only its version number differs from 0.1.17.
     is_tested_with_configs = False
 

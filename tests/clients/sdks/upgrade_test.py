@@ -34,6 +34,7 @@ class Member(Node):
         super().__init__(program, run.new_folder(f"node-{number}"), run.log(f"node-{number}"))
         self.ip, self.port = f"127.0.1.{number}", port
         self.address = f"{self.ip}:{port}"
+        self.warms_up = True
 
     def request(self, method, path, headers=None, **parameters):
         connection = http.client.HTTPConnection(self.ip, self.port, timeout=self.patience_s)

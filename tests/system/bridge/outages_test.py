@@ -4,7 +4,7 @@ show the same. Nacos is a second nacre, or a real one."""
 
 import time
 
-from tests.harness.checks import check
+from tests.harness.checks import check, eventually
 from tests.harness.program import main
 from tests.system.bridge.site import HEALED_S, READY, SETTLED_S, Site, shown
 from tests.system.process.store import on_full_disk
@@ -43,7 +43,8 @@ def a_disk_is_full(site, wanted):
     make_room = on_full_disk(node)
     node.options = options + node.options
     node.launch()
-    node.await_ready()
+    # It serves instances, but is not ready without the replicated data.
+    eventually(lambda: node.request("GET", "/nacos/actuator/health")[0] == 200, node.patience_s, "the node serves")
     wanted |= {site.register(node), site.register(site.nacos)}
     site.await_all(wanted, SETTLED_S, "both sides show what was registered with the full disk")
     site.await_status(f"{node.address} can't write to its disk")

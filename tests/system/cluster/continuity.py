@@ -11,6 +11,8 @@ from tests.system.cluster.watch import ask_history
 ROUND_S = 0.5
 VISIBLE_S = 2.0  # from the moment a node accepts an instance until all show it
 SIGN_S = 12.0  # beats come every 5 s; whoever sends none is not judged
+# The error of a node that can't be sure that a service has no instances.
+WITHHELD = b"this node knows no instances"
 
 
 class Continuity:
@@ -46,6 +48,8 @@ class Continuity:
             status, body = await pod.http.ask("GET", target)
         except FAILURES:
             return None
+        if WITHHELD in body:
+            status, body = 200, b'{"hosts": []}'  # judged like any other empty list
         if status != 200:
             if pod.is_up():
                 text = f"{status} {body.decode(errors='replace')}"

@@ -7,7 +7,7 @@ from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.disks import Disks
 from tests.harness.network import Network
 from tests.harness.program import main, require
-from tests.system.durability import contents, history, pages, speed, voters
+from tests.system.durability import contents, history, pages, speed, verdicts, voters
 from tests.system.durability.site import Site
 
 AT_A_TIME = 4
@@ -34,7 +34,7 @@ def add_options(parser):
 def test(run):
     require("ip")
     network = SharedNetwork()
-    modules = [contents, pages, voters, history] + ([speed] if run.options.full else [])
+    modules = [contents, pages, voters, history, verdicts] + ([speed] if run.options.full else [])
 
     def play(case):
         site = Site(run, network, disks, case.__name__.removeprefix("test_"))

@@ -46,6 +46,7 @@ class Machine(Node):
         self.name, self.host = name[-1], host
         self.address = f"{host.address}:{self.port}"
         self.starts = 1
+        self.warms_up = True
 
     @property
     def data(self):
@@ -100,8 +101,6 @@ class Machine(Node):
         await_answer(self.status, lambda x: x[0] == 0, f"the status of {self.name} is healthy", pause_s=0.5)
 
     def drain(self):
-        """Other nodes report only with their next heartbeat that they are ready."""
-        wait_for(lambda: self.request("POST", "/nacre/admin/drain")[0] == 200, f"{self.name} is drained")
         self.succeed("drain", "--wait", "--server", self.address)
 
     # --- configurations ---
@@ -171,6 +170,10 @@ class Site:
 
     def cut(self, sender, receiver):
         self.network.cut(*(self.network.hosts.index(x.host) for x in (sender, receiver)))
+
+    def heal(self):
+        """Other cases have cuts in the same network."""
+        self.network.heal([x.host for x in self.nodes])
 
     def close(self):
         for disk in self.disks:

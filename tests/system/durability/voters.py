@@ -79,7 +79,7 @@ def answer_to_a_write_that_is_stuck(site, pair, at_leader):
         site.cut(leader, follower)
         answer = (leader if at_leader else follower).try_to_publish("app", "stuck")
         is_in_log = leader.store()["lastIndex"] > before
-        site.network.heal()
+        site.heal()
         if is_in_log:  # otherwise the nodes have noticed the cut first
             return answer
     raise Failed("no write has reached the leader")

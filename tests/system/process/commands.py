@@ -101,7 +101,9 @@ def test_commands_change_configurations(node):
 
 def test_commands_need_no_login_on_the_machine_of_the_node(node):
     node.start(settings=[AUTH_ON])
+    check("nacre password nacos" in run(node, "status", status=10), "the status says that nobody can log in")
     run(node, "password", "nacos", "--port", str(node.port), text="secret\n", server=False)
+    run(node, "status")
     run(node, "users", "add", "ann", text="ann-secret\n")
     run(node, "users", "allow", "ann", "public:*:*", "rw")
     check_equal(sorted(x.split() for x in run(node, "users").splitlines()[1:]),

@@ -84,7 +84,8 @@ const std::vector<std::string> handled{
 /// A node with a client whose instance in `mine` must survive the test.
 class attacked_node : public live_node {
 public:
-  explicit attacked_node(options opts = {}) : live_node(std::move(opts)), bystander(address()) {
+  explicit attacked_node(options opts = {})
+    : live_node(warm(std::move(opts))), bystander(address()) {
     connect_fully(bystander);
     check_success(bystander.call("InstanceRequest", instance_body("mine", "10.0.0.1")),
                   "InstanceResponse");
@@ -367,7 +368,7 @@ TEST_CASE("requests that arrive before the setup wait for it") {
 
 TEST_CASE("a starting node answers with code 300 and accepts no connections") {
   live_node node;
-  node.ready = false;
+  node.context->is_starting = true;
   sdk_client client(node.address());
   check_error(client.call("ServerCheckRequest", "{}"), 500, 300);
   check_error(client.call(health, "{}"), 500, 300);

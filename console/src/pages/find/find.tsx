@@ -39,7 +39,7 @@ function Answer({
   const down = (count: number) =>
     phrase(byCount(count, "{0} of {1} nodes is down.", "{0} of {1} nodes are down."), count, all);
 
-  if (status.problems.some(x => x.name === "no-leader"))
+  if (status.problems.some(x => x.name === "no-leader" && x.node === status.self))
     return (
       <>
         {phrase(

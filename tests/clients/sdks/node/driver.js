@@ -71,7 +71,7 @@ async function run(client, command) {
       await client.deregisterInstance(service, instance(command), group);
       return 'ok';
     case 'list':
-      return await client.getAllInstances(service, group, '', false);
+      return await client.getAllInstances(service, group, '', Boolean(command.subscribed));
     case 'subscribe':
       client.subscribe({ serviceName: service, groupName: group }, hosts => {
         tell({ event: 'changed', hosts, by: origin() });

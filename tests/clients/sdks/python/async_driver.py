@@ -111,7 +111,7 @@ async def run(naming, command):
             param = DeregisterInstanceParam(**place(command), ephemeral=is_ephemeral(command))
             return ok(await naming.deregister_instance(param))
         case "list":
-            param = ListInstanceParam(**service, subscribe=False, healthy_only=None)
+            param = ListInstanceParam(**service, subscribe=command.get("subscribed", False), healthy_only=None)
             return dumps(await naming.list_instances(param))
         case "select":
             param = ListInstanceParam(**service, subscribe=False, healthy_only=True)

@@ -99,7 +99,7 @@ TEST_CASE("all clients leave a drained node") {
   x.live(60s);
   CHECK(x.count(0) == 0);
   CHECK(x.count(1) == 150);
-  CHECK(awaited_while_draining(node).empty());
+  CHECK(progress_of_drain(node).awaited.empty());
 }
 
 TEST_CASE("clients leave a drained node even if its clock was set back") {
@@ -109,7 +109,7 @@ TEST_CASE("clients leave a drained node even if its clock was set back") {
   x.nodes[0].wall_offset_ms -= 3'600'000;
   auto& node = *x.nodes[0].context;
   CHECK(start_draining(node, false) == "");
-  auto awaited = awaited_while_draining(node);
+  auto awaited = progress_of_drain(node).awaited;
   CHECK(std::count(awaited.begin(), awaited.end(), "10 clients to move to other nodes") == 1);
   x.live(10s);
   CHECK(x.count(0) == 0);

@@ -535,6 +535,24 @@ TEST_CASE("a fuzzy watch reports existing, new and removed services") {
   CHECK(b.link->sent[4].body.find("DELETE_SERVICE") != std::string::npos);
 }
 
+TEST_CASE("a fuzzy watch reports no service as removed while its providers may return") {
+  options opts;
+  opts.push.warm_up = 4s;
+  connection_fixture node(1, opts);
+  auto b = node.connect("2_b_2");
+  auto reports_removal = [&] {
+    caf::anon_send(
+      b.connection->actor.get(),
+      start_watch{"public>>DEFAULT_GROUP>>s*", false, {"public@@DEFAULT_GROUP@@s1"}, nullptr});
+    node.settle();
+    return std::ranges::any_of(
+      b.link->sent, [](auto& x) { return x.body.find("DELETE_SERVICE") != x.body.npos; });
+  };
+  CHECK_FALSE(reports_removal());
+  node.advance(5s);
+  CHECK(reports_removal());
+}
+
 TEST_CASE("a fuzzy watch with too many keys is refused and leaves nothing behind") {
   connection_fixture node;
   auto b = node.connect("2_b_2");
@@ -639,7 +657,9 @@ TEST_CASE("a fuzzy watch reports a limited number of services, and others when s
 }
 
 TEST_CASE("after a restart, empty lists are held back while publishers reconnect") {
-  connection_fixture node(1, options{});
+  options opts;
+  opts.push.warm_up = 4s;
+  connection_fixture node(1, opts);
   auto b = node.connect("2_b_2");
   auto c = node.connect("3_c_3");
   auto early = node.subscribe(b, "s");

@@ -1,7 +1,7 @@
 // The streams together with their catalog.
 #include <doctest/doctest.h>
 
-#include "actors/xds/xds_refusal.hpp"
+#include "actors/distro/readiness.hpp"
 #include "actors/xds/xds_stream.hpp"
 #include "tests/kit/discovery_node.hpp"
 #include "tests/kit/simulated_cluster.hpp"
@@ -101,14 +101,32 @@ TEST_CASE("a client that reads slowly gets the newest state") {
   CHECK(node.received() == "[shop 10.0.0.1 10.0.0.2]");
 }
 
-TEST_CASE("empty lists and lists of all services wait for the end of the warm-up") {
+TEST_CASE("the warm-up withholds empty lists, and all services from clients that may know more") {
   xds_fixture node(with_discovery({}));
-  node.add("shop", "10.0.0.1");
+  node.add(
+    "shop", "10.0.0.1",
+    "port=80&metadata=preserved.heart.beat.timeout%3D90000,preserved.ip.delete.timeout%3D90000");
   node.request(eds, {"cart", "shop"});
-  node.request(cds);
-  CHECK(node.received(4s) == "[shop 10.0.0.1]");
-  auto later = node.received(2s);
-  CHECK((later == "[shop][cart]" || later == "[cart][shop]"));
+  CHECK(node.received() == "[shop 10.0.0.1]");
+  std::string now, later = "[cart]";
+  SUBCASE("an Envoy that starts") {
+    node.request(cds);
+    now = "[shop]";
+  }
+  SUBCASE("an Envoy that reconnects") {
+    node.client->has_earlier_clusters = true;
+    node.request(cds);
+    later = "[shop][cart]";
+  }
+  SUBCASE("Istio") {
+    node.request(istio);
+    later = "[cart][shop 10.0.0.1]";
+  }
+  CHECK(node.received(74s) == now);
+  auto received = node.received(2s);
+  std::ranges::sort(received); // types have no order
+  std::ranges::sort(later);
+  CHECK(received == later);
 }
 
 TEST_CASE("Istio gets all services after each change, or an error instead of a part") {
@@ -163,10 +181,36 @@ TEST_CASE("a node that is cut off sends its clients away, and refuses them part 
   int refusing_seconds = 0;
   for (int i = 0; i < 15; ++i) {
     cluster.run(1s);
-    refusing_seconds += why_xds_clients_must_leave(*cluster.nodes[0].context).empty() ? 0 : 1;
+    refusing_seconds += why_no_xds_clients(*cluster.nodes[0].context) == obstacle::none ? 0 : 1;
   }
   CHECK(refusing_seconds == 5);
   CHECK(!other->closed);
+}
+
+TEST_CASE("a node that is cut off sends all services that it knows, and removes none") {
+  simulated_cluster cluster(1);
+  cluster.node_options.xds.enabled = true;
+  cluster.start_all();
+  auto provider = cluster.connect(0);
+  cluster.publish(provider, "shop", "10.0.0.1");
+  cluster.isolate(0);
+  cluster.run(12s);
+  auto call = std::make_shared<fake_call>();
+  auto client = std::make_shared<xds_client>("10.1.1.1", 5000, call);
+  client->has_earlier_clusters = true;
+  REQUIRE(open_xds_stream(cluster.sys, cluster.nodes[0].context, client).empty());
+  for (auto& type : {cds, istio})
+    client->request(type, {std::make_shared<const std::vector<std::string>>(), true});
+  auto count = [&](std::string_view part) {
+    return std::ranges::count_if(call->responses, [&](auto& x) { return x.find(part) != x.npos; });
+  };
+  cluster.run(1s);
+  CHECK(count("shop") == 2);
+  cluster.withdraw(provider, "shop");
+  cluster.publish(provider, "cart", "10.0.0.2");
+  cluster.run(2s);
+  CHECK(count("cart") == 2);
+  CHECK(count("10.0.0.1") == 2);
 }
 
 TEST_SUITE_END();

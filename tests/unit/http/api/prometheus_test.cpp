@@ -161,7 +161,7 @@ TEST_CASE("Spring's probes of liveness and readiness work with any context path"
     };
     for (auto part : {"", "/liveness", "/readiness"})
       CHECK(ask(part) == R"(200 {"status":"UP"})");
-    node.ready = false;
+    node.context->is_starting = true;
     CHECK(ask("") == R"(503 {"status":"DOWN"})");
     CHECK(ask("/liveness") == R"(200 {"status":"UP"})");
     CHECK(ask("/readiness") == R"(503 {"status":"OUT_OF_SERVICE"})");

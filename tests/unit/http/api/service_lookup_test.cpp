@@ -41,7 +41,7 @@ TEST_CASE("v1 queries for services and instances that don't exist") {
 TEST_CASE("reads of one service run in the background if it is large") {
   node_fixture node;
   int aside = 0;
-  api_environment environment{node.context, [] { return true; }, "10.1.1.1"};
+  api_environment environment{node.context, "10.1.1.1"};
   environment.run_in_background = [&](const std::string&, std::function<void()>) {
     ++aside;
     return outcome{};

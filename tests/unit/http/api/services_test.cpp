@@ -33,7 +33,7 @@ TEST_CASE("service/names matches the expression against group and name (Nacos se
 TEST_CASE("long pages of service names are read in the background") {
   node_fixture node;
   int aside = 0;
-  api_environment environment{node.context, [] { return true; }, "10.1.1.1"};
+  api_environment environment{node.context, "10.1.1.1"};
   environment.run_in_background = [&](const std::string&, std::function<void()> read) {
     ++aside;
     read();

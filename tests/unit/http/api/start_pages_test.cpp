@@ -39,7 +39,8 @@ TEST_CASE("the start page shows that the node is not ready, and escapes HTML") {
   auto opts = warm();
   opts.http.context_path = "/<script>\"&";
   node_fixture node(1, opts);
-  router routes({node.context, [] { return false; }, "<b>"});
+  node.context->is_starting = true;
+  router routes({node.context, "<b>"});
   auto page = routes.handle(request_of(http_method::get, "GET", "/"), nullptr);
   REQUIRE(page);
   CHECK(page->status == 200); // health probes use another path

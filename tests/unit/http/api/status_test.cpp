@@ -35,6 +35,9 @@ struct answer {
   json_document document;
 };
 
+/// Asks no other node.
+constexpr auto own_status = "/nacre/admin/status?node=10.1.1.1:8848";
+
 using names = std::vector<std::string>;
 
 void set_group(test::http_api& api, const std::string& leader, bool leads_here) {
@@ -68,7 +71,7 @@ member other(const std::string& address, member_state state) {
 TEST_CASE("the status of a standalone node that works has no problems") {
   test::http_api api;
   set_group(api, "", true);
-  answer x(api.get("/nacre/admin/status"));
+  answer x(api.get(own_status));
   CHECK(x.is_healthy());
   CHECK(x.problems().empty());
   auto self = x.document.root()["members"].elements().front();
@@ -78,8 +81,8 @@ TEST_CASE("the status of a standalone node that works has no problems") {
 
 TEST_CASE("the status also answers while the node starts, and says so") {
   test::http_api api;
-  api.ready = false;
-  answer x(api.get("/nacre/admin/status"));
+  api.context->is_starting = true;
+  answer x(api.get(own_status));
   CHECK(x.status == 200);
   CHECK_FALSE(x.is_healthy());
   CHECK(x.problems() == names{"not-ready of 10.1.1.1:8848", "no-leader of 10.1.1.1:8848"});
@@ -91,7 +94,7 @@ TEST_CASE("the status names members with problems, and the leader") {
   auto old = other("10.1.1.2:8848", member_state::up);
   old.release = "0.0.9";
   set_members(api, {old, other("10.1.1.3:8848", member_state::down)});
-  answer x(api.get("/nacre/admin/status"));
+  answer x(api.get(own_status));
   CHECK_FALSE(x.is_healthy());
   CHECK(x.problems() == names{"member-down of 10.1.1.3:8848", "mixed-releases of 10.1.1.2:8848"});
   CHECK(x.document.root()["leader"].string() == "10.1.1.2:8848");
@@ -103,14 +106,14 @@ TEST_CASE("a node that runs alone although members are configured is not healthy
   auto metric = [&] { return test::body_of(api.get("/nacos/actuator/prometheus")); };
   CHECK(metric().find("\nnacre_members_ignored 0") != std::string::npos);
   api.context->ignores_members.set(ignored_members{"the list", "it runs alone", "restart it"});
-  answer x(api.get("/nacre/admin/status"));
+  answer x(api.get(own_status));
   CHECK_FALSE(x.is_healthy());
   CHECK(x.problems() == names{"members-ignored of 10.1.1.1:8848"});
   CHECK(metric().find("\nnacre_members_ignored 1") != std::string::npos);
   CHECK(api.get("/nacos/v1/console/health/readiness").status == 200);
 
   api.context->ignores_members.set(ignored_members{"the list", "it runs alone", "-", false});
-  CHECK(answer(api.get("/nacre/admin/status")).is_healthy());
+  CHECK(answer(api.get(own_status)).is_healthy());
   CHECK(metric().find("\nnacre_members_ignored 0") != std::string::npos);
 }
 
@@ -121,7 +124,7 @@ TEST_CASE("drained members are shown by all nodes, except in Nacos' own lists") 
   drained.drained = true;
   set_members(api, {drained, other("10.1.1.3:8848", member_state::up)});
   api.context->draining_since = api.context->clock.steady();
-  answer x(api.get("/nacre/admin/status"));
+  answer x(api.get(own_status));
   CHECK(x.is_healthy());
   CHECK(x.problems() == names{"draining of 10.1.1.1:8848", "draining of 10.1.1.2:8848"});
   auto states = [](const json_value& members) {
@@ -154,7 +157,7 @@ TEST_CASE("a member whose port refuses connections is down immediately") {
   refuses.refused_since = now;
   refuses.link_failure = "Connection refused";
   set_members(api, {closed, refuses});
-  answer x(api.get("/nacre/admin/status"));
+  answer x(api.get(own_status));
   CHECK(x.problems() == names{"member-down of 10.1.1.2:8848", "member-down of 10.1.1.3:8848"});
   auto problem = x.document.root()["problems"].elements().back();
   CHECK(problem["what"].string() == "it is down: Connection refused");
@@ -173,7 +176,7 @@ TEST_CASE("builds of one version from different commits are told apart") {
   auto unknown = other("10.1.1.4:8848", member_state::up);
   unknown.release = NACRE_VERSION;
   set_members(api, {same, changed, unknown});
-  answer x(api.get("/nacre/admin/status"));
+  answer x(api.get(own_status));
   CHECK(x.problems()
         == (own_build().commit.empty() ? names{} : names{"mixed-releases of 10.1.1.3:8848"}));
   auto members = x.document.root()["members"].elements();
@@ -188,13 +191,13 @@ TEST_CASE("a limit that is close is a warning, and a reached one an error") {
   test::http_api api(opts);
   set_group(api, "", true);
   api.context->connections.http = 7;
-  CHECK(answer(api.get("/nacre/admin/status")).problems().empty());
+  CHECK(answer(api.get(own_status)).problems().empty());
   api.context->connections.http = 8;
-  answer close(api.get("/nacre/admin/status"));
+  answer close(api.get(own_status));
   CHECK(close.is_healthy());
   CHECK(close.problems() == names{"limit-close of 10.1.1.1:8848"});
   api.context->connections.http = 10;
-  answer reached(api.get("/nacre/admin/status"));
+  answer reached(api.get(own_status));
   CHECK_FALSE(reached.is_healthy());
   CHECK(reached.problems() == names{"limit-reached of 10.1.1.1:8848"});
 }
@@ -207,10 +210,10 @@ TEST_CASE("certificates that expire soon are reported") {
     return to_ms(api.context->clock.wall() + x) / 1'000;
   };
   connections.http_certificate_expires_s = expires_in(std::chrono::hours(24 * 60));
-  CHECK(answer(api.get("/nacre/admin/status")).problems().empty());
+  CHECK(answer(api.get(own_status)).problems().empty());
   connections.http_certificate_expires_s = expires_in(std::chrono::hours(24 * 10));
   connections.grpc_port.certificate_expires_s = expires_in(std::chrono::hours(-1));
-  answer x(api.get("/nacre/admin/status"));
+  answer x(api.get(own_status));
   CHECK(x.problems()
         == names{"certificate-expired of 10.1.1.1:8848", "certificate-expires of 10.1.1.1:8848"});
   CHECK(x.document.root()["expiringCertificates"].size() == 2);

@@ -55,7 +55,7 @@ public:
 
 private:
   api_environment environment() const {
-    api_environment x{node_.context, [] { return true; }, "10.1.1.1"};
+    api_environment x{node_.context, "10.1.1.1"};
     x.console = &small_console();
     return x;
   }

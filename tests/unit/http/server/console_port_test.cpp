@@ -36,7 +36,7 @@ public:
 
 private:
   http_api node_;
-  router routes_ = router::for_console({node_.context, [] { return true; }, "10.1.1.1"});
+  router routes_ = router::for_console({node_.context, "10.1.1.1"});
 };
 
 options on_loopback(std::uint16_t port) {
@@ -50,6 +50,7 @@ options on_loopback(std::uint16_t port) {
 struct front {
   explicit front(std::uint16_t port = 0)
     : context(std::make_shared<node_context>(on_loopback(port), 1)) {
+    context->store.is_shown = true;
     threads.start();
     opened.start();
   }
@@ -69,7 +70,7 @@ struct front {
 
   std::shared_ptr<node_context> context;
   io_threads threads{1};
-  console_port opened{threads, {context, [] { return true; }, "127.0.0.1"}};
+  console_port opened{threads, {context, "127.0.0.1"}};
 };
 
 } // namespace

@@ -189,7 +189,7 @@ TEST_CASE("an overridden server status blocks reads, writes or both under /v1/ns
 
 TEST_CASE("/v1/ns is unavailable until the node is ready, unless an operator sets the status") {
   echo_api node;
-  node.ready = false;
+  node.context->is_starting = true;
   auto x = node.get("/nacos/v1/ns/echo");
   CHECK(x.status == 503);
   CHECK(body_of(x).starts_with("server is STARTINGnow, detailed error message: "));
@@ -202,7 +202,7 @@ TEST_CASE("/v1/ns is unavailable until the node is ready, unless an operator set
   CHECK(node.get("/nacos/v1/ns/echo").status == 200);
   node.set_switch("overriddenServerStatus", "null");
   CHECK(node.get("/nacos/v1/ns/echo").status == 503);
-  node.ready = true;
+  node.context->is_starting = false;
   CHECK(node.get("/nacos/v1/ns/echo").status == 200);
 }
 

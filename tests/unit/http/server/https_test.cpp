@@ -67,9 +67,10 @@ struct https_front {
   std::shared_ptr<node_context> context;
   io_threads threads{1};
   http_server server{threads, context->options.http,
-                     router({context, [] { return true; }, "127.0.0.1"}, add_test_calls)};
+                     router({context, "127.0.0.1"}, add_test_calls)};
 
   explicit https_front(const options& opts) : context(std::make_shared<node_context>(opts, 1)) {
+    context->store.is_shown = true;
     threads.start();
     server.start();
   }

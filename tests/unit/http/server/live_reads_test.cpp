@@ -117,7 +117,7 @@ public:
   }
 
   source what;
-  api_environment env{context, [] { return true; }, "10.1.1.1"};
+  api_environment env{context, "10.1.1.1"};
   router routes{env, add_calls};
 };
 

@@ -80,7 +80,7 @@ struct three_nodes {
 
   void open_ports() {
     for (auto& x : cluster.nodes) {
-      api_environment env{x.context, [] { return true; }, ""};
+      api_environment env{x.context, ""};
       routers.push_back(std::make_unique<router>(std::move(env), add_calls));
       answer_other_nodes(*x.context, *routers.back());
     }

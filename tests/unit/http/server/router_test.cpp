@@ -252,7 +252,8 @@ TEST_CASE("slow reads run in the background, and are refused if too many are wai
   std::vector<std::function<void()>> aside;
   bool has_room = true;
   auto context = std::make_shared<node_context>(options(), 1, clock_source{});
-  api_environment environment{context, [] { return true; }, "10.1.1.1"};
+  context->store.is_shown = true;
+  api_environment environment{context, "10.1.1.1"};
   environment.run_in_background = [&](const std::string&, std::function<void()> read) {
     if (has_room)
       aside.push_back(std::move(read));

@@ -98,10 +98,11 @@ struct front {
   std::shared_ptr<node_context> context;
   io_threads threads{1};
   http_server server{threads, context->options.http,
-                     router({context, [] { return true; }, "127.0.0.1"}, add_test_calls)};
+                     router({context, "127.0.0.1"}, add_test_calls)};
 
   explicit front(options opts = loopback())
     : context(std::make_shared<node_context>(std::move(opts), 1)) {
+    context->store.is_shown = true;
     threads.start();
     server.start();
   }
@@ -393,6 +394,7 @@ TEST_CASE("IPv4 and IPv6 clients are served, each with its own address") {
   auto opts = loopback();
   opts.http.address = "";
   auto context = std::make_shared<node_context>(opts, 1);
+  context->store.is_shown = true;
   auto tell = [](api_table& table) {
     auto answer = [](http_call& c) -> std::optional<reply> {
       return text_reply('[' + c.source_ip() + ']');
@@ -401,8 +403,7 @@ TEST_CASE("IPv4 and IPv6 clients are served, each with its own address") {
   };
   io_threads threads(1);
   threads.start();
-  http_server server(threads, context->options.http,
-                     router({context, [] { return true; }, "127.0.0.1"}, tell));
+  http_server server(threads, context->options.http, router({context, "127.0.0.1"}, tell));
   server.start();
   auto ask = [&](const char* from) {
     net::io_context io;

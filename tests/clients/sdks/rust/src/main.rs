@@ -87,7 +87,7 @@ async fn run(naming: &NamingService, listeners: &mut Listeners, x: &Value) -> Re
         }
         "list" => json!(
             naming
-                .get_all_instances(service, group, vec![], false)
+                .get_all_instances(service, group, vec![], x["subscribed"] == true)
                 .await?
         ),
         "select" => json!(

@@ -1,0 +1,16 @@
+#pragma once
+
+#include <vector>
+
+#include "http/api/peer_answers.hpp"
+#include "http/api/problems.hpp"
+
+namespace nacre {
+
+/// Adds the problems that only other nodes see, and the nodes that didn't answer. Errors come
+/// first.
+/// @param peers their answers with the status
+std::vector<problem> with_problems_of_peers(std::vector<problem> own, const peer_answers& peers,
+                                            bool leads_here);
+
+} // namespace nacre
