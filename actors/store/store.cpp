@@ -136,7 +136,8 @@ void store_state::apply_committed() {
   // A restarted actor applies its log again.
   if (auto last = state.configs().last_number; last > context->configs.last_change)
     context->configs.last_change = last;
-  note_group_commit();
+  if (core->leads())
+    note_group_commit();
   if (!shown && leader() != raft::nobody && !configs.is_loading && has_caught_up_at(state_at))
     return show_state();
   if (!shown || out.effects.empty())

@@ -245,7 +245,11 @@ void store_state::on_peer(const store_heard& from, store_raft& x) {
   }
   if (!is_of_group(from))
     return;
+  // A part of a snapshot names the leader too, but not its commit index.
+  bool has_commit = std::holds_alternative<raft::append_request>(x.body);
   core->step({from.what.from, x.to, x.term, std::move(x.body)});
+  if (has_commit && x.term == core->term())
+    note_group_commit();
   work_later();
 }
 

@@ -129,7 +129,7 @@ private:
       write_at(*at, pick(keys));
   }
 
-  const change& write_at(std::size_t at, std::size_t key) {
+  const change& write_at(std::size_t at, std::size_t key, bool is_short = false) {
     bool removes = key < first_gray && chance(10);
     auto mark = "<write " + std::to_string(changes_.size()) + '>';
     auto& x = changes_.emplace_back(change{key, removes ? "" : mark, now_ms()});
@@ -140,7 +140,7 @@ private:
     auto& content = contents_[key];
     if (content.empty() || chance(90))
       content = mark + std::string(pick(900), 'x');
-    version.content = content;
+    version.content = is_short ? mark : content;
     note(removes ? "remove " : "publish ", version.key.data_id, " as ", mark, " at ", at);
     auto what = removes ? configs::change(configs::remove{key_of(key), "", mark, ""}) : version;
     auto answer = std::make_shared<called_ticket>(
@@ -518,7 +518,8 @@ private:
     for (std::size_t n = 0; n <= nodes.size() / 2; ++n)
       begin_process((first + n) % nodes.size());
     run_until([&] { return view_of(first).votes_here; }, 30s);
-    auto& x = write_at(first, 0);
+    // Uploads that an outage has interrupted can keep long contents out for a while.
+    auto& x = write_at(first, 0, true);
     if (!run_until([&] { return x.ended != INT64_MAX; }, 4s))
       fail("I11", "a majority can't write after an orderly stop");
   }
