@@ -123,8 +123,11 @@ bool store_state::is_incomplete(steady_time now) const {
     return true;
   if (caught_up || !core || state_at == 0)
     return !caught_up;
+  bool was_incomplete = context->store.standing == store_standing::incomplete;
   if (!core->entries().knows(state_at)) // a snapshot is on its way to the disk
-    return context->store.standing == store_standing::incomplete;
+    return was_incomplete;
+  if (was_incomplete && context->store.is_shown && seen_index() < state_at)
+    return true; // queries still return the earlier state
   auto& group = core->entries().members_at(state_at);
   return !group.has_voter(identity.self) && !group.has_learner(identity.self);
 }
