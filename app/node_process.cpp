@@ -46,7 +46,7 @@ constexpr std::uint16_t sdk_port_offset = 1000;
 /// Time limit for each of the two steps that stop the actors.
 constexpr milliseconds stop_patience = 10s;
 
-/// A crash loses the changes of this time from the history of services.
+/// How often the history of services is saved and the free space is checked.
 constexpr auto disk_interval = 5s;
 
 std::size_t actor_thread_count(const options& opts) {

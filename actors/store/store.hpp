@@ -194,7 +194,7 @@ private:
   /// Whether the disk fails, and this node can serve what it has meanwhile.
   bool does_without_disk(steady_time now) const;
   bool is_incomplete(steady_time now) const;
-  /// Updates `lag`, and tells the other actors whether they may serve the replicated state.
+  /// Updates `lag`, and publishes this node's `store_standing`.
   void note_standing(steady_time now);
   /// Whether another node has data that this one should get before the next one is restarted.
   bool awaits_data(steady_time now) const;

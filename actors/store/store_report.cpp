@@ -155,8 +155,8 @@ void store_state::note_standing(steady_time now) {
   context->access.table.set_complete(context->store.is_shown && context->store.standing == current);
 }
 
-/// Without a leader, a node can't catch up, and an ordered start must go on with the next one. But
-/// if all are running, the next restart may erase the last copy.
+/// A node can't catch up without a leader, so it must not block the start of the next member. An
+/// empty node stays unready once all members run, because another restart could erase the data.
 bool store_state::awaits_data(steady_time now) const {
   auto standing = context->store.standing.load();
   if (standing == store_standing::incomplete)

@@ -16,7 +16,7 @@ xds_content all_xds_clusters(const node_context& node, const xds_content* kept);
 /// Istio's entries of all visible services. Encodes only those that have changed.
 class service_entry_list {
 public:
-  /// @param keeps_earlier whether a service that is gone or empty keeps its last entry
+  /// @param keeps_earlier if true, removed and empty services keep their previous entries
   xds_content build(const node_context& node, bool keeps_earlier);
   void clear() { entries_.clear(); }
 

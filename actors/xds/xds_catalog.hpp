@@ -64,7 +64,7 @@ private:
   bool refresh(const std::string& resource, watched_name& x);
   xds_content_ptr localities_of(const service_ref& service, const service_view* view);
   void refresh_names(changes& out);
-  /// @param is_sure if not, they lose no service
+  /// @param is_sure if false, no service is removed from the lists
   void refresh_lists(changes& out, bool is_sure);
 
   xds_catalog_actor::pointer self;

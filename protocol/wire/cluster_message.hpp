@@ -435,7 +435,7 @@ struct cluster_level {
 
 // --- only for members with `wire_level::node_reports` or higher ---
 
-/// What other members need to know about the sender's state. Sent with each heartbeat.
+/// The sender's state, for warm-ups and drains on other members. Sent with each heartbeat.
 struct node_report {
   /// Its empty lists of instances can be believed.
   bool is_sure = false;

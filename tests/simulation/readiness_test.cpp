@@ -1,4 +1,4 @@
-// What each caller gets from a node in each of its states. docs/cluster.md has the table for users.
+// Tests which callers a node serves in each state. See the table in docs/cluster.md.
 #include <doctest/doctest.h>
 
 #include <list>
