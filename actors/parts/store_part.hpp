@@ -55,6 +55,8 @@ struct store_part {
   cell<store_view_ptr> view;
   /// True once queries return the committed state known to this node.
   std::atomic<bool> is_shown{false};
+  /// The log index of the state that was last sent to the `state_publisher`.
+  std::atomic<std::uint64_t> published_index{0};
   std::atomic<store_standing> standing{store_standing::current};
 
   /// Once the node runs, only `store_writer` uses it, except for `copy` and `size`.

@@ -138,12 +138,18 @@ void store_state::apply_committed() {
     context->configs.last_change = last;
   if (core->leads())
     note_group_commit();
-  if (!shown && leader() != raft::nobody && !configs.is_loading && has_caught_up_at(state_at))
+  bool has_caught_up = leader() != raft::nobody && !configs.is_loading && has_caught_up_at(state_at);
+  if (!shown && (has_caught_up || outdates_failed_actor()))
     return show_state();
   if (!shown || out.effects.empty())
     return;
   out.when_seen = when_seen();
   self->send(context->store.publisher.get(), std::move(out));
+}
+
+/// Queries must follow at once, as the disk drops the contents of replaced versions.
+bool store_state::outdates_failed_actor() const {
+  return context->store.is_shown && state_at > context->store.published_index;
 }
 
 /// The leader knows the commit index only once an entry of its own term is committed.
@@ -210,7 +216,7 @@ void store_state::apply(const raft::entry& x, entries_committed& out) {
 // --- publishing ---
 
 published_up_to store_state::when_seen() {
-  sent = state_at;
+  context->store.published_index = sent = state_at;
   return {showing, sent};
 }
 
@@ -254,6 +260,7 @@ void store_state::on(const round_written& msg) {
     bool has_new_configs = disk.received_state.configs().last_number != state.configs().last_number;
     state = std::move(disk.received_state);
     state_at = done->state->last.index;
+    shown = shown || outdates_failed_actor();
     if (has_new_configs)
       look_for_missing_contents();
     disk.snapshot_bytes = done->state->bytes->size();

@@ -73,6 +73,7 @@ private:
   void show_if_without_leader(steady_time now);
   /// Publishes the whole state.
   void show_state();
+  bool outdates_failed_actor() const;
   published_up_to when_seen();
   /// Queries include all entries up to this index.
   std::uint64_t seen_index() const;
