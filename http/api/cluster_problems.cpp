@@ -12,8 +12,9 @@ bool is_shared(const problem& x) {
          || x.name == "mixed-releases";
 }
 
-bool says_the_same(const problem& a, const problem& b) {
-  if (a.name != b.name)
+/// Whether `a` makes `b` redundant. A warning never hides an error.
+bool covers(const problem& a, const problem& b) {
+  if (a.name != b.name || (b.is_error && !a.is_error))
     return false;
   return a.name.starts_with("site-") ? a.what == b.what : is_shared(a) || a.node == b.node;
 }
@@ -39,7 +40,7 @@ std::vector<problem> with_problems_of_peers(std::vector<problem> own, const peer
     for (auto& x : peer.json["problems"].elements()) {
       auto found = problem_in(x, peer.node);
       if (std::none_of(all.begin(), all.begin() + known,
-                       [&](auto& one) { return says_the_same(one, found); }))
+                       [&](auto& one) { return covers(one, found); }))
         all.push_back(std::move(found));
     }
   }
