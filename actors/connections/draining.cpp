@@ -101,14 +101,18 @@ drain_progress progress_of_drain(const node_context& context) {
     return connected >= opened && connected <= present;
   };
   std::size_t staying = 0, returned = 0, registering_again = 0;
-  for (auto& x : context.connections.table.with_moved())
+  for (auto& x : context.connections.table.with_moved()) {
+    bool came_back = has_returned(x->info.connected_at);
+    if (came_back && lasted >= returning)
+      continue; // it is asked to move again and again
     if (x->moved)
       registering_again += now - x->asked_to_move.load() < registering ? 1 : 0;
     else
-      ++(has_returned(x->info.connected_at) ? returned : staying);
+      ++(came_back ? returned : staying);
+  }
   if (staying > 0)
     awaited.push_back(count_text(staying, "to move to other nodes"));
-  if (returned > 0 && lasted < returning)
+  if (returned > 0)
     awaited.push_back(count_text(returned, "that came back"));
   if (registering_again > 0)
     awaited.push_back(count_text(registering_again, "to register at their new nodes"));

@@ -102,6 +102,23 @@ TEST_CASE("all clients leave a drained node") {
   CHECK(progress_of_drain(node).awaited.empty());
 }
 
+TEST_CASE("after a minute, a drain doesn't wait for clients that always return") {
+  moving_clients x;
+  auto& node = *x.nodes[0].context;
+  x.add(0, 2);
+  REQUIRE(start_draining(node, false).empty());
+  for (int seconds = 1; seconds <= 120; ++seconds) {
+    x.run(1s);
+    for (auto& one : x.clients)
+      if (one.connection->asked_to_move.load() != never) {
+        x.disconnect(one);
+        one = x.connect(0);
+        x.publish(one, "s", "1.1.1.1");
+      }
+    REQUIRE(progress_of_drain(node).awaited.empty() == (seconds >= 60));
+  }
+}
+
 TEST_CASE("clients leave a drained node even if its clock was set back") {
   moving_clients x;
   x.add(0, 10);
