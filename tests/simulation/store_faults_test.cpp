@@ -85,6 +85,8 @@ private:
     /// When it last was down, incomplete, slow or partitioned.
     std::int64_t disturbed = 0;
     bool is_partitioned = false;
+    /// It has announced its stop, so other nodes can't send their clients there.
+    bool is_stopping = false;
     std::int64_t last_partitioned = -1;
     std::optional<hanging_disk> hang;
     /// Contents that were damaged on its disk, and are not repaired yet.
@@ -199,13 +201,14 @@ private:
   void begin_process(std::size_t i) {
     note("start ", i);
     facts_[i].started = facts_[i].level_at = now_ms();
-    facts_[i].was_shown = false;
+    facts_[i].was_shown = facts_[i].is_stopping = false;
     facts_[i].served_version.reset();
     start(i);
   }
 
   void end_process(std::size_t i, bool is_orderly) {
     note(is_orderly ? "stop " : "crash ", i);
+    facts_[i].is_stopping = true;
     if (is_orderly)
       announce_stop(i);
     if (facts_[i].hang)
@@ -403,7 +406,8 @@ private:
     auto last = nodes[i].context->configs.last_change.load();
     bool is_behind = false;
     for (std::size_t k = 0; k < nodes.size(); ++k)
-      is_behind |= facts_[k].disturbed < x.level_at && nodes[k].context->configs.last_change > last;
+      is_behind |= !facts_[k].is_stopping && facts_[k].disturbed < x.level_at
+                   && nodes[k].context->configs.last_change > last;
     if (std::exchange(x.last_change, last) != last || !is_behind || x.is_partitioned)
       x.level_at = now_ms();
     if (now_ms() - x.level_at > lag_noticed_ms && serves_configs(i))
