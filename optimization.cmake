@@ -7,7 +7,11 @@ set(rare_code
     actors/store/ actors/xds/
     "actors/(configs/client_metrics|limit_figures|naming/override_keeper|tables/history_file)"
     "actors/connections/(client_shares|connection_balancer|connection_metrics|connection_moves|draining)"
-    "actors/distro/([a-z]+_survey|cluster_report|client_loads|distro_load|member_table|membership)"
+    "actors/distro/([a-z]+_survey|cluster_report|client_loads|distro_load|member_clocks|member_table|membership)"
+    "actors/(distro/(bucket_choice|cluster_context|distro_verify|shown_state)|naming/client_shard_losses)"
+    "actors/(changes/upload|connections/(connection_watches|fuzzy_watch))" grpc/link/grpc_peer_network
+    "net/tls/(tls_context|watched_tls)" raft/election
+    "protocol/(access/(outside_user|public_key)|model/(http_check|override_change)|sites/(config_feed|site_state))"
     app/ bridge/ cli/ client/ config/ http/api/ http/metrics/ identity/ probe/ sites/
     "http/server/(console_port|internal_read|live_reads|multipart|relay|web_pages)"
     "net/(choose_mode|http_client|member_lookup|own_address|stateful_set)"

@@ -16,6 +16,7 @@ using membership_actor = caf::typed_actor<
   caf::reacts_to<peer_heard>,
   caf::reacts_to<peer_left>,
   caf::reacts_to<drain_reported>,
+  caf::reacts_to<condition_reported>,
   caf::reacts_to<link_changed>,
   caf::reacts_to<peer_introduced>,
   caf::reacts_to<removals_reported>,
@@ -71,7 +72,7 @@ using distro_load_actor = caf::typed_actor<
   // INTERNAL: the next chunk is late.
   caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 
-/// One per node: forwards heartbeats to the nodes that are responsible for the clients.
+/// One per node: forwards the heartbeats of clients to other nodes.
 using beat_relay_actor = caf::typed_actor<
   // INTERNAL: forward the heartbeats that have gathered.
   caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;

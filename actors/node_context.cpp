@@ -20,7 +20,11 @@ node_context::node_context(nacre::options opts, std::size_t shards_count, clock_
 }
 
 wall_time node_context::next_ref_time() const {
-  return cluster ? hybrid_clock::time_of(clock.common.now(clock.steady())) : clock.wall();
+  auto wall = cluster ? wall_time() : clock.wall();
+  auto now = clock.steady();
+  if (!cluster)
+    clock.common.agree(wall, wall, now);
+  return hybrid_clock::time_of(clock.common.now(now));
 }
 
 void send_change(const node_context& context, propose change) {

@@ -36,9 +36,13 @@ struct node_context {
   const param_check checks;
   node_clock clock;
 
-  /// The `lastRefTime` for a list or push created now. In a cluster, it is higher than all values
-  /// received from other nodes: clients move between nodes and ignore lists that seem older.
+  /// The `lastRefTime` for a list created now: the common time. Clients move between nodes, and
+  /// ignore lists that seem older.
   wall_time next_ref_time() const;
+
+  /// The lowest `lastRefTime` for a caller whose last list may be from another node. Read it before
+  /// the list, so that the next change has a later time.
+  wall_time least_ref_time() const { return cluster ? next_ref_time() : wall_time(); }
 
   /// The first start of the root actor. Restarts of that actor don't change it.
   std::atomic<steady_time> started{never};

@@ -224,6 +224,7 @@ bool node_process::start() {
   }
   open_store(*context_);
   history_.emplace(context_->naming.history, opts.data_dir);
+  time_.emplace(context_);
   create_local_credential(*context_); // not before, as another node may use the folder
   start_actors();
   if (!wait_for_data())
@@ -295,6 +296,19 @@ void node_process::tend_disk() {
   });
 }
 
+void node_process::save_time() {
+  auto now = std::chrono::steady_clock::now();
+  if (now - time_saved_ < 1s || saves_time_.exchange(true))
+    return;
+  time_saved_ = now;
+  auto save = [this] {
+    time_->save();
+    saves_time_ = false;
+  };
+  if (!slow_reads_.post({}, save).ok())
+    saves_time_ = false;
+}
+
 void node_process::serve() {
   caf::scoped_actor self(system_);
   auto root_end = end_of_root(context_->work.root.get());
@@ -309,6 +323,7 @@ void node_process::serve() {
     members_.update();
     report_readiness();
     tend_disk();
+    save_time();
     if (manager_.expects_heartbeat() && actors_respond(self, context_->work.root.get()))
       manager_.send_heartbeat();
     if (root_end.wait_for(0s) == std::future_status::ready) {

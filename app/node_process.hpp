@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <memory>
 #include <optional>
@@ -15,6 +16,7 @@
 #include "app/member_check.hpp"
 #include "app/service_manager.hpp"
 #include "app/signal_wait.hpp"
+#include "app/time_file.hpp"
 #include "grpc/sdk/sdk_server.hpp"
 #include "http/metrics/chart_sampler.hpp"
 #include "http/server/console_port.hpp"
@@ -56,6 +58,7 @@ private:
   void update_first_admin();
   void report_readiness();
   void tend_disk();
+  void save_time();
   void start_actors();
   void stop_actors();
 
@@ -65,7 +68,11 @@ private:
   const std::size_t thread_count_;
   const node_context_ptr context_;
   std::optional<history_file> history_;
+  std::optional<time_file> time_;
   std::chrono::steady_clock::time_point disk_tended_{};
+  std::chrono::steady_clock::time_point time_saved_{};
+  /// A disk that hangs must not fill the queue of `slow_reads_`.
+  std::atomic<bool> saves_time_{false};
   actor_config config_;
   caf::actor_system system_;
   first_admin_file first_admin_;

@@ -1,7 +1,8 @@
 # The programs of the unit tests. programs.cmake lists the tests that start real processes.
 include(groups.cmake)
 
-add_library(nacre_test_kit STATIC main.cpp kit/actor_tree.cpp kit/nacos_model.cpp kit/raft_world.cpp
+add_library(nacre_test_kit STATIC main.cpp kit/actor_tree.cpp kit/broken_distro_rule.cpp
+                                  kit/nacos_model.cpp kit/raft_world.cpp
                                   kit/repository.cpp kit/simulated_cluster.cpp kit/simulated_network.cpp
                                   kit/simulated_sites.cpp kit/site_judge.cpp kit/store_probes.cpp)
 target_link_libraries(nacre_test_kit PUBLIC nacre_http nacre_probe nacre_grpc nacre_dns nacre_bridge nacre_cli)
@@ -28,7 +29,7 @@ file(GLOB_RECURSE unit_tests CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_D
 list(REMOVE_ITEM unit_tests ${grpc_tests})
 set(seed_tests)
 foreach(file ${unit_tests})
-  file(STRINGS ${file} uses_seeds REGEX under_seeds LIMIT_COUNT 1)
+  file(STRINGS ${file} uses_seeds REGEX "under_seeds|NACRE_SANITIZED" LIMIT_COUNT 1)
   if(uses_seeds)
     list(APPEND seed_tests ${file})
   endif()
@@ -57,7 +58,7 @@ add_executable(nacre_grpc_tests)
 target_link_libraries(nacre_grpc_tests PRIVATE nacre_test_kit nacre_services)
 add_test_groups(nacre_grpc_tests grpc ${grpc_tests})
 
-# Only the files that play random seeds, for long runs without sanitizers.
+# Only the files that play random seeds or do less with sanitizers, for long runs without them.
 add_executable(nacre_seed_tests)
 target_link_libraries(nacre_seed_tests PRIVATE nacre_test_kit protobuf::libprotobuf-lite)
 target_precompile_headers(nacre_seed_tests REUSE_FROM nacre_test_kit)

@@ -16,8 +16,7 @@ struct clock_source {
 /// The clocks of one node. Thread-safe.
 class node_clock {
 public:
-  explicit node_clock(clock_source source)
-    : source_(std::move(source)), common(source_.wall(), source_.steady()) {}
+  explicit node_clock(clock_source source) : source_(std::move(source)) {}
 
   /// For display and for times in responses. It may jump.
   wall_time wall() const { return source_.wall(); }
@@ -28,12 +27,11 @@ public:
   /// For leases, timeouts and delays. It never jumps.
   steady_time steady() const { return source_.steady(); }
 
+  /// Reading it may move it forward.
+  mutable hybrid_clock common;
+
 private:
   const clock_source source_;
-
-public:
-  /// The common time of the cluster, from which the versions of records are made.
-  hybrid_clock common;
 };
 
 } // namespace nacre

@@ -64,8 +64,7 @@ public:
     context_->naming.metadata.set_metadata(service, x.now);
     if (!x.now)
       return notify(service, service_metadata_changed{answer_});
-    if (!send_to_service(publisher_, context_, service, service_metadata_changed{answer_}))
-      complete(answer_, services_limit_reached(*context_));
+    send_to_service(publisher_, context_, service, service_metadata_changed{answer_}, false);
   }
 
   void operator()(const replicated::service_removed& x) const {

@@ -67,8 +67,10 @@ lease_ptr connection_client_state::new_lease(const service_ref& service) {
 
 bool connection_client_state::send_publish(const publication_ptr& x, change_cause cause,
                                            ticket_ptr answer) {
-  return send_to_service(self, context, x->lease->service,
-                         client_register_service{x, std::move(cause), std::move(answer)});
+  bool is_request = cause.why == change_reason::request;
+  return send_to_service(
+    self, context, x->lease->service,
+    client_register_service{x, std::move(cause), std::move(answer), is_request}, is_request);
 }
 
 void connection_client_state::on(publish_instances& msg) {
@@ -158,11 +160,13 @@ void connection_client_state::on(const publish_refused& msg) {
 
 void connection_client_state::on(const confirm_connection& msg) {
   auto published = connection->rows.publications.find(msg.service);
-  if (published != connection->rows.publications.end())
-    send_publish(published->second, {change_reason::restart}, nullptr);
-  else if (msg.published)
+  if (published != connection->rows.publications.end()) {
+    send_publish(published->second, {msg.why}, nullptr);
+    records->confirm(published->second);
+  } else if (msg.published) {
     send_to_service(self, context, msg.service,
-                    client_deregister_service{msg.published, {change_reason::request}, nullptr});
+                    client_deregister_service{msg.published, {msg.why}, nullptr});
+  }
   auto subscribed = connection->rows.subscriptions.find(msg.service);
   if (subscribed != connection->rows.subscriptions.end())
     send_to_service(self, context, msg.service, client_subscribe_service{subscribed->second});

@@ -70,8 +70,12 @@ void connection_client_state::end_subscriptions() {
 }
 
 void connection_client_state::keep_moved(const publication& x, steady_time now) {
+  auto& terms = context->options.cluster;
+  // After a long pause of this node, the others have already removed the instances.
+  auto latest =
+    connection->active.load() + std::max(terms.silent_clients_after, terms.dead_clients_after);
   kept_until[x.lease->service] =
-    now + (is_published_elsewhere(x) ? overlap : context->options.cluster.dead_clients_after);
+    std::min(latest, now + (is_published_elsewhere(x) ? overlap : terms.dead_clients_after));
 }
 
 /// The client may register at the other node before this one notices that its connection has

@@ -7,7 +7,7 @@ namespace nacre {
 
 /// State of `beat_relay`. The node that receives a heartbeat answers it, even if another node is
 /// responsible for the client. This actor forwards such heartbeats to the responsible nodes, many
-/// in one message.
+/// in one message. It sends each client's first heartbeat of a round to all nodes.
 struct beat_relay_state : actor_state {
   static constexpr const char* name = "beat-relay";
 
@@ -23,14 +23,16 @@ private:
   beat_relay_actor::pointer self;
   node_context_ptr context;
   std::uint64_t passed_on = 0;
+  steady_time round_began = never;
 };
 
 beat_relay_actor::behavior_type
 beat_relay(beat_relay_actor::stateful_pointer<beat_relay_state> self, node_context_ptr context,
            start_info_ptr origin);
 
-/// Renews the leases of clients whose heartbeats a peer forwarded. If another node is responsible
-/// for a client, its heartbeat is forwarded once more, but only once. Any thread.
-void take_renewals(node_context& context, cluster_peer& from, const renewals& msg, steady_time now);
+/// Renews the leases of clients whose heartbeats a peer forwarded. If other nodes need them too,
+/// they are forwarded once more, but only once. Any thread.
+void take_renewals(node_context& context, cluster_peer& from, const renewals& msg,
+                   milliseconds age);
 
 } // namespace nacre

@@ -16,18 +16,39 @@ milliseconds report_term(const cluster_options& options) {
 }
 
 node_report own_report(const node_context& context, const cluster_view& view) {
-  auto group = context.store.view.get();
   node_report x;
   x.is_sure = context.warm_up.is_over && why_in_doubt(context) == obstacle::none;
-  x.can_write = group && group->can_write && !context.store.is_full
-                && why_no_configs(context) == obstacle::none;
+  x.can_write = can_write(context);
   for (auto& other : view.members())
     if (other.hears_us(context.clock.steady()))
       x.linked.push_back(other.address);
   return x;
 }
 
+node_condition own_condition(const node_context& context, const cluster_view& view) {
+  auto wall = context.clock.wall();
+  auto now = context.clock.steady();
+  node_condition x{context.clock.common.told(now), to_ms(wall), {}};
+  for (auto& one : view.members())
+    if (one.writes_fail && (one.address == view.self() || one.is_connected()))
+      x.failing_writers.push_back(one.address);
+  return x;
+}
+
 } // namespace
+
+bool can_write(const node_context& context) {
+  auto group = context.store.view.get();
+  return group && group->can_write && !context.store.is_full
+         && why_no_configs(context) == obstacle::none;
+}
+
+bool reaches_leader(const node_context& context) {
+  auto group = context.store.view.get();
+  auto view = context.cluster->now();
+  auto leader = group ? view->find(group->leader) : nullptr;
+  return leader && (group->leads_here || leader->is_connected());
+}
 
 bool takes_clients(const node_context& context) {
   return why_no_clients(context) == obstacle::none;
@@ -43,6 +64,8 @@ void report_state(const node_context& context, cluster_peer& to) {
     context.cluster->send(to, drain_state{context.is_draining()});
   if (known->level >= wire_level::node_reports)
     context.cluster->send(to, own_report(context, *view));
+  if (known->level >= wire_level::node_conditions)
+    context.cluster->send(to, own_condition(context, *view));
 }
 
 std::vector<node_load> loads_of_others(const node_context& context) {

@@ -28,8 +28,14 @@ struct node_load {
 /// Whether clients may move to this node.
 bool takes_clients(const node_context& context);
 
-/// Sends to another member the number of clients, whether an operator drains this node, and its
-/// `node_report`. Leaves out what its release doesn't understand.
+/// Whether this node has the replicated data, votes, and can write to its disk.
+bool can_write(const node_context& context);
+
+/// Whether this node is the Raft leader, or is connected to it.
+bool reaches_leader(const node_context& context);
+
+/// Sends to another member the number of clients, whether an operator drains this node, its
+/// `node_report` and its `node_condition`. Leaves out what its release doesn't understand.
 void report_state(const node_context& context, cluster_peer& to);
 
 /// All other members, sorted by address.

@@ -15,6 +15,7 @@
 #include "actors/distro/cluster_view.hpp"
 #include "actors/distro/link_refusals.hpp"
 #include "actors/distro/peer_network.hpp"
+#include "actors/distro/recent_registrations.hpp"
 #include "actors/tables/replica_table.hpp"
 
 namespace nacre {
@@ -29,6 +30,7 @@ struct cluster_context {
 
   const std::string self;
   replica_table replicas;
+  recent_registrations registrations;
   peer_directory peers;
   link_refusals refusals;
   /// Only `membership` ticks.

@@ -83,7 +83,7 @@ void write_cluster(json_writer& out, const node_context& node) {
     .field("loaded", view->own().loaded)
     .field("rejoining", view->own().rejoining)
     .field("problem", view->problem())
-    .field("quorumContact", view->has_quorum_contact())
+    .field("quorumContact", view->may_judge_clients())
     .field("ringNumber", view->ring_number())
     .key("ring")
     .begin_array();

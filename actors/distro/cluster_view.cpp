@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/distro/distro_rules.hpp"
 #include "protocol/model/member_list.hpp"
 
 namespace nacre {
@@ -26,6 +27,20 @@ std::vector<std::string> ring_of(const std::vector<member>& members) {
     if (x.state != member_state::down)
       addresses.push_back(x.address);
   return addresses;
+}
+
+/// Earlier releases use the whole ring, and all nodes must agree.
+std::vector<std::string> checkers_of(const std::vector<member>& members) {
+  std::vector<std::string> addresses;
+  for (auto& x : members) {
+    if (x.state == member_state::down)
+      continue;
+    if (x.was_reached && x.level < wire_level::node_conditions)
+      return ring_of(members);
+    if (!x.writes_fail || !holds(distro_rule::move_health_checks))
+      addresses.push_back(x.address);
+  }
+  return addresses.empty() ? ring_of(members) : addresses;
 }
 
 bool most_are_up(const std::vector<member>& members, bool counts_lost) {
@@ -76,6 +91,7 @@ cluster_view::cluster_view(std::string self, own_state own, std::vector<member> 
     members_(std::move(members)),
     removed_(std::move(removed)),
     ring_(ring_of(members_)),
+    checkers_(checkers_of(members_)),
     has_quorum_contact_(most_are_up(members_, false)),
     is_cut_off_(!most_are_up(members_, true)) {}
 
@@ -166,19 +182,29 @@ bool cluster_view::is_lost(const connection_owner& x) const {
   auto known = find(x.node);
   if (!known) // a member that was removed before this node started, for example by scaling down
     return !own_.awaits_clients;
-  return x.incarnation < known->incarnation ? x.incarnation <= known->lost_up_to
-                                            : known->lost && x.incarnation == known->incarnation;
+  if (x.incarnation < known->incarnation)
+    return x.incarnation <= known->lost_up_to;
+  return known->lost && x.incarnation == known->incarnation
+         && (known->dead || !own_.is_lasting_minority);
 }
 
-bool cluster_view::some_owner_died() const {
-  auto is_dying = [](const member& x) { return (x.dead && !x.lost) || x.ended_recently(); };
-  return std::any_of(members_.begin(), members_.end(), is_dying)
-         || std::any_of(removed_.begin(), removed_.end(), is_dying);
+bool cluster_view::some_owner_is_down() const {
+  auto has_clients = [](const member& x) {
+    return (x.state == member_state::down && !x.lost) || x.ended_recently();
+  };
+  return own_.is_lasting_minority || std::ranges::any_of(members_, has_clients)
+         || std::ranges::any_of(removed_, has_clients);
 }
 
-bool cluster_view::is_alive(const connection_owner& x) const {
+bool cluster_view::is_down(const connection_owner& x) const {
   auto known = find(x.node);
-  return known && !known->dead && x.incarnation >= known->incarnation;
+  return !known || x.incarnation < known->incarnation
+         || (x.incarnation == known->incarnation && known->state == member_state::down);
+}
+
+bool cluster_view::is_up(const connection_owner& x) const {
+  auto known = find(x.node);
+  return known && known->state == member_state::up && x.incarnation == known->incarnation;
 }
 
 } // namespace nacre

@@ -50,9 +50,10 @@ struct member {
   /// other nodes.
   std::map<std::int64_t, steady_time> ended_incarnations = {};
 
-  /// When any node last received a message from it, as far as this node knows. Starts with the time
-  /// at which this node learned of the member.
-  steady_time last_alive{};
+  /// When any node last received a message from it, as far as this node knows.
+  steady_time last_alive = never;
+  /// The same, but later by the time in which this node was not running. Never told to others.
+  steady_time silence_began = never;
   /// When this node last received a message from it.
   std::optional<steady_time> last_heard = {};
   /// When it last received a message from this node, as it reports.
@@ -83,6 +84,11 @@ struct member {
   bool was_reached = false;
   /// Whether it reports that an operator has taken it out of service.
   bool drained = false;
+  /// Its wall clock minus this node's steady clock. Empty until it has reported it.
+  std::optional<milliseconds> wall_offset = {};
+  /// When it was last reported that its replicated writes fail.
+  steady_time writes_failed_at = never;
+  bool writes_fail = false;
   /// Its release, as in `build_name`. Empty until known.
   std::string release = {};
   /// `host:port` as this node's member list spells it. Empty for a member that joined without being
@@ -100,6 +106,8 @@ struct member {
   /// Whether its process seems to have ended. This is known at once, while `state` waits a moment,
   /// because the member may only be restarting.
   bool seems_stopped() const { return !link_open && silent_since(refused_since); }
+
+  bool is_connected() const { return state == member_state::up && link_open; }
 
   /// Whether other nodes report it as up, although this node has no link to it.
   bool is_only_reached_by_others() const { return state == member_state::up && !link_open; }
@@ -136,6 +144,10 @@ struct own_state {
   bool awaits_links = true;
   /// It was ready, but the cluster no longer accepts it; see `cluster_view::is_refused`.
   bool shut_out = false;
+  /// It reaches fewer than half of the members that may be alive, although others count as lost.
+  bool is_lasting_minority = false;
+  /// Its replicated writes have been failing for a while.
+  bool writes_fail = false;
 
   friend bool operator==(const own_state&, const own_state&) = default;
 };
@@ -181,10 +193,16 @@ public:
   /// Nacos `DistroMapper.responsible`
   bool is_responsible(const client_id& client) const { return responsible_for(client) == self_; }
 
+  /// The nodes that run health checks: those of the ring that can write the results.
+  const responsible_nodes& checkers() const { return checkers_; }
+
   /// Whether more than half of the members that may be alive are up, including this node. If not,
   /// this node is probably isolated, and clients that are silent here may send their heartbeats to
   /// other nodes.
   bool has_quorum_contact() const { return has_quorum_contact_; }
+
+  /// Whether this node may decide that a silent client is dead.
+  bool may_judge_clients() const { return has_quorum_contact_ && !own_.is_lasting_minority; }
 
   /// The opposite of `has_quorum_contact`, except that lost members still count: they may be
   /// serving instances that this node has removed.
@@ -221,12 +239,14 @@ public:
   /// Whether the connections of this incarnation are lost.
   bool is_lost(const connection_owner& x) const;
 
-  /// Whether a node stopped recently. Its clients may still be reconnecting to other nodes.
-  bool some_owner_died() const;
+  /// Whether a node is down whose clients may still be reconnecting to other nodes.
+  bool some_owner_is_down() const;
 
-  /// Whether this incarnation is still running, as far as this node knows. A silent node counts as
-  /// running.
-  bool is_alive(const connection_owner& x) const;
+  /// Whether this incarnation has ended, or has been silent for long.
+  bool is_down(const connection_owner& x) const;
+
+  /// Whether any node has just received a message from this incarnation.
+  bool is_up(const connection_owner& x) const;
 
 private:
   std::string self_;
@@ -234,6 +254,7 @@ private:
   std::vector<member> members_;
   std::vector<member> removed_;
   responsible_nodes ring_;
+  responsible_nodes checkers_;
   std::uint64_t ring_number_ = 1;
   bool has_quorum_contact_;
   bool is_cut_off_;

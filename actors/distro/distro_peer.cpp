@@ -28,9 +28,9 @@ constexpr milliseconds dial_max{500};
 /// If the wait is at least this long, a frame from the peer ends it.
 constexpr milliseconds dial_early_from{400};
 
-/// Longest plausible transmission time of a heartbeat. The rest of a larger difference is clock
-/// skew.
-constexpr milliseconds flight_max{2'000};
+/// Longest plausible time until a heartbeat is read, pauses included. The rest of a larger
+/// difference is a common time that the peer has not taken over yet.
+constexpr milliseconds flight_max{30'000};
 
 /// Minimum interval between notifications to `membership` about frames other than heartbeats.
 constexpr milliseconds heard_interval{200};
@@ -260,13 +260,14 @@ void distro_peer_state::send_heartbeat() {
   auto now = heartbeat_sent = context->clock.steady();
   auto view = context->cluster->now();
   heartbeat x;
-  x.clock = context->clock.common.now(now);
+  x.clock = context->clock.common.told(now);
   x.your_incarnation = known_incarnation();
   x.your_age_ms = last_heard ? to_ms(now - *last_heard) : -1;
   x.loaded = view->own().loaded;
   x.records = context->cluster->replicas.alive();
   for (auto& other : view->members())
-    if (other.address != peer->address && other.address != view->self() && other.incarnation != 0)
+    if (other.address != peer->address && other.address != view->self() && other.incarnation != 0
+        && (other.dead || other.last_alive != never))
       x.others.push_back({other.address, other.incarnation,
                           other.dead ? -1 : to_ms(std::max(0ms, now - other.last_alive))});
   send(std::move(x));
@@ -323,16 +324,27 @@ void distro_peer_state::note_heard(std::optional<heartbeat_content> heartbeat) {
     peer_heard{peer->address, incarnation, heard_reported, peer->open(), std::move(heartbeat)});
 }
 
+/// Otherwise, old heartbeats of clients would count as new, and bring back dead instances. Frames
+/// arrive in order, so this one was sent soon after the last heartbeat that was read. On a node
+/// that is only slow, they count from their arrival, as the next ones are late too.
+milliseconds distro_peer_state::waited_in_pause(steady_time now) const {
+  auto& cluster = *context->cluster;
+  if (!cluster.pauses.is_catching_up(now) && !cluster.now()->own().rejoining)
+    return 0ms;
+  auto until_next = context->options.cluster.heartbeat_interval + link_check_interval;
+  return std::max(context->clock.common.age_of(last_clock, now) - until_next, 0ms);
+}
+
 void distro_peer_state::on_peer(heartbeat& msg) {
   auto& common = context->clock.common;
   auto now = context->clock.steady();
+  last_clock = msg.clock;
   common.observe(msg.clock, now);
   if (msg.your_incarnation > context->cluster->now()->incarnation())
     notify_membership(outbid_incarnation{msg.your_incarnation});
   // Calculate ages from the time at which the peer sent this. With the time of arrival, reports
   // that nodes keep passing on in a slow network would never become old.
-  auto flight = hybrid_clock::time_of(common.now(now)) - hybrid_clock::time_of(msg.clock);
-  auto written = now - std::clamp(flight, 0ms, flight_max);
+  auto written = now - std::min(common.age_of(msg.clock, now), flight_max);
   heartbeat_content said;
   said.loaded = msg.loaded;
   said.records = msg.records;
@@ -353,6 +365,9 @@ void distro_peer_state::on_peer(farewell&) {
 
 void distro_peer_state::on_peer(record_batch& msg) {
   peer->counters.records_received += msg.records.size();
+  if (auto waited = waited_in_pause(context->clock.steady()); waited > 0ms)
+    for (auto& x : msg.records)
+      x.idle_ms += x.summary.key.connection ? 0 : to_ms(waited);
   dispatch_records(*context, peer->address, std::move(msg.records), nullptr);
   // Acknowledge as soon as the shards have the records in their mailboxes. If a shard fails before
   // it handles them, the next comparison repairs that.
@@ -366,7 +381,7 @@ void distro_peer_state::on_peer(client_verify_failed& msg) {
 }
 
 void distro_peer_state::on_peer(renewals& msg) {
-  take_renewals(*context, *peer, msg, context->clock.steady());
+  take_renewals(*context, *peer, msg, waited_in_pause(context->clock.steady()));
 }
 
 void distro_peer_state::on_peer(verify_request& msg) {
@@ -460,6 +475,14 @@ void distro_peer_state::on_peer(const cluster_level& msg) {
 
 void distro_peer_state::on_peer(node_report& msg) {
   peer->report.set(std::make_shared<const node_report>(std::move(msg)));
+}
+
+void distro_peer_state::on_peer(node_condition& msg) {
+  auto now = context->clock.steady();
+  context->clock.common.observe(msg.clock, now);
+  auto sent = now - context->clock.common.age_of(msg.clock, now);
+  notify_membership(condition_reported{peer->address, milliseconds(msg.wall_ms - to_ms(sent)),
+                                       std::move(msg.failing_writers)});
 }
 
 // --- clients ---

@@ -63,6 +63,8 @@ private:
   /// Whether this incarnation of the peer announced that it stops.
   bool has_left(std::int64_t incarnation) const;
   void note_heard(std::optional<heartbeat_content> heartbeat);
+  /// How long the current frame has waited at least, if this node was paused.
+  milliseconds waited_in_pause(steady_time now) const;
 
   // Messages from the peer.
   void on_peer(heartbeat& msg);
@@ -85,6 +87,7 @@ private:
   void on_peer(removed_members& msg);
   void on_peer(const cluster_level& msg);
   void on_peer(node_report& msg);
+  void on_peer(node_condition& msg);
   void on_peer(history_query& msg);
   void on_peer(history_answer& msg);
   void on_peer(read_query& msg);
@@ -121,6 +124,8 @@ private:
   /// The last incarnation that announced that it stops.
   std::int64_t left_incarnation = 0;
   std::optional<steady_time> last_heard;
+  /// The common time in the peer's last heartbeat.
+  std::int64_t last_clock = hybrid_clock::unset;
   /// When `membership` was last notified that the peer sent something.
   steady_time heard_reported = never;
   std::uint64_t last_question = 0;

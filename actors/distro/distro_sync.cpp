@@ -24,6 +24,14 @@ constexpr milliseconds ack_interval{100};
 constexpr milliseconds retry_min{200};
 constexpr milliseconds retry_max{5'000};
 
+/// A connection may have lapsed because its client has registered at another node. The peer must
+/// get that registration first, or its list would lack the instance for a moment.
+constexpr milliseconds lapse_delay{3'000};
+
+bool must_wait(const replica& x, steady_time now) {
+  return x.state == record_state::lapsed && x.owner && now < x.gone_since + lapse_delay;
+}
+
 } // namespace
 
 void distro_sync_state::start(node_context_ptr ctx, cluster_peer_ptr other) {
@@ -85,7 +93,12 @@ void distro_sync_state::send_batch(steady_time now) {
     if (due.empty())
       break;
     auto& lease = due.front().first;
-    if (auto x = cluster.replicas.find(lease->client, lease->service->view())) {
+    auto x = cluster.replicas.find(lease->client, lease->service->view());
+    if (x && must_wait(*x, now)) {
+      tasks->submit_later(lease, {}, now, x->gone_since + lapse_delay - now);
+      continue;
+    }
+    if (x) {
       message.records.push_back(record_of(*view, *x, now));
       bytes += wire_bytes(message.records.back());
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/distro/distro_rules.hpp"
 #include "protocol/model/member_list.hpp"
 
 namespace nacre {
@@ -16,6 +17,12 @@ constexpr milliseconds refusal{500};
 /// lookup of a restarted member for about as long.
 constexpr milliseconds link_patience{30'000};
 
+/// The first report may be older than this node.
+void note_alive(member& x, steady_time at) {
+  x.silence_began = x.last_alive == never ? at : std::max(x.silence_began, at);
+  x.last_alive = std::max(x.last_alive, at);
+}
+
 } // namespace
 
 member_table::member_table(const cluster_options& terms, cluster_view_ptr last, steady_time now)
@@ -26,8 +33,8 @@ member_table::member_table(const cluster_options& terms, cluster_view_ptr last, 
     removed_(last_->removed()),
     began_(now) {
   for (auto& x : members_) {
-    if (x.last_alive == steady_time{})
-      x.last_alive = now;
+    if (x.silence_began == never)
+      x.silence_began = now;
     if (x.listed_as.empty())
       continue;
     listed_.push_back(x.listed_as);
@@ -74,7 +81,7 @@ void member_table::apply_list(steady_time now) {
       known = find(address);
     auto& x = next.emplace_back(known ? *known : member{name});
     if (!known)
-      x.last_alive = now;
+      x.silence_began = now;
     x.address = name;
     x.listed_as = address;
     std::erase_if(removed_, [&](auto& y) { return y.address == name || y.address == address; });
@@ -114,7 +121,7 @@ void member_table::apply(const peer_introduced& msg, steady_time now) {
   auto x = find(msg.name);
   if (!x && msg.name != last_->self()) {
     x = &members_.emplace_back(member{msg.name});
-    x->last_alive = now;
+    x->silence_began = now;
   }
   if (x) {
     x->level = msg.level;
@@ -133,17 +140,20 @@ void member_table::apply(const removals_reported& msg, steady_time now) {
                && std::none_of(removed_.begin(), removed_.end(),
                                [&](auto& y) { return y.address == address; })) {
       member unknown{address};
-      unknown.last_alive = now;
+      unknown.silence_began = now;
       remove(std::move(unknown));
     }
   }
 }
 
-bool member_table::observe_incarnation(member& x, std::int64_t heard, steady_time at) {
+bool member_table::observe_incarnation(member& x, std::int64_t heard, steady_time at) const {
   if (heard <= x.incarnation)
     return heard == x.incarnation;
+  // The restart must not give the connections of the last run more time than they had left.
+  auto extra = x.dead ? milliseconds(0) : terms_.silent_clients_after - terms_.dead_clients_after;
   if (x.incarnation != 0)
-    x.ended_incarnations.emplace(x.incarnation, x.refused_since.value_or(at));
+    x.ended_incarnations.emplace(x.incarnation,
+                                 std::min(x.refused_since.value_or(at), x.silence_began + extra));
   x.ended_incarnations.emplace(heard - 1, at); // includes runs in between that this node missed
   x.incarnation = heard;
   x.reported_dead_since.reset();
@@ -158,7 +168,7 @@ void member_table::apply(const peer_heard& msg) {
   if (!x || !observe_incarnation(*x, msg.incarnation, msg.at) || x->left)
     return;
   x->last_heard = std::max(x->last_heard, std::optional(msg.at));
-  x->last_alive = std::max(x->last_alive, msg.at);
+  note_alive(*x, msg.at);
   x->refused_since.reset();
   x->reported_dead_since.reset();
   x->link_open = msg.link_open; // a `link_changed` may have been lost
@@ -178,7 +188,7 @@ void member_table::apply(const peer_heard& msg) {
         || !observe_incarnation(*other, report.incarnation, report.last_alive.value_or(msg.at)))
       continue;
     if (report.last_alive)
-      other->last_alive = std::max(other->last_alive, *report.last_alive);
+      note_alive(*other, *report.last_alive);
     else if (!other->reported_dead_since
              || other->last_alive > *other->reported_dead_since + refusal)
       other->reported_dead_since = msg.at;
@@ -210,6 +220,19 @@ void member_table::apply(const drain_reported& msg) {
     x->drained = msg.drained;
 }
 
+/// A member's own word outranks what others have last heard from it.
+void member_table::apply(const condition_reported& msg, steady_time now) {
+  if (auto x = find(msg.peer)) {
+    x->wall_offset = msg.wall_offset;
+    x->writes_failed_at = never;
+  }
+  for (auto& address : msg.failing_writers)
+    if (auto x = find(address);
+        x
+        && (address == msg.peer || now - x->last_heard.value_or(never) >= terms_.suspicious_after))
+      x->writes_failed_at = now;
+}
+
 void member_table::apply(const link_changed& msg, steady_time now) {
   auto x = find(msg.peer);
   if (!x)
@@ -231,13 +254,16 @@ void member_table::apply(const outbid_incarnation& msg) {
   own.incarnation = std::max(own.incarnation, msg.known + 1);
 }
 
-void member_table::forgive_silence(steady_time now) {
-  for (auto& x : members_)
-    x.last_alive = now;
+void member_table::forgive_silence(milliseconds pause, steady_time now) {
+  for (auto& x : members_) {
+    x.silence_began = std::min(x.silence_began + pause, now);
+    if (!holds(distro_rule::report_only_evidence))
+      note_alive(x, now);
+  }
 }
 
 void member_table::detect_state(member& x, steady_time now) const {
-  auto silent = now - x.last_alive;
+  auto silent = now - x.silence_began;
   // If another node has received messages from it since then, only the connection between it and
   // this node is broken.
   bool refused = x.silent_since(x.refused_since) && now - *x.refused_since >= refusal;
@@ -251,6 +277,7 @@ void member_table::detect_state(member& x, steady_time now) const {
     x.state = member_state::suspicious;
   else
     x.state = member_state::up;
+  x.writes_fail = now - x.writes_failed_at < terms_.suspicious_after;
   auto term = x.dead ? terms_.dead_clients_after : terms_.silent_clients_after;
   x.lost = x.state == member_state::down && silent >= term;
   auto& ended = x.ended_incarnations;
@@ -267,6 +294,23 @@ bool member_table::may_lack_links() const {
   });
 }
 
+/// When the first member returns, the others still count as lost until its heartbeat reports them.
+void member_table::detect_minority(steady_time now) {
+  std::size_t reached = 0;
+  std::size_t missed = 0;
+  bool has_lost = false;
+  for (auto& x : members_) {
+    reached += x.state == member_state::up ? 1 : 0;
+    if (x.state != member_state::up && !x.dead && !x.listed_as.empty()) {
+      ++missed;
+      has_lost = has_lost || x.lost;
+    }
+  }
+  if (has_lost && reached < missed)
+    minority_seen_ = now;
+  own.is_lasting_minority = now - minority_seen_ < terms_.suspicious_after;
+}
+
 cluster_view_ptr member_table::view(steady_time now) {
   for (auto& x : members_) {
     if (x.address != last_->self()) {
@@ -275,12 +319,14 @@ cluster_view_ptr member_table::view(steady_time now) {
     }
     x.state = member_state::up;
     x.incarnation = own.incarnation;
+    x.writes_fail = own.writes_fail;
     own.awaits_clients = now - began_ < terms_.dead_clients_after;
     if (!own.awaits_clients)
       x.lost_up_to = x.incarnation - 1;
   }
   for (auto& x : removed_)
     detect_state(x, now);
+  detect_minority(now);
   own.awaits_links = own.awaits_links && now - began_ < link_patience && may_lack_links();
   // Forget nodes that joined without being listed, once their connections are lost.
   std::erase_if(members_, [](auto& x) { return x.listed_as.empty() && x.lost; });

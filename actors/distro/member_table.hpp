@@ -39,12 +39,12 @@ public:
   void apply(const peer_heard& x);
   void apply(const peer_left& x);
   void apply(const drain_reported& x);
+  void apply(const condition_reported& x, steady_time now);
   void apply(const link_changed& x, steady_time now);
   void apply(const outbid_incarnation& x);
 
-  /// Treats all members as if they had just sent something. Called after this process was paused
-  /// and could not receive heartbeats.
-  void forgive_silence(steady_time now);
+  /// This process was paused and could not receive heartbeats, so that time counts for no member.
+  void forgive_silence(milliseconds pause, steady_time now);
 
   /// The status of this node.
   own_state own;
@@ -63,10 +63,11 @@ private:
   std::string listed_as(const std::string& name) const;
   /// A node received a message from this incarnation of the member. All earlier ones have ended.
   /// @returns false if the member already has a later incarnation
-  static bool observe_incarnation(member& x, std::int64_t heard, steady_time at);
+  bool observe_incarnation(member& x, std::int64_t heard, steady_time at) const;
   void detect_state(member& x, steady_time now) const;
   bool joined_elsewhere(const other_heard& x, steady_time now) const;
   bool may_lack_links() const;
+  void detect_minority(steady_time now);
 
   const cluster_options& terms_;
   cluster_view_ptr last_;
@@ -80,6 +81,7 @@ private:
   std::map<std::string, std::string> names_;
   /// When this node started. Instances of its earlier incarnations are kept for a while from then.
   const steady_time began_;
+  steady_time minority_seen_ = never;
 };
 
 } // namespace nacre

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "actors/distro/client_loads.hpp"
 #include "actors/distro/distro_peer.hpp"
+#include "actors/distro/member_clocks.hpp"
 #include "actors/distro/shown_state.hpp"
 #include "logging/logs.hpp"
 
@@ -23,11 +25,18 @@ constexpr milliseconds heard_lately{1'500};
 /// Maximum number of removed records to forget per tick. Limits how long a tick blocks this actor.
 constexpr std::size_t swept_at_once = 20'000;
 
-/// Whether the same connections are lost.
+/// The clocks of nodes may differ by less, and all lists are pushed again after a jump.
+constexpr milliseconds time_jump{1'000};
+
+/// An election takes less time, and must not move the health checks.
+constexpr milliseconds write_patience{3'000};
+
+/// Whether the same connections are lost, or without a running node.
 bool same_losses(const std::vector<member>& before, const std::vector<member>& now) {
   return std::equal(before.begin(), before.end(), now.begin(), now.end(),
                     [](const member& a, const member& b) {
                       return a.address == b.address && a.incarnation == b.incarnation
+                             && (a.state == member_state::down) == (b.state == member_state::down)
                              && a.lost == b.lost && a.lost_up_to == b.lost_up_to;
                     });
 }
@@ -41,9 +50,9 @@ void log_changes(const cluster_view& before, const cluster_view& now) {
                         x.left   ? " (planned stop)"
                         : x.dead ? " (port closed)"
                                  : "");
-  if (now.has_quorum_contact() && !before.has_quorum_contact())
+  if (now.may_judge_clients() && !before.may_judge_clients())
     logs::cluster.info("quorum-reachable");
-  if (!now.has_quorum_contact() && before.has_quorum_contact())
+  if (!now.may_judge_clients() && before.may_judge_clients())
     logs::cluster.warn(
       "quorum-unreachable: no contact with most members; silent clients are not removed");
 }
@@ -55,7 +64,7 @@ void membership_state::start(node_context_ptr ctx) {
   self->set_down_handler([this](const caf::down_msg& msg) { on_down(msg); });
   self->set_exit_handler([this](const caf::exit_msg& msg) { on_exit(msg); });
   auto& cluster = *context->cluster;
-  waiting_since = context->clock.steady();
+  waiting_since = could_write = context->clock.steady();
   cluster.pauses.start(waiting_since);
   table.emplace(context->options.cluster, cluster.now(), waiting_since);
   // If the previous `membership` actor failed, its `distro_peer` actors are still running.
@@ -164,6 +173,12 @@ void membership_state::on(const drain_reported& msg) {
   review();
 }
 
+void membership_state::on(const condition_reported& msg) {
+  table->apply(msg, context->clock.steady());
+  review();
+  follow_clocks();
+}
+
 void membership_state::on(const link_changed& msg) {
   table->apply(msg, context->clock.steady());
   review();
@@ -213,11 +228,13 @@ void membership_state::on(const caf::tick_atom&) {
   if (was_paused > pause_detector::standstill) {
     logs::cluster.warn("process-paused for {} ms: waiting for new heartbeats from the other nodes",
                        was_paused.count());
-    table->forgive_silence(now);
+    table->forgive_silence(was_paused, now);
     if (was_paused > rejoin_after)
       rejoin();
   }
+  check_writes(now);
   update_peers(); // a node that joined without being listed may have stopped
+  follow_clocks();
   check_refusals();
   auto& own = table->own;
   if (own.loaded && own.rejoining && !cluster.now()->has_quorum_contact())
@@ -225,6 +242,25 @@ void membership_state::on(const caf::tick_atom&) {
   else
     load_if_needed();
   cluster.replicas.sweep(now - context->options.cluster.tombstone_term, swept_at_once);
+  if (cluster.serves())
+    records.step(*context, review_interval);
+}
+
+void membership_state::follow_clocks() {
+  follow_members(context->clock, *context->cluster->now(), table->own.loaded);
+  milliseconds offset(to_ms(context->next_ref_time()) - to_ms(context->clock.steady()));
+  if (offset - std::exchange(time_offset, offset) < time_jump)
+    return;
+  context->naming.directory.for_each(
+    [this](const service_ref&, const service_actor& actor, const service_view_ptr&) {
+      self->send(actor, time_jumped{});
+    });
+}
+
+void membership_state::check_writes(steady_time now) {
+  if (can_write(*context) && reaches_leader(*context))
+    could_write = now;
+  table->own.writes_fail = now - could_write > write_patience;
 }
 
 void membership_state::review() {
@@ -237,12 +273,14 @@ void membership_state::review() {
   cluster.view.set(next);
   bool losses = !same_losses(before->members(), next->members())
                 || !same_losses(before->removed(), next->removed())
-                || before->own().awaits_clients != next->own().awaits_clients;
-  notify_others({next->ring_number() != before->ring_number(), losses});
+                || before->own().awaits_clients != next->own().awaits_clients
+                || before->own().is_lasting_minority != next->own().is_lasting_minority;
+  notify_others({next->ring_number() != before->ring_number(), losses,
+                 next->checkers().ring() != before->checkers().ring()});
 }
 
 void membership_state::notify_others(const cluster_changed& what) {
-  if (!what.responsibility_changed && !what.losses)
+  if (!what.responsibility_changed && !what.losses && !what.checkers_changed)
     return;
   for (auto& shard : context->naming.shards)
     if (auto actor = shard.get())
@@ -346,9 +384,10 @@ void membership_state::become_loaded(std::string_view how) {
   table->own.loaded = true;
   table->own.rejoining = false;
   awaited.clear();
+  follow_clocks();
   review();
   // Makes the shards give a full term to all clients that this node is responsible for.
-  notify_others({true, true});
+  notify_others({true, true, true});
 }
 
 caf::result<left_cluster> membership_state::on(const leave_cluster&) {

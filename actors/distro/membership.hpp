@@ -5,6 +5,7 @@
 #include "actors/actor_base.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/member_table.hpp"
+#include "actors/distro/record_check.hpp"
 
 namespace nacre {
 
@@ -25,6 +26,7 @@ struct membership_state : supervising_state<std::string> {
   void on(const peer_heard& msg);
   void on(const peer_left& msg);
   void on(const drain_reported& msg);
+  void on(const condition_reported& msg);
   void on(const link_changed& msg);
   void on(const peer_introduced& msg);
   void on(const removals_reported& msg);
@@ -51,6 +53,8 @@ private:
   /// concerns them.
   void review();
   void notify_others(const cluster_changed& what);
+  void follow_clocks();
+  void check_writes(steady_time now);
   void load_if_needed();
   /// Stops serving if the cluster no longer accepts this node, and loads the data again once it
   /// does.
@@ -74,6 +78,11 @@ private:
   std::string loading_from;
   /// Bucket from which the next load continues.
   std::uint32_t load_position = 0;
+  /// The common time minus the steady clock, at the last look.
+  milliseconds time_offset{0};
+  /// When this node could last write replicated data.
+  steady_time could_write{};
+  record_check records;
 };
 
 membership_actor::behavior_type

@@ -1,5 +1,7 @@
 #include "actors/distro/record_merge.hpp"
 
+#include "actors/distro/distro_rules.hpp"
+
 namespace nacre {
 
 namespace {
@@ -10,77 +12,50 @@ merge_result keep(const merge_side& mine, bool notify_sender) {
   return {content::mine, mine.state, notify_sender};
 }
 
-/// The peer reports that the client removed the record.
-merge_result merge_removed(const merge_side& mine, const merge_side& theirs) {
-  if (theirs.version > mine.version)
-    return {content::theirs, record_state::removed, false};
-  return keep(mine, theirs.version < mine.version);
-}
-
-/// The peer reports that the client is lost.
-merge_result merge_lapsed(const merge_side& mine, const merge_side& theirs,
-                          const merge_facts& facts) {
-  if (!is_alive(mine.state))
-    return theirs.version > mine.version ? merge_result{content::theirs, theirs.state, false}
-                                         : keep(mine, false);
-  if (theirs.version < mine.version)
-    return keep(mine, true);
-  if (facts.fresh || facts.is_responsible) {
-    if (theirs.version > mine.version)
-      return {content::mine_renewed, mine.state, true};
-    return keep(mine, true);
-  }
-  return facts.sender_is_responsible ? merge_result{content::theirs, record_state::lapsed, false}
-                                     : keep(mine, false);
-}
-
-record_state state_of_both(const merge_side& mine, const merge_side& theirs,
-                           const merge_facts& facts) {
-  if (facts.fresh)
-    return record_state::healthy;
-  bool newer = theirs.version > mine.version;
-  if (facts.sender_is_responsible || !is_alive(mine.state))
-    return theirs.state;
-  if (facts.is_responsible && !newer)
-    return mine.state;
-  return newer ? theirs.state : mine.state;
-}
-
-/// The peer reports that the client is alive.
-merge_result merge_alive(const merge_side& mine, const merge_side& theirs,
+merge_result merge_newer(const merge_side& mine, const merge_side& theirs,
                          const merge_facts& facts) {
-  if (facts.owner_lost && !facts.sender_is_responsible)
+  // Without a later heartbeat, the client has registered as unhealthy.
+  if (facts.fresh && theirs.state == record_state::unhealthy
+      && facts.later == later_heartbeat::mine)
+    return {content::theirs, record_state::healthy, true};
+  if (facts.fresh && theirs.state == record_state::lapsed && is_alive(mine.state)
+      && !facts.is_connection)
+    return {content::mine_renewed, mine.state, true};
+  return {content::theirs, theirs.state, false};
+}
+
+/// The states differ, and are ordered from healthy to lapsed.
+bool is_mine_right(const merge_side& mine, const merge_side& theirs, const merge_facts& facts) {
+  if (mine.state > theirs.state)
+    return !facts.fresh && (facts.later != later_heartbeat::theirs || facts.is_responsible);
+  bool is_doubted =
+    facts.later == later_heartbeat::mine || !holds(distro_rule::accept_relayed_verdicts);
+  return facts.fresh || (is_doubted && !facts.sender_is_responsible);
+}
+
+merge_result merge_same_version(const merge_side& mine, const merge_side& theirs,
+                                const merge_facts& facts) {
+  // A removal has a version of its own.
+  if (mine.state == theirs.state || theirs.state == record_state::removed)
     return keep(mine, false);
-  bool newer = theirs.version > mine.version;
-  if (theirs.version < mine.version)
+  if (mine.state == record_state::removed)
+    return keep(mine, is_alive(theirs.state));
+  if (is_mine_right(mine, theirs, facts))
     return keep(mine, true);
-  if (!is_alive(mine.state) && !newer) {
-    bool raised = mine.state == record_state::lapsed
-                  && (facts.fresh || (facts.sender_is_responsible && !facts.is_responsible));
-    if (!raised)
-      return keep(mine, facts.is_responsible || mine.state == record_state::removed);
-    return {content::theirs, facts.fresh ? record_state::healthy : theirs.state, false};
-  }
-  auto state = state_of_both(mine, theirs, facts);
-  bool theirs_kept = newer || !is_alive(mine.state);
-  bool notify_sender = state != theirs.state && (facts.fresh || facts.is_responsible);
-  return {theirs_kept ? content::theirs : content::mine, state, notify_sender};
+  bool has_content = is_alive(mine.state) && is_alive(theirs.state);
+  return {has_content ? content::mine : content::theirs, theirs.state, false};
 }
 
 } // namespace
 
 merge_result merge_record(const merge_side& mine, const merge_side& theirs,
                           const merge_facts& facts) {
-  switch (theirs.state) {
-    case record_state::removed:
-      return merge_removed(mine, theirs);
-    case record_state::lapsed:
-      return merge_lapsed(mine, theirs, facts);
-    case record_state::healthy:
-    case record_state::unhealthy:
-      break;
-  }
-  return merge_alive(mine, theirs, facts);
+  if (theirs.version < mine.version)
+    return keep(mine, is_alive(mine.state) || theirs.state != record_state::lapsed);
+  if (facts.owner_lost && is_alive(theirs.state))
+    return keep(mine, mine.state == record_state::lapsed && theirs.version == mine.version);
+  return theirs.version > mine.version ? merge_newer(mine, theirs, facts)
+                                       : merge_same_version(mine, theirs, facts);
 }
 
 } // namespace nacre

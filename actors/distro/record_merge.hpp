@@ -6,16 +6,22 @@
 
 namespace nacre {
 
+/// Which side knows of a later heartbeat.
+enum class later_heartbeat : std::uint8_t { neither, mine, theirs };
+
 /// Describes what this node knows about the client of a record. Decides which node to believe.
 struct merge_facts {
   /// This node is responsible for the client.
   bool is_responsible = false;
-  /// The sender is responsible for the client or holds its connection, as far as this node knows.
+  /// The sender is responsible for the client.
   bool sender_is_responsible = false;
-  /// A node received a heartbeat within the client's term. The client is alive, even if other nodes
-  /// report otherwise.
+  /// A node received a heartbeat within the client's term, or the node with its connection is up.
+  /// The client is alive, even if other nodes report otherwise.
   bool fresh = false;
-  /// The node that held the client's connection is lost.
+  later_heartbeat later = later_heartbeat::neither;
+  /// The client has a gRPC connection, so only its node creates versions.
+  bool is_connection = false;
+  /// The node with the connection is lost, and the sender is another one.
   bool owner_lost = false;
 };
 
@@ -47,8 +53,10 @@ struct merge_side {
 /// Decides what happens to a record when a peer sends its own version of it. All nodes follow the
 /// same rules, so that their records become equal:
 /// - The client's latest request wins. The version shows which one that is.
-/// - The responsible node decides whether the client is alive. A node that has received a heartbeat
-///   within the client's term overrides it.
+/// - A verdict that the client is unhealthy or gone counts, whoever passes it on. A heartbeat
+/// within
+///   the client's term overrides it. So does any later heartbeat, unless the responsible node
+///   insists.
 /// Pure, any thread.
 merge_result merge_record(const merge_side& mine, const merge_side& theirs,
                           const merge_facts& facts);

@@ -25,10 +25,20 @@ void replicator::changed(const publication_ptr& x) {
   auto& lease = x->lease;
   if (!replicates(lease->client))
     return;
-  node_.cluster->replicas.put_next({lease, 0, state_of(*x), x}, [&](std::int64_t version) {
-    return node_.clock.common.next(node_.clock.steady(), version);
-  });
+  auto now = node_.clock.steady();
+  auto version = node_.cluster->replicas.put_next(
+    {lease, 0, state_of(*x), x}, [&](auto before) { return node_.clock.common.next(now, before); });
+  if (is_connection(lease->client.kind))
+    node_.cluster->registrations.add(*x, version, now);
   announce(lease);
+}
+
+void replicator::confirm(const publication_ptr& x) {
+  if (!replicates(x->lease->client))
+    return;
+  auto known = node_.cluster->replicas.find(x->lease->client, x->lease->service->view());
+  if (!known || !known->what)
+    changed(x);
 }
 
 void replicator::health_changed(const publication_ptr& x) {

@@ -22,6 +22,9 @@ public:
   /// The client published `x`. Increases the version of the record.
   void changed(const publication_ptr& x);
 
+  /// The client still publishes `x`. Restores the record if it has ended.
+  void confirm(const publication_ptr& x);
+
   /// The health of the published instances changed. Keeps the version, because the client did not
   /// request this.
   void health_changed(const publication_ptr& x);

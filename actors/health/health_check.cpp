@@ -42,7 +42,9 @@ void health_check_state::start(node_context_ptr ctx) {
 // --- targets ---
 
 bool health_check_state::is_ours(const client_id& client) const {
-  return context->prober && (!context->cluster || context->cluster->now()->is_responsible(client));
+  auto& cluster = context->cluster;
+  return context->prober
+         && (!cluster || cluster->now()->checkers().of(client.address()) == cluster->self);
 }
 
 void health_check_state::on(const instance_shown& msg) {
@@ -66,7 +68,7 @@ void health_check_state::on(const instance_taken& msg) {
 }
 
 void health_check_state::on(const cluster_changed& msg) {
-  if (!msg.responsibility_changed)
+  if (!msg.checkers_changed)
     return;
   for (auto& x : targets->all()) {
     bool now_ours = is_ours(x.first.second);
@@ -297,7 +299,7 @@ void health_check_state::write(json_writer& out, const entry& x) const {
   if (!target.is_healthy())
     out.field("unhealthySince", target.unhealthy_since_ms);
   if (context->cluster)
-    out.field("owner", context->cluster->now()->responsible_for(client));
+    out.field("owner", context->cluster->now()->checkers().of(client.address()));
   if (!target.resolved.empty())
     out.field("address", target.resolved);
   if (target.is_ours && !target.unprobed.empty())

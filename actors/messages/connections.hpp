@@ -127,12 +127,13 @@ struct view_push {
   steady_time changed_at{};
 };
 
-/// A restarted service asks whether the connection still publishes and subscribes this (null:
-/// nothing). The connection corrects what is wrong.
+/// Asks whether the connection still publishes and subscribes this at the service (null: nothing).
+/// The connection corrects what is wrong.
 struct confirm_connection {
   service_ref service;
   lease_ptr published;
   lease_ptr subscribed;
+  change_reason why = change_reason::restart;
 };
 
 /// The client was asked to move to another node and has closed this connection. Now it has

@@ -66,6 +66,14 @@ struct drain_reported {
   bool drained = false;
 };
 
+/// The content of a peer's `node_condition`.
+struct condition_reported {
+  std::string peer;
+  /// Its wall clock minus this node's steady clock.
+  milliseconds wall_offset{0};
+  std::vector<std::string> failing_writers;
+};
+
 /// Why a link closed or never opened.
 enum class link_end : std::uint8_t {
   /// It broke or was closed, or there is no answer.
@@ -218,8 +226,15 @@ struct sync_records {
 struct cluster_changed {
   /// Other nodes have become responsible for clients.
   bool responsibility_changed = false;
-  /// Nodes and their connections were lost.
+  /// Nodes went down, or their connections were lost.
   bool losses = false;
+  /// Other nodes run health checks.
+  bool checkers_changed = false;
+};
+
+/// The regular check has found this record overdue, without a running node, or missing in its list.
+struct check_record {
+  lease_ptr lease;
 };
 
 /// INTERNAL: continue to assign leases to their responsible nodes, or to remove lost connections.

@@ -31,6 +31,9 @@ struct client_register_service {
   publication_ptr what;
   change_cause cause;
   ticket_ptr answer = nullptr;
+  /// The client waits for this answer. Everything else was acknowledged before, and is never
+  /// refused.
+  bool is_request = false;
 };
 
 /// A client no longer publishes what belongs to this lease (Nacos `ClientDeregisterServiceEvent`).
@@ -62,6 +65,10 @@ struct service_metadata_changed {
 struct instance_metadata_changed {
   ticket_ptr answer;
 };
+
+/// The common time has jumped forward. Subscribers that came from another node may have ignored the
+/// last list, so they get it again with a later `lastRefTime`.
+struct time_jumped {};
 
 /// INTERNAL: while the node warms up, subscribers without any publisher get their first list late.
 struct release_first_lists {};
@@ -149,7 +156,7 @@ struct publish_refused {
   publication_ptr what;
 };
 
-/// The node of a connection was lost, and one of its instances is now registered elsewhere. The old
+/// The node of a connection is down, and one of its instances is now registered elsewhere. The old
 /// registration, which belongs to this lease, is removed.
 struct connection_superseded {
   lease_ptr lease;

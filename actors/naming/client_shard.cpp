@@ -1,5 +1,6 @@
 #include "actors/naming/client_shard.hpp"
 
+#include "actors/distro/distro_rules.hpp"
 #include "actors/naming/admission.hpp"
 #include "actors/naming/service.hpp"
 #include "logging/logs.hpp"
@@ -36,7 +37,7 @@ void client_shard_state::start(node_context_ptr ctx, std::size_t shard_index) {
   context = std::move(ctx);
   index = shard_index;
   records.emplace(self, *context);
-  last_tick = context->clock.steady();
+  last_tick = listens_since = context->clock.steady();
   auto& bounds = context->options.health;
   suspicion.emplace(bounds.suspicious_targets_min, bounds.suspicious_percent);
   if (context->cluster)
@@ -74,8 +75,9 @@ void client_shard_state::commit(const publication_ptr& row, const publication_pt
   if (new_lease && lease->client.kind == client_kind::ephemeral)
     context->naming.leases.insert(lease);
   record(row, before, as);
-  client_register_service event{row, std::move(cause), answer};
-  if (send_to_service(self, context, lease->service, std::move(event)))
+  bool is_request = as.how == stamp::kind::next && lease->client.kind == client_kind::ephemeral;
+  client_register_service event{row, std::move(cause), answer, is_request};
+  if (send_to_service(self, context, lease->service, std::move(event), is_request))
     return;
   forget(lease, {stamp::kind::next});
   complete(answer, services_limit_reached(*context));
@@ -124,12 +126,14 @@ void client_shard_state::on(register_instance& msg) {
     return complete(msg.answer, std::move(admitted));
   auto lease = renewed_lease(known, msg.client, msg.service, instances.front());
   auto row = make_publication(lease, std::move(instances));
-  // Registering an unhealthy instance again must not renew its lease: the responsible node would
-  // take that for a heartbeat.
-  bool same = known && row->healthy() && same_publication(*known, *row);
-  if (same)
-    context->naming.leases.note_renewal(lease);
-  commit(row, known, {same ? stamp::kind::same : stamp::kind::next}, std::move(msg.cause),
+  // Some clients register again instead of sending heartbeats, and those pass a broken link faster
+  // than records do. A heartbeat would make an unhealthy instance healthy.
+  if (known && lease->responsible_elsewhere && row->healthy())
+    context->naming.leases.forward(lease);
+  // Even the same content gets a new version: a change at another node may be on its way.
+  bool is_news = !context->cluster || holds(distro_rule::version_each_registration) || !known
+                 || !same_publication(*known, *row);
+  commit(row, known, {is_news ? stamp::kind::next : stamp::kind::same}, std::move(msg.cause),
          std::move(msg.answer));
   count_clients();
 }
@@ -286,7 +290,7 @@ lapse_rules client_shard_state::rules() const {
   x.lapsed_at_least = lapsed_at_least;
   if (context->cluster) {
     auto view = context->cluster->now();
-    x.checks_enabled &= view->has_quorum_contact();
+    x.checks_enabled &= view->may_judge_clients();
     x.reunited = view->reunited();
   }
   return x;
@@ -304,9 +308,14 @@ bool client_shard_state::check_leases() {
   if (now - last_tick > tick_gap_max) {
     logs::clients.warn("process-paused for {} ms: renewing all leases of shard {}",
                        to_ms(now - last_tick), index);
-    renewed_at_least = now;
+    renewed_at_least = listens_since = now;
   }
   last_tick = now;
+  if (auto& cluster = context->cluster;
+      cluster
+      && !(cluster->serves() && cluster->now()->may_judge_clients()
+           && cluster->common_level() >= wire_level::node_conditions))
+    listens_since = now;
   if (recovery) {
     if (now - recovery->asked >= recovery_retry)
       ask_registry();

@@ -33,6 +33,7 @@ struct client_shard_state : actor_state {
   void on(const service_asks_rows& msg);
   void on(sync_records& msg);
   void on(const connection_superseded& msg);
+  void on(const check_record& msg);
   void on(const cluster_changed& msg);
   void on(const service_gives_rows& msg);
   void on(const shard_recovery_started& msg);
@@ -112,23 +113,37 @@ private:
   void merge(const std::string& from, instance_record& theirs, const ticket_ptr& done);
   /// Merges a record of a connection to this node.
   void merge_own_connection(const std::string& from, const instance_record& theirs);
+  void answer_end_of_own(const replica& mine, std::int64_t version);
   void take_theirs(incoming_record& x, record_state state);
-  void take_gone(const incoming_record& x, record_state state);
+  void take_gone(const incoming_record& x, record_state state, change_reason why);
   void take_alive(incoming_record& x, record_state state);
   void remember_earlier(const lease_ptr& lease, const incoming_record& x, change_reason why);
   void set_health(const publication_ptr& row, record_state state, std::int64_t version,
                   change_cause cause);
+  /// Sends the row to its service again, or its removal, if the list differs.
+  void repair_list(const replica& x);
+  /// Makes the row equal to the record.
+  void reconcile_row(const replica& x, change_reason why);
+  /// Makes the rows of a restarted shard consistent with the records of the cluster.
+  void reconcile_records();
+
+  // --- client_shard_losses.cpp ---
   /// Finds out which node is responsible for each client, after the cluster has changed.
   void reassign_responsibility();
   void reassign(const lease_ptr& lease, steady_time now);
-  void drop_lost(const replica& x);
+  /// Whether no node has heard from the client for the longest time.
+  bool is_overdue(const lease& x) const;
+  void lapse_overdue(const replica& x);
+  /// Removes what a connection has published if its node is lost, or is down and was replaced.
+  /// @returns whether it did
+  bool drop_if_orphaned(const replica& x);
+  void drop_lost(const replica& x, std::int64_t version);
+  void drop_replaced(const replica& x);
   void drop_lost_connections();
   // These two functions continue the work in batches.
   void reassign_some();
   void drop_some();
   void walk_on();
-  /// Makes the rows of a restarted shard consistent with the records of the cluster.
-  void reconcile_records();
   bool takes_part(const client_id& client) const { return context->shard_of(client) == index; }
 
   client_shard_actor::pointer self;
@@ -160,6 +175,8 @@ private:
   bool walks_on = false;
   /// Older renewals count as if they were from this time.
   steady_time renewed_at_least{};
+  /// Since when this node hears of all living clients of the cluster.
+  steady_time listens_since{};
   std::optional<local_fault_detector> suspicion;
   steady_time lapsed_at_least = never;
 };

@@ -1,23 +1,15 @@
-// The part of `client_shard` that only a cluster needs: it merges records that peers send, and
-// decides whether the clients for which this node is responsible are alive.
+// The part of `client_shard` that keeps rows, lists and the records of the cluster equal.
 #include "actors/base/fetch_max.hpp"
+#include "actors/distro/distro_rules.hpp"
 #include "actors/distro/record_merge.hpp"
 #include "actors/naming/client_shard.hpp"
 #include "actors/naming/service.hpp"
-#include "logging/logs.hpp"
 
 namespace nacre {
 
 using namespace std::chrono_literals;
 
 namespace {
-
-/// Maximum number of rows or records checked in one batch after the cluster has changed, so that
-/// other messages don't wait.
-constexpr std::size_t walked_at_once = 2'000;
-constexpr milliseconds walk_pause{1};
-
-bool is_silent(const member& x) { return x.state == member_state::down && !x.dead; }
 
 /// Why a peer reports a change of health.
 change_cause health_cause(record_state state, const std::string& peer) {
@@ -29,25 +21,48 @@ bool is_fresh(record_state state, milliseconds idle, milliseconds term) {
   return state == record_state::healthy && idle <= term;
 }
 
-/// Decides between two versions of a record, together with their contents.
-merge_facts facts_of(const cluster_view& view, const std::string& from, const client_id& client,
-                     const replica* mine, const instance_record& theirs, steady_time now) {
+/// A third node may have missed the end of a connection, and an earlier release ends records that
+/// it can't list. So only the owner's word counts while this node hears it.
+bool hears_owner_itself(const cluster_view& view, const std::string& from,
+                        const instance_record& theirs, steady_time now) {
+  return from != theirs.owner && view.serves()
+         && view.is_up({theirs.owner, theirs.owner_incarnation})
+         && view.find(theirs.owner)->hears_us(now);
+}
+
+merge_facts facts_of_connection(const cluster_view& view, const std::string& from,
+                                const instance_record& theirs) {
+  connection_owner owner{theirs.owner, theirs.owner_incarnation};
+  auto node = view.find(owner.node);
+  bool is_earlier_run = node && owner.incarnation < node->incarnation;
+  bool is_from_owner =
+    from == owner.node && (!is_earlier_run || !holds(distro_rule::tell_runs_apart));
+  return {.fresh = is_from_owner || view.is_up(owner),
+          .is_connection = true,
+          .owner_lost = !is_from_owner && view.is_lost(owner)};
+}
+
+merge_facts facts_of_heartbeats(const cluster_view& view, const std::string& from,
+                                const client_id& client, const replica* mine,
+                                const instance_record& theirs, steady_time now) {
   merge_facts facts;
-  if (client.kind == client_kind::remote_connection) {
-    facts.sender_is_responsible = from == theirs.owner;
-    facts.owner_lost = view.is_lost({theirs.owner, theirs.owner_incarnation});
-    return facts;
-  }
   auto responsible = view.responsible_for(client);
   facts.is_responsible = responsible == view.self();
   facts.sender_is_responsible = responsible == from;
-  auto terms =
-    theirs.instances.empty() ? lease_terms() : lease_terms_of(theirs.instances.front().metadata);
-  facts.fresh =
-    is_fresh(theirs.summary.state, milliseconds(theirs.idle_ms),
-             milliseconds(terms.beat_timeout_ms))
-    || (mine
-        && is_fresh(mine->state, idle_of(*mine->lease, now), mine->lease->beat_timeout.load()));
+  milliseconds term(lease_terms().beat_timeout_ms);
+  if (mine && is_alive(mine->state))
+    term = mine->lease->beat_timeout.load();
+  else if (!theirs.instances.empty())
+    term = milliseconds(lease_terms_of(theirs.instances.front().metadata).beat_timeout_ms);
+  milliseconds their_idle(theirs.idle_ms);
+  auto my_idle = mine ? idle_of(*mine->lease, now) : their_idle;
+  // The same heartbeat seems a little later on each node that it passes.
+  if (abs(my_idle - their_idle) > term / 3)
+    facts.later = my_idle < their_idle ? later_heartbeat::mine : later_heartbeat::theirs;
+  else
+    my_idle = their_idle = std::max(my_idle, their_idle);
+  facts.fresh = is_fresh(theirs.summary.state, their_idle, term)
+                || (mine && is_fresh(mine->state, my_idle, term));
   return facts;
 }
 
@@ -84,8 +99,9 @@ void client_shard_state::merge(const std::string& from, instance_record& theirs,
   if (key.connection && theirs.owner == cluster.self
       && theirs.owner_incarnation == view->incarnation())
     return merge_own_connection(from, theirs);
+  auto now = context->clock.steady();
   auto client = client_of(key);
-  if (!client)
+  if (!client || (key.connection && hears_owner_itself(*view, from, theirs, now)))
     return;
   service_key_view service{key.namespace_id, key.group, key.service};
   incoming_record x{from,
@@ -98,12 +114,17 @@ void client_shard_state::merge(const std::string& from, instance_record& theirs,
                     key.connection ? cluster.owner(theirs.owner, theirs.owner_incarnation)
                                    : nullptr};
   auto* mine = x.mine ? &*x.mine : nullptr;
-  auto facts = facts_of(*view, from, *client, mine, theirs, context->clock.steady());
+  auto facts = key.connection ? facts_of_connection(*view, from, theirs)
+                              : facts_of_heartbeats(*view, from, *client, mine, theirs, now);
   auto result = merge_record(mine ? merge_side{mine->version, mine->state} : merge_side{},
                              {theirs.summary.version, theirs.summary.state}, facts);
-  milliseconds idle(theirs.idle_ms);
-  if (x.row && is_fresh(theirs.summary.state, idle, x.row->lease->beat_timeout.load()))
-    fetch_max(x.row->lease->renewed, context->clock.steady() - idle);
+  if (mine && !key.connection) {
+    milliseconds idle(theirs.idle_ms);
+    if (is_fresh(theirs.summary.state, idle, mine->lease->beat_timeout.load())
+        || (facts.later == later_heartbeat::theirs
+            && theirs.summary.state != record_state::removed))
+      fetch_max(mine->lease->renewed, now - idle);
+  }
   switch (result.keep) {
     case merge_result::content::theirs:
       take_theirs(x, result.state);
@@ -136,8 +157,10 @@ void client_shard_state::merge_own_connection(const std::string& from,
   auto mine = cluster.replicas.find(client, service);
   if (!is_alive(theirs.summary.state) && !mine)
     return;
-  bool known = mine && (mine->version >= theirs.summary.version);
-  if (!known) {
+  bool is_newer = !mine || mine->version < theirs.summary.version;
+  if (is_newer && mine && is_alive(mine->state))
+    return answer_end_of_own(*mine, theirs.summary.version);
+  if (is_newer) {
     // The peer has a record of a connection to this node that this node doesn't know. So the record
     // is outdated.
     lease_ptr lease =
@@ -150,6 +173,27 @@ void client_shard_state::merge_own_connection(const std::string& from,
   records->announce_to(from, mine->lease);
 }
 
+/// Only this node knows whether the client is still here. If it can't tell yet, the next comparison
+/// asks again.
+void client_shard_state::answer_end_of_own(const replica& mine, std::int64_t version) {
+  auto& cluster = *context->cluster;
+  auto now = context->clock.steady();
+  auto owner = context->connections.table.find(mine.lease->client.ip);
+  if (owner && owner->moved)
+    return self->send(owner->actor.get(), registered_elsewhere{mine.lease, true});
+  constexpr auto recently = 7s; // SDKs send a message every 5 s
+  if (!owner || owner->ended || now - owner->active.load() > recently
+      || cluster.pauses.is_catching_up(now))
+    return;
+  // An earlier release that can't list the record ends each new version at once.
+  constexpr auto retry_interval = 10s;
+  if (cluster.common_level() < wire_level::node_conditions
+      && context->clock.common.age_of(mine.version, now) < retry_interval)
+    return;
+  cluster.replicas.raise_version(mine.lease, context->clock.common.next(now, version));
+  records->announce(mine.lease);
+}
+
 void client_shard_state::take_theirs(incoming_record& x, record_state state) {
   bool beats = x.client.kind == client_kind::ephemeral;
   if (is_alive(state) && beats && x.theirs.instances.empty())
@@ -157,11 +201,12 @@ void client_shard_state::take_theirs(incoming_record& x, record_state state) {
   if (is_alive(state))
     take_alive(x, state);
   else
-    take_gone(x, state);
+    take_gone(x, state, gone_why(x.theirs));
 }
 
-void client_shard_state::take_gone(const incoming_record& x, record_state state) {
-  stamp told{stamp::kind::told, x.theirs.summary.version, state, x.owner, gone_why(x.theirs)};
+void client_shard_state::take_gone(const incoming_record& x, record_state state,
+                                   change_reason why) {
+  stamp told{stamp::kind::told, x.theirs.summary.version, state, x.owner, why};
   if (x.row)
     return retract(x.row->lease, told, {told.gone_why, x.from});
   auto now = context->clock.steady();
@@ -205,6 +250,17 @@ void client_shard_state::take_alive(incoming_record& x, record_state state) {
   }
   auto row = make_publication(lease, std::move(instances));
   stamp as{stamp::kind::told, x.theirs.summary.version, state, x.owner};
+  if (!beats)
+    cluster.registrations.add(*row, as.version, now);
+  // A node that was cut off for long has kept clients that the others have removed and forgotten.
+  if (beats && !x.row && context->options.liveness.expire_instance && is_overdue(*lease)) {
+    auto& stored = context->naming.metadata;
+    apply_terms(*row, stored.overrides(x.service).get(), stored.metadata(x.service).get());
+    if (is_overdue(*lease)) {
+      take_gone(x, record_state::lapsed, change_reason::beats_stopped);
+      return records->announce_to(x.from, lease);
+    }
+  }
   if (x.row && same_publication(*x.row, *row))
     return cluster.replicas.put({lease, as.version, state, x.row, x.owner});
   change_cause cause{change_reason::request, x.from};
@@ -223,126 +279,49 @@ void client_shard_state::set_health(const publication_ptr& row, record_state sta
          nullptr);
 }
 
-// --- the cluster changes ---
+// --- records, rows and lists ---
 
-void client_shard_state::on(const cluster_changed& msg) {
-  if (deferred(msg))
+void client_shard_state::on(const check_record& msg) {
+  auto x = context->cluster->replicas.find(msg.lease->client, msg.lease->service->view());
+  if (!x || recovery)
     return;
-  if (msg.responsibility_changed)
-    reassign_responsibility();
-  if (msg.losses)
-    drop_lost_connections();
-}
-
-void client_shard_state::reassign_responsibility() {
-  while (reassigning) // finish it, as the next one needs the result
-    reassign_some();
-  reassigning = {std::exchange(assigned_by, context->cluster->now()), {}};
-  reassign_some();
-  walk_on();
-}
-
-void client_shard_state::reassign_some() {
-  auto now = context->clock.steady();
-  auto assign = [&](const publication_ptr& x) { reassign(x->lease, now); };
-  if (!table.walk_ephemeral(reassigning->at, walked_at_once, assign))
-    reassigning.reset();
-}
-
-void client_shard_state::walk_on() {
-  if ((reassigning || dropping) && !std::exchange(walks_on, true))
-    self->delayed_send(self, walk_pause, reassign_more{}); // don't block other actors
-}
-
-void client_shard_state::on(const reassign_more&) {
-  walks_on = false;
-  if (reassigning)
-    reassign_some();
-  if (dropping)
-    drop_some();
-  walk_on();
-}
-
-void client_shard_state::reassign(const lease_ptr& lease, steady_time now) {
-  bool here = assigned_by->is_responsible(lease->client);
-  bool taken_over = here && lease->responsible_elsewhere;
-  lease->responsible_elsewhere = !here;
-  // Clients of a silent node got more time. That ends when the node is connected again.
-  auto& members = assigned_by->members();
-  if (here && lease->term_starts.load() > now
-      && std::none_of(members.begin(), members.end(), is_silent))
-    lease->term_starts = now;
-  if (!taken_over)
-    return;
-  // Start a full term. If the previous node is only silent, its clients may still send heartbeats
-  // there, so they get more time.
-  auto responsible = assigned_by->find(reassigning->before->responsible_for(lease->client));
-  milliseconds patience{0};
-  if (responsible && is_silent(*responsible))
-    patience = std::max(patience, context->options.cluster.silent_clients_after
-                                    - lease->delete_timeout.load());
-  lease->term_starts = now + patience;
-  table.schedule_check(lease, now);
-}
-
-void client_shard_state::on(const connection_superseded& msg) {
-  if (deferred(msg))
-    return;
-  auto& cluster = *context->cluster;
-  auto x = cluster.replicas.find(msg.lease->client, msg.lease->service->view());
-  if (x && x->owner && is_alive(x->state) && !cluster.now()->is_alive(*x->owner))
-    drop_lost(*x);
-}
-
-/// Removes what a connection of a lost node has published.
-void client_shard_state::drop_lost(const replica& x) {
-  retract(x.lease, {stamp::kind::told, x.version, record_state::lapsed, x.owner},
-          {change_reason::peer_lost, x.owner->node});
-}
-
-void client_shard_state::drop_lost_connections() {
-  dropping = {0, dropping ? dropping->dropped : 0};
-  drop_some();
-  walk_on();
-}
-
-void client_shard_state::drop_some() {
-  auto& cluster = *context->cluster;
-  auto view = cluster.now();
-  for (std::size_t seen = 0; seen < walked_at_once; ++dropping->bucket) {
-    if (dropping->bucket == replica_table::buckets_count) {
-      if (dropping->dropped > 0)
-        logs::clients.info("registrations-removed {}: the nodes of their clients are lost; see the "
-                           "history of their services (shard {})",
-                           dropping->dropped, index);
-      dropping.reset();
-      break;
-    }
-    for (auto& x : cluster.replicas.bucket(dropping->bucket)) {
-      ++seen;
-      if (x.owner && is_alive(x.state) && takes_part(x.lease->client) && view->is_lost(*x.owner)) {
-        drop_lost(x);
-        ++dropping->dropped;
-      }
-    }
-  }
+  reconcile_row(*x, change_reason::repair);
+  repair_list(*x);
+  if (is_alive(x->state) && x->owner)
+    drop_if_orphaned(*x);
+  else if (is_alive(x->state) && is_overdue(*x->lease))
+    lapse_overdue(*x);
   count_clients();
+}
+
+void client_shard_state::repair_list(const replica& x) {
+  auto& service = x.lease->service;
+  auto view = context->naming.directory.find(service->view());
+  auto listed = view ? view->publication_of(x.lease->client) : nullptr;
+  change_cause cause{change_reason::repair};
+  if (x.what && x.what != listed)
+    send_to_service(self, context, service, client_register_service{x.what, cause}, false);
+  else if (!x.what && listed)
+    send_to_service(self, context, service,
+                    client_deregister_service{listed->lease, cause, nullptr});
+}
+
+void client_shard_state::reconcile_row(const replica& x, change_reason why) {
+  auto row = table.find(x.lease->client, x.lease->service->view());
+  if (row == x.what || (row && x.what && same_publication(*row, *x.what)))
+    return;
+  stamp as{stamp::kind::told, x.version, x.state, x.owner};
+  if (x.what)
+    commit(x.what, row, as, {why}, nullptr);
+  else
+    retract(row->lease, as, {why});
 }
 
 void client_shard_state::reconcile_records() {
   auto& cluster = *context->cluster;
   cluster.replicas.for_each([&](const replica& x) {
-    auto& client = x.lease->client;
-    if (client.kind == client_kind::connection || !takes_part(client))
-      return;
-    auto row = table.find(client, x.lease->service->view());
-    if (row == x.what)
-      return;
-    stamp as{stamp::kind::told, x.version, x.state, x.owner};
-    if (x.what)
-      commit(x.what, row, as, {change_reason::restart}, nullptr);
-    else
-      retract(row->lease, as, {change_reason::restart});
+    if (x.lease->client.kind != client_kind::connection && takes_part(x.lease->client))
+      reconcile_row(x, change_reason::restart);
   });
   std::vector<publication_ptr> unknown;
   table.for_each_publication([&](const publication_ptr& x) {

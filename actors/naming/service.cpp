@@ -4,6 +4,7 @@
 #include <set>
 
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/distro_rules.hpp"
 #include "actors/naming/history_entries.hpp"
 #include "logging/logs.hpp"
 
@@ -100,15 +101,17 @@ service_state::share service_state::share_of(const service_view& view) {
           static_cast<std::uint32_t>(view.publications.size()),
           view.connections,
           static_cast<std::uint32_t>(view.subscribers.size()),
-          view.subscribed_connections};
+          view.subscribed_connections,
+          static_cast<std::uint32_t>(view.hidden.size())};
 }
 
 void service_state::count(const service_view& view) {
   auto& naming = context->naming;
   auto& push = context->push;
-  gauge* const totals[] = {&naming.instances,    &naming.unhealthy_instances,
-                           &naming.publications, &naming.connection_publications,
-                           &push.subscribers,    &push.connection_subscribers};
+  gauge* const totals[] = {&naming.instances,          &naming.unhealthy_instances,
+                           &naming.publications,       &naming.connection_publications,
+                           &push.subscribers,          &push.connection_subscribers,
+                           &naming.hidden_publications};
   auto now = share_of(view);
   for (std::size_t i = 0; i < now.size(); ++i)
     if (now[i] != counted[i])
@@ -122,6 +125,8 @@ void service_state::count(const service_view& view) {
 }
 
 void service_state::finish_change(bool visible, const ticket_ptr& answer) {
+  if (!table->hidden().empty() && !rebuild && show_hidden())
+    visible = true;
   if (visible && !rebuild) {
     publish_view();
     if (!table->subscribers().empty())
@@ -158,10 +163,37 @@ void service_state::on(const release_first_lists&) {
 }
 
 /// Only ephemeral instances are rejected: a persistent one makes the service persistent.
-void service_state::on_conflict(const client_register_service& msg) {
-  refuse(msg.what);
+void service_state::refuse_request(const client_register_service& msg) {
+  if (table->publication_of(msg.what->lease->client))
+    keep(msg.what); // its earlier registration was acknowledged
+  else
+    refuse(msg.what);
   complete(msg.answer, {ec::kind_conflict, kind_conflict_text(table->key()->grouped_name(), true)});
   note_use();
+}
+
+publish_result service_state::keep(const publication_ptr& x) {
+  if (!x->ephemeral() && table->kind() == service_kind::ephemeral)
+    become_persistent();
+  auto done = table->publish(x, context->next_ref_time());
+  if (done != publish_result::conflict)
+    return done;
+  if (table->hidden().empty() && !rebuild)
+    logs::clients.info("instances-hidden {}: the service is persistent", table->key()->full_name());
+  if (holds(distro_rule::keep_unlisted_records))
+    table->hide(x);
+  else
+    refuse(x);
+  if (!rebuild)
+    publish_view();
+  return done;
+}
+
+bool service_state::show_hidden() {
+  auto shown = table->show_hidden(context->next_ref_time());
+  for (auto& x : shown)
+    remember_change(nullptr, x.get(), {});
+  return !shown.empty();
 }
 
 void service_state::remember(change_kind what, const change_cause& cause, const lease_ptr& who,
@@ -173,6 +205,9 @@ void service_state::remember(change_kind what, const change_cause& cause, const 
 void service_state::remember_change(const publication* before, const publication* now,
                                     const change_cause& cause) {
   auto& lease = (now ? now : before)->lease;
+  if (cause.why == change_reason::repair)
+    logs::clients.warn("list-repaired {}: it differed from what {} had registered",
+                       table->key()->full_name(), lease->client.to_string());
   if (is_connection(lease->client.kind)) { // only connections can publish several instances
     for (auto& x : instance_changes(before, now))
       remember(x.what, cause, lease, std::move(x.about));
@@ -185,15 +220,14 @@ void service_state::remember_change(const publication* before, const publication
 }
 
 void service_state::on(const client_register_service& msg) {
-  if (!msg.what->ephemeral() && table->kind() == service_kind::ephemeral)
-    become_persistent();
-  auto done = table->publish(msg.what, context->next_ref_time());
-  if (done == publish_result::conflict)
-    return on_conflict(msg);
-  if (done != publish_result::unchanged)
+  auto done = msg.is_request ? table->publish(msg.what, context->next_ref_time()) : keep(msg.what);
+  if (done == publish_result::conflict && msg.is_request)
+    return refuse_request(msg);
+  bool is_change = done == publish_result::added || done == publish_result::updated;
+  if (is_change)
     remember_change(done.before.get(), msg.what.get(), msg.cause);
-  finish_change(done != publish_result::unchanged, msg.answer);
-  if (done != publish_result::unchanged) {
+  finish_change(is_change, msg.answer);
+  if (is_change) {
     notify_moved(*msg.what, false);
     end_superseded(*msg.what);
   }
@@ -224,37 +258,39 @@ void service_state::end_superseded(const publication& x) {
     return;
   auto& cluster = *context->cluster;
   auto view = cluster.now();
-  if (!view->some_owner_died())
+  if (!view->some_owner_is_down())
     return;
-  auto is_dead = [&](const client_id& client) {
-    auto known = cluster.replicas.find(client, table->key()->view());
-    return known && known->owner && !view->is_alive(*known->owner);
+  auto record = [&](const client_id& of) {
+    return cluster.replicas.find(of, table->key()->view());
   };
-  if (is_dead(x.lease->client))
+  auto own = record(x.lease->client);
+  if (own && own->owner && view->is_down(*own->owner))
     return;
+  // A connection to this node stores its record after it has sent `x`.
+  auto version = own && own->what.get() == &x ? own->version : INT64_MAX;
   publication_addresses addresses(x);
   table->publications().for_each([&](const publication_ptr& y) {
     auto& client = y->lease->client;
     bool is_same_kind = client.is_bridge() == x.lease->client.is_bridge();
-    if (client.kind == client_kind::remote_connection && is_same_kind && y->lease != x.lease
-        && addresses.meet(*y) && is_dead(client))
+    if (client.kind != client_kind::remote_connection || !is_same_kind || !addresses.cover_most(*y))
+      return;
+    if (auto old = record(client);
+        old && old->version < version && old->owner && view->is_down(*old->owner))
       self->send(context->shard(client), connection_superseded{y->lease});
   });
 }
 
 /// Persistent instances are committed by the whole cluster. They take precedence over ephemeral
-/// ones, which a single node may have accepted at the same time.
+/// ones, which a single node may have accepted at the same time. Those are only hidden, because
+/// this node may be behind, and the service already deleted.
 void service_state::become_persistent() {
   auto ended = table->become_persistent(context->next_ref_time());
   if (ended.empty())
     return;
-  logs::clients.warn(
-    "service-becomes-persistent {}: removing the ephemeral instances of {} clients",
-    table->key()->full_name(), ended.size());
-  for (auto& x : ended) {
+  logs::clients.warn("service-becomes-persistent {}: hiding the ephemeral instances of {} clients",
+                     table->key()->full_name(), ended.size());
+  for (auto& x : ended)
     remember_change(x.get(), nullptr, {change_reason::persistent_agreed});
-    refuse(x);
-  }
 }
 
 void service_state::refuse(const publication_ptr& x) {
@@ -267,15 +303,17 @@ void service_state::refuse(const publication_ptr& x) {
 
 void service_state::on(const client_deregister_service& msg) {
   // If the same address has registered again, it has a new lease. Keep that registration.
-  auto known = table->publications().find(msg.lease->client);
-  if (!known || (*known)->lease != msg.lease)
+  auto known = table->publication_of(msg.lease->client);
+  if (!known || known->lease != msg.lease)
     return finish_change(false, msg.answer);
   bool on_request = msg.cause.why == change_reason::request;
   auto gone = table->withdraw(msg.lease->client, context->next_ref_time(), on_request);
   remember_change(gone.get(), nullptr, msg.cause);
   finish_change(true, msg.answer);
-  if (on_request)
+  if (on_request) {
     notify_moved(*gone, true);
+    end_superseded(*gone);
+  }
   note_use();
 }
 
@@ -335,6 +373,11 @@ void service_state::on(const foreign_lists_changed& msg) {
   note_use();
 }
 
+void service_state::on(const time_jumped&) {
+  table->show_as_of(context->next_ref_time());
+  finish_change(true, nullptr);
+}
+
 void service_state::on(const shard_asks_rows& msg) {
   service_gives_rows answer;
   answer.attempt = msg.attempt;
@@ -353,9 +396,12 @@ void service_state::on(const shard_asks_rows& msg) {
   };
   // While rebuilding, the last view contains more rows than the table. Those of the table are
   // newer, so they come last.
-  if (rebuild && rebuild->last_view)
+  if (rebuild && rebuild->last_view) {
     collect(rebuild->last_view->publications, rebuild->last_view->subscribers);
+    collect(rebuild->last_view->hidden, {});
+  }
   collect(table->publications(), table->subscribers());
+  collect(table->hidden(), {});
   self->send(context->naming.shards[msg.shard].get(), std::move(answer));
 }
 
@@ -364,7 +410,7 @@ void service_state::on(const shard_gives_rows& msg) {
     return;
   rebuild->heard[msg.shard] = true;
   for (auto& x : msg.publications)
-    table->publish(x, context->next_ref_time());
+    keep(x);
   for (auto& x : msg.subscribers)
     table->subscribe(x);
   if (std::find(rebuild->heard.begin(), rebuild->heard.end(), false) == rebuild->heard.end())
@@ -384,6 +430,10 @@ void service_state::take_connection_rows(const service_view& last) {
     if (of_connection(x))
       table->publish(x, context->next_ref_time());
   });
+  last.hidden.for_each([&](const publication_ptr& x) {
+    if (of_connection(x))
+      table->hide(x);
+  });
   last.subscribers.for_each([&](const subscriber_ptr& x) {
     if (of_connection(x))
       table->subscribe(x);
@@ -400,6 +450,7 @@ void service_state::reconcile_connections() {
       gone.insert(client);
   };
   table->publications().for_each(check);
+  table->hidden().for_each(check);
   table->subscribers().for_each(check);
   for (auto& client : gone)
     drop_connection(client);
@@ -415,11 +466,10 @@ void service_state::drop_connection(const client_id& client) {
 
 void service_state::send_check(const connection& x) {
   client_id client{x.info.id, 0, client_kind::connection};
-  auto published = table->publications().find(client);
+  auto published = table->publication_of(client);
   auto subscribed = table->subscribers().find(client);
-  self->send(x.actor.get(),
-             confirm_connection{table->key(), published ? (*published)->lease : nullptr,
-                                subscribed ? (*subscribed)->lease : nullptr});
+  self->send(x.actor.get(), confirm_connection{table->key(), published ? published->lease : nullptr,
+                                               subscribed ? (*subscribed)->lease : nullptr});
 }
 
 void service_state::on(const verify_connection& msg) {
@@ -428,8 +478,7 @@ void service_state::on(const verify_connection& msg) {
   client_id client{msg.connection_id, 0, client_kind::connection};
   if (auto x = context->connections.table.find(msg.connection_id))
     return send_check(*x);
-  bool published = table->publications().find(client) != nullptr;
-  if (!published && !table->subscribers().find(client))
+  if (!table->publication_of(client) && !table->subscribers().find(client))
     return;
   drop_connection(client);
   finish_change(true, nullptr);

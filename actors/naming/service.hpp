@@ -27,6 +27,7 @@ struct service_state : actor_state, numerous_tag {
   void on(const instance_metadata_changed& msg);
   void on(const delete_service& msg);
   void on(const foreign_lists_changed& msg);
+  void on(const time_jumped& msg);
   void on(const release_first_lists& msg);
   void on(const shard_asks_rows& msg);
   void on(const verify_connection& msg);
@@ -47,13 +48,17 @@ private:
     service_view_ptr last_view;
   };
 
-  void on_conflict(const client_register_service& msg);
+  /// Adds a publication that was acknowledged before. It is hidden if the service can't list it.
+  publish_result keep(const publication_ptr& x);
+  void refuse_request(const client_register_service& msg);
   void become_persistent();
+  /// @returns whether queries can see a difference
+  bool show_hidden();
   /// Notifies the owner of a publication that this service rejects it.
   void refuse(const publication_ptr& x);
   void notify_moved(const publication& x, bool removed);
-  /// If a client has registered again after its node was lost, removes what its old connection
-  /// published.
+  /// A client has registered or deregistered `x`. Removes earlier registrations of the same
+  /// instances at nodes that are down.
   void end_superseded(const publication& x);
   void publish_view();
   /// Publishes the change if it is visible, notifies subscribers, and completes `answer`.
@@ -72,8 +77,8 @@ private:
   void remember(change_kind what, const change_cause& cause, const lease_ptr& who,
                 std::string about = {});
   /// Its share of the node's counters: instances, unhealthy ones, publications, those of
-  /// connections, subscribers, and connections among them.
-  using share = std::array<std::uint32_t, 6>;
+  /// connections, subscribers, connections among them, and hidden publications.
+  using share = std::array<std::uint32_t, 7>;
   static share share_of(const service_view& view);
   /// Updates the counters after a change.
   void count(const service_view& view);
@@ -118,22 +123,23 @@ service_actor::behavior_type service(service_actor::stateful_pointer<service_sta
                                      node_context_ptr context, service_ref key,
                                      start_info_ptr origin);
 
-/// Sends `message` to the actor of a service, which is spawned if there is none.
-/// @returns false if the limit of services is reached
-template <class Message>
-bool send_to_service(caf::local_actor* sender, const node_context_ptr& context,
-                     const service_ref& key, Message message);
-
-/// Spawns the actor of a new service. Null if the limit of services is reached.
+/// Spawns the actor of a new service.
 service_actor spawn_service(caf::actor_system& system, const node_context_ptr& context,
                             const service_ref& key);
 
+/// Sends `message` to the actor of a service, which is spawned if there is none.
+/// @param is_limited false for what was acknowledged before, here or on another node
+/// @returns false if the limit of services is reached
 template <class Message>
 bool send_to_service(caf::local_actor* sender, const node_context_ptr& context,
-                     const service_ref& key, Message message) {
-  return context->naming.directory.with_actor(
-    key, [&] { return spawn_service(sender->system(), context, key); },
-    [&](const service_actor& target) { caf::anon_send(target, std::move(message)); });
+                     const service_ref& key, Message message, bool is_limited = true) {
+  auto& all = context->naming.directory;
+  auto spawn = [&] {
+    bool is_full = is_limited && all.size() >= context->options.limits.services_max;
+    return is_full ? service_actor() : spawn_service(sender->system(), context, key);
+  };
+  return all.with_actor(key, spawn,
+                        [&](const service_actor& x) { caf::anon_send(x, std::move(message)); });
 }
 
 } // namespace nacre

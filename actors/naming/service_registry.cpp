@@ -6,8 +6,6 @@ namespace nacre {
 
 service_actor spawn_service(caf::actor_system& system, const node_context_ptr& context,
                             const service_ref& key) {
-  if (context->naming.directory.size() >= context->options.limits.services_max)
-    return {};
   auto actor = system.spawn(service, context, key, start_info_ptr{});
   caf::anon_send(context->naming.registry.get(), supervise_service{key});
   return actor;

@@ -96,7 +96,7 @@ void service_table::renew(service_view& x, wall_time now) {
 
 void service_table::show_as_of(wall_time now) {
   auto& x = change();
-  x.ref_time = std::max(x.ref_time, now) + milliseconds(1);
+  x.ref_time = std::max(x.ref_time, now + milliseconds(1));
 }
 
 void service_table::add(service_view& to, const publication_ptr& x) {
@@ -108,23 +108,24 @@ void service_table::add(service_view& to, const publication_ptr& x) {
   to.copies += is_copy(*x) ? 1 : 0;
 }
 
-void service_table::apply_terms(const publication& x) const {
+void apply_terms(const publication& x, const override_table* overrides,
+                 const service_metadata* settings) {
   const auto& held = *x.lease;
   if (is_connection(x))
     return; // ends with its connection and needs no heartbeats
   const auto& published = x.instances.front();
   const metadata_map* metadata = &published.metadata.map();
   metadata_map over;
-  if (view_->overrides) {
-    if (auto i = view_->overrides->find(published.metadata_id()); i != view_->overrides->end()) {
+  if (overrides) {
+    if (auto i = overrides->find(published.metadata_id()); i != overrides->end()) {
       over = merged(published.metadata, i->second->metadata);
       metadata = &over;
     }
   }
   held.set_terms(lease_terms_of(*metadata));
   held.own_interval = find_metadata(*metadata, "preserved.heart.beat.interval") != nullptr;
-  held.exempt = exempt_from_beat_checks(*metadata)
-                || (view_->metadata && exempt_from_beat_checks(view_->metadata->metadata));
+  held.exempt =
+    exempt_from_beat_checks(*metadata) || (settings && exempt_from_beat_checks(settings->metadata));
 }
 
 publish_result service_table::publish(const publication_ptr& x, wall_time now) {
@@ -140,8 +141,10 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now) {
   auto before = known ? *known : nullptr;
   if (before && same_publication(*before, *x))
     return {publish_result::unchanged, std::move(before)};
-  apply_terms(*x);
+  apply_terms(*x, view_->overrides.get(), view_->metadata.get());
   auto& next = change();
+  if (!next.hidden.empty())
+    next.hidden = next.hidden.without(x->lease->client);
   next.publications = next.publications.with(place, x);
   if (!is_copy(*x) || next.kind == service_kind::undecided)
     next.kind = kind;
@@ -156,12 +159,29 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now) {
   return {before ? publish_result::updated : publish_result::added, std::move(before)};
 }
 
-publication_ptr service_table::withdraw(const client_id& client, wall_time now, bool on_request) {
-  auto known = view_->publications.find(client);
-  if (!known)
-    return nullptr;
-  auto gone = *known;
+void service_table::hide(const publication_ptr& x) {
   auto& next = change();
+  next.hidden = next.hidden.with(x);
+}
+
+std::vector<publication_ptr> service_table::show_hidden(wall_time now) {
+  std::vector<publication_ptr> all;
+  if (view_->takes(service_kind::ephemeral))
+    view_->hidden.for_each([&](const publication_ptr& x) { all.push_back(x); });
+  for (auto& x : all)
+    publish(x, now);
+  return all;
+}
+
+publication_ptr service_table::withdraw(const client_id& client, wall_time now, bool on_request) {
+  auto gone = publication_of(client);
+  if (!gone)
+    return nullptr;
+  auto& next = change();
+  if (next.hidden.find(client)) {
+    next.hidden = next.hidden.without(client);
+    return gone;
+  }
   next.publications = next.publications.without(client);
   next.has_removals = true;
   next.was_deregistered = on_request;
@@ -209,7 +229,8 @@ bool service_table::set_stored(override_table_ptr overrides, service_metadata_pt
     next.kind = next.metadata->ephemeral ? service_kind::ephemeral : service_kind::persistent;
     next.listed = true;
   }
-  next.publications.for_each([this](const publication_ptr& x) { apply_terms(*x); });
+  next.publications.for_each(
+    [&](const publication_ptr& x) { apply_terms(*x, next.overrides.get(), next.metadata.get()); });
   touch(next, now);
   return true;
 }
@@ -225,6 +246,8 @@ std::vector<publication_ptr> service_table::become_persistent(wall_time now) {
   next.kind = service_kind::persistent;
   for (auto& x : copies)
     add(next, x);
+  for (auto& x : ended)
+    hide(x);
   touch(next, now);
   return ended;
 }

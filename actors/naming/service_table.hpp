@@ -23,6 +23,11 @@ struct publish_result {
   friend bool operator==(const publish_result& a, kind b) { return a.what == b; }
 };
 
+/// Copies the timeouts in the instance's metadata, overrides included, to the lease.
+/// @param overrides, settings may be null
+void apply_terms(const publication& x, const override_table* overrides,
+                 const service_metadata* settings);
+
 /// The publications and subscribers of one service, and its stored settings. Belongs to the
 /// `service` actor, but uses no actor, clock or socket: the caller passes the wall clock. Each
 /// change that queries can see raises the revision.
@@ -34,6 +39,12 @@ public:
   }
 
   publish_result publish(const publication_ptr& x, wall_time now);
+
+  /// Keeps an ephemeral publication until the service is no longer persistent.
+  void hide(const publication_ptr& x);
+
+  /// Publishes the hidden publications if the service takes them now. @returns them
+  std::vector<publication_ptr> show_hidden(wall_time now);
 
   /// @returns what the client had published, null if nothing
   publication_ptr withdraw(const client_id& client, wall_time now, bool on_request = false);
@@ -52,8 +63,8 @@ public:
   /// @returns whether queries can see a difference
   bool set_foreign(std::optional<source_choice> sources, wall_time now);
 
-  /// Turns an ephemeral service into a persistent one, which removes its ephemeral instances.
-  /// @returns what was removed
+  /// Turns an ephemeral service into a persistent one, which hides its ephemeral instances.
+  /// @returns what was hidden
   std::vector<publication_ptr> become_persistent(wall_time now);
 
   /// Removes the service from lists. Its subscribers stay, and so do overrides of its instances.
@@ -77,6 +88,8 @@ public:
   /// Number of instances in all publications.
   std::size_t instances() const { return view_->instances; }
   const publication_set& publications() const { return view_->publications; }
+  const publication_set& hidden() const { return view_->hidden; }
+  publication_ptr publication_of(const client_id& x) const { return view_->publication_of(x); }
   const subscriber_set& subscribers() const { return view_->subscribers; }
   const source_choice_ptr& foreign() const { return view_->foreign; }
   bool is_present() const { return view_->is_present(); }
@@ -94,9 +107,6 @@ private:
   static void renew(service_view& x, wall_time now);
   /// Decides what callers get of `sources`.
   static void choose(service_view& x, source_choice sources);
-
-  /// Copies the timeouts in the instance's metadata, overrides included, to the lease.
-  void apply_terms(const publication& x) const;
 
   boost::intrusive_ptr<service_view> view_;
   /// `view_` is published and must not change.

@@ -41,6 +41,8 @@ struct naming_part {
   gauge publications;
   /// The publications among them that belong to gRPC connections.
   gauge connection_publications;
+  /// Ephemeral publications that are not listed, because their service is persistent.
+  gauge hidden_publications;
   /// Clients in the shards: ip:port clients, and gRPC clients of other nodes.
   gauge clients;
   /// Clients with persistent instances, which send no heartbeats.

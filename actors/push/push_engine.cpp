@@ -154,7 +154,8 @@ std::shared_ptr<const std::string> push_engine_state::make_datagram(const servic
   if (list.hosts().size() > pushed_hosts_bytes_max
       || (too_large.lock() == list.array && clusters.size() >= too_large_clusters))
     return nullptr;
-  auto json = render_push(view.key->view(), clusters, list, cache_millis, view.ref_time);
+  auto json = render_push(view.key->view(), clusters, list, cache_millis,
+                          std::max(view.ref_time, context->least_ref_time()));
   if (auto packet = make_push_packet(json, task.packet_ref_time))
     return std::make_shared<const std::string>(std::move(*packet));
   too_large = list.array;

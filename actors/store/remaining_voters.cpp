@@ -26,11 +26,9 @@ bool are_linked(const remaining_voter& a, const remaining_voter& b) {
   return &a == &b || (a.reaches(b) && b.reaches(a));
 }
 
-bool is_connected(const member& x) { return x.state == member_state::up && x.link_open; }
-
 /// Empty if the member counts.
 std::string_view fault_of(const member& x, const node_report* report, const store_view& group) {
-  if (!is_connected(x))
+  if (!x.is_connected())
     return x.dead ? "is down" : "doesn't answer";
   if (x.drained)
     return "is drained";
@@ -58,7 +56,7 @@ std::string why_others_cant_write(const node_context& node) {
       continue;
     remaining_voter voter{x.address,
                           x.level >= wire_level::node_reports ? peer->report.get() : nullptr};
-    if (is_connected(x))
+    if (x.is_connected())
       running.push_back(voter);
     if (auto fault = fault_of(x, voter.report.get(), *group); fault.empty())
       rest.push_back(std::move(voter));

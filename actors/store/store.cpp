@@ -138,7 +138,8 @@ void store_state::apply_committed() {
     context->configs.last_change = last;
   if (core->leads())
     note_group_commit();
-  bool has_caught_up = leader() != raft::nobody && !configs.is_loading && has_caught_up_at(state_at);
+  bool has_caught_up =
+    leader() != raft::nobody && !configs.is_loading && has_caught_up_at(state_at);
   if (!shown && (has_caught_up || outdates_failed_actor()))
     return show_state();
   if (!shown || out.effects.empty())

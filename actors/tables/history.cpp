@@ -40,8 +40,9 @@ std::string_view to_string(change_reason x) {
                                         "service became persistent",
                                         "probe",
                                         "override ended",
-                                        "sites"};
-  static_assert(std::size(names) == static_cast<std::size_t>(change_reason::sites) + 1);
+                                        "sites",
+                                        "list repaired"};
+  static_assert(std::size(names) == static_cast<std::size_t>(change_reason::repair) + 1);
   return names[static_cast<std::size_t>(x)];
 }
 

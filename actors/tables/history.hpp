@@ -63,7 +63,7 @@ enum class change_reason : std::uint8_t {
   peer,
   /// The node with the client's connection failed or left.
   peer_lost,
-  /// The cluster committed that the service is persistent, so its ephemeral instances are removed.
+  /// The cluster committed that the service is persistent, so its ephemeral instances are hidden.
   persistent_agreed,
   /// A health check of a persistent instance.
   probe,
@@ -71,6 +71,8 @@ enum class change_reason : std::uint8_t {
   override_ended,
   /// The instances or the settings of joined sites have changed.
   sites,
+  /// The list differed from what the client had registered.
+  repair,
 };
 
 std::string_view to_string(change_kind x);

@@ -60,7 +60,7 @@ public:
     auto x = document.root();
     auto at = x["at"].number();
     auto what = number(x["what"], change_kind::site_unused);
-    auto why = number(x["why"], change_reason::sites);
+    auto why = number(x["why"], change_reason::repair);
     if (!at || !what || !why || !x["service"].string())
       return;
     service_key_view name{text(x["namespace"]), text(x["group"]), text(x["service"])};

@@ -58,6 +58,8 @@ struct lease : boost::intrusive_ref_counter<lease, boost::thread_safe_counter> {
   mutable std::atomic<bool> own_interval{false};
   /// This node has received a heartbeat for it.
   mutable std::atomic<bool> has_beaten{false};
+  /// The last round of the `lease_table` in which all nodes were told of a heartbeat.
+  mutable std::atomic<std::uint8_t> told_round{0};
 };
 
 static_assert(sizeof(lease) <= 80);
@@ -91,12 +93,21 @@ public:
   renewal_result renew(const hashed_service_key& service, std::string_view ip, std::uint16_t port,
                        steady_time now) const;
 
-  /// Records that this node received a heartbeat for `x`, to be forwarded if another node is
-  /// responsible for the client.
-  void note_renewal(const lease_ptr& x) const;
+  /// The same for a heartbeat that another node has forwarded.
+  /// @param all_know whether that node has told all others too
+  renewal renew_for_peer(const hashed_service_key& service, std::string_view ip, std::uint16_t port,
+                         steady_time now, bool all_know) const;
 
-  /// Returns the leases renewed since the last call whose heartbeats have to be forwarded.
-  std::vector<lease_ptr> take_renewed_elsewhere();
+  /// Notes that other nodes have to learn of the latest heartbeat for `x`.
+  void forward(const lease_ptr& x) const;
+
+  /// Returns the leases renewed since the last call whose heartbeats have to be forwarded: to the
+  /// responsible node, or to all nodes if it is the first one in this round.
+  std::vector<lease_ptr> take_forwarded();
+
+  /// A standalone node stays in round 0, in which there is nothing to tell.
+  void start_round() { round_ = static_cast<std::uint8_t>(round_ % UINT8_MAX + 1); }
+  std::uint8_t round() const { return round_; }
 
   /// Adds `x`. Replaces an older lease of the same client and service.
   void insert(const lease_ptr& x);
@@ -192,8 +203,9 @@ private:
 
   std::vector<stripe> stripes_{stripes_count};
 
-  mutable std::mutex renewed_lock_;
-  mutable std::vector<lease_ptr> renewed_elsewhere_;
+  std::atomic<std::uint8_t> round_{0};
+  mutable std::mutex forwarded_lock_;
+  mutable std::vector<lease_ptr> forwarded_;
 };
 
 } // namespace nacre

@@ -28,6 +28,11 @@ bool publication_addresses::meet(const publication& x) const {
                      [&](auto& one) { return known_.contains(address_of(one)); });
 }
 
+bool publication_addresses::cover_most(const publication& x) const {
+  auto is_known = [&](auto& one) { return known_.contains(address_of(one)); };
+  return 2 * std::ranges::count_if(x.instances, is_known) > std::ssize(x.instances);
+}
+
 publication_ptr with_health(const publication& x, bool healthy) {
   auto instances = x.instances;
   for (auto& one : instances)

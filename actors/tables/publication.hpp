@@ -53,6 +53,9 @@ public:
   /// Whether `x` has an instance with the same ip, port and cluster.
   bool meet(const publication& x) const;
 
+  /// Whether more than half of the instances of `x` have one of these addresses.
+  bool cover_most(const publication& x) const;
+
 private:
   std::set<std::tuple<std::string_view, std::uint16_t, std::string_view>> known_;
 };

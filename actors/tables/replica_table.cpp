@@ -81,6 +81,17 @@ void replica_table::put(replica x) {
     sweep(never, forgotten_with_each);
 }
 
+void replica_table::raise_version(const lease_ptr& lease, std::int64_t version) {
+  auto& p = parts_[bucket_of(lease->client)];
+  std::lock_guard guard(p.lock);
+  auto i = p.records.find(lease);
+  if (i == p.records.end() || !is_alive(i->second.what.state) || i->second.what.version >= version)
+    return;
+  auto x = i->second.what;
+  x.version = version;
+  put(p, i, std::move(x));
+}
+
 void replica_table::put_if_newer(replica x) {
   bool gone = !is_alive(x.state);
   {

@@ -66,15 +66,19 @@ public:
   void put(replica x);
 
   /// As `put`, for a live record. `next` computes its version from the previous one, which is 0 if
-  /// there was no record.
+  /// there was no record. @returns that version
   template <class F>
-  void put_next(replica x, F next) {
+  std::int64_t put_next(replica x, F next) {
     auto& p = parts_[bucket_of(x.lease->client)];
     std::lock_guard guard(p.lock);
     auto i = p.records.find(x.lease);
-    x.version = next(i == p.records.end() ? 0 : i->second.what.version);
+    auto version = x.version = next(i == p.records.end() ? 0 : i->second.what.version);
     put(p, i, std::move(x));
+    return version;
   }
+
+  /// Gives a live record this version, unless it has a higher one.
+  void raise_version(const lease_ptr& lease, std::int64_t version);
 
   /// As `put`, but keeps a record whose version is the same or newer.
   void put_if_newer(replica x);

@@ -6,9 +6,9 @@
 namespace nacre {
 
 /// `"serviceInfo":{…}`, the list of a service in gRPC messages. If `view` is null, the list is
-/// empty and has the time `now`. Thread-safe.
+/// empty. Thread-safe.
 message_body list_for_grpc(const service_view* view, const service_key_view& key,
                            const instance_selection& wanted, std::int64_t cache_millis,
-                           wall_time now);
+                           wall_time least_ref_time);
 
 } // namespace nacre

@@ -28,6 +28,13 @@ bool copy_filter::hides(const publication& published, const instance& x) {
          && !shown_.emplace(x.ip, x.port, x.cluster_name.str()).second;
 }
 
+publication_ptr service_view::publication_of(const client_id& client) const {
+  auto known = publications.find(client);
+  if (!known)
+    known = hidden.find(client);
+  return known ? *known : nullptr;
+}
+
 instance service_view::effective(const instance& published) const {
   if (overrides)
     if (auto i = overrides->find(published.metadata_id()); i != overrides->end())
@@ -260,6 +267,13 @@ rendered_list render_list(const service_key_view& key, std::string_view clusters
   list.head.resize(head_size);
   list.array = std::move(hosts);
   return list;
+}
+
+rendered_list with_ref_time(const rendered_list& list, wall_time ref_time) {
+  auto copy = list;
+  auto begin = copy.tail.find(':') + 1; // it is the first field
+  copy.tail.replace(begin, copy.tail.find(',', begin) - begin, std::to_string(to_ms(ref_time)));
+  return copy;
 }
 
 std::string render_push(const service_key_view& key, std::string_view clusters,

@@ -225,6 +225,8 @@ struct service_facts {
   /// Number of instances in `publications`.
   std::uint32_t instances = 0;
   publication_set publications;
+  /// Ephemeral ones that are not listed while the service is persistent.
+  publication_set hidden;
   subscriber_set subscribers;
   /// Null if no instance has an override.
   override_table_ptr overrides;
@@ -304,6 +306,9 @@ public:
     });
   }
 
+  /// What this client publishes, even if it is hidden. Null if nothing.
+  publication_ptr publication_of(const client_id& client) const;
+
   /// Applies the override of an instance, if there is one.
   instance effective(const instance& published) const;
 
@@ -329,6 +334,9 @@ rendered_hosts_ptr render_hosts(const service_key_view& key, const selection_res
 /// The list response of a service with these hosts.
 rendered_list render_list(const service_key_view& key, std::string_view clusters,
                           rendered_hosts_ptr hosts, std::int64_t cache_millis, wall_time ref_time);
+
+/// The same list with another `lastRefTime`.
+rendered_list with_ref_time(const rendered_list& list, wall_time ref_time);
 
 /// The service part of a UDP push: the list response without `groupName`.
 std::string render_push(const service_key_view& key, std::string_view clusters,

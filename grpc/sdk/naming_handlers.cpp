@@ -177,16 +177,28 @@ void persistent_instance(const rpc_call& call, instance_request& request) {
 /// `"serviceInfo":{…}` of a service. @param view null if it doesn't exist
 message_body list_of(const node_context& context, const service_key_view& key,
                      const service_view* view, const instance_selection& wanted,
-                     std::int64_t cache_millis) {
+                     std::int64_t cache_millis, wall_time least_ref_time = {}) {
   if (!view || view->instances == 0)
     context.bridges.missing.note(key);
-  return list_for_grpc(view, key, wanted, cache_millis, context.next_ref_time());
+  return list_for_grpc(view, key, wanted, cache_millis,
+                       view ? least_ref_time : context.next_ref_time());
 }
 
-message_body current_list(const node_context& context, const service_key_view& key,
-                          const instance_selection& wanted) {
-  return list_of(context, key, context.naming.directory.find(key).get(), wanted,
-                 context.naming.metadata.switches()->default_push_cache_millis);
+/// A subscriber gets the time of the last change, as it would ignore a push that seems older.
+wall_time least_time_for(const connection& client, const service_view* view, wall_time of_others) {
+  bool is_subscribed =
+    view && of_others > view->ref_time
+    && view->subscribers.find(client_id{client.info.id, 0, client_kind::connection});
+  return is_subscribed ? wall_time() : of_others;
+}
+
+message_body current_list(const node_context& context, const connection& client,
+                          const service_key_view& key, const instance_selection& wanted) {
+  auto least_time = context.least_ref_time();
+  auto view = context.naming.directory.find(key);
+  return list_of(context, key, view.get(), wanted,
+                 context.naming.metadata.switches()->default_push_cache_millis,
+                 least_time_for(client, view.get(), least_time));
 }
 
 /// Stands for a withheld list where an error would stop the start of an application. Java's SDK
@@ -215,6 +227,7 @@ void withhold_list(const rpc_call& call, const list_request& request, obstacle w
 void query_service(const rpc_call& call, const list_request& request) {
   check_names_of(call, query_response, request, request.clusters);
   auto& node = call.context();
+  auto least_time = node.least_ref_time();
   auto view = node.naming.directory.find(request.key());
   if (auto why = why_withheld(node, view.get(), request.clusters); why != obstacle::none)
     return withhold_list(call, request, why);
@@ -222,14 +235,15 @@ void query_service(const rpc_call& call, const list_request& request) {
   instance_selection wanted{request.clusters, request.healthy_only, true};
   if (!view || !view->is_slow_to_render(wanted, cache_millis))
     return call.reply(query_response,
-                      success_body(list_of(node, request.key(), view.get(), wanted, cache_millis)));
+                      success_body(list_of(node, request.key(), view.get(), wanted, cache_millis,
+                                           least_time_for(*call.client, view.get(), least_time))));
   auto answer = call.later([context = call.env.api.context, service = view->key,
-                            clusters = request.clusters,
+                            client = call.client, clusters = request.clusters,
                             healthy_only = request.healthy_only](const outcome& done) -> rpc_reply {
     if (!done.ok())
       return failure(query_response, rpc_error::over_threshold, done.text);
-    return {query_response,
-            success_body(current_list(*context, service->view(), {clusters, healthy_only, true}))};
+    return {query_response, success_body(current_list(*context, *client, service->view(),
+                                                      {clusters, healthy_only, true}))};
   });
   call.complete_in(call.env.api.render_list, answer);
 }

@@ -9,7 +9,7 @@ namespace {
 /// Each node reports these under its own address, but they have one cause.
 bool is_shared(const problem& x) {
   return x.name == "no-leader" || x.name == "too-few-voters" || x.name == "unhealthy-instances"
-         || x.name == "mixed-releases";
+         || x.name == "mixed-releases" || x.name == "time-ahead" || x.name == "instances-hidden";
 }
 
 /// Whether `a` makes `b` redundant. A warning never hides an error.
@@ -35,7 +35,7 @@ std::vector<problem> with_problems_of_peers(std::vector<problem> own, const peer
   auto all = std::move(own);
   bool has_leader = leads_here;
   for (auto& peer : peers.answered) {
-    has_leader = has_leader || peer.json["leader"].string() == peer.node;
+    has_leader = has_leader || !peer.json["leader"].string().value_or("").empty();
     auto known = std::ssize(all);
     for (auto& x : peer.json["problems"].elements()) {
       auto found = problem_in(x, peer.node);

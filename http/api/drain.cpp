@@ -21,7 +21,7 @@ std::optional<reply> show_progress(http_call& c) {
   out.end_array().field("blockedBy", blocked_by).key("silentNodes").begin_array();
   if (auto view = node.cluster ? node.cluster->now() : nullptr)
     for (auto& x : view->members())
-      if (x.address != view->self() && (x.state != member_state::up || !x.link_open))
+      if (x.address != view->self() && !x.is_connected())
         out.string(x.address);
   out.end_array().field("canStop", since != never && awaited.empty()).end_object();
   return json_reply(out.take());

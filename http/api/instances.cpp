@@ -126,6 +126,7 @@ std::optional<reply> show_instance_v2(http_call& c) {
 rendered_list_ptr list_of(const http_call& c, const service_key_view& key,
                           const instance_selection& wanted) {
   auto cache_millis = c.switches()->default_push_cache_millis;
+  auto least_time = c.context().least_ref_time();
   auto view = c.context().naming.directory.find(key);
   if (!view || view->instances == 0)
     c.context().bridges.missing.note(key);
@@ -136,6 +137,9 @@ rendered_list_ptr list_of(const http_call& c, const service_key_view& key,
     c.refuse(result_code::server_error, withheld_list_text(why, c.context()), 503);
   if (view && view->is_slow_to_render(wanted, cache_millis))
     c.continue_in(c.env.render_list);
+  if (view && least_time > view->ref_time)
+    return std::make_shared<const rendered_list>(
+      with_ref_time(*view->rendered(wanted, cache_millis), least_time));
   if (view)
     return view->rendered(wanted, cache_millis);
   return std::make_shared<const rendered_list>(

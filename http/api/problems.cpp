@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/member_clocks.hpp"
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
 #include "http/api/site_problems.hpp"
@@ -19,6 +20,9 @@ namespace {
 /// Under load, nodes differ for a few seconds, and changes wait for a moment.
 constexpr milliseconds differing_max = 30s;
 constexpr milliseconds lag_max = 10s;
+
+/// A restart may add a little.
+constexpr milliseconds lead_max = 5s;
 
 /// Renewed certificates are usually replaced earlier.
 constexpr milliseconds certificate_notice = std::chrono::hours(24 * 30);
@@ -56,6 +60,8 @@ public:
     check_disk();
     if (node_.cluster)
       check_members(*node_.cluster);
+    check_time();
+    check_hidden_instances();
     check_administrator();
     check_login_provider();
     check_discovery();
@@ -167,6 +173,31 @@ private:
       warning("members-differ", x.address,
               "its instances have differed from those of this node for " + in_seconds(time),
               "compare a service with /nacre/admin/cluster/diff");
+  }
+
+  void check_time() {
+    if (auto x = node_.cluster ? own_clock_error(node_.clock, *node_.cluster->now()) : std::nullopt)
+      warning("clock-differs", self_,
+              "its clock is " + in_seconds(abs(*x)) + (*x > 0ms ? " ahead of" : " behind")
+                + " that of other nodes",
+              "synchronise the clocks of all nodes, for example with NTP");
+    if (auto lead = node_.clock.common.lead(now_); lead > lead_max)
+      warning("time-ahead", self_,
+              "the lastRefTime of its lists is " + in_seconds(lead) + " ahead of the clocks",
+              "it returns to them by itself in about "
+                + std::to_string(1 + lead * hybrid_clock::slowdown / 1h)
+                + " h. Until then, don't restart all nodes with empty data folders. To end it "
+                  "at once, stop all nodes, delete the file time in their data folders, and "
+                  "restart the nodes and applications");
+  }
+
+  void check_hidden_instances() {
+    if (std::int64_t count = node_.naming.hidden_publications; count > 0)
+      warning("instances-hidden", self_,
+              "it hides ephemeral instances of services that are persistent (clients: "
+                + std::to_string(count) + ')',
+              "if this lasts, search the log for instances-hidden and service-becomes-persistent. "
+              "Delete these services, or register their instances as persistent");
   }
 
   void check_administrator() {

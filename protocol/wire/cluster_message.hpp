@@ -31,10 +31,9 @@ struct record_key {
 
 enum class record_state : std::uint8_t {
   healthy,
-  /// Its heartbeats have stopped. Only the responsible node decides this.
+  /// Its heartbeats have stopped.
   unhealthy,
-  /// Removed because its heartbeats stopped for too long, or because its node stopped. Only the
-  /// responsible node decides this.
+  /// Removed because its heartbeats stopped for too long, or because its node stopped.
   lapsed,
   /// Deregistered by a request.
   removed,
@@ -82,7 +81,7 @@ struct peer_sighting {
 
 /// Sent at a fixed interval, even if there are other messages.
 struct heartbeat {
-  /// The sender's hybrid clock.
+  /// The common time at the sender, or 0 if it doesn't know it yet.
   std::int64_t clock = 0;
   /// The receiver's incarnation, or 0 if the sender doesn't know it.
   std::int64_t your_incarnation = 0;
@@ -130,8 +129,7 @@ struct client_verify_failed {
   auto fields() { return std::tie(keys); }
 };
 
-/// Clients of one service whose heartbeats the sender received, although the receiver is
-/// responsible for them.
+/// Clients of one service whose heartbeats the sender received.
 struct renewals_of_service {
   std::string namespace_id;
   std::string group;
@@ -142,12 +140,21 @@ struct renewals_of_service {
   auto fields() { return std::tie(namespace_id, group, service, clients); }
 };
 
+/// Who needs the renewals. The last two need `wire_level::node_conditions`.
+enum class renewal_route : std::uint8_t {
+  /// The responsible node. The receiver forwards them if that is another one.
+  to_responsible,
+  forwarded_to_responsible,
+  to_all,
+  /// The receiver also forwards them to its peers, as the sender doesn't reach all.
+  to_all_through_peers,
+};
+
 struct renewals {
-  /// How often they have been forwarded already.
-  std::uint8_t hops = 0;
+  renewal_route route = renewal_route::to_responsible;
   std::vector<renewals_of_service> services;
 
-  auto fields() { return std::tie(hops, services); }
+  auto fields() { return std::tie(route, services); }
 };
 
 // --- verify and snapshot ---
@@ -447,6 +454,20 @@ struct node_report {
   auto fields() { return std::tie(is_sure, can_write, linked); }
 };
 
+// --- only for members with `wire_level::node_conditions` or higher ---
+
+/// Sent with each heartbeat.
+struct node_condition {
+  /// As in `heartbeat`.
+  std::int64_t clock = 0;
+  /// The sender's wall clock, in milliseconds since 1970.
+  std::int64_t wall_ms = 0;
+  /// Members whose replicated writes fail: the sender, and those that have told it so themselves.
+  std::vector<std::string> failing_writers;
+
+  auto fields() { return std::tie(clock, wall_ms, failing_writers); }
+};
+
 /// The index is part of the format, so add new messages at the end.
 using cluster_message =
   std::variant<heartbeat, farewell, record_batch, batch_ack, client_verify_failed, renewals,
@@ -454,7 +475,7 @@ using cluster_message =
                service_answer, subscriber_query, subscriber_answer, store_message, probe_query,
                probe_findings, removed_members, history_query, history_answer, client_load,
                rebalance_request, drain_state, read_query, read_answer, difference_query,
-               difference_answer, cluster_level, node_report>;
+               difference_answer, cluster_level, node_report, node_condition>;
 
 struct cluster_frame {
   /// Increases with each start of the sender.

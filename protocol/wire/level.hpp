@@ -37,9 +37,11 @@ enum class wire_level : std::uint32_t {
   content_reports = 12,
   /// Members report whether they have warmed up, can write, and reach each other.
   node_reports = 13,
+  /// Members report their clocks and failing writes, and tell each other of every living client.
+  node_conditions = 14,
 };
 
 /// The level of this release.
-inline constexpr wire_level node_level = wire_level::node_reports;
+inline constexpr wire_level node_level = wire_level::node_conditions;
 
 } // namespace nacre

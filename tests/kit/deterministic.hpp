@@ -35,6 +35,8 @@ public:
 
   /// Delivers one message to an actor that the seed selects. @returns false if there was none
   bool step() {
+    if (!stalled_.empty())
+      hold_stalled();
     if (sched.jobs.empty())
       return false;
     std::swap(sched.jobs.front(), sched.jobs[rng() % sched.jobs.size()]);
@@ -45,6 +47,14 @@ public:
   void settle() {
     while (step()) {
     }
+  }
+
+  /// The actor handles no message until `resume_actor`.
+  void stall_actor(const caf::actor& x) { stalled_.emplace(job_of(x), false); }
+
+  void resume_actor(const caf::actor& x) {
+    if (auto known = stalled_.extract(job_of(x)); known && known.mapped())
+      sched.jobs.push_back(known.key());
   }
 
   /// Advances the clock in small steps: after one big jump, a periodic timer would fire only once.
@@ -66,6 +76,21 @@ public:
   caf::scoped_actor self{sys};
   caf::scheduler::test_coordinator& sched = dynamic_cast<decltype(sched)>(sys.scheduler());
   std::mt19937_64 rng;
+
+private:
+  static caf::resumable* job_of(const caf::actor& x) {
+    return dynamic_cast<caf::resumable*>(caf::actor_cast<caf::abstract_actor*>(x));
+  }
+
+  void hold_stalled() {
+    std::erase_if(sched.jobs, [this](caf::resumable* x) {
+      auto known = stalled_.find(x);
+      return known != stalled_.end() && (known->second = true);
+    });
+  }
+
+  /// For each stalled actor, whether it has messages.
+  std::map<caf::resumable*, bool> stalled_;
 };
 
 /// Stores the outcome of a write.

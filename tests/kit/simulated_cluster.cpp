@@ -1,6 +1,7 @@
 #include "tests/kit/simulated_cluster.hpp"
 
 #include "protocol/text/json_reader.hpp"
+#include "tests/kit/actor_tree.hpp"
 
 namespace nacre::test {
 
@@ -39,12 +40,26 @@ void simulated_cluster::list(std::size_t i, const std::vector<std::size_t>& memb
                  members_listed{addresses(i, members)});
 }
 
+steady_time simulated_cluster::steady_of(std::size_t i) {
+  auto ms = now_ms();
+  return at(ms + (nodes[i].steady_offset_us + ms * nodes[i].steady_rate_ppm / 1'000) / 1'000);
+}
+
+void simulated_cluster::save_times() {
+  for (auto& x : nodes)
+    if (x.context && x.stalled.empty())
+      if (auto time = x.context->clock.common.saved(x.context->clock.steady()))
+        x.time = time;
+}
+
 void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& listed) {
   auto& x = nodes[i];
   auto members = addresses(i, listed);
   clock_source clocks{[this, i] { return wall_at(epoch_ms + now_ms() + nodes[i].wall_offset_ms); },
-                      [this] { return now(); }};
+                      [this, i] { return steady_of(i); }};
   x.context = std::make_shared<node_context>(node_options, 2, std::move(clocks));
+  if (x.time)
+    x.context->clock.common.restore(*x.time, steady_of(i));
   auto incarnation = to_ms(x.context->clock.wall()) * 1'000 + ++x.starts;
   x.context->cluster = std::make_shared<cluster_context>(x.address, incarnation, members);
   x.context->cluster->network = net->of(x.address);
@@ -71,6 +86,7 @@ void simulated_cluster::start_all() {
 void simulated_cluster::crash(std::size_t i) {
   auto context = std::exchange(nodes[i].context, nullptr);
   net->stop(nodes[i].address);
+  resume(i);
   // The node can't send anything now, so its actors can stop in any order.
   caf::anon_send_exit(context->work.root.get(), caf::exit_reason::user_shutdown);
   settle();
@@ -82,6 +98,18 @@ void simulated_cluster::leave(std::size_t i) {
   self->request(cluster.membership.get(), caf::infinite, leave_cluster{});
   run(step_length);
   crash(i);
+}
+
+void simulated_cluster::stall(std::size_t i) {
+  for (auto& x : actor_tree(*this, *nodes[i].context))
+    nodes[i].stalled.push_back(x.actor);
+  for (auto& x : nodes[i].stalled)
+    stall_actor(x);
+}
+
+void simulated_cluster::resume(std::size_t i) {
+  for (auto& x : std::exchange(nodes[i].stalled, {}))
+    resume_actor(x);
 }
 
 void simulated_cluster::isolate(std::size_t i) {
@@ -100,6 +128,8 @@ void simulated_cluster::run(std::chrono::milliseconds span) {
     if (nacos)
       nacos->run(now_ms());
     settle();
+    if (now_ms() % 1'000 < to_ms(step_length))
+      save_times();
     if (after_step)
       after_step();
   }
@@ -181,7 +211,7 @@ bool simulated_cluster::test_link::send(server_request request) {
   auto to = of.lock();
   auto id = std::stoull(std::string(*body.root()["requestId"].string()));
   if (to) {
-    to->active = cluster.now();
+    to->active = cluster.steady_of(at);
     caf::anon_send(to->actor.get(), request_answered{id, true});
   }
   if (request.type != "NotifySubscriberRequest")
@@ -198,7 +228,8 @@ bool simulated_cluster::test_link::send(server_request request) {
   // After a lost acknowledgement, the same list is sent again.
   if (time < last.first || (time == last.first && ips != last.second))
     went_back = true;
-  last = {time, ips};
+  else
+    last = {time, ips};
   return true;
 }
 
@@ -210,7 +241,8 @@ simulated_cluster::client simulated_cluster::connect(std::size_t i) {
   info.id = std::to_string(now_ms()) + "_10.9.9.9_" + std::to_string(++connections_);
   info.client_ip = info.remote_ip = "10.9.9.9";
   info.connected_at = nodes[i].context->clock.wall();
-  x.connection = std::make_shared<connection>(std::move(info), x.link, now());
+  x.connection = std::make_shared<connection>(std::move(info), x.link, steady_of(i));
+  x.link->at = i;
   x.link->of = x.connection;
   CHECK(open_connection(sys, nodes[i].context, x.connection)
         == connection_table::admission::admitted);

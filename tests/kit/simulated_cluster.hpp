@@ -33,6 +33,13 @@ public:
     std::shared_ptr<scripted_prober> prober = {};
     /// Survives a crash.
     std::shared_ptr<memory_disk> disk = std::make_shared<memory_disk>();
+    /// Survives a crash.
+    std::optional<saved_time> time = {};
+    /// How its steady clock differs from the true time.
+    std::int64_t steady_offset_us = 0;
+    std::int64_t steady_rate_ppm = 0;
+    /// Its actors, while the process is paused.
+    std::vector<caf::actor> stalled = {};
   };
 
   explicit simulated_cluster(std::uint64_t seed, std::size_t count = 3);
@@ -48,6 +55,9 @@ public:
   void crash(std::size_t i);
   /// Stops the node and informs its peers.
   void leave(std::size_t i);
+  /// Pauses the process, as SIGSTOP does. Its connections stay open.
+  void stall(std::size_t i);
+  void resume(std::size_t i);
   bool up(std::size_t i) const { return nodes[i].context != nullptr; }
   bool ready(std::size_t i) const {
     return up(i) && nodes[i].context->cluster->serves() && nodes[i].context->store.is_shown;
@@ -111,9 +121,11 @@ public:
     simulated_cluster& cluster;
     /// The connection of the client. Null after a crash of its node.
     std::weak_ptr<connection> of;
+    std::size_t at = 0;
     /// For each service, the time and the sorted IPs of the last push.
     std::map<std::string, std::pair<std::int64_t, std::string>> pushed;
-    /// Whether an older list was pushed, or a different one with the same time.
+    /// Whether an older list was pushed, or a different one with the same time. Like the SDKs for
+    /// Go and Python, the client ignores it.
     bool went_back = false;
   };
 
@@ -163,6 +175,9 @@ protected:
 
 private:
   std::vector<std::string> addresses(std::size_t by, const std::vector<std::size_t>& members) const;
+
+  steady_time steady_of(std::size_t i);
+  void save_times();
 
   std::uint64_t connections_ = 0;
   const bool trace_ = std::getenv("TRACE") != nullptr;

@@ -113,22 +113,39 @@ TEST_CASE("changes that are always on their way count neither as a lasting diffe
   CHECK(differing > 0);
 }
 
-TEST_CASE("registering the same instance again causes no traffic") {
+TEST_CASE("registering the same instance again creates no revision on any node") {
   running_cluster cluster;
   cluster.register_instance(0, "s", "1.1.1.1");
   cluster.run(2s);
-  auto sent = [&] {
+  auto revisions = [&] {
     std::uint64_t n = 0;
     for (auto& node : cluster.nodes)
-      for (auto& peer : node.context->cluster->peers.all())
-        n += peer->counters.records_sent;
+      n += node.context->naming.directory.find(cluster.key("s")->view())->revision;
     return n;
   };
-  auto before = sent();
+  auto before = revisions();
   for (std::size_t i = 0; i < 3; ++i)
     cluster.register_instance(i, "s", "1.1.1.1");
   cluster.run(2s);
-  CHECK(sent() == before);
+  CHECK(revisions() == before);
+  CHECK(cluster.agree());
+}
+
+TEST_CASE("a silent instance becomes unhealthy once, although nodes heard it at different times") {
+  for (std::size_t i = 0; i < 8; ++i) {
+    running_cluster cluster(i + 1);
+    auto ip = cluster.ip_of(0);
+    cluster.register_instance(0, "s", ip);
+    cluster.run(1s + i * 50ms);
+    cluster.beat(0, "s", ip);
+    auto revision = [&] {
+      return cluster.nodes[0].context->naming.directory.find(cluster.key("s")->view())->revision;
+    };
+    auto before = revision();
+    cluster.run(20s);
+    CHECK(cluster.all_show("s", ip + "-"));
+    CHECK(revision() == before + 1);
+  }
 }
 
 TEST_CASE("heartbeats can go to any node, and without them the instance is removed everywhere") {
@@ -161,6 +178,8 @@ TEST_CASE("a heartbeat makes an instance healthy on all nodes, whichever node re
 
 TEST_CASE("an instance that registers as unhealthy repeatedly stays unhealthy on all nodes") {
   running_cluster cluster;
+  cluster.register_instance(0, "s", "1.1.1.1");
+  cluster.run(2s);
   for (std::size_t at = 0; at < 3; ++at) {
     instance what;
     what.ip = "1.1.1.1";
@@ -630,13 +649,35 @@ TEST_CASE("an isolated node doesn't remove clients whose heartbeats it can't rec
   CHECK(cluster.all_show("s", ""));
 }
 
-TEST_CASE("a node that is isolated for a long time removes its clients") {
-  running_cluster cluster;
-  cluster.register_instance(0, "s", cluster.ip_of(0));
+TEST_CASE("an isolated node removes nothing, and its dead instances don't return to the others") {
+  simulated_cluster cluster(1);
+  cluster.node_options.cluster.silent_clients_after = 36s;
+  cluster.node_options.cluster.tombstone_term = 10s;
+  cluster.start_all();
+  cluster.register_instance(0, "s", "1.1.1.1");
+  auto client = cluster.connect(1);
+  cluster.publish(client, "s", "2.2.2.2");
+  cluster.run(2s);
+  cluster.isolate(0);
+  cluster.disconnect(client);
+  cluster.run(100s);
+  CHECK(cluster.shown(0, "s") == "1.1.1.1+ 2.2.2.2+");
+  cluster.net->heal();
+  cluster.after_step = [&] { REQUIRE((cluster.shown(1, "s") + cluster.shown(2, "s")).empty()); };
+  cluster.run(10s);
+  CHECK(cluster.all_show("s", ""));
+}
+
+TEST_CASE("in a cluster of two, a node removes the clients of a silent one after 180 s") {
+  running_cluster cluster(1, 2);
+  auto ip = cluster.ip_of(0);
+  cluster.register_instance(0, "s", ip);
+  auto client = cluster.connect(1);
+  cluster.publish(client, "s", "2.2.2.2");
   cluster.run(2s);
   cluster.isolate(0);
   cluster.run(175s);
-  CHECK(cluster.shown(0, "s") != "");
+  CHECK(cluster.shown(0, "s") == ip + "+ 2.2.2.2+");
   cluster.run(15s);
   CHECK(cluster.shown(0, "s").empty());
 }

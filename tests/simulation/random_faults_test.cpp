@@ -83,6 +83,7 @@ public:
   explicit simulation(std::uint64_t seed) : simulated_cluster(seed, seed % 4 == 0 ? 5 : 3) {
     for (std::size_t i = 0; i < nodes.size(); ++i) {
       nodes[i].prober = std::make_shared<scripted_prober>();
+      nodes[i].steady_offset_us = static_cast<std::int64_t>(pick(1'000'000'000));
       start(i);
     }
     for (int i = 0; i < 6; ++i)

@@ -383,7 +383,8 @@ TEST_CASE("the status on any node has the problems that only other nodes see") {
     cluster.cut(leader, (leader + 1) % 3);
     cluster.run(12s);
     CHECK(cluster.reports((leader + 2) % 3, "no-leader", (leader + 1) % 3));
-    CHECK(cluster.get(2, "/nacre/admin/status").second.find("restore") == std::string::npos);
+    for (std::size_t i = 0; i < 3; ++i)
+      CHECK(cluster.get(i, "/nacre/admin/status").second.find("restore") == std::string::npos);
   }
   SUBCASE("a full disk") {
     cluster.fill_disk(0);

@@ -27,6 +27,7 @@ export const terms: Readonly<Record<string, string>> = {
   peer: "其他节点上报",
   "node lost": "节点丢失",
   "override ended": "人工变更已到期",
+  "list repaired": "列表已修复",
   restart: "重启",
   "its namespace is not in nacre.discovery.namespaces":
     "其命名空间不在 nacre.discovery.namespaces 中",

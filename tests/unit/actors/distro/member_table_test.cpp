@@ -249,9 +249,61 @@ TEST_CASE("reports about this node or about unknown nodes are ignored") {
 TEST_CASE("if this node was paused, silent members get more time") {
   three_nodes x;
   x.hear("b:1", 1'000);
-  x.table.forgive_silence(at(60'000));
+  x.table.forgive_silence(59s, at(60'000));
   CHECK(x.state("b:1", 60'000) == up);
+  CHECK(x.see("b:1", 60'000).last_alive == at(1'000)); // what it tells other nodes
   CHECK(x.state("b:1", 70'000) == down);
+}
+
+TEST_CASE("a pause doesn't revive a member that was silent before") {
+  three_nodes x;
+  x.hear("b:1", 1'000);
+  x.table.forgive_silence(3s, at(60'000));
+  CHECK(x.state("b:1", 60'000) == down);
+}
+
+TEST_CASE("a starting node believes that a member has been silent for long") {
+  three_nodes x;
+  CHECK(x.see("c:1", 0).last_alive == never);
+  x.hear("b:1", 100, 1, telling_of("c:1", 1, -200'000));
+  CHECK(x.see("c:1", 100).lost);
+}
+
+TEST_CASE("a restart doesn't extend the time of a silent node's connections") {
+  three_nodes x;
+  x.hear("b:1", 1'000);
+  x.hear("b:1", 179'000, 2);
+  CHECK_FALSE(x.table.view(at(180'000))->is_lost({"b:1", 1}));
+  CHECK(x.table.view(at(181'000))->is_lost({"b:1", 1}));
+}
+
+TEST_CASE("a minority judges no clients, until it has heard of the others again") {
+  three_nodes x;
+  x.hear("b:1", 1'000);
+  x.hear("c:1", 1'000);
+  auto view = x.table.view(at(500'000));
+  CHECK_FALSE(view->may_judge_clients());
+  CHECK_FALSE(view->is_lost({"c:1", 1}));
+  x.hear("b:1", 500'100);
+  CHECK_FALSE(x.table.view(at(500'100))->is_lost({"c:1", 1}));
+  x.hear("b:1", 503'100);
+  view = x.table.view(at(503'100));
+  CHECK(view->may_judge_clients());
+  CHECK(view->is_lost({"c:1", 1}));
+}
+
+TEST_CASE("members whose writes fail run no health checks, unless all fail") {
+  three_nodes x;
+  auto checkers = [&](std::int64_t at_ms) { return x.table.view(at(at_ms))->checkers().ring(); };
+  using names = std::vector<std::string>;
+  x.hear("c:1", 1'000);
+  x.table.apply(condition_reported{"b:1", 0ms, {"c:1"}}, at(1'000));
+  CHECK(checkers(1'000) == names{"a:1", "b:1", "c:1"}); // it would say so itself
+  x.table.apply(condition_reported{"b:1", 0ms, {"c:1"}}, at(5'000));
+  CHECK(checkers(5'000) == names{"a:1", "b:1"});
+  x.table.apply(condition_reported{"b:1", 0ms, {"b:1", "c:1"}}, at(6'000));
+  x.table.own.writes_fail = true;
+  CHECK(checkers(6'000) == names{"a:1", "b:1", "c:1"});
 }
 
 TEST_CASE("a new list keeps known members, adds new ones and drops missing ones") {
@@ -387,21 +439,25 @@ TEST_CASE("the owner of a connection is alive, uncertain or lost") {
   three_nodes x;
   x.hear("b:1", 1'000, 5);
   auto view = x.table.view(at(1'000));
-  CHECK(view->is_alive({"b:1", 5}));
-  CHECK(view->is_alive({"b:1", 6})); // a later process run than this node knows
-  CHECK_FALSE(view->is_alive({"b:1", 4}));
-  CHECK_FALSE(view->is_alive({"d:1", 1}));
-  CHECK(view->some_owner_died()); // process runs before the first known one
+  CHECK_FALSE(view->is_down({"b:1", 5}));
+  CHECK_FALSE(view->is_down({"b:1", 6})); // a later process run than this node knows
+  CHECK(view->is_down({"b:1", 4}));
+  CHECK(view->is_down({"d:1", 1}));
+  CHECK(view->some_owner_is_down()); // process runs before the first known one
+  x.hear("c:1", 1'000);
   x.hear("b:1", 20'000, 5);
-  CHECK_FALSE(x.table.view(at(20'000))->some_owner_died());
+  CHECK(x.table.view(at(20'000))->is_down({"c:1", 1})); // silent
+  x.hear("c:1", 20'000);
+  CHECK_FALSE(x.table.view(at(20'000))->some_owner_is_down());
   x.table.apply(peer_left{"b:1", 5});
   view = x.table.view(at(20'000));
-  CHECK_FALSE(view->is_alive({"b:1", 5}));
+  CHECK(view->is_down({"b:1", 5}));
   CHECK_FALSE(view->is_lost({"b:1", 5}));
-  CHECK(view->some_owner_died());
+  CHECK(view->some_owner_is_down());
+  x.hear("c:1", 35'000);
   view = x.table.view(at(35'000));
   CHECK(view->is_lost({"b:1", 5}));
-  CHECK_FALSE(view->some_owner_died()); // all clients had time to reconnect
+  CHECK_FALSE(view->some_owner_is_down()); // all clients had time to reconnect
 }
 
 TEST_CASE("connections from earlier runs of this node are lost 15 s after its start") {

@@ -1,5 +1,5 @@
 // The rules for merging two versions of a record, with all possible cases: four states on each
-// side, four orders of versions and sixteen sets of facts.
+// side, four orders of versions and all sets of facts.
 #include <doctest/doctest.h>
 
 #include <array>
@@ -36,7 +36,8 @@ merge_facts facts_of(unsigned bits) {
   facts.is_responsible = (bits & 1) != 0;
   facts.sender_is_responsible = (bits & 2) != 0;
   facts.fresh = (bits & 4) != 0;
-  facts.owner_lost = (bits & 8) != 0;
+  facts.owner_lost = facts.is_connection = (bits & 8) != 0;
+  facts.later = static_cast<later_heartbeat>(bits / 16);
   return facts;
 }
 
@@ -55,7 +56,7 @@ void for_each_case(F f) {
   for (auto mine : states)
     for (auto theirs : states)
       for (std::int64_t my_version : {0, 4, 5, 6})
-        for (unsigned bits = 0; bits < 16; ++bits) {
+        for (unsigned bits = 0; bits < 3 * 16; ++bits) {
           merge_side a{my_version, my_version == 0 ? removed : mine};
           merge_side b{5, theirs};
           auto facts = facts_of(bits);
@@ -156,44 +157,50 @@ TEST_CASE("a removed instance is not restored by the same or an older version") 
 
 TEST_CASE("a client with a heartbeat within its term never expires") {
   for_each_case([](const merge_side& mine, const merge_side& theirs, const merge_facts& facts) {
-    if (facts.fresh && is_alive(mine.state) && theirs.state == lapsed)
+    if (facts.fresh && !facts.is_connection && is_alive(mine.state) && theirs.state == lapsed)
       CHECK(is_alive(merge_record(mine, theirs, facts).state));
   });
 }
 
-TEST_CASE("only the responsible node can report that a living client has expired") {
+TEST_CASE("a verdict counts whoever passes it on, unless a later heartbeat is known") {
   for_each_case([](const merge_side& mine, const merge_side& theirs, const merge_facts& facts) {
-    auto result = merge_record(mine, theirs, facts);
-    if (is_alive(mine.state) && result.state == lapsed)
-      CHECK(facts.sender_is_responsible);
+    if (mine.version != theirs.version || mine.state >= theirs.state || theirs.state == removed
+        || facts.fresh || facts.owner_lost)
+      return;
+    bool is_outdated = facts.later == later_heartbeat::mine && !facts.sender_is_responsible;
+    CHECK(merge_record(mine, theirs, facts).state == (is_outdated ? mine.state : theirs.state));
   });
 }
 
-TEST_CASE("if versions are equal, the responsible node decides about the health") {
+TEST_CASE("both nodes choose the same state for the same version") {
   for_each_case([](const merge_side& mine, const merge_side& theirs, const merge_facts& facts) {
-    bool both_alive = is_alive(mine.state) && is_alive(theirs.state);
-    if (!both_alive || facts.fresh || facts.owner_lost || mine.version != theirs.version)
+    if (mine.version != theirs.version || mine.state == removed || theirs.state == removed
+        || facts.owner_lost)
       return;
-    auto after = merge_record(mine, theirs, facts);
-    if (facts.is_responsible)
-      CHECK(after.state == mine.state);
-    if (facts.sender_is_responsible)
-      CHECK(after.state == theirs.state);
+    auto there = facts;
+    std::swap(there.is_responsible, there.sender_is_responsible);
+    if (facts.later != later_heartbeat::neither)
+      there.later =
+        facts.later == later_heartbeat::mine ? later_heartbeat::theirs : later_heartbeat::mine;
+    CHECK(merge_record(mine, theirs, facts).state == merge_record(theirs, mine, there).state);
   });
 }
 
 TEST_CASE("a recent heartbeat overrides every other report about a client's health") {
   for_each_case([](const merge_side& mine, const merge_side& theirs, const merge_facts& facts) {
     bool both_alive = is_alive(mine.state) && is_alive(theirs.state);
-    if (both_alive && facts.fresh && !facts.owner_lost && mine.version <= theirs.version)
+    bool is_later = mine.version == theirs.version
+                    || (mine.version < theirs.version && facts.later == later_heartbeat::mine);
+    if (both_alive && facts.fresh && !facts.owner_lost && is_later)
       CHECK(merge_record(mine, theirs, facts).state == healthy);
   });
 }
 
 TEST_CASE("connections of a lost node return only if that node reports them itself") {
   for_each_case([](const merge_side& mine, const merge_side& theirs, const merge_facts& facts) {
-    if (facts.owner_lost && !facts.sender_is_responsible && is_alive(theirs.state))
-      CHECK(merge_record(mine, theirs, facts) == merge_result{content::mine, mine.state, false});
+    auto result = merge_record(mine, theirs, facts);
+    if (facts.owner_lost && is_alive(theirs.state))
+      CHECK((result.keep == content::mine && result.state == mine.state));
   });
 }
 
@@ -209,7 +216,7 @@ TEST_CASE("an older message is answered with the newer record, and a newer one i
   });
 }
 
-TEST_CASE("two nodes agree if one of them is responsible or received the heartbeat") {
+TEST_CASE("two nodes agree after a few exchanges") {
   std::size_t cases = 0;
   for (auto a_state : states)
     for (auto b_state : states)
@@ -221,11 +228,10 @@ TEST_CASE("two nodes agree if one of them is responsible or received the heartbe
           b.responsible = (bits & 2) != 0;
           a.heard = (bits & 4) != 0;
           b.heard = (bits & 8) != 0;
-          bool somebody_knows = a.responsible || b.responsible || a.is_fresh() || b.is_fresh();
           // A removal always has a new version, so no living record has the same.
           bool impossible =
             a_version == 5 && a_state != b_state && (a_state == removed || b_state == removed);
-          if ((a.responsible && b.responsible) || impossible || !somebody_knows)
+          if ((a.responsible && b.responsible) || impossible)
             continue;
           CAPTURE(text_of(a.record));
           CAPTURE(text_of(b.record));
@@ -250,7 +256,9 @@ TEST_CASE("each rule, by its name") {
   constexpr merge_facts responsible{.is_responsible = true};
   constexpr merge_facts sender{.sender_is_responsible = true};
   constexpr merge_facts fresh{.fresh = true};
-  constexpr merge_facts lost{.owner_lost = true};
+  constexpr merge_facts lost{.is_connection = true, .owner_lost = true};
+  constexpr merge_facts heard_here{.later = later_heartbeat::mine};
+  constexpr merge_facts heard_there{.later = later_heartbeat::theirs};
   const row rows[] = {
     {"what was never heard of is taken", {}, {5, healthy}, none, {content::theirs, healthy, false}},
     {"a newer version is taken",
@@ -289,20 +297,20 @@ TEST_CASE("each rule, by its name") {
      {5, lapsed},
      sender,
      {content::theirs, lapsed, false}},
-    {"a lapse is not taken from another",
+    {"a lapse is taken from another",
      {5, healthy},
      {5, lapsed},
      none,
-     {content::mine, healthy, false}},
+     {content::theirs, lapsed, false}},
     {"a lapse is contradicted by who heard the client",
      {5, healthy},
      {5, lapsed},
      fresh,
      {content::mine, healthy, true}},
-    {"a lapse is contradicted by the responsible node",
+    {"an outdated lapse is contradicted",
      {5, healthy},
      {5, lapsed},
-     responsible,
+     heard_here,
      {content::mine, healthy, true}},
     {"a lapse of a newer version is outbid by who heard the client",
      {4, healthy},
@@ -319,16 +327,16 @@ TEST_CASE("each rule, by its name") {
      {5, healthy},
      fresh,
      {content::theirs, healthy, false}},
-    {"a lapsed client is raised by the responsible node",
+    {"a lapsed client is raised by a later heartbeat",
      {5, lapsed},
      {5, unhealthy},
-     sender,
+     heard_there,
      {content::theirs, unhealthy, false}},
-    {"a lapsed client is not raised by another",
+    {"without one, not even the responsible node raises it",
      {5, lapsed},
      {5, healthy},
-     none,
-     {content::mine, lapsed, false}},
+     sender,
+     {content::mine, lapsed, true}},
     {"the responsible node insists on its lapse",
      {5, lapsed},
      {5, healthy},
@@ -339,16 +347,11 @@ TEST_CASE("each rule, by its name") {
      {5, unhealthy},
      sender,
      {content::mine, unhealthy, false}},
-    {"health is not taken from another",
-     {5, healthy},
-     {5, unhealthy},
-     none,
-     {content::mine, healthy, false}},
-    {"the responsible node contradicts about health",
+    {"the responsible node takes a verdict too",
      {5, healthy},
      {5, unhealthy},
      responsible,
-     {content::mine, healthy, true}},
+     {content::mine, unhealthy, false}},
     {"who heard the client contradicts the responsible node",
      {5, healthy},
      {5, unhealthy},
@@ -362,8 +365,13 @@ TEST_CASE("each rule, by its name") {
     {"unless from that node itself",
      {},
      {5, healthy},
-     {.sender_is_responsible = true, .owner_lost = true},
+     {.fresh = true, .is_connection = true},
      {content::theirs, healthy, false}},
+    {"only its node outbids the end of a connection",
+     {5, healthy},
+     {6, lapsed},
+     {.fresh = true, .is_connection = true},
+     {content::theirs, lapsed, false}},
   };
   for (auto& x : rows) {
     CAPTURE(x.rule);

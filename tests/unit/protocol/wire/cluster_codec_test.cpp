@@ -129,6 +129,7 @@ private:
       next.at = at = {at.term + below(2), at.index + 1};
   }
   void fill(record_state& x) { x = static_cast<record_state>(below(4)); }
+  void fill(renewal_route& x) { x = static_cast<renewal_route>(below(4)); }
   void fill(wire_level& x) { x = static_cast<wire_level>(below(20)); }
   void fill(instance& x) {
     x.ip = text();

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <cstdint>
+
+namespace nacre {
+
+/// The rules that keep living instances listed, and remove dead ones. A test breaks them one at a
+/// time, and checks that the simulation notices.
+enum class distro_rule : std::uint8_t {
+  none,
+  /// The common time ignores a single wall clock that is ahead.
+  follow_most_clocks,
+  /// A service keeps a record that it can't list yet.
+  keep_unlisted_records,
+  /// A verdict on a client also counts if another node passes it on.
+  accept_relayed_verdicts,
+  /// Only nodes that can write run health checks.
+  move_health_checks,
+  /// A later registration replaces that of a node which is down, also if it was known first.
+  replace_after_loss,
+  /// Every node removes a client that has been silent for the longest time.
+  limit_silence,
+  /// A node reports a member as alive only as far as somebody has heard it.
+  report_only_evidence,
+  /// A registration gets a new version even if this node already has the same.
+  version_each_registration,
+  /// A restarted node doesn't vouch for the connections of its earlier run.
+  tell_runs_apart,
+};
+
+/// Always true. Only the program with the tests replaces this function.
+bool holds(distro_rule x);
+
+} // namespace nacre

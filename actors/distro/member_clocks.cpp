@@ -1,0 +1,58 @@
+#include "actors/distro/member_clocks.hpp"
+
+#include <algorithm>
+
+#include "actors/distro/distro_rules.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// Clocks that differ by less count as equal.
+constexpr milliseconds tolerance{2'000};
+
+} // namespace
+
+void follow_most(hybrid_clock& common, std::vector<wall_time> clocks, steady_time now) {
+  std::ranges::sort(clocks);
+  if (!holds(distro_rule::follow_most_clocks))
+    clocks = {clocks.back()};
+  common.agree(clocks[(clocks.size() - 1) / 2], clocks[clocks.size() / 2], now);
+}
+
+void follow_members(const node_clock& clock, const cluster_view& view, bool must_serve) {
+  std::vector clocks{clock.wall()};
+  auto now = clock.steady();
+  // A member that is down still counts, so that both sides of a partition keep the same time. But
+  // it can't help to move the time forward: its clock may have been corrected since.
+  auto latest = hybrid_clock::time_of(clock.common.now(now)) + tolerance;
+  for (auto& x : view.members()) {
+    if (!x.wall_offset)
+      continue;
+    wall_time time(now.time_since_epoch() + *x.wall_offset);
+    if (x.state != member_state::down || time <= latest)
+      clocks.push_back(time);
+  }
+  if (clocks.size() > 1 || (must_serve && !clock.common.has_observed()))
+    follow_most(clock.common, std::move(clocks), now);
+}
+
+std::optional<milliseconds> own_clock_error(const node_clock& clock, const cluster_view& view) {
+  auto now = clock.steady();
+  auto own = clock.wall().time_since_epoch() - now.time_since_epoch();
+  std::size_t agreeing = 1;
+  std::vector<milliseconds> errors;
+  for (auto& x : view.members()) {
+    if (!x.wall_offset || !x.is_connected())
+      continue;
+    if (auto error = own - *x.wall_offset; abs(error) > tolerance)
+      errors.push_back(error);
+    else
+      ++agreeing;
+  }
+  if (agreeing > errors.size())
+    return std::nullopt;
+  return std::ranges::min(errors, {}, [](auto x) { return abs(x); });
+}
+
+} // namespace nacre

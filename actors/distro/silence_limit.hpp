@@ -1,0 +1,29 @@
+#pragma once
+
+#include <algorithm>
+
+#include "actors/tables/lease.hpp"
+#include "config/options.hpp"
+
+/// Each failure of a node gives clients more time, and the responsible node may be too sick to
+/// judge them. So all nodes hear of each living client once per round, and all of them remove a
+/// client that has missed many rounds.
+namespace nacre {
+
+inline milliseconds round_length(const cluster_options& terms) {
+  constexpr int rounds_until_removal = 6;
+  return terms.silent_clients_after / rounds_until_removal;
+}
+
+/// The longest time that a client may be silent.
+inline milliseconds silence_limit(const lease& x, const cluster_options& terms) {
+  return terms.silent_clients_after
+         + std::max(x.delete_timeout.load() - round_length(terms), milliseconds(0));
+}
+
+/// How long a node must have listened before it can tell that a client is silent.
+inline milliseconds listening_needed(const lease& x, const cluster_options& terms) {
+  return x.delete_timeout.load() + 2 * round_length(terms);
+}
+
+} // namespace nacre

@@ -1,0 +1,171 @@
+// The part of `client_shard` that follows the failures of nodes: it takes over their clients, and
+// removes those that have not returned in time.
+#include "actors/distro/distro_rules.hpp"
+#include "actors/distro/silence_limit.hpp"
+#include "actors/naming/client_shard.hpp"
+#include "logging/logs.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// Maximum number of rows or records checked in one batch after the cluster has changed, so that
+/// other messages don't wait.
+constexpr std::size_t walked_at_once = 2'000;
+constexpr milliseconds walk_pause{1};
+
+bool is_silent(const member& x) { return x.state == member_state::down && !x.dead; }
+
+} // namespace
+
+// --- responsibility ---
+
+void client_shard_state::on(const cluster_changed& msg) {
+  if (deferred(msg))
+    return;
+  if (msg.responsibility_changed)
+    reassign_responsibility();
+  if (msg.losses)
+    drop_lost_connections();
+}
+
+void client_shard_state::reassign_responsibility() {
+  while (reassigning) // finish it, as the next one needs the result
+    reassign_some();
+  reassigning = {std::exchange(assigned_by, context->cluster->now()), {}};
+  reassign_some();
+  walk_on();
+}
+
+void client_shard_state::reassign_some() {
+  auto now = context->clock.steady();
+  auto assign = [&](const publication_ptr& x) { reassign(x->lease, now); };
+  if (!table.walk_ephemeral(reassigning->at, walked_at_once, assign))
+    reassigning.reset();
+}
+
+void client_shard_state::walk_on() {
+  if ((reassigning || dropping) && !std::exchange(walks_on, true))
+    self->delayed_send(self, walk_pause, reassign_more{}); // don't block other actors
+}
+
+void client_shard_state::on(const reassign_more&) {
+  walks_on = false;
+  if (reassigning)
+    reassign_some();
+  if (dropping)
+    drop_some();
+  walk_on();
+}
+
+void client_shard_state::reassign(const lease_ptr& lease, steady_time now) {
+  bool here = assigned_by->is_responsible(lease->client);
+  bool taken_over = here && lease->responsible_elsewhere;
+  lease->responsible_elsewhere = !here;
+  // Clients of a silent node got more time. That ends when the node is connected again.
+  auto& members = assigned_by->members();
+  if (here && lease->term_starts.load() > now
+      && std::none_of(members.begin(), members.end(), is_silent))
+    lease->term_starts = now;
+  if (!taken_over)
+    return;
+  // Start a full term. If the previous node is only silent, its clients may still send heartbeats
+  // there, so they get more time.
+  auto responsible = assigned_by->find(reassigning->before->responsible_for(lease->client));
+  milliseconds patience{0};
+  if (responsible && is_silent(*responsible))
+    patience = std::max(patience, context->options.cluster.silent_clients_after
+                                    - lease->delete_timeout.load());
+  lease->term_starts = now + patience;
+  table.schedule_check(lease, now);
+}
+
+// --- clients that send heartbeats ---
+
+bool client_shard_state::is_overdue(const lease& x) const {
+  auto& terms = context->options.cluster;
+  auto now = context->clock.steady();
+  // The tick notices a pause, and this message may have been ahead of it.
+  bool has_listened = now - last_tick < pause_detector::standstill
+                      && now - listens_since > listening_needed(x, terms);
+  return idle_of(x, now) > silence_limit(x, terms) && has_listened && !x.exempt
+         && !context->stopping && rules().checks_enabled && holds(distro_rule::limit_silence);
+}
+
+void client_shard_state::lapse_overdue(const replica& x) {
+  auto& lease = x.lease;
+  lapse_rules without_grace;
+  lease->term_starts = steady_time();
+  if (context->options.liveness.expire_instance)
+    lapse_removed(lease, without_grace);
+  else if (lease->healthy)
+    lapse_unhealthy(lease, without_grace);
+}
+
+// --- connections of other nodes ---
+
+void client_shard_state::on(const connection_superseded& msg) {
+  if (deferred(msg))
+    return;
+  auto& cluster = *context->cluster;
+  auto x = cluster.replicas.find(msg.lease->client, msg.lease->service->view());
+  if (x && x->owner && is_alive(x->state) && cluster.now()->is_down(*x->owner))
+    drop_replaced(*x);
+}
+
+bool client_shard_state::drop_if_orphaned(const replica& x) {
+  auto& cluster = *context->cluster;
+  auto view = cluster.now();
+  if (view->is_lost(*x.owner))
+    drop_lost(x, x.version);
+  else if (view->is_down(*x.owner) && holds(distro_rule::replace_after_loss)
+           && cluster.registrations.has_later(*x.what, x.version, context->clock.steady()))
+    drop_replaced(x);
+  else
+    return false;
+  return true;
+}
+
+/// If the node was only silent, the record must not return with it. An earlier release would end
+/// even a living connection's record for a newer version.
+void client_shard_state::drop_replaced(const replica& x) {
+  drop_lost(x, x.version
+                 + (members_understand(wire_level::node_conditions, context->cluster) ? 1 : 0));
+}
+
+/// All nodes decide this for themselves. Only a restarted owner doesn't know when its last run
+/// ended.
+void client_shard_state::drop_lost(const replica& x, std::int64_t version) {
+  retract(x.lease,
+          {stamp::kind::told, version, record_state::lapsed, x.owner, change_reason::peer_lost},
+          {change_reason::peer_lost, x.owner->node});
+  records->announce_to(x.owner->node, x.lease);
+}
+
+void client_shard_state::drop_lost_connections() {
+  dropping = {0, dropping ? dropping->dropped : 0};
+  drop_some();
+  walk_on();
+}
+
+void client_shard_state::drop_some() {
+  auto& cluster = *context->cluster;
+  for (std::size_t seen = 0; seen < walked_at_once; ++dropping->bucket) {
+    if (dropping->bucket == replica_table::buckets_count) {
+      if (dropping->dropped > 0)
+        logs::clients.info("registrations-removed {}: the nodes of their clients are down; see the "
+                           "history of their services (shard {})",
+                           dropping->dropped, index);
+      dropping.reset();
+      break;
+    }
+    for (auto& x : cluster.replicas.bucket(dropping->bucket)) {
+      ++seen;
+      if (x.owner && is_alive(x.state) && takes_part(x.lease->client) && drop_if_orphaned(x))
+        ++dropping->dropped;
+    }
+  }
+  count_clients();
+}
+
+} // namespace nacre
