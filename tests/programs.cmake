@@ -25,6 +25,7 @@ set(test_node --test-node $<TARGET_FILE:nacre_test_node>)
 add_program(cluster system.cluster.cluster_test process QUICK)
 add_program(bridge_commands system.bridge.commands_test process QUICK TIMEOUT 900)
 add_program(durability system.durability.durability_test process TIMEOUT 1200)
+add_program(naming system.naming.naming_test process TIMEOUT 900)
 add_program(recovery system.cluster.recovery_test process)
 add_program(statefulset system.cluster.statefulset_test process QUICK)
 add_program(process system.process.process_test process QUICK OPTIONS ${test_node} --timed skip)
@@ -94,6 +95,7 @@ endif()
 # Any of them may have to build the previous release first.
 add_program(upgrade_statefulset system.cluster.statefulset_test upgrade TIMEOUT 3600 OPTIONS --scenarios upgrade)
 add_program(upgrade_sdks clients.sdks.upgrade_test upgrade ALONE TIMEOUT 3600 OPTIONS --steps upgrade)
+add_program(upgrade_naming system.naming.naming_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(go_back data.go_back upgrade TIMEOUT 3600)
 
 # --- peers ---
