@@ -1,10 +1,11 @@
 """Instances without heartbeats leave the lists in time, and those with heartbeats stay, whatever one node does."""
 
 import itertools
+import json
 import time
 
 from tests.harness.checks import check
-from tests.system.naming.site import MARGIN_S, POLL_S, await_none, await_state, other_lists
+from tests.system.naming.site import MARGIN_S, POLL_S, await_none, await_state, check_none_for, other_lists
 
 SERVICE = "shop"
 UNHEALTHY_AFTER_S, GONE_AFTER_S = 15, 30
@@ -80,6 +81,31 @@ def in_turn(steps):
             due = time.monotonic() + seconds
 
     return go_on
+
+
+# --- instances that may be silent ---
+
+
+def check_kept(nodes, wanted):
+    def others():
+        return other_lists(nodes, [SERVICE], wanted)
+
+    await_none(others, f"the nodes list {wanted}")
+    check_none_for(LONGEST_SILENCE_S + SPREAD_S + MARGIN_S, others, f"the nodes keep {wanted}")
+
+
+def test_instances_with_their_own_terms_outlast_the_longest_silence(site):
+    nodes = site.running_cluster(EXPIRED)
+    long_terms = {"preserved.heart.beat.timeout": "600000", "preserved.ip.delete.timeout": "600000"}
+    nodes[0].register(SERVICE, "10.0.2.1", metadata=json.dumps({"enableClientBeat": "true"}))
+    nodes[0].register(SERVICE, "10.0.2.2", metadata=json.dumps(long_terms))
+    check_kept(nodes, {"10.0.2.1": True, "10.0.2.2": True})
+
+
+def test_instances_outlast_the_longest_silence_if_expiry_is_off(site):
+    nodes = site.running_cluster(EXPIRED, "nacos.naming.expireInstance=false")
+    nodes[0].register(SERVICE, "10.0.2.1")
+    check_kept(nodes, {"10.0.2.1": False})
 
 
 # --- a sick node ---
