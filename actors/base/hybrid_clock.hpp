@@ -10,7 +10,7 @@
 
 namespace nacre {
 
-/// What a node keeps of the common time over a restart.
+/// The common time as it is saved for a restart.
 struct saved_time {
   wall_time time{};
   /// How far it was ahead of the wall clocks.
@@ -77,11 +77,11 @@ public:
   /// The common time as a stamp, without the node's number.
   std::int64_t now(steady_time at) const { return now_us(at) << number_bits; }
 
-  /// The same for other nodes, or `unset`.
+  /// The stamp to send to other nodes: `now`, or `unset` if the clock is not set.
   std::int64_t told(steady_time at) const { return is_set() ? now(at) : unset; }
   static constexpr std::int64_t unset = 0;
 
-  /// How long ago another node has told this stamp.
+  /// The age of a stamp from another node. 0 if it is `unset`.
   milliseconds age_of(std::int64_t stamp, steady_time at) const {
     auto age = stamp == unset ? milliseconds(0) : time_of(now(at)) - time_of(stamp);
     return std::max(age, milliseconds(0));

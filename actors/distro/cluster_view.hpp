@@ -52,7 +52,7 @@ struct member {
 
   /// When any node last received a message from it, as far as this node knows.
   steady_time last_alive = never;
-  /// The same, but later by the time in which this node was not running. Never told to others.
+  /// Like `last_alive`, but excluding this node's own pauses. Never sent to other nodes.
   steady_time silence_began = never;
   /// When this node last received a message from it.
   std::optional<steady_time> last_heard = {};

@@ -324,9 +324,9 @@ void distro_peer_state::note_heard(std::optional<heartbeat_content> heartbeat) {
     peer_heard{peer->address, incarnation, heard_reported, peer->open(), std::move(heartbeat)});
 }
 
-/// Otherwise, old heartbeats of clients would count as new, and bring back dead instances. Frames
-/// arrive in order, so this one was sent soon after the last heartbeat that was read. On a node
-/// that is only slow, they count from their arrival, as the next ones are late too.
+/// After a pause, old heartbeats of clients must not count as new: they would bring back dead
+/// instances. Frames arrive in order, so this one was sent soon after the peer's last heartbeat. A
+/// node that is only slow gets 0, because all later frames are delayed too.
 milliseconds distro_peer_state::waited_in_pause(steady_time now) const {
   auto& cluster = *context->cluster;
   if (!cluster.pauses.is_catching_up(now) && !cluster.now()->own().rejoining)

@@ -18,9 +18,9 @@ enum class distro_rule : std::uint8_t {
   move_health_checks,
   /// A later registration replaces that of a node which is down, also if it was known first.
   replace_after_loss,
-  /// Every node removes a client that has been silent for the longest time.
+  /// Every node removes a client that has exceeded its `silence_limit`.
   limit_silence,
-  /// A node reports a member as alive only as far as somebody has heard it.
+  /// A node reports the real time of the last message from a member.
   report_only_evidence,
   /// A registration gets a new version even if this node already has the same.
   version_each_registration,

@@ -14,7 +14,7 @@ namespace nacre {
 void follow_most(hybrid_clock& common, std::vector<wall_time> clocks, steady_time now);
 
 /// The same for the clocks of all members. A node doesn't trust its own clock alone, unless it has
-/// to serve without having heard the time from another.
+/// to serve before any peer has sent its time.
 void follow_members(const node_clock& clock, const cluster_view& view, bool must_serve);
 
 /// How far this node's clock is ahead of the others, if it differs from most running members.

@@ -220,7 +220,7 @@ void member_table::apply(const drain_reported& msg) {
     x->drained = msg.drained;
 }
 
-/// A member's own word outranks what others have last heard from it.
+/// A member's own report overrides what other nodes report about it.
 void member_table::apply(const condition_reported& msg, steady_time now) {
   if (auto x = find(msg.peer)) {
     x->wall_offset = msg.wall_offset;

@@ -43,7 +43,8 @@ public:
   void apply(const link_changed& x, steady_time now);
   void apply(const outbid_incarnation& x);
 
-  /// This process was paused and could not receive heartbeats, so that time counts for no member.
+  /// This process was paused and could not receive heartbeats, so the pause is not counted as
+  /// silence.
   void forgive_silence(milliseconds pause, steady_time now);
 
   /// The status of this node.

@@ -53,10 +53,9 @@ struct merge_side {
 /// Decides what happens to a record when a peer sends its own version of it. All nodes follow the
 /// same rules, so that their records become equal:
 /// - The client's latest request wins. The version shows which one that is.
-/// - A verdict that the client is unhealthy or gone counts, whoever passes it on. A heartbeat
-/// within
-///   the client's term overrides it. So does any later heartbeat, unless the responsible node
-///   insists.
+/// - A verdict that the client is unhealthy or gone counts, whichever node forwards it.
+/// - A heartbeat within the client's term overrides a verdict. So does any later heartbeat, unless
+///   the verdict is that of the responsible node.
 /// Pure, any thread.
 merge_result merge_record(const merge_side& mine, const merge_side& theirs,
                           const merge_facts& facts);

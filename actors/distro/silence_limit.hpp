@@ -5,9 +5,9 @@
 #include "actors/tables/lease.hpp"
 #include "config/options.hpp"
 
-/// Each failure of a node gives clients more time, and the responsible node may be too sick to
-/// judge them. So all nodes hear of each living client once per round, and all of them remove a
-/// client that has missed many rounds.
+/// Each node failure gives clients more time, and the responsible node may fail too often to expire
+/// them. So one heartbeat per client and round is forwarded to all nodes, and every node removes a
+/// client that has missed several rounds.
 namespace nacre {
 
 inline milliseconds round_length(const cluster_options& terms) {
@@ -21,7 +21,7 @@ inline milliseconds silence_limit(const lease& x, const cluster_options& terms) 
          + std::max(x.delete_timeout.load() - round_length(terms), milliseconds(0));
 }
 
-/// How long a node must have listened before it can tell that a client is silent.
+/// How long a node must have been receiving all rounds before it may apply that limit.
 inline milliseconds listening_needed(const lease& x, const cluster_options& terms) {
   return x.delete_timeout.load() + 2 * round_length(terms);
 }

@@ -131,7 +131,7 @@ private:
   /// Finds out which node is responsible for each client, after the cluster has changed.
   void reassign_responsibility();
   void reassign(const lease_ptr& lease, steady_time now);
-  /// Whether no node has heard from the client for the longest time.
+  /// Whether the client has exceeded its `silence_limit`, and this node may remove it.
   bool is_overdue(const lease& x) const;
   void lapse_overdue(const replica& x);
   /// Removes what a connection has published if its node is lost, or is down and was replaced.
@@ -175,7 +175,7 @@ private:
   bool walks_on = false;
   /// Older renewals count as if they were from this time.
   steady_time renewed_at_least{};
-  /// Since when this node hears of all living clients of the cluster.
+  /// Since when this node has been receiving the heartbeats of all rounds.
   steady_time listens_since{};
   std::optional<local_fault_detector> suspicion;
   steady_time lapsed_at_least = never;

@@ -22,7 +22,7 @@ bool is_fresh(record_state state, milliseconds idle, milliseconds term) {
 }
 
 /// A third node may have missed the end of a connection, and an earlier release ends records that
-/// it can't list. So only the owner's word counts while this node hears it.
+/// it can't list. So while the owner is connected, only its own records are accepted.
 bool hears_owner_itself(const cluster_view& view, const std::string& from,
                         const instance_record& theirs, steady_time now) {
   return from != theirs.owner && view.serves()
