@@ -1,0 +1,52 @@
+"""A client is not silent while its data waits unread in the node."""
+
+import time
+
+from tests.harness.checks import check, check_equal, wait_for
+from tests.system.guards.bystanders import Bystanders
+from tests.system.guards.inputs import MESSAGE, VALUES, numbers
+from tests.system.guards.sdk import Sdk, envelope, message
+
+SILENCE_S = 5
+LOAD_S = 2.5 * SILENCE_S
+CONNECTIONS = 24
+
+
+def check_load(site, threads, has_login):
+    node = site.start(f"nacre.http.io-threads={threads}", "nacre.grpc.detect-after-ms=3000",
+                      "nacre.grpc.detect-timeout-ms=2000")
+    bystanders = site.closing(Bystanders(node, interval_s=0.5, removed_after_ms=SILENCE_S * 1000))
+    body = b'{"serverSpecification":{"x":' + numbers(VALUES if has_login else MESSAGE // 3) + b"}}"
+    data = message(envelope("ReleaseMcpServerRequest", body, {"accessToken": node.token} if has_login else {}), True)
+    # A writer has many connections with two calls each. A stranger has one for each thread, with many calls.
+    count, calls_each = (CONNECTIONS * threads, 2) if has_login else (threads, 24)
+    calls = {site.closing(Sdk(node)): [] for _ in range(count)}
+    node.register("dead", "10.4.0.1", SILENCE_S * 1000)
+    end = time.monotonic() + LOAD_S
+    while time.monotonic() < end:
+        for sdk, begun in calls.items():
+            begun[:] = [x for x in begun if not x.done()]
+            if not begun and not sdk.connection.lost.done():
+                begun += [sdk.begin(data) for _ in range(calls_each)]
+        time.sleep(0.05)
+    for sdk in calls:
+        sdk.close()
+    wait_for(lambda: not node.addresses("dead"), "an instance without heartbeats is removed")
+    check_equal(bystanders.lost(), [], "lost instances")
+    check(not any(x.has_ended() for x in bystanders.sdks), "a stream has ended")
+
+
+def test_strangers_remove_no_instance_with_one_thread(site):
+    check_load(site, threads=1, has_login=False)
+
+
+def test_strangers_remove_no_instance_with_two_threads(site):
+    check_load(site, threads=2, has_login=False)
+
+
+def test_writers_remove_no_instance_with_one_thread(site):
+    check_load(site, threads=1, has_login=True)
+
+
+def test_writers_remove_no_instance_with_two_threads(site):
+    check_load(site, threads=2, has_login=True)

@@ -1,0 +1,185 @@
+"""gRPC clients with long and compressed messages, and with logins in the envelope."""
+
+import asyncio
+import collections
+import gzip
+import json
+import struct
+import threading
+import time
+
+from tests.harness import grpc_wire
+from tests.harness.checks import check, check_equal
+from tests.harness.grpc_wire import ACK, DATA, END_HEADERS, END_STREAM, HEADERS, CallFailed, field, frame
+from tests.system.guards.requests import PATIENCE_S
+
+FRAME_BYTES, FIRST_WINDOW, WINDOW_SETTING = 16_384, 65_535, 4
+SENDS_GZIP = b"\x00\x0dgrpc-encoding\x04gzip"
+RESOURCE_EXHAUSTED = 8
+NOT_SET_UP = 301
+
+# All connections live on this loop, so that they answer the node while a test waits for something else.
+LOOP = asyncio.new_event_loop()
+
+
+def start_loop():
+    """Not during the import: a thread that exists before the test enters its own network stays outside."""
+    threading.Thread(target=LOOP.run_forever, daemon=True).start()
+
+
+def on_loop(function, *arguments):
+    async def call():
+        return function(*arguments)
+
+    return awaited(call())
+
+
+def awaited(awaitable):
+    async def wait():
+        return await asyncio.wait_for(awaitable, PATIENCE_S)
+
+    return asyncio.run_coroutine_threadsafe(wait(), LOOP).result()
+
+
+def header(name, value):
+    """An entry in the headers of an envelope."""
+    return field(7, field(1, name.encode()) + field(2, value.encode()))
+
+
+def envelope(kind, body, login=None, more_headers=b""):
+    text = body if isinstance(body, bytes) else json.dumps(body).encode()
+    headers = more_headers + b"".join(header(*x) for x in (login or {}).items())
+    return field(2, field(3, kind.encode()) + field(8, b"127.0.0.1") + headers) + field(3, field(2, text))
+
+
+def message(data, packed=False):
+    """With the flag and the length that gRPC puts in front."""
+    data = gzip.compress(data, 6) if packed else data
+    return struct.pack(">BI", packed, len(data)) + data
+
+
+class Connection(grpc_wire.Connection):
+    """Sends no more than the windows of the node allow. Only for the thread of `LOOP`."""
+
+    def __init__(self):
+        super().__init__()
+        self.more_headers = SENDS_GZIP
+        self.stream_window = FIRST_WINDOW
+        # What the node has granted beyond the first window, minus what was sent. 0 is the connection.
+        self.credit = collections.Counter()
+        self.unsent = {}
+
+    def on_frame(self, kind, flags, stream, data):
+        if kind == grpc_wire.WINDOW_UPDATE:
+            self.credit[stream] += int.from_bytes(data, "big")
+        elif kind == grpc_wire.SETTINGS and not flags & ACK:
+            self.stream_window = dict(struct.iter_unpack(">HI", data)).get(WINDOW_SETTING, self.stream_window)
+        super().on_frame(kind, flags, stream, data)
+        self.flush()
+
+    def on_end(self, stream, status):
+        self.unsent.pop(stream, None)
+        super().on_end(stream, status)
+
+    def flush(self):
+        for stream, parts in list(self.unsent.items()):
+            while parts and not self.transport.is_closing():
+                data, ends = parts[0]
+                size = min(len(data), FRAME_BYTES, FIRST_WINDOW + self.credit[0],
+                           self.stream_window + self.credit[stream])
+                if size <= 0:
+                    break
+                is_last = size == len(data)
+                self.transport.write(frame(DATA, END_STREAM if is_last and ends else 0, stream, bytes(data[:size])))
+                self.credit.subtract({0: size, stream: size})
+                parts[0] = data[size:], ends
+                if is_last:
+                    parts.popleft()
+            if not parts:
+                del self.unsent[stream]
+
+    def send(self, stream, data, ends=False):
+        self.unsent.setdefault(stream, collections.deque()).append((memoryview(data), ends))
+        self.flush()
+
+    def write(self, kind, body):
+        self.send(self.stream, message(envelope(kind, body)))
+
+    def open_call(self, data=b"", ends=True, path=grpc_wire.CALL_PATH):
+        """@returns a future with the answer as (type, JSON)"""
+        answer = LOOP.create_future()
+        answer.add_done_callback(lambda x: x.cancelled() or x.exception())  # nobody has to ask
+        if self.lost.done():
+            answer.set_exception(CallFailed(None, "the connection has ended"))
+            return answer
+        stream, self.next_stream = self.next_stream, self.next_stream + 2
+        self.calls[stream] = answer
+        self.transport.write(frame(HEADERS, END_HEADERS, stream, grpc_wire.request_headers(path) + self.more_headers))
+        if data:
+            self.send(stream, data, ends)
+        return answer
+
+
+class XdsConnection(Connection):
+    def on_message(self, stream, _):
+        if not self.calls[stream].done():
+            self.calls[stream].set_result(("DiscoveryResponse", {"errorCode": 0}))
+
+
+def connect(port, source="127.0.0.1", kind=Connection):
+    return awaited(LOOP.create_connection(kind, "127.0.0.1", port, local_addr=(source, 0)))[1]
+
+
+def outcome_of(answer):
+    """Waits for a call. @returns ("error", the code in the response, or 0) or ("status", that of gRPC)"""
+    try:
+        return "error", awaited(answer)[1]["errorCode"]
+    except CallFailed as failure:
+        return "status", failure.status
+
+
+class Sdk:
+    """One connection. It never connects or registers again by itself."""
+
+    def __init__(self, node, token="", source="127.0.0.1", version="Nacos-Java-Client:v3.0.3", set_up=True):
+        self.login = {"accessToken": token} if token else {}
+        self.connection = connect(node.port + 1000, source)
+        self.call("ServerCheckRequest", {})
+        on_loop(self.connection.open_stream)
+        if set_up:
+            on_loop(self.connection.write, "ConnectionSetupRequest", {**grpc_wire.SETUP, "clientVersion": version})
+            self.await_setup()
+
+    def await_setup(self):
+        deadline = time.monotonic() + PATIENCE_S
+        while self.outcome(message(envelope("HealthCheckRequest", {}))) != ("error", 0):
+            check(time.monotonic() < deadline and not self.has_ended(), "the connection is not set up")
+            time.sleep(0.01)
+
+    def begin(self, data=b"", ends=True):
+        return on_loop(self.connection.open_call, data, ends)
+
+    def outcome(self, data):
+        return outcome_of(self.begin(data))
+
+    def try_to_call(self, kind, body, login=None):
+        return awaited(self.begin(message(envelope(kind, body, self.login if login is None else login))))[1]
+
+    def call(self, kind, body):
+        answer = self.try_to_call(kind, body)
+        check_equal(answer["resultCode"], 200, f"{kind}: {answer}")
+        return answer
+
+    def listen(self, data_id, group="G", namespace="public", md5=""):
+        config = {"dataId": data_id, "group": group, "tenant": namespace, "md5": md5}
+        self.call("ConfigBatchListenRequest", {"listen": True, "configListenContexts": [config]})
+
+    def received(self):
+        """The requests of the node, as (type, JSON)."""
+        return list(self.connection.requests)
+
+    def has_ended(self):
+        return self.connection.stream_end.done()
+
+    def close(self):
+        on_loop(self.connection.reset)
