@@ -24,20 +24,11 @@ set(frequent_code
     "http/api/(beat|config_call|config_query|configs|instance_form|instances|service_lookup|spring_parameters)"
     http/metrics/request_metrics)
 
-# -O2 implies these options. Without them, g++ 13 and later reject a header precompiled with -O2.
-set(as_precompiled)
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13
-   AND CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
-  set(as_precompiled -munroll-only-small-loops -mvzeroupper)
-endif()
-# -Os makes the smallest code, but g++ rejects the precompiled headers with it.
-set(uses_precompiled $<BOOL:$<TARGET_PROPERTY:PRECOMPILE_HEADERS_REUSE_FROM>>)
-set(rare_options "$<IF:${uses_precompiled},-O1,-Os>" -g0 ${as_precompiled})
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU) # the parts of -Os that merge equal code
-  foreach(option -fcrossjumping -ftree-tail-merge -fipa-icf -fno-tree-ch)
-    list(APPEND rare_options "$<${uses_precompiled}:${option}>")
-  endforeach()
-endif()
+# g++ can't use a header that was precompiled with other options, so this code gets none.
+function(compile_for_size target)
+  target_compile_options(${target} PRIVATE -Os -g0)
+  set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+endfunction()
 
 # add_optimized_library(TARGET SOURCE...)
 # Adds a static library. If it has both kinds of code, TARGET_rare compiles the rare code.
@@ -49,7 +40,7 @@ function(add_optimized_library target)
   split_by_use(${ARGN})
   if(NOT frequent)
     add_library(${target} STATIC ${rare})
-    target_compile_options(${target} PRIVATE ${rare_options})
+    compile_for_size(${target})
   else()
     add_library(${target} STATIC ${frequent})
     # In large units, g++ would stop inlining before it reaches all small functions.
@@ -57,7 +48,7 @@ function(add_optimized_library target)
     set_property(GLOBAL APPEND PROPERTY frequent_objects $<TARGET_OBJECTS:${target}>)
     if(rare)
       add_library(${target}_rare OBJECT ${rare})
-      target_compile_options(${target}_rare PRIVATE ${rare_options})
+      compile_for_size(${target}_rare)
       target_link_libraries(${target}_rare PRIVATE $<TARGET_PROPERTY:${target},LINK_LIBRARIES>)
       target_sources(${target} PRIVATE $<TARGET_OBJECTS:${target}_rare>)
     endif()
@@ -117,10 +108,6 @@ function(share_precompiled_header folder)
   endforeach()
   precompile_header(${owner} ${folder}/pch.hpp)
   foreach(target ${ARGN})
-    foreach(part ${target} ${target}_rare)
-      if(TARGET ${part})
-        target_precompile_headers(${part} REUSE_FROM ${owner})
-      endif()
-    endforeach()
+    target_precompile_headers(${target} REUSE_FROM ${owner})
   endforeach()
 endfunction()
