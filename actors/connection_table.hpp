@@ -16,6 +16,7 @@
 #include "actors/base/cell.hpp"
 #include "actors/interfaces.hpp"
 #include "actors/tables/client_versions.hpp"
+#include "actors/tables/connection_login.hpp"
 #include "protocol/configs/config_entry.hpp"
 #include "protocol/model/watch_pattern.hpp"
 #include "protocol/nacos/message_body.hpp"
@@ -76,8 +77,6 @@ struct connection_rows {
     bool overflows = false;
   };
   std::map<watch_id, watch> watches;
-  /// The identity of the user of the last subscription or watch. Empty if clients need no login.
-  shared_text user;
 };
 
 /// A configuration that a client listens to.
@@ -115,6 +114,7 @@ struct connection {
   /// Whether `fuzzy_watch` notifies it of new and removed services and configurations.
   std::atomic<bool> watches{false};
   cell<connection_client_actor> actor;
+  connection_login login;
   connection_rows rows;
 
   /// Whether it has asked for configurations while this node served none.

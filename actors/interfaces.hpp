@@ -88,6 +88,7 @@ using connection_client_actor = caf::typed_actor<
   caf::reacts_to<unsubscribe_service>,
   caf::reacts_to<publish_refused>,
   caf::reacts_to<confirm_connection>,
+  caf::reacts_to<list_answered>,
   caf::reacts_to<view_push>,
   caf::reacts_to<request_answered>,
   caf::reacts_to<link_drained>,

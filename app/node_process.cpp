@@ -166,6 +166,7 @@ node_process::node_process(const options& opts, bool mode_is_set,
     http_(io_, context_->options.http, router(environment_, add_test_calls)),
     udp_(std::make_shared<udp_socket>(io_.front(), context_)) {
   context_->is_starting = true;
+  context_->work.read_delay = [this] { return io_.longest_read_delay(); };
   context_->run_id = random_id();
   context_->own_ip = environment_.own_ip;
   context_->ignores_members.set(std::move(ignored));

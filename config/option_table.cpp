@@ -871,8 +871,9 @@ std::vector<option_row> limit_rows() {
            at(limits, &limit_options::answer_bytes_per_connection_max), 1'024,
            1'000'000'000'000'000),
     number({.keys = {"nacre.limits.body-bytes"},
-            .help = "Bytes of incomplete request bodies over HTTP. Beyond this, or beyond a "
-                    "quarter of it from one address, requests get a 503."},
+            .help =
+              "Bytes of requests in flight: incomplete requests, open gRPC calls and long polls. "
+              "Beyond this, or beyond a quarter of it from one address, further ones are refused."},
            at(limits, &limit_options::body_bytes_max), 1'024, 1'000'000'000'000'000),
     number({.keys = {"nacre.limits.query-clusters"},
             .help = "Clusters that one query or subscription may name."},
@@ -888,17 +889,20 @@ std::vector<option_row> access_rows() {
   return {
     boolean({.keys = {"nacos.core.auth.enabled"},
              .variables = {"NACOS_AUTH_ENABLE"},
-             .help = "Clients have to log in, over HTTP and gRPC."},
+             .help = "All calls on the main port and over gRPC need a login."},
             at(x, &access_options::enabled)),
     optional_boolean({.keys = {"nacos.core.auth.admin.enabled"},
                       .variables = {"NACOS_AUTH_ADMIN_ENABLE"},
-                      .help = "The v3 admin API needs a login, once there is an administrator. If "
-                              "not set, like nacos.core.auth.enabled."},
+                      .help =
+                        "The v3 admin API and all calls for administrators need a login, once "
+                        "there is an administrator. If not set, like nacos.core.auth.enabled."},
                      at(x, &access_options::admin_enabled)),
-    optional_boolean({.keys = {"nacos.core.auth.console.enabled"},
-                      .variables = {"NACOS_AUTH_CONSOLE_ENABLE"},
-                      .help = "The v3 console API needs a login, under the same conditions."},
-                     at(x, &access_options::console_enabled)),
+    optional_boolean(
+      {.keys = {"nacos.core.auth.console.enabled"},
+       .variables = {"NACOS_AUTH_CONSOLE_ENABLE"},
+       .help =
+         "The same for the console port, the v3 console API, and all calls for administrators."},
+      at(x, &access_options::console_enabled)),
     text({.keys = {"nacos.core.auth.plugin.nacos.token.secret.key",
                    "nacos.plugin.auth.nacos.token.secret.key",
                    "nacos.core.auth.default.token.secret.key"},

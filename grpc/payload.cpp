@@ -1,5 +1,6 @@
 #include "grpc/payload.hpp"
 
+#include <google/protobuf/io/coded_stream.h>
 #include <google/protobuf/stubs/logging.h>
 
 #include "logging/logs.hpp"
@@ -10,9 +11,11 @@ namespace nacre {
 
 namespace {
 
+/// The wire type of strings and messages.
+constexpr int has_length = 2;
+
 /// Appends the tag and the length of a string or message field, in protobuf's format.
 void append_field(message_head& head, int number, std::size_t size) {
-  constexpr int has_length = 2;
   char bytes[12];
   std::size_t n = 0;
   bytes[n++] = static_cast<char>(number << 3 | has_length);
@@ -35,6 +38,24 @@ constexpr int payload_metadata = wire::Payload::kMetadataFieldNumber;
 constexpr int payload_body = wire::Payload::kBodyFieldNumber;
 constexpr int metadata_type = wire::Metadata::kTypeFieldNumber;
 constexpr int any_value = wire::Body::kValueFieldNumber;
+
+/// Maximum size of an envelope without its body. A header needs much more memory than its bytes.
+constexpr std::size_t envelope_bytes_max = 512 * 1024;
+
+/// Skips the fields of an envelope, to find out how much of it is not the body.
+bool has_short_envelope(std::string_view bytes) {
+  google::protobuf::io::CodedInputStream in(reinterpret_cast<const std::uint8_t*>(bytes.data()),
+                                            static_cast<int>(bytes.size()));
+  std::uint32_t size = 0;
+  for (auto tag = in.ReadTag(); (tag & 7) == has_length && in.ReadVarint32(&size);
+       tag = in.ReadTag()) {
+    if (!in.Skip(static_cast<int>(size)))
+      break;
+    if (tag >> 3 == payload_body)
+      return bytes.size() - size <= envelope_bytes_max;
+  }
+  return false;
+}
 
 } // namespace
 
@@ -71,7 +92,8 @@ outgoing_message serialized(const wire::Payload& payload) {
 
 std::optional<wire::Payload> parse_payload(std::string_view bytes) {
   std::optional<wire::Payload> payload(std::in_place);
-  if (!payload->ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
+  if ((bytes.size() > envelope_bytes_max && !has_short_envelope(bytes))
+      || !payload->ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
     payload.reset();
   return payload;
 }

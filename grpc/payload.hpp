@@ -54,7 +54,7 @@ outgoing_message enveloped(std::string_view type, message_body body);
 /// Serialises an envelope, which may have headers.
 outgoing_message serialized(const wire::Payload& payload);
 
-/// Parses an envelope. @returns nothing if the bytes are none
+/// Parses an envelope. @returns nothing if the bytes are none, or if its headers are too large
 std::optional<wire::Payload> parse_payload(std::string_view bytes);
 
 /// Sends protobuf's messages about unreadable input to our log. They quote what clients sent, so

@@ -72,7 +72,8 @@ message_body gzip_packed_parts(const message_body& body) {
   return packed;
 }
 
-std::optional<std::string> gzip_unpacked(std::string_view bytes, std::size_t bytes_max) {
+std::optional<std::string> gzip_unpacked(std::string_view bytes, std::size_t bytes_max,
+                                         bool* is_too_large) {
   z_stream z{};
   if (inflateInit2(&z, window_bits) != Z_OK)
     return std::nullopt;
@@ -94,6 +95,8 @@ std::optional<std::string> gzip_unpacked(std::string_view bytes, std::size_t byt
   }
   bool whole = state == Z_STREAM_END && z.avail_in == 0 && text.size() <= bytes_max;
   inflateEnd(&z);
+  if (is_too_large)
+    *is_too_large = text.size() > bytes_max;
   return whole ? std::optional(std::move(text)) : std::nullopt;
 }
 

@@ -17,8 +17,9 @@ std::string gzip_packed(std::string_view bytes);
 message_body gzip_packed_parts(const message_body& body);
 
 /// Decompresses `bytes`. Returns nothing if they are not exactly one gzip stream, or contain more
-/// than `bytes_max` bytes.
-std::optional<std::string> gzip_unpacked(std::string_view bytes, std::size_t bytes_max);
+/// than `bytes_max` bytes. @param is_too_large tells these apart
+std::optional<std::string> gzip_unpacked(std::string_view bytes, std::size_t bytes_max,
+                                         bool* is_too_large = nullptr);
 
 /// Whether a list of encodings, such as `Accept-Encoding` without weights, contains this one.
 /// Ignores case.

@@ -217,8 +217,13 @@ std::size_t http2_connection::on_ready(readiness what, std::span<char> space) {
 void http2_connection::await_handshake() {
   if (socket_.is_ending() && !welcome_.plain)
     close({status_code::unavailable, "the peer closed the connection"});
-  else if (!std::exchange(resumes_later_, true))
-    worker_.queue_handshake(shared_from_this());
+  else if (!resumes_later_)
+    await_long_turn();
+}
+
+void http2_connection::await_long_turn() {
+  resumes_later_ = true;
+  worker_.queue_long_turn(shared_from_this());
 }
 
 std::size_t http2_connection::read(std::span<char> space) {
@@ -304,7 +309,7 @@ bool http2_connection::take_plain(std::string_view bytes) {
       flush();
     if (continues && session_->has_paused() && phase_ != phase::closed) {
       rest_ = bytes;
-      resume_later();
+      session_->has_worked_long() ? await_long_turn() : resume_later();
       return true;
     }
   } while (!bytes.empty() && continues && phase_ != phase::closed);

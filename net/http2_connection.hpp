@@ -84,8 +84,8 @@ public:
   /// Writes the data that waits to be sent.
   void flush();
 
-  /// Called by the worker after `queue_handshake`.
-  void begin_handshake() { resume(); }
+  /// Called by the worker after `queue_long_turn`.
+  void take_long_turn() { resume(); }
 
   void on_tick(steady_time now);
 
@@ -105,6 +105,7 @@ private:
   /// Registers the socket. @returns false if that failed, and the connection was closed
   bool watch_socket();
   void await_handshake();
+  void await_long_turn();
   /// @returns the number of bytes read
   std::size_t read(std::span<char> space);
   // These three return false if nothing more should be read.

@@ -1,5 +1,6 @@
 #include "net/io_threads.hpp"
 
+#include <algorithm>
 #include <atomic>
 #include <latch>
 
@@ -36,6 +37,13 @@ void io_threads::stop() {
     if (x->thread.joinable())
       x->thread.join();
   runs_ = false;
+}
+
+milliseconds io_threads::longest_read_delay() const {
+  milliseconds longest{0};
+  for (auto& x : threads_)
+    longest = std::max(longest, x->delay->now());
+  return longest;
 }
 
 void io_threads::on_each(const std::function<void(std::size_t)>& task) {

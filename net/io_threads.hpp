@@ -10,6 +10,7 @@
 
 #include <boost/asio/io_context.hpp>
 
+#include "net/read_delay.hpp"
 #include "net/socket_events.hpp"
 
 namespace nacre {
@@ -43,6 +44,9 @@ public:
   /// The first thread's context, for code that needs only one.
   boost::asio::io_context& front() { return at(0).io; }
 
+  /// How long received data may have waited for the slowest thread. Any thread.
+  milliseconds longest_read_delay() const;
+
   /// Runs `task(i)` on each thread, and waits for all of them. If the threads are not running, the
   /// caller's thread runs the tasks. Must not be called on one of the threads.
   void on_each(const std::function<void(std::size_t)>& task);
@@ -65,6 +69,7 @@ private:
     /// Keeps the thread running while it has nothing to do.
     boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work{
       io.get_executor()};
+    const std::shared_ptr<const read_delay> delay = read_delay::watch(sockets);
     std::thread thread;
   };
 

@@ -1,9 +1,13 @@
 #include "actors/access/audit_log.hpp"
 
+#include <algorithm>
+
+#include "actors/access/audit_text.hpp"
 #include "containers/keyed_hash.hpp"
 #include "logging/background_file.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/json_writer.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -17,6 +21,30 @@ constexpr disk_policy for_audits = {
   },
   [](std::string_view path) { logs::auth.info("audit-log-works {} again", path); }};
 
+constexpr std::size_t why_bytes_max = 1'024;
+
+constexpr std::string_view main_name = "audit";
+constexpr std::string_view refusals_name = "audit.refused";
+constexpr std::size_t refusal_files = 2;
+
+std::size_t share_of_refusals(const audit_options& opts) { return opts.file_bytes_max / 10; }
+
+std::vector<std::filesystem::path> files_named(const std::filesystem::path& folder,
+                                               std::string_view name, std::size_t count) {
+  std::vector<std::filesystem::path> all;
+  for (std::size_t i = 0; i < count; ++i)
+    all.push_back(folder / (std::string(name) + (i == 0 ? "" : '.' + std::to_string(i)) + ".log"));
+  return all;
+}
+
+std::unique_ptr<background_file> open_files(const std::vector<std::filesystem::path>& files,
+                                            std::size_t file_bytes_max) {
+  return std::make_unique<background_file>(
+    std::make_unique<rotating_file>(files.front(), rotation{file_bytes_max, files.size()},
+                                    plain_lines(), false),
+    for_audits);
+}
+
 } // namespace
 
 std::string_view to_string(audit_result x) {
@@ -29,10 +57,8 @@ audit_log::audit_log(const std::filesystem::path& folder, const audit_options& o
   : options_(opts),
     clock_(clock),
     folder_(folder),
-    file_(std::make_unique<background_file>(
-      std::make_unique<rotating_file>(
-        folder / "audit.log", rotation{opts.file_bytes_max, opts.files_max}, plain_lines(), false),
-      for_audits)) {}
+    file_(open_files(files(), opts.file_bytes_max)),
+    share_left_(share_of_refusals(opts)) {}
 
 audit_log::~audit_log() = default;
 
@@ -40,16 +66,31 @@ void audit_log::add(std::string_view call, audit_result result, std::string_view
   json_writer out;
   out.begin_object().field("result", to_string(result));
   if (!why.empty())
-    out.field("why", why);
+    out.field("why", shortened(why, why_bytes_max));
   out.end_object();
   auto now = clock_.steady();
-  if (result != audit_result::ok && !failures_.is_new(keyed_hash({call, out.view()}), now))
+  auto& failures = names_user(call) ? failures_of_users_ : failures_of_others_;
+  if (result != audit_result::ok && !failures.is_new(keyed_hash({call, out.view()}), now))
     return;
   std::lock_guard guard(lock_);
   last_ms_ = next_ms();
   auto line = "{\"at\":" + std::to_string(last_ms_) + ',';
   line.append(call).append(",").append(out.view().substr(1));
-  file_->log({"", spdlog::level::info, line});
+  file_for(result, line.size()).log({"", spdlog::level::info, line});
+}
+
+background_file& audit_log::file_for(audit_result result, std::size_t bytes) {
+  if (result == audit_result::ok) {
+    share_left_ = std::min(share_left_ + bytes, share_of_refusals(options_));
+    return *file_;
+  }
+  if (bytes <= share_left_) {
+    share_left_ -= bytes;
+    return *file_;
+  }
+  if (!refusals_)
+    refusals_ = open_files(files_of_refusals(), options_.file_bytes_max);
+  return *refusals_;
 }
 
 std::int64_t audit_log::next_ms() const {
@@ -58,13 +99,21 @@ std::int64_t audit_log::next_ms() const {
   return now > last_ms_ || last_ms_ - now > ahead_max ? now : last_ms_ + 1;
 }
 
-void audit_log::flush() const { file_->wait_until_written(); }
+void audit_log::flush() const {
+  file_->wait_until_written();
+  std::unique_lock guard(lock_);
+  auto* refusals = refusals_.get();
+  guard.unlock();
+  if (refusals)
+    refusals->wait_until_written();
+}
 
 std::vector<std::filesystem::path> audit_log::files() const {
-  std::vector<std::filesystem::path> all = {folder_ / "audit.log"};
-  for (std::size_t i = 1; i < options_.files_max; ++i)
-    all.push_back(folder_ / ("audit." + std::to_string(i) + ".log"));
-  return all;
+  return files_named(folder_, main_name, options_.files_max);
+}
+
+std::vector<std::filesystem::path> audit_log::files_of_refusals() const {
+  return files_named(folder_, refusals_name, refusal_files);
 }
 
 } // namespace nacre

@@ -24,7 +24,8 @@ enum class audit_result : std::uint8_t { ok, refused, failed };
 std::string_view to_string(audit_result x);
 
 /// Records changes with author, time and result, as one JSON object per line. The file `audit.log`
-/// is in the data folder, with older files next to it. Any thread.
+/// is in the data folder, with older files next to it. Anybody can cause refusals, so beyond their
+/// share of it, they go to `audit.refused.log`, where they displace only each other. Any thread.
 class audit_log {
 public:
   /// The folder must exist when the first entry is added.
@@ -39,24 +40,34 @@ public:
   /// @param why the reason if the call was not done
   void add(std::string_view call, audit_result result, std::string_view why = {});
 
-  /// Waits until all earlier entries are in the file, but not longer than a second.
+  /// Waits until all earlier entries are in the file, but not longer than a second for each.
   void flush() const;
 
   /// The newest first. Some may not exist yet.
   std::vector<std::filesystem::path> files() const;
+  std::vector<std::filesystem::path> files_of_refusals() const;
 
 private:
   /// The time of the next entry. Searches continue at a time, so two entries never have the same.
   std::int64_t next_ms() const;
 
+  /// Counts the entry towards the share of refusals. Needs `lock_`.
+  background_file& file_for(audit_result result, std::size_t bytes);
+
   const audit_options options_;
   const node_clock& clock_;
   const std::filesystem::path folder_;
   const std::unique_ptr<background_file> file_;
-  repetition_filter failures_{milliseconds(3'600'000)};
+  /// Separate, so that strangers can't keep the failures of users out of the log.
+  repetition_filter failures_of_users_{milliseconds(3'600'000)};
+  repetition_filter failures_of_others_{milliseconds(3'600'000)};
   /// Keeps the entries in the order of their times.
   mutable std::mutex lock_;
   std::int64_t last_ms_ = 0;
+  /// The bytes that refusals and failures may still add to `file_`.
+  std::size_t share_left_;
+  /// Null until it is needed, because it has a thread.
+  std::unique_ptr<background_file> refusals_;
 };
 
 } // namespace nacre

@@ -11,6 +11,7 @@
 
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/json_writer.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -68,6 +69,50 @@ private:
   std::string text_;
 };
 
+/// The entries of files that follow each other, the newest first.
+class entries_from_end {
+public:
+  explicit entries_from_end(const std::vector<std::filesystem::path>& files) : files_(files) {
+    advance();
+  }
+
+  /// The time of `line`. Nothing after the last entry.
+  const std::optional<std::int64_t>& at_ms() const { return at_ms_; }
+  const std::string& line() const { return line_; }
+
+  void advance() {
+    constexpr std::string_view start = R"({"at":)";
+    at_ms_.reset();
+    while (!at_ms_ && next_line())
+      if (line_.starts_with(start))
+        at_ms_ =
+          parse_int64(std::string_view(line_).substr(start.size(), line_.find(',') - start.size()));
+  }
+
+private:
+  bool next_line() {
+    for (;;) {
+      if (auto line = lines_ ? lines_->next() : std::nullopt) {
+        line_ = std::move(*line);
+        return true;
+      }
+      if (opened_ == files_.size())
+        return false;
+      lines_.emplace(files_[opened_++]);
+      // A file that is renamed meanwhile would be read twice.
+      if (!known_.insert(lines_->id()).second)
+        lines_.reset();
+    }
+  }
+
+  const std::vector<std::filesystem::path>& files_;
+  std::size_t opened_ = 0;
+  std::set<std::pair<dev_t, ino_t>> known_;
+  std::optional<lines_from_end> lines_;
+  std::string line_;
+  std::optional<std::int64_t> at_ms_;
+};
+
 bool matches(const json_value& entry, const audit_search& wanted) {
   auto text = [&](std::string_view key) { return entry[key].string().value_or(""); };
   auto is = [](std::string_view value, const std::string& x) { return x.empty() || value == x; };
@@ -83,21 +128,18 @@ public:
   }
 
   /// @returns false if the search is over
-  bool take(const std::string& line) {
-    searched_ += line.size();
-    json_document document(line);
-    auto entry = document.root();
-    auto at = entry["at"].number();
-    if (!at)
-      return true; // cut off when the disk was full or the machine stopped
-    auto at_ms = static_cast<std::int64_t>(*at);
+  bool take(const std::string& line, std::int64_t at_ms) {
+    if (at_ms > wanted_.to_ms)
+      return true; // these don't count, so that each further request gets further
     if (at_ms < wanted_.from_ms)
       return false;
+    searched_ += line.size();
     if (found_ == wanted_.limit || searched_ > searched_bytes_max) {
       continue_to_ = at_ms;
       return false;
     }
-    if (at_ms <= wanted_.to_ms && matches(entry, wanted_)) {
+    // A line is cut off if the disk was full or the machine stopped.
+    if (json_document document(line); document.root() && matches(document.root(), wanted_)) {
       out_.raw(line);
       ++found_;
     }
@@ -122,19 +164,16 @@ private:
 } // namespace
 
 std::string search_audit(const std::vector<std::filesystem::path>& files,
-                         const audit_search& wanted) {
+                         const audit_search& wanted,
+                         const std::vector<std::filesystem::path>& more_files) {
   search result(wanted);
-  // A file that is renamed meanwhile would be read twice.
-  std::set<std::pair<dev_t, ino_t>> known;
-  for (auto& path : files) {
-    lines_from_end lines(path);
-    if (!known.insert(lines.id()).second)
-      continue;
-    while (auto line = lines.next())
-      if (!result.take(*line))
-        return result.finish();
+  entries_from_end first(files), second(more_files);
+  for (;;) {
+    auto& newer = first.at_ms() >= second.at_ms() ? first : second;
+    if (!newer.at_ms() || !result.take(newer.line(), *newer.at_ms()))
+      return result.finish();
+    newer.advance();
   }
-  return result.finish();
 }
 
 } // namespace nacre

@@ -25,9 +25,11 @@ struct audit_search {
 /// Reads the files of `audit_log` from the end. Stops after 32 MiB, so this takes less than a
 /// second.
 /// @param files the newest first
+/// @param more_files a second sequence, whose entries are merged with those of the first
 /// @returns `{"entries":[…],"continueTo":…}`, the newest entry first. If older ones were not
 /// searched, `continueTo` is the `to_ms` to find them with, otherwise null
 std::string search_audit(const std::vector<std::filesystem::path>& files,
-                         const audit_search& wanted);
+                         const audit_search& wanted,
+                         const std::vector<std::filesystem::path>& more_files = {});
 
 } // namespace nacre

@@ -1,5 +1,8 @@
 #include "actors/access/audit_text.hpp"
 
+#include <utility>
+#include <vector>
+
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "protocol/text/text.hpp"
@@ -9,6 +12,8 @@ namespace nacre {
 namespace {
 
 constexpr std::size_t value_bytes_max = 256;
+/// For all values of an entry, as JSON.
+constexpr std::size_t values_bytes_max = 4'096;
 
 /// The parameters that the log contains. Metadata, descriptions and settings of health checks are
 /// missing, because users store secrets there too.
@@ -63,10 +68,33 @@ std::string audited_value(std::string_view name, const std::string& value) {
   return name == "instances" ? addresses_in(value) : value;
 }
 
+std::size_t escaped_size(char c) {
+  if (static_cast<unsigned char>(c) < ' ')
+    return sizeof "\\u0000" - 1;
+  return c == '"' || c == '\\' ? 2 : 1;
+}
+
+/// The beginning of a value that fits into its part of an entry.
+std::string short_form(std::string_view value) {
+  std::size_t size = 0;
+  for (std::size_t bytes = 0; size < value.size(); ++size)
+    if ((bytes += escaped_size(value[size])) > values_bytes_max / std::size(written))
+      break;
+  return shortened(value, size);
+}
+
 } // namespace
 
 std::string audit_text(const audited_caller& who, std::string_view action,
                        const parameter_source& find) {
+  std::vector<std::pair<std::string_view, std::string>> values;
+  std::size_t bytes = 0;
+  for (auto name : written)
+    if (auto value = find(name); value && !value->empty()) {
+      values.emplace_back(name, shortened(audited_value(name, *value), value_bytes_max));
+      for (char c : values.back().second)
+        bytes += escaped_size(c);
+    }
   json_writer out;
   out.begin_object();
   if (!who.user.empty())
@@ -75,9 +103,9 @@ std::string audit_text(const audited_caller& who, std::string_view action,
   if (!who.forwarded_for.empty())
     out.field("forwardedFor", who.forwarded_for);
   out.field("action", action).key("parameters").begin_object();
-  for (auto name : written)
-    if (auto value = find(name); value && !value->empty())
-      out.field(name, shortened(audited_value(name, *value), value_bytes_max));
+  // All are shortened, because a caller could otherwise hide one parameter behind others.
+  for (auto& [name, value] : values)
+    out.field(name, bytes <= values_bytes_max ? value : short_form(value));
   out.end_object().end_object();
   auto text = out.view();
   return std::string(text.substr(1, text.size() - 2));

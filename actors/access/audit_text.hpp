@@ -27,4 +27,7 @@ using parameter_source = std::function<std::optional<std::string>(std::string_vi
 std::string audit_text(const audited_caller& who, std::string_view action,
                        const parameter_source& find);
 
+/// Whether the caller in such a text had a login.
+inline bool names_user(std::string_view text) { return text.starts_with(R"("user":)"); }
+
 } // namespace nacre

@@ -24,6 +24,9 @@ public:
       deliver(std::move(result));
   }
 
+  /// False once the client has gone.
+  virtual bool is_awaited() const { return true; }
+
 protected:
   static outcome interrupted() {
     return {ec::unavailable, "the write was interrupted, please try again"};

@@ -20,6 +20,12 @@ constexpr unsigned tries_max = 5;
 constexpr milliseconds first_retry{5'000};
 constexpr milliseconds more_per_retry{2'000};
 
+/// How often to check whether a client may get a notification again.
+constexpr milliseconds permission_check{1'000};
+
+/// How often to look for long polls whose clients have gone.
+constexpr milliseconds sweep_interval{2'000};
+
 /// A line in the answer to a long poll.
 std::string poll_text(const config_and_version& x) {
   auto text = x.key.data_id + '\2' + x.key.group;
@@ -100,14 +106,13 @@ void config_listeners_state::on(listen_to_configs& msg) {
       stop_listening(client, x.key);
     return complete(msg.answer, {ec::none, "[]"});
   }
-  if (client->configs.size() + msg.configs.size() > context->options.configs.listened_max) {
-    auto is_new = [&](auto& x) { return !client->configs.contains(x.key); };
-    auto added = std::count_if(msg.configs.begin(), msg.configs.end(), is_new);
-    if (client->configs.size() + static_cast<std::size_t>(added)
-        > context->options.configs.listened_max)
-      return complete(msg.answer,
-                      {ec::limit_reached, "the client listens to too many configurations"});
-  }
+  auto is_new_config = [&](auto& x) { return !client->configs.contains(x.key); };
+  auto added = static_cast<std::size_t>(std::ranges::count_if(msg.configs, is_new_config));
+  if (client->configs.size() + added > context->options.configs.listened_max)
+    return complete(msg.answer,
+                    {ec::limit_reached, "the client listens to too many configurations"});
+  if (added > 0 && !context->memory.all.admits(context->clock.steady()))
+    return complete(msg.answer, {ec::limit_reached, "memory limit reached"});
   client->listens = true;
   if (client->configs.empty() && !msg.configs.empty())
     ++context->configs.clients;
@@ -169,18 +174,22 @@ void config_listeners_state::notify_of_change(const connection_ptr& client, cons
 
 void config_listeners_state::notify(const connection_ptr& client, const config_key& key,
                                     listened_config& x) {
-  auto id = ++context->push.last_request_id;
+  x.push_id = ++context->push.last_request_id;
+  x.acknowledged = false;
+  auto repeat_after = [&](milliseconds delay) {
+    unconfirmed.emplace(context->clock.steady() + delay,
+                        std::tuple(std::weak_ptr(client), key, x.push_id));
+    arm();
+  };
+  if (!client->login.allows(context->access.table, {needs_config, access_action::read,
+                                                    key.namespace_id, key.group, key.data_id}))
+    return repeat_after(permission_check);
   auto fields = json_field("dataId", key.data_id) + ',' + json_field("group", key.group);
   if (!x.tenant.empty())
     fields += ',' + json_field("tenant", x.tenant);
-  client->link->send({"ConfigChangeNotifyRequest", request_body(id, "config", fields)});
-  x.push_id = id;
-  x.acknowledged = false;
-  if (++x.tries < tries_max) {
-    auto due = context->clock.steady() + first_retry + more_per_retry * (x.tries - 1);
-    unconfirmed.emplace(due, std::tuple(std::weak_ptr(client), key, id));
-    arm();
-  }
+  client->link->send({"ConfigChangeNotifyRequest", request_body(x.push_id, "config", fields)});
+  if (++x.tries < tries_max)
+    repeat_after(first_retry + more_per_retry * (x.tries - 1));
 }
 
 void config_listeners_state::repeat_notifications(steady_time now) {
@@ -218,7 +227,7 @@ void config_listeners_state::on(poll_configs& msg) {
     return complete(msg.answer, limit_reached(*context, context->configs.refused.polls,
                                               "too many clients wait for changes"));
   polls.add({std::move(msg.ip), std::move(msg.tag), std::move(msg.configs),
-             end_of_poll(msg.patience), std::move(msg.answer)});
+             end_of_poll(msg.patience), std::move(msg.answer), std::move(msg.memory)});
   arm();
 }
 
@@ -266,6 +275,11 @@ void config_listeners_state::on(const timer_fired& msg) {
   auto now = context->clock.steady();
   repeat_notifications(now);
   end_polls(now);
+  if (now >= next_sweep) {
+    next_sweep = now + sweep_interval;
+    for (auto& x : polls.take_abandoned())
+      complete(x.answer);
+  }
   arm();
 }
 
@@ -276,7 +290,7 @@ void config_listeners_state::arm() {
   if (!unconfirmed.empty())
     timer.set(self, unconfirmed.begin()->first, now);
   if (auto due = polls.next_due())
-    timer.set(self, *due, now);
+    timer.set(self, std::min(*due, std::max(next_sweep, now + 1ms)), now);
 }
 
 // --- for operators ---
@@ -285,7 +299,7 @@ void config_listeners_state::on(const list_config_listeners& msg) {
   std::map<std::string, std::string> found;
   auto add = [&](std::string_view ip, const config_key& key, std::string_view tenant,
                  const std::string& md5) {
-    if (msg.ip.empty() ? key == msg.key : ip == msg.ip)
+    if (msg.ip.empty() ? key == msg.key : ip == msg.ip && msg.may_read(key))
       found[msg.ip.empty() ? std::string(ip) : group_key(key.data_id, key.group, tenant)] = md5;
   };
   if (msg.ip.empty()) {

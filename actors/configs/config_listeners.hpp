@@ -71,6 +71,8 @@ private:
   /// Notifications that may have to be repeated, by time.
   std::multimap<steady_time, std::tuple<std::weak_ptr<connection>, config_key, std::uint64_t>>
     unconfirmed;
+  /// When to look for long polls whose clients have gone.
+  steady_time next_sweep{};
   alarm timer;
 };
 

@@ -63,6 +63,14 @@ std::vector<config_polls::poll> config_polls::take_expired(steady_time now) {
   return result;
 }
 
+std::vector<config_polls::poll> config_polls::take_abandoned() {
+  std::vector<poll> result;
+  for (auto i = polls_.begin(); i != polls_.end();)
+    if (auto& [number, x] = *i++; x.answer && !x.answer->is_awaited())
+      result.push_back(take(number));
+  return result;
+}
+
 std::optional<steady_time> config_polls::next_due() const {
   return due_.empty() ? std::nullopt : std::optional(due_.begin()->first);
 }

@@ -21,6 +21,7 @@ public:
     std::vector<config_and_version> configs;
     steady_time until{};
     ticket_ptr answer;
+    std::shared_ptr<const void> memory = nullptr;
   };
 
   void add(poll x);
@@ -31,6 +32,8 @@ public:
                const std::function<bool(const poll&, const config_and_version&)>& has_changed);
 
   std::vector<poll> take_expired(steady_time now);
+  /// Removes and returns the polls whose clients have gone.
+  std::vector<poll> take_abandoned();
   std::optional<steady_time> next_due() const;
 
   std::size_t size() const { return polls_.size(); }

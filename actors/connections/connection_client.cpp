@@ -120,7 +120,6 @@ void connection_client_state::on(const subscribe_service& msg) {
   auto lease = known ? known->lease : new_lease(msg.service);
   subscriber_ptr x(new subscriber(lease, std::move(clusters), msg.app,
                                   connection->info.client_version, connection->info.client_ip));
-  connection->rows.user = msg.user;
   if (send_to_service(self, context, msg.service, client_subscribe_service{x, msg.answer}))
     connection->rows.subscriptions[msg.service] = x;
   else
@@ -198,6 +197,11 @@ void connection_client_state::send_all_rows() {
 
 // --- pushes ---
 
+void connection_client_state::on(const list_answered& msg) {
+  if (connection->rows.subscriptions.contains(msg.service))
+    pushes->known({msg.service, msg.clusters}, msg.ref_time);
+}
+
 void connection_client_state::on(const view_push& msg) {
   auto i = connection->rows.subscriptions.find(msg.view->key);
   if (i == connection->rows.subscriptions.end())
@@ -209,10 +213,8 @@ void connection_client_state::on(const view_push& msg) {
 }
 
 bool connection_client_state::may_read(const service_key_view& x, protection needed) const {
-  auto& access = context->access.table;
-  return !access.protects(access_scope::client)
-         || is_allowed(access.find(connection->rows.user.str()),
-                       {needed, access_action::read, x.namespace_id, x.group, x.name});
+  return connection->login.allows(context->access.table,
+                                  {needed, access_action::read, x.namespace_id, x.group, x.name});
 }
 
 void connection_client_state::push_view(const service_view& view, const std::string& clusters,
@@ -349,7 +351,8 @@ bool connection_client_state::check_liveness(steady_time now) {
   if (detection_sent && active >= *detection_sent)
     detection_sent.reset();
   if (detection_sent) {
-    auto until = *detection_sent + opts.detect_timeout;
+    // Both the check and its answer may wait in a busy node.
+    auto until = *detection_sent + opts.detect_timeout + 2 * context->work.read_delay();
     if (now < until) {
       arm(until);
       return true;

@@ -26,6 +26,7 @@ struct connection_client_state : actor_state, numerous_tag {
   void on(const unsubscribe_service& msg);
   void on(const publish_refused& msg);
   void on(const confirm_connection& msg);
+  void on(const list_answered& msg);
   void on(const view_push& msg);
   void on(const request_answered& msg);
   void on(const link_drained& msg);
@@ -55,8 +56,7 @@ private:
   /// Has all services compare their data with that of the connection, because messages from and to
   /// a failed actor may be lost.
   void verify_with_services();
-  /// Whether the client's user still has the permission to read a service or configuration, or all
-  /// that match a pattern. Its token may have expired.
+  /// Whether the client may still read a service or configuration, or all that match a pattern.
   bool may_read(const service_key_view& x, protection needed = needs_naming) const;
   void push_view(const service_view& view, const std::string& clusters, steady_time changed_at);
   void push_due(steady_time now);

@@ -48,7 +48,6 @@ void connection_client_state::on(const start_watch& msg) {
   // Subscribe before reading: a change in between may be reported twice, never missed.
   auto& watch = watches[id];
   watch.pattern = std::move(*pattern);
-  connection->rows.user = msg.user;
   notify_fuzzy_watch();
   auto matched = present_keys(watch.pattern);
   auto cancel = [&](const char* why) {

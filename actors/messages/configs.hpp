@@ -48,6 +48,8 @@ struct poll_configs {
   std::vector<config_and_version> configs;
   milliseconds patience{0};
   ticket_ptr answer;
+  /// Its share of the budget for requests.
+  std::shared_ptr<const void> memory = nullptr;
 };
 
 /// Ends all long polls as if their time had passed. Clients then poll again, maybe another node.
@@ -77,6 +79,8 @@ struct list_config_listeners {
   config_key key;
   std::string ip;
   ticket_ptr answer;
+  /// Selects the configurations of the client.
+  std::function<bool(const config_key&)> may_read = [](const config_key&) { return true; };
 };
 
 /// Completes `answer` with the JSON of one configuration and everyone who listens to it.

@@ -42,8 +42,6 @@ struct subscribe_service {
   std::string clusters;
   std::string app;
   ticket_ptr answer;
-  /// The identity of the client's user, see `access_table::find`. Empty if clients need no login.
-  shared_text user = {};
 };
 
 /// The client cancels that subscription.
@@ -62,8 +60,6 @@ struct start_watch {
   /// The keys that it already knows, see `watch_pattern::text_of`.
   std::vector<std::string> received_keys;
   ticket_ptr answer;
-  /// As in `subscribe_service`.
-  shared_text user = {};
   watch_kind kind = watch_kind::services;
 };
 
@@ -119,6 +115,13 @@ struct client_disconnected {
 };
 
 // --- to a connection client: other actors ---
+
+/// The answer to a subscription has this list, and the client would drop a push with the same time.
+struct list_answered {
+  service_ref service;
+  std::string clusters;
+  wall_time ref_time{};
+};
 
 /// The `push_engine` has a new view of a subscribed service.
 struct view_push {

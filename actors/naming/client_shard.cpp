@@ -326,7 +326,8 @@ bool client_shard_state::check_leases() {
   if (context->cluster && !context->cluster->serves())
     return false; // heartbeats that other nodes received may not be known yet
   auto r = rules();
-  auto lapses = table.due(now, r);
+  auto read_until = now - context->work.read_delay();
+  auto lapses = table.due(read_until, r);
   auto stopped_beating = [](const lapse& x) {
     return x.what != lapse::kind::unsubscribed && x.lease->has_beaten;
   };
@@ -354,7 +355,7 @@ bool client_shard_state::check_leases() {
     logs::clients.info("instances-removed {} more: no heartbeats, see the history of each service",
                        removed - removals_told);
   count_clients();
-  return table.has_due(now);
+  return table.has_due(read_until);
 }
 
 bool client_shard_state::suspects_local_fault(const lapse_rules& r, steady_time now) {

@@ -326,11 +326,12 @@ void service_state::on(const client_subscribe_service& msg) {
     table->show_as_of(context->next_ref_time());
   if (changed && !known)
     remember(change_kind::subscribed, {}, msg.who->lease);
-  if (changed && !rebuild) {
+  bool needs_push = changed && !rebuild;
+  if (needs_push)
     publish_view();
+  complete_when_listed(msg.answer); // first, so that `list_answered` arrives before the push
+  if (needs_push)
     self->send(context->push.engine.get(), service_subscribed{msg.who});
-  }
-  complete_when_listed(msg.answer);
 }
 
 void service_state::on(const client_unsubscribe_service& msg) {

@@ -24,7 +24,7 @@ address_budget::bounds body_bounds(const limit_options& limits) {
 memory_part::memory_part(const limit_options& limits)
   : all(limits.memory_bytes_max != 0 ? limits.memory_bytes_max : usable_memory() / 4 * 3),
     answers(answer_bounds(limits), "unsent bytes of responses"),
-    bodies(body_bounds(limits), "bytes of incomplete requests") {}
+    bodies(body_bounds(limits), "bytes of requests in flight") {}
 
 std::shared_ptr<const void> memory_part::hold_request(const std::string& address,
                                                       std::size_t bytes) {
@@ -33,6 +33,14 @@ std::shared_ptr<const void> memory_part::hold_request(const std::string& address
   if (bytes > short_bytes && !(*share = bodies.take(address, bytes)))
     return nullptr;
   return share;
+}
+
+memory_part::turn memory_part::turn_for(std::size_t bytes) {
+  constexpr std::size_t large_bytes = 1024 * 1024;
+  if (bytes < large_bytes)
+    return nullptr;
+  turns_.acquire();
+  return turn(&turns_);
 }
 
 } // namespace nacre

@@ -22,6 +22,10 @@ struct work_part {
   cell<node_actor> root;
   cell<inspector_actor> inspector;
 
+  /// How long data of clients may have waited unread in the node. They are not silent during this
+  /// time. Set before the actors start.
+  std::function<milliseconds()> read_delay = [] { return milliseconds(0); };
+
   stall_log stalls;
   actor_loads loads;
   /// Restarts of failed actors.

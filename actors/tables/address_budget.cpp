@@ -54,7 +54,19 @@ address_budget::share address_budget::take(const std::string& address, amount wa
   return x;
 }
 
-bool address_budget::extend(share& x, std::size_t more) { return reserve(x, more, nullptr); }
+bool address_budget::resize(share& x, const std::string& address, std::size_t size) {
+  if (size == 0) {
+    x = share();
+    return true;
+  }
+  if (!x)
+    return static_cast<bool>(x = take(address, size));
+  if (size > x.size())
+    return reserve(x, size - x.size(), nullptr);
+  give_back(x, x.size() - size);
+  x.amount_.own = size;
+  return true;
+}
 
 bool address_budget::reserve(share& x, const amount& more, waiter* otherwise) {
   std::unique_lock guard(lock_);
@@ -89,13 +101,13 @@ bool address_budget::reserve(share& x, const amount& more, waiter* otherwise) {
   return true;
 }
 
-void address_budget::give_back(const share& x) {
+void address_budget::give_back(const share& x, const amount& part) {
   std::vector<std::function<void()>> notices;
   {
     std::lock_guard guard(lock_);
-    all_.remove(x.amount_);
-    remove(by_address_, x.address_, x.amount_);
-    remove(by_connection_, x.connection_, x.amount_);
+    all_.remove(part);
+    remove(by_address_, x.address_, part);
+    remove(by_connection_, x.connection_, part);
     if (!waiting_.empty())
       notices = take_waiters_with_room();
   }

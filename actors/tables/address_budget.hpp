@@ -67,7 +67,7 @@ public:
     }
     ~share() {
       if (budget_)
-        budget_->give_back(*this);
+        budget_->give_back(*this, amount_);
     }
 
     /// False if the reservation was refused, and for a default-constructed share.
@@ -116,9 +116,9 @@ public:
   share take(const std::string& address, amount wanted, const std::string& connection = {},
              waiter* otherwise = nullptr);
 
-  /// Reserves `more` for `x`, which `take` returned.
-  /// @returns false if a limit is reached. `x` then stays as it is
-  bool extend(share& x, std::size_t more);
+  /// Makes `x` a share of this size. It must be empty, or one of this address without shared bytes.
+  /// @returns false if it can't grow, because a limit is reached. `x` then stays as it is
+  bool resize(share& x, const std::string& address, std::size_t size);
 
   struct figures {
     bounds max;
@@ -150,7 +150,7 @@ private:
                        std::size_t own = 0);
   static void remove(usages& all, const std::string& key, const amount& x);
   bool reserve(share& x, const amount& more, waiter* otherwise);
-  void give_back(const share& x);
+  void give_back(const share& x, const amount& part);
   std::vector<std::function<void()>> take_waiters_with_room();
 
   const bounds max_;

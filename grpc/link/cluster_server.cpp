@@ -17,7 +17,8 @@ http2_limits port_limits(const link_limits& limits) {
   http2_limits x;
   x.streams_max = 8; // per TCP connection; nodes need only one
   x.message_bytes_max = link_message_bytes_max;
-  x.stranger_partial_bytes_max = x.partial_bytes_max = 2 * link_message_bytes_max;
+  x.partial_bytes_max = 2 * link_message_bytes_max;
+  x.stranger_partial_bytes_max = 64 * 1024; // the messages of the handshake are short
   x.handshake_timeout = limits.handshake_timeout;
   x.stranger_idle = milliseconds(30'000);
   x.keepalive_time = limits.keepalive_time;

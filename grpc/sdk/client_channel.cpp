@@ -13,6 +13,8 @@
 #include "grpc/sdk/unary_call.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/naming_request.hpp"
+#include "protocol/request_sizes.hpp"
+#include "protocol/text/json_outline.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "protocol/text/text.hpp"
 
@@ -29,6 +31,16 @@ constexpr std::size_t text_max = 256;
 /// The client's address is stored with its writes, also in replicated data.
 constexpr std::size_t claimed_address_max = 64;
 constexpr std::size_t labels_max = 32;
+
+/// The body of a setup or an answer. These need no login, so they get a lower limit than requests.
+/// @throws unreadable_request
+const std::string& stream_body_of(const wire::Payload& message) {
+  constexpr std::size_t values_max = request_values_max / 10;
+  auto& body = body_of(message);
+  if (body.size() > values_max && count_json_values(body) > values_max)
+    throw unreadable_request{};
+  return body;
+}
 
 metadata_map shortened_labels(const metadata_map& labels) {
   metadata_map result;
@@ -72,6 +84,10 @@ http2_call_ptr client_channel::take_call(int route) {
   return std::make_shared<connection_stream>(std::move(self));
 }
 
+bool client_channel::hold(std::size_t bytes) {
+  return service_.env().api.context->memory.bodies.resize(held_, ip_, bytes);
+}
+
 void client_channel::on_go_away() { end_streams("the node is stopping"); }
 
 void client_channel::on_closed(bool, const call_status&) {
@@ -113,7 +129,7 @@ void client_channel::on_stream_message(const std::shared_ptr<connection_stream>&
     return;
   }
   try {
-    auto answer = parse_client_answer(body_of(message));
+    auto answer = parse_client_answer(stream_body_of(message));
     auto id = parse_int64(answer.request_id);
     if (!id || *id <= 0)
       return;
@@ -131,7 +147,7 @@ void client_channel::on_setup(const std::shared_ptr<connection_stream>& stream,
                               const wire::Payload& message) {
   setup_request setup;
   try {
-    setup = parse_setup_request(body_of(message));
+    setup = parse_setup_request(stream_body_of(message));
   } catch (const unreadable_request&) {
     logs::api.debug("setup-unreadable from {}", id());
     return; // the client may send another one

@@ -67,6 +67,7 @@ public:
   int route_of(std::string_view path) const override;
   http2_call_ptr take_call(int route) override;
   bool is_known() const override { return live_ != nullptr; }
+  bool hold(std::size_t bytes) override;
   void on_go_away() override;
   void on_closed(bool refused, const call_status& why) override;
 
@@ -112,6 +113,8 @@ private:
   std::string id_;
   connection_ptr live_;
   connection_ptr moved_;
+  /// For open calls and incomplete messages.
+  address_budget::share held_;
   /// Streams that were set up, oldest first.
   std::vector<bound_stream> streams_;
   std::map<std::uint64_t, std::function<void()>> waiting_;

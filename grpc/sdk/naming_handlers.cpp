@@ -248,6 +248,12 @@ void query_service(const rpc_call& call, const list_request& request) {
   call.complete_in(call.env.api.render_list, answer);
 }
 
+/// These SDKs drop a push that is not newer than their list, and log that it is out of date.
+bool warns_of_equal_times(const connection& client) {
+  auto& version = client.info.client_version;
+  return version.starts_with("Nacos-Go-Client") || version.starts_with("Nacos-Python-Client");
+}
+
 void subscribe_to_service(const rpc_call& call, list_request& request) {
   check_names_of(call, subscribe_response, request, request.clusters);
   require_service(call, request);
@@ -257,7 +263,10 @@ void subscribe_to_service(const rpc_call& call, list_request& request) {
     if (!done.ok())
       return failure(subscribe_response, rpc_error::over_threshold, done.text);
     auto view = context->naming.directory.find(service->view());
-    auto list = why_withheld(*context, view.get(), clusters) != obstacle::none
+    bool is_withheld = why_withheld(*context, view.get(), clusters) != obstacle::none;
+    if (view && !is_withheld && warns_of_equal_times(*client))
+      caf::anon_send(client->actor.get(), list_answered{service, clusters, view->ref_time});
+    auto list = is_withheld
                   ? placeholder_list(*context, service->view(), clusters, *client)
                   : list_of(*context, service->view(), view.get(), {clusters, false, true},
                             context->naming.metadata.switches()->default_push_cache_millis);
@@ -270,7 +279,7 @@ void subscribe_to_service(const rpc_call& call, list_request& request) {
     caf::anon_send(owner,
                    subscribe_service{std::move(service), std::move(request.clusters),
                                      app.empty() ? call.client->info.app : shortened(app, 128),
-                                     std::move(answer), call.identity()});
+                                     std::move(answer)});
   } else {
     caf::anon_send(owner, unsubscribe_service{std::move(service), std::move(request.clusters),
                                               std::move(answer)});

@@ -3,19 +3,56 @@
 #include <algorithm>
 
 #include "protocol/model/watch_pattern.hpp"
+#include "protocol/request_sizes.hpp"
+#include "protocol/text/json_outline.hpp"
 
 namespace nacre {
 
-authenticated sender_of(const rpc_call& call, const parsed_body& body) {
-  auto login = choose_login(call.header("Authorization"), call.header("accessToken"),
-                            call.header("username"), call.header("password"));
-  if (login.token.empty() && login.user.empty())
-    login = choose_login(body.header("Authorization"), body.header("accessToken"),
-                         body.header("username"), body.header("password"));
+namespace {
+
+/// @param header returns the value of a header, or an empty text
+template <class Header>
+credentials login_in(Header header) {
+  return choose_login(header("Authorization"), header("accessToken"), header("username"),
+                      header("password"));
+}
+
+credentials login_of_envelope(const rpc_call& call) {
+  return login_in([&](const char* name) { return call.header(name); });
+}
+
+bool is_missing(const credentials& x) { return x.token.empty() && x.user.empty(); }
+
+authenticated sender_with(const rpc_call& call, const credentials& login) {
   auto who = authenticate(call.context(), login);
   if (who.what == authenticated::state::unchecked)
     throw unchecked_login{kept_credentials(login)};
   return who;
+}
+
+} // namespace
+
+authenticated sender_of(const rpc_call& call, const parsed_body& body) {
+  auto login = login_of_envelope(call);
+  if (is_missing(login))
+    login = login_in([&](const char* name) { return body.header(name); });
+  return sender_with(call, login);
+}
+
+authenticated sender_of_long(const rpc_call& call) {
+  if (auto login = login_of_envelope(call); !is_missing(login))
+    return sender_with(call, login);
+  auto text = json_object_in(call.body, "headers");
+  json_document document(text.size() <= short_body_bytes ? text : "");
+  return sender_with(call, login_in([headers = document.root()](const char* name) {
+                       return headers[name].string().value_or("");
+                     }));
+}
+
+void note_sender(rpc_call& call, const access_view::user& who, bool reads) {
+  call.set_user(who.name);
+  call.outside_identity = who.outside_identity;
+  call.client->login.presented(call.context().access.table, who, reads);
 }
 
 bool may_send(const access_view::user& who, const access_rule& rule, const empty_request&) {

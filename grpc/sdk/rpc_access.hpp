@@ -25,6 +25,12 @@ struct unchecked_login {
 
 /// The login is in the headers of the envelope or, rarely, in those of the body.
 authenticated sender_of(const rpc_call& call, const parsed_body& body);
+/// The same without parsing the body.
+authenticated sender_of_long(const rpc_call& call);
+
+/// Tells the call and its connection who has sent a valid login. Afterwards, `who` is invalid.
+/// @param reads the request is an allowed query or subscription
+void note_sender(rpc_call& call, const access_view::user& who, bool reads);
 
 // Whether a user may send a request. One function for each type of request.
 bool may_send(const access_view::user& who, const access_rule& rule, const empty_request& x);

@@ -85,6 +85,12 @@ audited_call audited_request(const rpc_call& call, const agent_release_request& 
   return audited_release(call, x, "agentCard", x.card);
 }
 
+void audit_unread_refusal(const rpc_call& call, const access_rule& rule, std::string_view why) {
+  if (auto& log = call.context().audit; log && rule.action == access_action::write)
+    log->add(describe(call, call.type, [](std::string_view) { return std::nullopt; }),
+             audit_result::refused, why);
+}
+
 void audit_refusal(const rpc_call& call, const config_request& x, std::string_view why) {
   if (auto& log = call.context().audit; log && is_change(call))
     log->add(describe(call, x), audit_result::refused, why);

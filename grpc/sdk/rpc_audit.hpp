@@ -3,7 +3,7 @@
 #include <concepts>
 #include <string_view>
 
-#include "grpc/sdk/rpc_call.hpp"
+#include "grpc/sdk/rpc_access.hpp"
 #include "protocol/nacos/ai_request.hpp"
 #include "protocol/nacos/config_request.hpp"
 #include "protocol/nacos/naming_request.hpp"
@@ -22,6 +22,9 @@ void audit_refusal(const rpc_call& call, const config_request& x, std::string_vi
 
 audited_call audited_request(const rpc_call& call, const mcp_release_request& x);
 audited_call audited_request(const rpc_call& call, const agent_release_request& x);
+
+/// Records a refused change whose body was not parsed.
+void audit_unread_refusal(const rpc_call& call, const access_rule& rule, std::string_view why);
 
 /// Does not record requests of other types, because they change nothing.
 template <class Request>

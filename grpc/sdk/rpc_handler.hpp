@@ -8,6 +8,7 @@
 #include "grpc/sdk/rpc_access.hpp"
 #include "grpc/sdk/rpc_audit.hpp"
 #include "grpc/sdk/rpc_call.hpp"
+#include "protocol/request_sizes.hpp"
 
 namespace nacre {
 
@@ -43,11 +44,16 @@ public:
       }) {}
 
   /// May throw `unreadable_request`, `refused_call` and `unchecked_login`.
-  void handle(rpc_call& call) const { run_(*this, call); }
+  void handle(rpc_call& call) const {
+    call.body.size() <= short_body_bytes ? run_(*this, call) : handle_long(call);
+  }
 
   const access_rule& rule() const { return rule_; }
 
 private:
+  /// Parses the body only if its sender is known, and if it doesn't have too many values.
+  void handle_long(rpc_call& call) const;
+
   /// Answers the request and leaves if its sender may not send it.
   template <class Request>
   void check(rpc_call& call, const parsed_body& body, const Request& request) const {
@@ -56,9 +62,6 @@ private:
     if (!is_allowed) {
       who = sender_of(call, body);
       is_allowed = who.user && may_send(*who.user, rule_, request);
-      call.set_user(who.user ? who.user->name : "");
-      if (who.user)
-        call.outside_identity = who.user->outside_identity;
     }
     if (!is_allowed) {
       if constexpr (std::is_same_v<Request, instance_request>)
@@ -66,8 +69,11 @@ private:
       if constexpr (std::is_same_v<Request, config_request>)
         if (rule_.action == access_action::read)
           log_refused_query(call.context(), request.key(), call.client->info.remote_ip, who);
-      refuse(call, who);
     }
+    if (who.user)
+      note_sender(call, *who.user, is_allowed && rule_.action == access_action::read);
+    if (!is_allowed)
+      refuse(call, who);
     call.audit = audited_request(call, request);
   }
 

@@ -17,6 +17,7 @@ http2_limits limits_of(const options& all) {
   http2_limits x;
   x.compresses = all.http.compression;
   x.message_bytes_max = opts.message_bytes_max;
+  x.message_timeout = all.http.read_timeout;
   x.keepalive_time = opts.keepalive_time;
   x.keepalive_timeout = opts.keepalive_timeout;
   return x;

@@ -17,6 +17,7 @@ public:
 
 private:
   void on_begin() override { ++calls(); }
+  bool is_unary() const override { return true; }
   void on_message(std::string_view bytes) override;
   void on_half_close() override;
   void on_end(const call_status&) override { --calls(); }

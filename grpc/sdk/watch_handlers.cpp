@@ -29,8 +29,7 @@ void change_watch(const rpc_call& call, fuzzy_watch_request& request) {
   auto owner = call.client->actor.get();
   if (starts)
     caf::anon_send(owner, start_watch{std::move(request.pattern), request.initializing,
-                                      std::move(request.received_keys), std::move(answer),
-                                      call.identity(), Kind});
+                                      std::move(request.received_keys), std::move(answer), Kind});
   else
     caf::anon_send(owner, cancel_watch{{Kind, std::move(request.pattern)}, std::move(answer)});
 }

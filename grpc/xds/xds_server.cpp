@@ -15,7 +15,10 @@ class xds_channel final : public connection_user {
 public:
   xds_channel(caf::actor_system& system, node_context_ptr context,
               const http2_connection_ptr& connection)
-    : system_(system), context_(std::move(context)), connection_(connection) {}
+    : system_(system),
+      context_(std::move(context)),
+      connection_(connection),
+      address_(connection->address()) {}
 
   int route_of(std::string_view path) const override {
     if (path == "/envoy.service.discovery.v3.AggregatedDiscoveryService/StreamAggregatedResources")
@@ -35,6 +38,10 @@ public:
     return std::any_of(calls_.begin(), calls_.end(), [](auto& x) { return x->is_open(); });
   }
 
+  bool hold(std::size_t bytes) override {
+    return context_->memory.bodies.resize(held_, address_, bytes);
+  }
+
   void on_go_away() override {
     for (auto& x : std::exchange(calls_, {}))
       if (x->is_open())
@@ -47,6 +54,8 @@ private:
   caf::actor_system& system_;
   const node_context_ptr context_;
   const std::weak_ptr<http2_connection> connection_;
+  const std::string address_;
+  address_budget::share held_;
   std::vector<std::shared_ptr<xds_call>> calls_;
 };
 

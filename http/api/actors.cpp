@@ -196,27 +196,27 @@ std::vector<api_call> actor_calls() {
   using enum http_method;
   using enum api_style;
   return {
-    {get, "/nacre/admin/actors", list_actors, own, needs_login(reveals::permitted),
+    {get, "/nacre/admin/actors", main_api, list_actors, own, needs_login(reveals::permitted),
      "Actors of this node", call_details{.parameters = "kind, key, parent, offset, limit"}},
-    {get, "/nacre/admin/actors/*", show_actor, own, needs_login(reveals::permitted),
+    {get, "/nacre/admin/actors/*", main_api, show_actor, own, needs_login(reveals::permitted),
      "One actor, with its details", call_details{.shown_as = "/nacre/admin/actors/{id}"}},
-    {get, "/nacre/admin/actors/tree", show_tree, own, needs_login(reveals::permitted),
+    {get, "/nacre/admin/actors/tree", main_api, show_tree, own, needs_login(reveals::permitted),
      "All actors of this node at a glance, with totals for services and connections",
      call_details{.slow = always}},
-    {get, "/nacre/admin/services/*/history", show_history, own, needs_naming,
+    {get, "/nacre/admin/services/*/history", main_api, show_history, own, needs_naming,
      "Recent changes of a service, with their causes",
      call_details{.service = service_in_path,
                   .shown_as = "/nacre/admin/services/{group@@name}/history",
                   .parameters = "namespaceId"}},
-    {get, "/nacre/admin/cluster", show_cluster, own, needs_login(reveals::nothing),
+    {get, "/nacre/admin/cluster", main_api, show_cluster, own, needs_login(reveals::nothing),
      "Members, links between them, and what differs"},
-    {get, "/nacre/admin/cluster/diff", show_differences, own, needs_naming,
+    {get, "/nacre/admin/cluster/diff", main_api, show_differences, own, needs_naming,
      "The instances of one service on each node",
      call_details{.slow = always,
                   .service = compared_service,
                   .parameters = "service, groupName, namespaceId"}},
-    {get, "/nacre/admin/cluster/differing", list_differing, own, needs_login(reveals::permitted),
-     "The services whose instances differ between nodes"},
+    {get, "/nacre/admin/cluster/differing", main_api, list_differing, own,
+     needs_login(reveals::permitted), "The services whose instances differ between nodes"},
   };
 }
 

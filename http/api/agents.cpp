@@ -81,21 +81,24 @@ std::vector<api_call> agent_calls() {
   constexpr call_details read{.slow = always, .ai = protected_agent};
   constexpr call_details change{.ai = agent_of_card};
   constexpr call_details removal{.ai = protected_agent};
-  std::vector<api_call> calls = {{get, "/v3/client/ai/capabilities", show_capabilities, result,
-                                  open_to_all, "Which AI resources clients can use over HTTP"}};
-  const char* paths[][3] = {
-    {"/v3/admin/ai/a2a", "/v3/admin/ai/a2a/list", "/v3/admin/ai/a2a/version/list"},
-    {"/v3/console/ai/a2a", "/v3/console/ai/a2a/list", "/v3/console/ai/a2a/version/list"}};
-  for (auto& [path, list, versions] : paths) {
-    calls.push_back({get, list, list_a2a, result, needs_ai, "Lists A2A agents", all});
+  std::vector<api_call> calls = {{get, "/v3/client/ai/capabilities", main_api, show_capabilities,
+                                  result, open_to_all,
+                                  "Which AI resources clients can use over HTTP"}};
+  for (auto [api, path, list, versions] :
+       {std::tuple(admin_api, "/v3/admin/ai/a2a", "/v3/admin/ai/a2a/list",
+                   "/v3/admin/ai/a2a/version/list"),
+        std::tuple(console_api, "/v3/console/ai/a2a", "/v3/console/ai/a2a/list",
+                   "/v3/console/ai/a2a/version/list")}) {
+    calls.push_back({get, list, api, list_a2a, result, needs_ai, "Lists A2A agents", all});
+    calls.push_back({get, versions, api, list_a2a_versions, result, needs_ai,
+                     "Lists the versions of an agent", read});
     calls.push_back(
-      {get, versions, list_a2a_versions, result, needs_ai, "Lists the versions of an agent", read});
-    calls.push_back({get, path, show_a2a, result, needs_ai, "Shows the card of an agent", read});
-    calls.push_back({post, path, store_a2a, result, needs_ai, "Creates an agent", change});
+      {get, path, api, show_a2a, result, needs_ai, "Shows the card of an agent", read});
+    calls.push_back({post, path, api, store_a2a, result, needs_ai, "Creates an agent", change});
+    calls.push_back({put, path, api, store_a2a, result, needs_ai,
+                     "Replaces or adds a version of an agent", change});
     calls.push_back(
-      {put, path, store_a2a, result, needs_ai, "Replaces or adds a version of an agent", change});
-    calls.push_back(
-      {del, path, remove_a2a, result, needs_ai, "Deletes an agent, or one version", removal});
+      {del, path, api, remove_a2a, result, needs_ai, "Deletes an agent, or one version", removal});
   }
   return calls;
 }

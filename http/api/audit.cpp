@@ -34,19 +34,18 @@ std::optional<reply> show_audit(http_call& c) {
   if (!wanted.result.empty() && !is_known(audit_result::ok) && !is_known(audit_result::refused)
       && !is_known(audit_result::failed))
     return report_or_error({ec::illegal_value, "the result must be ok, refused or failed"});
-  std::vector<std::filesystem::path> files;
-  if (auto& log = c.context().audit) {
-    log->flush();
-    files = log->files();
-  }
-  return json_reply(search_audit(files, wanted));
+  auto& log = c.context().audit;
+  if (!log)
+    return json_reply(search_audit({}, wanted));
+  log->flush();
+  return json_reply(search_audit(log->files(), wanted, log->files_of_refusals()));
 }
 
 } // namespace
 
 std::vector<api_call> audit_calls() {
   return {
-    {http_method::get, "/nacre/admin/audit", show_audit, api_style::own, needs_admin,
+    {http_method::get, "/nacre/admin/audit", main_api, show_audit, api_style::own, needs_admin,
      "Who changed what on this node",
      call_details{.slow = always, .parameters = "user, address, action, result, from, to, limit"}}};
 }

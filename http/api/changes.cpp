@@ -185,7 +185,7 @@ std::optional<reply> list_changes(http_call& c) {
 
 std::vector<api_call> change_calls() {
   return {
-    {http_method::get, "/nacre/admin/changes", list_changes, api_style::own,
+    {http_method::get, "/nacre/admin/changes", main_api, list_changes, api_style::own,
      needs_login(reveals::permitted),
      "The latest changes that people have made, in all services and configurations",
      call_details{.slow = always, .parameters = "limit, address, namespaceId"}},

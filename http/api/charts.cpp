@@ -57,7 +57,7 @@ std::optional<reply> show_charts(http_call& c) {
 } // namespace
 
 std::vector<api_call> chart_calls() {
-  return {{http_method::get, "/nacre/admin/charts", show_charts, api_style::own,
+  return {{http_method::get, "/nacre/admin/charts", main_api, show_charts, api_style::own,
            needs_login(reveals::nothing), "The load of this node in the last ten minutes"}};
 }
 

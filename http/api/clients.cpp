@@ -281,28 +281,31 @@ std::vector<api_call> client_calls() {
   constexpr auto publishers = "Lists the clients that have registered instances of a service";
   constexpr auto subscribers = "Lists the clients that have subscribed to a service";
   return {
-    {get, "/v2/ns/client/list", list_clients, naming, admin_v2, list, is_long},
-    {get, "/v3/admin/ns/client/list", list_clients, naming, admin_v3, list, is_long},
+    {get, "/v2/ns/client/list", main_api, list_clients, naming, admin_v2, list, is_long},
+    {get, "/v3/admin/ns/client/list", admin_api, list_clients, naming, admin_v3, list, is_long},
 
-    {get, "/v2/ns/client", show_client, naming, admin_v2, show, is_long},
-    {get, "/v3/admin/ns/client", show_client, naming, admin_v3, show, is_long},
+    {get, "/v2/ns/client", main_api, show_client, naming, admin_v2, show, is_long},
+    {get, "/v3/admin/ns/client", admin_api, show_client, naming, admin_v3, show, is_long},
 
-    {get, "/v2/ns/client/publish/list", list_published, naming, admin_v2, published, is_long},
-    {get, "/v3/admin/ns/client/publish/list", list_published, naming, admin_v3, published, is_long},
-
-    {get, "/v2/ns/client/subscribe/list", list_subscribed, naming, admin_v2, subscribed, is_long},
-    {get, "/v3/admin/ns/client/subscribe/list", list_subscribed, naming, admin_v3, subscribed,
+    {get, "/v2/ns/client/publish/list", main_api, list_published, naming, admin_v2, published,
      is_long},
+    {get, "/v3/admin/ns/client/publish/list", admin_api, list_published, naming, admin_v3,
+     published, is_long},
 
-    {get, "/v2/ns/client/service/publisher/list", list_publishers_of, naming, admin_v2, publishers,
-     can_be_long},
-    {get, "/v3/admin/ns/client/service/publisher/list", list_publishers_of, naming, needs_naming,
+    {get, "/v2/ns/client/subscribe/list", main_api, list_subscribed, naming, admin_v2, subscribed,
+     is_long},
+    {get, "/v3/admin/ns/client/subscribe/list", admin_api, list_subscribed, naming, admin_v3,
+     subscribed, is_long},
+
+    {get, "/v2/ns/client/service/publisher/list", main_api, list_publishers_of, naming, admin_v2,
      publishers, can_be_long},
+    {get, "/v3/admin/ns/client/service/publisher/list", admin_api, list_publishers_of, naming,
+     needs_naming, publishers, can_be_long},
 
-    {get, "/v2/ns/client/service/subscriber/list", list_subscribers_of, naming, admin_v2,
+    {get, "/v2/ns/client/service/subscriber/list", main_api, list_subscribers_of, naming, admin_v2,
      subscribers, can_be_long},
-    {get, "/v3/admin/ns/client/service/subscriber/list", list_subscribers_of, naming, needs_naming,
-     subscribers, can_be_long},
+    {get, "/v3/admin/ns/client/service/subscriber/list", admin_api, list_subscribers_of, naming,
+     needs_naming, subscribers, can_be_long},
   };
 }
 

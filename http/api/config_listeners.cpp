@@ -4,6 +4,7 @@
 #include "http/api/api_topics.hpp"
 #include "http/api/config_call.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/request_sizes.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -56,6 +57,16 @@ void require_permissions(const http_call& c, const std::vector<config_and_versio
       throw refusal{container_error(403, "authorization failed!", c.request.uri)};
 }
 
+/// The memory that a poll needs beyond the free amount.
+std::size_t counted_bytes(const poll_configs& poll) {
+  constexpr std::size_t bytes_of_entry = 320; // with the indexes of `config_polls`
+  auto bytes = poll.tag.size();
+  for (auto& x : poll.configs)
+    bytes += bytes_of_entry + x.md5.size() + x.tenant.size()
+             + 2 * (x.key.namespace_id.size() + x.key.group.size() + x.key.data_id.size());
+  return bytes - std::min(bytes, free_request_bytes);
+}
+
 std::optional<reply> poll_call(http_call& c) {
   c.audit = audited::nothing;
   auto lines = c.params.find("Listening-Configs");
@@ -69,6 +80,9 @@ std::optional<reply> poll_call(http_call& c) {
   http_config_reader reader(c);
   poll_configs poll{reader.ip, std::string(reader.who.tag), std::move(configs), patience_of(c),
                     nullptr};
+  poll.memory = c.context().memory.hold_request(c.request.remote_ip, counted_bytes(poll));
+  if (!poll.memory)
+    return failure_v1({ec::limit_reached, "too many requests in flight, try again later"});
   poll.answer = c.later([](const outcome& result) {
     if (!result.ok())
       return failure_v1(result);
@@ -89,8 +103,9 @@ std::optional<reply> answer_listeners(http_call& c, config_key key, std::string_
   auto answer = c.later([how = c.speaks, start = std::move(start)](const outcome& result) {
     return done_reply(how, result, start + result.text + '}');
   });
-  caf::anon_send(c.context().configs.listeners.get(),
-                 list_config_listeners{std::move(key), std::string(ip), std::move(answer)});
+  caf::anon_send(
+    c.context().configs.listeners.get(),
+    list_config_listeners{std::move(key), std::string(ip), std::move(answer), read_permission(c)});
   return std::nullopt;
 }
 
@@ -148,20 +163,25 @@ std::vector<api_call> config_listener_calls() {
   constexpr auto listened = "Lists the configurations that a client listens to";
   return {
     // `poll_call` checks the permission for each configuration.
-    {post, "/v1/cs/configs/listener", poll_call, v1, needs_login(reveals::permitted),
+    {post, "/v1/cs/configs/listener", main_api, poll_call, v1, needs_login(reveals::permitted),
      "Waits until one of the listed configurations changes", cached},
 
-    {get, "/v1/cs/configs/listener", list_listeners, v1, needs_config, listeners, cached},
-    {get, "/v1/cs/communication/configWatchers", list_watchers, v1, needs_config, listeners, one},
-    {get, "/v3/admin/cs/config/listener", list_listeners, result, needs_config, listeners, one},
-    {get, "/v3/console/cs/config/listener", list_listeners, result, needs_config, listeners, one},
-    {get, "/nacre/admin/configs", describe_config_call, own, needs_config,
+    {get, "/v1/cs/configs/listener", main_api, list_listeners, v1, needs_config, listeners, cached},
+    {get, "/v1/cs/communication/configWatchers", main_api, list_watchers, v1, needs_config,
+     listeners, one},
+    {get, "/v3/admin/cs/config/listener", admin_api, list_listeners, result, needs_config,
+     listeners, one},
+    {get, "/v3/console/cs/config/listener", console_api, list_listeners, result, needs_config,
+     listeners, one},
+    {get, "/nacre/admin/configs", main_api, describe_config_call, own, needs_config,
      "Who listens to a configuration, and which version each client has", by_key},
 
-    {get, "/v1/cs/listener", list_listened, v1, needs_config, listened, all},
-    {get, "/v1/cs/communication/watcherConfigs", list_listened, v1, needs_config, listened, all},
-    {get, "/v3/admin/cs/listener", list_listened, result, needs_config, listened, all},
-    {get, "/v3/console/cs/config/listener/ip", list_listened, result, needs_config, listened, all},
+    {get, "/v1/cs/listener", main_api, list_listened, v1, needs_config, listened, all},
+    {get, "/v1/cs/communication/watcherConfigs", main_api, list_listened, v1, needs_config,
+     listened, all},
+    {get, "/v3/admin/cs/listener", admin_api, list_listened, result, needs_config, listened, all},
+    {get, "/v3/console/cs/config/listener/ip", console_api, list_listened, result, needs_config,
+     listened, all},
   };
 }
 

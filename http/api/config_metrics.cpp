@@ -52,7 +52,7 @@ std::optional<reply> client_metrics_of_cluster(http_call& c) {
                      + "&group=" + url_encoded(key.group) + "&dataId=" + url_encoded(key.data_id),
                    reader_of(c)};
   // The call for one node may need a login although this one doesn't.
-  query.caller.unrestricted |= !c.context().access.table.protects(c.row->scope());
+  query.caller.unrestricted |= !is_protected(c, *c.row);
   auto survey = std::make_shared<read_survey>(
     query, [answer = later_metrics(c)](const std::vector<node_answer>& nodes) {
       complete(answer, {ec::none, merged_client_metrics(nodes)});
@@ -85,11 +85,13 @@ std::vector<api_call> config_metric_calls() {
   constexpr auto cluster = "Asks the clients of all nodes at the address `ip` what they have of a "
                            "configuration";
   return {
-    {get, node_metrics_path, client_metrics_of_node, v1, needs_config, node, one},
-    {get, "/v3/admin/cs/metrics/ip", client_metrics_of_node, result, needs_config, node, one},
-    {get, "/v1/cs/metrics/cluster", client_metrics_of_cluster, v1, needs_config, cluster, one},
-    {get, "/v3/admin/cs/metrics/cluster", client_metrics_of_cluster, result, needs_config, cluster,
+    {get, node_metrics_path, main_api, client_metrics_of_node, v1, needs_config, node, one},
+    {get, "/v3/admin/cs/metrics/ip", admin_api, client_metrics_of_node, result, needs_config, node,
      one},
+    {get, "/v1/cs/metrics/cluster", main_api, client_metrics_of_cluster, v1, needs_config, cluster,
+     one},
+    {get, "/v3/admin/cs/metrics/cluster", admin_api, client_metrics_of_cluster, result,
+     needs_config, cluster, one},
   };
 }
 

@@ -372,14 +372,18 @@ std::vector<api_call> config_transfer_calls() {
   constexpr auto load = "Imports an archive of configurations";
   constexpr auto copy = "Copies configurations to another namespace or to other names";
   return {
-    {get, "/v3/admin/cs/config/export", export_configs, result, needs_config, save, from},
-    {get, "/v3/console/cs/config/export2", export_configs, result, needs_config, save, from},
+    {get, "/v3/admin/cs/config/export", admin_api, export_configs, result, needs_config, save,
+     from},
+    {get, "/v3/console/cs/config/export2", console_api, export_configs, result, needs_config, save,
+     from},
 
-    {post, "/v3/admin/cs/config/import", import_configs, result, needs_config, load, to},
-    {post, "/v3/console/cs/config/import", import_configs, result, needs_config, load, to},
+    {post, "/v3/admin/cs/config/import", admin_api, import_configs, result, needs_config, load, to},
+    {post, "/v3/console/cs/config/import", console_api, import_configs, result, needs_config, load,
+     to},
 
-    {post, "/v3/admin/cs/config/clone", clone_configs, result, needs_config, copy, to},
-    {post, "/v3/console/cs/config/clone", clone_configs, result, needs_config, copy, to},
+    {post, "/v3/admin/cs/config/clone", admin_api, clone_configs, result, needs_config, copy, to},
+    {post, "/v3/console/cs/config/clone", console_api, clone_configs, result, needs_config, copy,
+     to},
   };
 }
 

@@ -335,17 +335,23 @@ std::vector<api_call> gray_version_calls() {
   constexpr auto start_gray = "Publishes a gray version for clients with certain labels";
   constexpr auto stop_gray = "Deletes the gray version `grayName` of a configuration";
   return {
-    {get, "/v3/admin/cs/config/beta", show_beta, result, needs_config, beta, read_gray},
-    {get, "/v3/console/cs/config/beta", show_beta, result, needs_config, beta, read_gray},
-    {del, "/v3/admin/cs/config/beta", remove_beta, result, needs_config, stop_beta, one},
-    {del, "/v3/console/cs/config/beta", remove_beta, result, needs_config, stop_beta, one},
+    {get, "/v3/admin/cs/config/beta", admin_api, show_beta, result, needs_config, beta, read_gray},
+    {get, "/v3/console/cs/config/beta", console_api, show_beta, result, needs_config, beta,
+     read_gray},
+    {del, "/v3/admin/cs/config/beta", admin_api, remove_beta, result, needs_config, stop_beta, one},
+    {del, "/v3/console/cs/config/beta", console_api, remove_beta, result, needs_config, stop_beta,
+     one},
 
-    {get, "/v3/admin/cs/config/gray", show_gray, result, needs_config, gray, read_gray},
-    {get, "/v3/console/cs/config/gray", show_gray, result, needs_config, gray, read_gray},
-    {post, "/v3/admin/cs/config/gray", publish_gray, result, needs_config, start_gray, one},
-    {post, "/v3/console/cs/config/gray", publish_gray, result, needs_config, start_gray, one},
-    {del, "/v3/admin/cs/config/gray", remove_gray, result, needs_config, stop_gray, one},
-    {del, "/v3/console/cs/config/gray", remove_gray, result, needs_config, stop_gray, one},
+    {get, "/v3/admin/cs/config/gray", admin_api, show_gray, result, needs_config, gray, read_gray},
+    {get, "/v3/console/cs/config/gray", console_api, show_gray, result, needs_config, gray,
+     read_gray},
+    {post, "/v3/admin/cs/config/gray", admin_api, publish_gray, result, needs_config, start_gray,
+     one},
+    {post, "/v3/console/cs/config/gray", console_api, publish_gray, result, needs_config,
+     start_gray, one},
+    {del, "/v3/admin/cs/config/gray", admin_api, remove_gray, result, needs_config, stop_gray, one},
+    {del, "/v3/console/cs/config/gray", console_api, remove_gray, result, needs_config, stop_gray,
+     one},
   };
 }
 
@@ -367,42 +373,46 @@ std::vector<api_call> config_calls() {
   constexpr auto remove = "Deletes a configuration";
   constexpr auto remove_ids = "Deletes several configurations";
   std::vector<api_call> calls{
-    {get, "/v1/cs/configs", get_v1, v1, needs_config,
+    {get, "/v1/cs/configs", main_api, get_v1, v1, needs_config,
      "Returns the version of a configuration that the client sees. `search`, `export`, `beta` and "
      "`show` select other calls",
      uncached(protected_v1, is_slow_v1)},
-    {get, "/v2/cs/config", query_config, result, needs_config, query, cached},
-    {get, "/v3/client/cs/config", query_config, result, needs_config, query, one},
+    {get, "/v2/cs/config", main_api, query_config, result, needs_config, query, cached},
+    {get, "/v3/client/cs/config", main_api, query_config, result, needs_config, query, one},
 
-    {get, "/v1/cs/configs/catalog", show_details, rest_result, needs_config,
+    {get, "/v1/cs/configs/catalog", main_api, show_details, rest_result, needs_config,
      "Shows a configuration without its content", cached},
-    {get, "/v3/admin/cs/config", show_config, result, needs_config, show, read_one},
-    {get, "/v3/console/cs/config", show_config, result, needs_config, show, read_one},
+    {get, "/v3/admin/cs/config", admin_api, show_config, result, needs_config, show, read_one},
+    {get, "/v3/console/cs/config", console_api, show_config, result, needs_config, show, read_one},
 
-    {get, "/v2/cs/config/searchDetail", search_contents, result, needs_config,
+    {get, "/v2/cs/config/searchDetail", main_api, search_contents, result, needs_config,
      "Lists configurations with their contents", cached_search},
-    {get, "/v3/admin/cs/config/list", list_configs, result, needs_config, list, read_all},
-    {get, "/v3/console/cs/config/list", list_configs, result, needs_config, list, read_all},
-    {get, "/v3/console/cs/config/searchDetail", list_configs, result, needs_config, list,
-     cached_search},
+    {get, "/v3/admin/cs/config/list", admin_api, list_configs, result, needs_config, list,
+     read_all},
+    {get, "/v3/console/cs/config/list", console_api, list_configs, result, needs_config, list,
+     read_all},
+    {get, "/v3/console/cs/config/searchDetail", console_api, list_configs, result, needs_config,
+     list, cached_search},
 
-    {post, "/v1/cs/configs", post_v1, v1, needs_config,
+    {post, "/v1/cs/configs", main_api, post_v1, v1, needs_config,
      "Publishes a configuration. `import` and `clone` select other calls", uncached(protected_v1)},
-    {post, "/v2/cs/config", publish_config, result, needs_config, publish, cached},
-    {post, "/v3/admin/cs/config", publish_config, result, needs_config, publish, one},
-    {post, "/v3/console/cs/config", publish_config, result, needs_config, publish, one},
-    {put, "/v3/admin/cs/config/metadata", change_details, result, needs_config,
+    {post, "/v2/cs/config", main_api, publish_config, result, needs_config, publish, cached},
+    {post, "/v3/admin/cs/config", admin_api, publish_config, result, needs_config, publish, one},
+    {post, "/v3/console/cs/config", console_api, publish_config, result, needs_config, publish,
+     one},
+    {put, "/v3/admin/cs/config/metadata", admin_api, change_details, result, needs_config,
      "Changes `desc` and `configTags` of a configuration without a publish", one},
 
-    {del, "/v1/cs/configs", delete_v1, v1, needs_config,
+    {del, "/v1/cs/configs", main_api, delete_v1, v1, needs_config,
      "Deletes a configuration. `delType` and `beta` select other calls", uncached(protected_v1)},
-    {del, "/v2/cs/config", remove_config, result, needs_config, remove, cached},
-    {del, "/v3/admin/cs/config", remove_config, result, needs_config, remove, one},
-    {del, "/v3/console/cs/config", remove_config, result, needs_config, remove, one},
+    {del, "/v2/cs/config", main_api, remove_config, result, needs_config, remove, cached},
+    {del, "/v3/admin/cs/config", admin_api, remove_config, result, needs_config, remove, one},
+    {del, "/v3/console/cs/config", console_api, remove_config, result, needs_config, remove, one},
 
-    {del, "/v3/admin/cs/config/batch", remove_by_ids, result, needs_config, remove_ids, all},
-    {del, "/v3/console/cs/config/batchDelete", remove_by_ids, result, needs_config, remove_ids,
+    {del, "/v3/admin/cs/config/batch", admin_api, remove_by_ids, result, needs_config, remove_ids,
      all},
+    {del, "/v3/console/cs/config/batchDelete", console_api, remove_by_ids, result, needs_config,
+     remove_ids, all},
   };
   auto grays = gray_version_calls();
   calls.insert(calls.end(), grays.begin(), grays.end());

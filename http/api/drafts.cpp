@@ -273,24 +273,28 @@ std::vector<api_call> draft_calls() {
   using enum http_method;
   using enum api_style;
   return {
-    {get, "/nacre/admin/drafts", list_drafts, own, needs_login(reveals::personal),
+    {get, "/nacre/admin/drafts", main_api, list_drafts, own, needs_login(reveals::personal),
      "Lists drafts, the newest first",
      call_details{.slow = always, .parameters = "state, namespaceId, groupName, dataId"}},
-    {post, "/nacre/admin/drafts", submit_draft, own, needs_config,
+    {post, "/nacre/admin/drafts", main_api, submit_draft, own, needs_config,
      "Submits a new content or a removal for review",
      call_details{.config = named_config,
                   .parameters = "namespaceId, groupName, dataId, action, content, message, "
                                 "publishAt, type, betaIps, tag, grayName, casMd5"}},
-    {get, "/nacre/admin/drafts/comparison", compare_draft, own, needs_login(reveals::personal),
+    {get, "/nacre/admin/drafts/comparison", main_api, compare_draft, own,
+     needs_login(reveals::personal),
      "A draft with the present and the proposed version, and its digest",
      call_details{.slow = always, .headers = never_cached, .parameters = "id"}},
-    {post, "/nacre/admin/drafts/approve", approve_draft, own, needs_login(reveals::permitted),
+    {post, "/nacre/admin/drafts/approve", main_api, approve_draft, own,
+     needs_login(reveals::permitted),
      "Approves the draft of another user, and publishes it now or at its time",
      call_details{.parameters = "id, digest, publishAt"}},
-    {post, "/nacre/admin/drafts/reject", reject_draft, own, needs_login(reveals::permitted),
-     "Rejects the draft of another user", call_details{.parameters = "id, reason"}},
-    {post, "/nacre/admin/drafts/withdraw", withdraw_draft, own, needs_login(reveals::permitted),
-     "Withdraws a draft of the caller", call_details{.parameters = "id"}},
+    {post, "/nacre/admin/drafts/reject", main_api, reject_draft, own,
+     needs_login(reveals::permitted), "Rejects the draft of another user",
+     call_details{.parameters = "id, reason"}},
+    {post, "/nacre/admin/drafts/withdraw", main_api, withdraw_draft, own,
+     needs_login(reveals::permitted), "Withdraws a draft of the caller",
+     call_details{.parameters = "id"}},
   };
 }
 

@@ -51,12 +51,13 @@ std::vector<api_call> drain_calls() {
   using enum http_method;
   using enum api_style;
   return {
-    {get, "/nacre/admin/drain", show_progress, own, needs_login(reveals::nothing),
+    {get, "/nacre/admin/drain", main_api, show_progress, own, needs_login(reveals::nothing),
      "What a drained node waits for until it can be stopped"},
-    {post, "/nacre/admin/drain", drain, own, needs_admin, "Takes this node out of service",
+    {post, "/nacre/admin/drain", main_api, drain, own, needs_admin,
+     "Takes this node out of service",
      call_details{.for_any_node = true, .parameters = "force, node"}},
-    {del, "/nacre/admin/drain", undo, own, needs_admin, "Puts this node back into service",
-     call_details{.for_any_node = true, .parameters = "node"}},
+    {del, "/nacre/admin/drain", main_api, undo, own, needs_admin,
+     "Puts this node back into service", call_details{.for_any_node = true, .parameters = "node"}},
   };
 }
 

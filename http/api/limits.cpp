@@ -131,7 +131,7 @@ std::optional<reply> show_limits(http_call& c) {
 } // namespace
 
 std::vector<api_call> limit_calls() {
-  return {{http_method::get, "/nacre/admin/limits", show_limits, api_style::own,
+  return {{http_method::get, "/nacre/admin/limits", main_api, show_limits, api_style::own,
            needs_login(reveals::permitted), "Each limit, its use and its peak",
            call_details{.slow = always}}};
 }

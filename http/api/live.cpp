@@ -11,20 +11,19 @@ namespace {
 
 constexpr std::size_t part_bytes_max = 32 * 1024;
 
-/// Callers with the same text get the same answer of `row`.
-std::string audience_of(const http_call& c, const read_caller& who, const api_call& row) {
-  auto& access = c.context().access.table;
+/// Callers with the same text get the same answer. @param row null if it is not known
+std::string audience_of(const http_call& c, const read_caller& who, const api_call* row) {
   // These handlers may look at the login or the address themselves.
-  bool is_personal = row.needs.what == protection::kind::open
-                     || (row.style != api_style::own && row.scope() == access_scope::client);
+  bool is_personal = !row || row->needs.what == protection::kind::open
+                     || (row->style != api_style::own && row->scope == main_api);
   if (is_personal)
     return (who.unrestricted ? "local " : "user ") + who.user + '@' + who.address;
-  if (!access.protects(row.scope()))
+  if (!is_protected(c, *row))
     return "everyone";
-  auto* user = who.unrestricted ? &local_administrator() : access.find(who.user);
+  auto* user = who.unrestricted ? &local_administrator() : c.context().access.table.find(who.user);
   if (!user)
     return "nobody";
-  if (row.needs.shows == reveals::personal)
+  if (row->needs.shows == reveals::personal)
     return (who.unrestricted ? "local " : "user ") + who.user;
   if (user->is_admin)
     return "administrators";
@@ -39,8 +38,8 @@ live_part part_of(const http_call& c, const read_caller& who, std::string_view t
   auto mark = std::min(text.find('?'), text.size());
   internal_request read{'/' + std::string(text.substr(0, mark)),
                         std::string(text.substr(std::min(mark + 1, text.size()))), who};
-  auto* row = c.routes->row_of_read(read.path);
-  return {std::move(read), row ? audience_of(c, who, *row) : std::string()};
+  auto audience = audience_of(c, who, c.routes->row_of_read(read.path));
+  return {std::move(read), std::move(audience)};
 }
 
 std::optional<reply> follow(http_call& c) {
@@ -66,7 +65,7 @@ std::optional<reply> follow(http_call& c) {
 } // namespace
 
 std::vector<api_call> live_calls() {
-  return {{http_method::get, "/nacre/admin/live", follow, api_style::own,
+  return {{http_method::get, "/nacre/admin/live", main_api, follow, api_style::own,
            needs_login(reveals::permitted),
            "Several reads in one request, which waits until one of them changes",
            call_details{.direct = true, .headers = never_cached, .parameters = "part, revision"}}};

@@ -6,6 +6,7 @@
 #include "actors/messages/access.hpp"
 #include "http/api/access_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/server/router.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/text.hpp"
 
@@ -48,7 +49,9 @@ std::optional<reply> login(http_call& c) {
   c.audit = audited::refusals;
   auto node = c.env.context;
   auto& access = node->access.table;
-  if (!access.protects(access_scope::client) && access.now().token_keys->empty()) {
+  // Only the main port has SDKs that must start although their user doesn't exist.
+  bool is_optional = !access.protects(main_api) && !access.protects(c.routes->port());
+  if (is_optional && access.now().token_keys->empty()) {
     auto user = c.optional("username");
     return user.empty() ? done_reply(c.speaks, {ec::login_refused, "user not found!"})
                         : worthless_token(user);
@@ -58,14 +61,16 @@ std::optional<reply> login(http_call& c) {
   auto user = required_text(c, "username");
   auto password = required_text(c, "password");
   auto known = authenticate(*node, {.user = user, .password = password});
+  auto answer_for = [node, how = c.speaks, user, is_optional](const outcome& checked) {
+    auto& identity = checked.ok() && !checked.text.empty() ? checked.text : user;
+    auto x = login_reply(*node, how, identity, checked);
+    return x.status != 200 && is_optional ? worthless_token(read_identity(identity).name) : x;
+  };
   if (known.what == authenticated::state::known)
-    return login_reply(*node, c.speaks, std::string(known.user->identity()), {});
+    return answer_for({ec::none, known.user->identity()});
   if (known.what == authenticated::state::refused)
-    return login_reply(*node, c.speaks, user, {ec::login_refused, std::string(known.error)});
-  auto answer = c.later([node, how = c.speaks, user](const outcome& result) {
-    return login_reply(*node, how, result.ok() && !result.text.empty() ? result.text : user,
-                       result);
-  });
+    return answer_for({ec::login_refused, std::string(known.error)});
+  auto answer = c.later(answer_for);
   request_check(*node, {.user = user, .password = password}, std::string(c.request.remote_ip),
                 std::move(answer));
   return std::nullopt;
@@ -120,10 +125,7 @@ reply login_reply(const node_context& node, dialect how, const std::string& iden
   auto* user = access.find(identity);
   if (user && !token.empty())
     return token_reply(token, access.token_seconds(), user->is_admin, user->name);
-  bool lacks_only_key = user && checked.ok();
-  if (!access.protects(access_scope::client))
-    return worthless_token(read_identity(identity).name);
-  if (lacks_only_key)
+  if (user && checked.ok())
     return done_reply(how,
                       {ec::unavailable, "the cluster has no key for tokens yet, please try again"});
   return done_reply(how, checked.ok() ? outcome{ec::login_refused, "user not found!"} : checked);
@@ -135,13 +137,13 @@ std::vector<api_call> login_calls() {
   constexpr auto log_in = "Returns a token for the name and the password of a user";
   constexpr auto create = "Creates the first administrator";
   return {
-    {post, "/v1/auth/login", login, v1, open_to_all, log_in},
-    {post, "/v1/auth/users/login", login, v1, open_to_all, log_in},
-    {post, "/v3/auth/user/login", login, result, open_to_all, log_in},
+    {post, "/v1/auth/login", user_api, login, v1, open_to_all, log_in},
+    {post, "/v1/auth/users/login", user_api, login, v1, open_to_all, log_in},
+    {post, "/v3/auth/user/login", user_api, login, result, open_to_all, log_in},
 
-    {post, "/v1/auth/admin", create_first_admin, v1, open_to_all, create},
-    {post, "/v1/auth/users/admin", create_first_admin, v1, open_to_all, create},
-    {post, "/v3/auth/user/admin", create_first_admin, result, open_to_all, create},
+    {post, "/v1/auth/admin", user_api, create_first_admin, v1, open_to_all, create},
+    {post, "/v1/auth/users/admin", user_api, create_first_admin, v1, open_to_all, create},
+    {post, "/v3/auth/user/admin", user_api, create_first_admin, result, open_to_all, create},
   };
 }
 

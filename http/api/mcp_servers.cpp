@@ -97,15 +97,17 @@ std::vector<api_call> mcp_calls() {
   constexpr call_details change{.ai = specified_mcp};
   constexpr call_details removal{.ai = protected_mcp};
   std::vector<api_call> calls;
-  for (auto [path, list] : {std::pair("/v3/admin/ai/mcp", "/v3/admin/ai/mcp/list"),
-                            std::pair("/v3/console/ai/mcp", "/v3/console/ai/mcp/list")}) {
-    calls.push_back({get, list, list_mcp, result, needs_ai, "Lists MCP servers", all});
-    calls.push_back({get, path, show_mcp, result, needs_ai, "Shows an MCP server", one});
-    calls.push_back({post, path, store_mcp, result, needs_ai, "Creates an MCP server", change});
-    calls.push_back({put, path, store_mcp, result, needs_ai,
-                     "Replaces or adds a version of an MCP server", change});
+  for (auto [api, path, list] :
+       {std::tuple(admin_api, "/v3/admin/ai/mcp", "/v3/admin/ai/mcp/list"),
+        std::tuple(console_api, "/v3/console/ai/mcp", "/v3/console/ai/mcp/list")}) {
+    calls.push_back({get, list, api, list_mcp, result, needs_ai, "Lists MCP servers", all});
+    calls.push_back({get, path, api, show_mcp, result, needs_ai, "Shows an MCP server", one});
     calls.push_back(
-      {del, path, remove_mcp, result, needs_ai, "Deletes an MCP server, or one version", removal});
+      {post, path, api, store_mcp, result, needs_ai, "Creates an MCP server", change});
+    calls.push_back({put, path, api, store_mcp, result, needs_ai,
+                     "Replaces or adds a version of an MCP server", change});
+    calls.push_back({del, path, api, remove_mcp, result, needs_ai,
+                     "Deletes an MCP server, or one version", removal});
   }
   return calls;
 }

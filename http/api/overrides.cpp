@@ -283,15 +283,15 @@ std::vector<api_call> override_calls() {
   using enum api_style;
   constexpr auto path = "/nacre/admin/overrides";
   return {
-    {get, path, show_overrides, own, needs_login(reveals::permitted),
+    {get, path, main_api, show_overrides, own, needs_login(reveals::permitted),
      "Weights, metadata and states that operators set for instances",
      call_details{.parameters = "service, offset, limit"}},
-    {put, path, change_overrides, own, needs_naming,
+    {put, path, main_api, change_overrides, own, needs_naming,
      "Takes instances offline, or changes their weight or metadata",
      call_details{.service = changed_service,
                   .parameters = "service or everywhere, namespaceId, instance, cluster, enabled, "
                                 "weight, metadata, reason, for, preview"}},
-    {del, path, change_overrides, own, needs_naming,
+    {del, path, main_api, change_overrides, own, needs_naming,
      "Gives instances back what their clients registered",
      call_details{.service = changed_service,
                   .parameters = "service or everywhere, namespaceId, instance, cluster, preview"}},

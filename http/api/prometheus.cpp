@@ -111,13 +111,14 @@ std::vector<api_call> metric_calls() {
   constexpr call_details discovery{.slow = always, .basic_login = true};
   constexpr auto list = "Lists instances for the service discovery of Prometheus";
   return {
-    {get, "/actuator/prometheus", show_metrics, v1, open_with_all_names,
+    {get, "/actuator/prometheus", main_api, show_metrics, v1, open_with_all_names,
      "Returns the metrics of this node"},
-    {get, "/prometheus", all_targets, v1, needs_login(reveals::permitted), list, discovery},
-    {get, "/prometheus/namespaceId/*", some_targets, v1, needs_login(reveals::permitted), list,
+    {get, "/prometheus", main_api, all_targets, v1, needs_login(reveals::permitted), list,
      discovery},
-    {get, "/prometheus/namespaceId/*/service/*", some_targets, v1, needs_login(reveals::permitted),
+    {get, "/prometheus/namespaceId/*", main_api, some_targets, v1, needs_login(reveals::permitted),
      list, discovery},
+    {get, "/prometheus/namespaceId/*/service/*", main_api, some_targets, v1,
+     needs_login(reveals::permitted), list, discovery},
   };
 }
 

@@ -60,17 +60,17 @@ std::vector<api_call> role_calls() {
   constexpr auto add = "Gives a role to a user";
   constexpr auto remove = "Takes a role from a user, or from all users";
   return {
-    {get, "/v1/auth/roles", list_roles, v1, needs_admin, list},
-    {get, "/v3/auth/role/list", list_roles, result, needs_admin, list},
+    {get, "/v1/auth/roles", user_api, list_roles, v1, needs_admin, list},
+    {get, "/v3/auth/role/list", user_api, list_roles, result, needs_admin, list},
 
-    {get, "/v1/auth/roles/search", search_roles, v1, needs_admin, search},
-    {get, "/v3/auth/role/search", search_roles, result, needs_admin, search},
+    {get, "/v1/auth/roles/search", user_api, search_roles, v1, needs_admin, search},
+    {get, "/v3/auth/role/search", user_api, search_roles, result, needs_admin, search},
 
-    {post, "/v1/auth/roles", add_role, rest_result, needs_admin, add},
-    {post, "/v3/auth/role", add_role, result, needs_admin, add},
+    {post, "/v1/auth/roles", user_api, add_role, rest_result, needs_admin, add},
+    {post, "/v3/auth/role", user_api, add_role, result, needs_admin, add},
 
-    {del, "/v1/auth/roles", delete_role, rest_result, needs_admin, remove},
-    {del, "/v3/auth/role", delete_role, result, needs_admin, remove},
+    {del, "/v1/auth/roles", user_api, delete_role, rest_result, needs_admin, remove},
+    {del, "/v3/auth/role", user_api, delete_role, result, needs_admin, remove},
   };
 }
 

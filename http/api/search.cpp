@@ -223,7 +223,7 @@ std::optional<reply> search_names(http_call& c) {
 
 std::vector<api_call> search_calls() {
   return {
-    {http_method::get, "/nacre/admin/search", search_names, api_style::own,
+    {http_method::get, "/nacre/admin/search", main_api, search_names, api_style::own,
      needs_login(reveals::permitted),
      "Services, configurations, IP addresses and namespaces whose name contains a text",
      call_details{.slow = always, .parameters = "text, namespaceId, limit"}},

@@ -255,14 +255,15 @@ std::vector<api_call> service_list_calls() {
   using enum http_method;
   using enum api_style;
   return {
-    {get, "/nacre/admin/services", list_with_problems, own, needs_login(reveals::permitted),
-     "The services of a namespace, those with problems first",
+    {get, "/nacre/admin/services", main_api, list_with_problems, own,
+     needs_login(reveals::permitted), "The services of a namespace, those with problems first",
      call_details{.slow = always,
                   .parameters = "namespaceId, text, only, sort, descending, offset, limit"}},
-    {get, "/nacre/admin/services/unavailable", list_outages, own, needs_login(reveals::permitted),
+    {get, "/nacre/admin/services/unavailable", main_api, list_outages, own,
+     needs_login(reveals::permitted),
      "The services of all namespaces that have no healthy instance online",
      call_details{.slow = always, .parameters = "limit"}},
-    {get, "/nacre/admin/services/subscribers", count_subscribers, own,
+    {get, "/nacre/admin/services/subscribers", main_api, count_subscribers, own,
      needs_login(reveals::permitted),
      "How many clients of this node have subscribed to each of these services",
      call_details{.parameters = "namespaceId, service (up to 100 times)"}},

@@ -151,13 +151,13 @@ std::vector<api_call> site_feed_calls() {
   using enum api_style;
   constexpr auto permitted = needs_login(reveals::permitted);
   return {
-    {get, service_feed_path, feed_services, own, permitted,
+    {get, service_feed_path, main_api, feed_services, own, permitted,
      "The lists of usable instances that have changed since the cursor",
      call_details{.basic_login = true, .parameters = "match, cursor"}},
-    {get, config_feed_path, feed_listings, own, permitted,
+    {get, config_feed_path, main_api, feed_listings, own, permitted,
      "The data ids of groups, each with a hash of its version",
      call_details{.basic_login = true, .parameters = "group"}},
-    {get, content_feed_path, feed_versions, own, needs_config,
+    {get, content_feed_path, main_api, feed_versions, own, needs_config,
      "The current versions of configurations in one group",
      call_details{.config = whole_group,
                   .basic_login = true,

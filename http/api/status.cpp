@@ -130,7 +130,7 @@ std::vector<api_call> status_calls() {
   using enum http_method;
   using enum api_style;
   return {
-    {get, "/nacre/admin/status", show_status, own, needs_login(reveals::nothing),
+    {get, "/nacre/admin/status", main_api, show_status, own, needs_login(reveals::nothing),
      "The health of the cluster, and what to do about problems"},
   };
 }

@@ -156,22 +156,22 @@ std::vector<api_call> store_calls() {
   constexpr auto admin_v3 = needs_resource("/v3/admin/core/ops");
   constexpr auto command = "Makes another member the leader, or removes a member";
   return {
-    {get, "/nacre/admin/store", show_store, own, needs_login(reveals::nothing),
+    {get, "/nacre/admin/store", main_api, show_store, own, needs_login(reveals::nothing),
      "The leader, the progress of each member, and the disk"},
-    {get, "/nacre/admin/store/copy", copy_store, own, needs_admin,
+    {get, "/nacre/admin/store/copy", main_api, copy_store, own, needs_admin,
      "A copy of the store, for nacre restore", call_details{.slow = always, .direct = true}},
-    {post, "/nacre/admin/store/remove", remove_dead_member, own, needs_admin,
+    {post, "/nacre/admin/store/remove", main_api, remove_dead_member, own, needs_admin,
      "Removes a member that will not return", call_details{.parameters = "member"}},
-    {post, "/nacre/admin/store/transfer", transfer, own, needs_admin,
+    {post, "/nacre/admin/store/transfer", main_api, transfer, own, needs_admin,
      "Makes another node the leader", call_details{.parameters = "to"}},
 
-    {get, "/v1/ns/raft/leader", show_leader, naming_v1, needs_login(reveals::nothing),
+    {get, "/v1/ns/raft/leader", main_api, show_leader, naming_v1, needs_login(reveals::nothing),
      "Shows the leader"},
 
-    {post, "/v1/core/ops/raft", run_command, rest_result, admin, command},
+    {post, "/v1/core/ops/raft", main_api, run_command, rest_result, admin, command},
     // Nacos answers with a `RestResult` in v2.
-    {post, "/v2/core/ops/raft", run_command, rest_result, admin, command},
-    {post, "/v3/admin/core/ops/raft", run_command, result, admin_v3, command},
+    {post, "/v2/core/ops/raft", main_api, run_command, rest_result, admin, command},
+    {post, "/v3/admin/core/ops/raft", admin_api, run_command, result, admin_v3, command},
   };
 }
 

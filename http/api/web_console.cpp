@@ -116,6 +116,7 @@ std::vector<api_call> console_file_calls(const api_environment& environment) {
     if (x.path != page_path)
       calls.push_back({http_method::get,
                        x.path,
+                       main_api,
                        send_file,
                        api_style::own,
                        open_to_all,

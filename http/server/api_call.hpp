@@ -63,12 +63,20 @@ struct call_details {
 /// For reads that are always slow.
 inline bool always(const http_call&) { return true; }
 
+// The APIs, as rows name them.
+inline constexpr auto main_api = access_scope::client;
+inline constexpr auto admin_api = access_scope::admin;
+inline constexpr auto console_api = access_scope::console;
+inline constexpr auto user_api = access_scope::users;
+
 /// A row of the API: everything that is known about a call before its handler runs.
 struct api_call {
   http_method method;
   /// Without the context path. The last segment, the one before, or the last and the third last can
   /// be `*`, which matches any text.
   std::string_view path;
+  /// The API whose switch protects the call. `is_protected` has the other reasons for a login.
+  access_scope scope;
   handler handle;
   api_style style;
   /// The login or permission that authentication requires. A row without it doesn't compile.
@@ -79,8 +87,6 @@ struct api_call {
 
   bool is_v3() const { return path.starts_with("/v3/"); }
   bool is_naming() const { return style == api_style::naming_v1 || style == api_style::naming; }
-  /// The setting that decides whether callers need a login.
-  access_scope scope() const;
   dialect speaks() const;
   std::string_view shown_path() const { return more.shown_as.empty() ? path : more.shown_as; }
   std::string_view counted_path() const { return more.counted_as.empty() ? path : more.counted_as; }

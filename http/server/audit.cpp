@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/access/audit_text.hpp"
+#include "protocol/request_sizes.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 
@@ -26,7 +27,8 @@ bool may_be_password(const http_call& c, const std::string& username) {
 
 std::string text_of(const http_call& c) {
   auto& request = c.request;
-  json_document body(request.body.starts_with('{') ? request.body : "{}");
+  bool is_short_json = request.body.starts_with('{') && request.body.size() <= short_body_bytes;
+  json_document body(is_short_json ? request.body : "{}");
   auto find = [&](std::string_view name) -> std::optional<std::string> {
     auto value = c.params.joined(name);
     if (!value)

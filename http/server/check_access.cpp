@@ -3,7 +3,7 @@
 #include "actors/access/log_refusal.hpp"
 #include "actors/distro/readiness.hpp"
 #include "config/base64.hpp"
-#include "http/server/internal_read.hpp"
+#include "http/server/router.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -93,10 +93,24 @@ credentials basic_login(http_call& c) {
 
 } // namespace
 
+bool is_protected(const http_call& c, const api_call& row) {
+  auto& access = c.context().access.table;
+  if (!access.is_enabled())
+    return row.scope == user_api;
+  if (access.protects(row.scope) || access.protects(c.routes->port()))
+    return true;
+  // The node that has passed the request on may have received it on its console port.
+  if (auto* x = c.internal(); x && x->is_relayed && !x->caller.unrestricted)
+    return true;
+  return row.needs.what == protection::kind::admin
+         && (access.protects(main_api) || access.protects(admin_api)
+             || access.protects(console_api));
+}
+
 credentials login_of(http_call& c, const api_call& found) {
   auto login = c.credentials();
   // Here, the parameters `username` and `password` describe the user to change, not the caller.
-  if (found.scope() == access_scope::users && login.token.empty())
+  if (found.scope == user_api && login.token.empty())
     return {.user = c.request.username, .password = c.request.password};
   if (found.more.basic_login && login.token.empty() && login.user.empty())
     return basic_login(c);

@@ -13,6 +13,10 @@ namespace nacre {
 /// The result of a password check that a request has waited for.
 enum class login_result : std::uint8_t { none, right, wrong };
 
+/// Whether callers of `row` need a login, unless it is open to all. The switch of its API or that
+/// of the port asks for one, and any switch does for the calls of administrators.
+bool is_protected(const http_call& c, const api_call& row);
+
 /// What the request contains to prove who sent it. Valid as long as `c`.
 credentials login_of(http_call& c, const api_call& found);
 

@@ -49,6 +49,8 @@ public:
       complete_if_dropped();
   }
 
+  bool is_awaited() const override { return !sink_->client_has_left(); }
+
 private:
   void deliver(outcome result) override {
     audit_.finish(result);

@@ -12,7 +12,7 @@ using namespace std::string_view_literals;
 namespace {
 
 /// Up to this size, copying the body after the head is cheaper than sending them as a list.
-constexpr std::size_t short_body_bytes = 8 * 1024;
+constexpr std::size_t copied_body_bytes = 8 * 1024;
 
 /// Enough for the head of nearly all responses.
 constexpr std::size_t head_bytes = 256;
@@ -47,7 +47,7 @@ std::string head_of(const reply& answer, const outgoing_response::format& how,
 } // namespace
 
 outgoing_response::outgoing_response(reply&& answer, format how) {
-  bool is_short = !answer.stream && answer.body_size() <= short_body_bytes;
+  bool is_short = !answer.stream && answer.body_size() <= copied_body_bytes;
   head_ = head_of(answer, how, head_bytes + (is_short ? answer.body_size() : 0));
   if (!how.without_body && is_short) {
     head_.append(answer.body);

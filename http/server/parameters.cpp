@@ -5,11 +5,22 @@
 #include <utility>
 
 #include "http/server/multipart.hpp"
+#include "protocol/request_sizes.hpp"
+#include "protocol/text/json_outline.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
 
 namespace {
+
+/// The corrected copy of a text that is not UTF-8 can have three times its size.
+constexpr std::size_t invalid_bytes_max = 1024 * 1024;
+
+bool can_have_login(std::string_view key, std::string_view value) {
+  return value.size() <= short_body_bytes
+         && (key == "accessToken" || key == "Authorization" || key == "username"
+             || key == "password");
+}
 
 /// The value of each hexadecimal digit, -1 for other characters.
 constexpr auto hex_digits = [] {
@@ -117,10 +128,12 @@ void parameters::index(std::size_t i) {
 }
 
 void parameters::make_valid(std::uint32_t& begin, std::uint32_t& size) {
-  auto text = storage_.substr(begin, size);
-  make_valid_utf8(text);
-  if (storage_.compare(begin, size, text) == 0)
+  if (is_valid_utf8(std::string_view(storage_).substr(begin, size)))
     return;
+  invalid_bytes_ += size;
+  // Beyond the limit, `why_too_large` refuses the request.
+  auto text = storage_.substr(begin, invalid_bytes_ <= invalid_bytes_max ? size : 0);
+  make_valid_utf8(text);
   begin = static_cast<std::uint32_t>(storage_.size());
   size = static_cast<std::uint32_t>(text.size());
   storage_ += text;
@@ -153,6 +166,43 @@ bool parameters::add_multipart(std::string_view body, std::string_view boundary)
   for (auto& x : *fields)
     add(x.name, x.value);
   return true;
+}
+
+void parameters::add_login_of_urlencoded(std::string_view text) {
+  for (std::size_t i = 0; i < count_max && !text.empty(); ++i) {
+    text.remove_prefix(std::min(text.find_first_not_of('&'), text.size()));
+    auto field = text.substr(0, text.find('&'));
+    text.remove_prefix(field.size());
+    if (auto key = field.substr(0, field.find('=')); can_have_login(key, field) && !find(key))
+      add_urlencoded(field);
+  }
+}
+
+void parameters::add_login_of_multipart(std::string_view body, std::string_view boundary) {
+  if (auto fields = read_multipart(body, boundary))
+    for (auto& x : *fields)
+      if (!x.is_file && can_have_login(x.name, x.value) && !find(x.name))
+        add(x.name, x.value);
+}
+
+std::string parameters::why_too_large(std::size_t bytes_max) const {
+  if (invalid_bytes_ > invalid_bytes_max)
+    return "a parameter is not UTF-8 text";
+  std::size_t values = 0;
+  for (auto& x : entries_) {
+    auto key = key_of(x);
+    if (key == "content")
+      continue;
+    std::size_t bytes = 0; // `joined` returns all values of a key together
+    for (auto value : all(key))
+      bytes += value.size();
+    if (bytes > bytes_max)
+      return "the parameter '" + shortened(key, 64) + "' has more than " + std::to_string(bytes_max)
+             + " bytes";
+    if (auto value = trim(value_of(x)); value.starts_with('{') || value.starts_with('['))
+      values += count_json_values(value);
+  }
+  return values > request_values_max ? std::string(too_many_values) : std::string();
 }
 
 const parameters::entry* parameters::search(std::string_view key, std::size_t from) const {

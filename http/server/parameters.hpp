@@ -26,6 +26,15 @@ public:
   /// @returns false, and adds nothing, if the form is incomplete or has too many fields
   bool add_multipart(std::string_view body, std::string_view boundary);
 
+  /// Adds only the fields of a form that can have a login, which is cheap however long the form is.
+  void add_login_of_urlencoded(std::string_view text);
+  void add_login_of_multipart(std::string_view body, std::string_view boundary);
+
+  /// Why a handler must not get these parameters, because they would need too much memory. Empty if
+  /// it may.
+  /// @param bytes_max for each key except `content`, which is never parsed
+  std::string why_too_large(std::size_t bytes_max) const;
+
   /// The first value of `key`, or nothing if there is none.
   std::optional<std::string_view> find(std::string_view key) const {
     auto* x = first(key);
@@ -80,6 +89,8 @@ private:
   /// The decoded keys and values.
   std::string storage_;
   boost::container::small_vector<entry, 16> entries_;
+  /// The size of the keys and values that were not UTF-8.
+  std::size_t invalid_bytes_ = 0;
   /// The first entry of each bucket, counted from 1. 0 if it has none.
   std::array<std::uint16_t, buckets> first_of_bucket_{};
 };

@@ -13,7 +13,7 @@ namespace nacre {
 namespace {
 
 /// Only these calls can be relayed.
-constexpr std::string_view admin_api = "/nacre/admin/";
+constexpr std::string_view own_api = "/nacre/admin/";
 
 using node_answers = std::vector<node_answer>;
 
@@ -30,11 +30,11 @@ std::string parameters_of(const http_request& x) {
 }
 
 read_query query_of(http_call& c) {
-  auto path = c.request.uri.substr(c.request.uri.find(admin_api));
+  auto path = c.request.uri.substr(c.request.uri.find(own_api));
   read_query x{0, std::string(name_of(c.request.method)), std::string(path),
                parameters_of(c.request), reader_of(c)};
   // The other node may ask for a login although this one doesn't.
-  if (!c.context().access.table.protects(c.row->scope()))
+  if (!is_protected(c, *c.row))
     x.caller.unrestricted = true;
   return x;
 }
@@ -70,7 +70,7 @@ reply all_answers(const node_answers& nodes) {
 
 bool names_other_node(const http_call& c) {
   bool can_ask = is_read(c.request.method) || c.row->more.for_any_node;
-  if (!can_ask || !c.row->path.starts_with(admin_api) || (c.internal() && c.internal()->is_relayed))
+  if (!can_ask || !c.row->path.starts_with(own_api) || (c.internal() && c.internal()->is_relayed))
     return false;
   auto node = c.optional("node");
   if (node == "all" && !is_read(c.request.method))

@@ -8,8 +8,8 @@
 #include "http/server/filters.hpp"
 #include "http/server/kept_request.hpp"
 #include "http/server/live_reads.hpp"
-#include "http/server/multipart.hpp"
 #include "http/server/relay.hpp"
+#include "http/server/request_body.hpp"
 #include "http/server/web_pages.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/text.hpp"
@@ -32,26 +32,6 @@ reply not_found(const http_call& c, bool in_context) {
   return x;
 }
 
-/// Reads the parameters of the query and of a form in the body.
-/// @returns an error text if they are invalid
-std::optional<std::string_view> read_parameters(http_call& c) {
-  constexpr std::string_view too_many = "the request has too many parameters";
-  auto& request = c.request;
-  if (!request.query.empty() && !c.params.add_urlencoded(request.query))
-    return too_many;
-  // The body of a GET request has no meaning.
-  if (request.body.empty() || is_read(request.method))
-    return std::nullopt;
-  if (starts_with_ignore_case(request.content_type, "application/x-www-form-urlencoded")
-      && !c.params.add_urlencoded(request.body))
-    return too_many;
-  if (starts_with_ignore_case(request.content_type, "multipart/form-data")
-      && !c.params.add_multipart(request.body,
-                                 header_attribute(request.content_type, "boundary").value_or("")))
-    return "the multipart form is incomplete or has too many fields";
-  return std::nullopt;
-}
-
 /// 405 with the methods that the path supports (RFC 9110 §15.5.6).
 reply method_not_allowed(const http_request& request, const path_calls& found) {
   auto x = container_error(
@@ -67,6 +47,8 @@ reply method_not_allowed(const http_request& request, const path_calls& found) {
   x.more_headers += "\r\n";
   return x;
 }
+
+bool is_naming_v1(std::string_view path) { return path.starts_with("/v1/ns/") || path == "/v1/ns"; }
 
 bool wants_confirmation(const http_call& c) {
   return is_read(c.request.method) && c.optional("consistency") == "linearizable";
@@ -109,8 +91,10 @@ private:
   detours then_;
 };
 
-router::router(api_environment environment, api_table calls, std::vector<std::string> context_paths)
+router::router(api_environment environment, api_table calls, std::vector<std::string> context_paths,
+               access_scope port)
   : env_(std::move(environment)),
+    port_(port),
     calls_(std::move(calls)),
     context_paths_(std::move(context_paths)),
     live_(std::make_shared<live_reads>(env_.context)) {
@@ -119,7 +103,8 @@ router::router(api_environment environment, api_table calls, std::vector<std::st
 }
 
 router::router(api_environment environment, void (*more)(api_table&))
-  : router(environment, api_table(all_calls()), {environment.context->options.http.context_path}) {
+  : router(environment, api_table(all_calls()), {environment.context->options.http.context_path},
+           main_api) {
   if (more)
     more(calls_);
 }
@@ -130,7 +115,7 @@ router router::for_console(api_environment environment) {
   // The longer one first, because it may be below the other.
   if (paths[1].size() > paths[0].size())
     std::swap(paths[0], paths[1]);
-  return {environment, api_table(console_calls()), std::move(paths)};
+  return {environment, api_table(console_calls()), std::move(paths), console_api};
 }
 
 std::optional<reply> router::read_aside(const http_call& c, detours made,
@@ -199,8 +184,7 @@ std::optional<reply> router::check_and_call(http_call& c, const api_call& found,
   if (!is_read(c.request.method))
     if (auto refused = refuse_foreign_page(c.request, c.context().options.http.allowed_origins))
       return refused;
-  if (found.needs.what != protection::kind::open
-      && c.context().access.table.protects(found.scope())) {
+  if (found.needs.what != protection::kind::open && is_protected(c, found)) {
     auto login = login_of(c, found);
     auto who = sender_of(c, login, made.login);
     if (who.what == authenticated::state::unchecked)
@@ -216,13 +200,22 @@ std::optional<reply> router::check_and_call(http_call& c, const api_call& found,
 
 std::optional<reply> router::filter_and_call(http_call& c, std::string_view path,
                                              detours made) const {
-  bool naming_v1 = path.starts_with("/v1/ns/") || path == "/v1/ns";
-  if (naming_v1) {
+  if (is_naming_v1(path)) {
     if (auto refused = revise_traffic(c))
       return refused;
     if (auto refused = read_service_name(c))
       return refused;
   }
+  if (auto refused = find_row(c, path, made))
+    return refused;
+  // "There is no such configuration" would make clients delete their own copy.
+  if (auto refused = refuse_unready(c))
+    return refused;
+  return check_and_call(c, *c.row, made);
+}
+
+std::optional<reply> router::find_row(http_call& c, std::string_view path, detours made) const {
+  bool naming_v1 = is_naming_v1(path);
   auto calls = calls_.find(path);
   if (!made.aside && c.sink())
     c.sink()->route_path = calls ? calls->counted_path() : std::string_view();
@@ -238,10 +231,32 @@ std::optional<reply> router::filter_and_call(http_call& c, std::string_view path
   if (!c.row)
     return method_not_allowed(c.request, *calls);
   c.speaks = c.row->speaks();
-  // "There is no such configuration" would make clients delete their own copy.
-  if (auto refused = refuse_unready(c))
+  return std::nullopt;
+}
+
+std::optional<reply> router::answer_long(http_call& c, std::string_view path, detours made) const {
+  if (auto refused = find_row(c, path, made))
     return refused;
-  return check_and_call(c, *c.row, made);
+  auto& row = *c.row;
+  c.more_headers = row.more.headers;
+  c.audit = audited_before_handler(c.request, row.needs);
+  if (row.needs.what == protection::kind::open) {
+    if (c.context().access.table.is_enabled())
+      return container_error(413, "the body is too long for this call", c.request.uri);
+  } else if (is_protected(c, row)) {
+    read_login_parameters(c);
+    auto login = login_of(c, row);
+    auto who = sender_of(c, login, made.login);
+    if (who.what == authenticated::state::unchecked)
+      return check_password(c, login, made);
+    if (!who.user)
+      return check_access(c, row, who);
+    c.params = {};
+  }
+  auto turn = c.context().memory.turn_for(c.request.body.size());
+  if (auto refused = read_parameters(c))
+    return refused;
+  return filter_and_call(c, path, made);
 }
 
 std::optional<std::string_view> router::context_of(std::string_view path) const {
@@ -263,8 +278,10 @@ std::optional<reply> router::answer(http_call& c, detours made) const {
     path.remove_suffix(1);
   if (auto allowed = answer_preflight(request, c.context().options.http.allowed_origins))
     return allowed;
-  if (auto complaint = read_parameters(c))
-    return container_error(400, *complaint, request.uri);
+  if (has_long_body(request))
+    return answer_long(c, path, made);
+  if (auto refused = read_parameters(c))
+    return refused;
   return filter_and_call(c, path, made);
 }
 

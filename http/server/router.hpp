@@ -26,6 +26,9 @@ public:
   /// its own, and below `/nacos`.
   static router for_console(api_environment environment);
 
+  /// The API whose switch protects all calls on this port.
+  access_scope port() const { return port_; }
+
   connection_part& connections() const { return env_.context->connections; }
 
   /// Null in tests without a server.
@@ -37,7 +40,7 @@ public:
   /// Limits the memory of responses that clients have not read yet.
   address_budget& answers() const { return env_.context->memory.answers; }
 
-  /// Limits the memory of incomplete request bodies.
+  /// Limits the memory of requests that are incomplete or wait.
   address_budget& bodies() const { return env_.context->memory.bodies; }
 
   /// @returns the answer, or nothing if `sink` gets it later
@@ -55,7 +58,8 @@ public:
 private:
   class waiting_request;
 
-  router(api_environment environment, api_table calls, std::vector<std::string> context_paths);
+  router(api_environment environment, api_table calls, std::vector<std::string> context_paths,
+         access_scope port);
 
   /// A request can be interrupted and handled again later. This says which steps are done.
   struct detours {
@@ -75,8 +79,12 @@ private:
   std::optional<reply> answer(http_call& c, detours made) const;
   /// The first context path that `path` is below.
   std::optional<std::string_view> context_of(std::string_view path) const;
-  /// @param path without the context path
+  // In these three, `path` is without the context path.
+  /// Reads a long body only if its sender is known.
+  std::optional<reply> answer_long(http_call& c, std::string_view path, detours made) const;
   std::optional<reply> filter_and_call(http_call& c, std::string_view path, detours made) const;
+  /// Sets `c.row`. @returns the error if there is none
+  std::optional<reply> find_row(http_call& c, std::string_view path, detours made) const;
   /// Refuses the request if its sender may not send it. Otherwise passes it to `call`.
   std::optional<reply> check_and_call(http_call& c, const api_call& found, detours made) const;
   /// Handles the request again once its password has been checked.
@@ -89,6 +97,7 @@ private:
                                   const background_queue& queue) const;
 
   api_environment env_;
+  access_scope port_;
   api_table calls_;
   std::vector<std::string> context_paths_;
   std::shared_ptr<live_reads> live_;

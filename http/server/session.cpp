@@ -10,6 +10,7 @@
 #include "http/server/outgoing_response.hpp"
 #include "http/server/server.hpp"
 #include "http/server/web_pages.hpp"
+#include "protocol/request_sizes.hpp"
 
 namespace nacre {
 
@@ -21,9 +22,6 @@ constexpr std::size_t read_bytes = 16 * 1024;
 /// The budget counts longer responses before they are sent. Shorter ones usually fit into the
 /// kernel's buffer.
 constexpr std::size_t long_answer_bytes = 64 * 1024;
-
-/// The budget counts only longer incomplete requests, because nearly all requests are shorter.
-constexpr std::size_t short_request_bytes = 8 * 1024;
 
 /// How much data of a refused client is read and ignored, so that it can receive the response.
 constexpr std::size_t discarded_bytes_max = 8 * 1024 * 1024;
@@ -145,7 +143,7 @@ void http_session::take(std::string_view bytes) {
   auto searched = unread_.size() - std::min(unread_.size(), head_end.size());
   unread_ += bytes;
   // Parsing a long head after each of its pieces would take quadratic time.
-  bool is_long_part = has_part_ && !request_->has_head() && unread_.size() > short_request_bytes
+  bool is_long_part = has_part_ && !request_->has_head() && unread_.size() > free_request_bytes
                       && unread_.size() <= server_.options().header_bytes_max;
   if (is_long_part && unread_.find(head_end, searched) == unread_.npos)
     return hold_or_refuse();
@@ -191,20 +189,13 @@ void http_session::handle() {
 }
 
 void http_session::hold_or_refuse() {
-  if (unread_.size() + request_->held_length() <= short_request_bytes)
+  if (unread_.size() + request_->held_length() <= free_request_bytes)
     return;
   auto size = unread_.capacity() + request_->held_bytes();
-  if (held_ && size <= held_->size())
-    return;
-  auto& budget = server_.routes().bodies();
-  if (held_) {
-    if (budget.extend(*held_, size - held_->size()))
-      return;
-  } else if (auto share = budget.take(remote_ip_, size)) {
-    held_ = std::make_unique<address_budget::share>(std::move(share));
-    return;
-  }
-  refuse(503, "too many incomplete requests");
+  if (!held_)
+    held_ = std::make_unique<address_budget::share>();
+  if (size > held_->size() && !server_.routes().bodies().resize(*held_, remote_ip_, size))
+    refuse(503, "too many incomplete requests");
 }
 
 void http_session::drop_request() {

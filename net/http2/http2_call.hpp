@@ -92,6 +92,9 @@ protected:
   /// The call has started.
   virtual void on_begin() {}
 
+  /// Whether the call is useless until its first message arrives.
+  virtual bool is_unary() const { return false; }
+
   /// The peer has sent a message. The view is valid only until this function returns.
   virtual void on_message(std::string_view message) = 0;
 
@@ -123,6 +126,8 @@ private:
   /// Bytes kept of an incomplete message, as counted by the session.
   std::size_t held_ = 0;
   std::optional<steady_time> deadline_;
+  /// When the message that the call waits for must be complete.
+  steady_time message_due_ = steady_time::max();
   call_status status_;
   std::int32_t stream_ = 0;
   bool headers_sent_ = false;

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <atomic>
 #include <cstddef>
 #include <cstdint>
 
@@ -26,11 +25,11 @@ struct http2_limits {
   std::size_t partial_bytes_max = 32 * 1024 * 1024;
   /// Per other connection.
   std::size_t stranger_partial_bytes_max = 4 * 1024 * 1024;
-  /// In total. Connections that are not registered may use a quarter of it.
-  std::size_t all_partial_bytes_max = 256 * 1024 * 1024;
 
   /// Time until the peer must have started to speak HTTP/2, including the TLS handshake.
   milliseconds handshake_timeout{5'000};
+  /// Time for the rest of a message, and for the request of a unary call.
+  milliseconds message_timeout{60'000};
   /// A connection that is not registered is closed after this time without a call.
   milliseconds stranger_idle{60'000};
   /// A ping is sent after this time without data from the peer.
@@ -39,36 +38,13 @@ struct http2_limits {
   milliseconds keepalive_timeout{20'000};
 };
 
-/// Limits the bytes that all connections of a port keep together. Any thread.
-class byte_pool {
-public:
-  explicit byte_pool(std::size_t max) : max_(max) {}
-
-  /// @param part divides the limit for this call: 4 means that only a quarter may be in use
-  /// @returns false at the limit
-  bool take(std::size_t bytes, std::size_t part = 1) {
-    if (used_.fetch_add(bytes) + bytes <= max_ / part)
-      return true;
-    used_ -= bytes;
-    return false;
-  }
-  void give_back(std::size_t bytes) { used_ -= bytes; }
-
-  std::size_t used() const { return used_; }
-
-private:
-  const std::size_t max_;
-  std::atomic<std::size_t> used_{0};
-};
-
 /// Shared by all connections of one port.
 struct http2_common {
   /// @param counted must outlive this object
   http2_common(const http2_limits& bounds, port_counters& counted)
-    : limits(bounds), partial(bounds.all_partial_bytes_max), counters(counted) {}
+    : limits(bounds), counters(counted) {}
 
   const http2_limits limits;
-  byte_pool partial;
   port_counters& counters;
   /// Limits how often the faults of peers are logged.
   log_limiter faults;

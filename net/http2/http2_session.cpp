@@ -8,6 +8,7 @@
 #include "net/http2/http2_callbacks.hpp"
 #include "net/http2/queued_message.hpp"
 #include "net/http2/sent_header.hpp"
+#include "protocol/request_sizes.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -163,8 +164,11 @@ void http2_session::check_deadlines(steady_time now) {
     auto* next = call->next_;
     if (call->deadline_ && *call->deadline_ <= now)
       fail_call(*call, {status_code::deadline_exceeded, "the deadline has passed"});
+    else if (call->message_due_ <= now && !call->ignores_input_)
+      fail_call(*call, {status_code::deadline_exceeded, "the message has not arrived in time"});
     else
-      has_deadlines_ = has_deadlines_ || call->deadline_;
+      has_deadlines_ =
+        has_deadlines_ || call->deadline_ || call->message_due_ != steady_time::max();
     call = next;
   }
 }
@@ -173,7 +177,7 @@ void http2_session::check_deadlines(steady_time now) {
 
 bool http2_session::receive(std::string_view bytes, steady_time now) {
   now_ = now;
-  taken_ = 0;
+  taken_ = handled_ = 0;
   if (failed_)
     return false;
   bool first = !begun_;
@@ -293,8 +297,12 @@ void http2_session::on_request(std::int32_t stream, bool has_ended) {
   }
   if (head->has_unknown_encoding)
     return refuse(stream, {status_code::unimplemented, "grpc-encoding must be gzip or identity"});
+  if (!hold(calls_ + 1, partial_))
+    return refuse(stream, {status_code::resource_exhausted, "too many requests in flight"});
   auto call = handler_->take_call(head->route);
   attach(call, stream);
+  if (call->is_unary())
+    await_message(*call);
   if (head->packs)
     call->reader_.expect_gzip();
   call->sends_gzip_ = head->packs;
@@ -337,24 +345,37 @@ void http2_session::refuse(std::int32_t stream, const call_status& status,
 
 // --- receiving ---
 
-bool http2_session::hold_partial(http2_call& call, std::size_t bytes) {
-  auto before = std::exchange(call.held_, bytes);
-  if (bytes <= before) {
-    partial_ -= before - bytes;
-    common_.partial.give_back(before - bytes);
-    return true;
-  }
-  auto& limits = common_.limits;
-  bool known = !handler_ || handler_->is_known();
-  auto max = known ? limits.partial_bytes_max : limits.stranger_partial_bytes_max;
-  auto more = bytes - before;
-  constexpr std::size_t part_of_strangers = 4;
-  if (partial_ + more > max || !common_.partial.take(more, known ? 1 : part_of_strangers)) {
-    call.held_ = before;
+bool http2_session::hold(std::size_t calls, std::size_t partial) {
+  constexpr std::size_t bytes_of_call = 640; // with the stream of nghttp2
+  // In steps, so that a client with many calls at a time rarely changes the result.
+  constexpr std::size_t step = 4 * 1024;
+  auto used = calls * bytes_of_call + partial;
+  auto bytes =
+    used <= free_request_bytes ? 0 : (used - free_request_bytes + step - 1) / step * step;
+  if (bytes != held_ && handler_ && !handler_->hold(bytes))
     return false;
-  }
-  partial_ += more;
+  held_ = bytes;
   return true;
+}
+
+bool http2_session::hold_partial(http2_call& call, std::size_t bytes) {
+  auto partial = partial_ - call.held_ + bytes;
+  if (bytes > call.held_) {
+    auto& limits = common_.limits;
+    bool known = !handler_ || handler_->is_known();
+    if (partial > (known ? limits.partial_bytes_max : limits.stranger_partial_bytes_max))
+      return false;
+  }
+  if (!hold(calls_, partial))
+    return false;
+  call.held_ = bytes;
+  partial_ = partial;
+  return true;
+}
+
+void http2_session::await_message(http2_call& call) {
+  call.message_due_ = std::min(call.message_due_, now_ + common_.limits.message_timeout);
+  has_deadlines_ = true;
 }
 
 bool http2_session::on_data(std::int32_t stream, std::string_view bytes) {
@@ -362,25 +383,32 @@ bool http2_session::on_data(std::int32_t stream, std::string_view bytes) {
   if (call && !call->ignores_input_) // otherwise the call is over
     take_data(*call, bytes);
   constexpr std::size_t waiting_bytes = 256 * 1024;
-  has_paused_ = handler_ && unsent_ > unsent_before_ + waiting_bytes;
+  has_paused_ = handler_ && (unsent_ > unsent_before_ + waiting_bytes || has_worked_long());
   return has_paused_;
 }
 
 void http2_session::take_data(http2_call& of, std::string_view bytes) {
   auto* call = &of;
-  auto hold = call->shared_from_this();
+  auto alive = call->shared_from_this();
   auto wrong = call->reader_.read(bytes, [&](std::string_view message) {
+    handled_ += message.size();
+    call->message_due_ = steady_time::max();
     if (!call->is_over() && !call->ignores_input_)
       call->on_message(message);
   });
+  if (wrong && call->reader_.was_packed())
+    handled_ += turn_bytes + 1; // it may have failed at the end of a long decompression
   if (call->is_over() || call->ignores_input_)
     return call->reader_.clear();
+  if (handler_ && call->reader_.is_inside_message())
+    await_message(*call);
   if (!wrong && !hold_partial(*call, call->reader_.kept())) {
     ++common_.counters.partial_refused;
     wrong = {status_code::resource_exhausted, "too much data in incomplete messages"};
   }
   if (wrong) {
     call->reader_.clear();
+    hold_partial(*call, 0);
     fail_call(*call, *wrong);
   }
 }
@@ -397,7 +425,7 @@ void http2_session::on_half_close(std::int32_t stream) {
   }
   if (!call || call->ignores_input_)
     return;
-  auto hold = call->shared_from_this();
+  auto alive = call->shared_from_this();
   if (call->reader_.is_inside_message())
     return fail_call(*call, {status_code::internal, "the stream ended within a message"});
   call->on_half_close();
@@ -454,7 +482,7 @@ void http2_session::end_call(http2_call& call, const call_status& status) {
 
 void http2_session::fail_call(http2_call& call, const call_status& status) {
   auto stream = call.stream_;
-  auto hold = call.shared_from_this();
+  auto alive = call.shared_from_this();
   if (!handler_ || (call.headers_sent_ && (call.offset_ > 0 || window_of(stream) == 0))) {
     cut_off(call, status);
   } else if (!call.headers_sent_) {
@@ -490,7 +518,7 @@ void http2_session::cancel(http2_call& call) {
 
 void http2_session::cut_off(http2_call& call, const call_status& status) {
   auto stream = call.stream_;
-  auto hold = call.shared_from_this();
+  auto alive = call.shared_from_this();
   end_call(call, status);
   if (failed_)
     return;

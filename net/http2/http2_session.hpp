@@ -29,6 +29,10 @@ public:
 
   /// Whether the peer is a registered client or another node, which may use more memory.
   virtual bool is_known() const = 0;
+
+  /// The open calls and incomplete messages of the connection need this much more than a quiet one.
+  /// @returns false to refuse more than before
+  virtual bool hold(std::size_t /*bytes*/) { return true; }
 };
 
 /// Sends the bytes of a session to the peer.
@@ -69,9 +73,12 @@ public:
 
   std::size_t taken() const { return taken_; }
 
-  /// Whether `receive` stopped because too many answers wait to be sent. Call `receive` again with
-  /// the remaining bytes after yielding to other connections.
+  /// Whether `receive` stopped because too many answers wait to be sent, or after long messages.
+  /// Call `receive` again with the remaining bytes after yielding to other connections.
   bool has_paused() const { return has_paused_; }
+
+  /// Whether the last `receive` has handled long messages, counted after decompression.
+  bool has_worked_long() const { return handled_ > turn_bytes; }
 
   /// Appends bytes to send, about `bytes_max` at most.
   void collect(std::string& out, std::size_t bytes_max);
@@ -126,6 +133,8 @@ private:
   friend class http2_call;
   friend struct http2_session_events;
   struct callbacks;
+
+  static constexpr std::size_t turn_bytes = 256 * 1024;
 
   /// The headers of a call, while they arrive.
   struct incoming_head {
@@ -191,6 +200,10 @@ private:
   /// Records how many bytes are kept of an incomplete message.
   /// @returns false if that exceeds a limit, and then changes nothing
   bool hold_partial(http2_call& call, std::size_t bytes);
+  /// Has the handler count the memory of this many calls and bytes of incomplete messages.
+  /// @returns false if it refuses
+  bool hold(std::size_t calls, std::size_t partial);
+  void await_message(http2_call& call);
 
   void send_headers(http2_call& call);
   void send(http2_call& call, outgoing_message message);
@@ -224,8 +237,11 @@ private:
   std::size_t calls_ = 0;
   std::size_t unsent_ = 0;
   std::size_t partial_ = 0;
-  /// Number of bytes that the last `receive` processed.
+  /// What the handler has counted.
+  std::size_t held_ = 0;
+  /// Number of bytes that the last `receive` processed, and the size of their messages.
   std::size_t taken_ = 0;
+  std::size_t handled_ = 0;
   std::size_t unsent_before_ = 0;
   /// The last stream that the client opened.
   std::int32_t last_stream_ = 0;

@@ -49,10 +49,14 @@ std::optional<std::string_view> message_reader::read_body(std::string_view& byte
 std::optional<call_status> message_reader::unpack(std::string_view& message) {
   if (!packed_)
     return std::nullopt;
-  auto text = gzip_unpacked(message, bytes_max_);
+  bool is_too_large = false;
+  auto text = gzip_unpacked(message, bytes_max_, &is_too_large);
+  if (is_too_large)
+    return call_status{status_code::resource_exhausted,
+                       "decompressed gRPC message exceeds maximum size "
+                         + std::to_string(bytes_max_)};
   if (!text)
-    return call_status{status_code::internal,
-                       "the message can't be decompressed, or is too large then"};
+    return call_status{status_code::internal, "the message can't be decompressed"};
   partial_ = std::move(*text);
   message = partial_;
   return std::nullopt;

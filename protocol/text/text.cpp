@@ -51,7 +51,7 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
   if (text.empty())
     return parts;
   for (;;) {
-    auto end = text.find(separator);
+    auto end = parts.size() + 1 < split_parts_max ? text.find(separator) : text.npos;
     parts.push_back(text.substr(0, end));
     if (end == std::string_view::npos)
       return parts;

@@ -42,7 +42,11 @@ std::size_t find_ignore_case(std::string_view text, std::string_view part);
 /// Whether `text` contains only white space.
 inline bool is_blank(std::string_view text) { return trim(text).empty(); }
 
-/// Returns the parts between separators. An empty text has no parts.
+/// A part needs more memory than its separator, so no text may have any number of them.
+inline constexpr std::size_t split_parts_max = 100'000;
+
+/// Returns the parts between separators. An empty text has no parts. If there are too many, the
+/// last one has the rest of the text.
 std::vector<std::string_view> split(std::string_view text, char separator);
 
 /// Matches a simplified regular expression in linear time: splits `expression` at each `.*`, and

@@ -69,8 +69,15 @@ struct fuzzed_taker final : call_handler {
   int route_of(std::string_view path) const override { return path == "/echo" ? 0 : -1; }
   http2_call_ptr take_call(int) override { return std::make_shared<fuzzed_call>(how); }
   bool is_known() const override { return how == manner::stream; }
+  bool hold(std::size_t bytes) override {
+    constexpr std::size_t held_max = 256 * 1024;
+    if (bytes <= held_max)
+      held = bytes;
+    return bytes <= held_max;
+  }
 
   const manner how;
+  std::size_t held = 0;
 };
 
 struct fuzzed_owner final : session_owner {
@@ -85,7 +92,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   constexpr std::size_t slice_bytes_max = 16 * 1024;
   auto step = std::size_t(1) << (data[0] % 15);
   http2_limits limits;
-  limits.all_partial_bytes_max = 1024 * 1024;
   port_counters counters;
   http2_common common(limits, counters);
   fuzzed_taker handler(static_cast<manner>(data[1] % 5));
@@ -117,6 +123,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       session.collect(out, slice_bytes_max);
     }
   }
-  fuzz::require(common.partial.used() == 0, "bytes of incomplete messages are left");
+  fuzz::require(handler.held == 0, "bytes of incomplete messages are left");
   return 0;
 }

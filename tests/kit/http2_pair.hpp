@@ -49,7 +49,15 @@ struct echo_taker final : call_handler {
     return call;
   }
   bool is_known() const override { return known; }
+  bool hold(std::size_t bytes) override {
+    if (bytes > held && bytes > held_max)
+      return false;
+    held = bytes;
+    return true;
+  }
 
+  std::size_t held = 0;
+  std::size_t held_max = SIZE_MAX;
   std::size_t bytes_max = 1'000'000;
   bool known = true;
   std::function<void(recorded_call&, std::string_view)> on_each =

@@ -25,7 +25,7 @@ std::optional<reply> kill_actor(http_call& c) {
 } // namespace
 
 void add_kill_call(api_table& table) {
-  table.add({http_method::post, "/nacre/test/actors/*/kill", kill_actor, api_style::own,
+  table.add({http_method::post, "/nacre/test/actors/*/kill", main_api, kill_actor, api_style::own,
              open_to_all, "Kills an actor"});
 }
 

@@ -39,7 +39,7 @@ struct fixture : in_folder {
 
   std::string search(const audit_search& wanted = {}) {
     log->flush();
-    return search_audit(log->files(), wanted);
+    return search_audit(log->files(), wanted, log->files_of_refusals());
   }
 
   /// The actions of the entries that were found, the newest first.
@@ -184,3 +184,27 @@ TEST_CASE("entries from before a restart are kept") {
 }
 
 TEST_SUITE_END();
+
+TEST_CASE("refusals displace no change, and searches find both in order") {
+  audit_options opts;
+  opts.file_bytes_max = 4'096;
+  opts.files_max = 2;
+  fixture f(opts);
+  f.add("alice", "first");
+  for (int i = 0; i < 300; ++i)
+    f.add("", "refused-" + std::to_string(i), audit_result::refused);
+  f.add("alice", "second");
+  f.add("", "last", audit_result::refused);
+  CHECK(f.actions({.result = "ok"}) == "second first ");
+  CHECK(f.actions({.limit = 3}) == "last second refused-299 ");
+  CHECK(f.text_of(f.folder / "audit.log").find("refused-0") != std::string::npos);
+}
+
+TEST_CASE("many long parameters are all shortened, so that none hides another") {
+  auto find = [](std::string_view name) -> std::optional<std::string> {
+    return name == "role" ? "ROLE_ADMIN" : std::string(256, '\1');
+  };
+  auto text = audit_text({.address = "10.0.0.1"}, "POST /", find);
+  CHECK(text.size() < 6'000);
+  CHECK(text.find(R"("role":"ROLE_ADMIN")") != text.npos);
+}

@@ -60,21 +60,23 @@ TEST_CASE("an address without unsent responses can get one response of any lengt
 TEST_CASE("a budget grows up to the limit, and is returned completely") {
   address_budget budget({100, 60, 60});
   auto a = budget.take("a", 20);
-  CHECK(budget.extend(a, 30));
+  CHECK(budget.resize(a, "a", 50));
   CHECK(a.size() == 50);
   CHECK(budget.now().used == 50);
   auto b = budget.take("b", 40);
   CHECK(b);
-  CHECK_FALSE(budget.extend(a, 20)); // 110 in all
+  CHECK_FALSE(budget.resize(a, "a", 70)); // 110 in all
   CHECK(a.size() == 50);
   b = budget.take("a", 5); // replaces the previous budget
   CHECK(budget.now().used == 55);
-  CHECK_FALSE(budget.extend(a, 20)); // 75 of one address
-  CHECK(budget.extend(a, 5));
+  CHECK_FALSE(budget.resize(a, "a", 70)); // 75 of one address
+  CHECK(budget.resize(a, "a", 55));
   CHECK(budget.now().refused == 2);
   b = {};
-  CHECK(budget.extend(a, 1'000)); // the address has no other response
-  a = {};
+  CHECK(budget.resize(a, "a", 1'055)); // the address has no other response
+  CHECK(budget.resize(a, "a", 10));
+  CHECK(budget.now().used == 10);
+  CHECK(budget.resize(a, "a", 0));
   CHECK(budget.now().used == 0);
   CHECK(budget.now().peak == 1'055);
 }

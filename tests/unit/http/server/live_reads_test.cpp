@@ -61,7 +61,7 @@ std::optional<reply> show_caller(http_call& c) {
 void add_calls(api_table& table) {
   auto add = [&](std::string_view path, handler handle, const protection& needs,
                  const call_details& more = {}) {
-    table.add({http_method::get, path, handle, api_style::own, needs, "", more});
+    table.add({http_method::get, path, main_api, handle, api_style::own, needs, "", more});
   };
   add("/nacre/admin/value", show_value, needs_login(reveals::nothing));
   add("/nacre/admin/slow", show_value, needs_login(reveals::nothing), {.slow = always});

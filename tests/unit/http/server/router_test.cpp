@@ -36,7 +36,7 @@ std::optional<reply> fail_later(http_call& c) {
 void add_calls(api_table& table) {
   add_echo_calls(table);
   auto add = [&](std::string_view path, handler handle, api_style style) {
-    table.add({http_method::get, path, handle, style, open_to_all, ""});
+    table.add({http_method::get, path, main_api, handle, style, open_to_all, ""});
   };
   add("/v1/ns/get-only", echo, api_style::naming_v1);
   add("/v1/core/get-only", echo, api_style::v1);

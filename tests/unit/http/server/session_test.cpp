@@ -71,7 +71,7 @@ std::optional<reply> wait(http_call& c) {
 
 void add_test_calls(api_table& table) {
   auto add = [&](http_method method, std::string_view path, handler handle) {
-    table.add({method, path, handle, api_style::naming_v1, open_to_all, ""});
+    table.add({method, path, main_api, handle, api_style::naming_v1, open_to_all, ""});
   };
   add(http_method::post, "/v1/ns/hold", held_thread::hold);
   add(http_method::get, "/v1/ns/unchanged", tell_that_nothing_changed);
@@ -399,7 +399,8 @@ TEST_CASE("IPv4 and IPv6 clients are served, each with its own address") {
     auto answer = [](http_call& c) -> std::optional<reply> {
       return text_reply('[' + c.source_ip() + ']');
     };
-    table.add({http_method::get, "/v1/ns/echo", +answer, api_style::naming_v1, open_to_all, ""});
+    table.add(
+      {http_method::get, "/v1/ns/echo", main_api, +answer, api_style::naming_v1, open_to_all, ""});
   };
   io_threads threads(1);
   threads.start();

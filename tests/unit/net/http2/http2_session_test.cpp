@@ -107,7 +107,7 @@ TEST_CASE("a unary call is answered, whatever its size and however its bytes are
       CHECK(pair.handler.calls[0]->ended->ok());
       CHECK(pair.session.calls() == 0);
       CHECK(pair.session.unsent() == 0);
-      CHECK(pair.common.partial.used() == 0);
+      CHECK(pair.handler.held == 0);
     }
 }
 
@@ -323,7 +323,7 @@ TEST_CASE("a stream that ends without a complete message fails only its own call
   end.receive(opening + frame(headers, end_headers, 1, request_head("/echo"))
               + frame(data, end_stream, 1, grpc_message("abcdef").substr(0, 8)));
   CHECK(end.handler.calls[0]->ended->code == status_code::internal);
-  CHECK(end.common.partial.used() == 0);
+  CHECK(end.handler.held == 0);
 }
 
 TEST_CASE("HTTP/1 clients get an error that they understand, and others get nothing") {
@@ -437,17 +437,49 @@ TEST_CASE("incomplete messages are limited, with a lower limit for unknown clien
     auto half = std::string("\0\0\x0e\xa6\x00", 5) + std::string(10'000, 'x');
     for (std::uint32_t i = 1; i < 200; i += 2)
       end.receive(frame(headers, end_headers, i, request_head("/echo")) + frame(data, 0, i, half));
-    auto used = end.common.partial.used();
-    CHECK(used <= (known ? 500'000 : 100'000));
-    CHECK(used >= (known ? 490'000 : 90'000));
     int failed = 0;
     for (auto& x : end.handler.calls)
       failed += x->ended && x->ended->code == status_code::resource_exhausted ? 1 : 0;
     CHECK(failed == (known ? 50 : 90));
     CHECK(end.common.counters.partial_refused == static_cast<std::uint64_t>(failed));
     end.session.end({status_code::unavailable, "gone"});
-    CHECK(end.common.partial.used() == 0);
+    CHECK(end.handler.held == 0);
   }
+}
+
+TEST_CASE("open calls and incomplete messages need a share of the budget, but a few calls don't") {
+  http2_end end;
+  end.handler.held_max = 0;
+  REQUIRE(end.receive(opening));
+  for (std::uint32_t i = 1; i < 200; i += 2)
+    end.receive(frame(headers, end_headers, i, request_head("/echo")));
+  CHECK(end.session.calls() == 12);
+  end.handler.held_max = 100'000;
+  auto part = std::string("\0\0\x0e\xa6\x00", 5) + std::string(60'000, 'x');
+  end.receive(frame(data, 0, 1, part));
+  CHECK(end.handler.held >= 59'000);
+  end.receive(frame(data, 0, 3, part));
+  CHECK_FALSE(end.handler.calls[0]->ended);
+  REQUIRE(end.handler.calls[1]->ended);
+  CHECK(end.handler.calls[1]->ended->code == status_code::resource_exhausted);
+  end.session.end({status_code::unavailable, "gone"});
+  CHECK(end.handler.held == 0);
+}
+
+TEST_CASE("an incomplete message has a time limit, but a stream between its messages has none") {
+  http2_end end;
+  end.handler.on_each = [](recorded_call&, std::string_view) {};
+  REQUIRE(end.receive(opening));
+  auto start = std::string("\0\0\0\0\2", 5) + 'x';
+  for (std::uint32_t i : {1, 3})
+    end.receive(frame(headers, end_headers, i, request_head("/echo")) + frame(data, 0, i, start));
+  end.receive(frame(data, 0, 3, "y"));
+  end.session.check_deadlines(end.now + milliseconds(59'000));
+  CHECK(end.session.calls() == 2);
+  end.session.check_deadlines(end.now + milliseconds(60'000));
+  REQUIRE(end.handler.calls[0]->ended);
+  CHECK(end.handler.calls[0]->ended->code == status_code::deadline_exceeded);
+  CHECK_FALSE(end.handler.calls[1]->ended);
 }
 
 TEST_CASE("data waits while the client's window is closed, and its size is known") {

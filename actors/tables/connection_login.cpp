@@ -1,0 +1,35 @@
+#include "actors/tables/connection_login.hpp"
+
+#include "actors/access/authenticate.hpp"
+
+namespace nacre {
+
+bool connection_login::facts::describe(const access_view::user& x) const {
+  return x.tokens_from_s == tokens_from_s && x.identity() == identity
+         && x.password_hash == password_hash;
+}
+
+const access_view::user* connection_login::facts::user_in(const access_table& access) const {
+  auto* user = is_local ? &local_administrator() : access.find(identity);
+  return user && describe(*user) ? user : nullptr;
+}
+
+void connection_login::presented(const access_table& access, const access_view::user& who,
+                                 bool reads) {
+  auto known = facts_.get();
+  if (known && known->describe(who))
+    return;
+  auto fresh = std::make_shared<const facts>(
+    facts{who.identity(), &who == &local_administrator(), who.password_hash, who.tokens_from_s});
+  if (reads || !known || !known->user_in(access))
+    facts_.set(std::move(fresh));
+}
+
+bool connection_login::allows(const access_table& access, const access_request& x) const {
+  if (!access.protects(access_scope::client))
+    return true;
+  auto known = facts_.get();
+  return known && is_allowed(known->user_in(access), x);
+}
+
+} // namespace nacre

@@ -1,0 +1,39 @@
+#pragma once
+
+#include <atomic>
+#include <memory>
+
+#include "net/socket_events.hpp"
+#include "protocol/time.hpp"
+
+namespace nacre {
+
+/// Measures how long received data waits for an I/O thread. The kernel reports descriptors in the
+/// order in which they became ready, so a timer among the sockets is handled after all data that
+/// arrived before it expired.
+class read_delay final : public socket_user {
+public:
+  /// @throws std::system_error if the system has no timer for it
+  static std::shared_ptr<read_delay> watch(socket_events& sockets);
+
+  read_delay();
+  ~read_delay() override;
+  read_delay(const read_delay&) = delete;
+  read_delay& operator=(const read_delay&) = delete;
+
+  /// Data that arrived during this time before now may be unread. Zero while the thread keeps up.
+  /// Any thread.
+  milliseconds now() const;
+
+private:
+  std::size_t on_ready(readiness what, std::span<char> space) override;
+  void on_read(std::string_view) override;
+  void arm(std::chrono::steady_clock::time_point at);
+
+  const int timer_;
+  std::chrono::steady_clock::time_point due_;
+  /// From then on, the timer after the last handled one is late.
+  std::atomic<std::chrono::steady_clock::time_point> late_from_;
+};
+
+} // namespace nacre
