@@ -122,10 +122,9 @@ bool ldap_connection::bind(const std::string& name, std::string password) {
   return true;
 }
 
-std::vector<ldap_entry> ldap_connection::search(const std::string& base, scope where,
-                                                const std::string& filter,
-                                                std::vector<std::string> attributes,
-                                                int entries_max) {
+ldap_result_set ldap_connection::search(const std::string& base, scope where,
+                                        const std::string& filter,
+                                        std::vector<std::string> attributes, int entries_max) {
   std::vector<char*> names;
   names.reserve(attributes.size() + 1);
   for (auto& x : attributes)
@@ -153,7 +152,7 @@ std::vector<ldap_entry> ldap_connection::search(const std::string& base, scope w
     ldap_parse_result(handle_.get(), received, &result, nullptr, nullptr, nullptr, nullptr, 0);
     if (result != LDAP_SIZELIMIT_EXCEEDED)
       require_success(result, failure);
-    return entries;
+    return {std::move(entries), result == LDAP_SIZELIMIT_EXCEEDED};
   }
 }
 

@@ -18,6 +18,12 @@ struct ldap_entry {
   std::map<std::string, std::vector<std::string>> values;
 };
 
+struct ldap_result_set {
+  std::vector<ldap_entry> entries;
+  /// Further entries match, beyond the limit of the search or of the server.
+  bool has_more = false;
+};
+
 /// One connection of libldap. Its functions block, and throw `std::runtime_error` if a request
 /// fails. One thread at a time.
 class ldap_connection {
@@ -36,8 +42,8 @@ public:
   enum class scope : bool { entry, subtree };
 
   /// The first entries that match.
-  std::vector<ldap_entry> search(const std::string& base, scope where, const std::string& filter,
-                                 std::vector<std::string> attributes, int entries_max);
+  ldap_result_set search(const std::string& base, scope where, const std::string& filter,
+                         std::vector<std::string> attributes, int entries_max);
 
 private:
   struct unbind {

@@ -6,6 +6,7 @@
 
 #include "identity/ldap_connection.hpp"
 #include "protocol/identity/ldap_text.hpp"
+#include "protocol/text/letters.hpp"
 
 namespace nacre {
 
@@ -25,15 +26,44 @@ void bind_for_searches(ldap_connection& server, const ldap_options& opts) {
 }
 
 /// At most two, which is enough to notice that a name is ambiguous.
-std::vector<ldap_entry> find_ldap_users(ldap_connection& server, const ldap_options& opts,
-                                        const std::string& name) {
+ldap_result_set find_ldap_users(ldap_connection& server, const ldap_options& opts,
+                                const std::string& name) {
   std::vector<std::string> attributes(std::begin(id_attributes), std::end(id_attributes));
   attributes.push_back(opts.user_attribute());
   if (opts.has_dn_pattern())
     return server.search(login_from_pattern(opts, name).value_or(""), ldap_connection::scope::entry,
-                         "(objectClass=*)", attributes, 1);
+                         "(objectClass=*)", attributes, 2);
   return server.search(opts.base_dn, ldap_connection::scope::subtree, user_filter(opts, name),
                        attributes, 2);
+}
+
+/// Whether a search for these names finds this entry, and no other.
+bool finds_only(ldap_connection& server, const ldap_options& opts,
+                const std::vector<std::string>& names, const ldap_entry& entry) {
+  std::string any = "(|";
+  for (auto& name : names)
+    any += user_filter(opts, name);
+  auto found = server.search(opts.base_dn, ldap_connection::scope::subtree, any + ')',
+                             {opts.user_attribute()}, 2);
+  return !found.has_more && found.entries.size() == 1 && found.entries[0].dn == entry.dn;
+}
+
+/// The names of the entry with which a login reaches it. Its other names may be those of other
+/// people. Call this as the user who has found the entry, as others may see fewer entries.
+std::vector<std::string> login_names(ldap_connection& server, const ldap_options& opts,
+                                     const std::string& typed, const ldap_entry& entry) {
+  auto names = entry.values.at(opts.user_attribute());
+  if (names.size() <= 1)
+    return names;
+  if (opts.has_dn_pattern()) {
+    // Each other name gives another DN. So does another spelling, if the entry can have both.
+    std::erase_if(names, [&](auto& x) { return folded_case(x) != folded_case(typed); });
+    if (names.size() > 1)
+      std::erase_if(names, [&](auto& x) { return x != typed; });
+  } else if (!finds_only(server, opts, names, entry)) {
+    std::erase_if(names, [&](auto& x) { return !finds_only(server, opts, {x}, entry); });
+  }
+  return names;
 }
 
 std::string account_of_entry(const ldap_entry& x) {
@@ -43,14 +73,14 @@ std::string account_of_entry(const ldap_entry& x) {
   return account_of("dn", ldap_name_key(x.dn));
 }
 
-void read_ldap_groups(ldap_connection& server, const ldap_options& opts, const ldap_entry& entry,
-                      outside_user& user) {
+void read_ldap_groups(ldap_connection& server, const ldap_options& opts, const std::string& dn,
+                      const std::vector<std::string>& names, outside_user& user) {
   auto& base = opts.group_base_dn.empty() ? opts.base_dn : opts.group_base_dn;
   if (base.empty())
     return;
-  auto filter = group_filter(opts, entry.dn, entry.values.at(opts.user_attribute()));
-  for (auto& x :
-       server.search(base, ldap_connection::scope::subtree, filter, {"cn"}, ldap_groups_max)) {
+  auto found = server.search(base, ldap_connection::scope::subtree, group_filter(opts, dn, names),
+                             {"cn"}, ldap_groups_max);
+  for (auto& x : found.entries) {
     // Otherwise, whoever can create a group could call it like the entry of another one.
     for (auto& name : x.values.at("cn"))
       if (!is_distinguished_name(name))
@@ -68,13 +98,16 @@ ldap_answer check_ldap_user(ldap_connection& server, const ldap_options& opts,
     bind_for_searches(server, opts);
   else if (!server.bind(*own_login, password))
     return wrong_password;
-  auto entries = find_ldap_users(server, opts, name);
-  if (entries.size() != 1 || entries[0].dn.empty())
+  auto [entries, has_more] = find_ldap_users(server, opts, name);
+  if (has_more || entries.size() != 1 || entries[0].dn.empty())
     return {refused, entries.empty() ? "no entry has the name" : "several entries have the name"};
   auto& entry = entries[0];
-  auto names = stored_names(opts, name, entry.dn, entry.values.at(opts.user_attribute()));
-  if (names.empty() || names.size() > ldap_names_max)
-    return {refused, "the entry spells the name differently, doesn't show it, or has too many"};
+  if (entry.values.at(opts.user_attribute()).size() > ldap_names_max)
+    return {refused, "the entry has too many names"};
+  auto own_names = login_names(server, opts, name, entry);
+  auto names = stored_names(opts, name, entry.dn, own_names);
+  if (names.empty())
+    return {refused, "the entry spells the name differently, or doesn't show it"};
   // Also after a login such as `ann@example.org`, which may belong to another entry than `ann`.
   if (!opts.has_dn_pattern() && !server.bind(entry.dn, password))
     return wrong_password;
@@ -88,7 +121,7 @@ ldap_answer check_ldap_user(ldap_connection& server, const ldap_options& opts,
         .append(x);
   if (user.name.empty())
     return {refused, "the name of the entry is too long"};
-  read_ldap_groups(server, opts, entry, user);
+  read_ldap_groups(server, opts, entry.dn, own_names, user);
   return {accepted, {}, std::move(user)};
 }
 

@@ -30,8 +30,8 @@ void link_names(const node_context& node, const access_view::user& who, bool is_
   }
 }
 
-void log_missing_permissions(const node_context& node, const outside_user& who,
-                             const access_view::user& user) {
+void log_unexpected_permissions(const node_context& node, const outside_user& who,
+                                const access_view::user& user) {
   auto is_news = [&](std::string_view what) {
     return node.access.login_notes.admit(what, who.name + who.account, node.clock.steady());
   };
@@ -40,6 +40,14 @@ void log_missing_permissions(const node_context& node, const outside_user& who,
     logs::auth.warn("name-of-another-account {}: this name is linked to another account, whose "
                     "permissions don't apply. If both are one person, run nacre users unlink",
                     name);
+  // A rename looks the same as a name that the account should never have had.
+  for (auto& linked : user.names)
+    if (linked != who.name
+        && std::count(who.other_names.begin(), who.other_names.end(), linked) == 0
+        && is_news(linked))
+      logs::auth.info("name-kept-by-account {}: this name stays linked to the account that logs in "
+                      "as {}. If it belongs to another person, run nacre users unlink",
+                      with_visible_characters(linked), name);
   auto all = std::set(who.groups.begin(), who.groups.end()).size();
   auto kept = read_identity(user.outside_identity).groups.size();
   if (kept < all && is_news("groups"))
@@ -60,7 +68,7 @@ std::string admit_outside_user(const node_context& node, const outside_user& who
   auto identity = node.access.table.identity_of(who);
   if (auto* user = node.access.table.find(identity)) {
     link_names(node, *user, is_login);
-    log_missing_permissions(node, who, *user);
+    log_unexpected_permissions(node, who, *user);
   }
   return identity;
 }

@@ -13,8 +13,8 @@ from tests.system.logins.site_of_company import THIS_HOST, bearer, caller, refus
 from tests.system.process.access import log_in
 
 
-def start_server(site, identity=None, name="slapd"):
-    return LdapServer(site.folder / name, *(identity or site.authority.issue(THIS_HOST)))
+def start_server(site, identity=None, name="slapd", rules=""):
+    return LdapServer(site.folder / name, *(identity or site.authority.issue(THIS_HOST)), rules)
 
 
 def name_after_login(node, user, password=None):

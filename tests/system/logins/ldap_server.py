@@ -37,8 +37,12 @@ TLSCertificateKeyFile {key}
 database mdb
 dbnosync
 suffix "{base}"
+rootdn "cn=manager,{base}"
+rootpw manager
 directory {data}
 access to attrs=userPassword by anonymous auth
+index objectClass,uid eq
+{rules}
 access to * by users read
 """
 
@@ -67,10 +71,11 @@ def entries():
 
 
 class LdapServer:
-    def __init__(self, folder, certificate, key):
+    def __init__(self, folder, certificate, key, rules=""):
+        """@param rules more lines for the configuration"""
         folder.mkdir()
         self.config = folder / "slapd.conf"
-        self.config.write_text(CONFIG.format(certificate=certificate, key=key, base=BASE, data=folder))
+        self.config.write_text(CONFIG.format(certificate=certificate, key=key, base=BASE, data=folder, rules=rules))
         self.ports = PORTS.take(), PORTS.take()
         self.url, self.tls_url = f"ldap://127.0.0.1:{self.ports[0]}", f"ldaps://127.0.0.1:{self.ports[1]}"
         subprocess.run([SLAPD, "-T", "add", "-f", self.config], input="\n\n".join(entries()) + "\n", text=True,
@@ -81,6 +86,11 @@ class LdapServer:
         command = [SLAPD, "-d", "0", "-f", self.config, "-h", f"{self.url} {self.tls_url}"]
         self.process = PROCESSES.start(command, stdin=subprocess.DEVNULL)
         eventually(self.accepts_connections, 120, "slapd listens")
+
+    def change(self, *changes):
+        """@param changes in LDIF"""
+        subprocess.run(["ldapmodify", "-x", "-H", self.url, "-D", f"cn=manager,{BASE}", "-w", "manager"],
+                       input="\n\n".join(changes) + "\n", text=True, stdout=subprocess.DEVNULL, check=True, timeout=120)
 
     def accepts_connections(self):
         for port in self.ports:

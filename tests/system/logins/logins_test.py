@@ -1,15 +1,16 @@
 """Logins at a real OpenLDAP and at an OIDC provider, next to local users.
 
-It is skipped without slapd or Python's package cryptography. One test also needs chromium and npm."""
+It is skipped without slapd, ldapmodify or Python's package cryptography. One test also needs chromium and npm."""
 
 import contextlib
 import importlib.util
+import shutil
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable
 from tests.harness.program import main
 from tests.system.console import browser
-from tests.system.logins import ldap_logins
+from tests.system.logins import ldap_logins, ldap_names
 from tests.system.logins.ldap_server import SLAPD
 from tests.system.logins.site_of_company import play
 
@@ -20,8 +21,8 @@ def add_options(parser):
 
 
 def install(options):
-    if not SLAPD or not importlib.util.find_spec("cryptography"):
-        raise Unavailable("slapd or Python's package cryptography is missing")
+    if not SLAPD or not shutil.which("ldapmodify") or not importlib.util.find_spec("cryptography"):
+        raise Unavailable("slapd, ldapmodify or Python's package cryptography is missing")
     with contextlib.suppress(Unavailable):  # only the browser's test is skipped
         browser.install(options)
 
@@ -29,7 +30,8 @@ def install(options):
 def test(run):
     from tests.system.logins import accounts, oidc_logins  # need cryptography
 
-    run_cases(cases_of(ldap_logins, oidc_logins, accounts, names=run.options.names), lambda x: play(run, x))
+    cases = cases_of(ldap_logins, ldap_names, oidc_logins, accounts, names=run.options.names)
+    run_cases(cases, lambda x: play(run, x))
 
 
 if __name__ == "__main__":
