@@ -42,6 +42,33 @@ std::string why_handshake_failed(SSL* session, const std::string& trust_file) {
          + (reason ? reason : "the server has closed the connection");
 }
 
+/// OpenSSL applies the name constraints of authorities to a common name only if the certificate has
+/// no DNS names.
+bool may_have_common_name(X509* certificate, SSL* session) {
+  auto* chain = SSL_get0_verified_chain(session);
+  for (int i = 1; i < sk_X509_num(chain); ++i) {
+    std::unique_ptr<NAME_CONSTRAINTS, void (*)(NAME_CONSTRAINTS*)> constraints(
+      static_cast<NAME_CONSTRAINTS*>(
+        X509_get_ext_d2i(sk_X509_value(chain, i), NID_name_constraints, nullptr, nullptr)),
+      NAME_CONSTRAINTS_free);
+    if (constraints && NAME_CONSTRAINTS_check_CN(certificate, constraints.get()) != X509_V_OK)
+      return false;
+  }
+  return true;
+}
+
+/// Certificates of directories often have the host only as their common name. libldap accepts that
+/// next to other alternative names too.
+bool is_valid_for_host(SSL* session, const std::string& host) {
+  auto* certificate = SSL_get0_peer_certificate(session);
+  if (!certificate)
+    return false;
+  unsigned flags =
+    may_have_common_name(certificate, session) ? X509_CHECK_FLAG_ALWAYS_CHECK_SUBJECT : 0;
+  return X509_check_host(certificate, host.data(), host.size(), flags, nullptr) == 1
+         || X509_check_ip_asc(certificate, host.c_str(), 0) == 1;
+}
+
 std::ptrdiff_t count_or_failure(int result, std::size_t count) {
   if (result == 1)
     return static_cast<std::ptrdiff_t>(count);
@@ -61,11 +88,7 @@ blocking_tls::blocking_tls(int socket, const std::string& host, const std::strin
   ERR_clear_error();
   if (SSL_set_fd(session, socket) != 1 || SSL_connect(session) != 1)
     throw std::runtime_error(why_handshake_failed(session, trust_file));
-  // Certificates of directories often have the address only as their common name.
-  auto* certificate = SSL_get0_peer_certificate(session);
-  if (!certificate
-      || (X509_check_host(certificate, host.data(), host.size(), 0, nullptr) != 1
-          && X509_check_ip_asc(certificate, host.c_str(), 0) != 1))
+  if (!is_valid_for_host(session, host))
     throw std::runtime_error("the certificate is not valid for " + host);
 }
 

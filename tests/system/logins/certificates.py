@@ -6,17 +6,19 @@ NEW_KEY = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_
 
 
 class Authority:
-    def __init__(self, folder, name):
+    def __init__(self, folder, name, *options):
         self.folder = folder
         self.file, self.key = folder / f"{name}.pem", folder / f"{name}.key"
         # Newer versions of Python reject an authority without a key usage.
-        self.run("-subj", f"/CN={name}", "-keyout", self.key, "-out", self.file, "-addext", "keyUsage=keyCertSign")
+        self.run("-subj", f"/CN={name}", "-keyout", self.key, "-out", self.file, "-addext", "keyUsage=keyCertSign",
+                 *options)
 
-    def issue(self, host):
+    def issue(self, host, common_name="server"):
         """@param host such as IP:127.0.0.1
         @returns the files of the certificate and its key"""
-        file, key = (self.folder / f"{self.file.stem}-{host.replace(':', '-')}.{x}" for x in ("pem", "key"))
-        self.run("-subj", "/CN=server", "-CA", self.file, "-CAkey", self.key, "-keyout", key, "-out", file,
+        stem = f"{self.file.stem}-{common_name}-{host.replace(':', '-')}"
+        file, key = (self.folder / f"{stem}.{x}" for x in ("pem", "key"))
+        self.run("-subj", f"/CN={common_name}", "-CA", self.file, "-CAkey", self.key, "-keyout", key, "-out", file,
                  "-addext", f"subjectAltName={host}", "-addext", "basicConstraints=CA:FALSE")
         return file, key
 

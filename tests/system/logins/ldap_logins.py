@@ -165,3 +165,19 @@ def test_tls_of_ldap_works_on_localhost_and_says_why_it_fails(site):
     for port, why in ((server.ports[1], "is not valid for 127.0.0.1"), (server.ports[0], "the port may not use TLS")):
         site.restart(f"nacos.plugin.auth.ldap.url=ldaps://127.0.0.1:{port}")
         site.await_log(why)
+
+
+def test_a_certificate_of_ldap_may_have_the_host_as_its_common_name(site):
+    limited = Authority(site.folder, "limited", "-addext", "nameConstraints=permitted;DNS:example.org")
+    with site.authority.file.open("a") as trusted:
+        trusted.write(limited.file.read_text())
+    [node] = site.start([])
+    for number, (authority, common_name, other_name, wanted) in enumerate((
+        (site.authority, "127.0.0.1", "DNS:ldap.example.org", "ldap:alice"),
+        (site.authority, "127.0.0.2", "DNS:ldap.example.org", 503),
+        (limited, "127.0.0.1", "DNS:ldap.example.org", 503),
+        (limited, "ldap.example.com", f"DNS:ldap.example.org,{THIS_HOST}", "ldap:alice"),
+    )):
+        server = start_server(site, authority.issue(other_name, common_name), f"slapd-{number}")
+        site.restart(*server.settings())
+        check_equal(name_after_login(node, "alice"), wanted, f"a login at {common_name} of {authority.file.stem}")
