@@ -7,10 +7,11 @@ from tests.harness import grpc_wire
 from tests.harness.checks import check, check_equal
 from tests.harness.ports import PORTS
 from tests.system.logins.certificates import Authority
-from tests.system.logins.ldap_server import BASE, ODD_NAME, READER_PASSWORD, LdapServer, password_of
+from tests.system.logins.ldap_server import BASE, ODD_NAME, READER_PASSWORD, LdapServer, dn_of, password_of
 from tests.system.logins.permissions import check_permissions, error_of
 from tests.system.logins.site_of_company import THIS_HOST, bearer, caller, refusal
 from tests.system.process.access import log_in
+from tests.system.process.programs import write_program
 
 
 def start_server(site, identity=None, name="slapd", rules=""):
@@ -181,3 +182,20 @@ def test_a_certificate_of_ldap_may_have_the_host_as_its_common_name(site):
         server = start_server(site, authority.issue(other_name, common_name), f"slapd-{number}")
         site.restart(*server.settings())
         check_equal(name_after_login(node, "alice"), wanted, f"a login at {common_name} of {authority.file.stem}")
+
+
+def test_letter_case_is_ignored_without_the_locales_of_the_system(site):
+    server = start_server(site)
+    server.change(f"dn: cn=Équipe,ou=groups,{BASE}\nchangetype: add\nobjectClass: groupOfNames\ncn: Équipe\n"
+                  f"member: {dn_of('alice')}")
+    [node] = site.start(server.settings())
+    site.command("users", "add", "group:équipe")
+    site.command("users", "allow", "group:équipe", "own:*:*", "r")
+    node.binary = write_program(site.folder / "nacre", f"""#!/bin/sh
+exec unshare --user --map-root-user --mount sh -c '
+  mount -t tmpfs none /usr/lib/locale && exec {node.binary} "$@"' sh "$@"
+""".encode())
+    site.restart()
+    token = log_in(node, "alice", password_of("alice"))
+    check_equal([len(caller(node, token)["permissions"]), name_after_login(node, "émile")], [1, "ldap:Émile"],
+                "the permissions of Équipe, and the login of émile")

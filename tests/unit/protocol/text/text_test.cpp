@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "config/parse_boolean.hpp"
+#include "protocol/text/letters.hpp"
 
 TEST_SUITE_BEGIN("text");
 
@@ -114,6 +115,24 @@ TEST_CASE("trimming removes only ASCII white space, at both ends") {
   CHECK(is_blank(" \t\n\v\f\r"));
   CHECK_FALSE(is_blank("\0"sv.substr(0, 1)));
   CHECK_FALSE(is_blank(" . "));
+}
+
+TEST_CASE("names in all scripts are folded as Unicode 14 does") {
+  CHECK(folded_case("@AZ[ ÉQUIPE ×ß Āā İ ǅ ΣΩ ЯЁ ẞ Ａ 𐐀 研发")
+        == "@az[ équipe ×ß āā i ǆ σω яё ß ａ 𐐨 研发");
+  // Both figures are those of `towlower` in the locale C.UTF-8 of glibc 2.36.
+  std::size_t changed = 0;
+  std::uint32_t checksum = 0;
+  for (char32_t x = 0; x < 0x20000; ++x) {
+    std::string text;
+    append_utf8(text, x);
+    if (auto small = code_points(folded_case(text)); small != code_points(text)) {
+      ++changed;
+      checksum = (checksum * 31 + x) * 31 + small.at(0);
+    }
+  }
+  CHECK(changed == 1'433);
+  CHECK(checksum == 0xC89E33B4U);
 }
 
 TEST_CASE("case is ignored for ASCII letters only") {
