@@ -14,6 +14,12 @@ namespace {
 /// Asks whether the server accepts writes. This is Nacos' query.
 constexpr std::string_view master_check = "show global variables where variable_name='read_only'";
 
+/// MariaDB has several values for a server that accepts no writes. Some servers and proxies return
+/// a number, or lack the variable.
+bool means_writable(std::string_view read_only) {
+  return equals_ignore_case(read_only, "OFF") || read_only == "0" || read_only.empty();
+}
+
 probe_answer refused_login() {
   return failed_for_sure("can't log in safely: use a user without a password");
 }
@@ -75,8 +81,7 @@ probe_answer mysql_attempt::result() {
   using enum mysql_session::state;
   switch (session_.now()) {
     case answered:
-      if (equals_ignore_case(command(), master_check)
-          && equals_ignore_case(session_.second_column(), "ON"))
+      if (equals_ignore_case(command(), master_check) && !means_writable(session_.second_column()))
         return failed_slower("it is read-only (a replica)");
       return well("answered");
     case refused:

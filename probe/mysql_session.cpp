@@ -163,6 +163,9 @@ mysql_session::state mysql_session::take_greeting(std::string_view body) {
   // Some servers leave out the NUL after the name.
   bool has_plugins = (offered & plugin_names) != 0;
   auto plugin = has_plugins ? in.rest().substr(0, in.rest().find('\0')) : mysql_native_plugin;
+  // This is only the server's default. It switches to the plugin of the user, if that differs.
+  if (plugin != mysql_sha2_plugin)
+    plugin = mysql_native_plugin;
   auto proof = answer_mysql_challenge(plugin, challenge, password_);
   if (!proof)
     return state::unsafe_login;

@@ -84,6 +84,8 @@ std::optional<std::string> answer_mysql_challenge(std::string_view plugin,
     return ed25519_signature(challenge, password);
   if (plugin == mysql_native_plugin || plugin == mysql_sha2_plugin)
     return scrambled(plugin == mysql_sha2_plugin, challenge, password);
+  if (plugin == mysql_sha256_plugin && password.empty())
+    return std::string(1, '\0');
   return std::nullopt;
 }
 

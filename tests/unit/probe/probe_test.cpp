@@ -474,6 +474,33 @@ TEST_CASE("a MySQL server that accepts writes is healthy, and a read-only one is
                kind::failed, pace::slower, "it is read-only (a replica)");
 }
 
+TEST_CASE("a MySQL server accepts no writes unless read_only is off") {
+  for (auto* value : {"NO_LOCK", "NO_LOCK_NO_ADMIN", "1"}) {
+    auto replica = open_server(read_only_rows(value));
+    check_answer(ask(replica, mysql_check()), kind::failed, pace::slower,
+                 "it is read-only (a replica)");
+  }
+  auto no_rows = packet(1, "\x02") + column(2, "Variable_name") + column(3, "Value")
+                 + end_of_rows(4) + end_of_rows(5);
+  for (auto& rows : {read_only_rows("off"), read_only_rows("0"), no_rows}) {
+    auto writable = open_server(rows);
+    check_answer(ask(writable, mysql_check()), kind::ok, pace::measured, "answered");
+  }
+}
+
+TEST_CASE("the default plugin of a MySQL server doesn't decide about a login") {
+  target native({{greeting("sha256_password"), packet(2, okay), read_only_rows("OFF")}});
+  check_answer(ask(native, mysql_check()), kind::ok, pace::measured, "answered");
+  CHECK(native.heard_to_end().find("mysql_native_password") != std::string::npos);
+
+  auto without_password = mysql_check();
+  without_password.password.clear();
+  target sha256({{greeting("sha256_password"), switch_to("sha256_password"), packet(4, okay),
+                  read_only_rows("OFF")}});
+  check_answer(ask(sha256, without_password), kind::ok, pace::measured, "answered");
+  CHECK(sha256.heard_to_end().find(packet(3, "\0"s)) != std::string::npos);
+}
+
 TEST_CASE("MySQL is probed without TLS, because an instance has no name to verify") {
   target x({{greeting("mysql_native_password", true), packet(2, okay), read_only_rows("OFF")}});
   check_answer(ask(x, mysql_check()), kind::ok, pace::measured, "answered");
@@ -543,7 +570,7 @@ TEST_CASE("responses that are not MySQL are failures") {
 
 TEST_CASE("a server that never stops sending is disconnected") {
   auto columns = packet(1, "\x02") + column(2, "a");
-  auto row = packet(1, text_field("a") + text_field("b"));
+  auto row = packet(1, text_field("a") + text_field("OFF"));
   auto progress = packet(1, "\xff\xff\xff\x01\x01\x01\0\0\0"s);
   // Too many columns, and endless columns and progress reports.
   for (auto& [begin, more] : {std::pair{packet(1, "\xfd\xff\xff\xff"), "x"s},
@@ -580,7 +607,8 @@ TEST_CASE("a server can't make the MySQL client read beyond its data") {
 
 TEST_CASE("the password is never sent in clear text") {
   const script scripts[] = {
-    {{greeting("mysql_clear_password"), "x"}},
+    {{greeting("mysql_clear_password"), switch_to("mysql_clear_password"), packet(4, okay)}},
+    {{greeting("sha256_password"), switch_to("sha256_password"), packet(4, okay)}},
     {{greeting(), switch_to("mysql_clear_password"), packet(4, okay)}},
     {{greeting(), switch_to("dialog"), packet(4, "\x04Password:"), packet(6, okay)}},
     {{greeting(), packet(2, "\xfe"), packet(4, okay)}},
