@@ -6,7 +6,7 @@ import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal
 from tests.harness.processes import PROCESSES
-from tests.harness.program import ROOT
+from tests.harness.program import ROOT, require
 from tests.system.process.programs import write_program
 
 PACKAGING = ROOT / "packaging"
@@ -105,3 +105,23 @@ def test_wrong_usage_has_a_status_of_its_own(node):
         done = subprocess.run([node.binary, *words], cwd=node.folder, capture_output=True, text=True, timeout=TIMEOUT_S)
         check_equal(done.returncode, 2, f"exit status of {words}: {done.stderr}")
         check_equal(done.stderr.count("\n"), 1, f"lines of the error: {done.stderr}")
+
+
+def test_the_debian_package_drains_only_a_node_that_it_may_restart(node):
+    require("deb-systemd-invoke")
+    programs, calls, policy = node.folder / "usr/sbin", node.folder / "calls", node.folder / "usr/sbin/policy-rc.d"
+    programs.mkdir(parents=True)
+    for name in ("nacre", "systemctl", "systemd-sysusers", "deb-systemd-helper", "dpkg-query"):
+        write_program(programs / name, f'#!/bin/sh\necho "{name} $*" >>{calls}\n'.encode())
+    environment = {**os.environ, "PATH": f"{programs}:{os.environ['PATH']}", "DPKG_ROOT": str(node.folder)}
+    script = 'mount -t tmpfs none /run && mkdir -p /run/systemd/system && exec sh "$0" configure 0.1.0'
+    for verdict, restarts in ((None, True), (0, True), (104, True), (1, True), (101, False)):
+        if verdict is not None:
+            write_program(policy, f'#!/bin/sh\n[ "$*" != "nacre.service restart" ] || exit {verdict}\n'.encode())
+        calls.write_text("")
+        subprocess.run(["unshare", "--user", "--map-root-user", "--mount", "sh", "-c", script,
+                        PACKAGING / "debian/postinst"], env=environment, check=True, capture_output=True,
+                       timeout=TIMEOUT_S)
+        done = calls.read_text()
+        check_equal(["nacre drain --wait" in done, "restart nacre.service" in done], [restarts] * 2,
+                    f"the drain and the restart if the policy returns {verdict}")
