@@ -8,7 +8,7 @@ namespace nacre {
 void compress_for(const http_request& request, reply& answer) {
   if (!answer.long_part || !answer.long_part->deflated)
     return;
-  answer.more_headers += "Vary: Accept-Encoding\r\n";
+  answer.more_headers += "Vary: Accept-Encoding, User-Agent, Client-Version\r\n";
   if (!names_encoding(request.accept_encoding, "gzip")
       || may_ignore_encoding(request.user_agent, request.client_version))
     return;

@@ -82,6 +82,16 @@ def test_sdks_that_only_announce_gzip_get_plain_text(node):
         check_equal(load(node, QUERIES[0], Accept_Encoding="gzip,deflate,sdch", **headers)[0], wanted, headers)
 
 
+def test_caches_learn_which_headers_decide_about_compression(node):
+    node.start()
+    fill(node)
+    for headers in ({}, {"Accept-Encoding": "gzip"}, {"Accept-Encoding": "gzip", "Client-Version": "1.0"}):
+        connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
+        connection.request("GET", QUERIES[0], headers=headers)
+        check_equal(connection.getresponse().getheader("Vary"), "Accept-Encoding, User-Agent, Client-Version", headers)
+        connection.close()
+
+
 async def read_all(node, takes_gzip):
     """@returns the list as a query, a subscription and a push have it, the content, and the bytes of all that"""
     client = await connect_and_await_setup(node.port + 1000, takes_gzip=takes_gzip)
