@@ -8,6 +8,7 @@
 #include <openssl/evp.h>
 #include <unistd.h>
 
+#include "config/visible_text.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
@@ -23,9 +24,17 @@ void warn_if_short(const std::string& password) {
               << " characters, so it is easy to guess" << std::endl;
 }
 
+/// Removes what editors on Windows add to a line. Spaces may be a part of the password.
 std::string read_from_input() {
+  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
   std::string password;
   std::getline(std::cin, password);
+  if (is_utf16(password))
+    throw std::runtime_error("the password is encoded as UTF-16; save it as UTF-8");
+  if (password.starts_with(byte_order_mark))
+    password.erase(0, byte_order_mark.size());
+  if (password.ends_with('\r'))
+    password.pop_back();
   return password;
 }
 

@@ -45,6 +45,24 @@ def log_in(node, user, password):
     return json.loads(text)["accessToken"] if status == 200 else status
 
 
+def test_a_password_can_come_from_a_file_of_windows(node):
+    node.start(settings=[AUTH_ON])
+    read_secret(node, "first-admin-code")
+
+    def status_of(command, content):
+        return subprocess.run(command, input=content, capture_output=True, timeout=TIMEOUT_S).returncode
+
+    for number, (text, password) in enumerate((("first\r\n", "first"), ("\ufeffsecond\n", "second"),
+                                               ("\ufeff密码-3\r\nmore\r\n", "密码-3"), (" a b \r\n", " a b "))):
+        add = [node.binary, "users", "add", f"user-{number}", "--server", str(node.port)]
+        for user, command in (("nacos", command_of(node, "nacos")), (f"user-{number}", add)):
+            check_equal(status_of(command, text.encode()), 0, f"exit status for {user} with {text!r}")
+            check(isinstance(log_in(node, user, password), str), f"the login of {user} after {text!r}")
+    for content in ("\ufeff\r\n".encode(), "other\r\n".encode("utf-16")):
+        check(status_of(command_of(node, "nacos"), content) != 0, f"{content} is refused")
+    check(isinstance(log_in(node, "nacos", " a b "), str), "the password stays")
+
+
 def test_passwords_are_set_through_the_running_node(node):
     node.start(settings=[AUTH_ON])
     read_secret(node, "first-admin-code")
