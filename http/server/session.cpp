@@ -182,6 +182,7 @@ void http_session::handle() {
   began_ = std::chrono::steady_clock::now();
   auto& request = request_->request();
   page_origin_ = allowed_origin_of(request, server_.options().allowed_origins);
+  held_.reset(); // a handler that keeps a copy of the request reserves it again
   auto answer = server_.routes().handle(request, shared_from_this());
   drop_request(); // the client may read the response slowly
   if (answer)
