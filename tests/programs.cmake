@@ -51,6 +51,7 @@ add_program(linearizable_configs system.linearizable.linearizable_test process O
 add_program(process_timed system.process.process_test process QUICK ALONE OPTIONS ${test_node} --timed only)
 add_program(hostile system.hostile.hostile_test process QUICK ALONE)
 add_program(hostile_grpc system.hostile.grpc_hostile_test process ALONE)
+add_program(hostile_transfers system.hostile.transfers_test process ALONE TIMEOUT 900)
 add_program(bounds system.hostile.bounds_test process ALONE)
 add_program(large_inputs system.guards.large_inputs_test process ALONE TIMEOUT 2400)
 

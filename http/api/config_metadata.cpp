@@ -1,11 +1,16 @@
 #include "http/api/config_metadata.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <istream>
 #include <map>
-#include <set>
+#include <stdexcept>
+#include <utility>
 
+#include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/yaml.h>
 
+#include "config/config_error.hpp"
 #include "protocol/text/file_text.hpp"
 #include "protocol/text/text.hpp"
 
@@ -30,15 +35,208 @@ std::string name_v1(const archived_config& x) {
 /// Unlike `name_v1`, this differs for all configurations.
 std::string key_name_v1(const archived_config& x) { return x.path() + '.' + key_name; }
 
-std::optional<std::string> text_of(const YAML::Node& x) {
-  return x.IsDefined() && x.IsScalar() ? std::optional(x.Scalar()) : std::nullopt;
+/// Text that is written once and used many times, as with aliases.
+constexpr std::size_t repeated_bytes_max = 4 * 1024 * 1024;
+
+struct invalid_metadata_error : std::runtime_error {
+  using runtime_error::runtime_error;
+};
+
+/// Gives text to yaml-cpp only while it yields entries. The scanner of yaml-cpp can read any
+/// distance ahead of its events, and needs hundreds of bytes for each character that it holds.
+class rationed_text : public std::streambuf {
+public:
+  explicit rationed_text(std::string& text) : end_(text.data() + text.size()) {
+    setg(text.data(), text.data(), text.data());
+    allow(ahead_bytes_max);
+  }
+
+  void allow(std::size_t more_bytes) {
+    auto ahead = std::min({static_cast<std::size_t>(egptr() - gptr()) + more_bytes,
+                           static_cast<std::size_t>(end_ - gptr()), ahead_bytes_max});
+    setg(eback(), gptr(), gptr() + ahead);
+  }
+
+private:
+  static constexpr std::size_t ahead_bytes_max = 256 * 1024;
+
+  int_type underflow() override {
+    if (gptr() != end_)
+      throw invalid_metadata_error("it has too much text that describes no configuration");
+    return traits_type::eof();
+  }
+
+  char* const end_;
+};
+
+/// The fields of an entry that nacre knows.
+using entry_fields = std::map<std::string, std::string, std::less<>>;
+
+/// Reads the list `metadata` entry by entry, because a tree of yaml-cpp needs too much memory.
+class metadata_reader : YAML::EventHandler {
+public:
+  using receiver = std::function<void(entry_fields& entry, std::size_t number)>;
+
+  metadata_reader(std::string& text, receiver take) : text_(text), take_(std::move(take)) {}
+
+  /// @returns the number of entries
+  /// @throws invalid_metadata_error, YAML::Exception
+  std::size_t read() {
+    std::istream in(&text_);
+    in.exceptions(std::ios::badbit);
+    YAML::Parser(in).HandleNextDocument(*this);
+    if (!has_list_)
+      throw invalid_metadata_error("it has no list with the name metadata");
+    return entries_;
+  }
+
+private:
+  enum class kind { ignored, document, list, entry };
+
+  /// A map or list that has started.
+  struct level {
+    kind what;
+    bool is_at_key = true;
+    std::string key{};
+  };
+
+  static constexpr std::size_t levels_max = 64;
+  static constexpr std::size_t spare_values = 10'000, values_per_entry = 32;
+  /// An entry allows this much text, and a multiple of its fields for indents and escapes.
+  static constexpr std::size_t bytes_per_entry = 512, bytes_per_field_byte = 4;
+
+  void OnDocumentStart(const YAML::Mark&) override {}
+  void OnDocumentEnd() override {}
+  void OnSequenceEnd() override { close(); }
+  void OnMapEnd() override { close(); }
+
+  void OnNull(const YAML::Mark&, YAML::anchor_t anchor) override {
+    count({}, anchor);
+    add_value(nullptr);
+  }
+
+  void OnScalar(const YAML::Mark&, const std::string& tag, YAML::anchor_t anchor,
+                const std::string& text) override {
+    count(tag, anchor);
+    if (anchor != YAML::NullAnchor)
+      anchors_[anchor] = text;
+    add_value(&text);
+  }
+
+  void OnAlias(const YAML::Mark&, YAML::anchor_t anchor) override {
+    count({}, YAML::NullAnchor);
+    auto found = anchors_.find(anchor);
+    if (found != anchors_.end())
+      repeat(found->second.size());
+    else if (kind_of_next(false) == kind::list || is_in(kind::list))
+      throw invalid_metadata_error("an alias can't replace the list or one of its entries");
+    add_value(found == anchors_.end() ? nullptr : &found->second);
+  }
+
+  void OnSequenceStart(const YAML::Mark&, const std::string& tag, YAML::anchor_t anchor,
+                       YAML::EmitterStyle::value) override {
+    count(tag, anchor);
+    open(kind_of_next(false));
+  }
+
+  void OnMapStart(const YAML::Mark&, const std::string& tag, YAML::anchor_t anchor,
+                  YAML::EmitterStyle::value) override {
+    count(tag, anchor);
+    open(kind_of_next(true));
+  }
+
+  bool is_in(kind what) const { return !levels_.empty() && levels_.back().what == what; }
+
+  kind kind_of_next(bool is_map) const {
+    if (is_map)
+      return levels_.empty() ? kind::document : is_in(kind::list) ? kind::entry : kind::ignored;
+    bool is_list = is_in(kind::document) && !has_list_ && levels_.back().key == "metadata";
+    return is_list ? kind::list : kind::ignored;
+  }
+
+  void count(const std::string& tag, YAML::anchor_t anchor) {
+    if (++values_ > spare_values + entries_ * values_per_entry || anchor > archive_files_max)
+      throw invalid_metadata_error("it has too many values that describe no configuration");
+    if (tag.size() > bytes_per_entry) // a directive can give a prefix to all tags
+      repeat(tag.size());
+  }
+
+  void repeat(std::size_t bytes) {
+    repeated_bytes_ += bytes;
+    if (repeated_bytes_ > repeated_bytes_max)
+      throw invalid_metadata_error("its aliases stand for more than "
+                                   + std::to_string(repeated_bytes_max) + " bytes");
+  }
+
+  void open(kind what) {
+    if (levels_.size() == levels_max)
+      throw invalid_metadata_error("it has more than " + std::to_string(levels_max) + " levels");
+    has_list_ = has_list_ || what == kind::list;
+    levels_.push_back({what});
+  }
+
+  void close() {
+    levels_.pop_back();
+    add_value(nullptr);
+  }
+
+  /// @param text null unless the value is a scalar
+  void add_value(const std::string* text) {
+    if (is_in(kind::list))
+      return end_entry();
+    if (levels_.empty())
+      return;
+    auto& in = levels_.back();
+    if (text && !in.is_at_key && in.what == kind::entry && is_known(in.key))
+      fields_.try_emplace(in.key, *text);
+    in.key = text && in.is_at_key ? *text : "";
+    in.is_at_key = !in.is_at_key;
+  }
+
+  static bool is_known(std::string_view key) {
+    return key == "dataId" || key == "group" || key == key_name
+           || std::any_of(std::begin(fields_of_details), std::end(fields_of_details),
+                          [&](auto& x) { return key == x.first; });
+  }
+
+  void end_entry() {
+    if (++entries_ > archive_files_max)
+      throw invalid_metadata_error("it has more than " + std::to_string(archive_files_max)
+                                   + " entries");
+    auto bytes = bytes_per_entry;
+    for (auto& [name, text] : fields_)
+      bytes += text.size() * bytes_per_field_byte;
+    text_.allow(bytes);
+    take_(fields_, entries_);
+    fields_.clear();
+  }
+
+  rationed_text text_;
+  const receiver take_;
+  std::vector<level> levels_;
+  std::map<YAML::anchor_t, std::string> anchors_;
+  entry_fields fields_;
+  bool has_list_ = false;
+  std::size_t entries_ = 0, values_ = 0, repeated_bytes_ = 0;
+};
+
+void read_details(entry_fields& entry, archived_config& x) {
+  for (auto& [name, detail] : fields_of_details)
+    if (auto found = entry.find(name); found != entry.end())
+      x.details[std::string(detail)] = std::move(found->second);
+  x.encrypted_key = std::move(entry[key_name]);
 }
 
-void read_details(const YAML::Node& item, archived_config& x) {
-  for (auto& [name, detail] : fields_of_details)
-    if (auto text = text_of(item[name]))
-      x.details[std::string(detail)] = std::move(*text);
-  x.encrypted_key = text_of(item[key_name]).value_or("");
+/// Works around two properties of yaml-cpp.
+void prepare_for_parser(std::string& text) {
+  if (text.find('\n') == text.npos) // it doesn't know lines that end with CR
+    std::replace(text.begin(), text.end(), '\r', '\n');
+  // It would read a whole JSON document ahead, which could be a key at the start of a line.
+  auto begin = text.find_first_not_of(" \t\r\n", text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+  if (begin != text.npos && text[begin] == '{') {
+    auto line = text.rfind('\n', begin);
+    text.insert(line == text.npos ? text.find_first_of(" \t\r{") : line + 1, "--- ");
+  }
 }
 
 } // namespace
@@ -55,20 +253,33 @@ std::string write_metadata_v1(const std::vector<archived_config>& all) {
   return text;
 }
 
-void read_metadata_v1(std::string_view text, std::vector<archived_config>& all) {
-  std::map<std::string_view, std::string_view> values;
+complaint read_metadata_v1(std::string_view text, std::vector<archived_config>& all) {
+  if (text.empty())
+    return std::nullopt;
+  std::map<std::string, std::optional<std::string_view>, std::less<>> values;
+  for (auto& x : all)
+    for (auto name : {name_v1, key_name_v1})
+      values.try_emplace(name(x));
+  auto bytes_max = text.size() + repeated_bytes_max;
   while (!text.empty()) {
     auto line = text.substr(0, text.find_first_of("\r\n"));
     text.remove_prefix(std::min(line.size() + 1, text.size()));
     if (auto equals = line.find('='); equals != line.npos)
-      values[line.substr(0, equals)] = line.substr(equals + 1);
+      if (auto wanted = values.find(line.substr(0, equals)); wanted != values.end())
+        wanted->second = line.substr(equals + 1);
   }
+  std::size_t bytes = 0;
   for (auto& x : all) {
-    if (auto app = values.find(name_v1(x)); app != values.end())
-      x.details["appName"] = app->second;
-    if (auto key = values.find(key_name_v1(x)); key != values.end())
-      x.encrypted_key = url_decoded(key->second).value_or(std::string(key->second));
+    auto app = values[name_v1(x)], key = values[key_name_v1(x)];
+    bytes += app.value_or("").size() + key.value_or("").size();
+    if (bytes > bytes_max)
+      return "its lines apply to too many files with the same name";
+    if (app)
+      x.details["appName"] = *app;
+    if (key)
+      x.encrypted_key = url_decoded(*key).value_or(std::string(*key));
   }
+  return std::nullopt;
 }
 
 std::string write_metadata_v2(const std::vector<archived_config>& all) {
@@ -96,42 +307,39 @@ complaint read_metadata_v2(std::string text, config_archive_contents& archive) {
   auto readable = file_text(std::move(text));
   if (!readable)
     return "it is not UTF-8 text";
-  if (readable->find('\n') == readable->npos) // yaml-cpp doesn't know lines that end with CR
-    std::replace(readable->begin(), readable->end(), '\r', '\n');
-  YAML::Node list;
+  prepare_for_parser(*readable);
+  // Null after an entry has listed the file.
+  std::map<std::string, archived_config*> files;
+  for (auto& x : archive.configs)
+    files[x.path()] = &x;
+  std::vector<archived_config> listed;
+  auto take = [&](entry_fields& entry, std::size_t number) {
+    for (auto name : {"dataId", "group"})
+      if (is_blank(entry[name]))
+        throw invalid_metadata_error("entry " + std::to_string(number) + " has no " + name);
+    auto path = entry["group"] + '/' + entry["dataId"];
+    auto file = files.find(path);
+    if (file == files.end())
+      return archive.ignored.push_back(
+        {std::move(path), "it is in .metadata.yml, but not in the archive"});
+    if (!file->second)
+      throw invalid_metadata_error(printable(path) + " is listed twice");
+    read_details(entry, *file->second);
+    listed.push_back(std::move(*std::exchange(file->second, nullptr)));
+  };
   try {
-    list = YAML::Load(*readable)["metadata"];
+    archive.are_listed = metadata_reader(*readable, take).read() > 0;
+  } catch (const invalid_metadata_error& invalid) {
+    return invalid.what();
   } catch (const YAML::Exception& invalid) {
     return "line " + std::to_string(invalid.mark.line + 1) + ": " + invalid.msg;
   }
-  if (!list.IsDefined() || !list.IsSequence())
-    return "it has no list with the name metadata";
-  archive.are_listed = list.size() > 0;
   if (!archive.are_listed)
     return std::nullopt;
-  std::map<std::string, archived_config> files;
-  for (auto& x : archive.configs)
-    files[x.path()] = std::move(x);
-  archive.configs.clear();
-  std::set<std::string> listed;
-  for (const auto& item : list) {
-    for (auto name : {"dataId", "group"})
-      if (!item.IsMap() || is_blank(text_of(item[name]).value_or("")))
-        return "entry " + std::to_string(listed.size() + 1) + " has no " + name;
-    auto path = item["group"].Scalar() + '/' + item["dataId"].Scalar();
-    auto file = files.find(path);
-    if (!listed.insert(path).second)
-      return path + " is listed twice";
-    if (file == files.end()) {
-      archive.ignored.push_back({path, "it is in .metadata.yml, but not in the archive"});
-      continue;
-    }
-    read_details(item, file->second);
-    archive.configs.push_back(std::move(file->second));
-    files.erase(file);
-  }
   for (auto& [path, x] : files)
-    archive.ignored.push_back({path, "it is not in .metadata.yml"});
+    if (x)
+      archive.ignored.push_back({path, "it is not in .metadata.yml"});
+  archive.configs = std::move(listed);
   return std::nullopt;
 }
 

@@ -14,7 +14,9 @@ namespace nacre {
 /// id, the last dot becomes `~`. An encrypted configuration has a line that only nacre knows:
 /// `<group>/<dataId>.encryptedDataKey=<key, encoded as in a URL>`.
 std::string write_metadata_v1(const std::vector<archived_config>& all);
-void read_metadata_v1(std::string_view text, std::vector<archived_config>& all);
+
+/// @returns why `text` is invalid
+complaint read_metadata_v1(std::string_view text, std::vector<archived_config>& all);
 
 /// YAML with a list of all configurations.
 std::string write_metadata_v2(const std::vector<archived_config>& all);

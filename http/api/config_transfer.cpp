@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <ctime>
+#include <map>
+#include <memory>
 
 #include "config/config_error.hpp"
 #include "http/api/access_call.hpp"
@@ -24,6 +26,9 @@ constexpr std::string_view utf8_mark = "\xEF\xBB\xBF";
 
 /// An archive is built in memory.
 constexpr std::uint64_t export_bytes_max = 64 * 1024 * 1024;
+
+/// The list of ignored files in an answer.
+constexpr std::size_t ignored_bytes_max = 8 * 1024 * 1024;
 
 /// Nacos' codes for archives that can't be imported. The status is 200.
 constexpr int no_such_namespace = 100001;
@@ -48,6 +53,22 @@ existing policy_of(const http_call& c) {
 
 bool has_namespace(const http_call& c, const std::string& id) {
   return id == default_namespace || c.context().naming.metadata.find_namespace(id);
+}
+
+/// Imports and clones hold all their contents until they are published.
+using transfer_memory = std::shared_ptr<address_budget::share>;
+
+/// Large transfers share the budget of one address, so the largest ones run alone.
+transfer_memory reserve_transfer(const http_call& c, std::size_t configs, std::size_t bytes) {
+  constexpr std::size_t bytes_per_config = 1024, small_bytes = 1024 * 1024;
+  bytes += configs * bytes_per_config;
+  auto& budget = c.context().memory.bodies;
+  std::string user(bytes <= small_bytes ? c.request.remote_ip : "imports and clones");
+  auto share = budget.take(user, std::min(bytes, budget.now().max.address));
+  if (!share)
+    throw refusal{done_reply(
+      c.speaks, {ec::unavailable, "other imports or clones are running, try again later"})};
+  return std::make_shared<address_budget::share>(std::move(share));
 }
 
 /// The planned changes of an import or a clone.
@@ -104,8 +125,12 @@ struct transfer_report {
     }
     if (!ignored.empty()) {
       out.field("unrecognizedCount", ignored.size()).key("unrecognizedData").begin_array();
-      for (auto& x : ignored)
+      auto begin = out.size();
+      for (auto& x : ignored) {
+        if (out.size() - begin > ignored_bytes_max)
+          break;
         out.begin_object().field("itemName", x.path).field("reason", x.why).end_object();
+      }
       out.end_array();
     }
     return out.end_object().take();
@@ -193,7 +218,8 @@ bool wants_preview(const http_call& c) {
 
 /// Publishes `all` and answers with a report.
 std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all,
-                                 std::string_view message, transfer_report report) {
+                                 std::string_view message, transfer_report report,
+                                 transfer_memory memory) {
   auto policy = policy_of(c);
   apply_policy(c, policy, all, report);
   bool is_preview = wants_preview(c);
@@ -216,11 +242,11 @@ std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all
   auto answer = c.later([how = c.speaks, text = std::string(message)](const outcome& done) {
     return message_reply(how, done, text, done.text);
   });
-  auto at_end = [answer, policy, keys = std::move(keys),
-                 report](const std::vector<outcome>& results) {
-    auto all_done = report;
-    add_results(all_done, policy, keys, results);
-    complete(answer, {ec::none, all_done.json()});
+  auto at_end = [answer, policy, keys = std::move(keys), report = std::move(report),
+                 memory = std::move(memory)](const std::vector<outcome>& results) mutable {
+    add_results(report, policy, keys, results);
+    *memory = {}; // before the caller can start its next transfer
+    complete(answer, {ec::none, report.json()});
   };
   send_changes(c, std::move(changes), std::move(at_end), policy == existing::abort);
   return std::nullopt;
@@ -254,6 +280,68 @@ configs::publish_fields imported(const http_call& c, const std::string& to, arch
       && known->formal.md5 == hex_md5(result.content))
     result.encrypted_key = known->formal.encrypted_key;
   return result;
+}
+
+/// One copy of a clone. Empty names mean those of the source.
+struct selected_copy {
+  config_entry_ptr source;
+  std::string group;
+  std::string data_id;
+};
+
+/// The copies that the body of a clone lists, with the bytes that they will have.
+struct clone_selection {
+  std::vector<selected_copy> copies;
+  std::size_t bytes = 0;
+};
+
+clone_selection read_clone_selection(const http_call& c) {
+  json_document body(c.request.body);
+  if (!body.root().is_array())
+    refuse_value(c, "the body must be a JSON list of configurations");
+  auto text = [](auto& item, std::string_view a, std::string_view b) {
+    auto x = item[a].scalar_text();
+    return x ? *x : item[b].scalar_text().value_or("");
+  };
+  std::string ids;
+  for (auto& item : body.root().elements())
+    ids.append(text(item, "cfgId", "configId")).append(",");
+  if (static_cast<std::size_t>(std::count(ids.begin(), ids.end(), ',')) > archive_files_max)
+    refuse_value(c, "a clone can have at most " + std::to_string(archive_files_max)
+                      + " configurations");
+  struct source {
+    config_entry_ptr entry;
+    bool is_copied = false;
+  };
+  std::map<std::uint64_t, source> sources;
+  for (auto& entry : entries_with_ids(c, ids, access_action::read))
+    if (entry->formal)
+      sources[entry->id].entry = entry;
+  clone_selection all;
+  std::size_t repeated_bytes = 0;
+  for (auto& item : body.root().elements()) {
+    auto id_list = text(item, "cfgId", "configId");
+    for (auto id : split(id_list, ',')) {
+      auto number = parse_int64(trim(id));
+      auto from = number ? sources.find(static_cast<std::uint64_t>(*number)) : sources.end();
+      if (from == sources.end())
+        continue;
+      selected_copy x{from->second.entry, text(item, "group", "targetGroupName"),
+                      text(item, "dataId", "targetDataId")};
+      auto& version = x.source->formal;
+      auto bytes = version.bytes + version.encrypted_key.size() + x.group.size() + x.data_id.size();
+      for (auto& [name, value] : version.details)
+        bytes += value.size();
+      all.bytes += bytes;
+      repeated_bytes += std::exchange(from->second.is_copied, true) ? bytes : 0;
+      if (all.bytes > archive_bytes_max || repeated_bytes > export_bytes_max)
+        refuse_value(c, "a clone can have at most " + std::to_string(archive_bytes_max)
+                          + " bytes, and " + std::to_string(export_bytes_max)
+                          + " in further copies of the same configurations, please select fewer");
+      all.copies.push_back(std::move(x));
+    }
+  }
+  return all;
 }
 
 std::string attachment_name() {
@@ -299,6 +387,7 @@ std::optional<reply> import_configs(http_call& c) {
   auto to = all_in_target(c).namespace_id;
   if (!has_namespace(c, to))
     return refuse_transfer(no_such_namespace, "the namespace does not exist");
+  c.continue_in(c.env.run_in_background);
   auto fields = read_multipart(c.request.body,
                                header_attribute(c.request.content_type, "boundary").value_or(""));
   auto file = fields
@@ -306,7 +395,10 @@ std::optional<reply> import_configs(http_call& c) {
                 : std::vector<form_field>::iterator();
   if (!fields || file == fields->end())
     return refuse_transfer(unreadable_archive, "the request contains no file");
-  auto read = read_config_zip(file->value);
+  transfer_memory memory;
+  auto read = read_config_zip(file->value, [&](std::size_t files, std::size_t bytes) {
+    memory = reserve_transfer(c, files, bytes);
+  });
   if (auto* invalid = std::get_if<invalid_archive>(&read))
     return refuse_transfer(invalid->has_invalid_metadata ? invalid_metadata : unreadable_archive,
                            "the archive can't be imported: " + invalid->why);
@@ -316,11 +408,14 @@ std::optional<reply> import_configs(http_call& c) {
   std::vector<configs::publish> all;
   for (auto& x : archive.configs) {
     auto path = x.path();
+    auto warnings = report.warnings.size();
     auto made = publish_of_caller(c, imported(c, to, std::move(x), archive.are_listed, report));
-    if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
+    if (auto* rejected = std::get_if<configs::rejected_publish>(&made)) {
       report.ignored.push_back({std::move(path), std::move(rejected->detail)});
-    else
+      report.warnings.resize(warnings);
+    } else {
       all.push_back(std::get<configs::publish>(std::move(made)));
+    }
   }
   if (all.empty()) {
     std::string why = "the archive contains no configurations that can be imported";
@@ -328,39 +423,30 @@ std::optional<reply> import_configs(http_call& c) {
       why += ". " + report.ignored.front().path + ": " + report.ignored.front().why;
     return refuse_transfer(empty_archive, why, report);
   }
-  return publish_all(c, std::move(all), "import success", std::move(report));
+  return publish_all(c, std::move(all), "import success", std::move(report), std::move(memory));
 }
 
 std::optional<reply> clone_configs(http_call& c) {
   auto to = all_in_target(c).namespace_id;
   if (!has_namespace(c, to))
     return refuse_transfer(no_such_namespace, "the namespace does not exist");
-  json_document body(c.request.body);
-  if (!body.root().is_array())
-    refuse_value(c, "the body must be a JSON list of configurations");
+  c.continue_in(c.env.run_in_background);
+  auto selection = read_clone_selection(c);
+  auto memory = reserve_transfer(c, selection.copies.size(), selection.bytes);
   std::vector<configs::publish> all;
-  for (auto& item : body.root().elements()) {
-    auto text = [&](std::string_view a, std::string_view b) {
-      auto x = item[a].scalar_text();
-      return x ? *x : item[b].scalar_text().value_or("");
-    };
-    for (auto& entry : entries_with_ids(c, text("cfgId", "configId"), access_action::read)) {
-      auto& from = entry->formal;
-      if (!from)
-        continue;
-      auto group = text("group", "targetGroupName");
-      auto data_id = text("dataId", "targetDataId");
-      all.push_back(required_publish(c, {.key = {to, group.empty() ? entry->key.group : group,
-                                                 data_id.empty() ? entry->key.data_id : data_id},
-                                         .content = *required_content(c.context(), from),
-                                         .encrypted_key = from.encrypted_key,
-                                         .details = with_all_details(from.details),
-                                         .is_stored = true}));
-    }
+  for (auto& x : selection.copies) {
+    auto& key = x.source->key;
+    auto& from = x.source->formal;
+    all.push_back(required_publish(c, {.key = {to, x.group.empty() ? key.group : x.group,
+                                               x.data_id.empty() ? key.data_id : x.data_id},
+                                       .content = *required_content(c.context(), from),
+                                       .encrypted_key = from.encrypted_key,
+                                       .details = with_all_details(from.details),
+                                       .is_stored = true}));
   }
   if (all.empty())
     return refuse_transfer(nothing_selected, "none of the selected configurations exists");
-  return publish_all(c, std::move(all), "Clone Completed Successfully", {});
+  return publish_all(c, std::move(all), "Clone Completed Successfully", {}, std::move(memory));
 }
 
 std::vector<api_call> config_transfer_calls() {

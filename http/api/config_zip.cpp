@@ -13,9 +13,17 @@ namespace nacre {
 
 namespace {
 
-/// Limits what an archive can contain, as a small one can unpack to very much.
-constexpr std::size_t entries_max = 100'000;
-constexpr std::size_t bytes_max = 256 * 1024 * 1024;
+constexpr std::size_t packed_file_bytes_max = 64 * 1024 * 1024;
+
+/// The names, comments and attributes of all files.
+constexpr std::size_t directory_bytes_max = 12 * 1024 * 1024;
+
+/// An export may contain little but repetitions. Beyond its limit, an archive can only unpack to a
+/// multiple of its size that is plausible for text.
+std::size_t unpacked_bytes_max(std::size_t packed_bytes) {
+  constexpr std::size_t any_export_bytes = 72 * 1024 * 1024, ratio_max = 32;
+  return std::min(any_export_bytes + packed_bytes * ratio_max, archive_bytes_max);
+}
 
 constexpr std::string_view meta_v1 = ".meta.yml";
 constexpr std::string_view meta_v2 = ".metadata.yml";
@@ -63,18 +71,45 @@ struct packed_file {
   std::string content;
 };
 
-/// @returns why the entry can't be read, for example because it is longer than `room`
-complaint read_entry(zip_t* archive, zip_uint64_t index, std::size_t room, packed_file& into) {
-  zip_stat_t about;
-  if (zip_stat_index(archive, index, 0, &about) != 0 || about.size > room)
-    return "it has more than " + std::to_string(bytes_max) + " bytes when unpacked";
+/// libzip builds the whole directory before it reports any size, once for each end record that it
+/// finds. So this counts all records that could belong to a directory.
+complaint check_directory(std::string_view bytes) {
+  constexpr std::string_view file_mark = "PK\1\2", end_mark = "PK\5\6";
+  constexpr std::size_t record_bytes = 46, name_length_at = 28, lengths = 3;
+  constexpr std::size_t tail_bytes = 66 * 1024, ends_max = 8;
+  std::size_t files = 0, text_bytes = 0, ends = 0;
+  for (auto at = bytes.find(file_mark); at != bytes.npos && bytes.size() - at >= record_bytes;
+       at = bytes.find(file_mark, at + 1)) {
+    ++files;
+    for (std::size_t i = 0; i < 2 * lengths; ++i)
+      text_bytes += std::size_t{static_cast<unsigned char>(bytes[at + name_length_at + i])}
+                    << (i % 2 * 8);
+  }
+  if (files > archive_files_max)
+    return "it has more than " + std::to_string(archive_files_max) + " files";
+  if (text_bytes > directory_bytes_max)
+    return "the names and attributes of its files have more than "
+           + std::to_string(directory_bytes_max) + " bytes";
+  auto tail = bytes.substr(bytes.size() - std::min(bytes.size(), tail_bytes));
+  for (auto at = tail.find(end_mark); at != tail.npos; at = tail.find(end_mark, at + 1))
+    if (++ends > ends_max)
+      return "it has too many directories";
+  return std::nullopt;
+}
+
+std::string too_large(std::string_view what, std::size_t bytes_max) {
+  return std::string(what) + " has more than " + std::to_string(bytes_max) + " bytes when unpacked";
+}
+
+/// @returns why the entry can't be read
+complaint read_entry(zip_t* archive, zip_uint64_t index, std::size_t size, packed_file& into) {
   std::unique_ptr<zip_file_t, close_file> file(zip_fopen_index(archive, index, 0));
   if (!file)
     return into.path + ": " + zip_strerror(archive);
-  into.content.resize(about.size);
+  into.content.resize(size);
   // Only the read that finds the end compares the checksum.
   char end = 0;
-  if (zip_fread(file.get(), into.content.data(), about.size) != static_cast<zip_int64_t>(about.size)
+  if (zip_fread(file.get(), into.content.data(), size) != static_cast<zip_int64_t>(size)
       || zip_fread(file.get(), &end, 1) != 0)
     return into.path + " is damaged";
   return std::nullopt;
@@ -126,15 +161,18 @@ std::string outer_folders(const std::vector<packed_file>& files) {
 
 /// @returns why the archive can't be read
 complaint read_files(std::string_view bytes, std::vector<packed_file>& files,
-                     std::vector<ignored_file>& ignored) {
+                     std::vector<ignored_file>& ignored,
+                     const std::function<void(std::size_t, std::size_t)>& reserve) {
+  if (auto why = check_directory(bytes))
+    return why;
   auto source = open_source(bytes);
   auto archive = source ? open_archive(source.get(), ZIP_RDONLY) : nullptr;
   auto count = archive ? zip_get_num_entries(archive.get(), 0) : -1;
   if (count < 0)
     return "it is no ZIP file, or incomplete";
-  if (static_cast<std::size_t>(count) > entries_max)
-    return "it has more than " + std::to_string(entries_max) + " files";
-  auto room = bytes_max;
+  auto bytes_max = unpacked_bytes_max(bytes.size());
+  std::size_t unpacked_bytes = 0, unused_bytes = bytes.size();
+  std::vector<std::pair<zip_uint64_t, std::size_t>> sizes; // the index and size of each file
   for (zip_uint64_t i = 0; i < static_cast<zip_uint64_t>(count); ++i) {
     auto* name = zip_get_name(archive.get(), i, ZIP_FL_ENC_RAW);
     packed_file x{normal_path(name ? name : ""), {}};
@@ -145,10 +183,29 @@ complaint read_files(std::string_view bytes, std::vector<packed_file>& files,
       ignored.push_back({std::move(x.path), "its name is not UTF-8"});
       continue;
     }
-    if (auto why = read_entry(archive.get(), i, room, x))
-      return why;
-    room -= x.content.size();
+    zip_stat_t about;
+    // Files that share their packed bytes would have them unpacked again and again.
+    if (zip_stat_index(archive.get(), i, 0, &about) != 0 || about.comp_size > unused_bytes)
+      return x.path + " is damaged";
+    if (about.size > packed_file_bytes_max)
+      return too_large(x.path, packed_file_bytes_max);
+    unused_bytes -= about.comp_size;
+    unpacked_bytes += about.size;
+    sizes.emplace_back(i, about.size);
     files.push_back(std::move(x));
+  }
+  if (unpacked_bytes > bytes_max)
+    return too_large("it", bytes_max);
+  if (reserve)
+    reserve(files.size(), unpacked_bytes);
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    if (auto why = read_entry(archive.get(), sizes[i].first, sizes[i].second, files[i]))
+      return why;
+    // UTF-16 needs two more copies while it is converted.
+    if (auto& x = files[i].content; x.starts_with("\xFF\xFE") || x.starts_with("\xFE\xFF"))
+      unpacked_bytes += 2 * x.size();
+    if (unpacked_bytes > bytes_max)
+      return too_large("it", bytes_max);
   }
   return std::nullopt;
 }
@@ -180,10 +237,12 @@ std::string write_config_zip(const std::vector<archived_config>& all, archive_fo
   return bytes;
 }
 
-std::variant<config_archive_contents, invalid_archive> read_config_zip(std::string_view bytes) {
+std::variant<config_archive_contents, invalid_archive>
+read_config_zip(std::string_view bytes,
+                const std::function<void(std::size_t, std::size_t)>& reserve) {
   config_archive_contents result;
   std::vector<packed_file> files;
-  if (auto why = read_files(bytes, files, result.ignored))
+  if (auto why = read_files(bytes, files, result.ignored, reserve))
     return invalid_archive{false, std::move(*why)};
   std::optional<std::string> old_metadata, new_metadata;
   auto outer = outer_folders(files);
@@ -210,7 +269,8 @@ std::variant<config_archive_contents, invalid_archive> read_config_zip(std::stri
     result.ignored.push_back({x.path(), "it is hidden, and no .metadata.yml lists it"});
     return true;
   });
-  read_metadata_v1(old_metadata.value_or(""), result.configs);
+  if (auto why = old_metadata ? read_metadata_v1(*old_metadata, result.configs) : std::nullopt)
+    return invalid_archive{true, std::string(meta_v1) + ": " + *why};
   return result;
 }
 

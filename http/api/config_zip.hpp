@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -10,6 +12,10 @@
 
 /// The archives in which consoles export and import configurations. Pure, any thread.
 namespace nacre {
+
+/// Limits of one archive, and of one clone.
+inline constexpr std::size_t archive_files_max = 100'000;
+inline constexpr std::size_t archive_bytes_max = 256 * 1024 * 1024;
 
 struct archived_config {
   std::string group;
@@ -53,6 +59,9 @@ struct invalid_archive {
 
 /// Reads archives with and without metadata, also those that people pack themselves: accepts the
 /// paths that Windows writes, folders around the groups, and files that editors and systems add.
-std::variant<config_archive_contents, invalid_archive> read_config_zip(std::string_view bytes);
+/// @param reserve is called before anything is unpacked, and may throw
+std::variant<config_archive_contents, invalid_archive>
+read_config_zip(std::string_view bytes,
+                const std::function<void(std::size_t files, std::size_t bytes)>& reserve = {});
 
 } // namespace nacre

@@ -9,6 +9,9 @@ namespace nacre {
 
 namespace {
 
+constexpr std::size_t form_parts_max = 1'024;
+constexpr std::size_t part_head_bytes_max = 16 * 1024;
+
 /// The value of the `Content-Disposition` header in `head`, empty if there is none.
 std::string_view disposition(std::string_view head) {
   while (!head.empty()) {
@@ -57,12 +60,12 @@ std::optional<std::vector<form_field>> read_multipart(std::string_view body,
   std::vector<form_field> fields;
   auto mark = std::string("--").append(boundary);
   auto at = body.find(mark);
-  while (at != std::string_view::npos) {
+  for (std::size_t parts = 0; at != std::string_view::npos && parts <= form_parts_max; ++parts) {
     body.remove_prefix(at + mark.size());
     if (body.starts_with("--"))
       return fields;
     auto next = body.find(mark);
-    auto head_end = body.find("\r\n\r\n");
+    auto head_end = body.substr(0, part_head_bytes_max).find("\r\n\r\n");
     if (next == std::string_view::npos || head_end == std::string_view::npos || head_end + 6 > next)
       return std::nullopt;
     auto head = body.substr(0, head_end);
@@ -75,7 +78,7 @@ std::optional<std::vector<form_field>> read_multipart(std::string_view body,
          header_attribute(about, "filename") || header_attribute(about, "filename*")});
     at = next;
   }
-  return std::nullopt; // the closing mark is missing
+  return std::nullopt; // too many parts, or the closing mark is missing
 }
 
 } // namespace nacre

@@ -17,7 +17,7 @@ struct form_field {
 };
 
 /// The fields of a multipart form (RFC 7578).
-/// @returns nothing if the form is incomplete
+/// @returns nothing if the form is incomplete, or has too many parts or too long headers
 std::optional<std::vector<form_field>> read_multipart(std::string_view body,
                                                       std::string_view boundary);
 
