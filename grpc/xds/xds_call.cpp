@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <google/protobuf/io/coded_stream.h>
+
 #include "actors/distro/readiness.hpp"
 #include "actors/xds/xds_stream.hpp"
 #include "grpc/payload.hpp"
@@ -18,6 +20,36 @@ constexpr std::size_t xds_types_max = 64;
 
 /// Longer texts of clients are shortened, because they are only displayed.
 constexpr std::size_t xds_text_bytes_max = 300;
+
+/// Besides names, a request has few fields. Most of them list the extensions of Envoy.
+constexpr std::size_t xds_other_fields_max = 10'000;
+
+/// Adds the fields of a message in protobuf's format to `count`, and stops beyond `max`. Includes
+/// the fields of the nested messages that `XdsRequest` reads.
+/// @returns false if the message is invalid
+bool count_fields(std::string_view bytes, bool is_request, std::size_t max, std::size_t& count) {
+  enum wire_type : std::uint32_t { varint, fixed64, with_length, group_start, group_end, fixed32 };
+  auto size = static_cast<int>(bytes.size());
+  google::protobuf::io::CodedInputStream in(reinterpret_cast<const std::uint8_t*>(bytes.data()),
+                                            size);
+  while (in.CurrentPosition() < size && ++count <= max) {
+    auto tag = in.ReadTag();
+    auto number = tag >> 3, type = tag & 7;
+    std::uint64_t value = 0;
+    if (tag == 0 || ((type == varint || type == with_length) && !in.ReadVarint64(&value)))
+      return false;
+    auto length = type == with_length ? value : type == fixed64 ? 8U : type == fixed32 ? 4U : 0U;
+    auto rest = bytes.substr(static_cast<std::size_t>(in.CurrentPosition()));
+    if (length > rest.size() || !in.Skip(static_cast<int>(length)))
+      return false;
+    bool is_nested = is_request && type == with_length
+                     && (number == wire::XdsRequest::kNodeFieldNumber
+                         || number == wire::XdsRequest::kErrorDetailFieldNumber);
+    if (is_nested && !count_fields(rest.substr(0, length), false, max, count))
+      return false;
+  }
+  return true;
+}
 
 /// Estimates the memory that the call, its actor and the catalog need for these names.
 std::size_t memory_for(const std::vector<std::string>& names) {
@@ -83,8 +115,15 @@ void xds_call::leave() {
 void xds_call::on_message(std::string_view bytes) {
   if (!is_open())
     return;
+  // A name of two bytes needs far more once it is parsed. Names may occur twice.
+  auto names_max = context_->options.xds.names_max;
+  std::size_t fields = 0, fields_max = 2 * names_max + xds_other_fields_max;
+  bool is_valid = count_fields(bytes, true, fields_max, fields);
+  if (fields > fields_max)
+    return end(limit_reached("a request has too many fields for nacre.xds.names-max = "
+                             + std::to_string(names_max)));
   wire::XdsRequest request;
-  if (!request.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
+  if (!is_valid || !request.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())))
     return end({status_code::invalid_argument, "the message is not a DiscoveryRequest"});
   if (route_ == endpoints_route && request.type_url().empty())
     request.set_type_url(std::string(xds_endpoints_type));

@@ -11,6 +11,8 @@ from tests.harness import dns_wire as dns
 from tests.harness import xds_wire as xds
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, wait_for
+from tests.harness.grpc_wire import field
+from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import main
 from tests.system.discovery.instances import metric, register
 from tests.system.logins.certificates import Authority
@@ -230,6 +232,33 @@ async def test_bad_requests_and_limits_of_xds(node):
     check_equal(await (await watch(node, "shop")).status(), RESOURCE_EXHAUSTED, "a third stream")
     register(node, "shop", "10.0.0.1")
     check_equal(await next_endpoints(good), ["10.0.0.1:8080"], "the first stream")
+
+
+async def test_a_request_with_millions_of_fields_is_not_parsed(node):
+    start(node)
+    before = memory_kib(node.process.pid, "VmHWM")
+    kind = field(4, xds.ENDPOINTS.encode())
+    many = 2_000_000
+    for what, fields in (("names", field(3, b"") * many), ("nodes", field(2, b"") * many), ("numbers", b"\x38\0" * many),
+                         ("fields of the node", field(2, field(1, b"") * many)), ("groups", b"\x3b\x3c" * many),
+                         ("fields of the error", field(6, field(3, b"") * many))):
+        stream = await xds.open_stream(node.xds)
+        stream.send(kind + fields)
+        check_equal(await stream.status(), RESOURCE_EXHAUSTED, f"the status after two million {what}")
+    growth = memory_kib(node.process.pid, "VmHWM") - before
+    print(f"  growth: {growth // 1024} MiB", flush=True)
+    check(growth < 64 * 1024 or is_sanitized(node.binary), f"the node has grown by {growth} KiB")
+
+
+async def test_a_request_can_have_all_names_twice_and_unknown_fields(node):
+    start(node)
+    register(node, "shop", "10.0.0.1")
+    extensions = field(9, field(1, b"envoy.filters.http.router") + field(2, b"envoy.filters.http")) * 2000
+    unknown = b"\x38\xff\x01" + b"\x39" + bytes(8) + b"\x3d" + bytes(4) + b"\x3b\x38\0\x3c"
+    names = b"".join(field(3, x.encode()) for x in ["shop", *(f"s{n}" for n in range(9999))])
+    stream = await xds.open_stream(node.xds)
+    stream.send(field(2, field(1, b"envoy") + extensions) + names * 2 + field(4, xds.ENDPOINTS.encode()) + unknown)
+    await stream.response()
 
 
 async def test_xds_clients_leave_a_node_that_is_drained_or_stops(node):
