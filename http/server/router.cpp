@@ -8,6 +8,7 @@
 #include "http/server/filters.hpp"
 #include "http/server/kept_request.hpp"
 #include "http/server/live_reads.hpp"
+#include "http/server/missing_calls.hpp"
 #include "http/server/relay.hpp"
 #include "http/server/request_body.hpp"
 #include "http/server/web_pages.hpp"
@@ -22,8 +23,11 @@ constexpr std::string_view not_found_page =
   "<!doctype html><html lang=\"en\"><head><title>HTTP Status 404 – Not Found</title></head>"
   "<body><h1>HTTP Status 404 – Not Found</h1></body></html>";
 
-reply not_found(const http_call& c, bool in_context) {
-  if (in_context)
+/// @param path without the context path. Nothing if the request is outside of it
+reply not_found(const http_call& c, std::optional<std::string_view> path) {
+  if (auto missing = path ? answer_missing_call(*path) : std::nullopt)
+    return std::move(*missing);
+  if (path)
     return container_error(404, "No message available", c.request.uri);
   reply x;
   x.status = 404;
@@ -227,7 +231,7 @@ std::optional<reply> router::find_row(http_call& c, std::string_view path, detou
       501, "no such api:" + std::string(c.request.method_name) + ":" + std::string(c.request.uri),
       c.request.uri);
   if (!calls)
-    return not_found(c, true);
+    return not_found(c, path);
   if (!c.row)
     return method_not_allowed(c.request, *calls);
   c.speaks = c.row->speaks();
@@ -272,7 +276,7 @@ std::optional<reply> router::answer(http_call& c, detours made) const {
   bool own = path.starts_with("/nacre/") || path == "/";
   auto context = own ? std::string_view() : context_of(path);
   if (!context)
-    return not_found(c, false);
+    return not_found(c, std::nullopt);
   path.remove_prefix(context->size());
   if (path.size() > 1 && path.ends_with('/'))
     path.remove_suffix(1);

@@ -91,6 +91,25 @@ TEST_CASE("other unknown paths under the context path get a 404 as JSON") {
   }
 }
 
+TEST_CASE("calls of Nacos that nacre lacks get a 501 with the reason") {
+  api node;
+  auto skills = node.get("/nacos/v3/client/ai/skills");
+  CHECK(skills.body
+        == R"({"code":30000,"message":"nacre has no skills","data":"nacre has no skills"})");
+  for (std::string_view path :
+       {"/nacos/v3/client/ai/skills", "/nacos/v3/admin/ai/skills/list/", "/nacos/v3/client/ai/mcp",
+        "/nacos/v3/admin/ai/pipelines", "/nacos/v3/admin/core/plugin/list",
+        "/nacos/v3/console/ns/service/list", "/nacos/v3/console/core/cluster/nodes"}) {
+    CAPTURE(path);
+    CHECK(node.get(path).status == 501);
+  }
+  for (std::string_view path : {"/nacos/v3/console/nsx", "/nacos/v3/admin/core/nosuch", "/nacos/v3",
+                                "/nacos/v2/client/ai/skills", "/v3/client/ai/skills"}) {
+    CAPTURE(path);
+    CHECK(node.get(path).status == 404);
+  }
+}
+
 TEST_CASE("paths outside the context path get an HTML page with a 404") {
   api node;
   for (std::string_view path : {"", "/nosuch", "/index.html", "/nacosx/v1/ns/instance",
