@@ -313,10 +313,14 @@ complaint read_metadata_v2(std::string text, config_archive_contents& archive) {
   for (auto& x : archive.configs)
     files[x.path()] = &x;
   std::vector<archived_config> listed;
+  // A syntax error takes precedence: the parser may first report it as an empty entry.
+  complaint incomplete;
   auto take = [&](entry_fields& entry, std::size_t number) {
     for (auto name : {"dataId", "group"})
-      if (is_blank(entry[name]))
-        throw invalid_metadata_error("entry " + std::to_string(number) + " has no " + name);
+      if (!incomplete && is_blank(entry[name]))
+        incomplete = "entry " + std::to_string(number) + " has no " + name;
+    if (incomplete)
+      return;
     auto path = entry["group"] + '/' + entry["dataId"];
     auto file = files.find(path);
     if (file == files.end())
@@ -334,8 +338,8 @@ complaint read_metadata_v2(std::string text, config_archive_contents& archive) {
   } catch (const YAML::Exception& invalid) {
     return "line " + std::to_string(invalid.mark.line + 1) + ": " + invalid.msg;
   }
-  if (!archive.are_listed)
-    return std::nullopt;
+  if (incomplete || !archive.are_listed)
+    return incomplete;
   for (auto& [path, x] : files)
     if (x)
       archive.ignored.push_back({path, "it is not in .metadata.yml"});
