@@ -1,6 +1,7 @@
 #include "config/java_options.hpp"
 
 #include "config/key_names.hpp"
+#include "config/visible_text.hpp"
 
 #include <algorithm>
 #include <sstream>
@@ -17,12 +18,22 @@ bool is_for_server(std::string_view key) {
                      [key](std::string_view prefix) { return key.starts_with(prefix); });
 }
 
+/// Any program with Spring has these keys, such as its port. Those that protect a port are left
+/// out.
+bool may_be_for_another_program(std::string_view key) {
+  return key.starts_with("spring.")
+         || (key.starts_with("server.") && key != "server.address"
+             && !key.starts_with("server.ssl."));
+}
+
 /// The options of the server, with their values.
 std::map<std::string, std::string> java_options_in(const environment& variables) {
   std::map<std::string, std::string> all;
   for (auto* name : {"JAVA_OPT", "JAVA_OPT_EXT"}) { // Java uses the last value of an option
     auto found = variables.find(name);
-    std::istringstream words(found == variables.end() ? "" : found->second);
+    // Docker keeps the quotes of an --env-file.
+    std::istringstream words(found == variables.end() ? ""
+                                                      : std::string(without_quotes(found->second)));
     for (std::string word; words >> word;) {
       auto equals = word.find('=');
       if (equals == word.npos || !(word.starts_with("-D") || word.starts_with("--")))
@@ -38,7 +49,7 @@ std::map<std::string, std::string> java_options_in(const environment& variables)
 
 void add_java_options(environment& variables, bool is_in_image) {
   for (const auto& [key, value] : java_options_in(variables))
-    if (is_in_image || key.starts_with("nacre.") || key.starts_with("nacos.core.auth."))
+    if (is_in_image || !may_be_for_another_program(key))
       variables.insert_or_assign(compact_variable(key), value);
 }
 

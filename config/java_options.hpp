@@ -7,8 +7,8 @@ namespace nacre {
 /// Nacos' start scripts add the variables JAVA_OPT and JAVA_OPT_EXT to the command line of Java.
 /// Adds the options of the server in them as variables of their own: `-Dserver.port=9000` and
 /// `--server.port=9000` become SERVER_PORT=9000. Other options are for Java itself.
-/// @param is_in_image on other machines, JAVA_OPT is probably meant for another program. So only
-/// `nacre.…` counts there, and `nacos.core.auth.…`, without which the node would be open
+/// @param is_in_image on other machines, JAVA_OPT may be meant for another program with Spring. So
+/// Spring's keys don't count there, except for `server.address` and `server.ssl.…`
 void add_java_options(environment& variables, bool is_in_image);
 
 /// The keys of the server in these variables that `add_java_options` has left out.

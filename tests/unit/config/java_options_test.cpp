@@ -32,11 +32,19 @@ TEST_CASE("the last value of an option for Java counts") {
         == environment{{"SERVER_PORT", "3"}});
 }
 
-TEST_CASE("outside of the image, JAVA_OPT only has options that no other program would get") {
-  environment variables{
-    {"JAVA_OPT", "-Dserver.port=2 -Dnacre.log.level=warn -Dnacos.core.auth.enabled=true"}};
+TEST_CASE("quotes around all options for Java don't belong to them") {
+  CHECK(with_options({{"JAVA_OPT", "\"-Dserver.address=::1 -Dserver.port=2\""}})
+        == environment{{"SERVER_ADDRESS", "::1"}, {"SERVER_PORT", "2"}});
+}
+
+TEST_CASE("outside of the image, Spring's keys in JAVA_OPT only count if they protect the node") {
+  environment variables{{"JAVA_OPT", "-Dserver.port=2 -Dserver.address=::1 -Dnacre.log.level=warn "
+                                     "-Dserver.ssl.enabled=true -Dnacos.standalone=false"}};
   CHECK(with_options(variables, false)
-        == environment{{"NACRE_LOG_LEVEL", "warn"}, {"NACOS_CORE_AUTH_ENABLED", "true"}});
+        == environment{{"SERVER_ADDRESS", "::1"},
+                       {"NACRE_LOG_LEVEL", "warn"},
+                       {"SERVER_SSL_ENABLED", "true"},
+                       {"NACOS_STANDALONE", "false"}});
   add_java_options(variables, false);
   CHECK(unused_java_options(variables) == std::vector<std::string>{"server.port"});
 }
