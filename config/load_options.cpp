@@ -184,9 +184,7 @@ private:
         try {
           (this->*apply)(row);
         } catch (const config_error& invalid) {
-          if (row.login_type.empty())
-            throw;
-          login_errors_.emplace_back(row.login_type, invalid.what());
+          invalid_.emplace_back(row.part, invalid.what());
         }
       }
     };
@@ -194,7 +192,7 @@ private:
     each_row(&loader::apply_variables);
     each_row(&loader::apply_settings);
     each_row(&loader::apply_flag);
-    report_login_errors();
+    report_invalid_values();
     extend_identity(values_);
     keep_silent_clients();
     for (auto& line : company_login_warnings(values_.access))
@@ -229,12 +227,38 @@ private:
     return {};
   }
 
-  /// Files of Nacos contain options of LDAP and OIDC even if these are off.
-  void report_login_errors() {
-    for (const auto& [type, error] : login_errors_) {
-      if (values_.access.has_company_login() && values_.access.type == type)
+  /// Why the node doesn't use the options of this part. Empty if it does.
+  std::string_view why_unused(option_part part) const {
+    switch (part) {
+      case option_part::ldap:
+        return values_.access.uses_ldap() ? "" : "logins with ldap are off";
+      case option_part::oidc:
+        return values_.access.uses_oidc() ? "" : "logins with oidc are off";
+      case option_part::dns:
+        return values_.dns.enabled ? "" : "DNS is off";
+      case option_part::xds:
+        return values_.xds.enabled ? "" : "xDS is off";
+      case option_part::dns_and_xds:
+        return values_.dns.enabled || values_.xds.enabled ? "" : "DNS and xDS are off";
+      case option_part::cluster:
+        return is_set_to_standalone() ? "the mode is standalone" : "";
+      case option_part::node:
+        break;
+    }
+    return "";
+  }
+
+  bool is_set_to_standalone() const {
+    return mode_is_set_ && values_.mode == node_mode::standalone;
+  }
+
+  /// Files of Nacos also contain the options of parts that are off.
+  void report_invalid_values() {
+    for (const auto& [part, error] : invalid_) {
+      auto why = why_unused(part);
+      if (why.empty())
         throw config_error(error);
-      warnings_.push_back(error + ". Ignored, because logins with " + type + " are off");
+      warnings_.push_back(error + ". Ignored, because " + std::string(why));
     }
   }
 
@@ -337,8 +361,7 @@ private:
 
   std::string warning_about_database() {
     auto look_up = [this](std::string_view name) { return find_placeholder(name); };
-    bool is_standalone = mode_is_set_ && values_.mode == node_mode::standalone;
-    return database_warning(look_up, values_.http, is_standalone);
+    return database_warning(look_up, values_.http, is_set_to_standalone());
   }
 
   void apply_properties(const option_row& row) { apply_entries(row, properties_); }
@@ -499,8 +522,8 @@ private:
   options values_;
   bool mode_is_set_ = false;
   std::vector<std::string> warnings_;
-  /// Invalid options of LDAP and OIDC, each with its `login_type`.
-  std::vector<std::pair<std::string, std::string>> login_errors_;
+  /// The errors of invalid values, each with the part that its option belongs to.
+  std::vector<std::pair<option_part, std::string>> invalid_;
   /// A warning if the lookup type that was set last is unknown.
   std::string lookup_warning_;
 };
@@ -671,7 +694,8 @@ void validate(const options& values) {
   check_log_files(values.log);
   check_https(values.http.tls);
   check_tls(values.connections, "nacos.remote.server.rpc.tls.");
-  check_tls(values.xds, "nacre.xds.tls.");
+  if (values.xds.enabled)
+    check_tls(values.xds, "nacre.xds.tls.");
   if (values.mode == node_mode::cluster) {
     check_tls(values.cluster, "nacos.remote.peer.rpc.tls.");
     if (auto missing = missing_identity(values.cluster); !missing.empty())

@@ -937,12 +937,6 @@ std::vector<option_row> access_rows() {
   };
 }
 
-std::vector<option_row> for_logins(const std::string& type, std::vector<option_row> rows) {
-  for (auto& row : rows)
-    row.login_type = type;
-  return rows;
-}
-
 /// The key of Nacos 3.3 takes precedence over the older one.
 std::vector<std::string> ldap_keys(const std::string& name, const std::string& older) {
   return {"nacos.plugin.auth.ldap." + name, "nacos.core.auth.ldap." + older};
@@ -1197,10 +1191,8 @@ std::vector<option_row> cluster_rows() {
           .variables = {"NACOS_AUTH_IDENTITY_KEY"},
           .help = "Name of the secret that all nodes share. Required in a cluster.",
           .secret = true},
-         at(x, &cluster_options::identity_key), "letters, digits and any of -._",
-         if_true([](std::string_view key) {
-           return key.size() <= 128 && consists_of(key, {letters, digits, "-._"});
-         })),
+         at(x, &cluster_options::identity_key), "printable ASCII characters",
+         if_true([](std::string_view key) { return is_printable_ascii(key); })),
     text({.keys = {"nacos.core.auth.server.identity.value"},
           .variables = {"NACOS_AUTH_IDENTITY_VALUE"},
           .help =
@@ -1325,9 +1317,12 @@ std::vector<option_row> sync_rows() {
 const std::vector<option_row>& option_table() {
   static const auto table = [] {
     std::vector<option_row> result;
-    auto add = [&](const char* subject, std::vector<option_row> rows) {
+    auto add = [&](const char* subject, std::vector<option_row> rows,
+                   option_part part = option_part::node) {
       for (auto& row : rows) {
         row.subject = subject;
+        // An invalid switch doesn't say whether its part is off.
+        row.part = row.keys[0].ends_with(".enabled") ? option_part::node : part;
         result.push_back(std::move(row));
       }
     };
@@ -1338,25 +1333,25 @@ const std::vector<option_row>& option_table() {
     add("heartbeats and pushes", liveness_and_push_rows());
     add("gRPC connections", connection_rows());
     add("TLS of gRPC", client_tls_rows());
-    add("DNS and xDS", discovery_rows());
-    add("DNS and xDS", dns_rows());
-    add("DNS and xDS", xds_rows());
-    add("TLS of xDS", xds_tls_rows());
+    add("DNS and xDS", discovery_rows(), option_part::dns_and_xds);
+    add("DNS and xDS", dns_rows(), option_part::dns);
+    add("DNS and xDS", xds_rows(), option_part::xds);
+    add("TLS of xDS", xds_tls_rows(), option_part::xds);
     add("joined sites", site_rows());
     add("health checks", health_rows());
     add("cleanup", cleaning_rows());
     add("limits", limit_rows());
     add("authentication", access_rows());
-    add("authentication: LDAP", for_logins("ldap", ldap_rows()));
-    add("authentication: OIDC", for_logins("oidc", oidc_rows()));
+    add("authentication: LDAP", ldap_rows(), option_part::ldap);
+    add("authentication: OIDC", oidc_rows(), option_part::oidc);
     add("configurations", config_rows());
     add("log", log_rows());
     add("audit log", audit_rows());
-    add("cluster", cluster_rows());
-    add("cluster: Kubernetes", kubernetes_rows());
-    add("cluster: times", cluster_time_rows());
-    add("cluster: sync", sync_rows());
-    add("cluster: TLS", cluster_tls_rows());
+    add("cluster", cluster_rows(), option_part::cluster);
+    add("cluster: Kubernetes", kubernetes_rows(), option_part::cluster);
+    add("cluster: times", cluster_time_rows(), option_part::cluster);
+    add("cluster: sync", sync_rows(), option_part::cluster);
+    add("cluster: TLS", cluster_tls_rows(), option_part::cluster);
     return result;
   }();
   return table;

@@ -2,12 +2,16 @@
 
 #include "config/options.hpp"
 
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace nacre {
+
+/// The part of a node that uses an option. While this part is off, invalid values are ignored.
+enum class option_part : std::uint8_t { node, ldap, oidc, dns, xds, dns_and_xds, cluster };
 
 /// An option: its names in all sources, its meaning, and how its value is read.
 struct option_row {
@@ -27,8 +31,7 @@ struct option_row {
   bool secret = false;
   /// Whether an empty environment variable is a value. Otherwise, it counts as not set.
   bool empty_counts = false;
-  /// `ldap` or `oidc` if only these logins use the option. Otherwise empty.
-  std::string login_type = {};
+  option_part part = option_part::node;
   /// Sets the option. Returns false, and changes nothing, if the text is invalid.
   std::function<bool(options&, std::string_view)> set = {};
   /// Returns the valid value that is nearest to a number out of range, or an empty text if there is

@@ -609,7 +609,7 @@ TEST_CASE("validate applies the same rules to options that are set in code") {
      },
      "nacre.log.file and nacre.log.access-file name the same file"},
     {[](auto& x) { x.cluster.identity_key = "se\rcret"; },
-     "nacos.core.auth.server.identity.key = (hidden), expected letters, digits and any of -._"},
+     "nacos.core.auth.server.identity.key = (hidden), expected printable ASCII characters"},
     {[](auto& x) {
        x.mode = node_mode::cluster;
        x.cluster.identity_key = "x-node";

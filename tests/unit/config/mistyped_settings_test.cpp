@@ -88,4 +88,29 @@ TEST_CASE_FIXTURE(in_folder, "options of LDAP are only checked if LDAP is used")
   }
 }
 
+TEST_CASE_FIXTURE(in_folder, "options of DNS, xDS and clusters are only checked if these are on") {
+  const std::string xds = "nacos.istio.mcp.server.enabled=", dns = "nacos.naming.dns.enabled=";
+  const struct {
+    std::string line, off, on;
+  } cases[] = {
+    {"nacos.istio.mcp.server.port=${MCP_PORT}", xds + "false", xds + "true"},
+    {"nacos.istio.domain.suffix=my_mesh", xds + "false", xds + "true"},
+    {"nacos.naming.dns.port=${DNS_PORT}", xds + "true", dns + "true"},
+    {"nacre.discovery.allowed-networks=all", "", dns + "true"},
+    {"nacos.member.list=${MEMBERS}", "nacos.standalone=true", ""},
+  };
+  for (const auto& [line, off, on] : cases) {
+    CAPTURE(line);
+    CHECK(warns_of(load_text(line + '\n' + off), ". Ignored, because "));
+    CHECK(text_error(line + '\n' + on).starts_with("a.properties:1"));
+  }
+  CHECK(text_error(xds + "maybe").starts_with("a.properties:1"));
+  CHECK(text_error("nacre.xds.tls.enableTls=true") == "no error");
+}
+
+TEST_CASE_FIXTURE(in_folder, "the name of the cluster's secret may be a text in Base64") {
+  CHECK(load_text("nacos.core.auth.server.identity.key=QUJDREVGR0g=").values.cluster.identity_key
+        == "QUJDREVGR0g=");
+}
+
 TEST_SUITE_END();
