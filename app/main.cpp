@@ -1,4 +1,5 @@
 #include <iostream>
+#include <sstream>
 
 #include <unistd.h>
 
@@ -101,6 +102,11 @@ int main(int argc, char** argv) {
                         && failure.what() == failure.code().message();
     std::cerr << "nacre: " << (is_of_thread ? explain_thread_failure(failure) : failure.what())
               << std::endl;
+    return 1;
+  } catch (const config_error& problems) {
+    std::istringstream lines(problems.what());
+    for (std::string line; std::getline(lines, line);)
+      std::cerr << "nacre: " << line << '\n';
     return 1;
   } catch (const std::exception& failure) {
     std::cerr << "nacre: " << failure.what() << std::endl;

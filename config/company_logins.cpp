@@ -9,33 +9,33 @@ namespace nacre {
 
 namespace {
 
-void check_ldap_options(const ldap_options& x) {
+void check_ldap_options(std::vector<std::string>& errors, const ldap_options& x) {
   const std::string key = "nacos.plugin.auth.ldap.";
   // Without the value, as a URL can contain a password.
   if (parse_ldap_urls(x.urls).empty())
-    throw config_error(key + "url is invalid, expected URLs such as ldaps://host:636");
+    errors.push_back(key + "url is invalid, expected URLs such as ldaps://host:636");
   if (x.base_dn.empty() && !x.has_dn_pattern())
-    throw config_error("LDAP needs " + key + "base-dn, such as dc=example,dc=org");
+    errors.push_back("LDAP needs " + key + "base-dn, such as dc=example,dc=org");
   if (x.has_login_pattern() && !x.password.empty())
-    throw config_error(key + "user-dn contains {0}, but there is a password. Remove one of them: "
-                       + "userDn and userdn are the same key");
+    errors.push_back(key + "user-dn contains {0}, but there is a password. Remove one of them: "
+                     + "userDn and userdn are the same key");
   if (x.has_login_pattern() && x.user_dn != "{0}"
       && x.user_dn.find_first_of("=@\\") == x.user_dn.npos)
-    throw config_error(key + "user-dn = " + in_quotes(x.user_dn) + ", expected a pattern such as "
-                       + "{0}@example.org or CORP\\{0}. In a file, write the backslash twice");
+    errors.push_back(key + "user-dn = " + in_quotes(x.user_dn) + ", expected a pattern such as "
+                     + "{0}@example.org or CORP\\{0}. In a file, write the backslash twice");
   if (!x.has_login_pattern() && !x.user_dn.empty() && x.password.empty())
-    throw config_error(key + "user-dn needs " + key + "password");
+    errors.push_back(key + "user-dn needs " + key + "password");
   bool needs_groups = !x.required_group.empty() || !x.admin_group.empty();
   if (needs_groups && x.base_dn.empty() && x.group_base_dn.empty())
-    throw config_error("groups of LDAP need nacre.auth.ldap.group-base-dn");
+    errors.push_back("groups of LDAP need nacre.auth.ldap.group-base-dn");
 }
 
-void check_oidc_options(const oidc_options& x) {
+void check_oidc_options(std::vector<std::string>& errors, const oidc_options& x) {
   const std::string key = "nacos.plugin.auth.oidc.";
   if (!parse_web_url(x.issuer))
-    throw config_error("OIDC needs " + key + "issuer-uri, a URL such as https://login.example.org");
+    errors.push_back("OIDC needs " + key + "issuer-uri, a URL such as https://login.example.org");
   if (x.client_id.empty())
-    throw config_error("OIDC needs " + key + "client-id");
+    errors.push_back("OIDC needs " + key + "client-id");
 }
 
 bool crosses_network_unencrypted(const service_url& x) {
@@ -44,14 +44,14 @@ bool crosses_network_unencrypted(const service_url& x) {
 
 } // namespace
 
-void check_company_logins(const access_options& access) {
+void check_company_logins(std::vector<std::string>& errors, const access_options& access) {
   if (access.type == "ldap")
-    check_ldap_options(access.ldap);
+    check_ldap_options(errors, access.ldap);
   else if (access.type == "oidc")
-    check_oidc_options(access.oidc);
+    check_oidc_options(errors, access.oidc);
   else if (!access.type.empty() && access.type != "nacos")
-    throw config_error("nacos.core.auth.system.type = " + in_quotes(access.type)
-                       + " is not available, expected nacos, ldap or oidc");
+    errors.push_back("nacos.core.auth.system.type = " + in_quotes(access.type)
+                     + " is not available, expected nacos, ldap or oidc");
 }
 
 std::vector<std::string> company_login_warnings(const access_options& access) {

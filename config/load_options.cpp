@@ -142,6 +142,19 @@ void extend_identity(options& values) {
     value.append(":").append(key);
 }
 
+/// Each line is a reason not to start.
+using error_list = std::vector<std::string>;
+
+void add_contradictions(error_list& errors, const options& values);
+
+void stop_at(const error_list& errors) {
+  std::string lines;
+  for (const auto& x : errors)
+    lines.append(lines.empty() ? "" : "\n").append(x);
+  if (!lines.empty())
+    throw config_error(lines);
+}
+
 class loader {
 public:
   loader(const command_line& line, const environment& variables, std::filesystem::path folder = {},
@@ -154,6 +167,8 @@ public:
   loaded_options run() {
     read();
     check_unknown_protections();
+    add_contradictions(errors_, values_);
+    stop_at(errors_);
     validate(values_);
     auto lines = warnings();
     if (auto line = warning_about_database(); !line.empty())
@@ -163,6 +178,8 @@ public:
 
   options run_unchecked() {
     read();
+    if (!errors_.empty())
+      throw config_error(errors_.front());
     return std::move(values_);
   }
 
@@ -255,10 +272,10 @@ private:
   /// Files of Nacos also contain the options of parts that are off.
   void report_invalid_values() {
     for (const auto& [part, error] : invalid_) {
-      auto why = why_unused(part);
-      if (why.empty())
-        throw config_error(error);
-      warnings_.push_back(error + ". Ignored, because " + std::string(why));
+      if (auto why = why_unused(part); why.empty())
+        errors_.push_back(error);
+      else
+        warnings_.push_back(error + ". Ignored, because " + std::string(why));
     }
   }
 
@@ -281,11 +298,11 @@ private:
       auto mistake = mistake_in_line(key, value);
       auto similar = is_ignored ? "" : similar_key(key);
       if (!similar.empty())
-        throw config_error(source + ": unknown key " + in_quotes(key) + similar);
-      if (!mistake.empty() && !is_in_placeholder(canonical))
-        throw config_error(source + ": " + mistake);
-      if (canonical.starts_with("nacre."))
-        throw config_error(source + ": unknown key " + in_quotes(key) + ", see --help");
+        errors_.push_back(source + ": unknown key " + in_quotes(key) + similar);
+      else if (!mistake.empty() && !is_in_placeholder(canonical))
+        errors_.push_back(source + ": " + mistake);
+      else if (canonical.starts_with("nacre."))
+        errors_.push_back(source + ": unknown key " + in_quotes(key) + ", see --help");
       (is_ignored ? ignored_ : unknown_).insert(key);
     }
   }
@@ -297,15 +314,15 @@ private:
     return suggestion(key, known);
   }
 
-  void check_unknown_protections() const {
+  void check_unknown_protections() {
     bool has_tls = values_.http.tls.is_enabled() || values_.connections.tls_enabled
                    || values_.cluster.tls_enabled;
     for (const auto& [name, meant, similar] : unknown_protections_)
       if (!(meant == protection_kind::tls ? has_tls : values_.access.is_enabled())
           && !used_.contains(canonical_key(name)))
-        throw config_error("environment variable " + in_quotes(name) + " has no effect, so "
-                           + (meant == protection_kind::tls ? "TLS" : "authentication")
-                           + " would be off" + similar);
+        errors_.push_back("environment variable " + in_quotes(name) + " has no effect, so "
+                          + (meant == protection_kind::tls ? "TLS" : "authentication")
+                          + " would be off" + similar);
   }
 
   /// Spring reads further files next to this one.
@@ -522,6 +539,7 @@ private:
   options values_;
   bool mode_is_set_ = false;
   std::vector<std::string> warnings_;
+  error_list errors_;
   /// The errors of invalid values, each with the part that its option belongs to.
   std::vector<std::pair<option_part, std::string>> invalid_;
   /// A warning if the lookup type that was set last is unknown.
@@ -529,16 +547,16 @@ private:
 };
 
 /// Spring accepts more than paths here.
-void check_path(std::string_view key, std::string_view path) {
+void check_path(error_list& errors, std::string_view key, std::string_view path) {
   if (path.starts_with("classpath:"))
-    throw config_error(std::string(key) + " = " + in_quotes(path)
-                       + ": only Java has a classpath, expected the path of a file");
-  if (path.find("-----BEGIN") != path.npos)
-    throw config_error(std::string(key) + " contains a key or certificate, expected its path");
+    errors.push_back(std::string(key) + " = " + in_quotes(path)
+                     + ": only Java has a classpath, expected the path of a file");
+  else if (path.find("-----BEGIN") != path.npos)
+    errors.push_back(std::string(key) + " contains a key or certificate, expected its path");
 }
 
-/// Throws if TLS is enabled without the files that it needs.
-void check_tls(const grpc_tls_options& port, const std::string& prefix) {
+/// TLS needs its files.
+void check_tls(error_list& errors, const grpc_tls_options& port, const std::string& prefix) {
   if (!port.tls_enabled)
     return;
   std::pair<std::string, const std::string*> files[] = {
@@ -547,38 +565,38 @@ void check_tls(const grpc_tls_options& port, const std::string& prefix) {
     {prefix + "trustCollectionCertFile", &port.tls_trust_file},
   };
   for (const auto& [key, file] : files) {
-    check_path(key, *file);
+    check_path(errors, key, *file);
     if (file->empty() && file != &port.tls_trust_file)
-      throw config_error(prefix + "enableTls = true needs " + key + ", the path of a PEM file");
+      errors.push_back(prefix + "enableTls = true needs " + key + ", the path of a PEM file");
   }
   // Nacos accepts any certificate by default, so that a client proves nothing with it.
   if (port.tls_client_auth && port.tls_trust_file.empty() && !port.tls_trust_all)
-    throw config_error(prefix + "mutualAuthEnable = true needs " + prefix
-                       + "trustCollectionCertFile, the path of a PEM file. To accept any "
-                         "certificate, as Nacos does by default, set "
-                       + prefix + "trustAll = true");
+    errors.push_back(prefix + "mutualAuthEnable = true needs " + prefix
+                     + "trustCollectionCertFile, the path of a PEM file. To accept any "
+                       "certificate, as Nacos does by default, set "
+                     + prefix + "trustAll = true");
 }
 
-/// Throws if HTTPS is enabled without the files that it needs.
-void check_https(const https_options& tls) {
+/// HTTPS needs its files.
+void check_https(error_list& errors, const https_options& tls) {
   if (!tls.is_enabled())
     return;
-  check_path("server.ssl.certificate", tls.certificate_file);
-  check_path("server.ssl.certificate-private-key", tls.key_file);
-  check_path("server.ssl.trust-certificate", tls.trust_file);
-  check_path("server.ssl.key-store", tls.key_store);
-  check_path("server.ssl.trust-store", tls.trust_store);
+  check_path(errors, "server.ssl.certificate", tls.certificate_file);
+  check_path(errors, "server.ssl.certificate-private-key", tls.key_file);
+  check_path(errors, "server.ssl.trust-certificate", tls.trust_file);
+  check_path(errors, "server.ssl.key-store", tls.key_store);
+  check_path(errors, "server.ssl.trust-store", tls.trust_store);
   bool has_pem_files = !tls.certificate_file.empty() && !tls.key_file.empty();
   if (!has_pem_files && (tls.key_store.empty() || !tls.certificate_file.empty()))
-    throw config_error("TLS on the main port needs server.ssl.certificate and "
-                       "server.ssl.certificate-private-key, or server.ssl.key-store. To use plain "
-                       "HTTP, set server.ssl.enabled=false");
+    errors.push_back("TLS on the main port needs server.ssl.certificate and "
+                     "server.ssl.certificate-private-key, or server.ssl.key-store. To use plain "
+                     "HTTP, set server.ssl.enabled=false");
   if (tls.client_auth != "none" && tls.trust_file.empty() && tls.trust_store.empty())
-    throw config_error("server.ssl.client-auth = " + tls.client_auth
-                       + " needs server.ssl.trust-certificate or server.ssl.trust-store");
+    errors.push_back("server.ssl.client-auth = " + tls.client_auth
+                     + " needs server.ssl.trust-certificate or server.ssl.trust-store");
 }
 
-void check_token_key(std::string_view key, std::string_view name) {
+void check_token_key(error_list& errors, std::string_view key, std::string_view name) {
   std::string complaint;
   if (std::find(std::begin(public_token_keys), std::end(public_token_keys), key)
       != std::end(public_token_keys))
@@ -586,29 +604,29 @@ void check_token_key(std::string_view key, std::string_view name) {
   else if (!decode_token_key(key))
     complaint = " is not a text in Base64 of at least 32 bytes";
   if (!key.empty() && !complaint.empty())
-    throw config_error(std::string(name) + complaint + ", expected the output of openssl rand "
-                       + "-base64 32. Without a key, the cluster creates one");
+    errors.push_back(std::string(name) + complaint + ", expected the output of openssl rand "
+                     + "-base64 32. Without a key, the cluster creates one");
 }
 
 /// Files of Nacos contain these settings even if authentication is off, so they are checked only if
 /// it is on.
-void check_access(const access_options& access) {
+void check_access(error_list& errors, const access_options& access) {
   if (!access.is_enabled())
     return;
-  check_token_key(access.token_key, "nacos.core.auth.plugin.nacos.token.secret.key");
-  check_token_key(access.previous_token_key, "nacre.auth.previous-token-secret-key");
-  check_path("nacre.auth.trust-file", access.trust_file);
-  check_company_logins(access);
+  check_token_key(errors, access.token_key, "nacos.core.auth.plugin.nacos.token.secret.key");
+  check_token_key(errors, access.previous_token_key, "nacre.auth.previous-token-secret-key");
+  check_path(errors, "nacre.auth.trust-file", access.trust_file);
+  check_company_logins(errors, access);
 }
 
 /// Two logs in one file would remove each other's lines.
-void check_log_files(const log_options& log) {
+void check_log_files(error_list& errors, const log_options& log) {
   if (!log.file.empty() && log.file.lexically_normal() == log.access_file.lexically_normal())
-    throw config_error("nacre.log.file and nacre.log.access-file name the same file");
+    errors.push_back("nacre.log.file and nacre.log.access-file name the same file");
 }
 
-/// Throws if a time is not longer than another one that it depends on.
-void check_order(const cluster_options& cluster) {
+/// A time must be longer than another one that it depends on.
+void check_order(error_list& errors, const cluster_options& cluster) {
   struct {
     std::string_view shorter_key;
     milliseconds shorter;
@@ -624,9 +642,25 @@ void check_order(const cluster_options& cluster) {
   };
   for (const auto& x : pairs)
     if (x.longer <= x.shorter)
-      throw config_error(std::string(x.longer_key) + " = " + std::to_string(x.longer.count())
-                         + ", expected more than " + std::string(x.shorter_key) + " = "
-                         + std::to_string(x.shorter.count()));
+      errors.push_back(std::string(x.longer_key) + " = " + std::to_string(x.longer.count())
+                       + ", expected more than " + std::string(x.shorter_key) + " = "
+                       + std::to_string(x.shorter.count()));
+}
+
+/// Checks the values that are only invalid together with others.
+void add_contradictions(error_list& errors, const options& values) {
+  check_access(errors, values.access);
+  check_log_files(errors, values.log);
+  check_https(errors, values.http.tls);
+  check_tls(errors, values.connections, "nacos.remote.server.rpc.tls.");
+  if (values.xds.enabled)
+    check_tls(errors, values.xds, "nacre.xds.tls.");
+  if (values.mode == node_mode::cluster) {
+    check_tls(errors, values.cluster, "nacos.remote.peer.rpc.tls.");
+    if (auto missing = missing_identity(values.cluster); !missing.empty())
+      errors.push_back("cluster mode needs a secret that all nodes share: set " + missing);
+    check_order(errors, values.cluster);
+  }
 }
 
 } // namespace
@@ -685,23 +719,14 @@ options read_options(const node_start& node, const options& preset) {
 }
 
 void validate(const options& values) {
+  error_list errors;
   options copy;
   for (const auto& row : option_table())
     if (auto text = row.get(values); !row.set(copy, text) || row.get(copy) != text)
-      throw config_error(row.keys[0] + " = " + (row.secret ? "(hidden)" : in_quotes(text))
-                         + ", expected " + row.wanted);
-  check_access(values.access);
-  check_log_files(values.log);
-  check_https(values.http.tls);
-  check_tls(values.connections, "nacos.remote.server.rpc.tls.");
-  if (values.xds.enabled)
-    check_tls(values.xds, "nacre.xds.tls.");
-  if (values.mode == node_mode::cluster) {
-    check_tls(values.cluster, "nacos.remote.peer.rpc.tls.");
-    if (auto missing = missing_identity(values.cluster); !missing.empty())
-      throw config_error("cluster mode needs a secret that all nodes share: set " + missing);
-    check_order(values.cluster);
-  }
+      errors.push_back(row.keys[0] + " = " + (row.secret ? "(hidden)" : in_quotes(text))
+                       + ", expected " + row.wanted);
+  add_contradictions(errors, values);
+  stop_at(errors);
 }
 
 } // namespace nacre

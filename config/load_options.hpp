@@ -31,8 +31,8 @@ struct loaded_options {
 };
 
 /// Reads the options from the properties file, the environment, --set, and options with their own
-/// flag. Later sources take precedence. Throws `config_error` if anything is unknown, invalid or
-/// unreadable.
+/// flag. Later sources take precedence. Throws `config_error`, with a line for each problem, if
+/// the settings don't allow a start.
 loaded_options load_options(int argc, const char* const* argv, const environment& variables);
 
 /// How a node is started.

@@ -24,14 +24,12 @@ inline loaded_options load(const words& arguments, const environment& variables 
   return load_options(static_cast<int>(argv.size()), argv.data(), variables);
 }
 
-/// The error text of `action`, which must have a single line.
+/// The error text of `action`, with a line for each problem.
 inline std::string error_of(const std::function<void()>& action) {
   try {
     action();
   } catch (const std::exception& error) {
-    std::string line = error.what();
-    CHECK_MESSAGE(line.find('\n') == line.npos, "an error is one line: " << line);
-    return line;
+    return error.what();
   }
   return "no error";
 }

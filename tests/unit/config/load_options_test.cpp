@@ -6,6 +6,7 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -164,6 +165,16 @@ TEST_CASE_FIXTURE(in_folder,
         == words{"these settings are unknown and have no effect: foo, "
                  "nacos.core.plugin.mine.url, server.foo.bar"});
   CHECK(load({"--set", "nacos.core.default.foo=1"}).warnings.size() == 1);
+}
+
+TEST_CASE_FIXTURE(in_folder, "all problems of a start are reported together, one per line") {
+  auto error = text_error("server.prot=1\nserver.port=x\nnacos.core.auth.enabled=true\n"
+                          "nacos.core.auth.plugin.nacos.token.secret.key=c2hvcnQ=",
+                          {{"MODE", "cluster"}, {"SERVER_SSL_ENABLE", "true"}});
+  CHECK(std::count(error.begin(), error.end(), '\n') == 4);
+  for (auto* part : {"a.properties:1: ", "a.properties:2: ", "is not a text in Base64",
+                     "cluster mode needs a secret", "so TLS would be off"})
+    CHECK_MESSAGE(error.find(part) != error.npos, part);
 }
 
 TEST_CASE_FIXTURE(in_folder, "numbers that only Nacos accepts are replaced by the nearest ones") {
@@ -337,7 +348,8 @@ TEST_CASE_FIXTURE(in_folder,
     return prefix + "enableTls = true needs " + prefix + key + ", the path of a PEM file";
   };
   const std::string sdk = "nacos.remote.server.rpc.tls.", peer = "nacos.remote.peer.rpc.tls.";
-  CHECK(load_error({"--set", sdk + "enableTls=true"}) == error(sdk, "certPrivateKey"));
+  CHECK(load_error({"--set", sdk + "enableTls=true"})
+        == error(sdk, "certPrivateKey") + '\n' + error(sdk, "certChainFile"));
   CHECK(load_error({"--set", sdk + "enableTls=true", "--set", sdk + "certPrivateKey=k"})
         == error(sdk, "certChainFile"));
   CHECK(
@@ -347,7 +359,7 @@ TEST_CASE_FIXTURE(in_folder,
            "does by default, set "
          + sdk + "trustAll = true");
   CHECK(load_error({"--mode", "cluster", "--set", peer + "enableTls=true"}, identity)
-        == error(peer, "certPrivateKey"));
+        == error(peer, "certPrivateKey") + '\n' + error(peer, "certChainFile"));
   CHECK_NOTHROW(load({"--set", peer + "enableTls=true"}));
 }
 
@@ -378,7 +390,8 @@ TEST_CASE_FIXTURE(in_folder,
   CHECK(trusting.warnings[0]
         == sdk + "trustAll = true: any certificate is accepted. To check them, set " + sdk
              + "trustCollectionCertFile");
-  CHECK(text_error(sdk + "enableTls=true\n" + sdk + "certPrivateKey=classpath:key.pem")
+  CHECK(text_error(sdk + "enableTls=true\n" + sdk + "certChainFile=c\n" + sdk
+                   + "certPrivateKey=classpath:key.pem")
         == sdk
              + "certPrivateKey = 'classpath:key.pem': only Java has a classpath, expected the path "
                "of a file");
@@ -546,9 +559,10 @@ TEST_CASE("HTTPS without its files is refused instead of serving plain HTTP") {
   for (std::string setting : {"enabled=true", "ciphers=x", "trust-certificate=x", "certificate=x",
                               "certificate-private-key=x", "client-auth=need", "bundle=x"})
     CHECK(load_error({"--set", "server.ssl." + setting})
-          == "TLS on the main port needs server.ssl.certificate and "
-             "server.ssl.certificate-private-key, or server.ssl.key-store. To use plain HTTP, set "
-             "server.ssl.enabled=false");
+            .starts_with(
+              "TLS on the main port needs server.ssl.certificate and "
+              "server.ssl.certificate-private-key, or server.ssl.key-store. To use plain HTTP, set "
+              "server.ssl.enabled=false"));
   CHECK(load_error({"--set", "server.ssl.client-auth=want"}, https_files)
         == "server.ssl.client-auth = want needs server.ssl.trust-certificate or "
            "server.ssl.trust-store");

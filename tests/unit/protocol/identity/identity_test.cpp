@@ -70,12 +70,9 @@ std::string identity_of(const outside_user& x) {
 }
 
 std::string complaint_about(const access_options& x) {
-  try {
-    check_company_logins(x);
-    return "";
-  } catch (const std::exception& failure) {
-    return failure.what();
-  }
+  std::vector<std::string> errors;
+  check_company_logins(errors, x);
+  return errors.empty() ? "" : errors.front();
 }
 
 } // namespace
