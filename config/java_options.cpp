@@ -4,6 +4,7 @@
 #include "config/visible_text.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <sstream>
 
 namespace nacre {
@@ -26,22 +27,29 @@ bool may_be_for_another_program(std::string_view key) {
              && !key.starts_with("server.ssl."));
 }
 
+std::vector<std::string> words_in(std::string_view options) {
+  // Docker keeps the quotes of an --env-file.
+  std::istringstream words{std::string(without_quotes(options))};
+  return {std::istream_iterator<std::string>(words), {}};
+}
+
+/// Empty if the word is no option of the server.
+std::string key_of_java_word(const std::string& word) {
+  auto equals = word.find('=');
+  if (equals == word.npos || !(word.starts_with("-D") || word.starts_with("--")))
+    return {};
+  auto key = word.substr(2, equals - 2);
+  return is_for_server(key) ? key : "";
+}
+
 /// The options of the server, with their values.
 std::map<std::string, std::string> java_options_in(const environment& variables) {
   std::map<std::string, std::string> all;
-  for (auto* name : {"JAVA_OPT", "JAVA_OPT_EXT"}) { // Java uses the last value of an option
-    auto found = variables.find(name);
-    // Docker keeps the quotes of an --env-file.
-    std::istringstream words(found == variables.end() ? ""
-                                                      : std::string(without_quotes(found->second)));
-    for (std::string word; words >> word;) {
-      auto equals = word.find('=');
-      if (equals == word.npos || !(word.starts_with("-D") || word.starts_with("--")))
-        continue;
-      if (auto key = word.substr(2, equals - 2); is_for_server(key))
-        all[key] = word.substr(equals + 1);
-    }
-  }
+  for (auto* name : {"JAVA_OPT", "JAVA_OPT_EXT"}) // Java uses the last value of an option
+    if (auto found = variables.find(name); found != variables.end())
+      for (const auto& word : words_in(found->second))
+        if (auto key = key_of_java_word(word); !key.empty())
+          all[key] = word.substr(word.find('=') + 1);
   return all;
 }
 
@@ -60,6 +68,14 @@ std::vector<std::string> unused_java_options(const environment& variables) {
         set == variables.end() || set->second != value)
       keys.push_back(key);
   return keys;
+}
+
+std::string unread_java_words(std::string_view value) {
+  std::string rest;
+  for (const auto& word : words_in(value))
+    if (key_of_java_word(word).empty())
+      rest.append(word).append(" ");
+  return rest;
 }
 
 } // namespace nacre

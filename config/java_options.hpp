@@ -14,4 +14,7 @@ void add_java_options(environment& variables, bool is_in_image);
 /// The keys of the server in these variables that `add_java_options` has left out.
 std::vector<std::string> unused_java_options(const environment& variables);
 
+/// The value of such a variable without the options of the server.
+std::string unread_java_words(std::string_view value);
+
 } // namespace nacre

@@ -67,16 +67,18 @@ const std::map<std::string, const option_row*>& rows_by_key() {
   return rows;
 }
 
+/// Each with its source.
+using joined_switches = std::vector<std::pair<std::string, joined_switch>>;
+
 /// @param warnings receives the lines that Java's rules make ineffective
-std::vector<entry> read_file(const std::filesystem::path& file,
-                             std::vector<std::string>& warnings) {
+std::vector<entry> read_file(const std::filesystem::path& file, std::vector<std::string>& warnings,
+                             joined_switches& comments) {
   try {
     std::vector<entry> result;
     std::map<std::string, property> options;
     auto text = read_text(file);
-    if (auto joined = line_with_joined_setting(text))
-      throw properties_error(
-        joined, "nacos.core.auth.enabled=true is part of a comment, expected a line of its own");
+    for (auto& x : switches_in_comments(text))
+      comments.emplace_back(file.string() + ":" + std::to_string(x.line), std::move(x));
     for (const auto& x : parse_properties(text)) {
       std::string key(trimmed(x.key));
       auto source = file.string() + ":" + std::to_string(x.line);
@@ -166,7 +168,7 @@ public:
 
   loaded_options run() {
     read();
-    check_unknown_protections();
+    check_protections();
     add_contradictions(errors_, values_);
     stop_at(errors_);
     validate(values_);
@@ -188,7 +190,7 @@ public:
 private:
   void read() {
     if (auto file = find_file(); !file.empty()) {
-      properties_ = read_file(file, warnings_);
+      properties_ = read_file(file, warnings_, comments_);
       warn_of_other_files(file);
     }
     read_more_files();
@@ -291,20 +293,23 @@ private:
   /// Files of Nacos also contain keys of Spring, of plug-ins, and those that only placeholders use.
   /// So an unknown key stops the start only if it was probably meant as an option of this node.
   void check_names(const std::vector<entry>& entries) {
-    for (const auto& [key, canonical, value, source] : entries) {
-      if (rows_by_key().contains(canonical))
+    for (const auto& x : entries) {
+      if (rows_by_key().contains(x.canonical))
         continue;
-      bool is_ignored = is_ignored_key(key);
-      auto mistake = mistake_in_line(key, value);
-      auto similar = is_ignored ? "" : similar_key(key);
-      if (!similar.empty())
-        errors_.push_back(source + ": unknown key " + in_quotes(key) + similar);
-      else if (!mistake.empty() && !is_in_placeholder(canonical))
-        errors_.push_back(source + ": " + mistake);
-      else if (canonical.starts_with("nacre."))
-        errors_.push_back(source + ": unknown key " + in_quotes(key) + ", see --help");
-      (is_ignored ? ignored_ : unknown_).insert(key);
+      if (auto mistake = mistake_in(x); !mistake.empty())
+        errors_.push_back(x.source + ": " + mistake);
+      (is_ignored_key(x.key) ? ignored_ : unknown_).insert(x.key);
     }
+  }
+
+  /// @param x an entry whose key is no option
+  std::string mistake_in(const entry& x) const {
+    bool is_own = x.canonical.starts_with("nacre.");
+    auto similar = is_ignored_key(x.key) ? "" : similar_key(x.key);
+    auto mistake = is_own || !similar.empty() ? "unknown key " + in_quotes(x.key)
+                                                  + (similar.empty() ? ", see --help" : similar)
+                                              : mistake_in_line(x.key, x.value);
+    return mistake.empty() || (!is_own && is_in_placeholder(x.canonical)) ? "" : mistake;
   }
 
   static std::string similar_key(std::string_view key) {
@@ -314,15 +319,41 @@ private:
     return suggestion(key, known);
   }
 
-  void check_unknown_protections() {
-    bool has_tls = values_.http.tls.is_enabled() || values_.connections.tls_enabled
-                   || values_.cluster.tls_enabled;
-    for (const auto& [name, meant, similar] : unknown_protections_)
-      if (!(meant == protection_kind::tls ? has_tls : values_.access.is_enabled())
-          && !used_.contains(canonical_key(name)))
+  /// Finds whatever has no effect, and asks for a protection that is off.
+  void check_protections() {
+    for (const auto* entries : {&properties_, &settings_})
+      for (const auto& x : *entries) {
+        bool is_option = rows_by_key().contains(x.canonical);
+        auto missing = missing_protection(is_option ? "" : x.key, x.value, values_);
+        if (!missing.empty()
+            && (is_option || (mistake_in(x).empty() && !is_in_placeholder(x.canonical))))
+          errors_.push_back(x.source + ": the line with " + in_quotes(x.key) + " can't switch on "
+                            + std::string(missing)
+                            + ", expected an option of --help on a line of its own");
+      }
+    for (const auto& [source, x] : comments_)
+      if (!missing_protection(x.key, "true", values_).empty())
+        (x.may_be_prose ? warnings_ : errors_)
+          .push_back(source + ": " + printable(x.key)
+                     + "=true is part of a comment. As a setting, it needs a line of its own");
+    auto known = known_variables();
+    for (const auto& [name, value] : variables_) {
+      if (std::find(known.begin(), known.end(), name) != known.end())
+        continue;
+      auto missing = missing_protection_in_variable(name, value, values_);
+      if (!missing.empty() && !used_.contains(canonical_key(name))
+          && !is_in_placeholder(canonical_key(name)))
         errors_.push_back("environment variable " + in_quotes(name) + " has no effect, so "
-                          + (meant == protection_kind::tls ? "TLS" : "authentication")
-                          + " would be off" + similar);
+                          + std::string(missing) + " would be off" + suggestion(name, known));
+    }
+  }
+
+  static std::vector<std::string> known_variables() {
+    std::vector<std::string> all{"NACRE_CONFIG"};
+    for (const auto& row : option_table())
+      for (const auto& name : environment_names(row))
+        all.push_back(name);
+    return all;
   }
 
   /// Spring reads further files next to this one.
@@ -339,21 +370,14 @@ private:
   /// Most unknown variables only cause a warning, because container platforms set some of their
   /// own.
   void find_unknown_variables() {
-    std::vector<std::string> ours{"NACRE_CONFIG"};
-    for (const auto& row : option_table())
-      for (const auto& name : environment_names(row))
-        ours.push_back(name);
+    auto ours = known_variables();
     for (const auto& [name, value] : variables_) {
       if (std::find(ours.begin(), ours.end(), name) != ours.end())
         continue;
-      auto meant =
-        is_ignored_variable(name) ? protection_kind::none : protection_in_variable(name, value);
-      if (meant != protection_kind::none)
-        unknown_protections_.push_back({name, meant, suggestion(name, ours)});
       if (is_ignored_variable(name))
         ignored_.insert(name);
       else if ((name.starts_with("NACRE_") || name.starts_with("SERVER_SSL_")
-                || (meant != protection_kind::none && !name.starts_with("JAVA_")))
+                || mentions_protection(name, value))
                && !is_service_link(name, value))
         warnings_.push_back("environment variable " + in_quotes(name) + " is unknown and ignored"
                             + suggestion(name, ours));
@@ -371,7 +395,7 @@ private:
     for (auto* name : {"application.properties", "custom.properties"}) {
       auto file = folder_ / "init.d" / name;
       if (may_exist(file))
-        for (auto& entry : read_file(file, warnings_))
+        for (auto& entry : read_file(file, warnings_, comments_))
           properties_.push_back(std::move(entry));
     }
   }
@@ -528,12 +552,7 @@ private:
   /// Names of settings that have no effect, as they were written.
   std::set<std::string> ignored_;
   std::set<std::string> unknown_;
-  struct unknown_protection {
-    std::string variable;
-    protection_kind meant;
-    std::string suggestion;
-  };
-  std::vector<unknown_protection> unknown_protections_;
+  joined_switches comments_;
   /// Canonical keys that placeholders use.
   std::set<std::string> used_;
   options values_;

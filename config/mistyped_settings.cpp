@@ -2,12 +2,16 @@
 
 #include <algorithm>
 #include <cctype>
+#include <cstdint>
+#include <utility>
 
 #include "config/config_error.hpp"
 #include "config/ignored_keys.hpp"
+#include "config/java_options.hpp"
 #include "config/key_names.hpp"
 #include "config/option_table.hpp"
 #include "config/parse_boolean.hpp"
+#include "config/properties.hpp"
 #include "config/visible_text.hpp"
 
 namespace nacre {
@@ -30,60 +34,151 @@ bool is_option_key(std::string_view key) {
   });
 }
 
-/// The key of the option that this variable sets. Empty if there is none.
-std::string key_of_variable(std::string_view name) {
+/// The key of the option that this variable sets, allowing for `typos`. Empty if there is none.
+std::string key_of_variable(std::string_view name, std::size_t typos = 0) {
   for (const auto& row : option_table())
-    if (auto names = environment_names(row); std::count(names.begin(), names.end(), name) > 0)
-      return row.keys[0];
+    for (const auto& known : environment_names(row))
+      if (name.size() <= known.size() + typos && edit_distance(name, known) <= typos)
+        return row.keys[0];
   return {};
 }
 
-bool is_about_protection(std::string_view key) {
-  for (std::size_t begin = 0; begin <= key.size();) {
-    auto end = std::min(key.find_first_of("._-", begin), key.size());
-    auto word = canonical_key(key.substr(begin, end - begin));
-    if (word == "auth" || word == "authentication" || word == "authorization" || word == "ssl"
-        || word.starts_with("tls") || word.ends_with("tls"))
+/// What the words in the name of a switch say.
+enum word_meaning : std::uint8_t {
+  says_nothing = 0,
+  names_logins = 1,
+  names_tls = 2,
+  of_admin = 4,
+  of_console = 8,
+  of_grpc = 16,
+  of_http = 32,
+  of_peers = 64,
+  of_clients = 128,
+};
+
+/// A name with any other word, such as `db` or `cache`, is about something else. Each word precedes
+/// its own prefixes.
+constexpr std::pair<std::string_view, unsigned> switch_words[] = {
+  {"authentication", names_logins},
+  {"authorization", names_logins},
+  {"auth", names_logins},
+  {"security", names_logins},
+  {"ssl", names_tls},
+  {"tls", names_tls},
+  {"tsl", names_tls},
+  {"https", names_tls | of_http},
+  {"http", of_http},
+  {"admin", of_admin},
+  {"console", of_console},
+  {"grpc", of_grpc},
+  {"rpc", of_grpc},
+  {"peer", of_peers},
+  {"client", of_clients},
+  {"mutual", names_logins},
+  {"nacos", says_nothing},
+  {"nacre", says_nothing},
+  {"server", says_nothing},
+  {"core", says_nothing},
+  {"plugin", says_nothing},
+  {"remote", says_nothing},
+  {"config", says_nothing},
+  {"naming", says_nothing},
+  {"api", says_nothing},
+  {"system", says_nothing},
+  {"enabled", says_nothing},
+  {"enable", says_nothing},
+  {"required", says_nothing},
+  {"require", says_nothing},
+  {"use", says_nothing},
+  {"open", says_nothing},
+  {"on", says_nothing},
+};
+
+/// The meanings of the words at the start of `text`, if they lead up to "true". Otherwise 0.
+unsigned read_switch(std::string_view text) {
+  constexpr std::size_t switch_bytes_max = 200;
+  text = text.substr(0, switch_bytes_max);
+  text = text.substr(0, text.find_first_of("?&;/,$")); // these separate parts of URLs and lists
+  for (unsigned said = 0;;) {
+    while (!text.empty() && std::isalnum(static_cast<unsigned char>(text[0])) == 0)
+      text.remove_prefix(1);
+    if (text.starts_with("true"))
+      return said;
+    auto word = std::find_if(std::begin(switch_words), std::end(switch_words),
+                             [&](const auto& x) { return text.starts_with(x.first); });
+    if (word == std::end(switch_words))
+      return 0;
+    said |= word->second;
+    text.remove_prefix(word->first.size());
+  }
+}
+
+std::string_view missing_in(const options& values, unsigned said) {
+  auto says = [said](unsigned x) { return (said & x) != 0; };
+  const auto& access = values.access;
+  if (!says(names_tls)) {
+    bool is_on = says(of_admin)     ? access.admin_enabled.value_or(access.enabled)
+                 : says(of_console) ? access.console_enabled.value_or(access.enabled)
+                                    : access.enabled;
+    return is_on || !says(names_logins) ? "" : "authentication";
+  }
+  if (says(of_clients) && !says(names_logins)) // the TLS of an SDK
+    return "";
+  const auto& https = values.http.tls;
+  const auto& grpc =
+    says(of_peers) ? static_cast<const grpc_tls_options&>(values.cluster) : values.connections;
+  bool has_https = https.is_enabled() && (!says(names_logins) || https.client_auth != "none");
+  bool has_grpc = grpc.tls_enabled && (!says(names_logins) || grpc.tls_client_auth);
+  bool is_on = says(of_grpc | of_peers) ? has_grpc : has_https || (has_grpc && !says(of_http));
+  return is_on ? "" : says(names_logins) ? "TLS with client certificates" : "TLS";
+}
+
+std::string in_lower_case(std::string text) {
+  for (char& c : text)
+    c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return text;
+}
+
+bool is_protection_word(std::string_view word) {
+  return word == "auth" || word == "authentication" || word == "authorization" || word == "ssl"
+         || word.starts_with("tls") || word.ends_with("tls");
+}
+
+/// Whether a name belongs to the node, and has a word for authentication or TLS.
+bool is_about_protection(std::string_view name) {
+  for (std::size_t begin = 0; begin <= name.size();) {
+    auto end = std::min(name.find_first_of("._-", begin), name.size());
+    auto word = canonical_key(name.substr(begin, end - begin));
+    if (is_protection_word(word))
       return true;
+    if (begin == 0 && !word.empty() && word != "nacos" && word != "nacre" && word != "server")
+      return false;
     begin = end + 1;
   }
   return false;
 }
 
-/// Only the letters, in lower case.
-std::string letters_of(std::string_view text) {
-  std::string letters;
-  for (unsigned char c : text)
-    if (c < 0x80 && std::isalpha(c))
-      letters += static_cast<char>(std::tolower(c));
-  return letters;
+/// A plug-in has no effect unless nacos.core.auth.system.type names it, which stops the start. And
+/// a login that is ignored lets nobody in, because there is no default user.
+bool is_safe_to_ignore(std::string_view key) {
+  return key.starts_with("nacos.core.auth.plugin.") || key.ends_with(".user")
+         || key.ends_with(".username") || key.ends_with(".password");
 }
 
-/// Whether the line ends like one that switches a protection on, however it was typed or pasted.
-bool switches_protection_on(std::string_view line) {
-  auto letters = letters_of(line);
-  constexpr std::string_view ends[] = {"authenable",          "enableauth",  "authnacosenable",
-                                       "nacossecurityenable", "httpsenable", "tslenable"};
-  return std::any_of(std::begin(ends), std::end(ends), [&](auto end) {
-    return letters.ends_with(std::string(end) + "true")
-           || letters.ends_with(std::string(end) + "dtrue");
-  });
+bool is_own_variable(std::string_view name) {
+  auto letters = canonical_key(name);
+  return letters.starts_with("nacos") || letters.starts_with("nacre")
+         || letters.starts_with("serverssl");
 }
 
 /// Keys of logins are ignored by their prefix, because Nacos has more of them than nacre.
-std::string mistake_in_ignored_key(std::string_view key, std::string_view value) {
+std::string mistake_in_ignored_key(std::string_view key) {
   auto name = canonical_key(key);
-  if (!name.starts_with("nacos."))
-    return {};
-  if ((name.ends_with(".auth.enabled") || name.ends_with(".auth.enable"))
-      && parse_boolean(value) == true)
-    return "unknown key " + in_quotes(key) + ", did you mean 'nacos.core.auth.enabled'?";
-  if (name.find(".auth.") == name.npos)
-    return {};
-  for (const auto& row : option_table())
-    for (const auto& known : row.keys)
-      if (name.size() <= known.size() + 2 && edit_distance(name, canonical_key(known)) == 1)
-        return "unknown key " + in_quotes(key) + ", did you mean " + in_quotes(known) + '?';
+  if (name.starts_with("nacos.") && name.find(".auth.") != name.npos)
+    for (const auto& row : option_table())
+      for (const auto& known : row.keys)
+        if (name.size() <= known.size() + 2 && edit_distance(name, canonical_key(known)) == 1)
+          return "unknown key " + in_quotes(key) + ", did you mean " + in_quotes(known) + '?';
   return {};
 }
 
@@ -99,27 +194,13 @@ std::string mistake_in_line(std::string_view key, std::string_view value) {
   if (name != key && is_option_key(name))
     return "expected " + in_quotes(std::string(name) + "=VALUE")
            + ", with an ordinary = right after the key and nothing before it";
-  bool is_ignored = is_ignored_key(key);
-  if (auto mistake = is_ignored ? mistake_in_ignored_key(name, value) : ""; !mistake.empty())
-    return mistake;
-  if ((!is_ignored && is_about_protection(name) && parse_boolean(value) != false)
-      || switches_protection_on(std::string(key).append(value)))
+  if (is_ignored_key(key))
+    return mistake_in_ignored_key(name);
+  if (is_about_protection(name) && parse_boolean(value) != false && !is_safe_to_ignore(name))
     return "unknown key " + in_quotes(name) + (value.empty() ? " (this file is no YAML)" : "")
            + ". The line looks like a setting for authentication or TLS, so it is not ignored: "
              "correct or remove it";
   return {};
-}
-
-std::size_t line_with_joined_setting(std::string_view text) {
-  constexpr std::string_view setting = "nacos.core.auth.enabled=true";
-  for (auto at = text.find(setting); at != text.npos; at = text.find(setting, at + 1)) {
-    auto before = text.substr(0, at);
-    auto line = before.substr(before.rfind('\n') + 1);
-    bool follows_word = !line.empty() && line.find_last_of(" \t#!`'\"(") != line.size() - 1;
-    if (follows_word && trimmed(line).starts_with('#') && !line.ends_with("-D"))
-      return 1 + static_cast<std::size_t>(std::count(before.begin(), before.end(), '\n'));
-  }
-  return 0;
 }
 
 std::string key_in_continuation(std::string_view continuation) {
@@ -127,18 +208,58 @@ std::string key_in_continuation(std::string_view continuation) {
   return is_option_key(key) ? std::string(key) : std::string();
 }
 
-protection_kind protection_in_variable(std::string_view name, std::string_view value) {
-  auto letters = letters_of(name);
+std::string_view missing_protection(std::string_view name, std::string_view value,
+                                    const options& values) {
+  if (parse_boolean(without_quotes(trimmed(value))) == true)
+    value = "true";
+  const auto whole = in_lower_case(std::string(name).append(" ").append(value));
+  std::string_view text = whole;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    auto rest = text.substr(at);
+    if (rest.starts_with("${")) // the default of a placeholder is no setting
+      at = std::min(text.find('}', at), text.size());
+    else if ((at == 0 && !name.empty()) || rest.starts_with("nacos"))
+      if (auto missing = missing_in(values, read_switch(rest)); !missing.empty())
+        return missing;
+  }
+  return {};
+}
+
+std::string_view missing_protection_in_variable(std::string_view name, std::string_view value,
+                                                const options& values) {
+  if (name == "JAVA_OPT" || name == "JAVA_OPT_EXT")
+    return missing_protection("", unread_java_words(value), values);
   if (name.starts_with("JAVA_") || name == "SPRING_APPLICATION_JSON")
-    return letters_of(value).find("nacoscoreauthenabledtrue") == letters.npos
-             ? protection_kind::none
-             : protection_kind::logins;
-  bool is_ours = letters.starts_with("nacos") || letters.starts_with("nacre")
-                 || letters.starts_with("serverssl");
-  if (!is_ours || !is_about_protection(name) || parse_boolean(trimmed(value)) != true)
-    return protection_kind::none;
-  bool is_tls = letters.find("ssl") != letters.npos || letters.find("tls") != letters.npos;
-  return is_tls ? protection_kind::tls : protection_kind::logins;
+    return missing_protection("", value, values);
+  // `docker --link` passes on the variables of another container.
+  if (!is_own_variable(name) || name.find("_ENV_") != name.npos
+      || parse_boolean(without_quotes(trimmed(value))) != true)
+    return {};
+  auto meant = is_ignored_variable(name) ? "" : key_of_variable(name, 2);
+  return missing_protection(meant.empty() ? name : meant, value, values);
+}
+
+bool mentions_protection(std::string_view name, std::string_view value) {
+  return is_own_variable(name) && is_about_protection(name)
+         && parse_boolean(trimmed(value)) == true;
+}
+
+std::vector<joined_switch> switches_in_comments(std::string_view text) {
+  constexpr std::string_view on = "=true";
+  std::vector<joined_switch> all;
+  for (std::size_t number = 1; !text.empty(); ++number) {
+    auto line = trimmed(take_line(text));
+    auto at = line.rfind("nacos.");
+    if (!line.starts_with('#') || !line.ends_with(on) || at == line.npos)
+      continue;
+    auto before = line.substr(0, at);
+    bool is_quoted = before.find_last_of(" \t#!`'\"([{<:") == at - 1 || before.ends_with("-D")
+                     || before.ends_with(" --");
+    if (!is_quoted)
+      all.push_back({number, std::string(line.substr(at, line.size() - on.size() - at)),
+                     static_cast<unsigned char>(before.back()) >= 0x80});
+  }
+  return all;
 }
 
 } // namespace nacre

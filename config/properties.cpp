@@ -17,15 +17,6 @@ std::string_view without_leading_blanks(std::string_view text) {
   return text.substr(std::min(text.find_first_not_of(blanks), text.size()));
 }
 
-/// Removes the first line from `text` and returns it. Lines end with LF, CR or CR LF.
-std::string_view take_line(std::string_view& text) {
-  auto end = std::min(text.find_first_of("\r\n"), text.size());
-  auto line = text.substr(0, end);
-  text.remove_prefix(end);
-  text.remove_prefix(text.starts_with("\r\n") ? 2 : text.empty() ? 0 : 1);
-  return line;
-}
-
 bool ends_with_open_backslash(std::string_view line) {
   auto last_other = line.find_last_not_of('\\');
   auto backslashes = last_other == line.npos ? line.size() : line.size() - last_other - 1;
@@ -136,6 +127,14 @@ property parse_entry(std::string_view entry, std::size_t line) {
 }
 
 } // namespace
+
+std::string_view take_line(std::string_view& text) {
+  auto end = std::min(text.find_first_of("\r\n"), text.size());
+  auto line = text.substr(0, end);
+  text.remove_prefix(end);
+  text.remove_prefix(text.starts_with("\r\n") ? 2 : text.empty() ? 0 : 1);
+  return line;
+}
 
 std::vector<property> parse_properties(std::string_view text) {
   if (text.size() > properties_bytes_max)

@@ -32,6 +32,9 @@ public:
 /// Maximum size of a .properties file. Longer ones are rejected.
 inline constexpr std::size_t properties_bytes_max = 1024 * 1024;
 
+/// Removes the first line from `text` and returns it. Lines end with LF, CR or CR LF.
+std::string_view take_line(std::string_view& text);
+
 /// Returns all entries in order, including repeated keys. Reads UTF-8, and otherwise the same
 /// format as `java.util.Properties`. Two exceptions: half a surrogate pair is an error, and a
 /// backslash alone on the last line is no entry. Throws `properties_error`.

@@ -42,7 +42,15 @@ TEST_CASE_FIXTURE(in_folder, "a line that was meant to protect a node stops its 
                            "nacos.core. auth.enabled=true",
                            "nacos。core。auth。enabled=true",
                            "-e NACOS_AUTH_ENABLE=true",
-                           "server.https.enabled=true"})
+                           "server.https.enabled=true",
+                           "server.tsl.enabled=true",
+                           "nacos.console.auth.enabled=yes",
+                           "nacos.remote.server.rpc.tls.clientAuth=true",
+                           "ENV NACOS_AUTH_ENABLE=true",
+                           "# The end.nacos.core.auth.enabled=true",
+                           "#db.num=1nacos.core.auth.console.enabled=true",
+                           "db.password=${PASSWORD}nacos.core.auth.enabled=true",
+                           "nacos.core.auth.server.identity.value=xnacos.core.auth.enabled=true"})
     CHECK_MESSAGE(text_error(line).starts_with("a.properties:"), line);
   auto error = text_error("nacos.core.auth.plugin.nacos.token.secret.key＝hunter2");
   CHECK(error.starts_with("a.properties:1"));
@@ -59,6 +67,53 @@ TEST_CASE_FIXTURE(in_folder, "lines for Nacos and for placeholders don't stop th
     CHECK_MESSAGE(text_error(line) == "no error", line);
 }
 
+TEST_CASE_FIXTURE(in_folder, "keys about the protection of other things don't stop the start") {
+  for (std::string line :
+       {"redis.ssl=true", "nacos.core.auth.admin.user=ann", "mail.smtp.auth.enabled=true",
+        "spring.security.enabled=true", "management.server.ssl.enabled=true",
+        "nacos.remote.client.rpc.tls.enable=true",
+        "nacos.core.auth.plugin.mine.url=http://localhost",
+        "db.url.0=jdbc:mysql://db/nacos?useSSL=true", "nacos.member.list=nacos-tls-1",
+        "server.host=::1\nserver.address=${server.host}"})
+    CHECK_MESSAGE(text_error(line) == "no error", line);
+  CHECK(text_error("nacos.core.auth.enabled=${NACOS_AUTH_ENABLE:true}",
+                   {{"NACOS_AUTH_ENABLE", "false"}})
+        == "no error");
+}
+
+TEST_CASE_FIXTURE(in_folder, "a comment about authentication doesn't stop the start") {
+  const std::string on = "nacos.core.auth.enabled=true";
+  for (const auto& comment : {"# 当" + on + "时生效", "# see [" + on + ']', "# note:" + on,
+                              "# 请设置" + on, "# start with --" + on, std::string("# logins")})
+    for (const auto* end : {"\n", "\r", "\r\n"}) {
+      CAPTURE(comment);
+      CHECK(load_text(comment + end + on).values.access.enabled);
+      CHECK_FALSE(load_text(comment + end).values.access.enabled);
+    }
+  CHECK(warns_of(load_text("\r# 请设置" + on), "a.properties:2: " + on + " is part of a comment"));
+  CHECK(load_text(on + "\n#db.num=1" + on).warnings.empty());
+}
+
+TEST_CASE_FIXTURE(in_folder, "variables about a database or a cache don't stop the start") {
+  for (auto name : {"NACOS_DB_SSL", "NACOS_MYSQL_USE_SSL", "NACOS_AUTH_ENABLE_USERAGENT_AUTHWHITE",
+                    "NACOS_AUTH_CACHING_ENABLED", "NACOS_AUTH_TOKEN_CACHE_ENABLE",
+                    "NACOS_AI_ENABLE", "NACOS_CLIENT_TLS_ENABLED", "NACOS_ENV_NACOS_AUTH_ENABLE"})
+    CHECK_MESSAGE(load_error({}, {{name, "true"}}) == "no error", name);
+}
+
+TEST_CASE_FIXTURE(in_folder, "a switch without an effect needs the very protection that it names") {
+  CHECK_THROWS_AS(load({}, {{"NACOS_AUTH_ENABLED", "true"}, {"NACOS_AUTH_ADMIN_ENABLE", "true"}}),
+                  config_error);
+  CHECK_NOTHROW(
+    load({}, {{"NACOS_AUTH_ADMIN_ENABLED", "true"}, {"NACOS_AUTH_ADMIN_ENABLE", "true"}}));
+  CHECK(text_error("nacos.core.auth.enabled=true\nnacos.plugin.auth.enabled=true") == "no error");
+  auto variables = https_files;
+  variables["NACOS_TLS_ENABLED"] = "true";
+  CHECK_NOTHROW(load({}, variables));
+  variables["NACOS_GRPC_TLS_ENABLED"] = "true";
+  CHECK_THROWS_AS(load({}, variables), config_error);
+}
+
 TEST_CASE_FIXTURE(in_folder, "settings that the rules of Java cancel cause a warning") {
   const std::string open_line = "server.tomcat.basedir=C:\\nacos\\\n";
   CHECK(warns_of(
@@ -71,9 +126,15 @@ TEST_CASE_FIXTURE(in_folder, "settings that the rules of Java cancel cause a war
 
 TEST_CASE_FIXTURE(in_folder, "a variable that was meant to protect a node stops its start") {
   for (auto name : {"NACOS_AUTH_ENABLED", "NACOS_AUTH_ENALBE", "nacos_auth_enable",
-                    "NACRE_AUTH_ENABLED", "SERVER_SSL_ENABLE"})
+                    "NACRE_AUTH_ENABLED", "SERVER_SSL_ENABLE", "NACOS_AUTH", "NACOS_ENABLE_AUTH",
+                    "NACOS_USE_SSL", "NACOS_AUTH_REQUIRED", "NACOS_CLIENT_AUTH_ENABLE",
+                    "NACOS_REMOTE_SERVER_RPC_TLS_ENABLE_TLS"})
     CHECK_THROWS_AS(load({}, {{name, "true"}}), config_error);
   CHECK_THROWS_AS(load({}, {{"JAVA_OPTS", "-Dnacos.core.auth.enabled=true"}}), config_error);
+  CHECK_THROWS_AS(load({}, {{"JAVA_OPT", "-Xmx1g-Dnacos.core.auth.enabled=true"}}), config_error);
+  CHECK_THROWS_AS(
+    load({}, {{"SPRING_APPLICATION_JSON", R"({"nacos": {"core.auth.enabled": true}})"}}),
+    config_error);
   CHECK(load({}, {{"REDIS_AUTH_ENABLED", "true"}}).warnings.empty());
   CHECK(warns_of(load({}, {{"NACOS_AUTH_ENABLED", "true"}, {"NACOS_AUTH_ENABLE", "true"}}),
                  "did you mean 'NACOS_AUTH_ENABLE'?"));
