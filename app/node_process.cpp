@@ -18,6 +18,7 @@
 #include "app/random_id.hpp"
 #include "bridge/asio_nacos_network.hpp"
 #include "config/load_options.hpp"
+#include "config/open_console.hpp"
 #include "config/usable_cores.hpp"
 #include "config/usable_memory.hpp"
 #include "config/version.hpp"
@@ -123,6 +124,12 @@ void log_public_secret(const options& opts) {
       "nacos.core.auth.server.identity.value or NACOS_AUTH_IDENTITY_VALUE to the output "
       "of openssl rand -hex 24",
       opts.http.port + cluster_port_offset);
+}
+
+void log_open_console(const options& opts) {
+  if (has_open_console(opts))
+    logs::auth.warn("console-open on port {}: {}; {}", opts.http.console_port, open_console_text,
+                    open_console_remedy);
 }
 
 bool is_full(const std::filesystem::path& folder) {
@@ -246,6 +253,7 @@ bool node_process::start() {
   log_start(opts, context_->own_ip, http_.port(), sdk_->port(), thread_count_);
   log_missing_authentication(context_->access.table);
   log_public_secret(opts);
+  log_open_console(opts);
   return true;
 }
 

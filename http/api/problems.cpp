@@ -5,6 +5,7 @@
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/member_clocks.hpp"
 #include "actors/limit_figures.hpp"
+#include "config/open_console.hpp"
 #include "config/version.hpp"
 #include "http/api/site_problems.hpp"
 #include "http/api/store_problems.hpp"
@@ -63,6 +64,9 @@ public:
     check_time();
     check_hidden_instances();
     check_administrator();
+    if (has_open_console(node_.options))
+      warning("console-open", self_, std::string(open_console_text),
+              std::string(open_console_remedy));
     check_login_provider();
     check_discovery();
     add_site_problems(all_, node_, self_);
