@@ -26,6 +26,7 @@ from tests.system.process import (
     operators,
     reports,
     service_manager,
+    settings,
     store,
     surprises,
     transfers,
@@ -36,7 +37,7 @@ from tests.system.process.timed import is_timed
 
 MODULES = (lifecycle, udp_push, reports, store, old_data, demo_cluster, documentation, health, installed, access,
            commands, console, surprises, operators, metrics, service_manager, logs, heal, earlier_uses, large_answers,
-           transfers, network_backup, wall_clock)
+           transfers, network_backup, wall_clock, settings)
 AT_A_TIME = 8
 
 

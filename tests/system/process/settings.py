@@ -1,0 +1,121 @@
+"""Settings as people bring them from Nacos: correct ones start a node, and protections are not dropped."""
+
+import socket
+
+from tests.harness.checks import check, check_equal
+from tests.harness.ports import PORTS
+from tests.system.process.lifecycle import log_of, start_and_fail
+
+AUTH = "nacos.core.auth.enabled=true"
+TOKEN_KEY = "a2V5IG9mIHRoZSB0ZXN0cyBvZiBzZXR0aW5ncywgMzIgYnl0ZXM="
+SECRETS = {"NACOS_AUTH_TOKEN": TOKEN_KEY, "NACOS_AUTH_IDENTITY_KEY": "shop", "NACOS_AUTH_IDENTITY_VALUE": "shop-1"}
+
+# A scaffold that runs Nacos as one of its modules.
+SCAFFOLD = f"""\
+# 数据库
+spring.sql.init.platform=mysql
+db.num=1
+db.url.0=jdbc:mysql://${{DB_HOST:shop-db}}:3306/nacos?useSSL=true&serverTimezone=UTC
+db.password.0=${{DB_PASSWORD}}
+management.endpoints.web.exposure.include=*
+server.tomcat.basedir=file:.
+nacos.security.ignore.urls=/,/error,/**/*.css
+nacos.core.auth.enabled=false
+nacos.core.auth.admin.user=keeper
+nacos.core.auth.admin.password=not-used
+# 当{AUTH}时生效
+nacos.core.auth.server.identity.key=c2hvcC1ub2Rlcw==
+nacos.core.auth.server.identity.value=c2hvcA==
+nacos.core.auth.plugin.nacos.token.secret.key={TOKEN_KEY}
+nacos.istio.mcp.server.enabled=false
+nacos.istio.mcp.server.port=${{MCP_PORT}}
+nacos.istio.domain.suffix=my_mesh
+"""
+
+# A Compose file whose containers share their variables.
+COMPOSE = {
+    "MODE": "standalone",
+    "PREFER_HOST_MODE": "hostname",
+    "JVM_XMX": "256m",
+    "MYSQL_SERVICE_DB_PARAM": "useSSL=true&allowPublicKeyRetrieval=true",
+    "NACOS_DB_SSL": "true",
+    "NACOS_MYSQL_USE_SSL": "true",
+    "NACOS_AUTH_ENABLE": "false",
+    "NACOS_AUTH_CACHING_ENABLED": "true",
+    "NACOS_AUTH_ENABLE_USERAGENT_AUTHWHITE": "true",
+    **SECRETS,
+}
+
+
+def use_file(node, text):
+    file = node.folder / "a.properties"
+    file.write_bytes(text.encode())
+    node.options = ["--config", str(file)]
+
+
+def needs_login(node):
+    return node.request("GET", "/nacos/v1/cs/configs", dataId="a", group="G")[0] == 403
+
+
+def test_settings_of_a_scaffold_start_a_node(node):
+    for text in (SCAFFOLD, "\ufeff" + SCAFFOLD.replace("\n", "\r\n")):
+        use_file(node, text)
+        node.start()
+        check(not needs_login(node), "authentication is on")
+        node.stop()
+
+
+def test_settings_of_a_compose_file_start_a_node(node):
+    node.environment = COMPOSE
+    node.start()
+
+
+def test_settings_with_comments_about_authentication_switch_it_on(node):
+    for comment in (f"# 当{AUTH}时生效\n", f"# see [{AUTH}]\n", f"# note:{AUTH}\n", "# logins\r"):
+        use_file(node, comment + AUTH)
+        node.start()
+        check(needs_login(node), f"authentication is off after {comment!r}")
+        node.stop()
+
+
+def test_settings_report_all_their_problems(node):
+    use_file(node, f"server.prot=1\nnacre.limits.services=x\n{AUTH}\nnacos.core.auth.system.type=saml\n")
+    lines = start_and_fail(node, *node.options).splitlines()
+    check(len(lines) == 3 and all(x.startswith("nacre: ") for x in lines), lines)
+
+
+def test_settings_in_java_opt_limit_the_address(node):
+    node.environment = {"JAVA_OPT": "-Xmx1g -Dserver.address=127.0.0.1"}
+    node.start()
+    with socket.socket() as client:
+        check(client.connect_ex(("127.0.0.2", node.port)) != 0, "the node listens on all addresses")
+
+
+def test_settings_in_java_opt_that_need_more_stop_the_start(node):
+    for options, wanted in (
+        ("-Dserver.ssl.enabled=true", "needs server.ssl.certificate"),
+        ("-Dnacos.remote.server.rpc.tls.enableTls=true", "enableTls = true needs"),
+        ("-Dnacos.standalone=false -Dnacos.member.list=127.0.0.1:1,127.0.0.1:2", "cluster mode needs a secret"),
+    ):
+        node.environment = {"JAVA_OPT": options}
+        node.launch()
+        check_equal(node.process.wait(node.patience_s), 1, f"exit status with {options}")
+        check(wanted in log_of(node), f"the error for {options}")
+
+
+def test_settings_for_the_image_of_nacos_3_warn_of_the_open_console(node):
+    def warns(variables):
+        node.environment = {"NACOS_CONSOLE_PORT": str(PORTS.take()), **variables}
+        before = log_of(node).count("console-open")
+        node.start()
+        status = node.get("/nacre/admin/status")
+        node.stop()
+        in_status = [x["severity"] for x in status["problems"] if x["name"] == "console-open"] == ["warning"]
+        check_equal(log_of(node).count("console-open") - before, int(in_status), "lines in the log")
+        return in_status
+
+    check(warns(SECRETS), "no warning with the secrets")
+    check(warns({**SECRETS, "NACOS_AUTH_ENABLE": "false"}), "no warning with the switch for clients")
+    check(not warns({**SECRETS, "NACOS_AUTH_CONSOLE_ENABLE": "false"}), "a warning despite the switch")
+    check(not warns({**SECRETS, "NACOS_CONSOLE_PORT": "0"}), "a warning without a console port")
+    check(not warns({}), "a warning without the secrets")
