@@ -66,13 +66,16 @@ constexpr std::pair<std::string_view, unsigned> switch_words[] = {
   {"ssl", names_tls},
   {"tls", names_tls},
   {"tsl", names_tls},
+  {"mtls", names_tls | names_logins},
   {"https", names_tls | of_http},
   {"http", of_http},
   {"admin", of_admin},
   {"console", of_console},
   {"grpc", of_grpc},
   {"rpc", of_grpc},
+  {"sdk", of_grpc},
   {"peer", of_peers},
+  {"cluster", of_peers},
   {"client", of_clients},
   {"mutual", names_logins},
   {"nacos", says_nothing},
@@ -84,7 +87,12 @@ constexpr std::pair<std::string_view, unsigned> switch_words[] = {
   {"config", says_nothing},
   {"naming", says_nothing},
   {"api", says_nothing},
+  {"ai", says_nothing},
   {"system", says_nothing},
+  {"login", says_nothing},
+  {"token", says_nothing},
+  {"switch", says_nothing},
+  {"active", says_nothing},
   {"enabled", says_nothing},
   {"enable", says_nothing},
   {"required", says_nothing},
@@ -93,6 +101,15 @@ constexpr std::pair<std::string_view, unsigned> switch_words[] = {
   {"open", says_nothing},
   {"on", says_nothing},
 };
+
+/// The letters of a long word may be swapped.
+bool starts_with_word(std::string_view text, std::string_view word) {
+  constexpr std::size_t long_word = 6;
+  auto start = text.substr(0, word.size());
+  return word.size() < long_word
+           ? start == word
+           : std::is_permutation(start.begin(), start.end(), word.begin(), word.end());
+}
 
 /// The meanings of the words at the start of `text`, if they lead up to "true". Otherwise 0.
 unsigned read_switch(std::string_view text) {
@@ -105,7 +122,7 @@ unsigned read_switch(std::string_view text) {
     if (text.starts_with("true"))
       return said;
     auto word = std::find_if(std::begin(switch_words), std::end(switch_words),
-                             [&](const auto& x) { return text.starts_with(x.first); });
+                             [&](const auto& x) { return starts_with_word(text, x.first); });
     if (word == std::end(switch_words))
       return 0;
     said |= word->second;
@@ -161,8 +178,10 @@ bool is_about_protection(std::string_view name) {
 /// A plug-in has no effect unless nacos.core.auth.system.type names it, which stops the start. And
 /// a login that is ignored lets nobody in, because there is no default user.
 bool is_safe_to_ignore(std::string_view key) {
-  return key.starts_with("nacos.core.auth.plugin.") || key.ends_with(".user")
-         || key.ends_with(".username") || key.ends_with(".password");
+  if (key.starts_with("nacos.core.auth.plugin."))
+    return !key.starts_with("nacos.core.auth.plugin.nacos.");
+  return key.starts_with("nacos.core.auth.")
+         && (key.ends_with(".user") || key.ends_with(".username") || key.ends_with(".password"));
 }
 
 bool is_own_variable(std::string_view name) {

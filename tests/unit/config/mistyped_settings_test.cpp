@@ -44,6 +44,9 @@ TEST_CASE_FIXTURE(in_folder, "a line that was meant to protect a node stops its 
                            "-e NACOS_AUTH_ENABLE=true",
                            "server.https.enabled=true",
                            "server.tsl.enabled=true",
+                           "server.ssl.password=x",
+                           "nacos.ai.auth.enabled=true",
+                           "nacos.core.auth.plugin.nacos.token.key=x",
                            "nacos.console.auth.enabled=yes",
                            "nacos.remote.server.rpc.tls.clientAuth=true",
                            "ENV NACOS_AUTH_ENABLE=true",
@@ -125,10 +128,11 @@ TEST_CASE_FIXTURE(in_folder, "settings that the rules of Java cancel cause a war
 }
 
 TEST_CASE_FIXTURE(in_folder, "a variable that was meant to protect a node stops its start") {
-  for (auto name : {"NACOS_AUTH_ENABLED", "NACOS_AUTH_ENALBE", "nacos_auth_enable",
-                    "NACRE_AUTH_ENABLED", "SERVER_SSL_ENABLE", "NACOS_AUTH", "NACOS_ENABLE_AUTH",
-                    "NACOS_USE_SSL", "NACOS_AUTH_REQUIRED", "NACOS_CLIENT_AUTH_ENABLE",
-                    "NACOS_REMOTE_SERVER_RPC_TLS_ENABLE_TLS"})
+  for (auto name :
+       {"NACOS_AUTH_ENABLED", "NACOS_AUTH_ENALBE", "nacos_auth_enable", "NACRE_AUTH_ENABLED",
+        "SERVER_SSL_ENABLE", "NACOS_AUTH", "NACOS_ENABLE_AUTH", "NACOS_USE_SSL",
+        "NACOS_AUTH_REQUIRED", "NACOS_AUTH_ENALBED", "NACOS_MTLS", "NACOS_CLUSTER_TLS_ENABLE",
+        "NACOS_CLIENT_AUTH_ENABLE", "NACOS_REMOTE_SERVER_RPC_TLS_ENABLE_TLS"})
     CHECK_THROWS_AS(load({}, {{name, "true"}}), config_error);
   CHECK_THROWS_AS(load({}, {{"JAVA_OPTS", "-Dnacos.core.auth.enabled=true"}}), config_error);
   CHECK_THROWS_AS(load({}, {{"JAVA_OPT", "-Xmx1g-Dnacos.core.auth.enabled=true"}}), config_error);
