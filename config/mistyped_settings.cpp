@@ -168,7 +168,8 @@ bool is_about_protection(std::string_view name) {
     auto word = canonical_key(name.substr(begin, end - begin));
     if (is_protection_word(word))
       return true;
-    if (begin == 0 && !word.empty() && word != "nacos" && word != "nacre" && word != "server")
+    if (begin == 0 && !word.empty() && word != "nacos" && word != "nacre" && word != "server"
+        && word != "core")
       return false;
     begin = end + 1;
   }
@@ -233,11 +234,13 @@ std::string_view missing_protection(std::string_view name, std::string_view valu
     value = "true";
   const auto whole = in_lower_case(std::string(name).append(" ").append(value));
   std::string_view text = whole;
+  auto first = name.substr(0, name.find('.'));
+  auto after_typo = edit_distance(first, "nacos") <= 2 ? first.size() : text.npos;
   for (std::size_t at = 0; at < text.size(); ++at) {
     auto rest = text.substr(at);
     if (rest.starts_with("${")) // the default of a placeholder is no setting
       at = std::min(text.find('}', at), text.size());
-    else if ((at == 0 && !name.empty()) || rest.starts_with("nacos"))
+    else if ((at == 0 && !name.empty()) || rest.starts_with("nacos") || at == after_typo)
       if (auto missing = missing_in(values, read_switch(rest)); !missing.empty())
         return missing;
   }

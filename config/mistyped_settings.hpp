@@ -18,8 +18,8 @@ std::string mistake_in_line(std::string_view key, std::string_view value);
 std::string key_in_continuation(std::string_view continuation);
 
 /// The protection that a setting switches on in so many words, although it is off in `values`.
-/// Empty if there is none. Case and separators don't matter. The words start with the name, or
-/// with any "nacos" in the name or value.
+/// Empty if there is none. Case and separators don't matter. The words start with the name, whose
+/// "nacos" may have a typo, or with any "nacos" in the name or value.
 std::string_view missing_protection(std::string_view name, std::string_view value,
                                     const options& values);
 

@@ -70,6 +70,12 @@ TEST_CASE_FIXTURE(in_folder, "lines for Nacos and for placeholders don't stop th
     CHECK_MESSAGE(text_error(line) == "no error", line);
 }
 
+TEST_CASE_FIXTURE(in_folder, "a switch with a wrong prefix stops the start") {
+  for (std::string line :
+       {"ncaos.auth.enabled=true", "acos.auth.enabled=true", "core.auth.system.type=ldap"})
+    CHECK_MESSAGE(text_error(line) != "no error", line);
+}
+
 TEST_CASE_FIXTURE(in_folder, "keys about the protection of other things don't stop the start") {
   for (std::string line :
        {"redis.ssl=true", "nacos.core.auth.admin.user=ann", "mail.smtp.auth.enabled=true",
