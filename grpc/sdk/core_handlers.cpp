@@ -8,6 +8,7 @@ namespace {
 constexpr std::string_view health_response = "HealthCheckResponse";
 
 void check_health(const rpc_call& call, const empty_request&) {
+  note_optional_token(call);
   call.reply(health_response, success_body());
 }
 

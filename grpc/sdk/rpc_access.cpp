@@ -49,6 +49,14 @@ authenticated sender_of_long(const rpc_call& call) {
                      }));
 }
 
+void note_optional_token(const rpc_call& call) {
+  auto& access = call.context().access.table;
+  if (call.headers.empty() || !access.protects(access_scope::client))
+    return;
+  if (auto* user = authenticate(call.context(), {.token = login_of_envelope(call).token}).user)
+    call.client->login.presented(access, *user, false);
+}
+
 void note_sender(rpc_call& call, const access_view::user& who, bool reads) {
   call.set_user(who.name);
   call.outside_identity = who.outside_identity;

@@ -28,6 +28,9 @@ authenticated sender_of(const rpc_call& call, const parsed_body& body);
 /// The same without parsing the body.
 authenticated sender_of_long(const rpc_call& call);
 
+/// Lets the token of a request that needs no login replace a revoked login of its connection.
+void note_optional_token(const rpc_call& call);
+
 /// Tells the call and its connection who has sent a valid login. Afterwards, `who` is invalid.
 /// @param reads the request is an allowed query or subscription
 void note_sender(rpc_call& call, const access_view::user& who, bool reads);

@@ -60,11 +60,11 @@ void http_session::set_deadline(milliseconds from_now) { deadline_ = steady_now(
 void http_session::check_deadline(steady_time now) {
   if (!deadline_ || now <= *deadline_)
     return;
-  bool in_request = answering_ || refused_ || has_part_ || !has_asked_;
-  if (in_request)
-    do_close();
-  else if (!has_unread_data())
-    finish();
+  if (answering_ || refused_)
+    return do_close();
+  if (has_unread_data())
+    return; // the node is slow, not the client
+  has_part_ || !has_asked_ ? do_close() : finish();
 }
 
 session_stage http_session::stage() const {
