@@ -18,7 +18,9 @@ CROWD = 3000
 
 
 def padded_request(size):
-    return Request("POST", f"{CONFIGS}?dataId=a&group=G&content=x", b"padding=" + b"x" * size)
+    """In four fields, as each has a limit of its own."""
+    fields = b"&".join(b"padding%d=%s" % (x, b"x" * (size // 4)) for x in range(4))
+    return Request("POST", f"{CONFIGS}?dataId=a&group=G&content=x", fields)
 
 
 def padded_message(node, size):

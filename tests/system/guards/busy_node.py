@@ -5,7 +5,7 @@ import time
 from tests.harness.checks import check, check_equal, wait_for
 from tests.system.guards.bystanders import Bystanders
 from tests.system.guards.inputs import MESSAGE, VALUES, numbers
-from tests.system.guards.sdk import Sdk, envelope, message
+from tests.system.guards.sdk import Sdk, envelope, message, outcome_of
 
 SILENCE_S = 5
 LOAD_S = 2.5 * SILENCE_S
@@ -29,8 +29,8 @@ def check_load(site, threads, has_login):
             if not begun and not sdk.connection.lost.done():
                 begun += [sdk.begin(data) for _ in range(calls_each)]
         time.sleep(0.05)
-    for sdk in calls:
-        sdk.close()
+    for call in (x for begun in calls.values() for x in begun):
+        outcome_of(call)
     wait_for(lambda: not node.addresses("dead"), "an instance without heartbeats is removed")
     check_equal(bystanders.lost(), [], "lost instances")
     check(not any(x.has_ended() for x in bystanders.sdks), "a stream has ended")

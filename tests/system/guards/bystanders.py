@@ -1,11 +1,10 @@
 """Clients that behave well while others keep the node busy."""
 
 import contextlib
-import http.client
 import threading
 
 from tests.harness.grpc_wire import registration
-from tests.system.guards.requests import INSTANCE, Request
+from tests.system.guards.requests import INSTANCE, Request, has_answer
 from tests.system.guards.sdk import Sdk, envelope, message
 
 SERVICE, SOURCE = "bystanders", "127.0.0.2"
@@ -28,12 +27,19 @@ class Bystanders:
         for ip in BEATING:
             node.register(SERVICE, ip, removed_after_ms)
             beat = Request("PUT", f"{INSTANCE}/beat?serviceName={SERVICE}&ip={ip}&port=8080")
-            self.repeat(beat.send, node.port, node.token, SOURCE)
+            self.repeat(self.send_beat, beat, [])
+
+    def send_beat(self, beat, sockets):
+        """Doesn't wait for earlier answers, as an SDK gives up on them and sends its next heartbeat."""
+        for sock in [x for x in sockets if has_answer(x)]:
+            sockets.remove(sock)
+            sock.close()
+        sockets.append(beat.begin(self.node.port, self.node.token, SOURCE))
 
     def repeat(self, send, *arguments):
         def run():
             while not self.ended.wait(self.interval_s):
-                with contextlib.suppress(OSError, http.client.HTTPException):
+                with contextlib.suppress(OSError):
                     send(*arguments)
 
         threading.Thread(target=run, daemon=True).start()
