@@ -73,7 +73,7 @@ std::vector<std::string> unused_java_options(const environment& variables) {
 std::string unread_java_words(std::string_view value) {
   std::string rest;
   for (const auto& word : words_in(value))
-    if (key_of_java_word(word).empty())
+    if (key_of_java_word(word).empty() || word.ends_with('='))
       rest.append(word).append(" ");
   return rest;
 }

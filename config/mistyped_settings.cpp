@@ -97,7 +97,13 @@ constexpr std::pair<std::string_view, unsigned> switch_words[] = {
   {"enable", says_nothing},
   {"required", says_nothing},
   {"require", says_nothing},
+  {"user", says_nothing},
   {"use", says_nothing},
+  {"web", of_http},
+  {"need", says_nothing},
+  {"force", says_nothing},
+  {"flag", says_nothing},
+  {"is", says_nothing},
   {"open", says_nothing},
   {"on", says_nothing},
 };
@@ -150,10 +156,19 @@ std::string_view missing_in(const options& values, unsigned said) {
   return is_on ? "" : says(names_logins) ? "TLS with client certificates" : "TLS";
 }
 
+/// Also removes the null bytes of a line in UTF-16, which Windows PowerShell appends.
 std::string in_lower_case(std::string text) {
+  std::erase(text, '\0');
   for (char& c : text)
     c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   return text;
+}
+
+/// Not the settings of Spring's clients, and not a database with this name.
+bool starts_key_of_server(std::string_view text, std::size_t at) {
+  auto rest = text.substr(at);
+  return rest.starts_with("nacos") && !rest.starts_with("nacos ")
+         && !text.substr(0, at).ends_with("spring.cloud.");
 }
 
 bool is_protection_word(std::string_view word) {
@@ -240,7 +255,7 @@ std::string_view missing_protection(std::string_view name, std::string_view valu
     auto rest = text.substr(at);
     if (rest.starts_with("${")) // the default of a placeholder is no setting
       at = std::min(text.find('}', at), text.size());
-    else if ((at == 0 && !name.empty()) || rest.starts_with("nacos") || at == after_typo)
+    else if ((at == 0 && !name.empty()) || starts_key_of_server(text, at) || at == after_typo)
       if (auto missing = missing_in(values, read_switch(rest)); !missing.empty())
         return missing;
   }
@@ -272,14 +287,15 @@ std::vector<joined_switch> switches_in_comments(std::string_view text) {
   for (std::size_t number = 1; !text.empty(); ++number) {
     auto line = trimmed(take_line(text));
     auto at = line.rfind("nacos.");
-    if (!line.starts_with('#') || !line.ends_with(on) || at == line.npos)
+    if (!line.starts_with('#') || !line.ends_with(on) || at == line.npos
+        || !starts_key_of_server(line, at))
       continue;
     auto before = line.substr(0, at);
-    bool is_quoted = before.find_last_of(" \t#!`'\"([{<:") == at - 1 || before.ends_with("-D")
+    bool is_quoted = before.find_last_of(" \t#!`'\"([{<") == at - 1 || before.ends_with("-D")
                      || before.ends_with(" --");
     if (!is_quoted)
       all.push_back({number, std::string(line.substr(at, line.size() - on.size() - at)),
-                     static_cast<unsigned char>(before.back()) >= 0x80});
+                     before.back() == ':' || static_cast<unsigned char>(before.back()) >= 0x80});
   }
   return all;
 }

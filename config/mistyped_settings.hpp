@@ -35,7 +35,7 @@ bool mentions_protection(std::string_view name, std::string_view value);
 struct joined_switch {
   std::size_t line = 0;
   std::string key;
-  /// Whether it follows a script without spaces, such as Chinese.
+  /// Whether it follows a colon, or a script without spaces, such as Chinese.
   bool may_be_prose = false;
 };
 

@@ -217,13 +217,8 @@ std::size_t http2_connection::on_ready(readiness what, std::span<char> space) {
 void http2_connection::await_handshake() {
   if (socket_.is_ending() && !welcome_.plain)
     close({status_code::unavailable, "the peer closed the connection"});
-  else if (!resumes_later_)
-    await_long_turn();
-}
-
-void http2_connection::await_long_turn() {
-  resumes_later_ = true;
-  worker_.queue_long_turn(shared_from_this());
+  else if (!std::exchange(resumes_later_, true))
+    worker_.queue_handshake(shared_from_this());
 }
 
 std::size_t http2_connection::read(std::span<char> space) {
@@ -309,7 +304,7 @@ bool http2_connection::take_plain(std::string_view bytes) {
       flush();
     if (continues && session_->has_paused() && phase_ != phase::closed) {
       rest_ = bytes;
-      session_->has_worked_long() ? await_long_turn() : resume_later();
+      resume_later();
       return true;
     }
   } while (!bytes.empty() && continues && phase_ != phase::closed);
@@ -318,6 +313,8 @@ bool http2_connection::take_plain(std::string_view bytes) {
 
 void http2_connection::resume_later() {
   resumes_later_ = true;
+  if (session_->has_worked_long())
+    return worker_.queue_long_turn(shared_from_this());
   net::post(worker_.io, [self = shared_from_this()] { self->resume(); });
 }
 
@@ -421,6 +418,8 @@ void http2_connection::on_tick(steady_time now) {
     return;
   if (phase_ == phase::ending && now >= end_deadline_)
     return close({status_code::unavailable, "the connection is closing"});
+  if (resumes_later_)
+    user_->on_data_waits();
   session_->check_deadlines(now);
   bool continues = watch_handshake(now) && watch_silence(now) && watch_stall(now);
   if (continues && (session_->wants_to_send() || session_->is_over()))

@@ -26,6 +26,9 @@ public:
   /// This node accepts no more calls on the connection.
   virtual void on_go_away() {}
 
+  /// Data of the peer waits until the connection has its turn, so the peer is not silent.
+  virtual void on_data_waits() {}
+
   /// The connection has closed, and all its calls are over. No other function is called afterwards.
   /// @param refused the connection could not be opened, because nothing listens at the address
   virtual void on_closed(bool refused, const call_status& why) = 0;
@@ -84,8 +87,8 @@ public:
   /// Writes the data that waits to be sent.
   void flush();
 
-  /// Called by the worker after `queue_long_turn`.
-  void take_long_turn() { resume(); }
+  /// Called by the worker after `queue_handshake` and `queue_long_turn`.
+  void take_turn() { resume(); }
 
   void on_tick(steady_time now);
 
@@ -105,7 +108,6 @@ private:
   /// Registers the socket. @returns false if that failed, and the connection was closed
   bool watch_socket();
   void await_handshake();
-  void await_long_turn();
   /// @returns the number of bytes read
   std::size_t read(std::span<char> space);
   // These three return false if nothing more should be read.

@@ -62,7 +62,7 @@ void http2_worker::on_tick() {
       connection->on_tick(now);
     return !connection;
   });
-  std::erase_if(long_turns_, [](auto& x) { return x.connection.expired(); });
+  std::erase_if(handshakes_, [](auto& x) { return x.connection.expired(); });
   flush_marked();
 }
 
@@ -93,32 +93,43 @@ void http2_worker::flush_marked() {
   }
 }
 
-void http2_worker::queue_long_turn(const http2_connection_ptr& x) {
-  long_turns_.push_back({x, now()});
-  post_long_turn();
+void http2_worker::queue_handshake(const http2_connection_ptr& x) {
+  handshakes_.push_back({x, now()});
+  post_turns();
 }
 
-void http2_worker::post_long_turn() {
-  if (long_turns_.empty() || std::exchange(long_turn_posted_, true))
+void http2_worker::queue_long_turn(const http2_connection_ptr& x) {
+  long_turns_.push_back(x);
+  post_turns();
+}
+
+void http2_worker::post_turns() {
+  if ((handshakes_.empty() && long_turns_.empty()) || std::exchange(turns_posted_, true))
     return;
   boost::asio::post(io, [this] {
-    long_turn_posted_ = false;
-    if (!long_turns_.empty())
-      give_long_turn();
-    post_long_turn();
+    turns_posted_ = false;
+    if (!handshakes_.empty())
+      begin_next_handshake();
+    if (!long_turns_.empty()) {
+      auto next = long_turns_.front().lock();
+      long_turns_.pop_front();
+      if (next)
+        next->take_turn();
+    }
+    post_turns();
   });
 }
 
 /// Connections that have waited for too long go last. Otherwise an overloaded node would only work
 /// for clients that are about to give up.
-void http2_worker::give_long_turn() {
+void http2_worker::begin_next_handshake() {
   auto next =
-    std::partition_point(long_turns_.begin(), std::prev(long_turns_.end()),
+    std::partition_point(handshakes_.begin(), std::prev(handshakes_.end()),
                          [oldest = now() - promising_wait](auto& x) { return x.since < oldest; });
   auto connection = next->connection.lock();
-  long_turns_.erase(next);
+  handshakes_.erase(next);
   if (connection)
-    connection->take_long_turn();
+    connection->take_turn();
 }
 
 void http2_worker::go_away() {
@@ -138,6 +149,7 @@ bool http2_worker::end_all() {
       found = true;
     }
   marked_.clear();
+  handshakes_.clear();
   long_turns_.clear();
   inbox->close();
   return found;

@@ -45,9 +45,12 @@ public:
   /// Lets a connection write its data at the end of this round.
   void mark(http2_connection_ptr x);
 
-  /// Lets a connection start its TLS handshake, or go on after a long message, when it is its turn.
-  /// Each costs as much as dozens of requests, so there is one per round, and other connections
-  /// don't wait for a crowd.
+  /// Lets a new connection start its TLS handshake when it is its turn. A handshake costs as much
+  /// as dozens of requests, so there is one per round, and other connections don't wait for a
+  /// crowd.
+  void queue_handshake(const http2_connection_ptr& x);
+
+  /// The same for a connection that goes on after it has decompressed a long message.
   void queue_long_turn(const http2_connection_ptr& x);
 
   /// Closes all connections. @returns whether there were any
@@ -81,8 +84,8 @@ public:
 private:
   void deliver(http2_inbox::batch& all);
   void flush_marked();
-  void post_long_turn();
-  void give_long_turn();
+  void post_turns();
+  void begin_next_handshake();
   void watch();
   void on_tick();
 
@@ -91,13 +94,14 @@ private:
   boost::asio::steady_timer timer_;
   std::vector<std::weak_ptr<http2_connection>> connections_;
   std::vector<http2_connection_ptr> marked_;
-  struct waiting_turn {
+  struct waiting_handshake {
     std::weak_ptr<http2_connection> connection;
     steady_time since;
   };
   /// The oldest first.
-  std::deque<waiting_turn> long_turns_;
-  bool long_turn_posted_ = false;
+  std::deque<waiting_handshake> handshakes_;
+  std::deque<std::weak_ptr<http2_connection>> long_turns_;
+  bool turns_posted_ = false;
   bool flush_posted_ = false;
   bool stopped_ = false;
 };

@@ -120,12 +120,13 @@ authenticated by_token(const node_context& node, std::string_view token) {
   auto claims = tokens.read(token, keys, now_s, [&] { return read_token(token, *keys, now_s); });
   if (auto* error = std::get_if<std::string_view>(&claims))
     return refused(*error);
-  auto& [name, expires_s, issued_s] = *std::get<const token_claims*>(claims);
+  auto& [name, expires_s, issued_s, mark] = *std::get<const token_claims*>(claims);
   auto* user = node.access.table.find(name);
   if (!user)
     return refused("authorization failed!");
   // Tokens of Nacos nodes don't say when they were issued. They usually have the same lifetime.
-  if (issued_s.value_or(expires_s - node.access.table.token_seconds()) < user->tokens_from_s)
+  if (issued_s.value_or(expires_s - node.access.table.token_seconds()) < user->tokens_from_s
+      || (!mark.empty() && mark != user->mark))
     return refused(expired);
   return accepted(node, user, expires_s);
 }
@@ -212,9 +213,9 @@ std::string issue_token(const node_context& node, const std::string& identity) {
   if (!user || keys->empty())
     return {};
   auto now = seconds(node.clock.wall());
-  return make_token(
-    {identity, now + node.access.table.token_seconds(), std::max(now, user->tokens_from_s)},
-    keys->front());
+  return make_token({identity, now + node.access.table.token_seconds(),
+                     std::max(now, user->tokens_from_s), user->mark},
+                    keys->front());
 }
 
 } // namespace nacre

@@ -111,7 +111,10 @@ void config_listeners_state::on(listen_to_configs& msg) {
   if (client->configs.size() + added > context->options.configs.listened_max)
     return complete(msg.answer,
                     {ec::limit_reached, "the client listens to too many configurations"});
-  if (added > 0 && !context->memory.all.admits(context->clock.steady()))
+  // A refusal also keeps the client from learning of changes, so it is only for large ones.
+  constexpr std::size_t always_admitted = 100;
+  if (added > 0 && client->configs.size() + added > always_admitted
+      && !context->memory.all.admits(context->clock.steady()))
     return complete(msg.answer, {ec::limit_reached, "memory limit reached"});
   client->listens = true;
   if (client->configs.empty() && !msg.configs.empty())

@@ -13,10 +13,10 @@ address_budget::bounds answer_bounds(const limit_options& limits) {
           limits.answer_bytes_per_address_max, limits.answer_bytes_per_connection_max};
 }
 
-/// One client address may use a quarter of the total, as with unsent data over gRPC.
+/// One client address may use a quarter of the total.
 address_budget::bounds body_bounds(const limit_options& limits) {
   auto all = limits.body_bytes_max;
-  return {all, all / 4, all / 4};
+  return {all, all / 4, all / 4, all / 8};
 }
 
 } // namespace

@@ -72,7 +72,7 @@ bool address_budget::reserve(share& x, const amount& more, waiter* otherwise) {
   std::unique_lock guard(lock_);
   auto own = x.amount_.own;
   const char* full = nullptr;
-  if (!all_.has_room(more, max_.all, own))
+  if (!all_.has_room(more, max_.all, own) && !fits_spare(x.address_, more))
     full = " in total";
   else if (!has_room(by_address_, x.address_, more, max_.address, own))
     full = " per address";
@@ -99,6 +99,13 @@ bool address_budget::reserve(share& x, const amount& more, waiter* otherwise) {
   if (more.shared.size > 0)
     x.amount_.shared = more.shared;
   return true;
+}
+
+bool address_budget::fits_spare(const std::string& address, const amount& x) const {
+  constexpr std::size_t addresses = 32;
+  auto known = by_address_.find(address);
+  auto wanted = (known == by_address_.end() ? 0 : known->second.bytes) + x.own + x.shared.size;
+  return wanted <= max_.spare / addresses && all_.has_room(x, max_.all + max_.spare);
 }
 
 void address_budget::give_back(const share& x, const amount& part) {

@@ -29,6 +29,8 @@ public:
     std::size_t all;
     std::size_t address;
     std::size_t connection;
+    /// Room beyond `all` for addresses that use little, so that a few others can't lock them out.
+    std::size_t spare = 0;
   };
 
   /// Memory that several shares keep alive together. It counts once towards each limit.
@@ -150,6 +152,7 @@ private:
                        std::size_t own = 0);
   static void remove(usages& all, const std::string& key, const amount& x);
   bool reserve(share& x, const amount& more, waiter* otherwise);
+  bool fits_spare(const std::string& address, const amount& x) const;
   void give_back(const share& x, const amount& part);
   std::vector<std::function<void()>> take_waiters_with_room();
 

@@ -5,8 +5,7 @@
 namespace nacre {
 
 bool connection_login::facts::describe(const access_view::user& x) const {
-  return x.tokens_from_s == tokens_from_s && x.identity() == identity
-         && x.password_hash == password_hash;
+  return x.tokens_from_s == tokens_from_s && x.identity() == identity && x.mark == password_mark;
 }
 
 const access_view::user* connection_login::facts::user_in(const access_table& access) const {
@@ -20,7 +19,7 @@ void connection_login::presented(const access_table& access, const access_view::
   if (known && known->describe(who))
     return;
   auto fresh = std::make_shared<const facts>(
-    facts{who.identity(), &who == &local_administrator(), who.password_hash, who.tokens_from_s});
+    facts{who.identity(), &who == &local_administrator(), who.mark, who.tokens_from_s});
   if (reads || !known || !known->user_in(access))
     facts_.set(std::move(fresh));
 }

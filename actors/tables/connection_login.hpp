@@ -25,7 +25,7 @@ private:
   struct facts {
     std::string identity;
     bool is_local;
-    std::string password_hash;
+    std::string password_mark;
     std::int64_t tokens_from_s;
 
     bool describe(const access_view::user& x) const;

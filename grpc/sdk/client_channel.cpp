@@ -88,6 +88,11 @@ bool client_channel::hold(std::size_t bytes) {
   return service_.env().api.context->memory.bodies.resize(held_, ip_, bytes);
 }
 
+void client_channel::on_data_waits() {
+  if (live_)
+    live_->active = service_.env().api.context->clock.steady();
+}
+
 void client_channel::on_go_away() { end_streams("the node is stopping"); }
 
 void client_channel::on_closed(bool, const call_status&) {

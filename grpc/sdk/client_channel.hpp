@@ -68,6 +68,7 @@ public:
   http2_call_ptr take_call(int route) override;
   bool is_known() const override { return live_ != nullptr; }
   bool hold(std::size_t bytes) override;
+  void on_data_waits() override;
   void on_go_away() override;
   void on_closed(bool refused, const call_status& why) override;
 

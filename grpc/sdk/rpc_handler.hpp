@@ -31,8 +31,8 @@ public:
       run_([](const rpc_handler& self, rpc_call& call) {
         constexpr bool is_usual = std::is_invocable_v<decltype(Parse), const parsed_body&>;
         std::conditional_t<is_usual, parsed_body, exact_body> body(call.body);
-        auto request = Parse(body);
         try {
+          auto request = Parse(body);
           self.require_data(call);
           self.check(call, body, request);
           Answer(call, request);

@@ -6,6 +6,7 @@
 #include "actors/messages/access.hpp"
 #include "http/api/access_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/server/check_access.hpp"
 #include "http/server/router.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/text.hpp"
@@ -46,7 +47,6 @@ std::optional<reply> same_token(const http_call& c) {
 }
 
 std::optional<reply> login(http_call& c) {
-  c.audit = audited::refusals;
   auto node = c.env.context;
   auto& access = node->access.table;
   // Only the main port has SDKs that must start although their user doesn't exist.
@@ -64,7 +64,11 @@ std::optional<reply> login(http_call& c) {
   auto answer_for = [node, how = c.speaks, user, is_optional](const outcome& checked) {
     auto& identity = checked.ok() && !checked.text.empty() ? checked.text : user;
     auto x = login_reply(*node, how, identity, checked);
-    return x.status != 200 && is_optional ? worthless_token(read_identity(identity).name) : x;
+    if (x.status != 200 && is_optional)
+      return worthless_token(read_identity(identity).name);
+    return x.status == 200 || knows_users(*node)
+             ? x
+             : done_reply(how, {ec::unavailable, std::string(users_unknown)});
   };
   if (known.what == authenticated::state::known)
     return answer_for({ec::none, known.user->identity()});
@@ -101,6 +105,7 @@ std::optional<reply> create_first_admin(http_call& c) {
              "The parameter 'code' is missing or wrong. While authentication is enabled and there "
              "is no administrator, the file first-admin-code in the data folder contains it.",
              403);
+  c.audit = audited::everything;
   std::string password(c.params.find("password").value_or(""));
   if (is_blank(password))
     password = random_secret().substr(0, 24);

@@ -63,7 +63,6 @@ std::optional<reply> open_oidc_login(http_call& c) {
 }
 
 std::optional<reply> start_oidc_login(http_call& c) {
-  c.audit = audited::refusals;
   require_oidc(c);
   auto attempt = start_attempt(redirect_uri_of(c), random_secret(), seconds_of_call(c));
   auto& endpoints = c.context().access.provider.get().view->endpoints;
@@ -89,7 +88,6 @@ std::optional<reply> return_from_provider(http_call& c) {
 }
 
 std::optional<reply> finish_oidc_login(http_call& c) {
-  c.audit = audited::refusals;
   require_oidc(c);
   login_attempt attempt{oidc_parameter(c, "attempt"), redirect_uri_of(c)};
   auto code = oidc_parameter(c, "code");

@@ -107,6 +107,10 @@ bool is_protected(const http_call& c, const api_call& row) {
              || access.protects(console_api));
 }
 
+bool knows_users(const node_context& node) {
+  return node.store.is_shown && why_no_configs(node) != obstacle::store_incomplete;
+}
+
 credentials login_of(http_call& c, const api_call& found) {
   auto login = c.credentials();
   // Here, the parameters `username` and `password` describe the user to change, not the caller.
@@ -154,9 +158,8 @@ std::optional<reply> check_access(http_call& c, const api_call& found, const aut
   }
   if (may_send(c, found, who.user))
     return std::nullopt;
-  if (!c.context().store.is_shown || why_no_configs(c.context()) == obstacle::store_incomplete)
-    return container_error(503, "the node is starting and doesn't know its users yet",
-                           c.request.uri);
+  if (!knows_users(c.context()))
+    return container_error(503, users_unknown, c.request.uri);
   log_if_hidden(c, found, who);
   return container_error(403, refusal_text(found, who), c.request.uri);
 }

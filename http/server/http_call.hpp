@@ -190,6 +190,8 @@ public:
   std::string basic_login;
   /// How much of this call is recorded. The handlers of frequent calls reduce it.
   audited audit = audited::nothing;
+  /// Set for a large request, until its entry in the audit log is written too.
+  memory_part::turn turn;
   /// No other connection waits for this thread.
   bool is_in_background = false;
 

@@ -191,16 +191,15 @@ std::string parameters::why_too_large(std::size_t bytes_max) const {
   std::size_t values = 0;
   for (auto& x : entries_) {
     auto key = key_of(x);
-    if (key == "content")
+    if (key == "content" || &x != first(key))
       continue;
-    std::size_t bytes = 0; // `joined` returns all values of a key together
-    for (auto value : all(key))
-      bytes += value.size();
-    if (bytes > bytes_max)
+    auto text = joined(key).value_or("");
+    if (text.size() > bytes_max)
       return "the parameter '" + shortened(key, 64) + "' has more than " + std::to_string(bytes_max)
              + " bytes";
-    if (auto value = trim(value_of(x)); value.starts_with('{') || value.starts_with('['))
-      values += count_json_values(value);
+    // Handlers read either the first value or all of them, and a quote could hide the others.
+    values += std::max(count_json_values(value_of(x)),
+                       text.size() > x.value_size ? count_json_values(text) : 0);
   }
   return values > request_values_max ? std::string(too_many_values) : std::string();
 }

@@ -28,9 +28,10 @@ std::string_view boundary_of(const http_request& x) {
 
 std::string why_too_large(const http_call& c) {
   // Handlers that expect JSON parse the body whatever its type is.
-  auto body = trim(c.request.body);
-  if ((body.starts_with('{') || body.starts_with('['))
-      && count_json_values(body) > request_values_max)
+  auto body = c.request.body;
+  auto first = body.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
+  bool is_json = first != body.npos && (body[first] == '{' || body[first] == '[');
+  if (is_json && count_json_values(body) > request_values_max)
     return std::string(too_many_values);
   return c.params.why_too_large(
     std::max(parameter_bytes_max, c.context().options.configs.content_bytes_max));

@@ -157,7 +157,8 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
   if (!made.aside && env_.run_in_background && is_read(c.request.method) && found.more.slow
       && found.more.slow(c))
     return read_aside(c, made, env_.run_in_background);
-  if (c.audit != audited::nothing && !c.internal())
+  // Strangers must not add entries that count as changes.
+  if (c.audit != audited::nothing && !c.internal() && found.needs.what != protection::kind::open)
     c.audit = audited::everything;
   c.is_in_background = made.aside;
   try {
@@ -257,7 +258,7 @@ std::optional<reply> router::answer_long(http_call& c, std::string_view path, de
       return check_access(c, row, who);
     c.params = {};
   }
-  auto turn = c.context().memory.turn_for(c.request.body.size());
+  c.turn = c.context().memory.turn_for(c.request.body.size());
   if (auto refused = read_parameters(c))
     return refused;
   return filter_and_call(c, path, made);

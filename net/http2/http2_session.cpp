@@ -177,7 +177,7 @@ void http2_session::check_deadlines(steady_time now) {
 
 bool http2_session::receive(std::string_view bytes, steady_time now) {
   now_ = now;
-  taken_ = handled_ = 0;
+  taken_ = unpacked_ = 0;
   if (failed_)
     return false;
   bool first = !begun_;
@@ -391,13 +391,13 @@ void http2_session::take_data(http2_call& of, std::string_view bytes) {
   auto* call = &of;
   auto alive = call->shared_from_this();
   auto wrong = call->reader_.read(bytes, [&](std::string_view message) {
-    handled_ += message.size();
+    unpacked_ += call->reader_.was_packed() ? message.size() : 0;
     call->message_due_ = steady_time::max();
     if (!call->is_over() && !call->ignores_input_)
       call->on_message(message);
   });
   if (wrong && call->reader_.was_packed())
-    handled_ += turn_bytes + 1; // it may have failed at the end of a long decompression
+    unpacked_ += turn_bytes + 1; // it may have failed at the end of a long decompression
   if (call->is_over() || call->ignores_input_)
     return call->reader_.clear();
   if (handler_ && call->reader_.is_inside_message())

@@ -73,12 +73,13 @@ public:
 
   std::size_t taken() const { return taken_; }
 
-  /// Whether `receive` stopped because too many answers wait to be sent, or after long messages.
-  /// Call `receive` again with the remaining bytes after yielding to other connections.
+  /// Whether `receive` stopped because too many answers wait to be sent, or after it has
+  /// decompressed much. Call `receive` again with the remaining bytes after yielding to other
+  /// connections.
   bool has_paused() const { return has_paused_; }
 
-  /// Whether the last `receive` has handled long messages, counted after decompression.
-  bool has_worked_long() const { return handled_ > turn_bytes; }
+  /// Whether the last `receive` has done much more work than its bytes suggest.
+  bool has_worked_long() const { return unpacked_ > turn_bytes; }
 
   /// Appends bytes to send, about `bytes_max` at most.
   void collect(std::string& out, std::size_t bytes_max);
@@ -239,9 +240,9 @@ private:
   std::size_t partial_ = 0;
   /// What the handler has counted.
   std::size_t held_ = 0;
-  /// Number of bytes that the last `receive` processed, and the size of their messages.
+  /// Number of bytes that the last `receive` processed, and of those that it decompressed.
   std::size_t taken_ = 0;
-  std::size_t handled_ = 0;
+  std::size_t unpacked_ = 0;
   std::size_t unsent_before_ = 0;
   /// The last stream that the client opened.
   std::int32_t last_stream_ = 0;

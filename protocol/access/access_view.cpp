@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocol/access/token.hpp"
 #include "protocol/identity/ldap_text.hpp"
 
 namespace nacre {
@@ -18,6 +19,7 @@ access_view::access_view(std::shared_ptr<const access_state> state) : state_(std
   }
   for (auto& [name, record] : state_->users) {
     user x{name, record.password_hash, record.tokens_from_s, state_->has_role(name, admin_role)};
+    x.mark = password_mark(record.password_hash);
     if (auto roles = state_->roles.find(name); roles != state_->roles.end())
       x.roles = roles->second;
     for (auto& role : x.roles)

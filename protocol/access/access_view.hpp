@@ -44,6 +44,8 @@ public:
     std::vector<std::string> unlinked_names{};
     /// Those of the unlinked names that have an entry.
     std::vector<std::string> unlinked_entries{};
+    /// The `password_mark` of a local user.
+    std::string mark{};
 
     /// The text with which `access_table::find` finds the user again.
     const std::string& identity() const {

@@ -21,7 +21,8 @@ std::optional<token_claims> read_claims(std::string_view json) {
   auto expires = time_claim(document.root()["exp"]);
   if (!user || !expires)
     return std::nullopt;
-  return token_claims{std::string(*user), *expires, time_claim(document.root()["iat"])};
+  return token_claims{std::string(*user), *expires, time_claim(document.root()["iat"]),
+                      std::string(document.root()["mark"].string().value_or(""))};
 }
 
 struct algorithm {
@@ -71,6 +72,11 @@ std::optional<std::int64_t> time_claim(const json_value& x) {
   return static_cast<std::int64_t>(*number);
 }
 
+std::string password_mark(std::string_view password_hash) {
+  constexpr std::size_t bytes = 6;
+  return password_hash.empty() ? "" : to_base64url(sha256_of(password_hash).substr(0, bytes));
+}
+
 bool has_nacos_header(std::string_view token) {
   return find_algorithm(token.substr(0, token.find('.'))) != nullptr;
 }
@@ -84,6 +90,8 @@ std::string make_token(const token_claims& claims, std::string_view key) {
   body.begin_object().field("sub", claims.user).field("exp", claims.expires_s);
   if (claims.issued_s)
     body.field("iat", *claims.issued_s);
+  if (!claims.mark.empty())
+    body.field("mark", claims.mark);
   body.end_object();
   auto text = header_of(how) + '.' + to_base64url(body.take());
   return text + '.' + sign(text, key, how);

@@ -132,3 +132,12 @@ def test_refusals_beyond_their_share_are_found_in_order(site):
     check_equal(names_in(listed(node)), sent, "entries")
     check_equal(names_in(listed(node, limit=7)), sent, "entries in short pages")
     check_equal(names_in(listed(node, result="refused")), [x for x in sent if "refusal" in x], "refusals")
+
+
+def test_open_calls_add_no_entries_that_count_as_changes(site):
+    node = site.start()
+    before = listed(node, result="ok")
+    check(any("/auth/" in x["action"] for x in before), f"the first administrator is not recorded: {before}")
+    for path in ("v1/auth/admin", "v1/auth/users/admin", "v3/auth/user/admin"):
+        Request("POST", f"/nacos/{path}", form(password="another")).send(node.port)
+    check_equal(listed(node, result="ok"), before, "changes")

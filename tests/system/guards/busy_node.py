@@ -50,3 +50,26 @@ def test_writers_remove_no_instance_with_one_thread(site):
 
 def test_writers_remove_no_instance_with_two_threads(site):
     check_load(site, threads=2, has_login=True)
+
+
+def test_a_client_with_long_messages_gets_its_turns_among_new_strangers(site):
+    node = site.start("nacre.http.io-threads=1", "nacre.grpc.detect-after-ms=3000", "nacre.grpc.detect-timeout-ms=2000")
+    bystanders = site.closing(Bystanders(node, interval_s=0.5))
+    body = b'{"serverSpecification":{"x":' + numbers(MESSAGE // 3) + b"}}"
+    data = message(envelope("ReleaseMcpServerRequest", body), packed=True)
+    strangers = [site.sdk(node) for _ in range(CONNECTIONS * 4)]
+    for sdk in strangers:
+        for _ in range(3):
+            sdk.begin(data)
+    publishes = []
+    for number, sdk in enumerate(bystanders.sdks):
+        config = {"dataId": f"long-{number}", "group": "G", "content": "x" * 300_000}
+        publishes.append(sdk.begin(message(envelope("ConfigPublishRequest", config, sdk.login), number % 2 == 0)))
+    end = time.monotonic() + LOAD_S
+    while time.monotonic() < end:
+        sdk = site.sdk(node)
+        for _ in range(3):
+            sdk.begin(data)
+        time.sleep(0.1)
+    check_equal([outcome_of(x) for x in publishes], [("error", 0)] * len(publishes), "publishes")
+    check_equal(bystanders.lost(), [], "lost instances")

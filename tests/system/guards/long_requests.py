@@ -176,3 +176,12 @@ def test_a_message_that_is_too_long_after_decompression_exhausts_resources(site)
     for data in (message(envelope("ConfigPublishRequest", body, sdk.login), packed=True), gzip_bomb()):
         check_equal(sdk.outcome(data), ("status", RESOURCE_EXHAUSTED), "the end of the call")
     sdk.call("HealthCheckRequest", {})
+
+
+def test_values_count_if_they_are_spread_over_a_repeated_parameter(site):
+    node = site.start()
+    node.register("large", "10.0.0.1")
+    body = b"instances=[1&instances=" + b"1," * TOO_MANY + b"1]"
+    request = Request("PUT", f"{INSTANCE}/metadata/batch?{SERVICE}&metadata=a%3Db", body)
+    status, text = request.send(node.port, node.add_user("nobody"))
+    check(status == 400 and "JSON values" in text, f"{status}: {text}")

@@ -5,6 +5,7 @@ import time
 
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.grpc_wire import registration, subscription
+from tests.system.guards.requests import CONFIGS, Request, form
 from tests.system.guards.site import password_of
 
 USER, RESOURCE, NEW_PASSWORD = "app", "public:*:*", "another password"
@@ -120,3 +121,16 @@ def test_an_expired_token_changes_nothing(site):
     make_news(node)
     await_news(sdk)
     check(not sdk.has_ended(), "the stream has ended")
+
+
+def test_a_token_does_not_fit_the_next_user_with_its_name(site):
+    """Each new password dates the next token a second later, so it is newer than the next user."""
+    node = site.start()
+    node.add_user(USER)
+    for number in range(8):
+        node.manage("PUT", "user", username=USER, newPassword=f"password-{number}")
+    token = node.log_in(USER, "password-7")
+    node.manage("DELETE", "user", username=USER)
+    node.add_user(USER, RESOURCE)
+    request = Request("POST", CONFIGS, form(dataId="a", group="G", content="x"))
+    check_equal(request.send(node.port, token)[0], 403, "a publish with the token of the removed user")

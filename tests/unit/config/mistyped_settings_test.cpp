@@ -70,6 +70,13 @@ TEST_CASE_FIXTURE(in_folder, "lines for Nacos and for placeholders don't stop th
     CHECK_MESSAGE(text_error(line) == "no error", line);
 }
 
+TEST_CASE_FIXTURE(in_folder, "a switch that was appended in UTF-16 stops the start") {
+  std::string text = "db.num=1\n";
+  for (char c : std::string_view("nacos.core.auth.enabled=true\r\n"))
+    text += {c, '\0'};
+  CHECK(text_error(text) != "no error");
+}
+
 TEST_CASE_FIXTURE(in_folder, "a switch with a wrong prefix stops the start") {
   for (std::string line :
        {"ncaos.auth.enabled=true", "acos.auth.enabled=true", "core.auth.system.type=ldap"})
@@ -78,9 +85,10 @@ TEST_CASE_FIXTURE(in_folder, "a switch with a wrong prefix stops the start") {
 
 TEST_CASE_FIXTURE(in_folder, "keys about the protection of other things don't stop the start") {
   for (std::string line :
-       {"redis.ssl=true", "nacos.core.auth.admin.user=ann", "mail.smtp.auth.enabled=true",
-        "spring.security.enabled=true", "management.server.ssl.enabled=true",
-        "nacos.remote.client.rpc.tls.enable=true",
+       {"#spring.cloud.nacos.config.tls.enable=true", "spring.cloud.nacos.config.tls.enable=true",
+        "db.url.0=host=h dbname=nacos ssl=true", "redis.ssl=true", "nacos.core.auth.admin.user=ann",
+        "mail.smtp.auth.enabled=true", "spring.security.enabled=true",
+        "management.server.ssl.enabled=true", "nacos.remote.client.rpc.tls.enable=true",
         "nacos.core.auth.plugin.mine.url=http://localhost",
         "db.url.0=jdbc:mysql://db/nacos?useSSL=true", "nacos.member.list=nacos-tls-1",
         "server.host=::1\nserver.address=${server.host}"})
@@ -100,6 +108,7 @@ TEST_CASE_FIXTURE(in_folder, "a comment about authentication doesn't stop the st
       CHECK_FALSE(load_text(comment + end).values.access.enabled);
     }
   CHECK(warns_of(load_text("\r# 请设置" + on), "a.properties:2: " + on + " is part of a comment"));
+  CHECK(warns_of(load_text("# note:" + on), on + " is part of a comment"));
   CHECK(load_text(on + "\n#db.num=1" + on).warnings.empty());
 }
 
@@ -137,9 +146,12 @@ TEST_CASE_FIXTURE(in_folder, "a variable that was meant to protect a node stops 
   for (auto name :
        {"NACOS_AUTH_ENABLED", "NACOS_AUTH_ENALBE", "nacos_auth_enable", "NACRE_AUTH_ENABLED",
         "SERVER_SSL_ENABLE", "NACOS_AUTH", "NACOS_ENABLE_AUTH", "NACOS_USE_SSL",
-        "NACOS_AUTH_REQUIRED", "NACOS_AUTH_ENALBED", "NACOS_MTLS", "NACOS_CLUSTER_TLS_ENABLE",
-        "NACOS_CLIENT_AUTH_ENABLE", "NACOS_REMOTE_SERVER_RPC_TLS_ENABLE_TLS"})
+        "NACOS_AUTH_IS_ENABLED", "NACOS_AUTH_ENABLE_FLAG", "NACOS_NEED_AUTH",
+        "NACOS_USER_AUTH_ENABLE", "NACOS_WEB_SSL_ENABLED", "NACOS_AUTH_REQUIRED",
+        "NACOS_AUTH_ENALBED", "NACOS_MTLS", "NACOS_CLUSTER_TLS_ENABLE", "NACOS_CLIENT_AUTH_ENABLE",
+        "NACOS_REMOTE_SERVER_RPC_TLS_ENABLE_TLS"})
     CHECK_THROWS_AS(load({}, {{name, "true"}}), config_error);
+  CHECK_THROWS_AS(load({}, {{"JAVA_OPT", "-Dnacos.core.auth.enabled= true"}}), config_error);
   CHECK_THROWS_AS(load({}, {{"JAVA_OPTS", "-Dnacos.core.auth.enabled=true"}}), config_error);
   CHECK_THROWS_AS(load({}, {{"JAVA_OPT", "-Xmx1g-Dnacos.core.auth.enabled=true"}}), config_error);
   CHECK_THROWS_AS(
@@ -171,9 +183,10 @@ TEST_CASE_FIXTURE(in_folder, "options of DNS, xDS and clusters are only checked 
     {"nacos.member.list=${MEMBERS}", "nacos.standalone=true", ""},
   };
   for (const auto& [line, off, on] : cases) {
-    CAPTURE(line);
-    CHECK(warns_of(load_text(line + '\n' + off), ". Ignored, because "));
-    CHECK(text_error(line + '\n' + on).starts_with("a.properties:1"));
+    auto unused = line + '\n' + off;
+    auto used = line + '\n' + on;
+    CHECK_MESSAGE(warns_of(load_text(unused), ". Ignored, because "), unused);
+    CHECK_MESSAGE(text_error(used).starts_with("a.properties:1"), used);
   }
   CHECK(text_error(xds + "maybe").starts_with("a.properties:1"));
   CHECK(text_error("nacre.xds.tls.enableTls=true") == "no error");

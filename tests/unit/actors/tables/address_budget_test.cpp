@@ -160,3 +160,14 @@ TEST_CASE("a waiter is notified when another address frees the total") {
 }
 
 TEST_SUITE_END();
+
+TEST_CASE("addresses that use little have room although others have used the whole budget") {
+  address_budget budget({1'000, 500, 500, 320});
+  auto a = budget.take("a", 500);
+  auto b = budget.take("b", 500);
+  CHECK_FALSE(budget.take("c", 11));
+  std::vector<address_budget::share> small;
+  for (int i = 0; i < 32; ++i)
+    CHECK(small.emplace_back(budget.take(std::to_string(i), 10)));
+  CHECK_FALSE(budget.take("c", 1));
+}
