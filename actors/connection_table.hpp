@@ -115,6 +115,8 @@ struct connection {
   std::atomic<bool> watches{false};
   cell<connection_client_actor> actor;
   connection_login login;
+  /// Whether `may_push` has ever refused it a push.
+  std::atomic<bool> missed_pushes{false};
   connection_rows rows;
 
   /// Whether it has asked for configurations while this node served none.

@@ -113,7 +113,8 @@ void log_start(const options& opts, const std::string& own_ip, std::uint16_t por
 void log_missing_authentication(const access_table& access) {
   if (!access.protects(access_scope::client))
     logs::auth.warn("authentication-off: everyone who can reach the ports can {}",
-                    access.is_enabled() ? "read and register services" : "use the whole API");
+                    access.is_enabled() ? "read and change services and configurations"
+                                        : "use the whole API");
 }
 
 void log_public_secret(const options& opts) {

@@ -103,6 +103,7 @@ constexpr std::pair<std::string_view, unsigned> switch_words[] = {
   {"need", says_nothing},
   {"force", says_nothing},
   {"flag", says_nothing},
+  {"status", says_nothing},
   {"is", says_nothing},
   {"open", says_nothing},
   {"on", says_nothing},

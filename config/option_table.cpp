@@ -900,8 +900,8 @@ std::vector<option_row> access_rows() {
     optional_boolean(
       {.keys = {"nacos.core.auth.console.enabled"},
        .variables = {"NACOS_AUTH_CONSOLE_ENABLE"},
-       .help =
-         "The same for the console port, the v3 console API, and all calls for administrators."},
+       .help = "The console port, the v3 console API and all calls for administrators need a "
+               "login, once there is an administrator. If not set, like nacos.core.auth.enabled."},
       at(x, &access_options::console_enabled)),
     text({.keys = {"nacos.core.auth.plugin.nacos.token.secret.key",
                    "nacos.plugin.auth.nacos.token.secret.key",

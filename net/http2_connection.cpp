@@ -296,6 +296,11 @@ bool http2_connection::take_first(std::string_view bytes) {
 
 bool http2_connection::take_plain(std::string_view bytes) {
   has_received_ = true;
+  if (session_->peer_compresses() && !has_turn_) {
+    rest_ = bytes;
+    resume_later();
+    return true;
+  }
   bool continues = true;
   do {
     continues = session_->receive(bytes.substr(0, slice_bytes), last_read_);
@@ -313,9 +318,15 @@ bool http2_connection::take_plain(std::string_view bytes) {
 
 void http2_connection::resume_later() {
   resumes_later_ = true;
-  if (session_->has_worked_long())
+  if (session_->peer_compresses())
     return worker_.queue_long_turn(shared_from_this());
   net::post(worker_.io, [self = shared_from_this()] { self->resume(); });
+}
+
+void http2_connection::take_turn() {
+  has_turn_ = true;
+  resume();
+  has_turn_ = false;
 }
 
 void http2_connection::resume() {

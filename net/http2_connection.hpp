@@ -88,7 +88,7 @@ public:
   void flush();
 
   /// Called by the worker after `queue_handshake` and `queue_long_turn`.
-  void take_turn() { resume(); }
+  void take_turn();
 
   void on_tick(steady_time now);
 
@@ -170,6 +170,8 @@ private:
   bool marked_ = false;
   /// The connection has yielded to others, and `resume` will continue.
   bool resumes_later_ = false;
+  /// `take_turn` is running.
+  bool has_turn_ = false;
 };
 
 } // namespace nacre

@@ -93,30 +93,41 @@ void http2_worker::flush_marked() {
   }
 }
 
-void http2_worker::queue_handshake(const http2_connection_ptr& x) {
-  handshakes_.push_back({x, now()});
-  post_turns();
-}
-
 void http2_worker::queue_long_turn(const http2_connection_ptr& x) {
   long_turns_.push_back(x);
-  post_turns();
+  if (!std::exchange(awaits_long_turn_, true))
+    boost::asio::post(io, [this] { give_long_turn(); });
 }
 
-void http2_worker::post_turns() {
-  if ((handshakes_.empty() && long_turns_.empty()) || std::exchange(turns_posted_, true))
+void http2_worker::give_long_turn() {
+  awaits_long_turn_ = !long_turns_.empty();
+  if (!awaits_long_turn_)
+    return;
+  auto next = long_turns_.front().lock();
+  long_turns_.pop_front();
+  auto began = std::chrono::steady_clock::now();
+  if (next)
+    next->take_turn();
+  next_long_turn_.expires_after(std::chrono::steady_clock::now() - began);
+  next_long_turn_.async_wait([this](boost::system::error_code cancelled) {
+    if (!cancelled)
+      give_long_turn();
+  });
+}
+
+void http2_worker::queue_handshake(const http2_connection_ptr& x) {
+  handshakes_.push_back({x, now()});
+  post_handshake();
+}
+
+void http2_worker::post_handshake() {
+  if (handshakes_.empty() || std::exchange(handshake_posted_, true))
     return;
   boost::asio::post(io, [this] {
-    turns_posted_ = false;
+    handshake_posted_ = false;
     if (!handshakes_.empty())
       begin_next_handshake();
-    if (!long_turns_.empty()) {
-      auto next = long_turns_.front().lock();
-      long_turns_.pop_front();
-      if (next)
-        next->take_turn();
-    }
-    post_turns();
+    post_handshake();
   });
 }
 
@@ -142,6 +153,7 @@ void http2_worker::go_away() {
 bool http2_worker::end_all() {
   stopped_ = true;
   timer_.cancel();
+  next_long_turn_.cancel();
   bool found = false;
   for (auto& weak : connections_)
     if (auto connection = weak.lock()) {

@@ -50,7 +50,8 @@ public:
   /// crowd.
   void queue_handshake(const http2_connection_ptr& x);
 
-  /// The same for a connection that goes on after it has decompressed a long message.
+  /// Lets a connection that decompresses handle its data when it is its turn. These connections
+  /// together get at most half of the thread's time.
   void queue_long_turn(const http2_connection_ptr& x);
 
   /// Closes all connections. @returns whether there were any
@@ -84,8 +85,9 @@ public:
 private:
   void deliver(http2_inbox::batch& all);
   void flush_marked();
-  void post_turns();
+  void post_handshake();
   void begin_next_handshake();
+  void give_long_turn();
   void watch();
   void on_tick();
 
@@ -100,8 +102,10 @@ private:
   };
   /// The oldest first.
   std::deque<waiting_handshake> handshakes_;
+  bool handshake_posted_ = false;
   std::deque<std::weak_ptr<http2_connection>> long_turns_;
-  bool turns_posted_ = false;
+  boost::asio::steady_timer next_long_turn_{io};
+  bool awaits_long_turn_ = false;
   bool flush_posted_ = false;
   bool stopped_ = false;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/connections/may_push.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/label_rule.hpp"
 #include "protocol/nacos/naming_response.hpp"
@@ -184,8 +185,7 @@ void config_listeners_state::notify(const connection_ptr& client, const config_k
                         std::tuple(std::weak_ptr(client), key, x.push_id));
     arm();
   };
-  if (!client->login.allows(context->access.table, {needs_config, access_action::read,
-                                                    key.namespace_id, key.group, key.data_id}))
+  if (!may_push(*context, *client, needs_config, {key.namespace_id, key.group, key.data_id}))
     return repeat_after(permission_check);
   auto fields = json_field("dataId", key.data_id) + ',' + json_field("group", key.group);
   if (!x.tenant.empty())

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/connections/may_push.hpp"
 #include "actors/naming/admission.hpp"
 #include "actors/naming/service.hpp"
 #include "actors/tables/service_info.hpp"
@@ -213,8 +214,7 @@ void connection_client_state::on(const view_push& msg) {
 }
 
 bool connection_client_state::may_read(const service_key_view& x, protection needed) const {
-  return connection->login.allows(context->access.table,
-                                  {needed, access_action::read, x.namespace_id, x.group, x.name});
+  return may_push(*context, *connection, needed, x);
 }
 
 void connection_client_state::push_view(const service_view& view, const std::string& clusters,

@@ -179,12 +179,13 @@ void connection_client_state::report_presence(watch_kind kind, const service_key
 
 void connection_client_state::send_notices(steady_time now) {
   auto& watches = connection->rows.watches;
-  bool may_watch = std::all_of(watches.begin(), watches.end(), [this](auto& x) {
-    auto& pattern = x.second.pattern;
-    return may_read({pattern.namespace_id, pattern.group, pattern.name},
-                    pattern.kind == watch_kind::configs ? needs_config : needs_naming);
-  });
-  if (!may_watch && notices->size() > 0)
+  bool may_watch =
+    notices->size() == 0 || std::all_of(watches.begin(), watches.end(), [this](auto& x) {
+      auto& pattern = x.second.pattern;
+      return may_read({pattern.namespace_id, pattern.group, pattern.name},
+                      pattern.kind == watch_kind::configs ? needs_config : needs_naming);
+    });
+  if (!may_watch)
     return arm(now + context->options.connections.push_retry_delay);
   if (auto request = notices->take(context->push.last_request_id + 1, now)) {
     ++context->push.last_request_id;

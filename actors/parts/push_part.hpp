@@ -42,6 +42,10 @@ struct push_part {
   gauge connection_subscribers;
   refusal_counter refused_subscribers;
 
+  /// When `may_push` last refused a push, and the address of its client. Refused pushes are tried
+  /// again and again.
+  cell<std::pair<steady_time, std::string>> last_withheld;
+
   /// Services whose push is due later.
   std::atomic<std::int64_t> pending{0};
   std::atomic<std::uint64_t> sent{0};

@@ -1,7 +1,5 @@
 #include "actors/tables/connection_login.hpp"
 
-#include "actors/access/authenticate.hpp"
-
 namespace nacre {
 
 bool connection_login::facts::describe(const access_view::user& x) const {
@@ -9,18 +7,18 @@ bool connection_login::facts::describe(const access_view::user& x) const {
 }
 
 const access_view::user* connection_login::facts::user_in(const access_table& access) const {
-  auto* user = is_local ? &local_administrator() : access.find(identity);
+  auto* user = access.find(identity);
   return user && describe(*user) ? user : nullptr;
 }
 
 void connection_login::presented(const access_table& access, const access_view::user& who,
-                                 bool reads) {
+                                 bool is_local, bool reads) {
   auto known = facts_.get();
   if (known && known->describe(who))
     return;
-  auto fresh = std::make_shared<const facts>(
-    facts{who.identity(), &who == &local_administrator(), who.mark, who.tokens_from_s});
-  if (reads || !known || !known->user_in(access))
+  auto fresh =
+    std::make_shared<const facts>(facts{who.identity(), is_local, who.mark, who.tokens_from_s});
+  if (reads || !known || (!known->is_local && !known->user_in(access)))
     facts_.set(std::move(fresh));
 }
 
@@ -28,7 +26,7 @@ bool connection_login::allows(const access_table& access, const access_request& 
   if (!access.protects(access_scope::client))
     return true;
   auto known = facts_.get();
-  return known && is_allowed(known->user_in(access), x);
+  return known && (known->is_local || is_allowed(known->user_in(access), x));
 }
 
 } // namespace nacre

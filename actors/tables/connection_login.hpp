@@ -15,7 +15,9 @@ class connection_login {
 public:
   /// The client has sent a valid login. It replaces a revoked one, and that of another user only if
   /// the request reads something. Afterwards, `who` is invalid.
-  void presented(const access_table& access, const access_view::user& who, bool reads);
+  /// @param is_local it is the local credential, which lasts as long as the process
+  void presented(const access_table& access, const access_view::user& who, bool is_local,
+                 bool reads);
 
   /// Whether clients need no login, or this one is not revoked and has the permission.
   bool allows(const access_table& access, const access_request& x) const;
@@ -29,7 +31,7 @@ private:
     std::int64_t tokens_from_s;
 
     bool describe(const access_view::user& x) const;
-    /// Null if the login is revoked.
+    /// Null if the login is revoked, or the local credential.
     const access_view::user* user_in(const access_table& access) const;
   };
 

@@ -54,13 +54,14 @@ void note_optional_token(const rpc_call& call) {
   if (call.headers.empty() || !access.protects(access_scope::client))
     return;
   if (auto* user = authenticate(call.context(), {.token = login_of_envelope(call).token}).user)
-    call.client->login.presented(access, *user, false);
+    call.client->login.presented(access, *user, user == &local_administrator(), false);
 }
 
 void note_sender(rpc_call& call, const access_view::user& who, bool reads) {
   call.set_user(who.name);
   call.outside_identity = who.outside_identity;
-  call.client->login.presented(call.context().access.table, who, reads);
+  call.client->login.presented(call.context().access.table, who, &who == &local_administrator(),
+                               reads);
 }
 
 bool may_send(const access_view::user& who, const access_rule& rule, const empty_request&) {

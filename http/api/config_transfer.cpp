@@ -321,13 +321,14 @@ clone_selection read_clone_selection(const http_call& c) {
   std::size_t repeated_bytes = 0;
   for (auto& item : body.root().elements()) {
     auto id_list = text(item, "cfgId", "configId");
+    auto group = text(item, "group", "targetGroupName");
+    auto data_id = text(item, "dataId", "targetDataId");
     for (auto id : split(id_list, ',')) {
       auto number = parse_int64(trim(id));
       auto from = number ? sources.find(static_cast<std::uint64_t>(*number)) : sources.end();
       if (from == sources.end())
         continue;
-      selected_copy x{from->second.entry, text(item, "group", "targetGroupName"),
-                      text(item, "dataId", "targetDataId")};
+      selected_copy x{from->second.entry, group, data_id};
       auto& version = x.source->formal;
       auto bytes = version.bytes + version.encrypted_key.size() + x.group.size() + x.data_id.size();
       for (auto& [name, value] : version.details)

@@ -68,6 +68,7 @@ public:
       warning("console-open", self_, std::string(open_console_text),
               std::string(open_console_remedy));
     check_login_provider();
+    check_withheld_pushes();
     check_discovery();
     add_site_problems(all_, node_, self_);
     check_certificates();
@@ -215,6 +216,18 @@ private:
                     is_locked ? "authentication is on, but there is no user, so nobody can log in"
                               : "authentication is on, but there is no local administrator",
                     "run nacre password nacos on a node, or open the console"});
+  }
+
+  void check_withheld_pushes() {
+    constexpr milliseconds recently{5'000};
+    auto [when, client] = node_.push.last_withheld.get();
+    if (!client.empty()
+        && node_.clock.steady() - when < recently + node_.options.connections.push_retry_delay)
+      warning(
+        "pushes-withheld", self_,
+        "clients such as " + client
+          + " miss changes, because their token is revoked or they lack a permission",
+        "restart these applications with a valid login. The log names each with pushes-withheld");
   }
 
   void check_login_provider() {

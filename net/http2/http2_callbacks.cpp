@@ -40,8 +40,9 @@ struct http2_session_events {
   static int on_header(nghttp2_session*, const nghttp2_frame*, const std::uint8_t* name,
                        std::size_t name_size, const std::uint8_t* value, std::size_t value_size,
                        std::uint8_t, void* user) {
-    session(user).on_header(view(name, name_size), view(value, value_size));
-    return 0;
+    return session(user).on_header(view(name, name_size), view(value, value_size))
+             ? NGHTTP2_ERR_PAUSE
+             : 0;
   }
 
   static int on_frame(nghttp2_session*, const nghttp2_frame* frame, void* user) {

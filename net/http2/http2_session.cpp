@@ -19,6 +19,9 @@ namespace {
 constexpr std::uint32_t stream_window = 256 * 1024;
 constexpr std::int32_t connection_window = 1024 * 1024;
 
+/// A session pauses after it has decompressed or queued this much.
+constexpr std::size_t turn_bytes = 256 * 1024;
+
 constexpr std::string_view not_http2 =
   "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nContent-Length: 67\r\n"
   "Connection: close\r\n\r\nThis port is for gRPC: it speaks HTTP/2 only, with prior knowledge.";
@@ -228,17 +231,20 @@ bool http2_session::spend(std::int64_t price) {
 
 // --- headers ---
 
-void http2_session::on_header(std::string_view name, std::string_view value) {
+bool http2_session::on_header(std::string_view name, std::string_view value) {
   if (!incoming_)
-    return;
+    return false;
   constexpr std::size_t bytes_of_entry = 32; // as defined by HTTP/2
   incoming_->bytes += name.size() + value.size() + bytes_of_entry;
   if (incoming_->bytes > common_.limits.header_bytes_max)
-    return;
-  if (handler_)
-    on_request_header(name, value);
-  else
+    return false;
+  if (!handler_) {
     on_response_header(name, value);
+    return false;
+  }
+  on_request_header(name, value);
+  has_paused_ = incoming_->packs && !std::exchange(peer_compresses_, true);
+  return has_paused_;
 }
 
 void http2_session::on_request_header(std::string_view name, std::string_view value) {
@@ -382,8 +388,7 @@ bool http2_session::on_data(std::int32_t stream, std::string_view bytes) {
   auto* call = call_of(stream);
   if (call && !call->ignores_input_) // otherwise the call is over
     take_data(*call, bytes);
-  constexpr std::size_t waiting_bytes = 256 * 1024;
-  has_paused_ = handler_ && (unsent_ > unsent_before_ + waiting_bytes || has_worked_long());
+  has_paused_ = handler_ && (unsent_ > unsent_before_ + turn_bytes || unpacked_ > turn_bytes);
   return has_paused_;
 }
 

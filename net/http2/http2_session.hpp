@@ -73,13 +73,14 @@ public:
 
   std::size_t taken() const { return taken_; }
 
-  /// Whether `receive` stopped because too many answers wait to be sent, or after it has
-  /// decompressed much. Call `receive` again with the remaining bytes after yielding to other
-  /// connections.
+  /// Whether `receive` stopped because too many answers wait to be sent, before its first
+  /// decompression, or after a long one. Call `receive` again with the remaining bytes after
+  /// yielding to other connections.
   bool has_paused() const { return has_paused_; }
 
-  /// Whether the last `receive` has done much more work than its bytes suggest.
-  bool has_worked_long() const { return unpacked_ > turn_bytes; }
+  /// Whether the client has announced compressed messages. A few of its bytes can then cause much
+  /// work.
+  bool peer_compresses() const { return peer_compresses_; }
 
   /// Appends bytes to send, about `bytes_max` at most.
   void collect(std::string& out, std::size_t bytes_max);
@@ -135,8 +136,6 @@ private:
   friend struct http2_session_events;
   struct callbacks;
 
-  static constexpr std::size_t turn_bytes = 256 * 1024;
-
   /// The headers of a call, while they arrive.
   struct incoming_head {
     std::size_t bytes = 0;
@@ -177,7 +176,8 @@ private:
   bool on_frame_begin(std::uint8_t type);
   bool on_frame(const nghttp2_frame& frame);
   void on_head_begin();
-  void on_header(std::string_view name, std::string_view value);
+  /// @returns whether to pause
+  bool on_header(std::string_view name, std::string_view value);
   void on_request_header(std::string_view name, std::string_view value);
   void on_response_header(std::string_view name, std::string_view value);
   void on_request(std::int32_t stream, bool has_ended);
@@ -255,6 +255,7 @@ private:
   /// nghttp2 must not be used any more, except to delete the session.
   bool failed_ = false;
   bool has_paused_ = false;
+  bool peer_compresses_ = false;
   /// The client was asked to start no more calls.
   bool leaving_ = false;
   /// Whether `receive` or `collect` is running.

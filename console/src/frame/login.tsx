@@ -23,7 +23,10 @@ export function Login({
     setSent(true);
     complain("");
     try {
-      setToken(await logIn(user, password));
+      const token = await logIn(user, password);
+      // While clients need no login, the main port answers a wrong password with this token.
+      if (token === "AUTH_DISABLED") throw new Refusal(403, "user not found!");
+      setToken(token);
       await onLogin();
     } catch (failed) {
       const isWrong = failed instanceof Refusal && failed.isWrongPassword;

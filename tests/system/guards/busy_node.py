@@ -1,5 +1,7 @@
 """A client is not silent while its data waits unread in the node."""
 
+import contextlib
+import signal
 import time
 
 from tests.harness.checks import check, check_equal, wait_for
@@ -10,6 +12,15 @@ from tests.system.guards.sdk import Sdk, envelope, message, outcome_of
 SILENCE_S = 5
 LOAD_S = 2.5 * SILENCE_S
 CONNECTIONS = 24
+
+
+@contextlib.contextmanager
+def paused(node):
+    node.process.send_signal(signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        node.process.send_signal(signal.SIGCONT)
 
 
 def check_load(site, threads, has_login):
@@ -73,3 +84,16 @@ def test_a_client_with_long_messages_gets_its_turns_among_new_strangers(site):
         time.sleep(0.1)
     check_equal([outcome_of(x) for x in publishes], [("error", 0)] * len(publishes), "publishes")
     check_equal(bystanders.lost(), [], "lost instances")
+
+
+def test_a_crowd_of_strangers_with_one_message_each_delays_no_other_client(site):
+    node = site.start("nacre.http.io-threads=1")
+    other = site.sdk(node, node.token, "127.0.0.2")
+    body = b'{"serverSpecification":{"x":' + numbers(MESSAGE // 3) + b"}}"
+    data = message(envelope("ReleaseMcpServerRequest", body), packed=True)
+    strangers = [site.sdk(node) for _ in range(200)]
+    with paused(node):
+        calls = [sdk.begin(data) for sdk in strangers]
+    for _ in range(10):
+        other.call("HealthCheckRequest", {})
+    check(sum(x.done() for x in calls) < len(calls) / 2, "the calls of another client have waited for the strangers")

@@ -47,6 +47,7 @@ class Application:
         await_news(self.witness)
         time.sleep(QUIET_S)
         check_equal(news_of(self.sdk), [], "what the connection got without a valid login")
+        wait_for(lambda: "pushes-withheld" in json.dumps(self.node.get("/nacre/admin/status")), "the status warns")
         check_equal(self.sdk.try_to_call(*ANY_REQUEST)["errorCode"], 403, "a request with the earlier login")
         self.sdk.try_to_call("HealthCheckRequest", {})
         time.sleep(QUIET_S)

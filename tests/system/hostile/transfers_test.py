@@ -203,6 +203,13 @@ def test_a_clone_with_many_copies_of_a_long_content(node):
     check_equal((status, query(node, "copy0")[0]), (400, 404), text[:200])
 
 
+def test_a_clone_with_many_ids_in_an_item_with_many_members(node):
+    """A search for the names of each copy would take minutes."""
+    publish(node, "a", "x")
+    item = {"cfgId": ",".join([str(details(node, "a")["id"])] * 50_000), **dict.fromkeys(map(str, range(500_000)), 0)}
+    check_equal(clone(node, [item])[0], 200, "the status")
+
+
 def test_sixteen_clones_at_the_limit(node):
     publish(node, "a", "x" * MIB)
     items = copies(node, "a", 60)

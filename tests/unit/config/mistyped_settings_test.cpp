@@ -143,13 +143,26 @@ TEST_CASE_FIXTURE(in_folder, "settings that the rules of Java cancel cause a war
 }
 
 TEST_CASE_FIXTURE(in_folder, "a variable that was meant to protect a node stops its start") {
-  for (auto name :
-       {"NACOS_AUTH_ENABLED", "NACOS_AUTH_ENALBE", "nacos_auth_enable", "NACRE_AUTH_ENABLED",
-        "SERVER_SSL_ENABLE", "NACOS_AUTH", "NACOS_ENABLE_AUTH", "NACOS_USE_SSL",
-        "NACOS_AUTH_IS_ENABLED", "NACOS_AUTH_ENABLE_FLAG", "NACOS_NEED_AUTH",
-        "NACOS_USER_AUTH_ENABLE", "NACOS_WEB_SSL_ENABLED", "NACOS_AUTH_REQUIRED",
-        "NACOS_AUTH_ENALBED", "NACOS_MTLS", "NACOS_CLUSTER_TLS_ENABLE", "NACOS_CLIENT_AUTH_ENABLE",
-        "NACOS_REMOTE_SERVER_RPC_TLS_ENABLE_TLS"})
+  for (auto name : {"NACOS_AUTH_ENABLED",
+                    "NACOS_AUTH_ENALBE",
+                    "nacos_auth_enable",
+                    "NACRE_AUTH_ENABLED",
+                    "SERVER_SSL_ENABLE",
+                    "NACOS_AUTH",
+                    "NACOS_ENABLE_AUTH",
+                    "NACOS_USE_SSL",
+                    "NACOS_AUTH_IS_ENABLED",
+                    "NACOS_AUTH_ENABLE_FLAG",
+                    "NACOS_AUTH_STATUS",
+                    "NACOS_NEED_AUTH",
+                    "NACOS_USER_AUTH_ENABLE",
+                    "NACOS_WEB_SSL_ENABLED",
+                    "NACOS_AUTH_REQUIRED",
+                    "NACOS_AUTH_ENALBED",
+                    "NACOS_MTLS",
+                    "NACOS_CLUSTER_TLS_ENABLE",
+                    "NACOS_CLIENT_AUTH_ENABLE",
+                    "NACOS_REMOTE_SERVER_RPC_TLS_ENABLE_TLS"})
     CHECK_THROWS_AS(load({}, {{name, "true"}}), config_error);
   CHECK_THROWS_AS(load({}, {{"JAVA_OPT", "-Dnacos.core.auth.enabled= true"}}), config_error);
   CHECK_THROWS_AS(load({}, {{"JAVA_OPTS", "-Dnacos.core.auth.enabled=true"}}), config_error);

@@ -454,16 +454,36 @@ TEST_CASE("open calls and incomplete messages need a share of the budget, but a 
   for (std::uint32_t i = 1; i < 200; i += 2)
     end.receive(frame(headers, end_headers, i, request_head("/echo")));
   CHECK(end.session.calls() == 12);
-  end.handler.held_max = 100'000;
-  auto part = std::string("\0\0\x0e\xa6\x00", 5) + std::string(60'000, 'x');
+  end.handler.held_max = 20'000;
+  auto part = std::string("\0\0\x0e\xa6\x00", 5) + std::string(15'000, 'x');
   end.receive(frame(data, 0, 1, part));
-  CHECK(end.handler.held >= 59'000);
+  CHECK(end.handler.held >= 14'000);
   end.receive(frame(data, 0, 3, part));
   CHECK_FALSE(end.handler.calls[0]->ended);
   REQUIRE(end.handler.calls[1]->ended);
   CHECK(end.handler.calls[1]->ended->code == status_code::resource_exhausted);
   end.session.end({status_code::unavailable, "gone"});
   CHECK(end.handler.held == 0);
+}
+
+TEST_CASE("a session pauses before it decompresses its first message") {
+  http2_end end;
+  REQUIRE(end.receive(opening));
+  auto packed = gzip_packed("hello");
+  auto bytes =
+    frame(headers, end_headers, 1,
+          request_head("/echo")
+            + std::string("\0\x0d"
+                          "grpc-encoding\x04gzip",
+                          20))
+    + frame(data, 0, 1, std::string("\1\0\0\0", 4) + static_cast<char>(packed.size()) + packed);
+  REQUIRE(end.session.receive(bytes, end.now));
+  CHECK(end.session.has_paused());
+  CHECK(end.session.peer_compresses());
+  CHECK(end.handler.calls.empty());
+  REQUIRE(end.receive(std::string_view(bytes).substr(end.session.taken())));
+  REQUIRE(end.handler.calls.size() == 1);
+  CHECK(end.handler.calls[0]->messages == std::vector<std::string>{"hello"});
 }
 
 TEST_CASE("an incomplete message has a time limit, but a stream between its messages has none") {
