@@ -282,7 +282,8 @@ bool http2_connection::take(std::string_view bytes) {
     continues = take_plain(plain) && continues;
   if (!continues && !place_ && tls_->has_failed())
     close({status_code::unauthenticated, "TLS: " + tls_->problem()});
-  return continues;
+  ends_after_rest_ = !continues && resumes_later_;
+  return continues || ends_after_rest_;
 }
 
 bool http2_connection::take_first(std::string_view bytes) {
@@ -332,8 +333,12 @@ void http2_connection::take_turn() {
 void http2_connection::resume() {
   resumes_later_ = false;
   auto rest = std::exchange(rest_, {});
-  if (phase_ == phase::open && (!rest.empty() || session_->has_paused()) && !take_plain(rest))
-    take_no_more();
+  if (phase_ == phase::open && (!rest.empty() || session_->has_paused())) {
+    if (!take_plain(rest) || (ends_after_rest_ && !resumes_later_))
+      take_no_more();
+    else
+      flush(); // the next read may find the end, and close the connection
+  }
   auto space = worker_.sockets.space();
   if (auto size =
         resumes_later_ ? 0 : read(space)) // otherwise, older data has to be processed first

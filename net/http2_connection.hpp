@@ -170,6 +170,8 @@ private:
   bool marked_ = false;
   /// The connection has yielded to others, and `resume` will continue.
   bool resumes_later_ = false;
+  /// The peer has ended TLS, but `rest_` has its last data.
+  bool ends_after_rest_ = false;
   /// `take_turn` is running.
   bool has_turn_ = false;
 };

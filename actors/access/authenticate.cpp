@@ -213,9 +213,14 @@ std::string issue_token(const node_context& node, const std::string& identity) {
   if (!user || keys->empty())
     return {};
   auto now = seconds(node.clock.wall());
-  return make_token({identity, now + node.access.table.token_seconds(),
-                     std::max(now, user->tokens_from_s), user->mark},
-                    keys->front());
+  token_claims claims{identity, now + node.access.table.token_seconds(), now};
+  // A token that is dated ahead could fit the next user with this name. Others get no mark, because
+  // another site with the same key and user has another hash.
+  if (user->tokens_from_s > now) {
+    claims.issued_s = user->tokens_from_s;
+    claims.mark = user->mark;
+  }
+  return make_token(claims, keys->front());
 }
 
 } // namespace nacre

@@ -20,12 +20,11 @@ struct token_claims {
   std::int64_t expires_s = 0;
   /// When the token was issued. Tokens of Nacos nodes don't contain it.
   std::optional<std::int64_t> issued_s{};
-  /// See `password_mark`. Empty in tokens of outside users, Nacos nodes and earlier releases.
+  /// See `password_mark`. Usually empty.
   std::string mark{};
 };
 
-/// Ties a token to one password of one user. Times can't do that, as a name may be removed and
-/// given to another user within a second. The hash has a random salt, so the result reveals
+/// Ties a token to one password of one user. The hash has a random salt, so the result reveals
 /// nothing.
 std::string password_mark(std::string_view password_hash);
 

@@ -135,3 +135,12 @@ def test_a_token_does_not_fit_the_next_user_with_its_name(site):
     node.add_user(USER, RESOURCE)
     request = Request("POST", CONFIGS, form(dataId="a", group="G", content="x"))
     check_equal(request.send(node.port, token)[0], 403, "a publish with the token of the removed user")
+
+
+def test_a_token_fits_another_site_with_the_same_key_and_user(site):
+    key = "nacos.core.auth.plugin.nacos.token.secret.key=" + "c2hhcmVkLWJ5LXR3by1zaXRlcy0w" * 2
+    home, standby = site.start(key), site.start(key)
+    for node in (home, standby):
+        node.add_user(USER, RESOURCE)
+    request = Request("POST", CONFIGS, form(dataId="a", group="G", content="x"))
+    wait_for(lambda: request.send(standby.port, home.log_in(USER))[0] == 200, "the other site accepts a new token")

@@ -63,7 +63,7 @@ def is_refusal(status, text):
 
 
 def is_unknown_path(status, text):
-    return (status == 405 or (status == 501 and "no such api" in text)
+    return (status == 405 or (status == 501 and ("no such api" in text or "no such call on this port" in text))
             or (status == 404 and ("No message available" in text or "HTTP Status 404" in text)))
 
 
