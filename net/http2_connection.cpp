@@ -436,7 +436,7 @@ void http2_connection::on_tick(steady_time now) {
     return close({status_code::unavailable, "the connection is closing"});
   if (resumes_later_)
     user_->on_data_waits();
-  session_->check_deadlines(now);
+  session_->check_deadlines(now, resumes_later_);
   bool continues = watch_handshake(now) && watch_silence(now) && watch_stall(now);
   if (continues && (session_->wants_to_send() || session_->is_over()))
     flush();

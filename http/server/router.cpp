@@ -54,6 +54,10 @@ reply method_not_allowed(const http_request& request, const path_calls& found) {
 
 bool is_naming_v1(std::string_view path) { return path.starts_with("/v1/ns/") || path == "/v1/ns"; }
 
+bool is_same(const credentials& a, const credentials& b) {
+  return a.token == b.token && a.user == b.user && a.password == b.password;
+}
+
 bool wants_confirmation(const http_call& c) {
   return is_read(c.request.method) && c.optional("consistency") == "linearizable";
 }
@@ -245,6 +249,7 @@ std::optional<reply> router::answer_long(http_call& c, std::string_view path, de
   auto& row = *c.row;
   c.more_headers = row.more.headers;
   c.audit = audited_before_handler(c.request, row.needs);
+  std::optional<kept_credentials> checked;
   if (row.needs.what == protection::kind::open) {
     if (c.context().access.table.is_enabled())
       return container_error(413, "the body is too long for this call", c.request.uri);
@@ -256,11 +261,15 @@ std::optional<reply> router::answer_long(http_call& c, std::string_view path, de
       return check_password(c, login, made);
     if (!who.user)
       return check_access(c, row, who);
+    checked.emplace(login);
     c.params = {};
   }
   c.turn = c.context().memory.turn_for(c.request.body.size());
   if (auto refused = read_parameters(c))
     return refused;
+  // `made.login` is the result for the login above, and must not count for another one.
+  if (checked && !is_same(checked->get(), login_of(c, row)))
+    return container_error(400, "the request has several logins", c.request.uri);
   return filter_and_call(c, path, made);
 }
 

@@ -158,13 +158,15 @@ void http2_session::go_away_now() {
   note_output();
 }
 
-void http2_session::check_deadlines(steady_time now) {
+void http2_session::check_deadlines(steady_time now, bool data_waits) {
   now_ = now;
   if (!has_deadlines_)
     return;
   has_deadlines_ = false;
   for (auto* call = first_call_; call;) {
     auto* next = call->next_;
+    if (data_waits && call->message_due_ != steady_time::max())
+      call->message_due_ = now + common_.limits.message_timeout;
     if (call->deadline_ && *call->deadline_ <= now)
       fail_call(*call, {status_code::deadline_exceeded, "the deadline has passed"});
     else if (call->message_due_ <= now && !call->ignores_input_)

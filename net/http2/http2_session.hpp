@@ -95,7 +95,8 @@ public:
   void open(const http2_call_ptr& call, std::string_view path, const call_origin& from);
 
   /// Ends the calls whose deadline has passed.
-  void check_deadlines(steady_time now);
+  /// @param data_waits the node has not processed all data yet, so no message is late
+  void check_deadlines(steady_time now, bool data_waits = false);
 
   /// Sends a ping.
   void ping();

@@ -7,7 +7,7 @@ import time
 from tests.harness.checks import check, check_equal, wait_for
 from tests.system.guards.bystanders import Bystanders
 from tests.system.guards.inputs import MESSAGE, VALUES, numbers
-from tests.system.guards.sdk import Sdk, envelope, message, outcome_of
+from tests.system.guards.sdk import PlainConnection, Sdk, connect, envelope, message, on_loop, outcome_of
 
 SILENCE_S = 5
 LOAD_S = 2.5 * SILENCE_S
@@ -68,27 +68,29 @@ def test_a_client_with_long_messages_gets_its_turns_among_new_strangers(site):
     bystanders = site.closing(Bystanders(node, interval_s=0.5))
     body = b'{"serverSpecification":{"x":' + numbers(MESSAGE // 3) + b"}}"
     data = message(envelope("ReleaseMcpServerRequest", body), packed=True)
-    strangers = [site.sdk(node) for _ in range(CONNECTIONS * 4)]
-    for sdk in strangers:
-        for _ in range(3):
-            sdk.begin(data)
+
+    def send_newcomers(seconds):
+        end = time.monotonic() + seconds
+        while time.monotonic() < end:
+            newcomer = connect(node.port + 1000)  # its setup would have to wait too
+            site.opened.callback(on_loop, newcomer.reset)
+            for _ in range(8):
+                on_loop(newcomer.open_call, data)
+            time.sleep(0.1)
+
+    send_newcomers(SILENCE_S / 2)
     publishes = []
     for number, sdk in enumerate(bystanders.sdks):
         config = {"dataId": f"long-{number}", "group": "G", "content": "x" * 300_000}
-        publishes.append(sdk.begin(message(envelope("ConfigPublishRequest", config, sdk.login), number % 2 == 0)))
-    end = time.monotonic() + LOAD_S
-    while time.monotonic() < end:
-        sdk = site.sdk(node)
-        for _ in range(3):
-            sdk.begin(data)
-        time.sleep(0.1)
+        publishes.append(sdk.begin(message(envelope("ConfigPublishRequest", config, sdk.login), packed=True)))
+    send_newcomers(LOAD_S)
     check_equal([outcome_of(x) for x in publishes], [("error", 0)] * len(publishes), "publishes")
     check_equal(bystanders.lost(), [], "lost instances")
 
 
 def test_a_crowd_of_strangers_with_one_message_each_delays_no_other_client(site):
     node = site.start("nacre.http.io-threads=1")
-    other = site.sdk(node, node.token, "127.0.0.2")
+    other = site.sdk(node, node.token, kind=PlainConnection)
     body = b'{"serverSpecification":{"x":' + numbers(MESSAGE // 3) + b"}}"
     data = message(envelope("ReleaseMcpServerRequest", body), packed=True)
     strangers = [site.sdk(node) for _ in range(200)]

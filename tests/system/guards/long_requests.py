@@ -185,3 +185,12 @@ def test_values_count_if_they_are_spread_over_a_repeated_parameter(site):
     request = Request("PUT", f"{INSTANCE}/metadata/batch?{SERVICE}&metadata=a%3Db", body)
     status, text = request.send(node.port, node.add_user("nobody"))
     check(status == 400 and "JSON values" in text, f"{status}: {text}")
+
+
+def test_a_password_vouches_only_for_its_user_if_a_form_has_two_names(site):
+    """The first name is escaped, so it is only found when the whole form is parsed."""
+    node = site.start()
+    node.manage("POST", "user", username="guest", password="unchecked-password")
+    body = b"user%6Eame=nacos&username=guest&password=unchecked-password&content=" + b"x" * MIB
+    status, text = Request("POST", f"{CONFIGS}?dataId=a&group=G", body).send(node.port)
+    check(status in (400, 403), f"{status}: {text}")

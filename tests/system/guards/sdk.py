@@ -61,9 +61,11 @@ def message(data, packed=False):
 class Connection(grpc_wire.Connection):
     """Sends no more than the windows of the node allow. Only for the thread of `LOOP`."""
 
+    announces_gzip = True
+
     def __init__(self):
         super().__init__()
-        self.more_headers = SENDS_GZIP
+        self.more_headers = SENDS_GZIP if self.announces_gzip else b""
         self.stream_window = FIRST_WINDOW
         # What the node has granted beyond the first window, minus what was sent. 0 is the connection.
         self.credit = collections.Counter()
@@ -120,6 +122,12 @@ class Connection(grpc_wire.Connection):
         return answer
 
 
+class PlainConnection(Connection):
+    """Like real SDKs, it never compresses."""
+
+    announces_gzip = False
+
+
 class XdsConnection(Connection):
     def on_message(self, stream, _):
         if not self.calls[stream].done():
@@ -141,9 +149,10 @@ def outcome_of(answer):
 class Sdk:
     """One connection. It never connects or registers again by itself."""
 
-    def __init__(self, node, token="", source="127.0.0.1", version="Nacos-Java-Client:v3.0.3", set_up=True):
+    def __init__(self, node, token="", source="127.0.0.1", version="Nacos-Java-Client:v3.0.3", set_up=True,
+                 kind=Connection):
         self.login = {"accessToken": token} if token else {}
-        self.connection = connect(node.port + 1000, source)
+        self.connection = connect(node.port + 1000, source, kind)
         self.call("ServerCheckRequest", {})
         on_loop(self.connection.open_stream)
         if set_up:

@@ -494,9 +494,10 @@ TEST_CASE("an incomplete message has a time limit, but a stream between its mess
   for (std::uint32_t i : {1, 3})
     end.receive(frame(headers, end_headers, i, request_head("/echo")) + frame(data, 0, i, start));
   end.receive(frame(data, 0, 3, "y"));
-  end.session.check_deadlines(end.now + milliseconds(59'000));
+  end.session.check_deadlines(end.now + milliseconds(70'000), true); // the node was busy
+  end.session.check_deadlines(end.now + milliseconds(129'000));
   CHECK(end.session.calls() == 2);
-  end.session.check_deadlines(end.now + milliseconds(60'000));
+  end.session.check_deadlines(end.now + milliseconds(130'000));
   REQUIRE(end.handler.calls[0]->ended);
   CHECK(end.handler.calls[0]->ended->code == status_code::deadline_exceeded);
   CHECK_FALSE(end.handler.calls[1]->ended);
