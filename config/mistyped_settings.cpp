@@ -168,8 +168,10 @@ std::string in_lower_case(std::string text) {
 /// Not the settings of Spring's clients, and not a database with this name.
 bool starts_key_of_server(std::string_view text, std::size_t at) {
   auto rest = text.substr(at);
-  return rest.starts_with("nacos") && !rest.starts_with("nacos ")
-         && !text.substr(0, at).ends_with("spring.cloud.");
+  bool is_for_client =
+    text.substr(0, at).ends_with("spring.cloud.")
+    && (rest.starts_with("nacos.config.") || rest.starts_with("nacos.discovery."));
+  return rest.starts_with("nacos") && !rest.starts_with("nacos ") && !is_for_client;
 }
 
 bool is_protection_word(std::string_view word) {

@@ -13,7 +13,6 @@
 #include "grpc/sdk/unary_call.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/naming_request.hpp"
-#include "protocol/request_sizes.hpp"
 #include "protocol/text/json_outline.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "protocol/text/text.hpp"
@@ -35,7 +34,7 @@ constexpr std::size_t labels_max = 32;
 /// The body of a setup or an answer. These need no login, so they get a lower limit than requests.
 /// @throws unreadable_request
 const std::string& stream_body_of(const wire::Payload& message) {
-  constexpr std::size_t values_max = request_values_max / 10;
+  constexpr std::size_t values_max = 100'000;
   auto& body = body_of(message);
   if (body.size() > values_max && count_json_values(body) > values_max)
     throw unreadable_request{};

@@ -234,22 +234,50 @@ std::optional<reply> list_states(http_call& c) {
   return json_reply(out.take()); // in v2, too
 }
 
+/// Some calls of v2 report a missing name before a missing permission.
+service_ref required_service(const http_call& c) { return c.service(); }
+
+std::vector<api_call> instance_queries() {
+  using enum http_method;
+  using enum api_style;
+  // The key can name a service in any namespace.
+  constexpr auto any_service = needs_resource("nacos/admin");
+  constexpr call_details v2{.service = required_service};
+  constexpr call_details can_be_long{.slow = names_large_service};
+  constexpr call_details is_long{.slow = always};
+  constexpr auto show = "Shows an instance";
+  constexpr auto list = "Lists the instances that consumers of a service get";
+  constexpr auto list_all = "Lists all instances of a service";
+  constexpr auto states = "Lists which instances of a service are healthy";
+  return {
+    {get, "/v1/ns/instance", main_api, show_instance, naming_v1, needs_naming, show},
+    {get, "/v2/ns/instance", main_api, show_instance_v2, naming, needs_naming, show, v2},
+    {get, "/v3/admin/ns/instance", admin_api, show_instance, naming, needs_naming, show},
+
+    {get, "/v1/ns/instance/list", main_api, list_for_consumers_v1, naming_v1, needs_naming, list},
+    {get, "/v2/ns/instance/list", main_api, list_for_consumers_v2, naming, needs_naming, list},
+    {get, "/v3/client/ns/instance/list", main_api, list_for_consumers_v3, naming, needs_naming,
+     list},
+    {get, "/v3/admin/ns/instance/list", admin_api, list_instances_v3, naming, needs_naming,
+     list_all, can_be_long},
+
+    {get, "/v1/ns/instance/statuses", main_api, list_states, naming_v1, any_service, states,
+     is_long},
+    {get, "/v2/ns/instance/statuses/*", main_api, list_states, naming, any_service, states,
+     is_long},
+  };
+}
+
 } // namespace
 
 std::vector<api_call> instance_calls() {
   using enum http_method;
   using enum api_style;
-  // The key can name a service in any namespace.
-  constexpr auto any_service = needs_resource("nacos/admin");
   constexpr call_details registers{.registers = true};
-  // These calls of v2 report a missing name before a missing permission.
-  constexpr auto named = [](const http_call& x) { return x.service(); };
-  constexpr call_details v2{.service = named};
-  constexpr call_details registers_v2{.service = named, .registers = true};
+  constexpr call_details v2{.service = required_service};
+  constexpr call_details registers_v2{.service = required_service, .registers = true};
   constexpr call_details with_group{.service = service_with_group};
   constexpr call_details beats_v2{.service = service_with_group, .registers = true};
-  constexpr call_details can_be_long{.slow = names_large_service};
-  constexpr call_details is_long{.slow = always};
   constexpr auto add = "Registers an instance";
   constexpr auto add_or_renew = "Registers an instance, or only renews it with heartBeat=true";
   constexpr auto renew = "Renews an instance with a heartbeat, which can also register it";
@@ -258,11 +286,7 @@ std::vector<api_call> instance_calls() {
   constexpr auto remove = "Deregisters an instance";
   constexpr auto tag = "Adds metadata to several instances of a service";
   constexpr auto untag = "Removes metadata from several instances of a service";
-  constexpr auto show = "Shows an instance";
-  constexpr auto list = "Lists the instances that consumers of a service get";
-  constexpr auto list_all = "Lists all instances of a service";
-  constexpr auto states = "Lists which instances of a service are healthy";
-  return {
+  std::vector<api_call> calls{
     {post, "/v1/ns/instance", main_api, register_instance_call, naming_v1, needs_naming, add,
      registers},
     {post, "/v2/ns/instance", main_api, register_instance_call, naming, needs_naming, add,
@@ -302,23 +326,10 @@ std::vector<api_call> instance_calls() {
     {del, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming, untag},
     {del, "/v3/admin/ns/instance/metadata/batch", admin_api, change_metadata, naming, needs_naming,
      untag},
-
-    {get, "/v1/ns/instance", main_api, show_instance, naming_v1, needs_naming, show},
-    {get, "/v2/ns/instance", main_api, show_instance_v2, naming, needs_naming, show, v2},
-    {get, "/v3/admin/ns/instance", admin_api, show_instance, naming, needs_naming, show},
-
-    {get, "/v1/ns/instance/list", main_api, list_for_consumers_v1, naming_v1, needs_naming, list},
-    {get, "/v2/ns/instance/list", main_api, list_for_consumers_v2, naming, needs_naming, list},
-    {get, "/v3/client/ns/instance/list", main_api, list_for_consumers_v3, naming, needs_naming,
-     list},
-    {get, "/v3/admin/ns/instance/list", admin_api, list_instances_v3, naming, needs_naming,
-     list_all, can_be_long},
-
-    {get, "/v1/ns/instance/statuses", main_api, list_states, naming_v1, any_service, states,
-     is_long},
-    {get, "/v2/ns/instance/statuses/*", main_api, list_states, naming, any_service, states,
-     is_long},
   };
+  auto queries = instance_queries();
+  calls.insert(calls.end(), queries.begin(), queries.end());
+  return calls;
 }
 
 } // namespace nacre

@@ -14,8 +14,8 @@ from tests.system.guards.sdk import header
 # Each leaves room for the rest of its request.
 BODY, MESSAGE, SHORT = 32 * MIB - 4 * KIB, 10 * MIB - 4 * KIB, 60 * KIB
 UNPACKED, XDS_MESSAGE = 256 * MIB - 4 * KIB, 4 * MIB - 4 * KIB
-# A node parses this many values, and refuses more than a million.
-VALUES = 990_000
+# A node parses this many values, and refuses a few more.
+VALUES = 599_000
 SERVICE = "serviceName=large&ip=10.0.0.1&port=80"
 CONFIG = "dataId=large&group=G&groupName=G"
 MCP, A2A = "/nacos/v3/admin/ai/mcp", "/nacos/v3/admin/ai/a2a"
@@ -159,7 +159,7 @@ def grpc_calls():
         yield name, "InstanceRequest", b'{"serviceName":"large","x":' + value + b"}", b""
     yield "most numbers", "HealthCheckRequest", b'{"x":' + numbers(MESSAGE // 3) + b"}", b""
     yield "most headers in the body", "ServiceListRequest", b'{"headers":' + entries(MESSAGE // 11) + b"}", b""
-    for count in (9, 10):
+    for count in (6, 10):
         instances = b",".join([b'{"ip":"10.0.0.1","port":80,"metadata":' + entries(99_990) + b"}"] * count)
         yield (f"{count} instances with most metadata", "BatchInstanceRequest",
                b'{"serviceName":"large","type":"batchRegisterInstance","instances":[' + instances + b"]}", b"")

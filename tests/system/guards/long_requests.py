@@ -10,7 +10,7 @@ from tests.system.guards.sdk import RESOURCE_EXHAUSTED, envelope, message
 from tests.system.guards.site import password_of
 
 LONG = 65 * KIB
-TOO_MANY = 1_000_100
+TOO_MANY = 600_100
 PUBLISH = f"{CONFIGS}?dataId=a&group=G"
 
 
@@ -140,7 +140,7 @@ def test_a_batch_of_ten_thousand_instances_works(site):
     wait_for(lambda: len(node.addresses("batch")) == len(instances), "all instances are listed")
 
 
-def test_more_than_a_million_values_are_refused_over_http(site):
+def test_too_many_values_are_refused_over_http(site):
     node = site.start()
     node.register("large", "10.0.0.1")
     padding = b'"x":' + numbers(TOO_MANY)
@@ -157,7 +157,7 @@ def test_more_than_a_million_values_are_refused_over_http(site):
     check_equal({name: x for name, x in statuses.items() if x not in (400, 413)}, {}, "statuses other than 400 and 413")
 
 
-def test_more_than_a_million_values_are_refused_over_grpc(site):
+def test_too_many_values_are_refused_over_grpc(site):
     node = site.start()
     sdk = site.sdk(node, node.token)
     start = json.dumps({"serviceName": "large", "type": "registerInstance", "instance": {"ip": "10.0.0.1", "port": 80}})
