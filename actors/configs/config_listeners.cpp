@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/connections/may_push.hpp"
+#include "actors/may_push.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/label_rule.hpp"
 #include "protocol/nacos/naming_response.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/connections/may_push.hpp"
+#include "actors/may_push.hpp"
 #include "actors/naming/admission.hpp"
 #include "actors/naming/service.hpp"
 #include "actors/tables/service_info.hpp"

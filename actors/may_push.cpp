@@ -1,4 +1,4 @@
-#include "actors/connections/may_push.hpp"
+#include "actors/may_push.hpp"
 
 #include "logging/logs.hpp"
 
