@@ -43,7 +43,7 @@ std::string key_of_variable(std::string_view name, std::size_t typos = 0) {
   return {};
 }
 
-/// What the words in the name of a switch say.
+/// Flags for the meaning of each word in a switch's name.
 enum word_meaning : std::uint8_t {
   says_nothing = 0,
   names_logins = 1,

@@ -17,7 +17,8 @@ std::string gzip_packed(std::string_view bytes);
 message_body gzip_packed_parts(const message_body& body);
 
 /// Decompresses `bytes`. Returns nothing if they are not exactly one gzip stream, or contain more
-/// than `bytes_max` bytes. @param is_too_large tells these apart
+/// than `bytes_max` bytes.
+/// @param is_too_large if not null, set to whether the result exceeds `bytes_max`
 std::optional<std::string> gzip_unpacked(std::string_view bytes, std::size_t bytes_max,
                                          bool* is_too_large = nullptr);
 

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <string_view>
 
-/// What keeps a request cheap until its caller is known, and bounded after that. For HTTP and gRPC.
+/// Size limits for HTTP and gRPC requests, before and after their caller is authenticated.
 namespace nacre {
 
 /// A longer body is only parsed once its caller is known.

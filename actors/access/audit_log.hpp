@@ -40,7 +40,7 @@ public:
   /// @param why the reason if the call was not done
   void add(std::string_view call, audit_result result, std::string_view why = {});
 
-  /// Waits until all earlier entries are in the file, but not longer than a second for each.
+  /// Waits until all earlier entries are written, for at most a second per file.
   void flush() const;
 
   /// The newest first. Some may not exist yet.

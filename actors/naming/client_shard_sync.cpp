@@ -173,8 +173,8 @@ void client_shard_state::merge_own_connection(const std::string& from,
   records->announce_to(from, mine->lease);
 }
 
-/// Only this node knows whether the client is still here. If it can't tell yet, the next comparison
-/// asks again.
+/// Only this node knows whether the client is still connected. If that is not clear yet, the next
+/// comparison asks again.
 void client_shard_state::answer_end_of_own(const replica& mine, std::int64_t version) {
   auto& cluster = *context->cluster;
   auto now = context->clock.steady();

@@ -31,7 +31,7 @@ private:
     std::int64_t tokens_from_s;
 
     bool describe(const access_view::user& x) const;
-    /// Null if the login is revoked, or the local credential.
+    /// Null if the login is revoked.
     const access_view::user* user_in(const access_table& access) const;
   };
 

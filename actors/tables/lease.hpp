@@ -58,7 +58,7 @@ struct lease : boost::intrusive_ref_counter<lease, boost::thread_safe_counter> {
   mutable std::atomic<bool> own_interval{false};
   /// This node has received a heartbeat for it.
   mutable std::atomic<bool> has_beaten{false};
-  /// The last round of the `lease_table` in which all nodes were told of a heartbeat.
+  /// The last round of the `lease_table` in which a heartbeat was forwarded to all nodes.
   mutable std::atomic<std::uint8_t> told_round{0};
 };
 
@@ -94,7 +94,7 @@ public:
                        steady_time now) const;
 
   /// The same for a heartbeat that another node has forwarded.
-  /// @param all_know whether that node has told all others too
+  /// @param all_know whether that node has also forwarded it to all other nodes
   renewal renew_for_peer(const hashed_service_key& service, std::string_view ip, std::uint16_t port,
                          steady_time now, bool all_know) const;
 
@@ -105,7 +105,7 @@ public:
   /// responsible node, or to all nodes if it is the first one in this round.
   std::vector<lease_ptr> take_forwarded();
 
-  /// A standalone node stays in round 0, in which there is nothing to tell.
+  /// A standalone node stays in round 0, in which no heartbeats are forwarded.
   void start_round() { round_ = static_cast<std::uint8_t>(round_ % UINT8_MAX + 1); }
   std::uint8_t round() const { return round_; }
 

@@ -306,7 +306,7 @@ public:
     });
   }
 
-  /// What this client publishes, even if it is hidden. Null if nothing.
+  /// This client's publication, even if it is hidden. Null if it has none.
   publication_ptr publication_of(const client_id& client) const;
 
   /// Applies the override of an instance, if there is one.

@@ -30,8 +30,8 @@ public:
   /// Whether the peer is a registered client or another node, which may use more memory.
   virtual bool is_known() const = 0;
 
-  /// The open calls and incomplete messages of the connection need this much more than a quiet one.
-  /// @returns false to refuse more than before
+  /// Sets the memory that is reserved for the connection's open calls and incomplete messages.
+  /// @returns false if an increase is refused
   virtual bool hold(std::size_t /*bytes*/) { return true; }
 };
 
@@ -239,7 +239,7 @@ private:
   std::size_t calls_ = 0;
   std::size_t unsent_ = 0;
   std::size_t partial_ = 0;
-  /// What the handler has counted.
+  /// Bytes that are reserved through `call_handler::hold`.
   std::size_t held_ = 0;
   /// Number of bytes that the last `receive` processed, and of those that it decompressed.
   std::size_t taken_ = 0;

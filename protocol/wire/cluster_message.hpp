@@ -140,7 +140,7 @@ struct renewals_of_service {
   auto fields() { return std::tie(namespace_id, group, service, clients); }
 };
 
-/// Who needs the renewals. The last two need `wire_level::node_conditions`.
+/// The recipients of renewals. The last two values require `wire_level::node_conditions`.
 enum class renewal_route : std::uint8_t {
   /// The responsible node. The receiver forwards them if that is another one.
   to_responsible,
@@ -462,7 +462,7 @@ struct node_condition {
   std::int64_t clock = 0;
   /// The sender's wall clock, in milliseconds since 1970.
   std::int64_t wall_ms = 0;
-  /// Members whose replicated writes fail: the sender, and those that have told it so themselves.
+  /// Members whose replicated writes fail: the sender, and those that reported it to the sender.
   std::vector<std::string> failing_writers;
 
   auto fields() { return std::tie(clock, wall_ms, failing_writers); }

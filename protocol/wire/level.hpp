@@ -37,7 +37,7 @@ enum class wire_level : std::uint32_t {
   content_reports = 12,
   /// Members report whether they have warmed up, can write, and reach each other.
   node_reports = 13,
-  /// Members report their clocks and failing writes, and tell each other of every living client.
+  /// Members report their clocks and failing writes, and forward heartbeats of all live clients.
   node_conditions = 14,
 };
 

@@ -251,7 +251,7 @@ TEST_CASE("if this node was paused, silent members get more time") {
   x.hear("b:1", 1'000);
   x.table.forgive_silence(59s, at(60'000));
   CHECK(x.state("b:1", 60'000) == up);
-  CHECK(x.see("b:1", 60'000).last_alive == at(1'000)); // what it tells other nodes
+  CHECK(x.see("b:1", 60'000).last_alive == at(1'000)); // as reported to other nodes
   CHECK(x.state("b:1", 70'000) == down);
 }
 
