@@ -55,6 +55,8 @@ struct command {
   std::vector<argument> arguments = {};
   std::vector<option> options = {};
   machine on = machine::any;
+  /// `--group` can be given several times, see `option::is_list`.
+  bool takes_groups = false;
   void (*run)(call&);
 };
 

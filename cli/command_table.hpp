@@ -25,6 +25,7 @@ void add_override_commands(command_table& table);
 void add_review_commands(command_table& table);
 void add_service_commands(command_table& table);
 void add_site_control_commands(command_table& table);
+void add_site_home_command(command_table& table);
 void add_site_list_command(command_table& table);
 void add_site_setup_commands(command_table& table);
 void add_status_command(command_table& table);

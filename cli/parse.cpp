@@ -144,6 +144,8 @@ parsed parse(const command& what, const words& line) {
     all.insert(all.end(), common_options().begin(), common_options().end());
   else
     result.node = take_node_options(rest);
+  for (auto& x : all)
+    x.is_list = x.is_list || (what.takes_groups && x.long_name() == "--group");
   if (result.node.version)
     refuse(what, "unknown option '--version'");
   CLI::App app;

@@ -1,4 +1,4 @@
-// The commands that move calls and homes between sites.
+// The commands that move calls between sites.
 #include <iostream>
 #include <sstream>
 
@@ -10,7 +10,6 @@
 #include "cli/site_texts.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
-#include "config/visible_text.hpp"
 #include "protocol/sites/site_state.hpp"
 
 namespace nacre::cli {
@@ -85,73 +84,6 @@ void evacuate(call& c) {
          name + " is evacuated. Clients cache lists, so wait a minute before you stop anything\n");
 }
 
-// --- homes ---
-
-/// As in `2 will be removed here: a, b.` Empty if there is none.
-std::string data_id_line(const json_value& x, std::string_view what) {
-  std::vector<std::string> names;
-  for (auto& one : x["dataIds"].elements())
-    names.push_back(cell(one));
-  auto count = integer(x["count"]);
-  return count == 0 ? ""
-                    : std::string(what) + " (" + std::to_string(count)
-                        + "): " + some_names(names, count) + '\n';
-}
-
-std::string effect_of_mirror(const std::string& group, const json_value& x) {
-  auto site = printable(cell(x["site"]));
-  auto changes = data_id_line(x["onlyThere"], "To be added here")
-                 + data_id_line(x["different"], "To be replaced here")
-                 + data_id_line(x["onlyHere"], "To be removed here");
-  auto text = site + " has " + counted(integer(x["configurations"]), "configuration") + " in "
-              + group + (changes.empty() ? ", the same as this site.\n" : ".\n" + changes)
-              + "The group will be read-only here.\n";
-  if (x["isHome"].boolean() != true)
-    text += "It is a mirror at " + site
-            + " too. Nothing is copied until you run there: nacre "
-              "sites home here\n";
-  if (group.ends_with("/dubbo"))
-    text += "Dubbo's providers write to the group dubbo when they start, and will get errors.\n";
-  return text;
-}
-
-std::string effect_of_home_here(const std::string& group, const json_value& x) {
-  auto site = printable(cell(x["site"]));
-  auto text = "This site will accept changes for " + group + ", and stop copying it.\n";
-  if (auto problem = x["problem"].string())
-    return text + "Changes that have not arrived will be missing. It "
-           + with_visible_characters(*problem) + '\n';
-  text += data_id_line(x["onlyThere"], "Only at " + site)
-          + data_id_line(x["different"], "Different at " + site)
-          + data_id_line(x["onlyHere"], "Only here");
-  if (x["isHome"].boolean() == true)
-    text += site
-            + " still accepts changes too, and they will not arrive here. For a planned move, "
-              "run nacre sites home there first.\n";
-  return text;
-}
-
-void move_home(call& c) {
-  auto group_name = c.has("--group") ? c["--group"] : "DEFAULT_GROUP";
-  auto group = printable(c.namespace_id() + '/' + group_name);
-  fields parameters = {
-    {"home", c["SITE"]}, {"namespaceId", c.namespace_id()}, {"groupName", group_name}};
-  auto json = c.node().get(site_path("/home/preview"), parameters);
-  json_document document(json);
-  auto preview = document.root();
-  if (cell(preview["site"]) == this_site)
-    return c.show(json, "this site is already the home of " + group + '\n');
-  bool moves_here = c["SITE"] == this_site;
-  confirm_effect(c, (moves_here ? effect_of_home_here : effect_of_mirror)(group, preview));
-  if (!moves_here)
-    parameters.emplace_back("store", cell(preview["store"]));
-  if (!moves_here && !c.has("--yes"))
-    parameters.emplace_back("digest", cell(preview["digest"]));
-  c.show(c.node().send("POST", site_path("/home"), parameters),
-         "the home of " + group + " is " + (moves_here ? "this site" : printable(c["SITE"]))
-           + '\n');
-}
-
 } // namespace
 
 void add_site_control_commands(command_table& table) {
@@ -176,13 +108,6 @@ void add_site_control_commands(command_table& table) {
                  {"--undo", "", "End the evacuation."},
                  yes},
      .run = evacuate});
-  table.push_back({.subject = sites_subject,
-                   .name = "sites home",
-                   .help = "Makes a group of configurations a read-only copy of another site's. "
-                           "Shows the differences first.",
-                   .arguments = {{"SITE", "A followed site, or here to accept changes again."}},
-                   .options = {yes},
-                   .run = move_home});
 }
 
 } // namespace nacre::cli

@@ -95,6 +95,10 @@ void list_sites(call& c) {
   print_evacuation(text, "This site", x["evacuation"]);
   for (auto& site : x["sites"].elements())
     print_evacuation(text, printable(cell(site["name"])), site["evacuation"]);
+  for (auto& group : x["ownGroups"].elements())
+    text << "\nThe home of "
+         << printable(cell(group["namespaceId"]) + '/' + cell(group["groupName"]))
+         << " is here, whatever the home of its namespace is.\n";
   for (auto& group : x["secondHomes"].elements())
     text << '\n'
          << printable(cell(group["home"])) << " may still accept changes for "

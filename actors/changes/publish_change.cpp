@@ -1,5 +1,7 @@
 #include "actors/changes/publish_change.hpp"
 
+#include <algorithm>
+
 #include "actors/naming/history_entries.hpp"
 #include "actors/naming/service.hpp"
 #include "config/visible_text.hpp"
@@ -116,7 +118,14 @@ public:
   }
 
   void operator()(const replicated::mirrors_changed& x) const {
+    auto before = context_->sites.mirrors.get();
     context_->sites.mirrors.set(x.now);
+    auto is_same = [](auto& a, auto& b) {
+      return a.first == b.first && a.second.stage == b.second.stage
+             && a.second.set_at == b.second.set_at;
+    };
+    if (!std::ranges::equal(before->mirrors, x.now->mirrors, is_same))
+      caf::anon_send(context_->sites.config_mirror.get(), sites_changed{});
     complete(answer_);
   }
 

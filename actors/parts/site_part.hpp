@@ -25,6 +25,10 @@ struct mirror_status {
   bool has_other_store = false;
   /// Why nothing, or not everything, is copied.
   std::string problem{};
+  /// Its first copy is not complete.
+  bool is_loading = false;
+  /// The home can't deliver a content.
+  bool lacks_content = false;
 };
 
 /// Immutable once it is shared.

@@ -20,6 +20,7 @@ void config_mirror_state::on(const sites_changed&) {
   for (auto& site : settings->followed) {
     if (!mirrors.contains(site.name))
       mirrors[site.name] = std::make_unique<mirror_copy>(context, site, self, ++last_client);
+    mirrors[site.name]->wake();
     if (site.dubbo && !dubbo.contains(site.name))
       dubbo[site.name] = std::make_unique<dubbo_copy>(context, site, self, ++last_client);
   }

@@ -70,11 +70,15 @@ void dubbo_copy::compare_mapping(const config_group& group) {
     std::erase_if(state.merged, [&](auto& x) { return x.second != hashes_of(group.key(x.first)); });
     auto ours = node_->sites.listings.of(node_->configs.table, group);
     std::vector<std::vector<std::string>> batches;
+    request_room room;
     for (auto& [data_id, hash] : state.theirs.hashes) {
       if (hash == ours->hash_of(data_id) || state.merged.contains(data_id))
         continue;
-      if (batches.empty() || batches.back().size() == config_feed_names_max)
+      if (!room.take(data_id) || batches.empty()) {
         batches.emplace_back();
+        room = request_room();
+        room.take(data_id);
+      }
       batches.back().push_back(data_id);
     }
     for (auto& batch : batches)

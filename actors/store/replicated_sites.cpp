@@ -13,7 +13,7 @@ outcome replicated_state::apply_sites(const sites::change& x, const replicated::
   mirrors_ = std::move(homes);
   out.change = replicated::mirrors_changed{mirrors_};
   // New settings make all services with foreign lists choose again.
-  if (!std::holds_alternative<sites::put_home>(x)
+  if (!std::holds_alternative<sites::put_home>(x) && !sites::needs_moves(x)
       && !std::holds_alternative<sites::forget_former_home>(x)) {
     sites_ = std::move(settings);
     out.steps.emplace_back(replicated::sites_changed{sites_});
@@ -29,7 +29,8 @@ outcome replicated_state::apply_copies(replicated::copy_configs x, const replica
       is_complete = configs::take_upload(configs_, *publish) && is_complete;
   if (!is_complete)
     return {ec::unavailable, "a part of the content is missing, try again"};
-  if (auto* known = mirrors_->find(x.group); !known || known->counter != x.counter)
+  if (auto* known = mirrors_->find(x.group);
+      !known || known->counter != x.counter || known->is_leaving())
     return {ec::config_conflict, x.group.text() + " has changed since its home was read"};
   auto next = std::make_shared<mirror_state>(*mirrors_);
   auto& target = next->mirrors[x.group];

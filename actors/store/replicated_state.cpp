@@ -38,12 +38,13 @@ constexpr std::uint8_t bridges = 6;
 constexpr std::uint8_t reviews = 7;
 constexpr std::uint8_t accounts = 8;
 constexpr std::uint8_t sites = 9;
-constexpr std::uint8_t newest = sites;
+constexpr std::uint8_t moves = 10;
+constexpr std::uint8_t newest = moves;
 } // namespace snapshot_format
 
 /// The level of the commands that make a format necessary.
 wire_level level_of_format(std::uint8_t format) {
-  static_assert(snapshot_format::newest == snapshot_format::sites, "add the new format here");
+  static_assert(snapshot_format::newest == snapshot_format::moves, "add the new format here");
   switch (format) {
     case snapshot_format::users:
       return wire_level::users;
@@ -59,6 +60,8 @@ wire_level level_of_format(std::uint8_t format) {
       return wire_level::accounts;
     case snapshot_format::sites:
       return wire_level::sites;
+    case snapshot_format::moves:
+      return wire_level::moves;
     default:
       return wire_level::first;
   }
@@ -104,6 +107,20 @@ std::shared_ptr<const review_state> load_reviews(wire::frame_reader& in, bool ha
       throw unreadable_frame("unknown stage of a draft");
     x->drafts[draft->id] = draft;
   }
+  return x;
+}
+
+std::shared_ptr<const mirror_state> load_mirrors(wire::frame_reader& in, bool has_moves) {
+  auto x = std::make_shared<mirror_state>();
+  in(*x);
+  if (!has_moves)
+    return x;
+  moves_section moves;
+  in(moves);
+  for (auto& [group, one] : moves.mirrors)
+    if (one.stage > mirror_stage::leaving)
+      throw unreadable_frame("unknown stage of a mirror");
+  x->restore(std::move(moves));
   return x;
 }
 
@@ -502,6 +519,8 @@ bool replicated_state::has_override_terms() const {
 }
 
 std::uint8_t replicated_state::format() const {
+  if (mirrors_->has_moves())
+    return snapshot_format::moves;
   if (!sites_->empty()) // there are no mirrors without sites
     return snapshot_format::sites;
   if (!access_->accounts.empty()
@@ -549,6 +568,8 @@ std::string replicated_state::save() const {
   }
   if (written_as >= snapshot_format::sites)
     out(*sites_, *mirrors_);
+  if (written_as >= snapshot_format::moves)
+    out(mirrors_->moves());
   count(services_);
   for (auto& [service, x] : services_) {
     out(service, x.metadata != nullptr);
@@ -596,7 +617,7 @@ replicated_state replicated_state::load(std::string_view bytes) {
     x.reviews_ = load_reviews(in, written_as >= snapshot_format::accounts);
   if (written_as >= snapshot_format::sites) {
     x.sites_ = read_shared<site_state>(in);
-    x.mirrors_ = read_shared<mirror_state>(in);
+    x.mirrors_ = load_mirrors(in, written_as >= snapshot_format::moves);
   }
   each([&] {
     replicated::service_name name;

@@ -1,5 +1,7 @@
 #include "actors/tables/group_listings.hpp"
 
+#include <utility>
+
 #include "protocol/sites/config_feed.hpp"
 
 namespace nacre {
@@ -12,6 +14,19 @@ std::vector<config_entry_ptr> entries_of(const config_table& table, const config
     return group.contains(x->key);
   });
   return entries;
+}
+
+std::vector<std::string> groups_of(const config_table& table, const std::string& namespace_id) {
+  std::vector<std::string> names;
+  for (bool has_more = true; std::exchange(has_more, false);)
+    table.for_each_from({namespace_id, names.empty() ? "" : names.back() + '\0', {}},
+                        [&](const config_entry_ptr& x) {
+                          has_more = x->key.namespace_id == namespace_id;
+                          if (has_more)
+                            names.push_back(x->key.group);
+                          return false;
+                        });
+  return names;
 }
 
 std::shared_ptr<const group_listing> group_listings::of(const config_table& table,

@@ -14,6 +14,8 @@ namespace nacre {
 struct group_listing;
 
 std::vector<config_entry_ptr> entries_of(const config_table& table, const config_group& group);
+/// The sorted names of the groups that have configurations.
+std::vector<std::string> groups_of(const config_table& table, const std::string& namespace_id);
 
 /// Keeps the listings of groups until they change, because each node of each follower asks for them
 /// all the time. Thread-safe.

@@ -1,5 +1,6 @@
 // The API for followers. They log in as ordinary users, and the node keeps no state for them.
 #include "actors/configs/read_config.hpp"
+#include "actors/distro/cluster_context.hpp"
 #include "actors/distro/readiness.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "http/api/admin_call.hpp"
@@ -7,6 +8,7 @@
 #include "http/api/caller_rights.hpp"
 #include "net/gzip.hpp"
 #include "protocol/sites/config_feed.hpp"
+#include "protocol/sites/move_evidence.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -69,11 +71,26 @@ std::optional<reply> feed_services(http_call& c) {
 
 // --- configurations ---
 
+/// A home that is leaving still has the newest data.
 bool is_home_of(const node_context& node, const config_group& group) {
-  return node.sites.mirrors.get()->find(group) == nullptr;
+  auto homes = node.sites.mirrors.get();
+  auto* known = homes->setting_of(group);
+  return !known || known->is_leaving();
 }
 
-/// @param wanted `namespace/group/digest`
+std::shared_ptr<const group_listing> listing_for_followers(node_context& node,
+                                                           const config_group& group) {
+  if (!group.is_whole_namespace())
+    return node.sites.listings.of(node.configs.table, group);
+  auto names = std::make_shared<group_listing>();
+  for (auto& name : groups_of(node.configs.table, group.namespace_id))
+    if (!is_written_by_providers(name))
+      names->hashes.emplace(std::move(name), "-");
+  names->seal();
+  return names;
+}
+
+/// @param wanted `namespace/group/digest`, and for a move also `/store`
 void write_group(json_writer& out, const http_call& c, const read_rights& rights,
                  std::string_view wanted) {
   auto& node = c.context();
@@ -84,15 +101,25 @@ void write_group(json_writer& out, const http_call& c, const read_rights& rights
   config_group group{std::string(parts[0]), std::string(parts[1])};
   auto digest = parts.size() > 2 ? parts[2] : std::string_view();
   out.begin_object();
-  if (!rights.may_read(group.key())) {
+  if (group.is_whole_namespace() ? !rights.may_read_configs_of(group.namespace_id)
+                                 : !rights.may_read(group.key())) {
     out.field("problem", c.caller->name + " may not read the configurations of " + group.text());
-  } else {
-    out.field("isHome", is_home_of(node, group));
-    if (digest != no_listing)
-      if (auto listing = node.sites.listings.of(node.configs.table, group);
-          listing->digest != digest)
-        write_listing(out, *listing);
+    out.end_object();
+    return;
   }
+  // Read first: the listing of a home that is leaving must have its last change.
+  auto homes = node.sites.mirrors.get();
+  auto* known = homes->setting_of(group);
+  bool is_home = !known || known->is_leaving();
+  out.field("isHome", is_home);
+  auto listing = digest == no_listing ? nullptr : listing_for_followers(node, group);
+  bool differs = listing && listing->digest != digest;
+  if (differs)
+    write_listing(out, *listing);
+  if (parts.size() > 3)
+    write_move_evidence(
+      out, *homes, group, parts[3], members_understand(wire_level::moves, node.cluster),
+      differs && is_home ? std::optional(entries_of(node.configs.table, group)) : std::nullopt);
   out.end_object();
 }
 
@@ -133,6 +160,10 @@ std::optional<reply> feed_versions(http_call& c) {
       write_version(out, *i, {}, nullptr);
     else if (auto content = read_content(node, entry->formal))
       write_version(out, *i, entry->formal, content.get());
+    else if (c.optional("skipMissing") == "true")
+      write_missing_version(out, *i);
+    else if (i != wanted.begin()) // an older follower accepts a shorter page
+      break;
     else
       return own_error(503, "it is loading configurations from another node");
   }
@@ -156,12 +187,12 @@ std::vector<api_call> site_feed_calls() {
      call_details{.basic_login = true, .parameters = "match, cursor"}},
     {get, config_feed_path, main_api, feed_listings, own, permitted,
      "The data ids of groups, each with a hash of its version",
-     call_details{.basic_login = true, .parameters = "group"}},
+     call_details{.basic_login = true, .parameters = "group, consistency"}},
     {get, content_feed_path, main_api, feed_versions, own, needs_config,
      "The current versions of configurations in one group",
      call_details{.config = whole_group,
                   .basic_login = true,
-                  .parameters = "namespaceId, groupName, dataId, consistency"}},
+                  .parameters = "namespaceId, groupName, dataId, skipMissing, consistency"}},
   };
 }
 

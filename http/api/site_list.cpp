@@ -118,6 +118,17 @@ void write_minimums(json_writer& out, const site_state& settings) {
   out.end_array();
 }
 
+std::size_t mirrored_configs(node_context& node, const mirror_state& homes,
+                             const config_group& group) {
+  if (!group.is_whole_namespace())
+    return node.sites.listings.of(node.configs.table, group)->hashes.size();
+  std::size_t count = 0;
+  for (auto& [one, x] : homes.mirrors)
+    if (one.namespace_id == group.namespace_id && homes.follows_namespace(one))
+      count += node.sites.listings.of(node.configs.table, one)->hashes.size();
+  return count;
+}
+
 void write_mirrors(json_writer& out, node_context& node, const std::string& self,
                    const peer_ages& others) {
   auto homes = node.sites.mirrors.get();
@@ -131,10 +142,16 @@ void write_mirrors(json_writer& out, node_context& node, const std::string& self
     write_names(group, x.home);
     others.write_worst(out, self, age_of_mirror(*copies, group, node.clock.steady()));
     auto status = copies->groups.find(group);
-    out.field("configurations", node.sites.listings.of(node.configs.table, group)->hashes.size())
+    out.field("configurations", mirrored_configs(node, *homes, group))
       .field("different", status == copies->groups.end() ? 0 : status->second.different)
       .end_object();
   }
+  out.end_array().key("ownGroups").begin_array();
+  for (auto& group : homes->exceptions)
+    if (!homes->find(group)) {
+      write_names(group, std::string(this_site));
+      out.end_object();
+    }
   out.end_array().key("secondHomes").begin_array();
   for (auto& [group, site] : homes->former_homes) {
     write_names(group, site);

@@ -7,7 +7,6 @@
 #include "actors/sites/site_client.hpp"
 #include "protocol/sites/config_feed.hpp"
 #include "protocol/sites/dubbo.hpp"
-#include "protocol/sites/site_change.hpp"
 
 namespace nacre {
 
@@ -237,41 +236,6 @@ void write_moved(json_writer& out, std::string_view key, std::vector<moved_servi
   out.end_array().end_object();
 }
 
-// --- a home ---
-
-void write_data_ids(json_writer& out, std::string_view key, const std::vector<std::string>& all) {
-  out.key(key).begin_object().field("count", all.size()).key("dataIds").begin_array();
-  for (std::size_t i = 0; i < std::min(all.size(), previewed_names_max); ++i)
-    out.string(all[i]);
-  out.end_array().end_object();
-}
-
-/// @param got the answer of `site` with its listing
-outcome compare_with_site(node_context& node, const config_group& group, const std::string& site,
-                          const outcome& got) {
-  json_document document(got.text);
-  auto parts = document.root()["groups"].elements();
-  auto theirs = parts.empty() ? std::nullopt : read_listing(parts.front());
-  if (!got.ok() || !theirs)
-    return {ec::unavailable, "can't read from " + site + ": "
-                               + (!got.ok()       ? got.text
-                                  : parts.empty() ? "its answer is not a list of groups"
-                                                  : problem_of_group(parts.front()))};
-  auto ours = node.sites.listings.of(node.configs.table, group);
-  listing_differences found(*ours, *theirs);
-  json_writer out;
-  out.begin_object()
-    .field("site", site)
-    .field("store", document.root()["store"].string().value_or(""))
-    .field("digest", ours->digest)
-    .field("isHome", parts.front()["isHome"].boolean() == true)
-    .field("configurations", theirs->hashes.size());
-  write_data_ids(out, "onlyThere", found.added);
-  write_data_ids(out, "different", found.replaced);
-  write_data_ids(out, "onlyHere", found.removed);
-  return {ec::none, out.end_object().take()};
-}
-
 } // namespace
 
 void preview_site(const node_context_ptr& node, followed_site site, ticket_ptr answer) {
@@ -293,33 +257,6 @@ std::string preview_evacuation(const node_context& node, std::string_view site) 
   write_moved(out, "staying", std::move(staying));
   write_moved(out, "shrinking", std::move(shrinking));
   return out.end_object().take();
-}
-
-void preview_home(const node_context_ptr& node, const config_group& group, const std::string& home,
-                  ticket_ptr answer) {
-  bool moves_here = home == this_site;
-  auto mirrors = node->sites.mirrors.get();
-  auto* known = mirrors->find(group);
-  if (moves_here && !known)
-    return complete(answer, {ec::none, R"({"site":"here"})"});
-  auto settings = node->sites.settings.get();
-  auto* site = settings->find(moves_here ? known->home : home);
-  if (!site)
-    return complete(answer, {ec::service_not_found, sites::no_such_site(home)});
-  if (auto why = sites::hindrance_to_mirror(group, entries_of(node->configs.table, group),
-                                            *node->configs.reviews.get());
-      why && !moves_here)
-    return complete(answer, {ec::illegal_value, *std::move(why)});
-  auto compare = [=, name = site->name,
-                  answer = std::move(answer)](const std::vector<outcome>& all) {
-    auto result = compare_with_site(*node, group, name, first_answer(all));
-    if (result.ok() || !moves_here)
-      return complete(answer, std::move(result));
-    json_writer out; // a lost home must not prevent the move
-    out.begin_object().field("site", name).field("problem", result.text).end_object();
-    complete(answer, {ec::none, out.take()});
-  };
-  ask_servers(node, *site, listing_target({{group, ""}}), std::move(compare));
 }
 
 } // namespace nacre

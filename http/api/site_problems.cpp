@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "actors/sites/mirror_copy.hpp"
 #include "http/metrics/site_ages.hpp"
 
 namespace nacre {
@@ -48,13 +49,15 @@ void check_mirrors(std::vector<problem>& all, const node_context& node, const st
   auto homes = node.sites.mirrors.get();
   auto copies = node.sites.copies.get();
   // The number of groups, by site:
-  std::map<std::string, std::size_t> replaced, stale, disputed;
+  std::map<std::string, std::size_t> replaced, stale, loading, disputed;
   for (auto& [group, x] : homes->mirrors) {
     if (auto status = copies->groups.find(group);
         status != copies->groups.end() && status->second.has_other_store)
       ++replaced[x.home];
     else if (age_of_mirror(*copies, group, node.clock.steady()).state == "stale")
       ++stale[x.home];
+    else if (x.stage != mirror_stage::complete)
+      ++loading[x.home];
   }
   for (auto& [group, site] : homes->former_homes)
     ++disputed[site];
@@ -69,7 +72,18 @@ void check_mirrors(std::vector<problem>& all, const node_context& node, const st
   for (auto& [site, count] : stale)
     all.push_back({"site-mirror-stale", true, self,
                    "changes from the site " + site + " don't arrive for " + groups_text(count),
-                   "nacre sites shows the age and the reason"});
+                   std::string("nacre sites shows the age and the reason")
+                     + (node.cluster && leads_here(node)
+                          ? ". Only this node copies, because it leads. If other nodes reach "
+                              + site + ", run nacre store transfer"
+                          : "")});
+  for (auto& [site, count] : loading)
+    all.push_back(
+      {"site-mirror-loading",
+       true,
+       {},
+       "the first copy from the site " + site + " is not complete for " + groups_text(count),
+       "nacre sites shows what is left, and what it waits for"});
   for (auto& [site, count] : disputed)
     all.push_back({"site-second-home",
                    false,

@@ -4,6 +4,7 @@
 #include "actors/sites/feed_page.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/api/home_preview.hpp"
 #include "http/api/service_sites.hpp"
 #include "http/api/site_list.hpp"
 #include "http/api/site_previews.hpp"
@@ -226,26 +227,36 @@ config_key group_with_home(const http_call& c) {
           std::string(c.optional("dataId"))};
 }
 
-config_group read_mirrored_group(const http_call& c) {
-  auto key = group_with_home(c);
-  key.data_id = "any";
-  if (auto why = check_config_key(key))
+config_group checked_group(const http_call& c, std::string_view name) {
+  config_group group{std::string(c.namespace_id()), std::string(name)};
+  if (auto why = check_config_key(
+        {group.namespace_id, group.is_whole_namespace() ? "any" : group.group, "any"}))
     refuse_parameter(*why);
-  return {key.namespace_id, key.group};
+  return group;
+}
+
+config_group read_mirrored_group(const http_call& c) {
+  return checked_group(c, c.optional("groupName", default_group));
 }
 
 std::optional<reply> show_home(http_call& c) {
   auto mirrors = c.context().sites.mirrors.get();
-  auto* known = mirrors->find(read_mirrored_group(c));
+  auto* known = mirrors->setting_of(read_mirrored_group(c));
   json_writer out;
   out.begin_object().field("home", known ? std::string_view(known->home) : this_site);
   return json_reply(out.end_object().take());
 }
 
 std::optional<reply> show_home_preview(http_call& c) {
-  auto group = read_mirrored_group(c);
-  auto home = known_site(c, "home");
-  preview_home(c.env.context, group, home, c.later(report_or_error));
+  home_question x{.home = known_site(c, "home"),
+                  .waited = milliseconds(parse_int32(c.optional("waitedMs")).value_or(0))};
+  for (auto& name : listed_texts(c, "groupName"))
+    x.groups.insert(checked_group(c, name));
+  if (x.groups.empty())
+    x.groups.insert(checked_group(c, default_group));
+  if (x.groups.size() > mirrors_max)
+    refuse_parameter(sites::too_many(mirrors_max, "mirrors"));
+  preview_home(c.env.context, std::move(x), c.later(report_or_error));
   return std::nullopt;
 }
 
@@ -256,7 +267,14 @@ std::optional<reply> move_home(http_call& c) {
                     limited_text(c, "digest", 64)};
   if (x.home != this_site && x.store.empty())
     refuse_parameter("store is required. Take it from /nacre/admin/sites/home/preview");
-  return change_sites(c, std::move(x));
+  bool keeps_changes = c.optional("keepsChanges") == "true";
+  if (!keeps_changes && !x.group.is_whole_namespace()
+      && !members_understand(wire_level::moves, c.context().cluster))
+    return change_sites(c, std::move(x));
+  sites::set_home change{std::move(x), keeps_changes};
+  if (auto seen_at = parse_int64(c.optional("seenAt")))
+    change.seen_at = static_cast<std::uint64_t>(*seen_at);
+  return change_sites(c, std::move(change));
 }
 
 std::optional<reply> show_held_lists(http_call& c) {
@@ -301,11 +319,12 @@ std::vector<api_call> site_calls() {
      "The site at which a group is changed",
      call_details{.config = group_with_home, .parameters = "namespaceId, groupName, dataId"}},
     {post, "/nacre/admin/sites/home", main_api, move_home, own, needs_admin,
-     "Sets the home of a group",
-     call_details{.parameters = "home, store, digest, namespaceId, groupName"}},
+     "Sets the home of a group, or with * of a whole namespace",
+     call_details{.parameters =
+                    "home, store, digest, keepsChanges, seenAt, namespaceId, groupName"}},
     {get, "/nacre/admin/sites/home/preview", main_api, show_home_preview, own, needs_admin,
-     "How a group differs from that of another site",
-     call_details{.parameters = "home, namespaceId, groupName"}},
+     "How groups differ from those of another site, and what a move would drop",
+     call_details{.parameters = "home, namespaceId, groupName, waitedMs"}},
     {get, held_lists_path, main_api, show_held_lists, own, needs_admin,
      "This node's lists of a followed site, for a node that has started during a cut",
      call_details{.slow = always, .parameters = "site, cursor"}},

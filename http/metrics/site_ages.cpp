@@ -20,10 +20,12 @@ copy_age age_of_mirror(const mirror_view& view, const config_group& group, stead
     return {group.text(), {}, "loading"};
   auto& x = found->second;
   auto age = now - x.equal_at;
+  // A large first copy may take long.
+  bool is_late = age > stale_age && (!x.is_loading || !x.problem.empty());
   return {group.text(), age,
-          age > stale_age || x.has_other_store ? "stale"
-          : x.is_compared                      ? "current"
-                                               : "loading",
+          is_late || x.has_other_store || x.lacks_content ? "stale"
+          : x.is_compared && !x.is_loading                ? "current"
+                                                          : "loading",
           x.problem};
 }
 

@@ -25,6 +25,18 @@ std::vector<sample> mirror_ages(const node_context& node) {
   return all;
 }
 
+std::vector<sample> loading_mirrors(const node_context& node) {
+  auto homes = node.sites.mirrors.get();
+  std::map<std::string, double> counts;
+  for (auto& [group, x] : homes->mirrors)
+    counts[x.home] += x.stage == mirror_stage::complete ? 0 : 1;
+  std::vector<sample> all;
+  all.reserve(counts.size());
+  for (auto& [site, count] : counts)
+    all.push_back({{{"site", site}}, count});
+  return all;
+}
+
 } // namespace
 
 void add_site_metrics(metric_families& out, const node_context& node) {
@@ -53,6 +65,9 @@ void add_site_metrics(metric_families& out, const node_context& node) {
                          by_site([](auto& x) { return x.received_bytes; })));
   out.push_back(gauges("nacre_site_mirror_age_seconds", "Age of the oldest mirror of a home",
                        mirror_ages(node)));
+  out.push_back(gauges("nacre_site_mirrors_loading",
+                       "Mirrors of a home whose first copy is not complete",
+                       loading_mirrors(node)));
   auto evacuated = by_site(
     [&](auto& x) { return x.says_evacuated || view->settings->evacuations.contains(x.name); });
   evacuated.push_back({{{"site", std::string(this_site)}},

@@ -86,21 +86,40 @@ listing_differences::listing_differences(const group_listing& ours, const group_
       removed.push_back(data_id);
 }
 
-std::string listing_target(const std::map<config_group, std::string>& digests) {
+bool request_room::take(std::string_view name) {
+  bool is_first = bytes_ == 0;
+  bytes_ += std::string_view("&dataId=").size() + url_encoded(name).size();
+  if (names_left_ == 0 || (!is_first && bytes_ > config_feed_names_bytes_max))
+    return false;
+  --names_left_;
+  return true;
+}
+
+bool request_room::take(const config_group& group, std::string_view digest) {
+  return take(group.text().append(1, '/').append(digest));
+}
+
+std::string listing_target(const std::map<config_group, std::string>& digests,
+                           bool is_linearizable) {
   std::string query;
   for (auto& [group, digest] : digests)
     query += (query.empty() ? "?group=" : "&group=") + url_encoded(group.text() + '/' + digest);
-  return std::string(config_feed_path) + query;
+  return std::string(config_feed_path) + query
+         + (is_linearizable ? "&consistency=linearizable" : "");
 }
 
 std::string versions_target(const config_group& group, const std::vector<std::string>& data_ids) {
   auto target = std::string(content_feed_path) + "?namespaceId=" + url_encoded(group.namespace_id)
-                + "&groupName=" + url_encoded(group.group);
+                + "&groupName=" + url_encoded(group.group) + "&skipMissing=true";
   if (sites::holds(sites::rule::read_linearizably))
     target += "&consistency=linearizable";
   for (auto& x : data_ids)
     target += "&dataId=" + url_encoded(x);
   return target;
+}
+
+void write_missing_version(json_writer& out, std::string_view data_id) {
+  out.begin_object().field("dataId", data_id).field("isMissing", true).end_object();
 }
 
 void write_version(json_writer& out, std::string_view data_id, const config_version& version,

@@ -25,16 +25,17 @@ inline constexpr std::string_view no_listing = "none";
 
 /// The most groups, or data ids, in one request.
 inline constexpr std::size_t config_feed_names_max = 100;
+/// A request gets no further names at this size, because proxies refuse long targets.
+inline constexpr std::size_t config_feed_names_bytes_max = 6'000;
 /// An answer gets no further versions once their contents have this size.
 inline constexpr std::size_t content_page_bytes = std::size_t{1024} * 1024;
 
 /// Covers everything that a mirror copies: content, encrypted key and details.
 std::string version_hash(const config_version& x);
 
-/// The configurations of a group.
+/// The configurations of a group, or the groups of a whole namespace.
 struct group_listing {
-  /// `version_hash` by data id.
-  std::map<std::string, std::string, std::less<>> hashes;
+  version_hashes hashes;
   std::string digest{};
 
   /// Empty if there is no such configuration.
@@ -62,10 +63,29 @@ struct listing_differences {
   std::vector<std::string> removed;
 };
 
+/// Counts the names of one request.
+class request_room {
+public:
+  explicit request_room(std::size_t names_max = config_feed_names_max) : names_left_(names_max) {}
+
+  /// Whether the name fits too. The first one always does.
+  bool take(std::string_view name);
+  bool take(const config_group& group, std::string_view digest);
+
+private:
+  std::size_t names_left_;
+  std::size_t bytes_ = 0;
+};
+
 /// The target of a request for listings.
-/// @param digests for each group, the digest for which no list is needed
-std::string listing_target(const std::map<config_group, std::string>& digests);
+/// @param digests for each group, the digest for which no list is needed, or a `move_question`
+std::string listing_target(const std::map<config_group, std::string>& digests,
+                           bool is_linearizable = false);
 std::string versions_target(const config_group& group, const std::vector<std::string>& data_ids);
+
+/// Writes an element of `versions` whose content this node lacks.
+void write_missing_version(json_writer& out, std::string_view data_id);
+inline bool is_missing(const json_value& version) { return version["isMissing"].boolean() == true; }
 
 /// Writes an element of `versions`. @param content null if there is no such configuration
 void write_version(json_writer& out, std::string_view data_id, const config_version& version,

@@ -21,6 +21,8 @@ enum class rule : std::uint8_t {
   read_linearizably,
   refuse_writes_to_mirrors,
   copy_removals,
+  /// A former home copies nothing while the new one lacks some of its changes.
+  keep_own_changes,
 };
 
 /// Always true. Only the program with the tests replaces this function.

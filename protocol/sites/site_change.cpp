@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include "protocol/sites/config_feed.hpp"
-#include "protocol/sites/dubbo.hpp"
+#include "protocol/sites/home_change.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::sites {
@@ -11,7 +10,6 @@ namespace nacre::sites {
 namespace {
 
 constexpr std::size_t followed_max = 16;
-constexpr std::size_t mirrors_max = 1'000;
 constexpr std::size_t minimums_max = 10'000;
 
 class site_changes {
@@ -75,29 +73,14 @@ public:
   }
 
   complaint run(const put_home& x) {
-    auto* known = mirrors_.find(x.group);
-    if (x.home == this_site) {
-      if (known)
-        mirrors_.former_homes[x.group] = known->home;
-      mirrors_.mirrors.erase(x.group);
-      return std::nullopt;
-    }
-    if (!state_.find(x.home))
-      return no_such_site(x.home);
-    auto entries = entries_of(x.group);
-    if (auto why = hindrance_to_mirror(x.group, entries, context_.reviews))
-      return why;
-    if (!x.digest.empty() && x.digest != listing_of(entries).digest)
-      return x.group.text()
-             + " has changed here since the differences were shown. Run the command again";
-    // Former homes count too, because they are polled like mirrors.
-    if (!known && !mirrors_.former_homes.contains(x.group)
-        && mirrors_.mirrors.size() + mirrors_.former_homes.size() >= mirrors_max)
-      return too_many(mirrors_max, "mirrors");
-    mirrors_.former_homes.erase(x.group);
-    mirrors_.mirrors[x.group] = {x.home, x.store, context_.index};
-    return std::nullopt;
+    return is_known(x.home) ? apply_home(mirrors_, x, context_) : no_such_site(x.home);
   }
+
+  complaint run(const set_home& x) {
+    return is_known(x.what.home) ? apply_home(mirrors_, x, context_) : no_such_site(x.what.home);
+  }
+
+  complaint run(const advance_mirror& x) { return apply_home(mirrors_, x, context_); }
 
   complaint run(const forget_former_home& x) {
     mirrors_.former_homes.erase(x.group);
@@ -105,17 +88,7 @@ public:
   }
 
 private:
-  static std::string too_many(std::size_t max, std::string_view what) {
-    return "there can be at most " + std::to_string(max) + ' ' + std::string(what);
-  }
-
-  std::vector<config_entry_ptr> entries_of(const config_group& group) const {
-    auto& all = context_.configs.entries;
-    std::vector<config_entry_ptr> found;
-    for (auto i = all.lower_bound(group.key()); i != all.end() && group.contains(i->first); ++i)
-      found.push_back(i->second);
-    return found;
-  }
+  bool is_known(const std::string& site) const { return site == this_site || state_.find(site); }
 
   site_state& state_;
   mirror_state& mirrors_;
@@ -130,20 +103,8 @@ std::optional<std::string> apply(site_state& state, mirror_state& mirrors, const
   return std::visit([&](auto& what) { return changes.run(what); }, x);
 }
 
-std::optional<std::string> hindrance_to_mirror(const config_group& group,
-                                               const std::vector<config_entry_ptr>& entries,
-                                               const review_state& reviews) {
-  if (group.group == dubbo_mapping_group)
-    return "the group mapping can't be a mirror, because Dubbo's providers write to it. Use nacre "
-           "sites add --dubbo instead";
-  for (auto& x : entries)
-    if (!x->grays.empty())
-      return x->key.data_id + " has a gray version here. Publish or remove it first";
-  for (auto& [id, draft] : reviews.drafts)
-    if (draft->is_open() && group.contains(key_of(draft->what)))
-      return group.text() + " has the open draft " + std::to_string(id)
-             + " here. Approve or withdraw it first";
-  return std::nullopt;
+std::string too_many(std::size_t max, std::string_view what) {
+  return "there can be at most " + std::to_string(max) + ' ' + std::string(what);
 }
 
 std::string no_such_site(std::string_view name) {

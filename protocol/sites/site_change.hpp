@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <limits>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -55,7 +56,8 @@ struct end_evacuation {
   auto fields() { return std::tie(site); }
 };
 
-/// Makes a group a mirror, or ends that if the home is `this_site`.
+/// Makes a group a mirror, or ends that if the home is `this_site`. Only proposed while a member is
+/// too old for `set_home`.
 struct put_home {
   config_group group;
   std::string home;
@@ -73,9 +75,39 @@ struct forget_former_home {
   auto fields() { return std::tie(group); }
 };
 
+/// The same as `put_home`, also for a whole namespace. Records the evidence for later moves.
+struct set_home {
+  put_home what;
+  /// A group whose home is here becomes `leaving`. Otherwise, the copy replaces its contents.
+  bool keeps_changes = false;
+  /// The latest `group_past::changed_at` that the sender knew. A group whose home has moved here
+  /// since then always keeps its changes.
+  std::uint64_t seen_at = std::numeric_limits<std::uint64_t>::max();
+
+  auto fields() { return std::tie(what, keeps_changes, seen_at); }
+};
+
+/// What the leader has found by comparing a mirror with its home.
+struct advance_mirror {
+  config_group group;
+  /// `mirror::set_at` before the home was read. Fails if it has changed.
+  std::uint64_t set_at = 0;
+  /// From `leaving` to `loading`, or from that to `complete`.
+  bool ends_stage = false;
+  /// For a whole namespace: the groups of the home that have no entry yet.
+  std::vector<std::string> new_groups{};
+
+  auto fields() { return std::tie(group, set_at, ends_stage, new_groups); }
+};
+
 /// The index is part of the format on the disk, so add new changes at the end.
 using change = std::variant<put_site, remove_site, put_min, remove_min, evacuate, end_evacuation,
-                            put_home, forget_former_home>;
+                            put_home, forget_former_home, set_home, advance_mirror>;
+
+/// Whether all members must have `wire_level::moves`.
+inline bool needs_moves(const change& x) {
+  return std::holds_alternative<set_home>(x) || std::holds_alternative<advance_mirror>(x);
+}
 
 /// The inputs of a change, other than the settings.
 struct change_context {
@@ -87,16 +119,11 @@ struct change_context {
   std::uint64_t index = 0;
 };
 
-/// Applies `x`, or changes nothing and returns the error.
+/// Applies `x`, or returns the error. Then `mirrors` must be discarded.
 std::optional<std::string> apply(site_state& state, mirror_state& mirrors, const change& x,
                                  const change_context& context);
 
-/// Why the group can't become a mirror now. Nothing if it can.
-/// @param entries all configurations of the group
-std::optional<std::string> hindrance_to_mirror(const config_group& group,
-                                               const std::vector<config_entry_ptr>& entries,
-                                               const review_state& reviews);
-
 std::string no_such_site(std::string_view name);
+std::string too_many(std::size_t max, std::string_view what);
 
 } // namespace nacre::sites

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "protocol/sites/dubbo.hpp"
 #include "protocol/sites/rules.hpp"
 #include "protocol/text/text.hpp"
 
@@ -51,6 +52,53 @@ bool site_state::follows_services() const {
   return std::any_of(followed.begin(), followed.end(), [](auto& x) { return !x.patterns.empty(); });
 }
 
+bool is_written_by_providers(std::string_view group) {
+  constexpr std::string_view names[] = {
+    dubbo_mapping_group, "dubbo",         "mcp-server", "mcp-server-versions",
+    "mcp-tools",         "mcp-resources", "agent",      "agent-version"};
+  // Dubbo stores remote metadata in a group whose name is an MD5.
+  constexpr std::size_t md5_chars = 32;
+  return std::ranges::find(names, group) != std::end(names)
+         || (group.size() == md5_chars
+             && group.find_first_not_of("0123456789abcdef") == group.npos);
+}
+
+bool mirror_state::has_moves() const {
+  return !pasts.empty() || !exceptions.empty()
+         || std::ranges::any_of(mirrors, [](auto& x) { return x.second.set_at != 0; });
+}
+
+moves_section mirror_state::moves() const {
+  moves_section x{{}, {}, {exceptions.begin(), exceptions.end()}};
+  for (auto& [group, one] : mirrors)
+    x.mirrors[group] = {one.stage, one.set_at};
+  for (auto& [group, past] : pasts)
+    x.pasts[group] = *past;
+  return x;
+}
+
+void mirror_state::restore(moves_section x) {
+  for (auto& [group, one] : mirrors)
+    std::tie(one.stage, one.set_at) = x.mirrors[group].fields();
+  for (auto& [group, past] : x.pasts)
+    pasts[group] = std::make_shared<const group_past>(std::move(past));
+  exceptions = {x.exceptions.begin(), x.exceptions.end()};
+}
+
+const mirror* mirror_state::setting_of(const config_group& x) const {
+  auto* own = find(x);
+  return own || !follows_namespace(x) ? own : find(x.whole_namespace());
+}
+
+const group_past* mirror_state::past_of(const config_group& x) const {
+  auto i = pasts.find(x);
+  return i == pasts.end() ? nullptr : i->second.get();
+}
+
+bool mirror_state::follows_namespace(const config_group& x) const {
+  return !exceptions.contains(x) && !is_written_by_providers(x.group);
+}
+
 const mirror* mirror_state::find(const config_group& x) const {
   auto i = mirrors.find(x);
   return i == mirrors.end() ? nullptr : &i->second;
@@ -60,7 +108,7 @@ std::optional<std::string> mirror_state::refusal_of(const config_key& key) const
   if (mirrors.empty() || !sites::holds(sites::rule::refuse_writes_to_mirrors))
     return std::nullopt;
   config_group group{key.namespace_id, key.group};
-  auto* known = find(group);
+  auto* known = setting_of(group);
   if (!known)
     return std::nullopt;
   return group.text() + std::string(mirror_refusal) + known->home;

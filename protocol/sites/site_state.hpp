@@ -3,7 +3,9 @@
 #include <compare>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -100,6 +102,12 @@ struct site_state {
   bool follows_services() const;
 };
 
+/// As the name of a group, it stands for all groups of the namespace, also future ones.
+inline constexpr std::string_view all_groups = "*";
+
+/// Whether providers publish in this group when they start. Its namespace's home doesn't apply.
+bool is_written_by_providers(std::string_view group);
+
 struct config_group {
   std::string namespace_id;
   std::string group;
@@ -115,6 +123,18 @@ struct config_group {
   bool contains(const config_key& x) const {
     return x.namespace_id == namespace_id && x.group == group;
   }
+  bool is_whole_namespace() const { return group == all_groups; }
+  config_group whole_namespace() const { return {namespace_id, std::string(all_groups)}; }
+};
+
+/// The values are part of the format on the disk.
+enum class mirror_stage : std::uint8_t {
+  complete,
+  /// Its first copy is not complete.
+  loading,
+  /// This site was the home. It copies nothing until the new home has all its changes, and its own
+  /// mirrors still read from it.
+  leaving,
 };
 
 /// A group whose home is another site.
@@ -127,23 +147,81 @@ struct mirror {
   std::uint64_t counter = 0;
   /// `copy_configs::home_change` of the last copies.
   std::uint64_t home_change = 0;
+  // These are stored in the `moves_section`:
+  mirror_stage stage = mirror_stage::complete;
+  /// The position in the log at which it began to leave or to load. 0 after a `put_home`.
+  std::uint64_t set_at = 0;
 
   auto fields() { return std::tie(home, store, counter, home_change); }
+  bool is_leaving() const { return stage == mirror_stage::leaving; }
+};
+
+/// `version_hash` by data id.
+using version_hashes = std::map<std::string, std::string, std::less<>>;
+
+/// The evidence for later moves of a group that has been a mirror here.
+struct group_past {
+  /// The `mirror::store` of its former homes, the latest one last.
+  std::vector<std::string> stores{};
+  /// The position in the log of the last change.
+  std::uint64_t changed_at = 0;
+  // From the moment at which this site last became its home:
+  version_hashes hashes{};
+  /// `mirror::home_change`.
+  std::uint64_t home_change = 0;
+  /// The number of this site's last change of any configuration.
+  std::uint64_t own_change = 0;
+
+  auto fields() { return std::tie(stores, changed_at, hashes, home_change, own_change); }
+};
+
+/// The parts of `mirror_state` that snapshots have since `wire_level::moves`.
+struct moves_section {
+  struct progress {
+    mirror_stage stage = mirror_stage::complete;
+    std::uint64_t set_at = 0;
+
+    auto fields() { return std::tie(stage, set_at); }
+  };
+  std::map<config_group, progress> mirrors;
+  std::map<config_group, group_past> pasts;
+  std::vector<config_group> exceptions;
+
+  auto fields() { return std::tie(mirrors, pasts, exceptions); }
 };
 
 /// Part of each text that refuses a change of a mirror.
 inline constexpr std::string_view mirror_refusal = " is a copy; publish at ";
 
+/// Former homes count too, because they are polled like mirrors.
+inline constexpr std::size_t mirrors_max = 1'000;
+
 struct mirror_state {
+  /// A whole namespace has one entry for itself, and gets one for each group that its home has.
   std::map<config_group, mirror> mirrors;
   /// For groups whose home has moved here: the site that may still accept writes.
   std::map<config_group, std::string> former_homes;
+  // These are stored in the `moves_section`:
+  std::map<config_group, std::shared_ptr<const group_past>> pasts;
+  /// The groups whose own setting wins over that of their namespace.
+  std::set<config_group> exceptions;
 
   auto fields() { return std::tie(mirrors, former_homes); }
   bool empty() const { return mirrors.empty() && former_homes.empty(); }
+  std::size_t size() const { return mirrors.size() + former_homes.size(); }
 
-  /// Null if this site is the home.
+  bool has_moves() const;
+  moves_section moves() const;
+  void restore(moves_section x);
+
+  /// The entry of exactly this group. Null if there is none.
   const mirror* find(const config_group& x) const;
+  /// The same, or else that of its namespace. Null if this site is the home.
+  const mirror* setting_of(const config_group& x) const;
+  /// Null if the group has never been a mirror here.
+  const group_past* past_of(const config_group& x) const;
+  /// Whether the home of its namespace applies to a group without an entry.
+  bool follows_namespace(const config_group& x) const;
   /// Why this configuration can't be changed here. Nothing if it can.
   std::optional<std::string> refusal_of(const config_key& key) const;
 };

@@ -39,9 +39,11 @@ enum class wire_level : std::uint32_t {
   node_reports = 13,
   /// Members report their clocks and failing writes, and forward heartbeats of all live clients.
   node_conditions = 14,
+  /// Mirrors of whole namespaces, finished bridges, and the users that a bridge has copied.
+  moves = 15,
 };
 
 /// The level of this release.
-inline constexpr wire_level node_level = wire_level::node_conditions;
+inline constexpr wire_level node_level = wire_level::moves;
 
 } // namespace nacre

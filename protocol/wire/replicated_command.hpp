@@ -309,6 +309,9 @@ inline needed_level needs_of(const command& x) {
       || (review && std::holds_alternative<reviews::submit_with_account>(review->what)))
     return {wire_level::accounts,
             "an older node in the cluster can't store accounts; update all nodes first"};
+  if (auto* site = std::get_if<change_sites>(&x); site && sites::needs_moves(site->what))
+    return {wire_level::moves,
+            "whole namespaces need all members to have this release; update all nodes first"};
   return std::visit(
     []<class Command>(const Command&) {
       if constexpr (requires { Command::needs; })

@@ -31,6 +31,10 @@ public:
   simulated_sites(const simulated_sites&) = delete;
   simulated_sites& operator=(const simulated_sites&) = delete;
 
+  using simulated_cluster::chance;
+  using simulated_cluster::note;
+  using simulated_cluster::pick;
+
   static std::string name_of(std::size_t site) { return {static_cast<char>('a' + site)}; }
   static std::string ip_at(std::size_t site, std::size_t number, bool is_outside = false);
 
@@ -59,6 +63,9 @@ public:
 
   /// Sends a request to a node, and lets time pass until it has answered.
   response ask(std::size_t i, http_method method, const std::string& target);
+  /// The same without waiting. If the node crashes, there may be no answer.
+  void handle(std::size_t i, http_method method, const std::string& target,
+              std::function<void(response)> done);
 
   /// The sorted IP addresses that callers get.
   std::string listed(std::size_t i, const std::string& service) const;
@@ -81,8 +88,6 @@ private:
   void prepare(std::size_t i);
   void send(std::size_t from, std::size_t to, const std::string& target,
             const std::function<void(site_response)>& done);
-  void handle(std::size_t i, http_method method, const std::string& target,
-              std::function<void(response)> done);
   void schedule(std::int64_t after_ms, std::function<void()> what);
   void run_events();
 

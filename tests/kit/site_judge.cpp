@@ -168,15 +168,17 @@ void site_judge::check_configs(std::size_t i) {
   auto& context = *world_.nodes[i].context;
   auto& seen = seen_[i];
   // One step can apply a move of the home, and writes before or after it.
-  bool is_mirror = context.sites.mirrors.get()->find(group_) != nullptr;
-  bool stayed_a_mirror = std::exchange(seen.was_mirror, is_mirror) && is_mirror;
+  auto homes = context.sites.mirrors.get();
+  auto* known = homes->setting_of(group_);
+  auto mirror = known ? std::optional(known->set_at) : std::nullopt;
+  bool stayed_a_mirror = std::exchange(seen.mirror, mirror) == mirror && mirror;
   auto version = context.configs.table.version();
   if (std::exchange(seen.configs_version, version) == version)
     return;
   for (auto& x : context.configs.table.all())
     check_new_version(i, *x, stayed_a_mirror);
   for (auto& [data_id, x] : seen.configs)
-    x.is_removed = !context.configs.table.find(group_.key(data_id));
+    x.is_removed = !context.configs.table.find(x.key);
 }
 
 void site_judge::check_new_version(std::size_t i, const config_entry& x, bool stayed_a_mirror) {
@@ -185,11 +187,16 @@ void site_judge::check_new_version(std::size_t i, const config_entry& x, bool st
     return;
   auto at_home = committed_.find(x.formal.ip + x.key.data_id + x.formal.md5);
   seen_config now{x.formal.number, at_home == committed_.end() ? 0 : at_home->second, x.formal.ip};
+  now.key = x.key;
+  auto homes = world_.nodes[i].context->sites.mirrors.get();
+  if (auto* known = homes->find({x.key.namespace_id, x.key.group}))
+    now.set_at = known->set_at;
   auto what = "node " + std::to_string(i) + " has version " + std::to_string(now.number_at_home)
               + " of " + x.key.data_id + " after " + std::to_string(before.number_at_home);
   // A removal comes after the version that it removes.
-  auto oldest_allowed =
-    now.source != before.source ? 1 : before.number_at_home + (before.is_removed ? 1 : 0);
+  auto oldest_allowed = now.source != before.source || now.set_at != before.set_at
+                          ? 1
+                          : before.number_at_home + (before.is_removed ? 1 : 0);
   if (!now.source.starts_with("site ")) {
     if (stayed_a_mirror)
       complain("C2", what);

@@ -38,6 +38,9 @@ private:
     std::uint64_t number_at_home = 0;
     std::string source{};
     bool is_removed = false;
+    config_key key{};
+    /// The `mirror::set_at` of its group.
+    std::uint64_t set_at = 0;
   };
 
   /// What a node has shown since its start.
@@ -48,7 +51,8 @@ private:
     std::int64_t killed_ms = -1'000'000;
     std::map<std::string, seen_config> configs{};
     std::uint64_t configs_version = 0;
-    bool was_mirror = false;
+    /// The `mirror::set_at` of `group_`, if it is a mirror.
+    std::optional<std::uint64_t> mirror{};
   };
 
   void check_answer(std::size_t node, const std::string& target, const std::string& body);

@@ -3,6 +3,7 @@
 #include "actors/sites/feed_page.hpp"
 #include "protocol/sites/service_feed.hpp"
 #include "tests/kit/actor_tree.hpp"
+#include "tests/kit/home_moves.hpp"
 #include "tests/kit/site_judge.hpp"
 
 TEST_SUITE_BEGIN("site faults");
@@ -31,6 +32,7 @@ public:
         add_fault();
     }
     heal();
+    moves_.finish();
     for (auto end = now_ms() + 60'000; judge_.complaints.empty(); tick()) {
       auto [invariant, what] = first_difference();
       if (what.empty())
@@ -75,7 +77,7 @@ private:
       }
     }
     for (std::size_t site : {std::size_t{1}, std::size_t{2}})
-      orders_.push_back({site, sites::put_home{mirrored, "a", stores_[0]}});
+      orders_.push_back({site, moves_.first_mirror(stores_[0])});
     while (!orders_.empty())
       tick();
   }
@@ -89,6 +91,8 @@ private:
     for (auto& x : providers_)
       keep_registered(x);
     repeat_order();
+    if (auto loss = moves_.step(); !loss.empty())
+      judge_.complain("C4", loss);
     run(250ms);
   }
 
@@ -137,28 +141,12 @@ private:
     }
     note(x.what.ip.str(), " of ", x.service, x.is_alive ? " runs" : " is gone");
     // Also at mirrors, and at a home that doesn't know about the move.
-    if (auto i = any_node_of(chance(70) ? 0 : pick(members.size())))
-      change_config(*nodes[*i].context);
+    if (auto i = any_node_of(pick(chance(70) ? 2 : members.size())))
+      moves_.change_config(*nodes[*i].context);
+    if (chance(6))
+      moves_.start_command();
     if (auto i = any_node_of(pick(members.size())); i && chance(10))
       change_settings(*i);
-  }
-
-  void change_config(const node_context& node) {
-    auto known = node.configs.table.all();
-    auto old =
-      known.empty() || (known.size() < 3 && chance(30)) ? nullptr : known[pick(known.size())];
-    if (old && chance(10)) {
-      request_change(node, replicated::change_config{configs::remove{old->key, {}, {}, {}}});
-      return;
-    }
-    configs::publish x;
-    x.content = std::to_string(++last_content_);
-    x.key = old ? old->key : mirrored.key("c" + x.content);
-    if (old) {
-      x.only_if = configs::publish::condition::same_md5;
-      x.expected_md5 = old->formal.md5;
-    }
-    request_change(node, replicated::change_config{std::move(x)});
   }
 
   void change_settings(std::size_t i) {
@@ -177,18 +165,6 @@ private:
     auto& chosen = all[pick(std::size(all))];
     note("command ", chosen.index(), " at ", i);
     request_change(node, replicated::change_sites{chosen});
-  }
-
-  /// From `a` to `b`, in any order of the sites.
-  void move_home() {
-    if (std::exchange(home_, 1) == 1)
-      return;
-    note("the home moves");
-    std::vector<order> all = {{0, sites::put_home{mirrored, "b", stores_[1]}},
-                              {1, sites::put_home{mirrored, std::string(this_site)}},
-                              {2, sites::put_home{mirrored, "b", stores_[1]}}};
-    std::rotate(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(pick(3)), all.end());
-    orders_.insert(orders_.end(), all.begin(), all.end());
   }
 
   // --- faults ---
@@ -232,8 +208,7 @@ private:
           line = {};
         return;
       default:
-        if (chance(30))
-          move_home();
+        moves_.start_command();
     }
   }
 
@@ -271,12 +246,14 @@ private:
   std::pair<std::string, std::string> first_difference() {
     if (!all_ready() || !orders_.empty())
       return {"S2", "a node is not ready, or a command fails"};
+    if (!moves_.is_finished())
+      return {"C3", "the last move of the home doesn't end"};
     for (std::size_t i = 0; i < nodes.size(); ++i) {
       auto at = "node " + std::to_string(i) + ": ";
       for (auto& name : services)
         if (auto what = difference_in(i, name); !what.empty())
           return {"S2", at.append(name).append(what)};
-      if (configs_of(i) != configs_of(members[home_][0]))
+      if (configs_of(i) != configs_of(members[moves_.last_home][0]))
         return {"C3", at + "its configurations differ from those of the home"};
     }
     for (auto& x : providers_)
@@ -344,8 +321,7 @@ private:
   std::vector<provider> providers_;
   std::deque<order> orders_;
   std::vector<std::string> stores_;
-  std::size_t home_ = 0;
-  std::uint64_t last_content_ = 0;
+  home_moves moves_{*this, mirrored};
 };
 
 } // namespace
@@ -371,7 +347,7 @@ TEST_CASE("simulation: each invariant of joined sites fails if the code breaks a
     {export_only_usable, "S1"},    {drop_unnamed_lists, "S2"}, {keep_lists_after_failures, "S3"},
     {stop_at_min, "S4"},           {fall_back, "S5"},          {avoid_stale_sites, "S6"},
     {push_only_differences, "S7"}, {read_linearizably, "C1"},  {refuse_writes_to_mirrors, "C2"},
-    {copy_removals, "C3"}};
+    {copy_removals, "C3"},         {keep_own_changes, "C4"}};
   for (auto& x : all) {
     constexpr std::uint64_t seeds_max = 200;
     broken_site_rule fault(x.broken);

@@ -83,4 +83,5 @@ def test_the_commands_of_the_guide_print_what_it_shows(run):
     west.publish("shop.yaml", "timeout: 9\n")
     east.start(same_data=True)
     reader.follow("The site returns")
+    reader.follow("Move the home")
     east.await_content("shop.yaml", "timeout: 9\n")

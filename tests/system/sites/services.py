@@ -199,8 +199,8 @@ def test_wrong_commands_change_nothing(run):
         check_text(done.stderr, text)
     for command in ("remove", "evacuate", "home"):
         check_text(west.attempt("sites", command, "north").stderr, "there is no site 'north'")
-    check_equal(west.report(), {"evacuation": None, "sites": [], "mirrors": [], "secondHomes": [], "minimums": []},
-                "the settings")
+    check_equal(west.report(), {"evacuation": None, "sites": [], "mirrors": [], "ownGroups": [], "secondHomes": [],
+                                "minimums": []}, "the settings")
 
 
 def test_a_list_that_exceeds_the_limit_counts_as_empty(run):

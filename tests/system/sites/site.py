@@ -130,9 +130,9 @@ class Site:
         self.type("context", "add", self.name, self.urls[number], *login, typed=PASSWORD)
         self.type("context", "use", self.name)
 
-    def attempt(self, *words, typed=""):
+    def attempt(self, *words, typed="", patience_s=TIMEOUT_S):
         """@returns the finished process"""
-        return subprocess.run([self.run.nacre, *words, "--timeout", str(TIMEOUT_S)], input=f"{typed}\n", check=False,
+        return subprocess.run([self.run.nacre, *words, "--timeout", str(patience_s)], input=f"{typed}\n", check=False,
                               env=self.environment, capture_output=True, text=True)
 
     def type(self, *words, typed="", status=0):

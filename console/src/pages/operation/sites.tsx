@@ -103,7 +103,12 @@ const Mirrors = ({ mirrors }: { mirrors: Mirror[] }) => (
       rows={mirrors}
       keyOf={x => x.name}
       columns={[
-        { title: t("Group"), cell: x => <span class="strong">{x.groupName}</span> },
+        {
+          title: t("Group"),
+          cell: x => (
+            <span class="strong">{x.groupName === "*" ? t("All groups") : x.groupName}</span>
+          ),
+        },
         ...ageColumns(),
         { title: t("Namespace"), cell: x => <Namespace id={x.namespaceId} /> },
         { title: t("Home"), cell: x => x.home },
@@ -172,8 +177,10 @@ const Warnings = ({ of: { evacuation, sites, secondHomes } }: { of: Sites }) => 
 function summaryOf({ sites, mirrors }: Sites) {
   if (sites.length === 0)
     return t("Join data centres to share services and configurations. Each keeps working alone.");
-  return [...sites, ...mirrors].some(x => x.state === "stale") ? (
-    <span class="fails strong">{t("Some data from other sites is stale.")}</span>
+  if ([...sites, ...mirrors].some(x => x.state === "stale"))
+    return <span class="fails strong">{t("Some data from other sites is stale.")}</span>;
+  return mirrors.some(x => x.state === "loading") ? (
+    <span class="warns strong">{t("Some mirrors are not complete yet.")}</span>
   ) : (
     <span class="works strong">{t("No data from other sites is stale.")}</span>
   );

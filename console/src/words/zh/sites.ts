@@ -16,6 +16,7 @@ export const sites: Readonly<Record<string, string>> = {
   "Not copied yet": "尚未复制",
   "When consumers get other sites": "消费者何时获取其他站点",
   "All services": "所有服务",
+  "All groups": "所有分组",
   "Minimum instances": "最少实例数",
   "Started by {0} {1}.": "由 {0} 于{1}发起。",
   "This site is evacuated": "本站点已撤离",
@@ -26,6 +27,7 @@ export const sites: Readonly<Record<string, string>> = {
   "Join data centres to share services and configurations. Each keeps working alone.":
     "连接多个数据中心以共享服务和配置。每个站点都能独立运行。",
   "Some data from other sites is stale.": "其他站点的部分数据已过期。",
+  "Some mirrors are not complete yet.": "部分镜像尚未复制完成。",
   "No data from other sites is stale.": "其他站点的数据均未过期。",
   "Current|site": "最新",
   Evacuated: "已撤离",

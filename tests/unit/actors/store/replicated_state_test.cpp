@@ -336,6 +336,33 @@ TEST_CASE("fields of an override that are set at the same time are all kept") {
   CHECK(stored.metadata == metadata_map{{"k", "v"}});
 }
 
+TEST_CASE("moves of homes are saved in a format that older releases needn't read") {
+  asked_state s;
+  s.ask(change_sites{sites::put_site{{"east", {"10.1.0.1"}}}});
+  s.ask(change_sites{sites::put_home{{"prod", "G"}, "east", "7"}});
+  CHECK(s.state.save().front() == 9);
+  s.ask(change_sites{sites::set_home{{{"prod", "*"}, "east", "7"}, true}});
+  s.ask(change_sites{sites::set_home{{{"prod", "G"}, "here"}}});
+  auto saved = s.state.save();
+  auto loaded = replicated_state::load(saved);
+  CHECK(loaded.save() == saved);
+  CHECK(loaded.used_level() == wire_level::moves);
+  CHECK(loaded.mirrors().setting_of({"prod", "future"})->is_leaving());
+  CHECK(!loaded.mirrors().setting_of({"prod", "G"}));
+  CHECK(loaded.mirrors().past_of({"prod", "G"})->stores == std::vector<std::string>{"7"});
+}
+
+TEST_CASE("a group that has moved here since the preview keeps its changes") {
+  asked_state s;
+  s.ask(change_sites{sites::put_site{{"east", {"10.1.0.1"}}}});
+  const sites::set_home first{{{"prod", "G"}, "east", "7"}, false, 0};
+  s.ask(change_sites{first});
+  CHECK(s.state.mirrors().find({"prod", "G"})->stage == mirror_stage::loading);
+  s.ask(change_sites{sites::set_home{{{"prod", "G"}, "here"}}});
+  s.ask(change_sites{first});
+  CHECK(s.state.mirrors().find({"prod", "G"})->is_leaving());
+}
+
 TEST_CASE("overrides keep their reason and end, in a format that older releases needn't read") {
   asked_state s;
   s.ask(put_overrides{orders, {overlay("a:1:DEFAULT", how::replace, {})}});
@@ -484,6 +511,8 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     change_sites{sites::end_evacuation{"east"}},
     change_sites{sites::put_home{{"prod", "G"}, "east", "7", "digest"}},
     change_sites{sites::forget_former_home{{"prod", "G"}}},
+    change_sites{sites::set_home{{{"prod", "*"}, "east", "7", "digest"}, true}},
+    change_sites{sites::advance_mirror{{"prod", "*"}, 7, true, {"G"}}},
     copy_configs{{"prod", "G"}, 7, {publishing("one")}},
   };
   // These commands contain a list of changes.

@@ -1,0 +1,28 @@
+"""The other site runs the previous release."""
+
+from tests.harness.checks import check_equal
+from tests.system.sites.homes import SLOW, following_each_other, home
+from tests.system.sites.services import check_text
+
+
+def test_a_move_to_an_older_site_and_back(run):
+    east, west = following_each_other(run, settings=SLOW, previous="west")
+    east.publish("a", "1")
+    home(west, "east")
+    east.publish("a", "2")
+    home(east, "west")
+    check_equal(west.content("a"), "2", "the content when the old home's command returns")
+    home(west, "here")
+    west.publish("a", "3")
+    east.await_content("a", "3")
+    check_text(home(east, "west", "-g", "*", status=1), "west has an older release")
+
+    east.kill()
+    west.publish("a", "4")
+    east.start(same_data=True)
+    home(east, "here", "-g", "*")
+    check_equal(east.content("a"), "4", "the content at the new home")
+    east.publish("a", "5")
+    check_text(home(east, "west", status=1), "west lacks changes of this site (1): a.")
+    home(west, "east")
+    west.await_content("a", "5")
