@@ -66,7 +66,7 @@ private:
 
   /// A mirror may be set up before its first configuration, so a missing group is only a warning.
   void require_groups(const home_report& report) {
-    for (auto& x : report.groups) {
+    for (auto& x : requests_of(report)) {
       auto name = cell(x["groupName"]);
       if (x["exists"].boolean() != false)
         continue;

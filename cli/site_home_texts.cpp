@@ -75,7 +75,7 @@ std::string home_report::effect_of_mirror() const {
     configs += integer(x["configurations"]);
     if (x["isHome"].boolean() != true)
       mirrors.push_back(name);
-    if (x["exists"].boolean() == false)
+    if (x["exists"].boolean() == false && x["needsOwnRequest"].boolean() == true)
       warnings += "warning: neither site has a configuration in " + printable(name)
                   + ". Check the names of the group and the namespace.\n";
     warnings += warning_of_providers(name);

@@ -111,7 +111,7 @@ void dubbo_copy::copy(const config_group& group, const std::vector<std::string>&
 }
 
 void dubbo_copy::note_result(const config_group& group, const outcome& done) {
-  if (done.code == ec::review_refused && !node_->sites.mirrors.get()->find(group))
+  if (done.code == ec::review_refused && !node_->sites.mirrors.get()->setting_of(group))
     problem_of_round_ = "a review blocks Dubbo's configurations. Add "
                         + user_of_site(client.site().name) + " to nacre review on --exempt-users";
   else if (!done.ok() && done.code != ec::config_conflict)

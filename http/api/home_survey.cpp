@@ -27,7 +27,7 @@ public:
   /// Asks all servers, and goes on with the first one that answers.
   void ask() {
     if (unasked_.empty())
-      return complete(done_);
+      return end();
     auto target = next_target();
     auto is_answered = std::make_shared<std::atomic<bool>>(false);
     auto self = shared_from_this();
@@ -68,11 +68,14 @@ private:
     return listing_target(questions, true);
   }
 
-  void fail(const std::string& why) const {
+  void fail(const std::string& why) {
     for (auto& group : unasked_)
       (*found_)[group].problem = "can't read from " + site_.name + ": " + why;
-    complete(done_);
+    end();
   }
+
+  /// Releases the ticket, because a silent server keeps this object for longer.
+  void end() { complete(std::exchange(done_, nullptr)); }
 
   void take(const std::string& server, const json_value& answer) {
     site_.servers = {server};
@@ -123,7 +126,7 @@ private:
   followed_site site_;
   const std::shared_ptr<const mirror_state> homes_;
   const std::shared_ptr<group_comparisons> found_;
-  const ticket_ptr done_;
+  ticket_ptr done_;
   std::set<config_group> unasked_;
   /// The groups of the last request, as they were here.
   std::vector<std::pair<config_group, std::shared_ptr<const group_listing>>> asked_;

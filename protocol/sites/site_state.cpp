@@ -59,8 +59,7 @@ bool is_written_by_providers(std::string_view group) {
   // Dubbo stores remote metadata in a group whose name is an MD5.
   constexpr std::size_t md5_chars = 32;
   return std::ranges::find(names, group) != std::end(names)
-         || (group.size() == md5_chars
-             && group.find_first_not_of("0123456789abcdef") == group.npos);
+         || (group.size() == md5_chars && is_dubbo_revision(group));
 }
 
 bool mirror_state::has_moves() const {
