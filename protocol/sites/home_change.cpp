@@ -1,6 +1,7 @@
 #include "protocol/sites/home_change.hpp"
 
 #include <algorithm>
+#include <limits>
 
 #include "protocol/sites/config_feed.hpp"
 #include "protocol/sites/dubbo.hpp"
@@ -131,7 +132,11 @@ private:
       return; // it has copied nothing, so its past still holds
     auto past = end_copying(group, *known);
     past->hashes = listing_of(stored_entries(context_.configs, group)).hashes;
-    past->home_change = known->home_change;
+    // An incomplete copy may have versions that its home has never had. No home reaches this
+    // number.
+    past->home_change = known->stage == mirror_stage::complete
+                          ? known->home_change
+                          : std::numeric_limits<std::uint64_t>::max();
     past->own_change = context_.configs.last_number;
   }
 

@@ -15,6 +15,14 @@ sites::change home_moves::first_mirror(const std::string& store) {
   return sites::set_home{x};
 }
 
+std::size_t home_moves::any_home() {
+  std::vector<std::size_t> found;
+  for (std::size_t i = 0; i < world_.nodes.size(); ++i)
+    if (world_.ready(i) && !world_.nodes[i].context->sites.mirrors.get()->setting_of(group_))
+      found.push_back(world_.site_of[i]);
+  return found.empty() ? 0 : found[world_.pick(found.size())];
+}
+
 void home_moves::change_config(const node_context& node) {
   auto known = node.configs.table.all();
   auto old = known.empty() || (known.size() < 3 && world_.chance(30))
@@ -57,6 +65,7 @@ void home_moves::start_command() {
 
 void home_moves::finish() {
   is_finishing_ = true;
+  quiet_ms_ = world_.now_ms() + 6'000;
   commands_.clear();
   last_home = world_.pick(2);
   last_commands_ = {last_home, 1 - last_home, 2};
@@ -80,7 +89,7 @@ std::string home_moves::step() {
   }
   if (!is_settled())
     return {};
-  if (!last_commands_.empty())
+  if (!last_commands_.empty() && world_.now_ms() >= quiet_ms_)
     commands_.push_back(command_at(last_commands_.front(), last_home, may_drop_));
   return may_drop_ ? "" : first_loss();
 }

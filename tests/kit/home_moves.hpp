@@ -19,6 +19,8 @@ public:
   /// Makes a site a mirror of `a`.
   sites::change first_mirror(const std::string& store);
 
+  /// A site that accepts changes, if there is one.
+  std::size_t any_home();
   /// No two versions have the same content, and each one names the version that it replaces.
   void change_config(const node_context& node);
   void start_command();
@@ -57,6 +59,8 @@ private:
   std::map<std::string, std::string> replaced_md5s_;
   std::list<home_command> commands_;
   bool is_finishing_ = false;
+  /// By then, the requests of interrupted commands have ended.
+  std::int64_t quiet_ms_ = 0;
   /// The sites that still have to name `last_home`.
   std::deque<std::size_t> last_commands_;
   bool may_drop_ = false;

@@ -68,6 +68,8 @@ private:
       for (std::size_t other = 0; other < members.size(); ++other)
         if (other != site && (site != 1 || other != 2))
           orders_.push_back({site, sites::put_site{settings_of(other)}});
+      // From now on, the site knows its level also while a node is away.
+      orders_.push_back({site, sites::set_home{{{"public", "own"}, std::string(this_site)}}});
       stores_.push_back(store_id(*nodes[members[site][0]].context));
       for (std::size_t i = 1; i <= 7; ++i) {
         instance what;
@@ -141,9 +143,9 @@ private:
     }
     note(x.what.ip.str(), " of ", x.service, x.is_alive ? " runs" : " is gone");
     // Also at mirrors, and at a home that doesn't know about the move.
-    if (auto i = any_node_of(pick(chance(70) ? 2 : members.size())))
+    if (auto i = any_node_of(chance(70) ? moves_.any_home() : pick(members.size())))
       moves_.change_config(*nodes[*i].context);
-    if (chance(6))
+    if (chance(move_percent_))
       moves_.start_command();
     if (auto i = any_node_of(pick(members.size())); i && chance(10))
       change_settings(*i);
@@ -208,7 +210,8 @@ private:
           line = {};
         return;
       default:
-        moves_.start_command();
+        if (chance(30))
+          moves_.start_command();
     }
   }
 
@@ -322,6 +325,7 @@ private:
   std::deque<order> orders_;
   std::vector<std::string> stores_;
   home_moves moves_{*this, mirrored};
+  const unsigned move_percent_ = 4 * static_cast<unsigned>(pick(3));
 };
 
 } // namespace

@@ -6,7 +6,7 @@ import itertools
 import threading
 
 from tests.harness.checks import check, check_equal, wait_for
-from tests.system.sites.services import check_text
+from tests.system.sites.services import check_text, joined
 from tests.system.sites.site import CONFIGS, Site
 
 # A mirror then lags for longer than the commands take.
@@ -196,3 +196,15 @@ def test_a_command_that_times_out_says_how_to_go_on(run):
     home(east, "here")
     check_equal(east.content("large"), "x" * 2000, "the content at the old home")
     east.publish("small", "2")
+
+
+def test_the_command_returns_when_each_node_has_the_copy(run):
+    east, west = joined(run, hosts=(None,) * 3)
+    data_ids = [f"c{x}" for x in range(500)]
+    for x in data_ids:
+        east.publish(x, x)
+    west.follow(east)
+    west.type("sites", "home", "-g", "DEFAULT_GROUP", "east", "-n", "prod", "--yes")
+    (mirror,) = west.report()["mirrors"]
+    check_equal((mirror["state"], mirror["configurations"]), ("current", len(data_ids)), "the mirror")
+    check_equal([west.content("c99", node) for node in range(3)], ["c99"] * 3, "the last copy on each node")

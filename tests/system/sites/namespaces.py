@@ -4,7 +4,14 @@ import signal
 import time
 
 from tests.harness.checks import check, check_equal, wait_for
-from tests.system.sites.homes import SLOW, check_contents, following_each_other, home, publishing_at, remove
+from tests.system.sites.homes import (
+    SLOW,
+    check_contents,
+    following_each_other,
+    home,
+    publishing_at,
+    remove,
+)
 from tests.system.sites.services import check_text, joined
 
 ALL = ("-g", "*")
