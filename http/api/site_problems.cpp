@@ -2,7 +2,6 @@
 
 #include <map>
 
-#include "actors/sites/mirror_copy.hpp"
 #include "http/metrics/site_ages.hpp"
 
 namespace nacre {
@@ -70,13 +69,13 @@ void check_mirrors(std::vector<problem>& all, const node_context& node, const st
                    "to keep the copy. With "
                      + site + " instead of here, it shows the differences and replaces the copy"});
   for (auto& [site, count] : stale)
-    all.push_back({"site-mirror-stale", true, self,
-                   "changes from the site " + site + " don't arrive for " + groups_text(count),
-                   std::string("nacre sites shows the age and the reason")
-                     + (node.cluster && leads_here(node)
-                          ? ". Only this node copies, because it leads. If other nodes reach "
-                              + site + ", run nacre store transfer"
-                          : "")});
+    all.push_back(
+      {"site-mirror-stale", true, self,
+       "changes from the site " + site + " don't arrive for " + groups_text(count),
+       std::string("nacre sites shows the age and the reason")
+         + (node.cluster ? ". Only the leader copies, so if only the leader can't reach " + site
+                             + ", run nacre store transfer"
+                         : "")});
   for (auto& [site, count] : loading)
     all.push_back(
       {"site-mirror-loading",
