@@ -74,7 +74,7 @@ void check_mirrors(std::vector<problem>& all, const node_context& node, const st
        "changes from the site " + site + " don't arrive for " + groups_text(count),
        std::string("nacre sites shows the age and the reason")
          + (node.cluster ? ". Only the leader copies, so if only the leader can't reach " + site
-                             + ", run nacre store transfer"
+                             + ", run nacre store transfer at the leader"
                          : "")});
   for (auto& [site, count] : loading)
     all.push_back(
