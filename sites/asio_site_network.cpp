@@ -1,5 +1,6 @@
 #include "sites/asio_site_network.hpp"
 
+#include <map>
 #include <mutex>
 #include <thread>
 
@@ -82,6 +83,26 @@ private:
   std::size_t server_ = 0;
 };
 
+/// A thread for connections. Asio looks up all its host names on one more thread, one at a time.
+class site_loop {
+public:
+  site_loop() = default;
+  site_loop(const site_loop&) = delete;
+  site_loop& operator=(const site_loop&) = delete;
+
+  ~site_loop() {
+    io.stop();
+    thread_.join();
+  }
+
+  asio::io_context io;
+
+private:
+  asio::executor_work_guard<asio::io_context::executor_type> keeps_running_{io.get_executor()};
+  std::thread thread_{[this] { io.run(); }};
+};
+
+/// Each site has its own loop, so that the silent name servers of one don't delay the others.
 class asio_site_network final : public site_network {
 public:
   asio_site_network() = default;
@@ -89,21 +110,22 @@ public:
   asio_site_network& operator=(const asio_site_network&) = delete;
 
   ~asio_site_network() override {
-    io_.stop();
-    if (thread_.joinable())
-      thread_.join();
+    for (auto& [name, x] : loops_)
+      x.io.stop();
   }
 
   std::shared_ptr<site_link> open(const followed_site& site) override {
-    std::call_once(is_started_, [this] { thread_ = std::thread([this] { io_.run(); }); });
-    return std::make_shared<asio_site_link>(io_, site);
+    std::lock_guard guard(lock_);
+    bool gets_own = loops_.size() < loops_max || loops_.contains(site.name);
+    return std::make_shared<asio_site_link>(loops_[gets_own ? site.name : ""].io, site);
   }
 
 private:
-  asio::io_context io_;
-  asio::executor_work_guard<asio::io_context::executor_type> keeps_running_{io_.get_executor()};
-  std::once_flag is_started_;
-  std::thread thread_;
+  /// Loops stay, because the end of one would wait for its lookup. Further names share one.
+  static constexpr std::size_t loops_max = 64;
+
+  std::mutex lock_;
+  std::map<std::string, site_loop> loops_;
 };
 
 } // namespace

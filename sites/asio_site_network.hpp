@@ -6,7 +6,7 @@
 
 namespace nacre {
 
-/// Connects to other sites on a thread of its own, which starts with the first link. Destroying the
+/// Connects to each site on a thread of its own, which starts with its first link. Destroying the
 /// result drops the requests that are under way.
 std::shared_ptr<site_network> make_site_network();
 
