@@ -139,10 +139,8 @@ std::string time_text(const node_context& node) {
 std::vector<instance> usable_instances(const node_context& node, const service_key_view& service) {
   std::vector<instance> all;
   if (auto view = node.naming.directory.find(service))
-    view->for_each_instance([&](const publication&, instance x) {
-      if (x.healthy && x.enabled)
-        all.push_back(std::move(x));
-    });
+    for (auto& x : view->select_for_callers({.clusters = {}, .healthy_only = true}).instances)
+      all.push_back(std::move(x.effective));
   std::sort(all.begin(), all.end(), [](const instance& a, const instance& b) {
     return std::pair(a.ip.view(), a.port) < std::pair(b.ip.view(), b.port);
   });
