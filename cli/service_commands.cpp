@@ -1,4 +1,6 @@
 // The commands that list services, their instances and their subscribers.
+#include <algorithm>
+
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/pages.hpp"
@@ -79,9 +81,13 @@ void list_instances(call& c) {
       row.insert(row.begin() + 1, site);
     rows.add(std::move(row));
   };
-  bool is_avoided = sites["hidesOwnInstances"].boolean() == true;
+  auto is_avoided = [&, kept = sites["keptClusters"].elements()](const json_value& x) {
+    return sites["hidesOwnInstances"].boolean() == true
+           && std::none_of(kept.begin(), kept.end(),
+                           [&](auto& name) { return cell(name) == cell(x["clusterName"]); });
+  };
   for (auto& x : answer.root()["data"].elements())
-    add(x, "here", is_avoided && state_of(x) == "healthy" ? "unused" : state_of(x));
+    add(x, "here", is_avoided(x) && state_of(x) == "healthy" ? "unused" : state_of(x));
   for (auto& site : sites["others"].elements())
     for (auto& x : site["instances"].elements())
       add(x, cell(site["name"]), x["used"].boolean() == true ? "healthy" : "unused");

@@ -61,6 +61,12 @@ std::string evacuation_effect(const std::string& site, const json_value& x) {
     out << "For " << count << ", no other site can be used, so calls stay " << there << ": "
         << some_names(names, count) << ".\n";
   names.clear();
+  for (auto& one : x["keepingClusters"]["services"].elements())
+    names.push_back(service_name(one));
+  if (auto count = integer(x["keepingClusters"]["count"]); count > 0)
+    out << "For " << count << ", the other sites lack a cluster name, so its instances " << there
+        << " still get calls: " << some_names(names, count) << ".\n";
+  names.clear();
   for (auto& one : x["shrinking"]["services"].elements())
     names.push_back(service_name(one) + " (" + cell(one["instances"]) + ' ' + there + ", "
                     + cell(one["instancesElsewhere"]) + " elsewhere)");

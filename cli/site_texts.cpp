@@ -20,19 +20,31 @@ std::string min_text(const json_value& sites) {
 }
 
 void explain_used(std::ostream& out, const json_value& sites) {
-  auto here = is_true(sites["hidesOwnInstances"]) ? 0 : integer(sites["usableHere"]);
+  auto usable = integer(sites["usableHere"]);
+  // Older nodes don't send the numbers of listed instances.
+  auto here = sites["listedHere"]                   ? integer(sites["listedHere"])
+              : is_true(sites["hidesOwnInstances"]) ? 0
+                                                    : usable;
   std::string others;
   for (auto& x : sites["others"].elements())
     if (is_true(x["used"]))
-      others += " and " + cell(x["usable"]) + " of " + printable(cell(x["name"]));
+      others +=
+        " and " + cell(x[x["listed"] ? "listed" : "usable"]) + " of " + printable(cell(x["name"]));
   out << "Callers get " << (here == 0 ? "no instance" : counted(here, "instance"))
       << " of this site" << others;
   if (others.empty())
     out << ".\n";
   else if (is_true(sites["evacuated"]))
     out << ": this site is evacuated.\n";
+  else if (usable < integer(sites["needed"]))
+    out << ": " << usable << " is less than " << min_text(sites) << ".\n";
   else
-    out << ": " << here << " is less than " << min_text(sites) << ".\n";
+    out << ".\n";
+  if (is_true(sites["reachesProtection"]) && here > 0)
+    out << "So few are healthy that callers also get the unhealthy ones of this site.\n";
+  for (auto& x : sites["keptClusters"].elements())
+    out << "The cluster " << printable(cell(x))
+        << " stays here: callers get it from no other site.\n";
 }
 
 std::string why_unused(const json_value& sites, const json_value& site) {
@@ -42,7 +54,7 @@ std::string why_unused(const json_value& sites, const json_value& site) {
     return "min is 0";
   if (cell(site["state"]) == "stale")
     return age > stale_ms ? "nothing has arrived from there for " + span_text(age)
-                          : "it was stale, and has not been current for 30 s yet";
+                          : "it was stale, and has not recovered yet";
   if (cell(site["state"]) == "evacuated")
     return "that site is evacuated";
   return min_text(sites) + " is reached without that site";
@@ -86,6 +98,8 @@ void explain_sites(std::ostream& out, const json_value& sites) {
     if (auto count = integer(x["usable"]); count > 0 && !is_true(x["used"]))
       out << (count == 1 ? "The instance" : "The " + counted(count, "instance")) << " of " << name
           << (count == 1 ? " is" : " are") << " not used: " << why_unused(sites, x) << ".\n";
+    else if (is_true(x["keptForClusters"]))
+      out << name << " is only used for clusters that an evacuation would leave empty.\n";
     else if (is_true(x["used"]) && cell(x["state"]) != "current")
       out << name << " is " << printable(cell(x["state"]))
           << ", but no other site has a usable instance.\n";

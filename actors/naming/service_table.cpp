@@ -53,23 +53,8 @@ void service_table::touch(service_view& x, wall_time now) {
 }
 
 void service_table::choose(service_view& x, source_choice sources) {
-  own_source own;
-  own.addresses.reserve(x.instances);
-  copy_filter filter(x);
-  x.publications.for_each([&](const publication_ptr& published) {
-    for (auto& one : published->instances) {
-      if (x.copies > 0 && filter.hides(*published, one))
-        continue;
-      auto note = [&](const instance& effective) {
-        own.lists_any = own.lists_any || effective.enabled;
-        own.addresses.push_back({{one.ip, one.port}, is_usable(effective)});
-      };
-      x.overrides ? note(x.effective(one)) : note(one);
-    }
-  });
-  choose_sources(sources, std::move(own));
-  x.listed = x.listed || !sources.added.empty();
-  x.foreign = std::make_shared<const source_choice>(std::move(sources));
+  x.foreign = x.chosen(std::move(sources));
+  x.listed = x.listed || !x.foreign->added.empty();
 }
 
 bool service_table::set_foreign(std::optional<source_choice> sources, wall_time now) {

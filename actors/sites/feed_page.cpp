@@ -119,7 +119,7 @@ std::string held_page(const node_context& node, std::string_view site, std::stri
   out.end_array()
     .field("loaded", true)
     .field("ageMs", to_ms(status->age.at(node.clock.steady())))
-    .field("stale", status->age.is_stale())
+    .field("stale", status->age.freshness() == site_freshness::stale)
     .field("evacuated", status->says_evacuated)
     .field("fresh", cursor.empty())
     .field("more", next != rows.end())

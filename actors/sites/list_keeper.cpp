@@ -55,6 +55,13 @@ void list_keeper::take_page(const json_value& answer) {
   named_.reset();
 }
 
+bool list_keeper::keeps_old_lists() const {
+  return named_ && std::ranges::any_of(table_.lists_of(site_), [this](auto& x) {
+           return !named_->contains(x.first)
+                  && !(x.second->instances.empty() && x.second->waiting.empty());
+         });
+}
+
 void list_keeper::filter_again(const ticket_ptr& done) {
   for (auto& [service, before] : table_.lists_of(site_)) {
     if (!reader_.follows(service->view())) {

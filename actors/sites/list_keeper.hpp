@@ -20,6 +20,9 @@ public:
   /// Applies the lists of an answer, and ends those that a complete pass has not named.
   void take_page(const json_value& answer);
 
+  /// Whether the table has instances that the current pass has not named.
+  bool keeps_old_lists() const;
+
   /// Applies the site's patterns and networks to the lists that are already there.
   /// @param done as for `notify_all`
   void filter_again(const ticket_ptr& done);

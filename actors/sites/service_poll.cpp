@@ -5,7 +5,6 @@
 #include "actors/distro/read_survey.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "logging/logs.hpp"
-#include "protocol/sites/rules.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -26,19 +25,32 @@ std::string feed_target(const std::vector<std::string>& patterns, std::string_vi
 }
 
 service_poll::service_poll(const node_context_ptr& node, const followed_site& site,
-                           site_reader_actor::pointer owner, std::uint64_t number,
+                           site_reader_actor::pointer owner, std::uint64_t& last_number,
                            site_status status)
-  : client(node, site, owner, number),
+  : client(node, site, owner, ++last_number),
     lists(node, site, owner),
     node_(node),
-    status_(std::move(status)) {
+    status_(std::move(status)),
+    survey_number_(++last_number) {
   // `client` tries the servers in turn, which takes too long for a node that isn't serving yet.
   if (node->sites.is_loading && !site.patterns.empty())
-    ask_servers(node, site, feed_target({}, {}),
-                [flag = is_unreachable_](auto& all) { *flag = !first_answer(all).ok(); });
+    ask_servers(
+      node, site, feed_target({}, {}),
+      [to = caf::actor_cast<site_reader_actor>(owner), number = survey_number_](auto& all) {
+        auto first = first_answer(all);
+        caf::anon_send(to, site_answered{number, {first.ok() ? "" : first.text}});
+      });
+}
+
+void service_poll::take(const site_answered& msg) {
+  if (msg.client == survey_number_)
+    is_unreachable_ = !msg.response.problem.empty();
+  client.take(msg);
 }
 
 void service_poll::step(steady_time now) {
+  if (client.failures() > 0)
+    status_.age.note_failure(client.asked_at());
   status_.age.update(now);
   status_.received_bytes += client.take_received_bytes();
   status_.lacks_services = lists.lacks_services();
@@ -47,10 +59,8 @@ void service_poll::step(steady_time now) {
   if (status_.problem.empty() && fresh_answers_ > fresh_answers_max)
     status_.problem = "each answer starts again, as if it came from another node. Name the nodes "
                       "instead of a load balancer, or let it balance by connection";
-  log_state(now);
+  log_state();
   lists.release_waiting();
-  if (client.failures() > 0 && !sites::holds(sites::rule::keep_lists_after_failures))
-    lists.take_page(json_document(R"({"fresh":true})").root());
   if (!client.is_due(now))
     return;
   choose_neighbours(now);
@@ -63,7 +73,7 @@ void service_poll::step(steady_time now) {
 bool service_poll::is_settled() const {
   bool has_asked_neighbours =
     !node_->cluster || (neighbours_chosen_ != never && neighbours_.empty());
-  bool has_failed = *is_unreachable_ || client.failures() >= client.site().servers.size();
+  bool has_failed = is_unreachable_ || client.failures() >= client.site().servers.size();
   return client.site().patterns.empty() || status_.age.is_loaded()
          || (has_failed && has_asked_neighbours);
 }
@@ -80,16 +90,17 @@ std::string service_poll::take_answer(const json_value& x) {
   status_.store = shortened(x["store"].string().value_or(""), cursor_bytes_max);
   status_.says_evacuated = x["evacuated"].boolean() == true;
   bool has_more = x["more"].boolean() == true;
+  auto now = node_->clock.steady();
+  status_.age.note_answer(now);
   if (!has_more)
-    status_.age.note_complete(client.asked_at(), node_->clock.steady());
+    status_.age.note_complete(client.asked_at(), now, lists.keeps_old_lists());
   if (!has_more || fresh_answers_ > fresh_answers_max)
     client.pause(node_->options.sites.interval);
   return {};
 }
 
-void service_poll::log_state(steady_time now) {
-  auto& age = status_.age;
-  bool is_stale = age.is_loaded() ? age.is_stale() : age.at(now) > stale_age;
+void service_poll::log_state() {
+  bool is_stale = status_.age.freshness() == site_freshness::stale;
   if (std::exchange(is_reported_stale_, is_stale) == is_stale)
     return;
   if (is_stale)
@@ -144,7 +155,7 @@ void service_poll::take_from_neighbour(const site_response& x) {
   status_.says_evacuated = answer["evacuated"].boolean() == true;
   status_.age.note_complete(neighbour_as_of_, node_->clock.steady());
   if (answer["stale"].boolean() == true)
-    status_.age.note_stale();
+    status_.age.note_stale(node_->clock.steady());
   logs::sites.info("site-taken-over {}: it can't be reached, so its lists come from {}",
                    status_.name, neighbours_.back()->address);
   neighbours_.clear();

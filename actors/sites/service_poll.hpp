@@ -1,7 +1,5 @@
 #pragma once
 
-#include <atomic>
-#include <memory>
 #include <string>
 #include <vector>
 
@@ -18,9 +16,13 @@ std::string feed_target(const std::vector<std::string>& patterns, std::string_vi
 /// `site_follower`.
 class service_poll {
 public:
+  /// @param last_number the last one that `owner` has used for `site_answered`. Is increased
   /// @param status continues from an earlier object for this site
   service_poll(const node_context_ptr& node, const followed_site& site,
-               site_reader_actor::pointer owner, std::uint64_t number, site_status status);
+               site_reader_actor::pointer owner, std::uint64_t& last_number, site_status status);
+
+  /// Messages for other sites are ignored.
+  void take(const site_answered& msg);
 
   /// Updates the status, and sends the next request if it is due.
   void step(steady_time now);
@@ -35,7 +37,7 @@ public:
 
 private:
   std::string take_answer(const json_value& x);
-  void log_state(steady_time now);
+  void log_state();
 
   // A node that has never reached the site takes the lists of another node of its own site.
   void choose_neighbours(steady_time now);
@@ -48,8 +50,10 @@ private:
   /// Answers in a row that have begun a new pass.
   unsigned fresh_answers_ = 0;
   bool is_reported_stale_ = false;
-  /// No server has answered while the node was starting.
-  const std::shared_ptr<std::atomic<bool>> is_unreachable_ = std::make_shared<std::atomic<bool>>();
+  /// Identifies the request that a starting node sends to all servers at once.
+  const std::uint64_t survey_number_;
+  /// None of them has answered it.
+  bool is_unreachable_ = false;
   /// The nodes that are still to be asked. The last one is being asked.
   std::vector<cluster_peer_ptr> neighbours_;
   steady_time neighbours_chosen_ = never;

@@ -37,7 +37,7 @@ void site_follower_state::on(const sites_changed& msg) {
       continue;
     auto* known = before->find(site.name);
     poll = std::make_unique<service_poll>(
-      context, site, self, ++last_client,
+      context, site, self, last_client,
       known ? *known : site_status{site.name, site_age(context->clock.steady())});
     poll->lists.filter_again(done);
   }
@@ -49,7 +49,7 @@ void site_follower_state::on(const sites_changed& msg) {
 
 void site_follower_state::on(const site_answered& msg) {
   for (auto& [site, poll] : polls)
-    poll->client.take(msg);
+    poll->take(msg);
   run();
 }
 
@@ -97,8 +97,9 @@ void site_follower_state::end_loading(steady_time now) {
 }
 
 std::string site_follower_state::summary() const {
-  auto stale = std::count_if(polls.begin(), polls.end(),
-                             [](auto& x) { return x.second->status().age.is_stale(); });
+  auto stale = std::count_if(polls.begin(), polls.end(), [](auto& x) {
+    return x.second->status().age.freshness() == site_freshness::stale;
+  });
   return std::to_string(polls.size()) + " sites, " + std::to_string(stale) + " stale";
 }
 

@@ -42,6 +42,24 @@ instance service_view::effective(const instance& published) const {
   return published;
 }
 
+source_choice_ptr service_view::chosen(source_choice sources) const {
+  std::vector<own_instance> own;
+  own.reserve(instances);
+  copy_filter filter(*this);
+  publications.for_each([&](const publication_ptr& published) {
+    for (auto& one : published->instances) {
+      if (copies > 0 && filter.hides(*published, one))
+        continue;
+      auto note = [&](const instance& x) {
+        own.push_back({{one.ip, one.port}, one.cluster_name, x.enabled, is_usable(x)});
+      };
+      overrides ? note(effective(one)) : note(one);
+    }
+  });
+  choose_sources(sources, std::move(own));
+  return std::make_shared<const source_choice>(std::move(sources));
+}
+
 namespace {
 
 /// The sorted names in a `clusters` text, without empty ones.
@@ -83,13 +101,13 @@ selection_result service_view::select(const instance_selection& wanted,
   selection_result result;
   if (clusters.empty())
     result.instances.reserve(instances);
-  if (!others || !others->hides_own)
-    for_each_instance([&](const publication&, instance x) {
-      if (!in_cluster(x) || (wanted.enabled_only && !x.enabled))
-        return;
-      bool shown = x.healthy;
-      result.instances.push_back({std::move(x), shown});
-    });
+  for_each_instance([&](const publication&, instance x) {
+    if (!in_cluster(x) || (wanted.enabled_only && !x.enabled)
+        || (others && others->hides(x.cluster_name)))
+      return;
+    bool shown = x.healthy;
+    result.instances.push_back({std::move(x), shown});
+  });
   if (connections > 0)
     drop_repeated(result.instances);
   if (others)

@@ -264,6 +264,9 @@ public:
     return select(wanted, foreign.get());
   }
 
+  /// Runs `choose_sources` with the instances of this view.
+  source_choice_ptr chosen(source_choice sources) const;
+
   /// The number of instances of other sites that callers get.
   std::size_t foreign_instances() const { return foreign ? foreign->added.size() : 0; }
   bool has_instances() const { return instances > 0 || foreign_instances() > 0; }

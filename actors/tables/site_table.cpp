@@ -11,7 +11,7 @@ const site_status* site_view::find(std::string_view name) const {
 }
 
 source_state site_view::state_of(const site_status& x) const {
-  if (x.age.is_stale())
+  if (x.age.freshness() != site_freshness::current)
     return source_state::stale;
   return x.says_evacuated || settings->evacuations.contains(x.name) ? source_state::evacuated
                                                                     : source_state::preferred;
@@ -66,11 +66,14 @@ void site_table::set(const std::string& site, const service_ref& service, foreig
     old = std::move(known.mapped());
     count(*old, -1);
     lists.waiting.erase(service);
+    lists.left_out.erase(service);
   }
   if (list) {
     count(*list, 1);
     if (!list->waiting.empty())
       lists.waiting.insert(service);
+    if (list->instances.empty())
+      lists.left_out.insert(service);
     lists.all.emplace(service, std::move(list));
   }
   if (lists.all.empty())
@@ -95,6 +98,14 @@ std::vector<site_table::row> site_table::waiting_lists_of(std::string_view site)
     for (auto& service : lists->second.waiting)
       result.emplace_back(service, lists->second.all.at(service));
   return result;
+}
+
+std::vector<service_ref> site_table::left_out_services_of(std::string_view site) const {
+  std::shared_lock guard(lock_);
+  auto lists = sites_.find(site);
+  if (lists == sites_.end())
+    return {};
+  return {lists->second.left_out.begin(), lists->second.left_out.end()};
 }
 
 foreign_totals site_table::totals() const {

@@ -91,6 +91,9 @@ public:
   /// Those with `foreign_list::waiting`.
   std::vector<row> waiting_lists_of(std::string_view site) const;
 
+  /// The services of which a site has instances, all of which are left out.
+  std::vector<service_ref> left_out_services_of(std::string_view site) const;
+
   foreign_totals totals() const;
   foreign_totals totals_of(std::string_view site) const;
 
@@ -106,6 +109,7 @@ private:
   struct site_lists {
     std::map<service_ref, foreign_list_ptr> all;
     std::set<service_ref> waiting;
+    std::set<service_ref> left_out;
     foreign_totals totals;
   };
 

@@ -197,6 +197,17 @@ groups:
             Callers get the instances of that site only where there are no others. Run nacre sites
             to see the reason.
 
+      - alert: NacreSiteFlaps
+        expr: nacre_site_stale == 1 and nacre_site_age_seconds <= 60
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The link from {{ $labels.instance }} to the site {{ $labels.site }} keeps failing"
+          description: >-
+            Callers get the instances of that site only where there are no others. Check the
+            network between the sites.
+
       - alert: NacreMirrorStale
         expr: nacre_site_mirror_age_seconds > 60
         labels:

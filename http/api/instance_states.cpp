@@ -46,7 +46,7 @@ void for_each_state(const service_view& service, std::string_view address,
       auto effective = changed ? with_override(one, *changed) : one;
       bool shown_healthy = effective.healthy || is_protected;
       f({*x, one, changed, std::move(effective), shown_healthy,
-         service.foreign && service.foreign->hides_own});
+         service.foreign && service.foreign->hides(one.cluster_name)});
     }
   });
 }

@@ -26,6 +26,16 @@ std::size_t count_available(const selection_result& x) {
                   [](auto& one) { return one.shown_healthy && one.effective.weight > 0; }));
 }
 
+/// What callers get, without the instances of stale sites: nobody knows whether those work.
+selection_result select_reliable(service_view& x) {
+  if (x.foreign) {
+    auto choice = *x.foreign;
+    std::erase_if(choice.sources, [](auto& one) { return one.state == source_state::stale; });
+    x.foreign = x.chosen(std::move(choice));
+  }
+  return x.select_for_callers({});
+}
+
 class planner {
 public:
   planner(const service_view& service, const override_wish& wish)
@@ -91,10 +101,10 @@ private:
   }
 
   void compare() {
-    auto before = service_.select({});
-    service_view after(service_);
-    after.overrides = std::make_shared<const override_table>(std::move(next_));
-    auto selected = after.select({});
+    service_view view(service_);
+    auto before = select_reliable(view);
+    view.overrides = std::make_shared<const override_table>(std::move(next_));
+    auto selected = select_reliable(view);
     plan_.available_before = count_available(before);
     plan_.available_after = count_available(selected);
     plan_.protect_threshold = service_.protect_threshold();

@@ -34,6 +34,9 @@ void write_sites(json_writer& out, const node_context& node, const service_view&
   auto& choice = *service.foreign;
   auto view = node.sites.table.view.get();
   std::set<const instance*> used(choice.added.begin(), choice.added.end());
+  auto listed = service.select_for_callers({});
+  auto called = std::ranges::count_if(
+    listed.instances, [](auto& x) { return x.shown_healthy && x.effective.weight > 0; });
   out.key("sites")
     .begin_object()
     .field("min", choice.min.text())
@@ -42,8 +45,13 @@ void write_sites(json_writer& out, const node_context& node, const service_view&
     .field("usableAtPreferredSites", choice.preferred_usable)
     .field("evacuated", choice.is_evacuated)
     .field("hidesOwnInstances", choice.hides_own)
-    .key("others")
+    .field("listedHere", called - std::ssize(choice.added))
+    .field("reachesProtection", listed.reaches_protection)
+    .key("keptClusters")
     .begin_array();
+  for (auto& name : choice.kept_clusters)
+    out.string(name);
+  out.end_array().key("others").begin_array();
   for (auto& source : choice.sources) {
     auto& list = *source.list;
     auto* status = view->find(list.site.str());
@@ -51,8 +59,10 @@ void write_sites(json_writer& out, const node_context& node, const service_view&
       .field("name", list.site)
       .field("state", to_string(source.state))
       .field("ageMs", status ? to_ms(status->age.at(node.clock.steady())) : 0)
-      .field("used", source.is_used)
+      .field("used", source.is_used())
       .field("usable", source.counted)
+      .field("listed", source.listed)
+      .field("keptForClusters", source.is_kept)
       .key("leftOut")
       .begin_object()
       .field("outsideNetworks", list.left_out.outside)
@@ -79,6 +89,22 @@ std::vector<std::string> unloaded_sites(const node_context& node, const service_
         && feed_reader(*view->settings->find(x.name), node.checks).follows(service))
       names.push_back(x.name);
   return names;
+}
+
+std::vector<service_view_ptr> services_left_without(const node_context& node,
+                                                    std::string_view site) {
+  std::vector<service_view_ptr> all;
+  for (auto& service : node.sites.table.left_out_services_of(site)) {
+    auto view = node.naming.directory.find(service->view());
+    auto* choice = view ? view->foreign.get() : nullptr;
+    if (choice && choice->min.value > 0 && choice->own_usable == 0 && choice->added.empty())
+      all.push_back(std::move(view));
+  }
+  return all;
+}
+
+bool has_callers(const node_context& node, const service_view& service) {
+  return !service.subscribers.empty() || !node.discovery.subscribers_of(service.key).empty();
 }
 
 std::string site_with_instance(const service_view& service, std::string_view address) {

@@ -20,21 +20,24 @@ public:
       for (auto& x : peer.json[list].elements()) {
         auto text = [&](std::string_view key) { return std::string(x[key].string().value_or("")); };
         milliseconds age(static_cast<std::int64_t>(x["ageMs"].number().value_or(0)));
-        all_[text("name")].push_back({peer.node, {{}, age, text("state"), text("problem")}});
+        copy_age one{.name = {}, .age = age, .problem = text("problem")};
+        one.read_state(text("state"));
+        all_[text("name")].emplace_back(peer.node, std::move(one));
       }
   }
 
   /// Writes the fields of the worst copy.
   void write_worst(json_writer& out, std::string node, copy_age worst) const {
     auto rank = [](const copy_age& x) {
-      return std::tuple(x.state == "stale", x.state == "loading", !x.problem.empty(), x.age);
+      return std::tuple(x.state == site_freshness::stale, x.state == site_freshness::loading,
+                        !x.problem.empty(), x.age);
     };
     out.field("name", worst.name);
     if (auto others = all_.find(worst.name); others != all_.end())
       for (auto& [peer, x] : others->second)
         if (rank(x) > rank(worst))
           std::tie(node, worst) = std::tie(peer, x);
-    out.field("state", worst.state)
+    out.field("state", worst.state_text())
       .field("ageMs", to_ms(worst.age))
       .field("problem", worst.problem)
       .field("node", node);

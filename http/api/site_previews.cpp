@@ -214,10 +214,24 @@ moved_service move_from(std::string_view site, const service_view& view) {
   (site == this_site ? x.there : x.elsewhere) = view.foreign->own_usable;
   for (auto& one : view.foreign->sources)
     if (one.list->site.str() == site)
-      x.there = one.is_used ? one.counted : 0;
+      x.there = one.is_used() ? one.counted : 0;
     else if (one.state == source_state::preferred && view.foreign->min.value > 0)
       x.elsewhere += one.counted;
   return x;
+}
+
+/// Whether callers would still get instances of the site, because of their cluster names.
+bool keeps_clusters(std::string_view site, const service_view& view) {
+  auto choice = *view.foreign;
+  choice.is_evacuated = choice.is_evacuated || site == this_site;
+  for (auto& one : choice.sources)
+    if (one.list->site.str() == site)
+      one.state = std::max(one.state, source_state::evacuated);
+  auto after = view.chosen(std::move(choice));
+  return site == this_site ? !after->kept_clusters.empty()
+                           : std::ranges::any_of(after->sources, [&](auto& one) {
+                               return one.is_kept && one.list->site.str() == site;
+                             });
 }
 
 void write_moved(json_writer& out, std::string_view key, std::vector<moved_service> all) {
@@ -246,8 +260,11 @@ std::string preview_evacuation(const node_context& node, std::string_view site) 
   std::size_t moving = 0;
   std::vector<moved_service> staying;
   std::vector<moved_service> shrinking;
+  std::vector<moved_service> keeping;
   node.naming.directory.for_each([&](auto&, auto&, const service_view_ptr& view) {
     auto x = view ? move_from(site, *view) : moved_service();
+    if (x.there > 0 && x.elsewhere > 0 && keeps_clusters(site, *view))
+      return keeping.push_back(std::move(x));
     moving += x.there > 0 && x.elsewhere > 0 ? 1 : 0;
     if (x.elsewhere < x.there)
       (x.elsewhere == 0 ? staying : shrinking).push_back(std::move(x));
@@ -256,6 +273,7 @@ std::string preview_evacuation(const node_context& node, std::string_view site) 
   out.begin_object().field("moving", moving);
   write_moved(out, "staying", std::move(staying));
   write_moved(out, "shrinking", std::move(shrinking));
+  write_moved(out, "keepingClusters", std::move(keeping));
   return out.end_object().take();
 }
 

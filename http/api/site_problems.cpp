@@ -1,7 +1,9 @@
 #include "http/api/site_problems.hpp"
 
+#include <algorithm>
 #include <map>
 
+#include "http/api/service_sites.hpp"
 #include "http/metrics/site_ages.hpp"
 
 namespace nacre {
@@ -16,7 +18,7 @@ void check_followed(std::vector<problem>& all, const node_context& node, const s
   auto view = node.sites.table.view.get();
   for (auto& x : view->sites) {
     auto site = "the site " + x.name;
-    if (age_of_site(*view, x, node.clock.steady()).state == "stale")
+    if (x.age.freshness() == site_freshness::stale)
       all.push_back({"site-stale", true, self,
                      site
                        + (x.age.is_loaded()
@@ -32,6 +34,14 @@ void check_followed(std::vector<problem>& all, const node_context& node, const s
     if (x.lacks_services || node.sites.table.totals_of(x.name).too_many > 0)
       all.push_back({"site-limit", true, self, "some lists of " + site + " exceed a limit",
                      "follow fewer services, or raise the limit that the log names"});
+    if (auto count = std::ranges::count_if(services_left_without(node, x.name),
+                                           [&](auto& one) { return has_callers(node, *one); }))
+      all.push_back({"site-left-out", true, self,
+                     "the callers of " + std::to_string(count)
+                       + (count == 1 ? " service" : " services") + " get no instance, and those of "
+                       + site + " are left out",
+                     "nacre sites check " + x.name
+                       + " names the services. Usually, --networks lacks their addresses"});
   }
   for (auto& [name, x] : view->settings->evacuations) {
     bool is_here = name == this_site;
@@ -53,7 +63,7 @@ void check_mirrors(std::vector<problem>& all, const node_context& node, const st
     if (auto status = copies->groups.find(group);
         status != copies->groups.end() && status->second.has_other_store)
       ++replaced[x.home];
-    else if (age_of_mirror(*copies, group, node.clock.steady()).state == "stale")
+    else if (age_of_mirror(*copies, group, node.clock.steady()).state == site_freshness::stale)
       ++stale[x.home];
     else if (x.stage != mirror_stage::complete)
       ++loading[x.home];

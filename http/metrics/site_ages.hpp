@@ -13,10 +13,15 @@ struct copy_age {
   /// That of the site, or `namespace/group`.
   std::string name;
   milliseconds age{};
-  /// `current`, `evacuated`, `loading` or `stale`.
-  std::string state;
+  site_freshness state = site_freshness::loading;
   /// Empty if there is none.
   std::string problem{};
+  bool is_evacuated = false;
+
+  /// `state`, or `evacuated` instead of `current`.
+  std::string_view state_text() const;
+  /// The reverse.
+  void read_state(std::string_view text);
 };
 
 copy_age age_of_site(const site_view& view, const site_status& x, steady_time now);

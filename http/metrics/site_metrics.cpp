@@ -54,6 +54,9 @@ void add_site_metrics(metric_families& out, const node_context& node) {
   out.push_back(
     gauges("nacre_site_age_seconds", "Age of this node's lists of a followed site",
            by_site([&](auto& x) { return in_site_seconds(x.age.at(node.clock.steady())); })));
+  out.push_back(
+    gauges("nacre_site_stale", "1 while a followed site is stale on this node",
+           by_site([](auto& x) { return x.age.freshness() == site_freshness::stale; })));
   out.push_back(gauges("nacre_site_instances", "Instances of a followed site",
                        by_site([&](auto& x) { return table.totals_of(x.name).instances; })));
   out.push_back(gauges("nacre_site_left_out", "Instances of a followed site that callers never get",

@@ -31,7 +31,8 @@ std::vector<ranked_source> rank(std::vector<foreign_source>& sources,
       if (!std::binary_search(taken.begin(), taken.end(), source_address(one.ip, one.port)))
         x.instances.push_back(&one);
     x.source->counted = static_cast<std::uint32_t>(x.instances.size());
-    x.source->is_used = false;
+    x.source->listed = 0;
+    x.source->is_kept = false;
     if (&x == &all.back())
       break;
     for (auto* one : x.instances)
@@ -43,6 +44,48 @@ std::vector<ranked_source> rank(std::vector<foreign_source>& sources,
 
 bool is_preferred(const foreign_source& x) {
   return x.state == source_state::preferred || !sites::holds(sites::rule::avoid_stale_sites);
+}
+
+/// Counts each address once. @param own sorted by address
+std::uint32_t count_usable(std::vector<own_instance> own) {
+  std::erase_if(own, [](auto& x) { return !x.is_usable; });
+  auto same = [](auto& a, auto& b) { return a.address == b.address; };
+  return static_cast<std::uint32_t>(std::unique(own.begin(), own.end(), same) - own.begin());
+}
+
+/// The sources that callers would get if no site were evacuated.
+std::vector<ranked_source> without_evacuations(const source_choice& x,
+                                               std::vector<ranked_source> all) {
+  std::erase_if(all, [](auto& one) { return one.source->state == source_state::stale; });
+  std::sort(all.begin(), all.end(), [](auto& a, auto& b) { return a.source < b.source; });
+  auto total = x.own_usable;
+  for (auto& one : all)
+    total += one.source->counted;
+  auto end = all.begin();
+  for (auto taken = x.own_usable; end != all.end() && taken < x.min.needed_of(total); ++end)
+    taken += end->source->counted;
+  all.erase(end, all.end());
+  return all;
+}
+
+/// Keeps the clusters that evacuations would empty. They stay in the lists of all callers, because
+/// newer SDKs subscribe to all clusters, and choose among them by themselves.
+void keep_clusters(source_choice& x, const std::vector<own_instance>& own,
+                   const std::vector<ranked_source>& ranked) {
+  std::set<std::string_view> served;
+  for (auto* one : x.added)
+    served.insert(one->cluster_name);
+  for (auto& one : own)
+    if (one.is_usable && served.insert(one.cluster).second && x.hides_own)
+      x.kept_clusters.emplace_back(one.cluster);
+  std::sort(x.kept_clusters.begin(), x.kept_clusters.end());
+  for (auto& from : without_evacuations(x, ranked))
+    for (auto* one : from.instances)
+      if (!served.contains(one->cluster_name)) {
+        x.added.push_back(one);
+        ++from.source->listed;
+        from.source->is_kept = true;
+      }
 }
 
 std::span<const instance* const> added_by(const source_choice* x) {
@@ -57,15 +100,17 @@ std::string_view to_string(source_state x) {
                                       : "evacuated";
 }
 
-void choose_sources(source_choice& x, own_source own) {
-  std::sort(own.addresses.begin(), own.addresses.end());
-  own.addresses.erase(std::unique(own.addresses.begin(), own.addresses.end()), own.addresses.end());
+bool source_choice::hides(std::string_view cluster) const {
+  return hides_own && !std::binary_search(kept_clusters.begin(), kept_clusters.end(), cluster);
+}
+
+void choose_sources(source_choice& x, std::vector<own_instance> own) {
+  std::sort(own.begin(), own.end(), [](auto& a, auto& b) { return a.address < b.address; });
   std::vector<source_address> registered;
-  x.own_usable = 0;
-  for (auto& [address, usable] : own.addresses) {
-    registered.push_back(address);
-    x.own_usable += usable ? 1 : 0;
-  }
+  registered.reserve(own.size());
+  for (auto& one : own)
+    registered.push_back(one.address);
+  x.own_usable = count_usable(own);
   auto ranked = rank(x.sources, std::move(registered));
   auto taken = x.is_evacuated ? 0 : x.own_usable;
   x.preferred_usable = taken;
@@ -73,7 +118,7 @@ void choose_sources(source_choice& x, own_source own) {
     x.preferred_usable += is_preferred(one) ? one.counted : 0;
   x.added.clear();
   auto take = [&](const ranked_source& one) {
-    one.source->is_used = true;
+    one.source->listed = one.source->counted;
     taken += one.source->counted;
     x.added.insert(x.added.end(), one.instances.begin(), one.instances.end());
   };
@@ -85,7 +130,14 @@ void choose_sources(source_choice& x, own_source own) {
   if (needed > 0 && taken == 0 && x.own_usable == 0 && !ranked.empty()
       && sites::holds(sites::rule::fall_back))
     take(ranked.front());
-  x.hides_own = x.is_evacuated && own.lists_any && !x.added.empty();
+  x.hides_own = x.is_evacuated && !x.added.empty();
+  x.kept_clusters.clear();
+  auto is_evacuated = [](auto& one) { return one.state == source_state::evacuated; };
+  if ((x.is_evacuated || std::ranges::any_of(x.sources, is_evacuated))
+      && sites::holds(sites::rule::keep_clusters))
+    keep_clusters(x, own, ranked);
+  x.hides_own =
+    std::ranges::any_of(own, [&](auto& one) { return one.is_enabled && x.hides(one.cluster); });
   std::sort(x.added.begin(), x.added.end(), [](auto* a, auto* b) {
     return std::tie(a->ip, a->port, a->cluster_name.str())
            < std::tie(b->ip, b->port, b->cluster_name.str());
@@ -96,7 +148,7 @@ std::set<std::string> used_sites(const source_choice* x) {
   std::set<std::string> names;
   if (x)
     for (auto& one : x->sources)
-      if (one.is_used)
+      if (one.is_used())
         names.insert(one.list->site);
   return names;
 }

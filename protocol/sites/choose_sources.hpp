@@ -51,18 +51,24 @@ struct foreign_source {
   // Set by `choose_sources`:
   /// Its instances whose addresses no better source has.
   std::uint32_t counted = 0;
-  bool is_used = false;
+  /// Those of them that callers get.
+  std::uint32_t listed = 0;
+  /// They get these only because an evacuation would otherwise empty their clusters.
+  bool is_kept = false;
+
+  bool is_used() const { return listed > 0; }
 };
 
 /// An IP address and a port.
 using source_address = std::pair<std::string_view, std::uint16_t>;
 
-/// The instances that this site has for a service.
-struct own_source {
-  /// Whether its list contains any instance, also an unhealthy one.
-  bool lists_any = false;
-  /// All instances, and whether each is usable. Two connections may register the same one.
-  std::vector<std::pair<source_address, bool>> addresses{};
+/// An instance of this site. Two connections may register the same one.
+struct own_instance {
+  source_address address;
+  std::string_view cluster;
+  /// Lists contain it, even if it is unhealthy.
+  bool is_enabled = true;
+  bool is_usable = true;
 };
 
 /// The other sites of a service, and what callers get of them. Immutable once it is shared.
@@ -77,16 +83,21 @@ struct source_choice {
   std::uint32_t own_usable = 0;
   /// The usable instances of all preferred sources.
   std::uint32_t preferred_usable = 0;
-  /// Callers don't get the instances of this site, although it has some.
+  /// The evacuation of this site hides at least one of its instances.
   bool hides_own = false;
+  /// The clusters of this site that it doesn't hide, because callers get no other ones. Sorted.
+  std::vector<std::string> kept_clusters{};
   /// The instances from `sources` that callers get, sorted by address.
   std::vector<const instance*> added{};
+
+  /// Whether callers don't get this site's instances of a cluster.
+  bool hides(std::string_view cluster) const;
 };
 
 using source_choice_ptr = std::shared_ptr<const source_choice>;
 
 /// Fills in the results. They don't depend on earlier ones, so nodes with the same data agree.
-void choose_sources(source_choice& x, own_source own);
+void choose_sources(source_choice& x, std::vector<own_instance> own);
 
 /// The names of the sites whose instances callers get. @param x may be null
 std::set<std::string> used_sites(const source_choice* x);

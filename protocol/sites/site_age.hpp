@@ -1,5 +1,8 @@
 #pragma once
 
+#include <cstdint>
+#include <string_view>
+
 #include "protocol/time.hpp"
 
 namespace nacre {
@@ -9,52 +12,52 @@ inline constexpr milliseconds stale_age{20'000};
 /// Why a site is that old although no request to it has failed.
 inline constexpr auto no_answer_in_time = "no complete answer has arrived in time";
 
-/// How old the lists of a site are, by the follower's own clock. This one number covers a dead
-/// site, a cut, a slow link and a wrong password. Pure.
+/// The state of a copy: the lists of a site, or a mirror.
+enum class site_freshness : std::uint8_t { loading, current, stale };
+
+std::string_view to_string(site_freshness x);
+
+/// How old the lists of a site are, by the follower's own clock, and whether they can be trusted.
+/// That covers a dead site, a cut, a slow or flapping link, and a wrong password. Pure.
 class site_age {
 public:
-  /// A stale site is current again after this time without an age above `stale_age`, so that a
-  /// flapping link rarely changes lists.
+  /// Requests that fail for this long are an outage. A change of the server takes less.
+  static constexpr milliseconds outage_min{5'000};
+  /// This time without an outage or a high age ends staleness. Until then, outages add up.
   static constexpr milliseconds recovery{30'000};
 
   site_age() = default;
   /// Until the first load, the age counts from `now`.
   explicit site_age(steady_time now) : complete_at_(now) {}
 
+  void note_failure(steady_time asked_at);
+  /// The site has answered, perhaps only with a part of its lists.
+  void note_answer(steady_time now);
   /// The lists are those that the site had at `as_of`, or newer.
-  void note_complete(steady_time as_of, steady_time now) {
-    update(now);
-    complete_at_ = as_of;
-    if (!is_loaded_) {
-      is_loaded_ = true;
-      is_stale_ = false;
-    }
-    update(now);
-  }
-
+  /// @param keeps_old_lists some are from before a restart of the site, and are not confirmed yet
+  void note_complete(steady_time as_of, steady_time now, bool keeps_old_lists = false);
   /// The first load comes from a node for which the site is stale.
-  void note_stale() { is_stale_ = true; }
+  void note_stale(steady_time now);
 
-  void update(steady_time now) {
-    if (at(now) > stale_age) {
-      is_stale_ = true;
-      young_since_ = never;
-    } else if (is_stale_ && is_loaded_) {
-      young_since_ = young_since_ == never ? now : young_since_;
-      is_stale_ = now - young_since_ < recovery;
-    }
-  }
+  void update(steady_time now);
 
   milliseconds at(steady_time now) const { return now - complete_at_; }
+  /// Whether the first load is complete. A site can become stale before that.
   bool is_loaded() const { return is_loaded_; }
-  /// Also true until the first load is complete.
-  bool is_stale() const { return is_stale_; }
+  site_freshness freshness() const { return freshness_; }
 
 private:
+  /// The length of the present outage. 0 if there is none.
+  milliseconds outage(steady_time now) const;
+
   steady_time complete_at_{};
-  steady_time young_since_ = never;
+  steady_time failing_since_ = never;
+  /// The last time of an outage or a high age.
+  steady_time troubled_at_ = never;
+  /// The sum of the outages that have ended since the last recovery.
+  milliseconds earlier_outages_{0};
   bool is_loaded_ = false;
-  bool is_stale_ = true;
+  site_freshness freshness_ = site_freshness::loading;
 };
 
 } // namespace nacre

@@ -134,6 +134,21 @@ void simulated_sites::handle(std::size_t i, http_method method, const std::strin
     sink->post(*std::move(answer));
 }
 
+bool simulated_sites::is_down(std::size_t site) {
+  auto x = line.flaps_ms.find(site);
+  return x != line.flaps_ms.end()
+         && now_ms() % (x->second.first + x->second.second) < x->second.first;
+}
+
+site_response simulated_sites::end_poll(std::size_t from, std::size_t site, std::int64_t asked_ms,
+                                        site_response x) const {
+  if (on_poll)
+    on_poll(from, site, asked_ms, x.status == 200);
+  if (x.status != 200 && hides_failures)
+    return {"", 200, R"({"services":[],"store":"1","fresh":true,"more":false,"cursor":""})"};
+  return x;
+}
+
 void simulated_sites::send(std::size_t from, std::size_t to, const std::string& target,
                            const std::function<void(site_response)>& done) {
   constexpr std::int64_t silence_max_ms = 5'000;
@@ -142,8 +157,12 @@ void simulated_sites::send(std::size_t from, std::size_t to, const std::string& 
     to = members[site][pick(members[site].size())];
   // Empty once the response is on its way, or the time is over.
   auto waiting = std::make_shared<std::function<void(site_response)>>(done);
+  if (target.find("&match=") != target.npos)
+    *waiting = [=, this, asked_ms = now_ms()](site_response x) {
+      done(end_poll(from, site, asked_ms, std::move(x)));
+    };
   auto passes = [=, this] {
-    return !line.cuts.contains({from, site}) && !chance(line.loss_percent);
+    return !line.cuts.contains({from, site}) && !is_down(site) && !chance(line.loss_percent);
   };
   auto delay = [this] {
     return static_cast<std::int64_t>(pick(static_cast<std::size_t>(line.delay_max_ms) + 1));

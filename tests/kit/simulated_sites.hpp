@@ -54,7 +54,11 @@ public:
     bool is_balanced = false;
     /// A node, and the site that it can't reach.
     std::set<std::pair<std::size_t, std::size_t>> cuts{};
+    /// No request reaches these sites for the first span, and then all do for the second, in turn.
+    std::map<std::size_t, std::pair<std::int64_t, std::int64_t>> flaps_ms{};
   } line;
+  /// A follower takes each failed request for a site without services.
+  bool hides_failures = false;
 
   struct response {
     unsigned status = 0;
@@ -78,6 +82,9 @@ public:
   std::function<void(std::size_t node, const std::string& target, std::string& body)> on_answer;
   /// Such an answer has arrived at a node.
   std::function<void(std::size_t node, std::size_t from_site)> on_arrival;
+  /// A request for lists has ended, with or without status 200.
+  std::function<void(std::size_t node, std::size_t site, std::int64_t asked_ms, bool is_ok)>
+    on_poll;
   /// Called whenever all messages have been handled.
   std::function<void()> on_rest;
 
@@ -88,6 +95,9 @@ private:
   void prepare(std::size_t i);
   void send(std::size_t from, std::size_t to, const std::string& target,
             const std::function<void(site_response)>& done);
+  bool is_down(std::size_t site);
+  site_response end_poll(std::size_t from, std::size_t site, std::int64_t asked_ms,
+                         site_response x) const;
   void schedule(std::int64_t after_ms, std::function<void()> what);
   void run_events();
 

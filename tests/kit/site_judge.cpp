@@ -27,20 +27,54 @@ std::string list_for_callers(const service_view& view) {
   return text;
 }
 
-std::size_t own_instances_needed(const source_choice& x, std::size_t own) {
+/// @param worst the sources that count for a share
+std::size_t own_instances_needed(const source_choice& x, std::size_t own,
+                                 source_state worst = source_state::preferred) {
   if (!x.min.is_percent)
     return x.min.value;
   auto all = own;
   for (auto& one : x.sources)
-    all += one.state == source_state::preferred ? one.list->instances.size() : 0;
+    all += one.state <= worst ? one.list->instances.size() : 0;
   return std::max<std::size_t>(1, (all * x.min.value + 99) / 100);
+}
+
+/// The clusters with usable instances that callers would get if no site were evacuated.
+std::set<std::string> clusters_without_evacuations(const service_view& view,
+                                                   const source_choice& choice) {
+  std::set<std::string> all;
+  view.for_each_instance([&](const publication&, const instance& x) {
+    if (can_be_called(x))
+      all.insert(x.cluster_name.str());
+  });
+  auto taken = callable_ips(view).size();
+  auto needed = own_instances_needed(choice, taken, source_state::evacuated);
+  for (auto& source : choice.sources)
+    if (source.state != source_state::stale && taken < needed)
+      for (auto& x : source.list->instances) {
+        all.insert(x.cluster_name.str());
+        ++taken;
+      }
+  return all;
+}
+
+/// Whether callers get a foreign instance that S8 doesn't ask for.
+bool lists_spare_foreign_instance(const service_view& view, const source_choice& choice) {
+  auto needed = clusters_without_evacuations(view, choice);
+  for (auto& own : clusters_without_evacuations(view, {}))
+    needed.erase(own);
+  auto all = view.select_for_callers({}).instances;
+  return std::any_of(all.begin(), all.end(), [&](auto& x) {
+    return find_metadata(x.effective.metadata, site_metadata_key)
+           && !needed.contains(x.effective.cluster_name.str());
+  });
 }
 
 } // namespace
 
 site_judge::site_judge(simulated_sites& world, std::vector<std::string> services,
                        config_group group)
-  : world_(world),
+  : trust(world),
+    world_(world),
     services_(std::move(services)),
     group_(std::move(group)),
     seen_(world.nodes.size()) {
@@ -81,6 +115,7 @@ void site_judge::check_answer(std::size_t node, const std::string& target,
   json_document answer(body);
   for (auto& list : answer.root()["services"].elements()) {
     auto name = std::string(list["name"].string().value_or(""));
+    trust.note_named(site, name);
     auto view = context.naming.directory.find(simulated_cluster::key(name)->view());
     for (auto& x : list["instances"].elements()) {
       std::string ip(x["ip"].string().value_or(""));
@@ -103,8 +138,10 @@ void site_judge::check_node(std::size_t i) {
   for (auto& name : services_) {
     auto now = context.naming.directory.find({default_namespace, default_group, name});
     auto before = std::exchange(seen.views[name], now);
-    if (now && now != before)
+    if (now && now != before) {
       check_choice(i, *now);
+      check_clusters(i, *now);
+    }
     if (now && before)
       check_revision(i, *before, *now);
   }
@@ -123,6 +160,10 @@ void site_judge::check_held_lists(std::size_t i, const followed_site& site) {
   bool may_ask_neighbours = !seen.is_loaded && world_.members[world_.site_of[i]].size() > 1;
   if (rows != seen.rows && !seen.has_new_answer && !is_commanded && !may_ask_neighbours)
     complain("S3", "node " + std::to_string(i) + " has changed its lists of " + site.name);
+  if (is_commanded)
+    trust.forget_requests(i);
+  if (auto broken = trust.check(i, *table.view.get()->find(site.name)); !broken.empty())
+    complain(broken, "node " + std::to_string(i) + " trusts " + site.name);
   seen.rows = std::move(rows);
   seen.is_loaded = table.view.get()->find(site.name)->age.is_loaded();
   seen.has_new_answer = false;
@@ -141,7 +182,7 @@ void site_judge::check_choice(std::size_t i, const service_view& view) {
   auto where = "node " + std::to_string(i) + " lists " + list_for_callers(view);
   auto choice = view.foreign ? *view.foreign : source_choice();
   if (!choice.is_evacuated && own >= own_instances_needed(choice, own)
-      && listed_sites.size() > listed_sites.count(""))
+      && lists_spare_foreign_instance(view, choice))
     complain("S4", where);
   bool any_has_one = own > 0;
   for (auto& x : choice.sources) {
@@ -152,6 +193,16 @@ void site_judge::check_choice(std::size_t i, const service_view& view) {
   }
   if (choice.min.value > 0 && any_has_one && listed_sites.empty())
     complain("S5", where);
+}
+
+void site_judge::check_clusters(std::size_t i, const service_view& view) {
+  if (!view.foreign)
+    return;
+  for (auto& name : clusters_without_evacuations(view, *view.foreign)) {
+    auto all = view.select_for_callers({name}).instances;
+    if (std::none_of(all.begin(), all.end(), [](auto& x) { return can_be_called(x.effective); }))
+      complain("S8", "node " + std::to_string(i) + " lists nothing in the cluster " + name);
+  }
 }
 
 /// Subscribers get a push for each revision.

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/kit/simulated_sites.hpp"
+#include "tests/kit/site_trust_judge.hpp"
 
 namespace nacre::test {
 
@@ -24,6 +24,7 @@ public:
 
   /// The first complaint for each broken invariant.
   std::map<std::string, std::string> complaints;
+  site_trust_judge trust;
 
 private:
   struct held_lists {
@@ -59,6 +60,7 @@ private:
   void check_node(std::size_t i);
   void check_held_lists(std::size_t i, const followed_site& site);
   void check_choice(std::size_t i, const service_view& view);
+  void check_clusters(std::size_t i, const service_view& view);
   void check_revision(std::size_t i, const service_view& before, const service_view& now);
   void check_configs(std::size_t i);
   void check_new_version(std::size_t i, const config_entry& x, bool stayed_a_mirror);

@@ -75,6 +75,7 @@ private:
         instance what;
         what.ip = ip_at(site, i, i == 7);
         what.port = 80;
+        what.cluster_name = chance(50) ? "all" : name_of(chance(80) ? site : pick(3));
         providers_.push_back({site, services[pick(services.size())], what, chance(60)});
       }
     }
@@ -174,7 +175,7 @@ private:
   void add_fault() {
     auto i = pick(nodes.size());
     auto site = pick(members.size());
-    auto kind = pick(12);
+    auto kind = pick(13);
     note("fault ", kind, " with node ", i, " or site ", site);
     switch (kind) {
       case 0:
@@ -209,10 +210,29 @@ private:
         if (chance(30))
           line = {};
         return;
+      case 11:
+        return disturb_site(site);
       default:
         if (chance(30))
           moves_.start_command();
     }
+  }
+
+  /// Its line flaps, or it loses its providers and its nodes. Other faults start the nodes again.
+  void disturb_site(std::size_t site) {
+    auto around = [this](std::int64_t ms) { return ms + static_cast<std::int64_t>(pick(4'000)); };
+    if (chance(30))
+      line.flaps_ms[site] = {around(6'000), around(3'000)};
+    if (!chance(25))
+      return;
+    note("site ", site, " is lost");
+    node_options.push.warm_up = 40s; // outlasts the recovery of a stale site
+    for (auto& x : providers_)
+      x.is_alive = x.is_alive && x.site != site;
+    for (auto i : members[site])
+      if (up(i))
+        crash(i);
+    judge_.trust.note_lost_site(site);
   }
 
   void start_missing_nodes() {
@@ -233,6 +253,8 @@ private:
     note("kill ", chosen.kind, ' ', chosen.key, " of ", i);
     if (chosen.kind == "service")
       judge_.note_killed_actor(i);
+    if (chosen.kind == "site-follower")
+      judge_.trust.forget_requests(i);
     caf::anon_send_exit(chosen.actor, caf::exit_reason::kill);
   }
 
@@ -348,10 +370,11 @@ TEST_CASE("simulation: each invariant of joined sites fails if the code breaks a
   };
   using enum sites::rule;
   const mutation all[] = {
-    {export_only_usable, "S1"},    {drop_unnamed_lists, "S2"}, {keep_lists_after_failures, "S3"},
-    {stop_at_min, "S4"},           {fall_back, "S5"},          {avoid_stale_sites, "S6"},
-    {push_only_differences, "S7"}, {read_linearizably, "C1"},  {refuse_writes_to_mirrors, "C2"},
-    {copy_removals, "C3"},         {keep_own_changes, "C4"}};
+    {export_only_usable, "S1"}, {drop_unnamed_lists, "S2"},       {keep_clusters, "S8"},
+    {add_up_outages, "S9"},     {distrust_old_lists, "S10"},      {stop_at_min, "S4"},
+    {fall_back, "S5"},          {avoid_stale_sites, "S6"},        {push_only_differences, "S7"},
+    {read_linearizably, "C1"},  {refuse_writes_to_mirrors, "C2"}, {copy_removals, "C3"},
+    {keep_own_changes, "C4"}};
   for (auto& x : all) {
     constexpr std::uint64_t seeds_max = 200;
     broken_site_rule fault(x.broken);
@@ -360,6 +383,15 @@ TEST_CASE("simulation: each invariant of joined sites fails if the code breaks a
       ++seed;
     CHECK_MESSAGE(seed <= seeds_max, x.invariant, " still holds");
   }
+}
+
+TEST_CASE("simulation: S3 of joined sites fails if a failure is taken for an empty answer") {
+  auto fails = [](std::uint64_t seed) {
+    simulation x(seed);
+    x.hides_failures = true;
+    return x.play().contains("S3");
+  };
+  CHECK((fails(1) || fails(2) || fails(3)));
 }
 #endif
 

@@ -66,6 +66,7 @@ export interface ServiceSites {
   /** `min` as a number of instances. */
   needed: number;
   hidesOwnInstances: boolean;
+  keptClusters?: string[];
   others: {
     name: string;
     state: StateOfSite;

@@ -14,7 +14,9 @@ export const UsedSites = ({ of: sites }: { of: ServiceSites }) => (
     {sites.hidesOwnInstances && (
       <>
         <span class="warns strong">
-          {t("This site is evacuated, so consumers don't get its instances.")}
+          {sites.keptClusters?.length
+            ? t("This site is evacuated, so consumers only get its clusters that other sites lack.")
+            : t("This site is evacuated, so consumers don't get its instances.")}
         </span>{" "}
       </>
     )}
@@ -24,7 +26,9 @@ export const UsedSites = ({ of: sites }: { of: ServiceSites }) => (
         <span key={x.name}>
           {phrase(
             "Consumers get {0} from {1}.",
-            <span class="works strong">{plural(x.usable, "instance")}</span>,
+            <span class="works strong">
+              {plural(x.instances.filter(one => one.used).length, "instance")}
+            </span>,
             x.name,
           )}{" "}
         </span>

@@ -33,6 +33,8 @@ export const sites: Readonly<Record<string, string>> = {
   Evacuated: "已撤离",
   "Loading|site": "加载中",
   Stale: "已过期",
+  "This site is evacuated, so consumers only get its clusters that other sites lack.":
+    "本站点已撤离，消费者只会获取其他站点没有的集群。",
   "This site is evacuated, so consumers don't get its instances.":
     "本站点已撤离，消费者不会获取其实例。",
   "Consumers get {0} from {1}.": "消费者获取 {1} 的 {0}。",

@@ -2,36 +2,43 @@
 
 #include <doctest/doctest.h>
 
-#include "protocol/sites/site_age.hpp"
-#include "tests/kit/times.hpp"
-
 TEST_SUITE_BEGIN("choose sources");
 
 using namespace nacre;
-using namespace nacre::test;
 
 namespace {
 
-/// Each letter is the address of an instance.
+/// A digit is its own cluster.
+std::string_view cluster_of_address(std::string_view x) {
+  return x[0] >= '0' && x[0] <= '9' ? x : default_cluster;
+}
+
+/// Each letter or digit is the address of an instance.
 foreign_source source(std::string_view addresses, source_state state = source_state::preferred) {
   foreign_list list{shared_text("site")};
   for (auto letter : addresses) {
     list.instances.emplace_back().ip = std::string(1, letter);
     list.instances.back().port = 80;
+    list.instances.back().cluster_name = cluster_of_address({&letter, 1});
   }
   return {std::make_shared<const foreign_list>(std::move(list)), state};
 }
 
 /// @param own capital letters are not usable
-/// @returns the foreign addresses that callers get, after a `-` if they don't get the own ones
+/// @returns the foreign addresses that callers get, after a `-` if they don't get all own ones, and
+/// after the own clusters that are kept
 std::string chosen(std::string_view min, std::string_view own, std::vector<foreign_source> sources,
                    bool is_evacuated = false) {
   source_choice x{std::move(sources), min_rule::parse(min).value_or(min_rule()), is_evacuated};
-  own_source here{!own.empty()};
-  for (std::size_t i = 0; i < own.size(); ++i)
-    here.addresses.push_back({{own.substr(i, 1), 80}, own[i] >= 'a'});
+  std::vector<own_instance> here;
+  for (std::size_t i = 0; i < own.size(); ++i) {
+    auto ip = own.substr(i, 1);
+    here.push_back({{ip, 80}, cluster_of_address(ip), true, own[i] < 'A' || own[i] > 'Z'});
+  }
   choose_sources(x, here);
   std::string text = x.hides_own ? "-" : "";
+  for (auto& name : x.kept_clusters)
+    text += '(' + name + ')';
   for (auto* one : x.added)
     text += one->ip.str();
   return text;
@@ -68,6 +75,21 @@ TEST_CASE("an evacuated site uses its own instances only without a preferred oth
   CHECK(chosen("1", "a", {source("e", source_state::evacuated)}, true).empty());
 }
 
+TEST_CASE("an evacuation leaves the clusters that callers get from no other site") {
+  CHECK(chosen("1", "1", {source("2")}, true) == "(1)2");
+  CHECK(chosen("1", "a1", {source("m")}, true) == "-(1)m");
+  auto evacuated = source("e1", source_state::evacuated);
+  CHECK(chosen("1", "", {evacuated, source("m")}) == "1m");
+  CHECK(chosen("100%", "a", {evacuated}) == "1");
+}
+
+TEST_CASE("an evacuation adds no cluster that callers didn't get before") {
+  auto evacuated = source("e1", source_state::evacuated);
+  CHECK(chosen("1", "a", {evacuated}).empty());
+  CHECK(chosen("1", "", {source("m"), evacuated}) == "m");
+  CHECK(chosen("100%", "a", {source("1", source_state::stale), source("m")}, true) == "-m");
+}
+
 TEST_CASE("an address is listed once, and its own site decides about it") {
   CHECK(chosen("1", "A", {source("A")}).empty());
   CHECK(chosen("100%", "a", {source("am"), source("mx")}) == "mx");
@@ -78,21 +100,6 @@ TEST_CASE("min is a number or a share") {
     CHECK(min_rule::parse(text).value_or(min_rule()).text() == text);
   for (auto text : {"", "%", "-1", "1.5", "101%", "3 %", "99999999999"})
     CHECK_FALSE(min_rule::parse(text));
-}
-
-TEST_CASE("a stale site is current again after 30 s without a high age") {
-  site_age x(at(0));
-  CHECK(x.is_stale());
-  x.note_complete(at(1'000), at(1'100));
-  x.update(at(21'000));
-  CHECK_FALSE(x.is_stale());
-  x.update(at(21'001));
-  for (std::int64_t now = 30'000; now < 60'000; now += 10'000) {
-    x.note_complete(at(now), at(now));
-    CHECK(x.is_stale());
-  }
-  x.update(at(60'000));
-  CHECK_FALSE(x.is_stale());
 }
 
 TEST_SUITE_END();
