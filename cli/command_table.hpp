@@ -27,6 +27,7 @@ void add_service_commands(command_table& table);
 void add_site_control_commands(command_table& table);
 void add_site_home_command(command_table& table);
 void add_site_list_command(command_table& table);
+void add_site_check_command(command_table& table);
 void add_site_setup_commands(command_table& table);
 void add_status_command(command_table& table);
 void add_tool_commands(command_table& table);

@@ -49,6 +49,7 @@ command_table all_commands(void (*add_more)(command_table&)) {
                    add_site_setup_commands,
                    add_site_control_commands,
                    add_site_home_command,
+                   add_site_check_command,
                    add_audit_command,
                    add_context_commands,
                    add_tool_commands,

@@ -15,6 +15,7 @@
 #include "config/visible_text.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/sites/site_state.hpp"
+#include "protocol/sites/standby_users.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
@@ -51,6 +52,7 @@ void allow_site(call& c) {
   std::vector resources = {place + ":naming/*"};
   if (c.has("--configs"))
     resources.push_back(place + ":config/*");
+  resources.emplace_back(standby_feed_path);
   auto known = is_new ? std::vector<std::string>() : permissions_of_role(c.node(), user);
   for (auto& x : resources)
     if (std::erase(known, x + " r") == 0)

@@ -6,9 +6,11 @@
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
+#include "http/api/standby_feed.hpp"
 #include "net/gzip.hpp"
 #include "protocol/sites/config_feed.hpp"
 #include "protocol/sites/move_evidence.hpp"
+#include "protocol/sites/standby_users.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -67,6 +69,12 @@ std::optional<reply> feed_services(http_call& c) {
   if (!is_up_to_date(node, cursor))
     c.continue_in(c.env.answer_site);
   return feed_reply(c, feed_page(node, patterns, cursor));
+}
+
+std::optional<reply> feed_standby(http_call& c) {
+  require_complete_node(c);
+  c.continue_in(c.env.answer_site);
+  return feed_reply(c, standby_page(c));
 }
 
 // --- configurations ---
@@ -185,6 +193,9 @@ std::vector<api_call> site_feed_calls() {
     {get, service_feed_path, main_api, feed_services, own, permitted,
      "The lists of usable instances that have changed since the cursor",
      call_details{.basic_login = true, .parameters = "match, cursor"}},
+    {get, standby_feed_path, main_api, feed_standby, own, needs_resource(standby_feed_path),
+     "The users and groups of namespaces, for the check of a standby",
+     call_details{.basic_login = true, .parameters = "namespace, store"}},
     {get, config_feed_path, main_api, feed_listings, own, permitted,
      "The data ids of groups, each with a hash of its version",
      call_details{.basic_login = true, .parameters = "group, consistency"}},

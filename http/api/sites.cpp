@@ -8,6 +8,7 @@
 #include "http/api/service_sites.hpp"
 #include "http/api/site_list.hpp"
 #include "http/api/site_previews.hpp"
+#include "http/api/standby_check.hpp"
 #include "protocol/bridge/server_url.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
@@ -299,6 +300,8 @@ std::vector<api_call> site_calls() {
      "Stops following a site, and drops its lists", only_name},
     {post, "/nacre/admin/sites/preview", main_api, show_site_preview, own, needs_admin,
      "What this site would get of another one. Changes nothing", settings},
+    {get, standby_check_path, main_api, check_standby, own, needs_admin,
+     "What would go wrong if this site took over from a followed one", only_name},
     {post, "/nacre/admin/sites/min", main_api, set_min, own, needs_admin,
      "Sets below how many instances callers also get other sites",
      call_details{.parameters = "min, namespaceId, service, groupName"}},

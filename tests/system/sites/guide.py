@@ -7,10 +7,11 @@ from tests.harness.checks import Failed, eventually
 from tests.harness.program import ROOT
 from tests.system.guides.guides_test import blocks_of, matches
 from tests.system.sites.site import RECOVERY_S, Site
+from tests.system.sites.standby import common_key
 
 NETWORKS = {"east": "10.1", "west": "10.2"}
 # They depend on what has arrived, so they are repeated until the output is right.
-REPEATABLE = re.compile(r"nacre (sites$|why|status|instances|configs get)")
+REPEATABLE = re.compile(r"nacre (sites$|sites check|why|status|instances|configs get)")
 
 
 def commands_of(section):
@@ -21,7 +22,8 @@ def commands_of(section):
 
 class Reader:
     def __init__(self, run):
-        self.sites = {x: Site(run, x) for x in ("east", "west", "branch")}
+        key = common_key()
+        self.sites = {x: Site(run, x, settings=[key]) for x in ("east", "west", "branch")}
         self.folder = run.new_folder("reader")
         (self.folder / "nacre").symlink_to(run.nacre)
         for x in self.sites.values():

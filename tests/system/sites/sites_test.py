@@ -2,12 +2,13 @@
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main, require
-from tests.system.sites import configs, guide, services
+from tests.system.sites import callers, configs, guide, services, standby
 
 
 def test(run):
     require("openssl")
-    run_cases(cases_of(guide, services, configs, names=run.options.names), lambda case: case(run), at_a_time=4)
+    cases = cases_of(guide, services, callers, standby, configs, names=run.options.names)
+    run_cases(cases, lambda case: case(run), at_a_time=4)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,184 @@
+"""`nacre sites check`, and the switch-over that it promises."""
+
+import base64
+import http.server
+import json
+import secrets
+import threading
+import time
+
+from tests.harness.checks import check, check_equal, wait_for
+from tests.system.sites.callers import register
+from tests.system.sites.services import FOLLOW_PROD, check_text, joined
+from tests.system.sites.site import INSTANCE, PASSWORD, Site
+
+FEED = "/nacre/sites/standby"
+BOTH_NETWORKS = "10.2.0.0/16,10.1.0.0/16"
+
+
+def common_key():
+    return f"nacos.core.auth.plugin.nacos.token.secret.key={base64.b64encode(secrets.token_bytes(32)).decode()}"
+
+
+def findings(site, *words):
+    """The items of each finding. Also checks the exit status."""
+    done = site.attempt("sites", "check", *words, "-o", "json")
+    check(done.stdout, done.stderr)
+    found = {}
+    for x in (x for one in json.loads(done.stdout)["sites"] for x in one["findings"]):
+        check(x["remedy"], f"{x['name']} has no remedy")
+        found.setdefault(x["name"], []).extend(x["items"])
+    check_equal(done.returncode, 10 if found else 0, f"the exit status with {found}")
+    return found
+
+
+def add_user(site, name, *permissions):
+    site.type("users", "add", name, typed=PASSWORD)
+    for x in permissions:
+        site.type("users", "allow", name, *x.split())
+
+
+def request_as(site, login, method, path, **parameters):
+    node = site.nodes[0]
+    token, node.token = node.token, ""
+    try:
+        return node.request(method, path, login, **parameters)
+    finally:
+        node.token = token
+
+
+def basic(user, password):
+    return {"Authorization": "Basic " + base64.b64encode(f"{user}:{password}".encode()).decode()}
+
+
+def test_each_remedy_ends_its_finding_and_then_tokens_work_at_the_standby(run):
+    east, west = joined(run, is_secure=True)
+    add_user(east, "shop", "prod:*:naming/* rw", "prod:G:config/* r")
+    add_user(east, "payroll", "hr:*:* rw")
+    east.type("sites", "allow", "branch", "-n", "prod")
+    register(east, "pay", "10.1.0.1", clusterName="SH")
+    register(west, "pay", "10.2.0.1", clusterName="BJ")
+    east.register("billing", "10.1.0.2")
+    for group in ("G", "dubbo", "mapping", "0123456789abcdef" * 2):
+        east.publish("a", "1", group=group)
+    west.follow(east, *FOLLOW_PROD)
+    west.await_state("east", "current")
+    wanted = {"tokens": [], "users": ["shop"], "networks": [], "groups": ["prod/G"],
+              "clusters": ["prod/pay (BJ here, SH at east)"]}
+    check_equal(findings(west, "east"), wanted, "the findings")
+    check_equal(sorted(west.type("sites", "check", "-o", "name", status=10).split()), sorted(wanted), "their names")
+    check_text(west.type("sites", "check", status=10), "remedy: set the same nacos.core.auth.plugin.nacos.token.secret")
+
+    key = common_key()
+    for site in (east, west):
+        site.settings.append(key)
+        site.restart(site.nodes[0])
+        site.nodes[0].token = ""
+        site.nodes[0].token = site.log_in(site.nodes[0], "nacos", PASSWORD)
+        site.use_node(0)
+    register(east, "pay", "10.1.0.1", clusterName="SH")
+    register(west, "pay", "10.2.0.1", clusterName="SH")
+    east.register("billing", "10.1.0.2")
+    add_user(west, "shop", "prod:*:* r")
+    created = time.time()
+    west.type("sites", "home", "east", "-n", "prod", "-g", "G", "--yes")
+    east.follow(west, "--services", "prod/pay", "--networks", "10.2.0.0/16")
+    wanted = {"permissions": ["shop 'prod:*:naming/*' rw"], "networks": ["10.1.0.1", "10.1.0.2"],
+              "services": ["prod/billing"]}
+    wait_for(lambda: findings(west) == wanted, f"the findings are {wanted}")
+    check_text(west.type("sites", "check", status=10), f"at east, run nacre sites add west --networks {BOTH_NETWORKS}")
+    east.type("sites", "add", "west", "--services", "prod", "--networks", BOTH_NETWORKS)
+    west.type("users", "allow", "shop", "*:*:naming/*", "w")
+    check_text(west.type("sites", "check", "east"), "This site can take over from east.")
+
+    wait_for(lambda: time.time() > created + 1, "the user is older than new tokens")
+    login = {"accessToken": east.log_in(east.nodes[0], "shop", PASSWORD)}
+    check_equal(request_as(west, login, "POST", INSTANCE, serviceName="moved", namespaceId="prod", ip="10.1.0.9", port=1),
+                (200, "ok"), "a registration with a token of east")
+    east.await_ips("moved", "10.1.0.9")
+
+
+def test_a_follower_learns_only_what_the_check_needs(run):
+    east = Site(run, "east")
+    east.start()
+    add_user(east, "shop", "prod:G:* rw", "prod:secret-group:* rw", "secret-space:*:* rw")
+    add_user(east, "secret-user", "secret-space:*:* rw")
+    for group in ("G", "secret-group"):
+        east.publish("a", "1", group=group)
+    follower = basic("site-west", east.attempt("sites", "allow", "west", "-n", "prod", "-g", "G", "--configs").stdout.strip())
+    status, text = request_as(east, follower, "GET", FEED, namespace="prod")
+    check(status == 200 and "secret" not in text and "$2" not in text, f"the answer: {text}")
+    answer = json.loads(text)
+    check_equal([x["name"] for x in answer["users"]], ["nacos", "shop"], "the users")
+    check_equal(answer["namespaces"], [{"id": "prod", "readsAllGroups": False, "groups": [{"name": "G", "isHome": True}]}],
+                "the groups")
+    status, text = request_as(east, {"accessToken": answer["token"]}, "GET", FEED)
+    check(status == 403 and "token expired" in text, f"a login with the sample token: {text}")
+    check_equal(request_as(east, follower, "GET", FEED, namespace="secret-space")[0], 403, "another namespace")
+    check_equal(request_as(east, basic("shop", PASSWORD), "GET", FEED, namespace="prod")[0], 403, "an application")
+
+
+def test_what_cannot_be_checked_is_a_finding(run):
+    key = common_key()
+    east, west = (Site(run, x, settings=[key]) for x in ("east", "west"))
+    east.start()
+    west.start()
+    check_text(west.type("sites", "check", status=10), "follows no other one")
+    check_text(west.type("sites", "check", "east", status=3), "there is no site 'east'")
+    west.follow(east, *FOLLOW_PROD)
+    east.follow(west, "--services", "prod", "--networks", "10.2.0.0/16")
+    wait_for(lambda: findings(west) == {"networks": ["10.1.0.0/16"]}, "networks are compared without instances")
+    east.type("sites", "add", "west", "--networks", BOTH_NETWORKS)
+    check_equal(findings(west), {}, "the findings")
+    east.type("users", "forbid", "site-west", "prod:*:config/*", "r")
+    check_equal(findings(west), {"unchecked": ["prod"]}, "the findings without a permission for configurations")
+    east.type("users", "forbid", "site-west", FEED, "r")
+    check_text(findings(west)["unchecked"][0], "site-west has no permission there")
+    east.type("sites", "allow", "west", "-n", "prod", "--configs")
+    check_equal(findings(west), {}, "the findings after the remedy")
+    east.kill()
+    check_equal(list(findings(west)), ["unchecked"], "the findings without an answer")
+
+
+def test_the_verdict_covers_each_node_of_the_standby(run):
+    key = common_key()
+    east, west = Site(run, "east", settings=[key]), Site(run, "west", [None] * 3, settings=[key])
+    east.start()
+    west.start()
+    west.follow(east, *FOLLOW_PROD)
+    east.follow(west, "--services", "prod", "--networks", BOTH_NETWORKS)
+    wait_for(lambda: not findings(west), "all nodes are ready")
+    last = west.nodes[2]
+    west.settings.remove(key)
+    west.restart(last)
+    wait_for(lambda: findings(west) == {"nodes": [f"{last.address}: it has findings of its own"]}, "the other key is found")
+    last.kill()
+    check_text(findings(west)["nodes"][0], last.address)
+
+
+class OlderSite(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_error(404)
+
+    def log_message(self, *_):
+        pass
+
+
+def test_a_site_without_the_check_is_a_finding(run):
+    west = Site(run, "west", is_secure=False)
+    west.start()
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), OlderSite) as east:
+        threading.Thread(target=east.serve_forever, daemon=True).start()
+        west.type("sites", "add", "east", f"127.0.0.1:{east.server_port}", *FOLLOW_PROD, "--force")
+        check_text(findings(west)["unchecked"][0], "it lacks this check")
+        east.shutdown()
+
+
+def test_a_standby_with_logins_cannot_take_over_from_a_site_without(run):
+    east, west = Site(run, "east", is_secure=False), Site(run, "west")
+    east.start()
+    west.start()
+    west.follow(east, *FOLLOW_PROD)
+    east.follow(west, "--services", "prod", "--networks", "any")
+    wait_for(lambda: findings(west) == {"tokens": []}, "only the logins are found")
+    wait_for(lambda: list(findings(east)) == ["networks"], "logins don't matter at a standby without them")
