@@ -56,7 +56,7 @@ TEST_CASE("a stale site is current again with the first answer after 30 s withou
   CHECK(x.state() == "current");
   x.fails(1);
   x.answers(30);
-  x.fails(4);
+  x.fails(3);
   CHECK(x.state() == "stale");
   x.answers(1);
   CHECK(x.state() == "current");
