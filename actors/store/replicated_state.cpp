@@ -95,6 +95,15 @@ std::shared_ptr<access_state> load_access(wire::frame_reader& in, std::uint8_t w
   return access;
 }
 
+std::shared_ptr<bridge_state> load_bridges(wire::frame_reader& in, std::uint8_t written_as) {
+  auto x = std::make_shared<bridge_state>();
+  if (written_as >= snapshot_format::bridges)
+    in(*x);
+  if (written_as >= snapshot_format::moves)
+    in(x->progress);
+  return x;
+}
+
 std::shared_ptr<const review_state> load_reviews(wire::frame_reader& in, bool has_accounts) {
   auto x = std::make_shared<review_state>();
   std::uint32_t count = 0;
@@ -519,7 +528,7 @@ bool replicated_state::has_override_terms() const {
 }
 
 std::uint8_t replicated_state::format() const {
-  if (mirrors_->has_moves())
+  if (!bridges_->progress.empty() || mirrors_->has_moves())
     return snapshot_format::moves;
   if (!sites_->empty()) // there are no mirrors without sites
     return snapshot_format::sites;
@@ -557,6 +566,8 @@ std::string replicated_state::save() const {
   }
   if (written_as >= snapshot_format::bridges)
     out(*bridges_);
+  if (written_as >= snapshot_format::moves)
+    out(bridges_->progress);
   if (written_as >= snapshot_format::reviews) {
     out(reviews_->policies, reviews_->last_id);
     count(reviews_->drafts);
@@ -611,8 +622,7 @@ replicated_state replicated_state::load(std::string_view bytes) {
   x.access_ = load_access(in, written_as);
   if (written_as >= snapshot_format::configs)
     x.configs_ = load_configs(in);
-  if (written_as >= snapshot_format::bridges)
-    x.bridges_ = read_shared<bridge_state>(in);
+  x.bridges_ = load_bridges(in, written_as);
   if (written_as >= snapshot_format::reviews)
     x.reviews_ = load_reviews(in, written_as >= snapshot_format::accounts);
   if (written_as >= snapshot_format::sites) {

@@ -1,5 +1,15 @@
 #include "protocol/bridge/bridge_state.hpp"
 
+namespace nacre {
+
+const bridge_progress& bridge_state::progress_of(std::string_view link) const {
+  static const bridge_progress none;
+  auto found = progress.find(link);
+  return found == progress.end() ? none : found->second;
+}
+
+} // namespace nacre
+
 namespace nacre::bridges {
 
 namespace {
@@ -24,6 +34,7 @@ complaint run(bridge_state& state, const remove_link& x) {
   if (state.links.erase(x.name) == 0)
     return no_link(x.name);
   state.synced.erase(x.name);
+  state.progress.erase(x.name);
   if (state.links.empty())
     state = {}; // so that earlier releases can read the store again
   return std::nullopt;
@@ -46,6 +57,20 @@ complaint run(bridge_state& state, const note_synced& x) {
       synced.erase(key);
     else
       synced[key] = md5;
+  return std::nullopt;
+}
+
+complaint run(bridge_state& state, const note_finished& x) {
+  if (!state.links.contains(x.link))
+    return no_link(x.link);
+  state.progress[x.link].is_finished = true;
+  return std::nullopt;
+}
+
+complaint run(bridge_state& state, const note_users& x) {
+  if (!state.links.contains(x.link))
+    return no_link(x.link);
+  state.progress[x.link].users = x.users;
   return std::nullopt;
 }
 

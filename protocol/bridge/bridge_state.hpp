@@ -1,8 +1,10 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <variant>
 #include <vector>
@@ -39,6 +41,18 @@ struct bridge_link {
 /// The configurations of a link that were equal on both sides, with their md5 at that time.
 using synced_configs = std::map<config_key, std::string>;
 
+/// Digests of the users, passwords, roles and permissions that both sides have had, sorted.
+using synced_users = std::vector<std::uint64_t>;
+
+/// How far the move from one Nacos cluster has come.
+struct bridge_progress {
+  /// Nacos may be stopped or cleared, so its removals of configurations no longer follow.
+  bool is_finished = false;
+  synced_users users;
+
+  auto fields() { return std::tie(is_finished, users); }
+};
+
 struct bridge_state {
   /// Distinguishes what this cluster publishes in Nacos from the copies of other nacre clusters.
   /// Chosen with the first link.
@@ -46,10 +60,17 @@ struct bridge_state {
   std::map<std::string, bridge_link, std::less<>> links;
   /// By the name of the link.
   std::map<std::string, synced_configs, std::less<>> synced;
+  /// By the name of the link. Snapshots contain it separately.
+  std::map<std::string, bridge_progress, std::less<>> progress;
 
   auto fields() { return std::tie(mark, links, synced); }
   bool empty() const { return links.empty(); }
+
+  const bridge_progress& progress_of(std::string_view link) const;
 };
+
+/// The author of a link's changes, in histories and overrides.
+inline std::string user_of_bridge(const std::string& link) { return "bridge " + link; }
 
 namespace bridges {
 
@@ -90,8 +111,28 @@ struct note_synced {
   auto fields() { return std::tie(link, configs); }
 };
 
+/// `nacre bridge finish` has taken over everything.
+struct note_finished {
+  std::string link;
+
+  auto fields() { return std::tie(link); }
+};
+
+/// `nacre bridge users` has made its changes.
+struct note_users {
+  std::string link;
+  synced_users users;
+
+  auto fields() { return std::tie(link, users); }
+};
+
 /// The index is part of the format on the disk, so add new changes at the end.
-using change = std::variant<put_link, remove_link, pause_link, note_synced>;
+using change =
+  std::variant<put_link, remove_link, pause_link, note_synced, note_finished, note_users>;
+
+inline bool changes_progress(const change& x) {
+  return std::holds_alternative<note_finished>(x) || std::holds_alternative<note_users>(x);
+}
 
 /// Applies `x`, or changes nothing and returns the error.
 std::optional<std::string> apply(bridge_state& state, const change& x);

@@ -309,6 +309,10 @@ inline needed_level needs_of(const command& x) {
       || (review && std::holds_alternative<reviews::submit_with_account>(review->what)))
     return {wire_level::accounts,
             "an older node in the cluster can't store accounts; update all nodes first"};
+  if (auto* bridge = std::get_if<change_bridge>(&x);
+      bridge && bridges::changes_progress(bridge->what))
+    return {wire_level::moves,
+            "an older node in the cluster can't store that; update all nodes first"};
   if (auto* site = std::get_if<change_sites>(&x); site && sites::needs_moves(site->what))
     return {wire_level::moves,
             "whole namespaces need all members to have this release; update all nodes first"};

@@ -494,6 +494,8 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     change_bridge{bridges::remove_link{"old"}},
     change_bridge{bridges::pause_link{"old", true}},
     change_bridge{bridges::note_synced{"old", {}}},
+    change_bridge{bridges::note_finished{"old"}},
+    change_bridge{bridges::note_users{"old", {3, 5}}},
     change_review{reviews::put_policy{"prod", {{"dubbo"}, {"mapping"}}}},
     change_review{reviews::remove_policy{"prod"}},
     change_review{reviews::submit{publishing("one"), "ann", "why", 99, {10, 1000}}},
