@@ -263,6 +263,7 @@ using store_writer_actor = caf::typed_actor<
 using bridge_actor = caf::typed_actor<
   caf::reacts_to<describe_bridge>,
   caf::reacts_to<compare_now>,
+  caf::reacts_to<accept_removals>,
   // INTERNAL: from the connections to Nacos, and from the node.
   caf::reacts_to<channel_opened>,
   caf::reacts_to<channel_closed>,
@@ -276,7 +277,6 @@ using bridge_actor = caf::typed_actor<
 
 /// One per node: copies instances to Nacos clusters and back.
 using service_bridge_actor = caf::typed_actor<
-  caf::reacts_to<accept_removals>,
   caf::reacts_to<survey_nacos>>::extend_with<bridge_actor>;
 
 /// One per node: copies configurations to Nacos clusters and back.

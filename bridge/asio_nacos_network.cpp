@@ -122,6 +122,7 @@ public:
           self->request(server, std::move(request), page_patience, [=](nacos_page x) {
             x.api = api;
             x.path = asked.path;
+            x.token = self->token_;
             done(std::move(x));
           });
         });

@@ -14,24 +14,31 @@ std::vector<node_answer> ask_all_nodes(call& c, const json_value& root) {
   return answers_of_nodes(root, c.node().name());
 }
 
+bridge_sum state_of_bridge(call& c, const std::string& name) {
+  json_document document(c.node().get(bridges_path, {{"node", "all"}}));
+  return sums_of(ask_all_nodes(c, document.root()))[name];
+}
+
 std::pair<bridge_sum, bool> await_state(call& c, const std::string& name, const std::string& what,
                                         std::chrono::milliseconds timeout,
                                         const bridge_condition& is_wanted) {
   auto start = std::chrono::steady_clock::now();
   for (progress shown(what);; shown.wait(300ms)) {
     auto asked = std::chrono::steady_clock::now();
-    json_document document(c.node().get(bridges_path, {{"node", "all"}}));
-    auto x = sums_of(ask_all_nodes(c, document.root()))[name];
+    auto x = state_of_bridge(c, name);
     if (bool is_reached = is_wanted(x, asked); is_reached || asked > start + timeout)
       return {x, is_reached};
   }
 }
 
-void post_to_each_node(call& c, const std::string& action) {
+void post_to_each_node(call& c, const std::string& action, const fields& more) {
   json_document document(c.node().get(bridges_path, {{"node", "all"}}));
-  for (auto& x : ask_all_nodes(c, document.root()))
+  for (auto& x : ask_all_nodes(c, document.root())) {
+    auto all = more;
+    all.insert(all.end(), {{"name", bridge_name(c)}, {"node", x.node}});
     if (x.problem.empty())
-      c.node().send("POST", bridges_path + action, {{"name", bridge_name(c)}, {"node", x.node}});
+      c.node().send("POST", bridges_path + action, all);
+  }
 }
 
 argument bridge_argument() { return {"BRIDGE", "Its name. Default: nacos", true}; }

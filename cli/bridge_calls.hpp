@@ -21,6 +21,8 @@ std::string bridge_name(const call& c);
 /// The nodes in an answer to a request with `node=all`.
 std::vector<node_answer> ask_all_nodes(call& c, const json_value& root);
 
+bridge_sum state_of_bridge(call& c, const std::string& name);
+
 /// Gets the state of a bridge, and the time before its request.
 using bridge_condition =
   std::function<bool(const bridge_sum&, std::chrono::steady_clock::time_point)>;
@@ -32,7 +34,7 @@ std::pair<bridge_sum, bool> await_state(call& c, const std::string& name, const 
                                         const bridge_condition& is_wanted);
 
 /// A request can only change one node.
-void post_to_each_node(call& c, const std::string& action);
+void post_to_each_node(call& c, const std::string& action, const fields& more = {});
 
 /// The optional name of a bridge.
 argument bridge_argument();

@@ -1,41 +1,17 @@
 // The commands that steer a running bridge.
 #include <chrono>
-#include <sstream>
 
 #include "cli/bridge_calls.hpp"
 #include "cli/command_table.hpp"
-#include "cli/read_password.hpp"
+#include "cli/confirm.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
-#include "config/visible_text.hpp"
 
 namespace nacre::cli {
 
 namespace {
 
 using namespace std::chrono_literals;
-
-void copy_nacos_users(call& c) {
-  auto user = c.has("--user") ? c["--user"] : std::string("nacos");
-  auto json = c.node().send("POST", std::string(bridges_path) + "/users",
-                            {{"name", bridge_name(c)},
-                             {"username", user},
-                             {"password", read_password("password of " + user + " in Nacos: ")}});
-  json_document document(json);
-  auto x = document.root();
-  std::ostringstream out;
-  out << "copied " << counted(integer(x["users"]), "user") << " with their passwords, "
-      << counted(integer(x["changes"]), "change") << " in total\n";
-  for (auto& one : x["regularExpressions"].elements())
-    out << "warning: nacre only knows * as a wildcard, so replace this permission: "
-        << with_visible_characters(cell(one)) << '\n';
-  if (integer(x["failed"]) > 0) {
-    out << integer(x["failed"])
-        << " failed, the last one because: " << printable(cell(x["problem"])) << '\n';
-    c.status = exit_status::unhealthy;
-  }
-  c.show(json, out.str());
-}
 
 /// Empty if nacre doesn't have the configuration.
 std::string md5_in_nacre(call& c, const call::group_and_name& key) {
@@ -98,8 +74,17 @@ void resolve_conflict(call& c) {
 }
 
 void accept_removals(call& c) {
-  post_to_each_node(c, "/removals");
-  c.out << "copies that Nacos no longer lists are removed\n";
+  auto x = state_of_bridge(c, bridge_name(c));
+  auto configs = counted(x.held_configs, "configuration") + " that only one side still has";
+  // After a restart of Nacos, an operator may only mean the instances.
+  bool removes_configs = x.held_configs > 0 && (x.held == 0 || c.has("--yes"));
+  if (removes_configs && !c.has("--yes"))
+    confirm_on_terminal("Remove " + configs + "?");
+  post_to_each_node(c, "/removals", {{"configurations", removes_configs ? "true" : "false"}});
+  c.out << "copies that Nacos no longer lists are removed"
+        << (removes_configs ? ", and " + configs : "") << '\n';
+  if (x.held_configs > 0 && !removes_configs)
+    c.out << "not removed: " << configs << ". To remove them too, use --yes\n";
 }
 
 void pause_bridge(call& c) {
@@ -116,18 +101,14 @@ void resume_bridge(call& c) {
 
 void add_bridge_control_commands(command_table& table) {
   add_bridge_command(
-    table, "users",
-    "Copies the users of Nacos with their passwords, roles and permissions. Can be repeated.",
-    {bridge_argument()}, {{"--user", "NAME", "The administrator of Nacos. Without it, nacos."}},
-    copy_nacos_users);
-  add_bridge_command(
     table, "resolve", "Resolves the conflict of a configuration that was changed on both sides.",
     {{"CONFIGURATION", "Its data ID, or group@@id."}},
     {{"--keep", "SIDE", "The version to keep.", {"nacre", "nacos"}}}, resolve_conflict);
   add_bridge_command(
     table, "accept",
-    "Confirms that many instances were removed in Nacos, so that their copies go now.",
-    {bridge_argument()}, {}, accept_removals);
+    "Confirms that many instances or configurations were removed, so that their copies go now.",
+    {bridge_argument()}, {{"--yes", "", "Remove waiting configurations too, and don't ask."}},
+    accept_removals);
   add_bridge_command(table, "pause", "Pauses the sync. Synced data is kept.", {bridge_argument()},
                      {}, pause_bridge);
   add_bridge_command(table, "resume", "Resumes the sync.", {bridge_argument()}, {}, resume_bridge);

@@ -1,4 +1,5 @@
 // The commands that end a move from Nacos.
+#include <algorithm>
 #include <chrono>
 
 #include "cli/bridge_calls.hpp"
@@ -15,13 +16,20 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Why Nacos may still have clients. Empty if it has none.
-std::string clients_left(call& c) {
+/// @param is_compared whether the copies are current. Otherwise, those of clients that have just
+/// left
+///   would count
+std::string clients_left(call& c, bool is_compared) {
   json_document document(
     c.node().get(std::string(bridges_path) + "/clients", {{"name", bridge_name(c)}}));
   if (auto missing = document.root()["missing"].elements(); !missing.empty())
-    return printable(cell(missing.front()["server"])) + " doesn't say who still uses it";
-  auto count = std::ssize(document.root()["clients"].elements());
-  return count > 0 ? counted(count, "client") + " of Nacos left, see nacre bridge clients" : "";
+    return printable(cell(missing.front()["server"]))
+           + " doesn't say who still uses it: " + printable(cell(missing.front()["why"]));
+  auto all = document.root()["clients"].elements();
+  auto is_connection = [](const json_value& x) { return x["server"].string() != ""; };
+  if (is_compared ? all.empty() : std::none_of(all.begin(), all.end(), is_connection))
+    return {};
+  return counted(std::ssize(all), "client") + " of Nacos left, see nacre bridge clients";
 }
 
 /// Lets the bridge read both sides once more, and waits until it has copied what it has found.
@@ -50,12 +58,14 @@ void finish_move(call& c) {
     if (!why.empty())
       c.out << "warning: " << why << '\n';
   };
-  refuse_or_warn(clients_left(c));
+  if (!c.has("--yes")) // a comparison can take minutes
+    refuse_or_warn(clients_left(c, false));
   auto x = compare_again(c);
   for (auto& problem : x.problems)
     refuse_or_warn(with_visible_characters(problem));
   if (x.is_paused || x.problems.empty())
     refuse_or_warn(x.is_paused ? "the bridge is paused" : x.obstacle());
+  refuse_or_warn(clients_left(c, true));
   json_document taken(c.node().send("POST", std::string(bridges_path) + "/instances",
                                     {{"name", bridge_name(c)},
                                      {"complete", c.has("--yes") ? "false" : "true"},
@@ -66,23 +76,29 @@ void finish_move(call& c) {
         << counted(integer(taken.root()["registered"]), "persistent instance") << ".\n";
   for (auto& one : taken.root()["leftBehind"].elements())
     c.out << "stays behind: " << with_visible_characters(cell(one)) << '\n';
+  c.out << x.notes_text(x.notes.size(), "");
+  if (!taken.root()["finished"].boolean().value_or(false))
+    c.out << "warning: removals of configurations in Nacos still follow. Update all nodes of nacre "
+             "and run this command again, or remove the bridge before you clear Nacos\n";
   c.out << "Nacos can be stopped. The way back stays open until nacre bridge remove "
         << bridge_name(c) << ".\n";
 }
 
 void remove_bridge(call& c) {
   auto name = bridge_name(c);
-  auto json = c.node().get(bridges_path, {{"node", "all"}});
-  json_document document(json);
-  auto sums = sums_of(ask_all_nodes(c, document.root()));
-  if (auto x = sums.find(name); x != sums.end() && x->second.from_nacos > 0 && !c.has("--yes")) {
+  auto x = state_of_bridge(c, name);
+  if (x.from_nacos > 0 && !c.has("--yes")) {
     auto effect =
-      "nacre has copies of " + counted(x->second.from_nacos, "instance")
+      std::string(x.is_finished ? "" : "nacre bridge finish has not run. ") + "nacre has copies of "
+      + counted(x.from_nacos, "instance")
       + " of Nacos. Unless they were taken over or have moved, they would disappear from nacre";
     confirm(effect + ".\nContinue?", effect + "; use --yes if you want this");
   }
   c.node().send("DELETE", bridges_path, {{"name", name}});
   c.out << "removed the bridge " << name << " and all copies\n";
+  if (!x.username.empty())
+    c.out << "If nacre also has the bridge's user " << printable(x.username)
+          << ", and no application needs it, remove it with nacre users remove\n";
 }
 
 } // namespace

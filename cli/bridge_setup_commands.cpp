@@ -37,7 +37,8 @@ void check_bridge(call& c) {
   std::ostringstream out;
   // After a problem, the numbers are incomplete.
   if (x["reachable"].boolean().value_or(false)
-      && (x["problems"].size() == 0 || integer(x["services"]) > 0)) {
+      && (x["complete"].boolean().value_or(x["problems"].size() == 0)
+          || integer(x["services"]) > 0)) {
     out << "Nacos " << printable(cell(x["version"])) << ", members " << text_list(x["members"])
         << "\nwill be copied: " << counted(integer(x["services"]), "service") << ", "
         << counted(integer(x["instances"]), "instance") << ", "
@@ -56,6 +57,15 @@ void check_bridge(call& c) {
   c.show(json, out.str());
 }
 
+void warn_about_unnamed_members(call& c) {
+  json_document clients(
+    c.node().get(std::string(bridges_path) + "/clients", {{"name", bridge_name(c)}}));
+  if (auto unnamed = clients.root()["unnamedMembers"]; unnamed.size() > 0)
+    std::cerr << "warning: Nacos also has the members " << text_list(unnamed)
+              << ". Run this command again with all of them, or nacre bridge finish will refuse"
+              << std::endl;
+}
+
 void add_bridge(call& c) {
   auto json = c.node().send("POST", bridges_path, link_fields(c));
   auto has_met_nacos = [](const bridge_sum& x, auto) {
@@ -64,6 +74,8 @@ void add_bridge(call& c) {
   auto [x, _] = await_state(c, bridge_name(c), "connecting to Nacos", 5s, has_met_nacos);
   if (!x.problems.empty())
     std::cerr << "warning: " << with_visible_characters(x.problems.front()) << std::endl;
+  else if (x.configs_age_ms)
+    warn_about_unnamed_members(c);
   c.show(json, "the bridge " + bridge_name(c) + " is running. See: nacre bridge status\n");
 }
 

@@ -11,6 +11,8 @@ namespace nacre::cli {
 
 namespace {
 
+constexpr std::size_t notes_shown = 10;
+
 /// Whether Nacos can be stopped.
 std::string stop_verdict_of(call& c, const std::string& name, const bridge_sum& x) {
   std::string not_yet = "Nacos can't be stopped yet";
@@ -21,8 +23,8 @@ std::string stop_verdict_of(call& c, const std::string& name, const bridge_sum& 
     return not_yet + ": it has " + counted(count, "client") + ", see nacre bridge clients";
   if (auto missing = document.root()["missing"].elements(); !missing.empty())
     return "Nacos may still have clients: " + printable(cell(missing.front()["server"]))
-           + " doesn't list them";
-  return "Nacos can be stopped after nacre bridge finish";
+           + " doesn't list them, see nacre bridge clients";
+  return x.is_finished ? "Nacos can be stopped" : "Nacos can be stopped after nacre bridge finish";
 }
 
 void show_bridges(call& c) {
@@ -44,6 +46,7 @@ void show_bridges(call& c) {
         << "  configurations: " << (x.configs.empty() ? "not compared yet" : x.configs) << '\n';
     if (auto age = x.age_ms())
       out << "  both sides were compared " << span_text(*age) << " ago\n";
+    out << x.notes_text(notes_shown, "  ");
     for (auto& problem : x.problems)
       out << "  problem: " << with_visible_characters(problem) << '\n';
     if (!obstacle.empty())
@@ -60,10 +63,12 @@ void list_differences(call& c) {
   auto add_config = [&](const json_value& x, const std::string& what) {
     rows.add({grouped_name(x["groupName"], x["dataId"]), "", what, cell(x["namespaceId"])});
   };
-  for (auto& node : ask_all_nodes(c, document.root()))
+  auto nodes = ask_all_nodes(c, document.root());
+  for (auto& node : nodes)
     for (auto& x : node.answer["bridges"].elements()) {
       if (cell(x["name"]) != bridge_name(c))
         continue;
+      auto before = rows.size();
       for (auto& one : x["services"]["comparison"]["differences"].elements())
         rows.add({cell(one["service"]), cell(one["instance"]), cell(one["what"]),
                   cell(one["namespaceId"])});
@@ -73,11 +78,18 @@ void list_differences(call& c) {
         add_config(one, "not copied to nacre: " + cell(one["why"]));
       for (auto& one : x["configurations"]["failed"].elements())
         add_config(one, "can't be exchanged: " + cell(one["why"]));
-      if (rows.size() > 0)
+      for (auto& one : x["configurations"]["different"].elements())
+        add_config(one, cell(one["why"]));
+      if (rows.size() > before)
         c.status = exit_status::unhealthy;
       for (auto& one : x["services"]["comparison"]["keptSettings"].elements())
         rows.add({cell(one["service"]), "", "stays as it is in nacre: " + cell(one["what"]), ""});
     }
+  auto sum = sums_of(nodes)[bridge_name(c)];
+  for (auto& x : sum.notes)
+    rows.add({x.service, x.instance, x.what, x.namespace_id});
+  if (sum.more_overrides > 0)
+    rows.add({"", "", counted(sum.more_overrides, "more override") + ": see nacre overrides", ""});
   c.show(json, rows);
 }
 

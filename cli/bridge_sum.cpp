@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <iomanip>
+#include <span>
 #include <sstream>
 
 #include "cli/text_table.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/visible_text.hpp"
 
 namespace nacre::cli {
 
@@ -17,7 +19,20 @@ constexpr std::int64_t bridge_delay_ms_max = 5'000;
 /// Comparisons are at most five minutes apart.
 constexpr std::int64_t comparison_age_ms_max = 360'000;
 
+void add_notes(bridge_sum& sum, const json_value& x) {
+  auto add = [&](const json_value& one, const std::string& what) {
+    sum.notes.push_back(
+      {cell(one["namespaceId"]), cell(one["service"]), cell(one["instance"]), what});
+  };
+  for (auto& one : x["overrides"].elements())
+    add(one, "override: " + cell(one["what"]) + " (" + cell(one["reason"]) + ')');
+  for (auto& one : x["dropped"].elements())
+    add(one, "dropped, as Nacos didn't tell who had set it: " + cell(one["what"]));
+  sum.more_overrides += integer(x["overridesFound"]) - std::ssize(x["overrides"].elements());
+}
+
 void add_services(bridge_sum& sum, const std::string& node, const json_value& x) {
+  add_notes(sum, x);
   sum.from_nacos += integer(x["fromNacos"]);
   sum.to_nacos += integer(x["toNacos"]);
   sum.delay_ms = std::max(sum.delay_ms, integer(x["delayMs"]));
@@ -52,6 +67,9 @@ void add_configs(bridge_sum& sum, const json_value& x) {
   sum.configs = std::to_string(integer(x["equal"])) + " equal, " + counted(conflicts, "conflict");
   if (auto failed = x["failed"].size(); failed > 0)
     sum.configs += ", " + std::to_string(failed) + " that can't be exchanged";
+  if (auto kept = integer(x["keptAfterFinish"]); kept > 0)
+    sum.configs += ", " + std::to_string(kept) + " that only nacre has kept";
+  sum.held_configs += integer(x["removalsWaiting"]);
   sum.waiting += integer(x["waiting"]);
   if (!x["ageMs"] || !x["ageMs"].is_null()) // earlier releases don't report it
     sum.configs_age_ms = integer(x["ageMs"]);
@@ -74,6 +92,8 @@ std::map<std::string, bridge_sum> sums_of(const std::vector<node_answer>& nodes)
       auto& sum = sums[cell(x["name"])];
       sum.servers = text_list(x["servers"]);
       sum.is_paused = x["paused"].boolean().value_or(false);
+      sum.is_finished = sum.is_finished || x["finished"].boolean().value_or(false);
+      sum.username = x["username"].string().value_or("");
       add_services(sum, node.node, x["services"]);
       add_configs(sum, x["configurations"]);
     }
@@ -114,6 +134,20 @@ std::string bridge_sum::obstacle() const {
   if (delay_ms > bridge_delay_ms_max)
     return "changes reach Nacos only after " + delay();
   return differences > 0 ? counted(differences, "difference") + ": see nacre bridge diff" : "";
+}
+
+std::string bridge_sum::notes_text(std::size_t count, const std::string& indent) const {
+  std::string text;
+  count = std::min(count, notes.size());
+  for (auto& x : std::span(notes).first(count))
+    text += indent
+            + with_visible_characters(x.instance + " of " + x.service + " in " + x.namespace_id
+                                      + ", " + x.what)
+            + '\n';
+  if (auto more = static_cast<std::int64_t>(notes.size() - count) + more_overrides; more > 0)
+    text +=
+      indent + "and " + std::to_string(more) + " more: see nacre bridge diff and nacre overrides\n";
+  return text;
 }
 
 std::string bridge_sum::delay() const {

@@ -11,12 +11,21 @@
 
 namespace nacre::cli {
 
+/// Something that a bridge has done with an instance.
+struct bridge_note {
+  std::string namespace_id;
+  std::string service;
+  std::string instance;
+  std::string what;
+};
+
 /// The state of one bridge, added up over all nodes.
 struct bridge_sum {
   std::int64_t from_nacos = 0;
   std::int64_t to_nacos = 0;
   std::int64_t waiting = 0;
   std::int64_t held = 0;
+  std::int64_t held_configs = 0;
   std::int64_t differences = 0;
   /// Differences that only the last comparison has found, so they may be on their way.
   std::int64_t unconfirmed = 0;
@@ -25,11 +34,17 @@ struct bridge_sum {
   std::optional<std::int64_t> services_age_ms;
   std::optional<std::int64_t> configs_age_ms;
   bool is_paused = false;
+  bool is_finished = false;
   std::string servers;
+  std::string username;
   /// The node that compares the two sides.
   std::string leader;
   std::string configs;
   std::vector<std::string> problems;
+  /// The overrides that the bridge has made, and the values that it has dropped.
+  std::vector<bridge_note> notes;
+  /// Overrides that are too many to be listed.
+  std::int64_t more_overrides = 0;
   /// As `namespace@@group@@dataId`.
   std::set<std::string> conflicts;
 
@@ -40,6 +55,9 @@ struct bridge_sum {
   std::string obstacle() const;
 
   std::string delay() const;
+
+  /// One line for each of the first `count` notes, and one for the rest.
+  std::string notes_text(std::size_t count, const std::string& indent) const;
 };
 
 /// By the name of the bridge.

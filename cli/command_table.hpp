@@ -8,6 +8,7 @@ namespace nacre::cli {
 
 void add_audit_command(command_table& table);
 void add_bridge_control_commands(command_table& table);
+void add_bridge_users_command(command_table& table);
 void add_bridge_finish_commands(command_table& table);
 void add_bridge_setup_commands(command_table& table);
 void add_bridge_status_commands(command_table& table);

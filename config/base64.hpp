@@ -16,6 +16,12 @@ std::optional<std::string> from_base64(std::string_view encoded);
 /// The shortest key for tokens that Nacos accepts, in bytes.
 inline constexpr std::size_t token_key_bytes_min = 32;
 
+/// Nacos' documentation and its old releases contain these keys, so everyone knows them.
+inline constexpr std::string_view public_token_keys[] = {
+  "SecretKey012345678901234567890123456789012345678901234567890123456789",
+  "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=",
+};
+
 /// Decodes a key for tokens as Nacos' settings contain it. Returns nothing if it is invalid or too
 /// short.
 std::optional<std::string> decode_token_key(std::string_view base64);

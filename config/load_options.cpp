@@ -122,12 +122,6 @@ bool is_service_link(std::string_view name, std::string_view value) {
 
 bool is_empty(std::string_view value) { return without_quotes(trimmed(value)).empty(); }
 
-/// Nacos' documentation and its old releases contain these keys, so everyone knows them.
-constexpr std::string_view public_token_keys[] = {
-  "SecretKey012345678901234567890123456789012345678901234567890123456789",
-  "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=",
-};
-
 /// Also true if the folder is hidden from this user. Reading the file then gives an error.
 bool may_exist(const std::filesystem::path& file) {
   std::error_code hidden;

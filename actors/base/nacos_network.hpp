@@ -59,6 +59,8 @@ struct nacos_page {
   /// That of the request.
   nacos_api api = nacos_api::v2;
   std::string path = {};
+  /// That of the bridge's login. Empty if it has none.
+  std::string token = {};
 };
 
 /// Receives the events of a connection.

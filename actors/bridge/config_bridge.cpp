@@ -44,6 +44,11 @@ void config_bridge_state::on(const compare_now& msg) {
     i->second.exchange->compare_now();
 }
 
+void config_bridge_state::on(const accept_removals& msg) {
+  if (auto i = links.find(msg.link); i != links.end())
+    i->second.exchange->accept_removals();
+}
+
 /// Keeps the status small while nothing can be read.
 static constexpr std::size_t reasons_shown = 1'000;
 
@@ -61,6 +66,16 @@ static void write_reasons(json_writer& out, const std::map<config_key, std::stri
   out.end_array();
 }
 
+/// What differs without a failure of the bridge.
+static std::map<config_key, std::string> different_in(const config_exchange& x) {
+  auto all = x.pending_removals();
+  for (auto& [key, text] : x.held())
+    all.emplace(key, text + ": see nacre bridge status");
+  for (auto& key : x.in_both_tenants())
+    all.emplace(key, "in two tenants of Nacos: see nacre bridge status");
+  return all;
+}
+
 void config_bridge_state::on(const describe_bridge& msg) {
   auto i = links.find(msg.link);
   if (i == links.end()) // another node exchanges them
@@ -76,6 +91,8 @@ void config_bridge_state::on(const describe_bridge& msg) {
   out.field("configurations", x.size())
     .field("equal", counts.equal)
     .field("waiting", counts.waiting)
+    .field("removalsWaiting", x.held().size())
+    .field("keptAfterFinish", x.kept().size())
     .field("problem", x.problem())
     .key("conflicts")
     .begin_array();
@@ -89,6 +106,7 @@ void config_bridge_state::on(const describe_bridge& msg) {
       .end_object();
   write_reasons(out.end_array().key("refused"), x.refused());
   write_reasons(out.key("failed"), x.failed());
+  write_reasons(out.key("different"), different_in(x));
   complete(msg.answer, {ec::none, out.end_object().take()});
 }
 

@@ -21,6 +21,7 @@ struct config_bridge_state : actor_state {
 
   void on(const describe_bridge& msg);
   void on(const compare_now& msg);
+  void on(const accept_removals& msg);
   void on(const bridge_reply auto& msg) { inbox.deliver(msg); }
   void on(const caf::tick_atom& msg);
 

@@ -21,13 +21,14 @@ constexpr milliseconds namespaces_interval{2'000};
 constexpr milliseconds config_retry_delay{5'000};
 constexpr milliseconds busy_delay{100};
 
-/// A removal follows only if the configuration is still missing after this time.
-constexpr milliseconds removal_wait{60'000};
-constexpr std::size_t removals_max = 20;
-constexpr milliseconds removals_window{60'000};
-
 std::string md5_of(const config_entry_ptr& x) {
   return x && x->formal ? x->formal.md5 : std::string();
+}
+
+/// Versions are compared by the md5 of their content, which doesn't cover the key.
+bool has_other_key(const config_entry_ptr& ours, const configs::publish_fields& theirs) {
+  return !theirs.encrypted_key.empty() && md5_of(ours) == hex_md5(theirs.content)
+         && ours->formal.encrypted_key != theirs.encrypted_key;
 }
 
 } // namespace
@@ -48,6 +49,8 @@ config_exchange::config_exchange(node_context_ptr node, const bridge_link& link,
 void config_exchange::check(steady_time now) {
   now_ = now;
   read_names(now);
+  if (!has_read_names_)
+    return listening_.check(now);
   take_decisions();
   if (now >= next_scan_) {
     next_scan_ = now + std::max(config_scan_interval, milliseconds(configs_.size() / 4));
@@ -65,7 +68,8 @@ void config_exchange::check(steady_time now) {
 config_exchange::counts config_exchange::count() const {
   counts all;
   for (auto& [key, x] : configs_) {
-    if (conflicts_.contains(key) || refused_.contains(key) || failed_.contains(key))
+    if (conflicts_.contains(key) || refused_.contains(key) || failed_.contains(key)
+        || held().contains(key) || kept_.contains(key))
       continue;
     bool is_equal = !x.is_outdated && x.theirs == md5_of(find(key));
     ++(is_equal ? all.equal : all.waiting);
@@ -74,12 +78,28 @@ config_exchange::counts config_exchange::count() const {
 }
 
 std::string config_exchange::problem() const {
-  if (auto why = problem_.empty() ? listening_.problem() : problem_;
-      !why.empty() || failed_.empty())
+  auto and_more = [](auto& all) {
+    return all.size() > 1 ? " and " + std::to_string(all.size() - 1) + " more" : "";
+  };
+  if (!held().empty())
+    return held().begin()->first.text() + and_more(held()) + ": " + held().begin()->second
+           + ". The other side keeps them. Restore them, or remove them there too with nacre "
+             "bridge accept";
+  if (auto why = problem_.empty() ? listening_.problem() : problem_; !why.empty())
     return why;
-  auto& [key, why] = *failed_.begin();
-  auto others = failed_.size() > 1 ? " and " + std::to_string(failed_.size() - 1) + " more" : "";
-  return key.text() + others + " can't be exchanged: " + why;
+  if (!failed_.empty())
+    return failed_.begin()->first.text() + and_more(failed_)
+           + " can't be exchanged: " + failed_.begin()->second;
+  if (!in_both_tenants_.empty())
+    return in_both_tenants_.begin()->text() + and_more(in_both_tenants_) + ": "
+           + std::string(nacos::in_both_tenants_text);
+  return {};
+}
+
+void config_exchange::accept_removals() {
+  for (auto& [key, text] : held())
+    plan(key, now_);
+  removals_.accept(now_);
 }
 
 void config_exchange::plan(const config_key& key, steady_time at) {
@@ -103,11 +123,11 @@ void config_exchange::fail(const config_key& key, const std::string& why) {
 // --- changes in Nacos ---
 
 config_listening::events config_exchange::listening_events() {
-  return {.known_md5 = [this](const config_key& key) -> std::optional<std::string> {
+  return {.known_version = [this](const config_key& key) -> std::optional<nacos::known_config> {
             auto x = configs_.find(key);
-            if (x == configs_.end())
+            if (x == configs_.end() || !has_read_names_)
               return std::nullopt;
-            return x->second.theirs.value_or(x->second.synced);
+            return {{key, x->second.theirs.value_or(x->second.synced), x->second.tenant}};
           },
           .on_confirmed = [this](auto& there) { on_confirmed(there); },
           .on_changed = [this](auto& key) { on_changed(key); },
@@ -116,7 +136,11 @@ config_listening::events config_exchange::listening_events() {
               if (configs_.contains(key))
                 failed_[key] = why;
             },
-          .on_open = [this] { ask_about_all(); }};
+          .on_open =
+            [this] {
+              removals_.doubt();
+              ask_about_all();
+            }};
 }
 
 void config_exchange::ask_about_all() {
@@ -129,7 +153,8 @@ void config_exchange::on_confirmed(const nacos::known_config& there) {
   if (found == configs_.end())
     return;
   auto& x = found->second;
-  if (x.is_busy || x.is_outdated || x.theirs.value_or(there.md5) != there.md5)
+  if (x.is_busy || x.is_outdated || x.theirs.value_or(there.md5) != there.md5
+      || x.tenant != there.tenant)
     return plan(there.key, now_); // the answer may be older than what is known
   x.theirs = there.md5;
   settle(there.key);
@@ -159,16 +184,35 @@ void config_exchange::read_names(steady_time now) {
 
 void config_exchange::take_names(const nacos_inventory& found, steady_time started) {
   is_reading_ = false;
+  has_read_names_ = true;
   problem_ = found.problem;
   if (!found.namespaces.empty())
     uses_http_ = found.api < nacos_api::v2;
   for (auto& key : found.configs)
     configs_.try_emplace(key);
-  if (!found.problem.empty())
+  if (found.problem.empty())
+    take_tenants(found);
+  else
     next_names_ = std::min(next_names_, now_ + config_retry_delay);
   comparing_ = found.problem.empty() ? started : never;
   find_changes_here();
   ask_about_all();
+}
+
+void config_exchange::take_tenants(const nacos_inventory& found) {
+  using enum nacos::default_tenant;
+  in_both_tenants_ = found.in_both_tenants();
+  std::set<config_key> in_public(found.in_tenant_public.begin(), found.in_tenant_public.end());
+  auto look_in = [this](const config_key& key, nacos::default_tenant tenant) {
+    if (std::exchange(configs_[key].tenant, tenant) != tenant)
+      on_changed(key);
+  };
+  for (auto& key : in_public)
+    if (!in_both_tenants_.contains(key))
+      look_in(key, named_public);
+  for (auto& key : found.configs)
+    if (!in_public.contains(key))
+      look_in(key, empty);
 }
 
 void config_exchange::read(const config_key& key) {
@@ -182,7 +226,9 @@ void config_exchange::read(const config_key& key) {
     return plan(key, now_ + busy_delay);
   x.is_busy = true;
   budget_.spend();
-  auto query = [key](nacos_api api) { return nacos::config_query(api, key); };
+  auto query = [key, tenant = x.tenant](nacos_api api) {
+    return nacos::config_query(api, key, tenant);
+  };
   requests_.get(listening_.channel_of(key).server(), query, [this, key](const nacos_page& page) {
     budget_.note_answer({}, page.status == 503 || page.status == 429, now_);
     if (page.status != 0)
@@ -192,25 +238,28 @@ void config_exchange::read(const config_key& key) {
 }
 
 void config_exchange::take(const config_key& key, nacos::config_page page) {
+  auto& x = configs_[key];
   if (auto& channel = listening_.channel_of(key); page.encrypted_md5 && channel.is_open()) {
     budget_.spend();
-    return channel.send("ConfigQueryRequest", nacos::config_key_body(key),
+    return channel.send("ConfigQueryRequest", nacos::config_key_body(key, x.tenant),
                         [this, key, page](const nacos_answer& answer) mutable {
                           nacos::read_stored_content(answer, page);
                           take(key, std::move(page));
                         });
   }
-  auto& x = configs_[key];
   x.is_busy = false;
   if (page.encrypted_md5)
     return plan(key, now_ + config_retry_delay);
   if (!page.problem.empty())
     return fail(key, page.problem);
-  x.is_outdated = false;
+  bool keys_differ = page.found && has_other_key(find(key), *page.found);
+  x.is_outdated = keys_differ;
   x.theirs = page.found ? hex_md5(page.found->content) : "";
   if (uses_http_ == true)
     listening_.ask_about(key);
   settle(key, {true, std::move(page.found)});
+  if (keys_differ)
+    fail(key, "both sides have this content, but with different keys. Publish a new version");
 }
 
 // --- changes in nacre ---
@@ -243,15 +292,22 @@ void config_exchange::find_changes_here() {
       listening_.ask_about(key);
     auto entry = find(key);
     x->second.number = entry && entry->formal ? entry->formal.number : 0;
-    settle(key);
+    if (x->second.number != 0 && !entry->formal.encrypted_key.empty())
+      on_changed(key); // only a reading shows the key in Nacos
+    else
+      settle(key);
   }
 }
 
 /// An operator decides about a conflict by declaring that one of the versions is outdated.
 void config_exchange::take_decisions() {
   auto now = node_->bridges.state.get();
-  if (std::exchange(decisions_, now) == now)
+  auto before = std::exchange(decisions_, now);
+  if (before == now)
     return;
+  if (now->progress_of(link_).is_finished != before->progress_of(link_).is_finished)
+    for (auto& [key, text] : std::map(held()))
+      settle(key);
   auto synced = now->synced.find(link_);
   if (synced == now->synced.end())
     return;
@@ -278,9 +334,17 @@ void config_exchange::settle(const config_key& key, const reading& there) {
     refused_.erase(key);
   if (step != config_step::publish_here && step != config_step::publish_there && !x.is_outdated)
     failed_.erase(key);
-  bool removes = step == config_step::remove_here || step == config_step::remove_there;
-  if (!removes)
-    x.removal_since = never;
+  kept_.erase(key);
+  auto from =
+    step == config_step::remove_here ? config_removals::side::nacre : config_removals::side::nacos;
+  if (!std::exchange(x.is_compared, true))
+    removals_.hold(key, from); // forgotten below, unless it is missing on one side
+  // After the move, Nacos may be cleared.
+  bool is_kept = step == config_step::remove_here && decisions_->progress_of(link_).is_finished;
+  if (is_kept || (step != config_step::remove_here && step != config_step::remove_there))
+    removals_.forget(key);
+  if (is_kept)
+    return (void)kept_.insert(key);
   switch (step) {
     case config_step::nothing:
       if (ours.empty() && !x.is_outdated)
@@ -289,16 +353,17 @@ void config_exchange::settle(const config_key& key, const reading& there) {
     case config_step::note_synced:
       return note_synced(key, x, ours);
     case config_step::publish_here:
-      return there.content ? publish_here(key, x, *there.content) : plan(key, now_);
+      if (!ours.empty() && in_both_tenants_.contains(key))
+        return; // it may be the content of the other tenant
+      return there.content ? publish_here(key, *there.content) : plan(key, now_);
     case config_step::publish_there:
-      // Over HTTP, Nacos would overwrite any version, so look at it right before.
-      return uses_http_ == false || there.is_new ? publish_there(key, x) : plan(key, now_);
+      return publish_there(key, x, there);
     case config_step::remove_here:
     case config_step::remove_there:
-      return remove(key, x, step == config_step::remove_here, there.is_new);
+      return remove(key, x, from, there.is_new);
     case config_step::conflict:
       if (is_merged(key.group))
-        return there.content ? merge(key, x, *there.content) : plan(key, now_);
+        return there.content ? merge(key, x, there) : plan(key, now_);
       conflicts_[key] = {ours, *x.theirs};
   }
 }
@@ -320,90 +385,87 @@ void config_exchange::change(const config_key& key, configs::change what) {
     settle(key);
   });
 
-  send_change(*node_,
-              {replicated::change_config{std::move(what)}, "bridge " + link_, std::move(answer)});
+  send_change(
+    *node_, {replicated::change_config{std::move(what)}, user_of_bridge(link_), std::move(answer)});
 }
 
-void config_exchange::publish_here(const config_key& key, known& x, fields content) {
+void config_exchange::publish_here(const config_key& key, fields content) {
   content.expected_md5 = md5_of(find(key));
-  content.user = "bridge " + link_;
+  content.user = user_of_bridge(link_);
   bool is_new = content.expected_md5.empty();
-  auto made = configs::make_publish(std::move(content), node_->checks);
-  if (auto* refused = std::get_if<configs::rejected_publish>(&made)) {
-    refused_[key] = refused->detail;
+  auto made = configs::make_publish(content, node_->checks);
+  if (std::holds_alternative<configs::rejected_publish>(made)) {
+    refused_[key] = *nacos::refusal_of(content, node_->checks);
     return;
   }
   auto& publish = std::get<configs::publish>(made);
   if (is_new)
     publish.only_if = configs::publish::condition::is_new;
-  x.removal_since = never;
   change(key, std::move(publish));
 }
 
-void config_exchange::publish_there(const config_key& key, known& x) {
+void config_exchange::publish_there(const config_key& key, known& x, const reading& there) {
   auto entry = find(key);
+  auto& version = entry->formal;
+  // Over HTTP, Nacos replaces any version. Before 2.3, a publish with an md5 keeps the old key of
+  // an encrypted content. So these have no md5, and follow right after a look at Nacos' version.
+  if ((uses_http_ != false || !version.encrypted_key.empty()) && !there.is_new)
+    return plan(key, now_);
+  bool has_new_key = there.content && there.content->encrypted_key != version.encrypted_key
+                     && !version.encrypted_key.empty();
   auto& channel = listening_.channel_of(key);
-  auto content = read_content(*node_, entry->formal);
+  auto content = read_content(*node_, version);
   if (!channel.is_open() || !content)
     return plan(key, now_ + config_retry_delay);
   x.is_busy = true;
   budget_.spend();
   // Nacos may have a configuration whose name has not been listed yet. With any md5, it creates a
   // missing one, but doesn't replace another content.
-  auto& expected = x.theirs->empty() ? entry->formal.md5 : *x.theirs;
+  auto expected = uses_http_ == true || has_new_key ? std::string()
+                  : x.theirs->empty()               ? version.md5
+                                                    : *x.theirs;
   channel.send("ConfigPublishRequest",
-               nacos::publish_config_body(key, entry->formal, *content,
-                                          uses_http_ == true ? std::string() : expected),
-               [this, key, md5 = entry->formal.md5](const nacos_answer& answer) {
+               nacos::publish_config_body(key, x.tenant, version, *content, expected),
+               [this, key, entry](const nacos_answer& answer) {
                  auto& done = configs_[key];
                  done.is_busy = false;
                  budget_.note_answer({}, answer.is_overloaded(), now_);
                  if (!answer.ok())
                    return fail(key, answer.problem);
-                 done.theirs = md5;
-                 note_synced(key, done, md5); // even if nacre has a newer version by now
-                 settle(key);
+                 done.theirs = entry->formal.md5;
+                 note_synced(key, done, entry->formal.md5); // even if nacre has a newer one by now
+                 entry->formal.encrypted_key.empty() ? settle(key) : on_changed(key);
                });
 }
 
-void config_exchange::merge(const config_key& key, known& x, fields content) {
+void config_exchange::merge(const config_key& key, known& x, const reading& there) {
   auto ours = read_content(*node_, find(key)->formal);
   if (!ours)
     return plan(key, now_ + config_retry_delay);
-  auto merged = merged_items(*ours, content.content);
-  if (merged == *ours)
-    return publish_there(key, x);
-  content.content = std::move(merged);
-  publish_here(key, x, std::move(content));
+  auto content = *there.content;
+  content.content = merged_items(*ours, content.content);
+  content.content == *ours ? publish_there(key, x, there) : publish_here(key, std::move(content));
 }
 
-void config_exchange::remove(const config_key& key, known& x, bool here, bool is_fresh) {
-  if (x.removal_since == never)
-    x.removal_since = now_;
-  if (now_ < x.removal_since + removal_wait)
-    return plan(key, x.removal_since + removal_wait);
-  if (!is_fresh)
-    return plan(key, now_);
-  while (!removals_.empty() && removals_.front() + removals_window <= now_)
-    removals_.pop_front();
-  if (removals_.size() >= removals_max) {
-    problem_ = "many configurations were removed: at most " + std::to_string(removals_max)
-               + " per minute follow";
-    return plan(key, removals_.front() + removals_window);
-  }
-  removals_.push_back(now_);
-  if (here)
-    return change(key, configs::remove{key, "", "bridge " + link_, ""});
-  auto& channel = listening_.channel_of(key);
-  if (!channel.is_open())
+void config_exchange::remove(const config_key& key, known& x, config_removals::side from,
+                             bool is_fresh) {
+  auto due = removals_.due(key, from, configs_.size(), now_);
+  if (!due)
+    return;
+  if (now_ < *due || !is_fresh)
+    return plan(key, std::max(*due, now_));
+  // Without complete answers, many others may be missing too, or it may be in the other tenant.
+  if (!problem_.empty() || !listening_.is_done())
     return plan(key, now_ + config_retry_delay);
+  if (from == config_removals::side::nacre)
+    return change(key, configs::remove{key, "", user_of_bridge(link_), ""});
   x.is_busy = true;
   budget_.spend();
-  channel.send("ConfigRemoveRequest", nacos::config_key_body(key),
-               [this, key](const nacos_answer& answer) {
-                 configs_[key].is_busy = false;
-                 answer.ok() ? plan(key, now_) : fail(key, answer.problem);
-               });
+  listening_.channel_of(key).send("ConfigRemoveRequest", nacos::config_key_body(key, x.tenant),
+                                  [this, key](const nacos_answer& answer) {
+                                    configs_[key].is_busy = false;
+                                    answer.ok() ? plan(key, now_) : fail(key, answer.problem);
+                                  });
 }
 
 // --- what both sides had last ---

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -9,6 +8,7 @@
 #include <vector>
 
 #include "actors/bridge/config_listening.hpp"
+#include "actors/bridge/config_removals.hpp"
 #include "actors/bridge/config_requests.hpp"
 #include "actors/bridge/copy_import.hpp"
 #include "actors/bridge/nacos_inventory.hpp"
@@ -27,6 +27,9 @@ public:
   /// Starts the next comparison now.
   void compare_now() { next_names_ = never; }
 
+  /// Lets the removals follow that wait for an operator.
+  void accept_removals();
+
   struct conflict {
     std::string ours;
     std::string theirs;
@@ -37,6 +40,13 @@ public:
   const std::map<config_key, std::string>& refused() const { return refused_; }
   /// Configurations that can't be read in Nacos or copied, with the reason.
   const std::map<config_key, std::string>& failed() const { return failed_; }
+  /// Configurations that are missing on one side, and stay on the other until `accept_removals`.
+  const std::map<config_key, std::string>& held() const { return removals_.held(); }
+  std::map<config_key, std::string> pending_removals() const { return removals_.pending(); }
+  /// Configurations that Nacos no longer has since the move was finished.
+  const std::set<config_key>& kept() const { return kept_; }
+  /// Names that Nacos has both in the empty tenant and in `public`.
+  const std::set<config_key>& in_both_tenants() const { return in_both_tenants_; }
 
   std::size_t size() const { return configs_.size(); }
 
@@ -65,10 +75,11 @@ private:
     /// Nacos has reported another version than `theirs`.
     bool is_outdated = false;
     bool is_busy = false;
+    /// This exchange has compared the two sides before.
+    bool is_compared = false;
     /// Its place in the agenda.
     std::optional<steady_time> planned;
-    /// Since when one side should be removed.
-    steady_time removal_since = never;
+    nacos::default_tenant tenant = nacos::default_tenant::empty;
   };
   using fields = configs::publish_fields;
   /// What was just read from Nacos.
@@ -84,6 +95,7 @@ private:
   void on_changed(const config_key& key);
   void read_names(steady_time now);
   void take_names(const nacos_inventory& found, steady_time started);
+  void take_tenants(const nacos_inventory& found);
 
   void find_changes_here();
   void take_decisions();
@@ -93,11 +105,11 @@ private:
   /// Makes both sides equal.
   void settle(const config_key& key) { settle(key, reading()); }
   void settle(const config_key& key, const reading& there);
-  void publish_here(const config_key& key, known& x, fields content);
-  void publish_there(const config_key& key, known& x);
-  void merge(const config_key& key, known& x, fields content);
+  void publish_here(const config_key& key, fields content);
+  void publish_there(const config_key& key, known& x, const reading& there);
+  void merge(const config_key& key, known& x, const reading& there);
   /// @param is_fresh whether the configuration was just read in Nacos
-  void remove(const config_key& key, known& x, bool here, bool is_fresh);
+  void remove(const config_key& key, known& x, config_removals::side from, bool is_fresh);
   void change(const config_key& key, configs::change what);
   void note_synced(const config_key& key, known& x, const std::string& md5);
   void save_synced();
@@ -119,18 +131,22 @@ private:
   std::map<config_key, conflict> conflicts_;
   std::map<config_key, std::string> refused_;
   std::map<config_key, std::string> failed_;
+  std::set<config_key> kept_;
+  std::set<config_key> in_both_tenants_;
+  config_removals removals_;
   std::set<std::pair<steady_time, config_key>> agenda_;
   /// The md5 of versions that both sides have, until all nodes store it.
   std::map<config_key, std::string> unsaved_;
   bool is_saving_ = false;
   bool is_reading_ = false;
+  /// Until the first list of names has ended, the tenants of configurations are unknown.
+  bool has_read_names_ = false;
   /// The namespaces of nacre when the names were last read.
   std::vector<std::string> namespaces_;
   steady_time next_namespaces_ = never;
   /// The start of a comparison that has all names, and waits for their versions.
   steady_time comparing_ = never;
   steady_time compared_ = never;
-  std::deque<steady_time> removals_;
   std::string problem_;
   steady_time next_names_ = never;
   steady_time next_scan_ = never;

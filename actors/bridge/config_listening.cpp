@@ -52,8 +52,8 @@ void config_listening::ask(lane& x) {
   while (!x.unheard.empty() && x.unheard.begin()->namespace_id == space
          && asked.size() < x.keys_max) {
     auto key = std::move(x.unheard.extract(x.unheard.begin()).value());
-    if (auto md5 = user_.known_md5(key))
-      asked.push_back({std::move(key), std::move(*md5)});
+    if (auto known = user_.known_version(key))
+      asked.push_back(std::move(*known));
   }
   if (asked.empty())
     return;

@@ -17,8 +17,8 @@ namespace nacre {
 class config_listening {
 public:
   struct events {
-    /// The md5 that Nacos is believed to have. Nothing if the key doesn't matter any more.
-    std::function<std::optional<std::string>(const config_key&)> known_md5;
+    /// What Nacos is believed to have. Nothing if the key doesn't matter now.
+    std::function<std::optional<nacos::known_config>(const config_key&)> known_version;
     /// Nacos has this version.
     std::function<void(const nacos::known_config&)> on_confirmed;
     std::function<void(const config_key&)> on_changed;

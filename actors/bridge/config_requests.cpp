@@ -2,6 +2,7 @@
 
 #include "actors/bridge/page_text.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/bridge/refusals.hpp"
 #include "protocol/model/service_key.hpp"
 #include "protocol/text/json_writer.hpp"
 
@@ -9,17 +10,17 @@ namespace nacre::nacos {
 
 namespace {
 
-/// All versions understand an empty text for the public namespace, but only some understand its id.
-std::string_view tenant_of(const config_key& x) {
-  return x.namespace_id == default_namespace ? std::string_view() : x.namespace_id;
+std::string_view tenant_of(const config_key& x, default_tenant tenant = default_tenant::empty) {
+  bool is_empty = x.namespace_id == default_namespace && tenant == default_tenant::empty;
+  return is_empty ? std::string_view() : x.namespace_id;
 }
 
-json_writer& start(json_writer& out, const config_key& key) {
+json_writer& start(json_writer& out, const config_key& key, default_tenant tenant) {
   out.begin_object().key("headers").begin_object().end_object();
   return out.field("requestId", "")
     .field("dataId", key.data_id)
     .field("group", key.group)
-    .field("tenant", tenant_of(key))
+    .field("tenant", tenant_of(key, tenant))
     .field("module", "config");
 }
 
@@ -44,6 +45,17 @@ bool says_missing(const nacos_page& page, const json_value& root) {
          && (page.api == nacos_api::v3 ? code == 0 && root["data"].is_null() : page.body.empty());
 }
 
+/// The answer has the contents too.
+nacos_query search_query(std::string tenant, std::size_t page, std::size_t size = items_per_page) {
+  return {"/v1/cs/configs",
+          {{"search", "blur"},
+           {"dataId", ""},
+           {"group", ""},
+           {"tenant", std::move(tenant)},
+           {"pageNo", std::to_string(page)},
+           {"pageSize", std::to_string(size)}}};
+}
+
 /// The details of a version by their names in Nacos' answers and in nacre.
 constexpr std::pair<std::string_view, std::string_view> details[] = {
   {"type", "type"}, {"appName", "appName"}, {"desc", "desc"},    {"configTags", "config_tags"},
@@ -59,7 +71,7 @@ std::string listen_body(const std::vector<known_config>& all) {
     out.begin_object()
       .field("dataId", x.key.data_id)
       .field("group", x.key.group)
-      .field("tenant", tenant_of(x.key))
+      .field("tenant", tenant_of(x.key, x.tenant))
       .field("md5", x.md5)
       .end_object();
   return out.end_array().field("module", "config").end_object().take();
@@ -79,10 +91,11 @@ std::optional<config_key> read_notice(std::string_view body) {
   return read_key(document.root());
 }
 
-std::string publish_config_body(const config_key& key, const config_version& version,
-                                std::string_view content, std::string_view expected_md5) {
+std::string publish_config_body(const config_key& key, default_tenant tenant,
+                                const config_version& version, std::string_view content,
+                                std::string_view expected_md5) {
   json_writer out;
-  start(out, key).field("content", content);
+  start(out, key, tenant).field("content", content);
   if (!expected_md5.empty())
     out.field("casMd5", expected_md5);
   out.key("additionMap").begin_object();
@@ -94,9 +107,9 @@ std::string publish_config_body(const config_key& key, const config_version& ver
   return out.end_object().end_object().take();
 }
 
-std::string config_key_body(const config_key& key) {
+std::string config_key_body(const config_key& key, default_tenant tenant) {
   json_writer out;
-  return start(out, key).end_object().take();
+  return start(out, key, tenant).end_object().take();
 }
 
 nacos_query names_query(nacos_api api, const std::string& namespace_id, std::size_t page) {
@@ -105,14 +118,7 @@ nacos_query names_query(nacos_api api, const std::string& namespace_id, std::siz
   std::string tenant(tenant_of({namespace_id, "", ""}));
   if (api == nacos_api::v2)
     return {"/v1/cs/history/configs", {{"tenant", tenant}}};
-  // Earlier releases have only a search, which returns the contents too.
-  return {"/v1/cs/configs",
-          {{"search", "blur"},
-           {"dataId", ""},
-           {"group", ""},
-           {"tenant", tenant},
-           {"pageNo", std::to_string(page)},
-           {"pageSize", std::to_string(items_per_page)}}};
+  return search_query(std::move(tenant), page); // earlier releases have nothing else
 }
 
 page_end read_names(const nacos_page& page, const std::string& namespace_id,
@@ -133,13 +139,58 @@ page_end read_names(const nacos_page& page, const std::string& namespace_id,
                            : page_end::last;
 }
 
-nacos_query config_query(nacos_api api, const config_key& key) {
+nacos_query tenant_public_query(std::size_t page) {
+  return page == 0 ? search_query(std::string(default_namespace), 1, 1)
+                   : search_query(std::string(default_namespace), page);
+}
+
+page_end read_tenant_public(const nacos_page& page, std::vector<config_key>& found) {
+  json_document document(page.body);
+  auto items = document.root()["pageItems"];
+  for (auto& x : items.elements()) {
+    if (text_of(x["tenant"]) != default_namespace)
+      return page_end::last; // this server joins the two tenants
+    if (auto key = read_key(x))
+      found.push_back(std::move(*key));
+  }
+  return items.is_array() ? end_after(items.size()) : page_end::unreadable;
+}
+
+nacos_query beta_query(nacos_api api, const config_key& key, default_tenant tenant) {
+  auto x = config_query(api, key, tenant);
+  if (api == nacos_api::v3)
+    x.path += "/beta";
+  else
+    x.parameters.front() = {"beta", "true"};
+  return x;
+}
+
+std::optional<bool> has_beta(const nacos_page& page) {
+  json_document document(page.body);
+  auto root = document.root();
+  if (page.status == 200 && root["data"].is_object())
+    return true;
+  if (page.api == nacos_api::v3 ? says_missing(page, root)
+                                : page.status == 200 && root["code"].number() == 200)
+    return false;
+  return std::nullopt;
+}
+
+complaint refusal_of(const configs::publish_fields& x, const param_check& checks) {
+  return refusal_with_remedy(checks, [&](const param_check& rules) {
+    auto made = configs::make_publish(x, rules);
+    auto* refused = std::get_if<configs::rejected_publish>(&made);
+    return refused ? complaint(refused->detail) : std::nullopt;
+  });
+}
+
+nacos_query config_query(nacos_api api, const config_key& key, default_tenant tenant) {
   if (api == nacos_api::v3)
     return {"/v3/admin/cs/config",
             {{"namespaceId", key.namespace_id}, {"groupName", key.group}, {"dataId", key.data_id}}};
   return {"/v1/cs/configs",
           {{"show", "all"},
-           {"tenant", std::string(tenant_of(key))},
+           {"tenant", std::string(tenant_of(key, tenant))},
            {"group", key.group},
            {"dataId", key.data_id}}};
 }

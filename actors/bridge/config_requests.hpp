@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,10 +14,19 @@
 /// Requests to Nacos servers about configurations, and their answers. Pure, any thread.
 namespace nacre::nacos {
 
+/// Where Nacos keeps a configuration of the default namespace. All versions understand the empty
+/// tenant. Before 2.3, clients that name `public` use another one.
+enum class default_tenant : std::uint8_t { empty, named_public };
+
+inline constexpr std::string_view in_both_tenants_text =
+  "Nacos has this name both in the empty tenant and in the tenant public, which are one namespace "
+  "in nacre. Its changes in Nacos are not copied until you remove or rename one of the two there";
+
 /// A configuration with the md5 of the version that is known. Empty if none is.
 struct known_config {
   config_key key;
   std::string md5;
+  default_tenant tenant = default_tenant::empty;
 };
 
 /// `ConfigBatchListenRequest`: the answer has the keys that differ, and pushes report later
@@ -29,10 +39,11 @@ std::optional<config_key> read_notice(std::string_view body);
 
 /// `ConfigPublishRequest`. Sends all fields, because Nacos erases missing ones.
 /// @param expected_md5 Nacos refuses the request if it has another version. Empty for a new one
-std::string publish_config_body(const config_key& key, const config_version& version,
-                                std::string_view content, std::string_view expected_md5);
+std::string publish_config_body(const config_key& key, default_tenant tenant,
+                                const config_version& version, std::string_view content,
+                                std::string_view expected_md5);
 /// `ConfigRemoveRequest` and `ConfigQueryRequest`
-std::string config_key_body(const config_key& key);
+std::string config_key_body(const config_key& key, default_tenant tenant);
 
 /// Asks for the names of all configurations in a namespace. @param page from 1
 nacos_query names_query(nacos_api api, const std::string& namespace_id, std::size_t page);
@@ -41,8 +52,23 @@ nacos_query names_query(nacos_api api, const std::string& namespace_id, std::siz
 page_end read_names(const nacos_page& x, const std::string& namespace_id,
                     std::vector<config_key>& found);
 
+/// Asks for the configurations in the tenant `public`, which lists of names never have.
+/// The answer has their contents too. @param page from 1, or 0 for only the first item
+nacos_query tenant_public_query(std::size_t page);
+page_end read_tenant_public(const nacos_page& x, std::vector<config_key>& found);
+
+/// Asks for the beta version of a configuration. Nacos has no list of them.
+nacos_query beta_query(nacos_api api, const config_key& key, default_tenant tenant);
+/// Whether there is one. Nothing if the answer doesn't say.
+std::optional<bool> has_beta(const nacos_page& x);
+
+/// Why nacre can't store this version, with the remedy if there is one. Nothing if it can.
+complaint refusal_of(const configs::publish_fields& x, const param_check& checks);
+
 /// Asks for the version of most clients, with all fields.
-nacos_query config_query(nacos_api api, const config_key& key);
+nacos_query config_query(nacos_api api, const config_key& key,
+                         default_tenant tenant = default_tenant::empty);
+
 struct config_page {
   /// Why it is unknown what Nacos has. Empty if it is known.
   std::string problem;

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "actors/distro/cluster_context.hpp"
+#include "protocol/bridge/bridge_overrides.hpp"
 
 namespace nacre {
 
@@ -28,11 +29,20 @@ std::string name_of(const service_ref& service, const std::string& instance) {
   return service->full_name() + ' ' + instance;
 }
 
+/// A copy that is offline because of a hold would hide who has taken the instance offline.
+instance without_hold(const service_view& view, const instance& x) {
+  if (view.overrides)
+    if (auto known = view.overrides->find(x.metadata_id());
+        known != view.overrides->end() && is_hold(*known->second))
+      return x;
+  return view.effective(x);
+}
+
 } // namespace
 
 copy_export::copy_export(node_context_ptr node, const bridge_link& link,
                          const nacos::copy_mark& mark, nacos_requests& requests,
-                         request_budget& budget, const copy_import& copies)
+                         request_budget& budget, const copy_import& copies, moved_instances& moved)
   : node_(std::move(node)),
     mark_(mark),
     requests_(requests),
@@ -40,13 +50,12 @@ copy_export::copy_export(node_context_ptr node, const bridge_link& link,
     budget_(budget),
     copies_(copies),
     duty_(*node_),
-    moved_(*node_, link.name) {}
+    moved_(moved) {}
 
 void copy_export::check(steady_time now) {
   now_ = now;
   for (auto& x : carriers_)
     x.channel->check(now);
-  moved_.check(now);
   // A withdrawal that was lost with its connection is never repeated.
   if (!problem_.empty() && waiting() == 0)
     problem_.clear();
@@ -147,7 +156,7 @@ copy_export::json_map copy_export::wanted_of(const service_view& view, exported&
       else if (copies_.client().owns(client))
         in_nacos.push_back(one.metadata_id());
       else if (!client.is_bridge())
-        natives.emplace(one.metadata_id(), view.effective(one));
+        natives.emplace(one.metadata_id(), without_hold(view, one));
   });
   // Copies are ephemeral, so Nacos would refuse these. One that is offline there has no copy here.
   std::erase_if(natives, [&](auto& one) {
@@ -344,6 +353,17 @@ milliseconds copy_export::delay(steady_time now) const {
         if (since != never)
           longest = std::max(longest, std::chrono::duration_cast<milliseconds>(now - since));
   return longest;
+}
+
+bool copy_export::is_published(const service_ref& service, const instance& x) const {
+  auto found = services_.find(service);
+  if (found == services_.end())
+    return false;
+  auto& parts = found->second.parts;
+  return std::any_of(parts.begin(), parts.end(), [&](auto& part) {
+    auto known = part.confirmed.find(x.metadata_id());
+    return known != part.confirmed.end() && *known->second == nacos::copy_json(*service, x, mark_);
+  });
 }
 
 std::size_t copy_export::published() const {

@@ -18,8 +18,10 @@ namespace nacre {
 class copy_export {
 public:
   /// @param copies an instance that is registered on both sides needs no copy in Nacos
+  /// @param moved is shown each changed service
   copy_export(node_context_ptr node, const bridge_link& link, const nacos::copy_mark& mark,
-              nacos_requests& requests, request_budget& budget, const copy_import& copies);
+              nacos_requests& requests, request_budget& budget, const copy_import& copies,
+              moved_instances& moved);
 
   /// Compares all services of nacre with what is published, and sends what is due. Call this
   /// regularly.
@@ -27,6 +29,9 @@ public:
 
   /// Publishes a service again, in case Nacos has lost it.
   void refresh(const service_ref& service);
+
+  /// Whether Nacos has confirmed a copy with exactly these values.
+  bool is_published(const service_ref& service, const instance& x) const;
 
   /// Instances that are registered in nacre and published by this node.
   std::size_t published() const;
@@ -103,7 +108,7 @@ private:
   request_budget& budget_;
   const copy_import& copies_;
   const bridge_duty duty_;
-  moved_instances moved_;
+  moved_instances& moved_;
   std::vector<carrier> carriers_;
   std::unordered_map<service_ref, exported, service_ref_hash, service_ref_equal> services_;
   /// Publications to send, by time.

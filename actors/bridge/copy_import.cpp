@@ -152,6 +152,18 @@ void copy_import::set_services(const std::vector<service_ref>& all, bool is_comp
       plan(service, now);
 }
 
+bool copy_import::is_online_in_nacos(const service_ref& service, const std::string& id) const {
+  auto found = services_.find(service);
+  if (found == services_.end() || !found->second.is_current)
+    return false;
+  auto is_in = [&](const instance_list& all) {
+    return std::any_of(all.begin(), all.end(), [&](auto& x) {
+      return x.enabled && id.starts_with(x.ip.view()) && x.metadata_id() == id;
+    });
+  };
+  return is_in(found->second.copies) && !is_in(found->second.missing);
+}
+
 void copy_import::borrow(const service_ref& service, steady_time now) {
   auto [place, is_new] = services_.try_emplace(service);
   if (!is_new)
@@ -221,8 +233,13 @@ void copy_import::check(steady_time now) {
   if (auto version = duty_.version(); std::exchange(duty_version_, version) != version) {
     budget_.share(duty_.nodes());
     handover_until_ = now + bridge_handover;
-    for (auto& [service, x] : services_)
+    follow_known_copies(now);
+    // The copies of a lost node end soon, so they can't wait for the budget.
+    for (auto& [service, x] : services_) {
+      if (duty_.rank(*service) == 0)
+        adopt(service, x);
       plan(service);
+    }
   }
   while (!agenda_.empty() && agenda_.begin()->first <= now && budget_.has_room(now)) {
     auto service = agenda_.begin()->second;
@@ -235,9 +252,7 @@ void copy_import::check(steady_time now) {
 void copy_import::visit(const service_ref& service, followed& x, steady_time now) {
   if (duty_.rank(*service) != 0 && now >= x.borrowed_until)
     return release(service, x, now);
-  // Another node may have had newer lists while this one was not responsible.
-  if (std::exchange(x.released, never) != never || !x.is_ours)
-    adopt(service, x);
+  adopt(service, x);
   if (x.is_refused)
     send_copies(service, x);
   if (!readers_[x.reader].channel->is_open())
@@ -253,8 +268,10 @@ void copy_import::visit(const service_ref& service, followed& x, steady_time now
   services_.erase(service);
 }
 
-/// Continues with the copies of the node that was responsible before.
+/// Continues with the copies of the node that was responsible before, which had the newer lists.
 void copy_import::adopt(const service_ref& service, followed& x) {
+  if (std::exchange(x.released, never) == never && x.is_ours)
+    return;
   x.is_ours = true;
   x.is_asked = x.is_current = false;
   instance_list known;
@@ -381,8 +398,8 @@ void copy_import::take(followed& x, nacos::service_list list, std::size_t reader
     else if (list.hides_health)
       same->healthy = copy.healthy;
   }
-  if (missing.size() > x.missing)
-    for (auto& one : missing)
+  for (auto& one : missing)
+    if (!std::binary_search(x.missing.begin(), x.missing.end(), one, less_instance))
       shrunk_[service].emplace(one.cluster_name.str());
   x.is_current = true;
   x.hides_health = list.hides_health;
@@ -391,7 +408,7 @@ void copy_import::take(followed& x, nacos::service_list list, std::size_t reader
                               copies_, now_);
   bool is_new_doubt = verdict.why != x.doubt;
   x.doubt = verdict.why;
-  x.missing = verdict.removes() ? 0 : missing.size();
+  x.missing = verdict.removes() ? instance_list() : missing;
   if (verdict.removes()) {
     x.is_contradicted = false;
   } else {
@@ -487,8 +504,8 @@ bool copy_import::has_doubts(const service_ref& service) const {
 std::vector<copy_import::doubtful> copy_import::doubtful_removals() const {
   std::vector<doubtful> all;
   for (auto& [service, x] : services_)
-    if (x.missing > 0)
-      all.push_back({service, x.doubt, x.missing});
+    if (!x.missing.empty())
+      all.push_back({service, x.doubt, x.missing.size()});
   return all;
 }
 

@@ -55,6 +55,9 @@ public:
   /// Whether Nacos is known to have the service.
   bool knows(const service_ref& service) const { return services_.contains(service); }
 
+  /// Whether Nacos' last list for subscribers has this instance. @param id `ip:port:cluster`
+  bool is_online_in_nacos(const service_ref& service, const std::string& id) const;
+
   /// Copies a service that a client has asked for, until the responsible node has found it too.
   void borrow(const service_ref& service, steady_time now);
 
@@ -128,7 +131,8 @@ private:
     instance_list copies;
     bool hides_health = false;
     removal_rules::doubt doubt = removal_rules::doubt::none;
-    std::size_t missing = 0;
+    /// Those of the copies that Nacos no longer lists.
+    instance_list missing;
     steady_time look_again = never;
     /// Another server still lists instances, although that of the subscription lists none.
     bool is_contradicted = false;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -22,14 +23,25 @@ struct nacos_inventory {
   std::vector<std::string> searched;
   std::vector<service_ref> services;
   std::vector<config_key> configs;
+  /// Before 2.3, Nacos keeps the tenant `public` apart from the empty one, which `configs` has.
+  std::vector<config_key> in_tenant_public;
+
+  std::set<config_key> in_both_tenants() const;
 };
 
 using inventory_user = std::function<void(const nacos_inventory&)>;
 
-// `more` are namespaces to search even if Nacos doesn't list them.
+/// This needs Nacos' database. @param more namespaces to search even if Nacos doesn't list them
+void read_namespaces(const page_source& from, std::vector<std::string> more, inventory_user done);
 
-void read_service_names(const page_source& from, std::vector<std::string> more,
+/// This works without Nacos' database. Nacos 2 also reports the services of other namespaces.
+void read_service_names(const page_source& from, std::vector<std::string> namespaces,
                         inventory_user done);
+
+/// Both of these, one after the other.
+void read_all_service_names(const page_source& from, std::vector<std::string> more,
+                            inventory_user done);
+
 void read_config_names(const page_source& from, std::vector<std::string> more, inventory_user done);
 
 } // namespace nacre

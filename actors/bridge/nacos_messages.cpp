@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/base/nacos_network.hpp"
+#include "protocol/bridge/refusals.hpp"
 #include "protocol/model/instance_request.hpp"
 #include "protocol/nacos/parsed_body.hpp"
 #include "protocol/text/json_writer.hpp"
@@ -49,6 +50,14 @@ instance_fields fields_of(const json_value& host) {
   x.metadata = in.map("metadata");
   x.id = in.text("instanceId").value_or("");
   return x;
+}
+
+complaint refusal_of(const instance_fields& x, const param_check& checks) {
+  return refusal_with_remedy(checks, [&](const param_check& rules) {
+    auto made = make_instance(instance_fields(x), rules, {.weight = false, .legal = false});
+    auto* refused = std::get_if<rejected>(&made);
+    return refused ? complaint(refused->detail) : std::nullopt;
+  });
 }
 
 std::string copy_mark::id_of(const service_key& service, const instance& x) const {
@@ -122,12 +131,12 @@ std::optional<service_list> read_list(std::string_view body, std::string_view na
     list.hides_health = in.boolean("reachProtectionThreshold", false);
     for (auto& host : info["hosts"].elements()) {
       auto fields = fields_of(host);
-      if (copy_mark::is_marked(fields.id) || has_copy_mark(fields.metadata))
+      if (is_copy(fields))
         continue;
       auto address = fields.ip + ':' + std::to_string(fields.port);
       auto made = make_instance(std::move(fields), checks, {.weight = false, .legal = false});
-      if (auto* refused = std::get_if<rejected>(&made)) {
-        list.rejected.push_back(address + ": " + refused->detail);
+      if (std::holds_alternative<rejected>(made)) {
+        list.rejected.push_back(address + ": " + *refusal_of(fields_of(host), checks));
         continue;
       }
       list.natives.push_back(std::move(std::get<instance>(made)));

@@ -37,6 +37,10 @@ private:
 /// Whether this metadata belongs to a copy that was registered over HTTP.
 bool has_copy_mark(const metadata_map& x);
 
+inline bool is_copy(const instance_fields& x) {
+  return copy_mark::is_marked(x.id) || has_copy_mark(x.metadata);
+}
+
 /// An instance for `publish_body`. Nacos shows equal instances of several connections only once, so
 /// all nodes must write the same text.
 std::string copy_json(const service_key& service, const instance& x, const copy_mark& mark);
@@ -55,6 +59,9 @@ std::string query_body(const service_key& service);
 
 /// An instance in an answer of Nacos. @throws unreadable_request
 instance_fields fields_of(const json_value& host);
+
+/// Why nacre can't store this instance, with the remedy if there is one. Nothing if it can.
+complaint refusal_of(const instance_fields& x, const param_check& checks);
 
 /// The list of a service, as Nacos sends it.
 struct service_list {

@@ -29,6 +29,8 @@ void read_list_page(const std::shared_ptr<list_run>& run, std::size_t part, std:
       return run->done(x.problem);
     auto failure = failure_of(x);
     auto end = failure.empty() ? run->list.take(x, run->list.parts[part]) : page_end::unreadable;
+    if (end == page_end::complete)
+      return run->done({});
     if (end == page_end::more && page < pages_max)
       return read_list_page(run, part, page + 1);
     if (end != page_end::last && run->problem.empty())

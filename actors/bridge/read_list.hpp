@@ -14,7 +14,13 @@ using page_source = std::function<void(nacos_query_for, std::function<void(const
 /// How many items to ask for at a time.
 inline constexpr std::size_t items_per_page = 500;
 
-enum class page_end : std::uint8_t { more, last, unreadable };
+enum class page_end : std::uint8_t {
+  more,
+  last,
+  /// No other part has to be read.
+  complete,
+  unreadable,
+};
 
 /// For a page that has this many items.
 inline page_end end_after(std::size_t items) {

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/bridge/offline_instances.hpp"
-
 namespace nacre {
 
 namespace {
@@ -19,12 +17,13 @@ constexpr std::size_t differences_shown = 1'000;
 
 regular_comparison::regular_comparison(const node_context& node, std::string link,
                                        nacos_requests& requests, copy_import& from_nacos,
-                                       copy_export& to_nacos)
+                                       copy_export& to_nacos, offline_instances& offline)
   : node_(node),
     link_(std::move(link)),
     requests_(requests),
     from_nacos_(from_nacos),
     to_nacos_(to_nacos),
+    offline_(offline),
     settings_(node, link_, requests),
     pause_(comparison_interval, comparison_interval_max) {}
 
@@ -79,8 +78,7 @@ void regular_comparison::repair(const nacos_catalog& found) {
       with_settings.push_back(x.service);
   }
   settings_.start(std::move(with_settings));
-  if (is_leader)
-    copy_offline_instances(node_, found.services, link_);
+  offline_.take_catalog(found.services);
 }
 
 std::optional<std::size_t> regular_comparison::differences() const {

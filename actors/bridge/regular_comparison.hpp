@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "actors/bridge/copy_export.hpp"
+#include "actors/bridge/offline_instances.hpp"
 #include "actors/bridge/reading_pause.hpp"
 #include "actors/bridge/settings_import.hpp"
 #include "actors/bridge/side_comparison.hpp"
@@ -17,7 +18,7 @@ namespace nacre {
 class regular_comparison {
 public:
   regular_comparison(const node_context& node, std::string link, nacos_requests& requests,
-                     copy_import& from_nacos, copy_export& to_nacos);
+                     copy_import& from_nacos, copy_export& to_nacos, offline_instances& offline);
 
   /// Call this regularly while Nacos is connected, once the names of the services are known.
   /// @param namespaces those in which Nacos may have services
@@ -45,6 +46,7 @@ private:
   nacos_requests& requests_;
   copy_import& from_nacos_;
   copy_export& to_nacos_;
+  offline_instances& offline_;
   settings_import settings_;
   reading_pause pause_;
   steady_time next_ = never;

@@ -1,6 +1,7 @@
 #include "actors/bridge/service_bridge.hpp"
 
 #include "actors/bridge/bridge_node.hpp"
+#include "actors/bridge/override_report.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {
@@ -25,6 +26,11 @@ outcome no_bridge(const std::string& name) {
   return {ec::service_not_found, "there is no bridge '" + name + "'"};
 }
 
+void note_problem(const std::string& link, std::string& known, const std::string& problem) {
+  if (std::exchange(known, problem) != problem && !problem.empty())
+    logs::bridge.warn("bridge-refused {}: {}", link, problem);
+}
+
 } // namespace
 
 service_bridge_state::link::link(service_bridge_state& of, bridge_link x,
@@ -34,11 +40,12 @@ service_bridge_state::link::link(service_bridge_state& of, bridge_link x,
     requests(of.inbox, of.context->bridges.network->open(settings)),
     budget(bridge_duty(*of.context).nodes()),
     from_nacos(of.self->system(), of.context, settings, requests, budget),
-    to_nacos(of.context, settings, mark, requests, budget, from_nacos),
+    moved(*of.context, settings.name, requests, budget, from_nacos),
+    to_nacos(of.context, settings, mark, requests, budget, from_nacos, moved),
     outages(of.context, requests, from_nacos),
     lookup(*of.context, settings.name, requests, budget, from_nacos),
     offline(*of.context, settings.name, requests, budget, from_nacos),
-    comparison(*of.context, settings.name, requests, from_nacos, to_nacos),
+    comparison(*of.context, settings.name, requests, from_nacos, to_nacos, offline),
     inventory_pause(inventory_interval, inventory_interval_max) {}
 
 void service_bridge_state::start(node_context_ptr ctx) {
@@ -85,6 +92,7 @@ void service_bridge_state::on(const caf::tick_atom&) {
   auto now = context->clock.steady();
   for (auto& [name, x] : links) {
     x->from_nacos.check(now);
+    x->moved.check(x->to_nacos, now);
     if (state->links.at(name).paused)
       continue;
     x->to_nacos.check(now);
@@ -95,7 +103,7 @@ void service_bridge_state::on(const caf::tick_atom&) {
     x->offline.check(now);
     if (!x->is_reading && now >= x->next_inventory)
       read_names(*x, now);
-    if (!x->namespaces.empty())
+    if (x->created && !x->namespaces.empty())
       x->comparison.check(x->namespaces, now);
   }
 
@@ -125,9 +133,14 @@ void service_bridge_state::publish_figures(steady_time now) {
 void service_bridge_state::read_names(link& x, steady_time now) {
   x.is_reading = true;
   x.next_inventory = steady_time::max();
-  read_service_names(
-    x.requests.pages_of(x.from_nacos.working_server()), namespaces_in_use(*context),
-    [this, &x, now](const nacos_inventory& found) { take_inventory(x, found, now); });
+  auto server = x.requests.pages_of(x.from_nacos.working_server());
+  if (!std::exchange(x.is_reading_namespaces, true))
+    read_namespaces(server, {}, [this, &x](auto& found) { take_namespaces(x, found); });
+  auto ids = x.created.value_or(std::set<std::string>());
+  for (auto& id : namespaces_in_use(*context))
+    ids.insert(id);
+  read_service_names(server, {ids.begin(), ids.end()},
+                     [this, &x, now](auto& found) { take_inventory(x, found, now); });
 }
 
 void service_bridge_state::take_inventory(link& x, const nacos_inventory& found,
@@ -140,22 +153,27 @@ void service_bridge_state::take_inventory(link& x, const nacos_inventory& found,
     pause = std::clamp<milliseconds>(std::ssize(found.services) * inventory_interval_per_service,
                                      pause, inventory_interval_max);
   x.next_inventory = std::min(x.next_inventory, now + pause);
-  if (x.problem != found.problem && !is_complete)
-    logs::bridge.warn("bridge-refused {}: {}", x.settings.name, found.problem);
-  x.problem = found.problem;
+  note_problem(x.settings.name, x.problem, found.problem);
   x.from_nacos.set_services(found.services, is_complete, now);
-  if (!found.namespaces.empty())
-    x.namespaces = found.searched;
-  if (bridge_duty(*context).leads(x.settings.name))
-    add_namespaces(x.settings.name, found.namespaces);
+  x.namespaces = found.searched;
 }
 
-/// Clients use the ids of namespaces, so they must be the same on both sides.
-void service_bridge_state::add_namespaces(const std::string& link_name,
-                                          const std::vector<namespace_record>& all) {
-  for (auto& x : all)
-    if (x.id != default_namespace && !context->naming.metadata.find_namespace(x.id))
-      send_change(*context, {replicated::put_namespace{x, false}, "bridge " + link_name, nullptr});
+void service_bridge_state::take_namespaces(link& x, const nacos_inventory& found) {
+  x.is_reading_namespaces = false;
+  note_problem(x.settings.name, x.namespaces_problem, found.problem);
+  if (!found.problem.empty())
+    return;
+  std::set<std::string> ids(found.searched.begin(), found.searched.end());
+  if (std::exchange(x.created, ids) != ids) { // the last names may lack a namespace
+    x.next_inventory = never;
+    x.namespaces.clear();
+  }
+  // Clients use the ids of namespaces, so they must be the same on both sides.
+  if (bridge_duty(*context).leads(x.settings.name))
+    for (auto& one : found.namespaces)
+      if (one.id != default_namespace && !context->naming.metadata.find_namespace(one.id))
+        send_change(*context, {replicated::put_namespace{one, false},
+                               user_of_bridge(x.settings.name), nullptr});
 }
 
 // --- operators ---
@@ -184,6 +202,7 @@ void service_bridge_state::on(const survey_nacos& msg) {
     case survey_nacos::kind::clients:
       return surveys.push_back(list_nacos_clients(given));
     case survey_nacos::kind::users:
+    case survey_nacos::kind::preview_users:
       return surveys.push_back(copy_nacos_users(given));
     case survey_nacos::kind::take_over:
     case survey_nacos::kind::take_over_anyway:
@@ -199,14 +218,17 @@ void service_bridge_state::on(const describe_bridge& msg) {
   if (i == links.end())
     return complete(msg.answer, no_bridge(msg.link));
   auto& x = *i->second;
+  json_writer out;
+  out.begin_object();
+  auto guess =
+    bridge_duty(*context).leads(msg.link) ? write_overrides(out, *context, msg.link) : "";
+  write_dropped(out, x.moved.dropped());
   std::string problem;
-  for (auto& each :
-       {x.from_nacos.problem(), x.problem, x.to_nacos.problem(), x.comparison.problem()})
+  for (auto& each : {x.from_nacos.problem(), x.problem, x.namespaces_problem, x.to_nacos.problem(),
+                     x.comparison.problem(), guess})
     if (problem.empty())
       problem = each;
-  json_writer out;
-  out.begin_object()
-    .field("connected", x.from_nacos.is_connected())
+  out.field("connected", x.from_nacos.is_connected())
     .field("server", x.settings.servers[x.from_nacos.working_server()])
     .field("problem", problem)
     .field("fromNacos", x.from_nacos.copies())

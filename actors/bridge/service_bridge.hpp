@@ -2,6 +2,8 @@
 
 #include <map>
 #include <memory>
+#include <optional>
+#include <set>
 #include <string>
 
 #include "actors/actor_base.hpp"
@@ -43,10 +45,11 @@ private:
     nacos_requests requests;
     request_budget budget;
     copy_import from_nacos;
+    moved_instances moved;
     copy_export to_nacos;
     outage_checks outages;
     missing_lookup lookup;
-    offline_lookup offline;
+    offline_instances offline;
     regular_comparison comparison;
     /// When to read the names of all services again.
     steady_time next_inventory = never;
@@ -55,14 +58,17 @@ private:
     std::string problem;
     /// Those in which Nacos may have services. Empty until its names were read.
     std::vector<std::string> namespaces;
+    /// Those that Nacos lists. They come from its database, so services don't wait for them.
+    std::optional<std::set<std::string>> created;
+    bool is_reading_namespaces = false;
+    std::string namespaces_problem;
   };
 
   /// Starts and ends links as operators have decided.
   void update_links();
   void read_names(link& x, steady_time now);
   void take_inventory(link& x, const nacos_inventory& found, steady_time started);
-
-  void add_namespaces(const std::string& link, const std::vector<namespace_record>& all);
+  void take_namespaces(link& x, const nacos_inventory& found);
 
   void publish_figures(steady_time now);
 

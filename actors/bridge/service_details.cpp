@@ -54,13 +54,14 @@ nacos_settings settings_on(const nacos_page& page) {
   return found;
 }
 
-page_end take_instances(const nacos_page& page, std::vector<instance_fields>& found) {
+page_end take_instances(const nacos_page& page, nacos_instances& found) {
+  found.api = page.api;
   json_document document(page.body);
   bool has_pages = page.api != nacos_api::v3;
   auto items = document.root()[has_pages ? "list" : "data"];
   try {
     for (auto& x : items.elements())
-      found.push_back(nacos::fields_of(x));
+      found.all.push_back(nacos::fields_of(x));
   } catch (const unreadable_request&) {
     return page_end::unreadable;
   }
@@ -79,9 +80,9 @@ void read_settings(const page_source& from, const service_ref& service,
   from(query, [done = std::move(done)](const nacos_page& x) { done(settings_on(x)); });
 }
 
-void read_instances(
-  const page_source& from, const service_ref& service, std::vector<std::string> clusters,
-  std::function<void(const std::string& problem, std::vector<instance_fields>)> done) {
+void read_instances(const page_source& from, const service_ref& service,
+                    std::vector<std::string> clusters,
+                    std::function<void(const nacos_instances&)> done) {
   auto query = [service](nacos_api api, const std::string& cluster, std::size_t page) {
     auto x = about_service(api, "/v1/ns/catalog/instances", "/v3/admin/ns/instance/list", *service);
     x.parameters.insert(x.parameters.end(), {{"clusterName", cluster},
@@ -89,11 +90,12 @@ void read_instances(
                                              {"pageSize", std::to_string(items_per_page)}});
     return x;
   };
-  auto found = std::make_shared<std::vector<instance_fields>>();
+  auto found = std::make_shared<nacos_instances>();
   auto take = [found](const nacos_page& x, auto&) { return take_instances(x, *found); };
   read_list(from, {std::move(clusters), query, take},
             [found, done = std::move(done)](const std::string& problem) {
-              done(problem, std::move(*found));
+              found->problem = problem;
+              done(*found);
             });
 }
 

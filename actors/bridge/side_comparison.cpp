@@ -31,8 +31,9 @@ bool has_same_metadata(metadata_map ours, metadata_map theirs) {
 }
 
 std::string difference_of(const instance& ours, const catalog_service::host& theirs) {
-  if (ours.enabled && !theirs.enabled)
-    return "offline only in Nacos";
+  // A persistent instance is taken over with its override.
+  if (ours.enabled != theirs.enabled && (ours.enabled || ours.ephemeral))
+    return ours.enabled ? "offline only in Nacos" : "offline only in nacre";
   if (ours.healthy != theirs.healthy)
     return "health";
   if (std::abs(ours.weight - theirs.weight) > 1e-9)

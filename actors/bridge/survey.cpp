@@ -1,6 +1,36 @@
 #include "actors/bridge/survey.hpp"
 
+#include <algorithm>
+#include <set>
+
+#include "actors/bridge/page_text.hpp"
+
 namespace nacre {
+
+namespace {
+
+nacos_query members_query(nacos_api api) {
+  return {api == nacos_api::v3 ? "/v3/admin/core/cluster/node/list" : "/v1/core/cluster/nodes"};
+}
+
+nacos_query own_member_query(nacos_api api) {
+  return {api == nacos_api::v3 ? "/v3/admin/core/cluster/node/self" : "/v1/core/cluster/self"};
+}
+
+/// The addresses of the members in these answers.
+std::multiset<std::string> addresses_in(const std::vector<nacos_page>& pages) {
+  std::multiset<std::string> all;
+  for (auto& page : pages) {
+    json_document document(page.status == 200 ? page.body : "");
+    auto data = document.root()["data"];
+    for (auto& x : data.is_array() ? data.elements() : std::vector{data})
+      if (auto address = text_of(x["address"]); !address.empty())
+        all.insert(address);
+  }
+  return all;
+}
+
+} // namespace
 
 void survey::ask_each(const nacos_query_for& query,
                       std::function<void(const std::vector<nacos_page>&)> done) {
@@ -14,6 +44,27 @@ void survey::ask_each(const nacos_query_for& query,
     });
 }
 
+/// The servers of the link may have other names than the members, so each is asked which one it is.
+void survey::read_members(std::function<void(const nacos_members&)> done) {
+  ask_each(members_query, [this, done = std::move(done)](const std::vector<nacos_page>& lists) {
+    auto all = addresses_in(lists);
+    nacos_members found;
+    std::unique_copy(all.begin(), all.end(), std::back_inserter(found.all));
+    if (found.all.empty()) {
+      auto why = failure_of(lists.front());
+      return done({why.empty() ? unreadable_text(lists.front()) : why, {}, {}});
+    }
+    ask_each(own_member_query, [done, found](const std::vector<nacos_page>& pages) mutable {
+      auto named = addresses_in(pages);
+      // A server that doesn't answer may be any of the members.
+      if (named.size() == pages.size() || found.all.size() > pages.size())
+        std::copy_if(found.all.begin(), found.all.end(), std::back_inserter(found.unnamed),
+                     [&](auto& x) { return !named.contains(x); });
+      done(found);
+    });
+  });
+}
+
 void survey::send_all(std::vector<replicated::command> changes,
                       std::function<void(const sent_changes&)> done) {
   changes_ = std::move(changes);
@@ -23,7 +74,7 @@ void survey::send_all(std::vector<replicated::command> changes,
 
 void survey::send_next(std::size_t number) {
   if (number == changes_.size())
-    return after_changes_(sent_);
+    return std::exchange(after_changes_, nullptr)(sent_); // it may send further changes
   auto answer = requests_.ticket([this, number](const outcome& result) {
     if (!result.ok())
       sent_ = {sent_.failed + 1, result.text};

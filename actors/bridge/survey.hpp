@@ -34,6 +34,22 @@ protected:
   void ask_each(const nacos_query_for& query,
                 std::function<void(const std::vector<nacos_page>&)> done);
 
+  struct nacos_members {
+    /// Why they are unknown. Empty if they are known.
+    std::string problem;
+    /// As `host:port`.
+    std::vector<std::string> all;
+    /// Those that are not servers of the link, for example because these are load balancers.
+    std::vector<std::string> unnamed;
+  };
+
+  void read_members(std::function<void(const nacos_members&)> done);
+
+  /// For a member that is not a server of the link.
+  static constexpr std::string_view unnamed_text =
+    "it is a member of Nacos, but not a server of the bridge, so its clients are unknown. Name all "
+    "nodes of Nacos, not a load balancer";
+
   struct sent_changes {
     std::size_t failed = 0;
     std::string last_problem;

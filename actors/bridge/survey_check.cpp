@@ -2,24 +2,41 @@
 #include <set>
 
 #include "actors/bridge/bridge_node.hpp"
+#include "actors/bridge/config_requests.hpp"
+#include "actors/bridge/nacos_access.hpp"
 #include "actors/bridge/nacos_catalog.hpp"
 #include "actors/bridge/nacos_inventory.hpp"
+#include "actors/bridge/nacos_messages.hpp"
 #include "actors/bridge/page_text.hpp"
 #include "actors/bridge/survey.hpp"
+#include "config/base64.hpp"
+#include "protocol/access/token.hpp"
+#include "protocol/bridge/refusals.hpp"
 
 namespace nacre {
 
 namespace {
 
+/// Further items with the same problem are only counted.
+constexpr std::size_t names_shown = 20;
+constexpr std::size_t betas_at_once = 8;
+
 nacos_query version_query(nacos_api api) {
   return {api == nacos_api::v3 ? "/v3/admin/core/state" : "/v1/console/server/state"};
 }
 
-nacos_query members_query(nacos_api api) {
-  return {api == nacos_api::v3 ? "/v3/admin/core/cluster/node/list" : "/v1/core/cluster/nodes"};
+bool is_signed_with(const std::string& token, const std::vector<std::string>& keys) {
+  return std::holds_alternative<token_claims>(read_token(token, keys, 0));
 }
 
-/// Reports the data that a bridge would copy, and any unmet requirements.
+bool has_public_key(const std::string& token) {
+  std::vector<std::string> keys;
+  for (auto text : public_token_keys)
+    keys.insert(keys.end(), {std::string(text), decode_token_key(text).value_or("")});
+  return is_signed_with(token, keys);
+}
+
+/// Reports the data that a bridge would copy, and what would fail after the move.
 class nacos_check final : public survey {
 public:
   explicit nacos_check(const start& x) : survey(x) {
@@ -33,24 +50,46 @@ private:
       problems_.push_back(what + ": " + problem);
   }
 
+  void note_finding(const std::string& name, const complaint& why) {
+    if (why)
+      findings_[*why].insert(name);
+  }
+
   void take_versions(const std::vector<nacos_page>& pages) {
     for (std::size_t i = 0; i < pages.size(); ++i) {
       json_document document(pages[i].body);
       if (!pages[i].problem.empty())
         problems_.push_back(order_.link.servers[i] + ": " + pages[i].problem);
-      if (pages[i].problem.empty() && !server_)
+      if (pages[i].problem.empty() && !server_) {
         server_ = requests_.pages_of(i);
+        check_token(pages[i].token);
+      }
       if (version_.empty())
         version_ = text_of(result_in(document.root())["version"]);
     }
     if (!server_)
       return report();
-    server_(members_query, [this](const nacos_page& nodes) {
-      json_document document(nodes.body);
-      for (auto& x : document.root()["data"].elements())
-        members_.push_back(text_of(x["address"]));
-      read_service_names(server_, namespaces_in_use(*node_), [this](auto& x) { take_services(x); });
+    read_members([this](const nacos_members& found) {
+      members_ = found.all;
+      note_problem("members", found.problem);
+      for (auto& x : found.unnamed)
+        note_finding(x, std::string(unnamed_text));
+      read_all_service_names(server_, namespaces_in_use(*node_),
+                             [this](auto& x) { take_services(x); });
     });
+  }
+
+  void check_token(const std::string& token) {
+    auto& table = node_->access.table;
+    if (token.empty() || !table.is_enabled() || is_signed_with(token, *table.now().token_keys))
+      return;
+    if (has_public_key(token))
+      notes_.emplace_back("Nacos signs tokens with a key that everyone knows, so nacre refuses "
+                          "them: restart each application when it moves");
+    else
+      note_finding("tokens", "nacre has another key than Nacos, so applications that move without "
+                             "a restart would fail. Give nacre the same "
+                             "nacos.core.auth.plugin.nacos.token.secret.key");
   }
 
   void take_services(const nacos_inventory& found) {
@@ -62,36 +101,110 @@ private:
     for (auto& x : found.services)
       ids.insert(x->namespace_id);
     namespaces_.assign(ids.begin(), ids.end());
-    read_catalog(
-      server_, found.searched, [this, searched = found.searched](const nacos_catalog& x) {
-        note_problem("instances", x.problem);
-        for (auto& service : x.services)
-          instances_ += service.hosts.size();
-        read_config_names(server_, searched, [this](auto& names) { take_configs(names); });
-      });
+    read_catalog(server_, found.searched, [this, all = found.searched](const nacos_catalog& x) {
+      note_problem("instances", x.problem);
+      for (auto& service : x.services)
+        check_service(service);
+      read_config_names(server_, all, [this](auto& names) { take_configs(names); });
+    });
+  }
+
+  void check_service(const catalog_service& x) {
+    instances_ += x.hosts.size();
+    auto& key = *x.service;
+    for (auto& host : x.hosts) {
+      auto check = [&](const param_check& rules) {
+        auto why = rules.names({.namespace_id = key.namespace_id,
+                                .service_name = key.name,
+                                .group = key.group,
+                                .cluster = host.cluster});
+        return why ? why : rules.metadata(host.metadata);
+      };
+      if (auto why = refusal_with_remedy(node_->checks, check))
+        note_finding(key.full_name(), "nacre would refuse its instances: " + *why);
+    }
   }
 
   void take_configs(const nacos_inventory& found) {
     note_problem("configurations", found.problem);
-    configs_ = found.configs.size();
+    auto both = found.in_both_tenants();
+    for (auto& key : both)
+      note_finding(key.text(), std::string(nacos::in_both_tenants_text));
+    for (auto& key : found.configs)
+      unasked_.push_back({key, {}, nacos::default_tenant::empty});
+    for (auto& key : found.in_tenant_public)
+      unasked_.push_back({key, {}, nacos::default_tenant::named_public});
+    configs_ = unasked_.size() - both.size();
     std::set<std::string_view> unserved;
-    for (auto& key : found.configs) {
-      on_both_sides_ += node_->configs.table.find(key) ? 1 : 0;
-      if (auto why = unserved_group(key.group); !why.empty())
+    for (auto& x : unasked_) {
+      on_both_sides_ += node_->configs.table.find(x.key) ? 1 : 0;
+      if (auto why = nacos::refusal_of({.key = x.key, .content = "-"}, node_->checks))
+        note_finding(x.key.text(), "nacre would refuse it: " + *why);
+      if (auto why = unserved_group(x.key.group); !why.empty())
         unserved.insert(why);
     }
-    notes_ = {"applications with persistent instances can't move one by one: move them last",
-              "if clients use a namespace that nobody has created in Nacos, create it in nacre",
-              "gray versions are not copied: end gray releases before their applications move"};
-    for (auto why : unserved)
-      notes_.emplace_back(why);
-    report();
+    notes_.insert(
+      notes_.end(),
+      {"applications with persistent instances can't move one by one: move them last",
+       "if clients use a namespace that nobody has created in Nacos, create it in nacre",
+       "gray versions for tags or labels can't be found, and are not copied: end these releases "
+       "before their applications move"});
+    notes_.insert(notes_.end(), unserved.begin(), unserved.end());
+    for (std::size_t i = 0; i < betas_at_once; ++i)
+      ask_for_beta();
+  }
+
+  void ask_for_beta() {
+    if (unasked_.empty()) {
+      if (++idle_askers_ == betas_at_once)
+        check_administrators();
+      return;
+    }
+    auto x = std::move(unasked_.back());
+    unasked_.pop_back();
+    auto query = [x](nacos_api api) { return nacos::beta_query(api, x.key, x.tenant); };
+    server_(query, [this, name = x.key.text()](const nacos_page& page) {
+      auto exists = nacos::has_beta(page);
+      if (exists == true)
+        note_finding(name, "its beta version is not copied. Publish or stop it in Nacos first");
+      if (auto why = failure_of(page); !exists)
+        note_finding(name, "unknown whether it has a beta version: "
+                             + (why.empty() ? unreadable_text(page) : why));
+      if (!page.problem.empty())
+        unasked_.clear(); // the others would only take as long to fail
+      ask_for_beta();
+    });
+  }
+
+  void check_administrators() {
+    if (order_.link.username.empty() || !node_->access.table.is_enabled())
+      return report();
+    read_access(server_, [this](const nacos_access& found) {
+      if (!found.problem.empty())
+        notes_.emplace_back("the passwords and rights of Nacos' administrators are not copied, so "
+                            "applications that log in as one may fail. nacre bridge users names "
+                            "them");
+      for (auto& x : administrator_notes(node_->access.table.now().view.state(), found.state))
+        notes_.push_back(x);
+      report();
+    });
   }
 
   void report() {
+    for (auto& [why, names] : findings_) {
+      std::string text;
+      std::size_t count = 0;
+      for (auto& name : names)
+        if (++count <= names_shown)
+          text += (text.empty() ? "" : ", ") + name;
+      if (count > names_shown)
+        text += " and " + std::to_string(count - names_shown) + " more";
+      problems_.push_back(text.append(": ").append(why));
+    }
     json_writer out;
     out.begin_object()
       .field("reachable", static_cast<bool>(server_))
+      .field("complete", problems_.size() == findings_.size())
       .field("version", version_)
       .field("services", services_)
       .field("instances", instances_)
@@ -109,8 +222,14 @@ private:
   std::string version_;
   std::vector<std::string> members_;
   std::vector<std::string> namespaces_;
+  /// What can't be read.
   std::vector<std::string> problems_;
+  /// What would fail after the move: the names of the items, by the reason.
+  std::map<std::string, std::set<std::string>> findings_;
   std::vector<std::string> notes_;
+  /// The configurations that may have a beta version.
+  std::vector<nacos::known_config> unasked_;
+  std::size_t idle_askers_ = 0;
   std::size_t services_ = 0;
   std::size_t instances_ = 0;
   std::size_t configs_ = 0;

@@ -27,14 +27,18 @@ bool is_application(std::string_view id, const json_value& info) {
 class client_list final : public survey {
 public:
   explicit client_list(const start& x) : survey(x) {
-    ask_each(connections_query, [this](auto& connections) {
-      ask_each(client_ids_query, [this, connections](auto& ids) { report(connections, ids); });
+    read_members([this](const nacos_members& members) {
+      members_ = members;
+      ask_each(connections_query, [this](auto& connections) {
+        ask_each(client_ids_query, [this, connections](auto& ids) { report(connections, ids); });
+      });
     });
   }
 
 private:
   /// The addresses of instances that are registered over HTTP, which has no connections. Before
-  /// Nacos 2.2, these are all that don't have the address of a connection.
+  /// Nacos 2.2, these are all that don't have the address of a connection. Without any connection,
+  /// each copy shows a client that the lists have missed.
   std::set<std::string> http_clients(const std::vector<nacos_page>& pages,
                                      const std::set<std::string>& connected) const {
     std::set<std::string> ids, found;
@@ -48,8 +52,9 @@ private:
     for_each_copy(*node_, order_.link.name, [&](const service_ref&, const instance& x) {
       auto ip = x.ip.str();
       if (x.ephemeral
-          && (has_ids ? ids.contains(ip + ':' + std::to_string(x.port) + "#true")
-                      : !connected.contains(ip)))
+          && (has_ids && !connected.empty()
+                ? ids.contains(ip + ':' + std::to_string(x.port) + "#true")
+                : !connected.contains(ip)))
         found.insert(ip);
     });
     return found;
@@ -79,13 +84,20 @@ private:
         if (auto info = client["metaInfo"]; is_application(id, info))
           write(servers[i], *connected.insert(text_of(info["clientIp"])).first, info);
     }
+    if (!members_.problem.empty())
+      missing.emplace(servers.front(), members_.problem);
+    for (auto& member : members_.unnamed)
+      missing.emplace(member, unnamed_text);
     for (auto& ip : http_clients(ids, connected))
       write("", ip, {});
     out.end_array().key("missing").begin_array();
     for (auto& [server, why] : missing)
       out.begin_object().field("server", server).field("why", why).end_object();
-    finish(out.end_array());
+    write_texts(out.end_array(), "unnamedMembers", members_.unnamed);
+    finish(out);
   }
+
+  nacos_members members_;
 };
 
 } // namespace

@@ -17,16 +17,17 @@ class service_take_over final : public survey {
 public:
   service_take_over(const start& x, std::size_t server, synced_settings synced)
     : survey(x), server_(requests_.pages_of(server)), synced_(std::move(synced)) {
-    read_service_names(server_, namespaces_in_use(*node_), [this](const nacos_inventory& names) {
-      if (!names.problem.empty())
-        return store(names.problem);
-      read_catalog(server_, names.searched, [this](const nacos_catalog& found) {
-        for (auto& one : found.services)
-          if (nacos::is_exchanged(*one.service))
-            unread_.push_back(one);
-        found.problem.empty() ? read_next() : store(found.problem);
+    read_all_service_names(
+      server_, namespaces_in_use(*node_), [this](const nacos_inventory& names) {
+        if (!names.problem.empty())
+          return store(names.problem);
+        read_catalog(server_, names.searched, [this](const nacos_catalog& found) {
+          for (auto& one : found.services)
+            if (nacos::is_exchanged(*one.service))
+              unread_.push_back(one);
+          found.problem.empty() ? read_next() : store(found.problem);
+        });
       });
-    });
   }
 
 private:
@@ -44,14 +45,13 @@ private:
           return read_next(); // Nacos removes empty services at any time
         if (!there.problem.empty())
           return store(service->full_name() + ": " + there.problem);
-        read_instances(
-          server_, service, {clusters.begin(), clusters.end()},
-          [this, service, there](const std::string& problem, std::vector<instance_fields> all) {
-            if (!problem.empty())
-              return store(service->full_name() + ": " + problem);
-            plan(service, there.settings, persistent_in(*service, std::move(all)));
-            read_next();
-          });
+        read_instances(server_, service, {clusters.begin(), clusters.end()},
+                       [this, service, there](const nacos_instances& found) {
+                         if (!found.problem.empty())
+                           return store(service->full_name() + ": " + found.problem);
+                         plan(service, there.settings, persistent_in(*service, found.all));
+                         read_next();
+                       });
       });
   }
 
@@ -125,14 +125,24 @@ private:
       return true;
     });
     send_all(std::move(wanted_), [this](const sent_changes& sent) {
-      json_writer out;
-      out.begin_object()
-        .field("registered", instances_.size() - std::min(sent.failed, instances_.size()))
-        .field("failed", sent.failed)
-        .field("problem", sent.last_problem);
-      write_texts(out, "leftBehind", left_);
-      finish(out);
+      if (sent.failed > 0 || !can_note_finish())
+        return report(sent);
+      send_all({replicated::change_bridge{bridges::note_finished{order_.link.name}}},
+               [this](const sent_changes& noted) { report(noted); });
     });
+  }
+
+  bool can_note_finish() const { return members_understand(wire_level::moves, node_->cluster); }
+
+  void report(const sent_changes& sent) const {
+    json_writer out;
+    out.begin_object()
+      .field("registered", instances_.size() - std::min(sent.failed, instances_.size()))
+      .field("failed", sent.failed)
+      .field("problem", sent.last_problem)
+      .field("finished", node_->bridges.state.get()->progress_of(order_.link.name).is_finished);
+    write_texts(out, "leftBehind", left_);
+    finish(out);
   }
 
   const page_source server_;

@@ -1,106 +1,139 @@
 #include <algorithm>
 
-#include "actors/bridge/page_text.hpp"
+#include "actors/bridge/bridge_node.hpp"
+#include "actors/bridge/nacos_access.hpp"
 #include "actors/bridge/survey.hpp"
-#include "protocol/access/outside_user.hpp"
+#include "protocol/access/crypto.hpp"
 
 namespace nacre {
 
 namespace {
 
-nacos_query access_query(nacos_api api, const std::string& kind, std::size_t page) {
-  return {api == nacos_api::v3 ? "/v3/auth/" + kind + "/list" : "/v1/auth/" + kind + 's',
-          {{"search", "accurate"},
-           {"pageNo", std::to_string(page)},
-           {"pageSize", std::to_string(items_per_page)}}};
+std::vector<std::string> texts_of(const std::vector<user_step>& all) {
+  std::vector<std::string> texts;
+  texts.reserve(all.size());
+  for (auto& x : all)
+    texts.push_back(x.text);
+  return texts;
 }
 
-/// Copies the users, roles and permissions that nacre lacks.
+/// Ties an operator's confirmation to the removals that they have seen.
+std::string id_of_removals(const user_steps& steps) {
+  std::string all;
+  for (auto& x : steps.removals)
+    all.append(x.text).push_back('\0');
+  return hex_md5(all);
+}
+
+/// Makes the copied users, roles and permissions equal to those of Nacos.
 class user_copy final : public survey {
 public:
   explicit user_copy(const start& x) : survey(x) {
-    auto take = [this](const nacos_page& page, const std::string& kind) {
-      return take_page(page, kind);
-    };
-    read_list(requests_.pages_of(0), {{"user", "role", "permission"}, access_query, take},
-              [this](const std::string& problem) { store(problem); });
+    read_access(requests_.pages_of(0), [this](const nacos_access& found) { take(found); });
   }
 
 private:
-  page_end take_page(const nacos_page& page, const std::string& kind) {
-    json_document document(page.body);
-    auto items = result_in(document.root())["pageItems"];
-    for (auto& x : items.elements())
-      kind == "user" ? add_user(x) : kind == "role" ? add_role(x) : add_permission(x);
-    return items.is_array() ? end_after(items.size()) : page_end::unreadable;
+  const access_state& ours() const { return node_->access.table.now().view.state(); }
+
+  user_steps compare() const {
+    auto state = node_->bridges.state.get();
+    return next_users(ours(), theirs_.state, state->progress_of(order_.link.name).users, ignored_);
   }
 
-  void add(access::change x) { wanted_.emplace_back(replicated::change_access{std::move(x)}); }
-
-  const access_state& state() const { return node_->access.table.now().view.state(); }
-
-  void add_user(const json_value& x) {
-    auto original = text_of(x["username"]);
-    auto name = name_from_nacos(original);
-    auto hash = text_of(x["password"]);
-    if (name.empty() || is_outside_identity(name) || !hash.starts_with("$2"))
-      return;
-    if (name != original)
-      hash.clear();
-    auto known = state().users.find(name);
-    if (state().has_role(name, admin_role)) {
-      ++kept_; // administrators of nacre keep their passwords
-    } else if (known == state().users.end()) {
-      add(access::create_user{name, hash, false});
-      ++users_;
-    } else if (known->second.password_hash != hash) {
-      add(access::change_password{name, hash});
-      ++users_;
-    }
-  }
-
-  void add_role(const json_value& x) {
-    auto role = text_of(x["role"]);
-    auto user = name_from_nacos(text_of(x["username"]));
-    if (role != admin_role && !state().has_role(user, role))
-      add(access::add_role{role, user});
-  }
-
-  void add_permission(const json_value& item) {
-    access::add_permission x{text_of(item["role"]),
-                             {text_of(item["resource"]), text_of(item["action"])}};
-    if (text_of(item["resource"]).find_first_of("()[]{}|+?^$\\") != std::string::npos)
-      patterns_.push_back(x.role + ": " + text_of(item["resource"]));
-    auto known = state().permissions.find(x.role);
-    bool exists = known != state().permissions.end()
-                  && std::count(known->second.begin(), known->second.end(), x.what) > 0;
-    if (x.role != admin_role && !exists)
-      add(std::move(x));
-  }
-
-  void store(const std::string& problem) {
-    if (!problem.empty())
+  void take(const nacos_access& found) {
+    if (!found.problem.empty())
       return complete(order_.answer,
                       {ec::unavailable, "the users can't be read as " + order_.link.username
-                                          + ", who must be an administrator of Nacos: " + problem});
-    send_all(wanted_, [this](const sent_changes& sent) {
-      json_writer out;
-      out.begin_object()
-        .field("users", users_)
-        .field("changes", wanted_.size() - sent.failed)
-        .field("failed", sent.failed)
-        .field("problem", sent.last_problem)
-        .field("administratorsKept", kept_);
-      write_texts(out, "regularExpressions", patterns_);
-      finish(out);
-    });
+                                          + ", who must be an administrator of "
+                                            "Nacos: "
+                                          + found.problem});
+    theirs_ = found;
+    ignore_users();
+    steps_ = compare();
+    if (order_.what == survey_nacos::kind::preview_users)
+      return report({});
+    removes_ = order_.confirmed == id_of_removals(steps_);
+    std::vector<replicated::command> changes;
+    for (auto& x : steps_.additions)
+      changes.emplace_back(replicated::change_access{x.what});
+    for (auto& x : removes_ ? steps_.removals : std::vector<user_step>())
+      changes.emplace_back(replicated::change_access{x.what});
+    send_all(std::move(changes), [this](const sent_changes& sent) { note_synced(sent); });
   }
 
-  std::vector<replicated::command> wanted_;
+  void ignore_users() {
+    ignored_ = theirs_.unusable;
+    for (auto& name : ignored_)
+      notes_.push_back("nacre can't store the name or the password of " + name);
+    auto state = node_->bridges.state.get();
+    auto link = state->links.find(order_.link.name);
+    if (link == state->links.end() || !theirs_.state.users.contains(link->second.username)
+        || theirs_.state.has_role(link->second.username, admin_role))
+      return;
+    ignored_.insert(link->second.username);
+    auto& name = link->second.username;
+    notes_.push_back(name + " is the bridge's own user, and is not copied. "
+                     + (ours().users.contains(name)
+                          ? "Remove it in nacre, unless applications log in with it too"
+                          : "If applications log in with it too, create it in nacre"));
+  }
+
+  /// This records what has really arrived.
+  void note_synced(const sent_changes& sent) {
+    if (!members_understand(wire_level::moves, node_->cluster)) {
+      notes_.emplace_back("nacre can't record what it has copied: repeat this after all nodes are "
+                          "updated");
+      return report(sent);
+    }
+    send_all({replicated::change_bridge{bridges::note_users{order_.link.name, compare().synced}}},
+             [this](const sent_changes& all) { report(all); });
+  }
+
+  void report(const sent_changes& sent) {
+    auto changes = steps_.additions.size() + (removes_ ? steps_.removals.size() : 0);
+    auto users = std::count_if(steps_.additions.begin(), steps_.additions.end(), [](auto& x) {
+      return std::holds_alternative<access::create_user>(x.what)
+             || std::holds_alternative<access::change_password>(x.what);
+    });
+    auto& all = theirs_.state;
+    auto administrators = std::count_if(all.users.begin(), all.users.end(), [&](auto& x) {
+      return ours().has_role(x.first, admin_role);
+    });
+    json_writer out;
+    out.begin_object()
+      .field("users", users)
+      .field("changes", changes - std::min(changes, sent.failed))
+      .field("failed", sent.failed)
+      .field("problem", sent.last_problem)
+      .field("administratorsKept", administrators)
+      .field("removalsId", id_of_removals(steps_))
+      .field("removed", removes_);
+    write_texts(out, "additions", texts_of(steps_.additions));
+    write_texts(out, "removals", texts_of(steps_.removals));
+    write_texts(out, "kept", steps_.kept);
+    write_texts(out, "blocked", steps_.blocked);
+    for (auto& x : administrator_notes(ours(), all))
+      notes_.push_back(x);
+    write_texts(out, "notes", notes_);
+    write_texts(out, "regularExpressions", regular_expressions());
+    finish(out);
+  }
+
   /// Permissions that Nacos reads as regular expressions, while nacre only knows `*`.
-  std::vector<std::string> patterns_;
-  std::size_t users_ = 0;
-  std::size_t kept_ = 0;
+  std::vector<std::string> regular_expressions() const {
+    std::vector<std::string> found;
+    for (auto& [role, permissions] : theirs_.state.permissions)
+      for (auto& x : permissions)
+        if (x.resource.find_first_of("()[]{}|+?^$\\") != std::string::npos)
+          found.push_back(role + ": " + x.resource);
+    return found;
+  }
+
+  nacos_access theirs_;
+  std::set<std::string> ignored_;
+  std::vector<std::string> notes_;
+  user_steps steps_;
+  bool removes_ = false;
 };
 
 } // namespace

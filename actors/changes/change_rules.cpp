@@ -5,6 +5,7 @@
 #include "actors/base/joined_tickets.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "actors/naming/admission.hpp"
+#include "protocol/bridge/bridge_overrides.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/model/override_change.hpp"
 #include "protocol/review/direct_change.hpp"
@@ -262,7 +263,9 @@ private:
   outcome check_overrides(const replicated::put_overrides& x,
                           const std::optional<override_terms>& terms) {
     auto key = x.service.view();
-    if (!node_.naming.directory.find_actor(key))
+    // A bridge has no copy of a service whose instances are all offline in Nacos.
+    bool is_hold = terms && terms->reason == hold_reason && by_.starts_with(user_of_bridge(""));
+    if (!is_hold && !node_.naming.directory.find_actor(key))
       return {ec::service_not_found, "service not found"};
     auto present = metadata_.overrides(key);
     auto next = present ? *present : override_table();

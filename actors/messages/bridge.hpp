@@ -70,10 +70,11 @@ struct describe_bridge {
   ticket_ptr answer;
 };
 
-/// An operator confirms that many instances were removed in Nacos, so their copies need not wait.
+/// An operator confirms that many instances or configurations were removed on purpose, so the
+/// other side follows now.
 struct accept_removals {
   std::string link;
-  ticket_ptr answer;
+  ticket_ptr answer{};
 };
 
 /// Compares both sides now, instead of at the next regular time.
@@ -90,6 +91,8 @@ struct survey_nacos {
     clients,
     /// Copies users with their passwords, roles and permissions.
     users,
+    /// Reports what `users` would change.
+    preview_users,
     /// Takes over persistent instances and settings. Changes nothing if a part can't be read.
     take_over,
     /// The same, but uses nacre's copies for what can't be read.
@@ -101,6 +104,8 @@ struct survey_nacos {
   /// The requesting user, as recorded in the history.
   std::string by;
   ticket_ptr answer;
+  /// The id of the removals that a preview has reported, if `users` may make them.
+  std::string confirmed{};
 };
 
 } // namespace nacre

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "actors/distro/cluster_context.hpp"
-#include "protocol/bridge/offline_reasons.hpp"
+#include "protocol/bridge/bridge_overrides.hpp"
 #include "protocol/nacos/model_json.hpp"
 
 namespace nacre {
@@ -55,15 +55,21 @@ void override_keeper_state::expire_overrides(const service_ref& service) {
     });
   auto now = context->clock.steady();
   auto expired = context->options.cleaning.expired_metadata_expired;
-  bool has_bridge = !context->bridges.state.get()->links.empty();
+  std::set<std::string> bridges;
+  auto state = context->bridges.state.get();
+  for (auto& [link, settings] : state->links)
+    bridges.insert(user_of_bridge(link));
   replicated::expire_overrides command{name_of(*service), {}};
   for (auto& [id, content] : *overrides) {
     auto mark = std::pair(service, id);
-    if (present.count(id) != 0 || content->until_ms != 0
-        || (has_bridge && content->reason == offline_in_nacos))
+    bool has_ended = false;
+    if (is_hold(*content)) // its bridge ends it, or it ends with its bridge
+      has_ended = !bridges.contains(content->set_by);
+    else if (present.count(id) != 0 || content->until_ms != 0)
       absent_since.erase(mark);
-    else if (now - absent_since.try_emplace(mark, now).first->second >= expired
-             && command.marks.size() < expired_at_once_max)
+    else
+      has_ended = now - absent_since.try_emplace(mark, now).first->second >= expired;
+    if (has_ended && command.marks.size() < expired_at_once_max)
       command.marks.push_back({id, content->set_ms});
   }
   if (!command.marks.empty())

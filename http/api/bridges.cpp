@@ -85,6 +85,7 @@ std::optional<reply> list_bridges(http_call& c) {
     out.begin_object().field("diskFails", disk_fails).key("bridges").begin_array();
     for (std::size_t i = 0; i < links.size(); ++i) {
       write_settings(out.begin_object(), links[i]);
+      out.field("finished", state->progress_of(links[i].name).is_finished);
       out.key("services").raw(part(2 * i)).key("configurations").raw(part(2 * i + 1)).end_object();
     }
     complete(answer, {ec::none, out.end_array().end_object().take()});
@@ -117,8 +118,11 @@ std::optional<reply> pause_bridge(http_call& c) {
 }
 
 std::optional<reply> accept_missing(http_call& c) {
-  caf::anon_send(c.context().bridges.services.get(),
-                 accept_removals{std::string(c.optional("name")), c.later(report_or_error)});
+  std::string name(c.optional("name"));
+  auto& bridges = c.context().bridges;
+  if (c.optional("configurations") == "true")
+    caf::anon_send(bridges.configs.get(), accept_removals{name});
+  caf::anon_send(bridges.services.get(), accept_removals{name, c.later(report_or_error)});
   return std::nullopt;
 }
 
@@ -141,7 +145,8 @@ std::optional<reply> resolve_conflict(http_call& c) {
 
 std::optional<reply> start_survey(http_call& c, survey_nacos::kind what, bridge_link link) {
   caf::anon_send(c.context().bridges.services.get(),
-                 survey_nacos{what, std::move(link), c.asked_by(), c.later(report_or_error)});
+                 survey_nacos{what, std::move(link), c.asked_by(), c.later(report_or_error),
+                              std::string(c.optional("removalsId"))});
   return std::nullopt;
 }
 
@@ -161,7 +166,8 @@ std::optional<reply> copy_users(http_call& c) {
   auto link = named_link(c);
   link.username = c.optional("username", "nacos");
   link.password = c.params.find("password").value_or("");
-  return start_survey(c, survey_nacos::kind::users, std::move(link));
+  using enum survey_nacos::kind;
+  return start_survey(c, c.optional("dryRun") == "true" ? preview_users : users, std::move(link));
 }
 
 std::optional<reply> take_over_services(http_call& c) {
@@ -196,8 +202,8 @@ std::vector<api_call> bridge_calls() {
     {post, "/nacre/admin/bridges/check", main_api, check_other_side, own, needs_admin,
      "What a bridge would copy. Changes nothing", call_details{.parameters = settings}},
     {post, "/nacre/admin/bridges/removals", main_api, accept_missing, own, needs_admin,
-     "Removes copies that wait because many instances are missing in Nacos",
-     call_details{.for_any_node = true, .parameters = "name, node"}},
+     "Removes what waits because many instances or configurations are missing on one side",
+     call_details{.for_any_node = true, .parameters = "name, configurations, node"}},
     {post, "/nacre/admin/bridges/configurations", main_api, resolve_conflict, own, needs_admin,
      "Decides which version of a configuration stays",
      call_details{.parameters = "name, namespaceId, groupName, dataId, outdated"}},
@@ -205,7 +211,7 @@ std::vector<api_call> bridge_calls() {
      "The clients that still use Nacos", only_name},
     {post, "/nacre/admin/bridges/users", main_api, copy_users, own, needs_admin,
      "Copies the users of Nacos with their passwords, roles and permissions",
-     call_details{.parameters = "name, username, password"}},
+     call_details{.parameters = "name, username, password, dryRun, removalsId"}},
     {post, "/nacre/admin/bridges/instances", main_api, take_over_services, own, needs_admin,
      "Takes over the persistent instances of Nacos, and the settings of its services",
      call_details{.for_any_node = true, .parameters = "name, complete, node"}},

@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include <chrono>
+#include <set>
 #include <string>
 
 #include "tests/kit/simulated_cluster.hpp"
@@ -39,8 +40,46 @@ public:
     return all_show(service, nacre_shows) && nacos->all_show(service, nacos_shows);
   }
 
-  void publish_config(const std::string& data_id, const std::string& content) {
+  /// Registers an application in nacre.
+  client deploy(std::size_t node, const std::string& service, const std::string& ip, double weight,
+                bool enabled = true) {
+    auto app = connect(node);
+    redeploy(app, service, ip, weight, enabled);
+    return app;
+  }
+  void redeploy(client& app, const std::string& service, const std::string& ip, double weight,
+                bool enabled) {
+    instance one;
+    one.ip = ip;
+    one.port = 80;
+    one.weight = weight;
+    one.enabled = enabled;
+    publish(app, service, instance_list{one});
+  }
+
+  /// The weights with which consumers of a node get an address.
+  std::set<double> weights(std::size_t node, const std::string& service,
+                           const std::string& ip) const {
+    std::set<double> all;
+    if (auto view = nodes[node].context->naming.directory.find(key(service)->view()))
+      view->for_each_instance([&](const publication&, const instance& x) {
+        if (x.enabled && x.ip.view() == ip)
+          all.insert(x.weight);
+      });
+    return all;
+  }
+
+  /// Null if the instance has none.
+  override_ptr override_of(const std::string& service, const std::string& ip,
+                           std::size_t node = 0) const {
+    auto all = nodes[node].context->naming.metadata.overrides(key(service)->view());
+    return all && all->contains(ip + ":80:DEFAULT") ? all->at(ip + ":80:DEFAULT") : nullptr;
+  }
+
+  void publish_config(const std::string& data_id, const std::string& content,
+                      const std::string& encrypted_key = {}) {
     configs::publish publish;
+    publish.encrypted_key = encrypted_key;
     publish.key = key_of(data_id);
     publish.content = content;
     auto write = test::request_change(*nodes[1].context, replicated::change_config{publish}, "me");
@@ -61,6 +100,18 @@ public:
         return text;
     }
     return {};
+  }
+
+  /// The JSON of all nodes about services, one after another.
+  std::string service_status() {
+    std::string all;
+    for (auto& x : nodes) {
+      pending_write answer;
+      caf::anon_send(x.context->bridges.services.get(), describe_bridge{"old", answer.ticket()});
+      REQUIRE(run_until([&] { return answer.done(); }, 10s));
+      all += answer.results->at(0).text;
+    }
+    return all;
   }
 
   static config_key key_of(const std::string& data_id) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocol/access/crypto.hpp"
+#include "protocol/model/metadata.hpp"
 #include "protocol/model/service_key.hpp"
 #include "protocol/text/copy_json.hpp"
 
@@ -13,23 +14,43 @@ namespace {
 constexpr std::int64_t own_delay_ms = 500;
 constexpr std::int64_t other_delay_ms = 1'500;
 constexpr std::int64_t dead_clients_stay_ms = 180'000;
+constexpr std::int64_t values_stay_ms = 60'000;
+constexpr std::int64_t database_timeout_ms = 30'000;
 
 std::string text_of(const json_value& x) { return x.scalar_text().value_or(""); }
 
-std::string host_of(const std::string& ip, const std::string& metadata) {
+std::string host_of(const std::string& ip, const nacos_model::values& x,
+                    const std::string& id = {}) {
   json_writer out;
   return out.begin_object()
+    .field("instanceId", id)
     .field("ip", ip)
     .field("port", 80)
-    .field("weight", 1.0)
+    .field("weight", x.weight)
     .field("healthy", true)
-    .field("enabled", true)
+    .field("enabled", x.enabled)
     .field("ephemeral", true)
     .field("clusterName", "DEFAULT")
     .key("metadata")
-    .raw(metadata)
+    .raw(x.metadata)
     .end_object()
     .take();
+}
+
+/// The operator's weight and `enabled` replace those of the registration, and metadata is added.
+std::string with_values(const std::string& host, nacos_model::values x) {
+  json_document registered(host), set(x.metadata);
+  json_writer metadata;
+  metadata.begin_object();
+  for (auto& [key, value] : merged(make_metadata(*metadata_of(registered.root()["metadata"])),
+                                   make_metadata(*metadata_of(set.root()))))
+    metadata.field(key, value);
+  x.metadata = metadata.end_object().take();
+  return host_of(text_of(registered.root()["ip"]), x, text_of(registered.root()["instanceId"]));
+}
+
+bool needs_database(const std::string& path) {
+  return path.starts_with("/v1/console/namespaces") || path.starts_with("/v1/cs/");
 }
 
 } // namespace
@@ -120,6 +141,8 @@ public:
     for (auto& [key, value] : parameters)
       path += (path.find('?') == path.npos ? '?' : '&') + key + '=' + value;
     // This client may have crashed by then.
+    if (model_.is_database_down && needs_database(path))
+      return model_.later(database_timeout_ms, [done] { done({"no answer", 0, {}}); });
     model_.later(model_.page_delay_ms, [&model = model_, server, path = path, done] {
       bool responds = !model.is_cut_ && model.servers_[server].is_up;
       done(responds ? model.page(server, path) : nacos_page{"connection refused", 0, {}});
@@ -175,16 +198,27 @@ void nacos_model::publish(std::size_t at, const std::string& client, const std::
 }
 
 void nacos_model::register_instance(std::size_t server, const std::string& service,
-                                    const std::string& ip, const std::string& metadata) {
+                                    const std::string& ip, const values& own) {
   auto& x = applications_[ip];
   if (x.client.empty() || x.server != server)
     x = {server, "app-" + std::to_string(++last_client_)};
-  publish(server, x.client, service, {host_of(ip, metadata)});
+  if (auto set = operators_values_.find(ip);
+      set != operators_values_.end() && now_ms_ < set->second.until_ms)
+    set->second.until_ms = 0;
+  publish(server, x.client, service, {host_of(ip, own)});
 }
 
 void nacos_model::deregister(const std::string& service, const std::string& ip) {
   auto& x = applications_.at(ip);
+  if (auto set = operators_values_.find(ip);
+      set != operators_values_.end() && set->second.until_ms == 0)
+    set->second.until_ms = now_ms_ + values_stay_ms;
   publish(x.server, x.client, service, {});
+}
+
+void nacos_model::set_by_operator(const std::string& ip, values x) {
+  operators_values_[ip] = {std::move(x)};
+  later(own_delay_ms, [] {}); // causes a push
 }
 
 std::vector<std::string> nacos_model::hosts(std::size_t at, const std::string& service) const {
@@ -195,16 +229,22 @@ std::vector<std::string> nacos_model::hosts(std::size_t at, const std::string& s
   return {all.begin(), all.end()};
 }
 
-bool nacos_model::is_offline(const std::string& host) const {
-  return !offline_ip.empty() && host.find(offline_ip) != host.npos;
-}
-
 std::string nacos_model::with_state(std::string host) const {
+  for (auto& [ip, set] : operators_values_)
+    if ((set.until_ms == 0 || now_ms_ < set.until_ms) && host.find(ip) != host.npos)
+      host = with_values(host, set.what);
   if (!unhealthy_ip.empty() && host.find(unhealthy_ip) != host.npos)
     host.replace(host.find(R"("healthy":true)"), 14, R"("healthy":false)");
-  if (is_offline(host))
-    host.replace(host.find(R"("enabled":true)"), 14, R"("enabled":false)");
   return host;
+}
+
+std::vector<std::string> nacos_model::online_hosts(std::size_t at,
+                                                   const std::string& service) const {
+  std::vector<std::string> all;
+  for (auto& host : hosts(at, service))
+    if (auto x = with_state(host); x.find(R"("enabled":false)") == x.npos)
+      all.push_back(std::move(x));
+  return all;
 }
 
 std::string nacos_model::list(std::size_t at, const std::string& service) const {
@@ -212,16 +252,14 @@ std::string nacos_model::list(std::size_t at, const std::string& service) const 
   out.begin_object().key("serviceInfo").begin_object().field("name", service);
   out.field("groupName", default_group).field("reachProtectionThreshold", hides_health);
   out.key("hosts").begin_array();
-  for (auto& host : hosts(at, service))
-    if (!is_offline(host))
-      out.raw(hides_health ? host : with_state(host));
-
+  for (auto& host : hides_health ? hosts(at, service) : online_hosts(at, service))
+    out.raw(host);
   return out.end_array().end_object().end_object().take();
 }
 
 std::string nacos_model::shown(std::size_t server, const std::string& service) const {
   std::vector<std::string> ips;
-  for (auto& host : hosts(server, service)) {
+  for (auto& host : online_hosts(server, service)) {
     json_document document(host);
     ips.push_back(text_of(document.root()["ip"]));
   }
@@ -237,6 +275,15 @@ bool nacos_model::all_show(const std::string& service, const std::string& wanted
     if (is_up(i) && shown(i, service) != wanted)
       return false;
   return true;
+}
+
+std::set<double> nacos_model::weights(std::size_t server, const std::string& service,
+                                      const std::string& ip) const {
+  std::set<double> all;
+  for (auto& host : online_hosts(server, service))
+    if (host.find(ip) != host.npos)
+      all.insert(*json_document(host).root()["weight"].number());
+  return all;
 }
 
 void nacos_model::push(std::size_t at) {
@@ -282,7 +329,7 @@ void nacos_model::start(std::size_t server) {
     for (std::size_t i = 0; i < servers_count; ++i)
       if (i != server && servers_[i].is_up)
         for (auto& [id, published] : servers_[i].clients)
-          servers_[server].clients.emplace(id, published);
+          servers_[server].clients[id].insert(published.begin(), published.end());
   });
 }
 
@@ -338,23 +385,39 @@ nacos_answer nacos_model::answer(connection& from, const std::string& type,
     publish(from.server, from.id, service, {});
     return {};
   }
+  return config_answer(from, type, body);
+}
+
+nacos_answer nacos_model::config_answer(connection& from, const std::string& type,
+                                        const std::string& body) {
+  json_document document(body);
+  auto root = document.root();
+  auto tenant_of = [&](const json_value& x) -> auto& {
+    return text_of(x["tenant"]).empty() ? configs : configs_in_tenant_public;
+  };
   auto data_id = text_of(root["dataId"]);
+  auto& tenant = tenant_of(root);
   if (type == "ConfigPublishRequest") {
-    auto known = configs.find(data_id);
+    auto known = tenant.find(data_id);
     auto expected = text_of(root["casMd5"]);
-    if (known != configs.end() && !expected.empty() && hex_md5(known->second) != expected)
+    if (known != tenant.end() && !expected.empty() && hex_md5(known->second) != expected)
       return {"Cas publish fail", 500, {}};
+    if (known == tenant.end() || expected.empty())
+      encrypted_keys[data_id] = text_of(root["additionMap"]["encryptedDataKey"]);
     ++writes;
-    publish_config(data_id, text_of(root["content"]));
+    if (&tenant == &configs)
+      publish_config(data_id, text_of(root["content"]));
+    else
+      tenant[data_id] = text_of(root["content"]);
     return {};
   }
   if (type == "ConfigRemoveRequest") {
     ++writes;
-    configs.erase(data_id);
+    tenant.erase(data_id);
     return {};
   }
   if (type == "ConfigQueryRequest")
-    return {"", 0, R"({"content":")" + configs.at(data_id) + "\"}"};
+    return {"", 0, R"({"content":")" + tenant.at(data_id) + "\"}"};
   if (!refused_data_id.empty() && body.find(refused_data_id) != body.npos)
     return {"Param 'dataId' is illegal", 400, {}};
   json_writer out; // ConfigBatchListenRequest
@@ -362,8 +425,8 @@ nacos_answer nacos_model::answer(connection& from, const std::string& type,
   for (auto& x : root["configListenContexts"].elements()) {
     auto id = text_of(x["dataId"]);
     from.listened.insert(id);
-    auto known = configs.find(id);
-    if ((known == configs.end() ? "" : hex_md5(known->second)) != text_of(x["md5"]))
+    auto known = tenant_of(x).find(id);
+    if ((known == tenant_of(x).end() ? "" : hex_md5(known->second)) != text_of(x["md5"]))
       out.begin_object().field("dataId", id).field("group", text_of(x["group"])).end_object();
   }
   return {"", 0, out.end_array().end_object().take()};
@@ -402,12 +465,26 @@ std::string nacos_model::catalog(std::size_t at) const {
 }
 
 /// The details have the md5 of the stored content, but that content decrypted.
-nacos_page nacos_model::config_page(const std::string& data_id) const {
-  auto known = configs.find(data_id);
-  if (known == configs.end())
-    return {"", 200, ""};
+nacos_page nacos_model::config_page(const std::string& path) const {
+  auto& tenant = path.find("tenant=public") == path.npos ? configs : configs_in_tenant_public;
   json_writer out;
+  if (path.find("search=") != path.npos) {
+    out.begin_object().key("pageItems").begin_array();
+    for (auto& [data_id, content] : tenant)
+      out.begin_object()
+        .field("dataId", data_id)
+        .field("group", default_group)
+        .field("tenant", default_namespace)
+        .end_object();
+    return {"", 200, out.end_array().end_object().take()};
+  }
+  auto data_id = path.substr(path.rfind('=') + 1);
+  auto known = tenant.find(data_id);
+  if (known == tenant.end())
+    return {"", 200, ""};
   out.begin_object().field("content", data_id.starts_with("cipher-") ? "plain" : known->second);
+  if (auto key = encrypted_keys.find(data_id); key != encrypted_keys.end())
+    out.field("encryptedDataKey", key->second);
   return {"", 200,
           out.field("md5", hex_md5(known->second)).field("type", "text").end_object().take()};
 }
@@ -447,8 +524,7 @@ nacos_page nacos_model::page(std::size_t at, const std::string& path) const {
     return {"", 200, out.end_array().take()};
   }
   if (path.starts_with("/v1/cs/configs"))
-    return config_page(path.substr(path.rfind('=') + 1));
-
+    return config_page(path);
   return {"", 404, ""};
 }
 

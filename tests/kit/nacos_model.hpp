@@ -54,19 +54,37 @@ public:
   /// The instance with this address is unhealthy. If Nacos hides that, its lists say so.
   std::string unhealthy_ip;
   bool hides_health = false;
-  /// The instance with this address is offline, so only the catalog has it.
-  std::string offline_ip;
+  /// Requests that need the database fail, after a long time.
+  bool is_database_down = false;
+
+  /// What an application registers, or an operator sets.
+  struct values {
+    double weight = 1;
+    bool enabled = true;
+    /// JSON.
+    std::string metadata = "{}";
+  };
+
+  /// These values apply to each registration of the address, also to a copy. They end a minute
+  /// after the application has left, even if another client still publishes the address.
+  void set_by_operator(const std::string& ip, values x);
 
   // --- applications that are registered in Nacos ---
-  /// @param metadata JSON
   void register_instance(std::size_t server, const std::string& service, const std::string& ip,
-                         const std::string& metadata = "{}");
+                         const values& x);
+  void register_instance(std::size_t server, const std::string& service, const std::string& ip,
+                         const std::string& metadata = "{}") {
+    register_instance(server, service, ip, values{.metadata = metadata});
+  }
   void deregister(const std::string& service, const std::string& ip);
 
   /// The addresses that consumers of a server get, sorted and separated by blanks. An address that
   /// appears twice occurs twice.
   std::string shown(std::size_t server, const std::string& service) const;
   bool all_show(const std::string& service, const std::string& wanted) const;
+  /// The weights with which consumers of a server get an address.
+  std::set<double> weights(std::size_t server, const std::string& service,
+                           const std::string& ip) const;
 
   /// Of all services. Only their details have it.
   double protect_threshold = 0;
@@ -75,6 +93,10 @@ public:
 
   // --- configurations, which all servers share ---
   std::map<std::string, std::string> configs;
+  /// As in Nacos 2.2, these are apart from the others, and only a search lists them.
+  std::map<std::string, std::string> configs_in_tenant_public;
+  /// By data id. As in Nacos 2.2, an update with an md5 keeps the old key.
+  std::map<std::string, std::string> encrypted_keys;
   void publish_config(const std::string& data_id, const std::string& content);
 
   /// Requests of bridges that change something.
@@ -105,11 +127,13 @@ private:
                std::vector<std::string> instances);
   std::vector<std::string> hosts(std::size_t at, const std::string& service) const;
   std::string with_state(std::string host) const;
-  bool is_offline(const std::string& host) const;
+  /// Those that are online, with their state.
+  std::vector<std::string> online_hosts(std::size_t at, const std::string& service) const;
   std::string list(std::size_t at, const std::string& service) const;
   nacos_answer answer(connection& from, const std::string& type, const std::string& body);
+  nacos_answer config_answer(connection& from, const std::string& type, const std::string& body);
   nacos_page page(std::size_t at, const std::string& path) const;
-  nacos_page config_page(const std::string& data_id) const;
+  nacos_page config_page(const std::string& path) const;
   std::set<std::string> service_names(std::size_t at) const;
   std::string catalog(std::size_t at) const;
   void push(std::size_t at);
@@ -125,6 +149,13 @@ private:
   };
   /// The connection of each application, by address.
   std::map<std::string, application> applications_;
+  struct set_values {
+    values what;
+    /// 0 while the application is registered.
+    std::int64_t until_ms = 0;
+  };
+  /// By address.
+  std::map<std::string, set_values> operators_values_;
   /// Clients whose connections have closed, so that nothing they have sent before counts.
   std::set<std::string> ended_;
   bool is_cut_ = false;

@@ -12,7 +12,7 @@
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
-#include "tests/kit/linked_site.hpp"
+#include "tests/kit/redeployed_application.hpp"
 
 TEST_SUITE_BEGIN("bridges to Nacos");
 
@@ -79,9 +79,14 @@ public:
     : linked_site(seed, kind == faults::none ? 100s : 5s), has_faults_(kind != faults::none) {}
 
   void play() {
+    for (auto* id : lost_ids)
+      nacos->configs[id] = "1";
+    auto losing_step = pick(steps);
     if (!has_faults_)
       reach_time_limits();
-    for (int step = 0; step < 24; ++step) {
+    for (std::size_t step = 0; step < steps; ++step) {
+      if (step == losing_step)
+        lose_configs();
       auto& app = apps_[pick(apps_.size())];
       if (has_faults_ && chance(35)) {
         change_faults();
@@ -101,7 +106,11 @@ public:
     auto judged_before = judged_moves_;
     move_after_recovery();
     REQUIRE_MESSAGE(judged_moves_ > judged_before, "B3 has not judged the last move");
+    for (auto& x : redeployed_)
+      x.come_to_rest();
     heal();
+    for (auto& x : redeployed_)
+      x.check_at_rest();
     check_rest();
     check_configs_agree();
     change(bridges::remove_link{"old"});
@@ -342,6 +351,21 @@ private:
     return found == nacos->configs.end() ? "" : hex_md5(found->second);
   }
 
+  /// Nacos loses most of its configurations, and notifies no listener.
+  void lose_configs() {
+    auto is_copied = [&](std::size_t i) {
+      return !ready(i) || std::all_of(lost_ids.begin(), lost_ids.end(), [&](auto* id) {
+        return nodes[i].context->configs.table.find(key_of(id)) != nullptr;
+      });
+    };
+    if (!is_copied(0) || !is_copied(1) || !is_copied(2))
+      return;
+    note("Nacos loses configurations");
+    for (auto* id : lost_ids)
+      nacos->configs.erase(id);
+    has_lost_configs_ = true;
+  }
+
   /// Someone edits the version that one side has.
   void change_config() {
     auto content = "version " + std::to_string(edited_from_.size());
@@ -389,6 +413,8 @@ private:
       run(check_interval);
       check_nacre();
       check_nacos();
+      for (auto& x : redeployed_)
+        x.step();
     }
   }
 
@@ -476,6 +502,8 @@ private:
   }
 
   void check_rest() {
+    for (auto* id : lost_ids)
+      CHECK_MESSAGE((!has_lost_configs_ || !config(id).empty()), "B12: removed in nacre");
     auto writes = nacos->writes;
     watch(15s);
     CHECK_MESSAGE(nacos->writes == writes, "B1: a bridge at rest changes nothing");
@@ -503,8 +531,13 @@ private:
   }
 
   static constexpr std::size_t apps_count = 4;
+  static constexpr std::size_t steps = 24;
+  static constexpr std::array lost_ids{"lost-1", "lost-2", "lost-3"};
 
   const bool has_faults_;
+  std::array<test::redeployed_application, 2> redeployed_{
+    {{*this, "10.4.0.1", false, has_faults_}, {*this, "10.4.0.2", true, has_faults_}}};
+  bool has_lost_configs_ = false;
   std::array<application, apps_count> apps_{
     {{"10.2.0.1"}, {"10.2.0.2"}, {"10.2.0.3"}, {"10.2.0.4"}}};
   bool is_cut_ = false;

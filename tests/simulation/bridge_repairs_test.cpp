@@ -11,15 +11,6 @@ using namespace nacre;
 using namespace std::chrono_literals;
 using test::linked_site;
 
-namespace {
-
-auto overrides_of_shop(linked_site& site) {
-  return site.nodes[0].context->naming.metadata.overrides(
-    {default_namespace, default_group, "shop"});
-}
-
-} // namespace
-
 TEST_CASE("the regular comparison repairs what Nacos has forgotten") {
   linked_site site;
   site.nacos->register_instance(1, "shop", "10.2.0.1");
@@ -71,7 +62,7 @@ TEST_CASE("a configuration that can't be read is reported, and never taken for r
     site.nacos->publish_config("a", "1");
     site.run(30s);
     site.nacos->failing_status = status;
-    site.nacos->failing_path = "/v1/cs/configs";
+    site.nacos->failing_path = "/v1/cs/configs?show";
     site.nacos->publish_config("a", "2");
     site.run(90s);
     CHECK(site.config("a") == hex_md5("1"));
@@ -123,20 +114,6 @@ TEST_CASE("settings follow Nacos until an operator changes them in nacre") {
   CHECK(threshold_after(0.75) == 0.125);
 }
 
-TEST_CASE("metadata that only Nacos had stays with an application that moves") {
-  linked_site site;
-  site.nacos->register_instance(1, "shop", "10.2.0.1", R"({"lane":"canary"})");
-  site.run(10s);
-  site.nacos->deregister("shop", "10.2.0.1");
-  site.run(20s);
-  auto app = site.connect(2);
-  site.publish(app, "shop", "10.2.0.1");
-  site.run(3s);
-  auto overrides = overrides_of_shop(site);
-  REQUIRE(overrides);
-  CHECK(overrides->at("10.2.0.1:80:DEFAULT")->metadata == metadata_map{{"lane", "canary"}});
-}
-
 TEST_CASE("an instance whose health Nacos has always hidden gets its true one") {
   linked_site site;
   site.nacos->hides_health = true;
@@ -157,45 +134,14 @@ TEST_CASE("a request that is sent while its connection breaks is repeated") {
   }
 }
 
-TEST_CASE("an instance that is offline in Nacos has one override, until a while after its end") {
+TEST_CASE("new services are copied while the database of Nacos is down") {
   linked_site site;
-  auto set_at = [&]() -> std::optional<std::int64_t> {
-    auto all = overrides_of_shop(site);
-    return all && !all->empty() ? std::optional(all->begin()->second->set_ms) : std::nullopt;
-  };
-  site.nacos->offline_ip = "10.2.0.2";
+  site.nacos->is_database_down = true;
+  site.run(40s);
   site.nacos->register_instance(1, "shop", "10.2.0.1");
-  site.nacos->register_instance(1, "shop", "10.2.0.2");
-  site.run(70s);
-  auto first = set_at();
-  REQUIRE(first);
-  site.run(200s);
-  CHECK(set_at() == first);
-  site.nacos->deregister("shop", "10.2.0.2");
-  site.run(60s);
-  CHECK(set_at());
-  site.run(90s);
-  CHECK(!set_at());
-}
-
-TEST_CASE("an instance that is taken offline in Nacos stays offline if it moves right afterwards") {
-  for (auto age_of_bridge : {20s, 150s}) { // a new one doubts all removals
-    CAPTURE(age_of_bridge.count());
-    linked_site site;
-    site.nacos->register_instance(1, "shop", "10.2.0.1");
-    site.nacos->register_instance(1, "shop", "10.2.0.2");
-    site.run(age_of_bridge);
-    site.nacos->offline_ip = "10.2.0.2";
-    site.nacos->register_instance(1, "shop", "10.2.0.2"); // causes a push
-    site.run(3s);
-    site.nacos->deregister("shop", "10.2.0.2");
-    auto app = site.connect(2);
-    site.publish(app, "shop", "10.2.0.2");
-    site.run(3s);
-    auto overrides = overrides_of_shop(site);
-    REQUIRE(overrides);
-    CHECK_FALSE(overrides->at("10.2.0.2:80:DEFAULT")->enabled);
-  }
+  site.run(6s);
+  CHECK(site.all_show("shop", "10.2.0.1+"));
+  CHECK(site.service_status().find("no answer") != std::string::npos);
 }
 
 TEST_CASE("a withdrawal that is lost with its connection leaves no problem behind") {

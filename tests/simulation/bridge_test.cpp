@@ -101,6 +101,22 @@ TEST_CASE("copies survive the loss of any node on either side") {
   test::under_seeds(play, 3);
 }
 
+TEST_CASE("the copies of many services survive the loss of a node") {
+  linked_site site;
+  constexpr int services = 300;
+  for (int i = 0; i < services; ++i)
+    site.nacos->register_instance(1, "app-" + std::to_string(i), "10.2.0.1");
+  site.run(40s);
+  site.crash(2);
+  int missing = 0;
+  for (int step = 0; step < 40; ++step) {
+    site.run(250ms);
+    for (int i = 0; i < services; ++i)
+      missing += site.shown(0, "app-" + std::to_string(i)).empty() ? 1 : 0;
+  }
+  CHECK(missing == 0);
+}
+
 TEST_CASE("if all servers of Nacos restart, copies stay until the applications are back") {
   linked_site site;
   site.nacos->register_instance(0, "shop", "10.2.0.1");

@@ -88,6 +88,29 @@ def decide_twice_at_the_same_time(site):
     check(winners in ([], [site.nacos.request("GET", CONFIGS, **KEY)[1]]), f"told that they stay: {winners}")
 
 
+def instances_wait(site):
+    return any(x.get("/nacre/admin/bridges")["bridges"][0]["services"]["doubtfulRemovals"] for x in site.nodes)
+
+
+def lose_the_only_configuration(site):
+    """A script that only means the instances removes no configuration."""
+    content = site.nacos.request("GET", CONFIGS, **KEY)[1]
+    ip = site.register(site.nacos)
+    eventually(lambda: ip in shown(site.nodes[0]), SETTLED_S, "nacre has the copy")
+    check_equal(site.nacos.request("DELETE", CONFIGS, **KEY), (200, "true"), "the removal")
+    site.await_status("missing in Nacos")
+    expect(site, "diff", "missing in Nacos", UNHEALTHY)
+    expect(site, "finish", "not finished", UNHEALTHY)
+    site.link.cut()  # removals of instances wait after a new connection
+    site.deregister(site.nacos, ip)
+    site.link.restore()
+    eventually(lambda: instances_wait(site), SETTLED_S, "the removal of the instance waits")
+    expect(site, "accept", "not removed: 1 configuration")
+    await_content(site.nodes[0], content)
+    expect(site, "accept --yes", "and 1 configuration")
+    eventually(lambda: site.nodes[0].request("GET", CONFIGS, **KEY)[0] == 404, SETTLED_S, "nacre has removed it")
+
+
 def finish(site, ip):
     site.await_status("Nacos can't be stopped yet: it has 1 client")
     expect(site, "clients", ip)
@@ -111,6 +134,7 @@ def test(run):
     ip = start(site)
     decide_about_a_conflict(site)
     decide_twice_at_the_same_time(site)
+    lose_the_only_configuration(site)
     finish(site, ip)
 
 

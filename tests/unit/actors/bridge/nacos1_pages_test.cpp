@@ -39,7 +39,7 @@ TEST_CASE("names come from lists, because the list of all names lacks the groups
     {"/v1/ns/service/list?namespaceId=public&pageNo=1&pageSize=500&groupName=*",
      R"({"doms":["DEFAULT_GROUP@@shop","g1@@pay"],"count":2})"}};
   nacos_inventory found;
-  read_service_names(server, {}, [&](nacos_inventory x) { found = std::move(x); });
+  read_all_service_names(server, {}, [&](nacos_inventory x) { found = std::move(x); });
   CHECK(found.problem == "");
   CHECK(found.namespaces.size() == 1);
   REQUIRE(found.services.size() == 2);
@@ -83,7 +83,7 @@ TEST_CASE("a page of another program is no empty list") {
   nacos1 server;
   server.pages = {{"/v1/console/namespaces", "<html>Please log in</html>"}};
   nacos_inventory found;
-  read_service_names(server, {}, [&](nacos_inventory x) { found = std::move(x); });
+  read_all_service_names(server, {}, [&](nacos_inventory x) { found = std::move(x); });
   CHECK(found.problem == "/v1/console/namespaces returned something else than Nacos does");
 }
 
