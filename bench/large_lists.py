@@ -70,7 +70,7 @@ class Site:
 
 @contextlib.contextmanager
 def site_of(run: Any, server: Server, subscribers: int) -> Iterator[Site]:
-    proxy = HaProxy(run, server.port + 1000, subscribers + 10)
+    proxy = HaProxy(run, [server.port + 1000], subscribers + 10)
     proxy.start()
     site = Site(server, run.options.instances)
     site.crowd.settle(QUIET_S)

@@ -37,6 +37,15 @@ def eventually(probe, within_s, what):
         time.sleep(0.02)
 
 
+def throughout(probe, duration_s):
+    """For what must not happen: calls `probe`, which has the checks, for this long."""
+    deadline = time.monotonic() + duration_s
+    while time.monotonic() < deadline:
+        probe()
+        time.sleep(duration_s / 50)
+    probe()
+
+
 def wait_for(probe, what):
     """`eventually`, for events whose time is not the subject of the test."""
     return eventually(probe, TIMEOUT_S, what)

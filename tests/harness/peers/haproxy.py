@@ -1,4 +1,4 @@
-"""HAProxy as a TCP proxy in front of the gRPC port. The server sees one address for all clients."""
+"""HAProxy as a TCP proxy. A server sees one address for all clients."""
 
 import socket
 
@@ -8,26 +8,34 @@ from tests.harness.program import require
 
 PROGRAM = "/usr/sbin/haproxy"
 
-CONFIG = """
+GLOBAL = """
 global
     maxconn {connections}
-listen grpc
+"""
+LISTENER = """
+listen port-{port}
     mode tcp
+    balance roundrobin
     timeout connect 10s
     timeout client 10m
     timeout server 10m
     bind 127.0.0.1:{port}
-    server node 127.0.0.1:{server_port}
 """
 
 
 class HaProxy(Peer):
-    def __init__(self, run, server_port, connections):
+    """Passes each connection to `port` on to the next of `server_ports`. The ports that lie one of
+    `offsets` above lead to the servers' ports with the same offset."""
+
+    def __init__(self, run, server_ports, connections, offsets=()):
         require(PROGRAM)
         super().__init__(run, "haproxy")
         self.port = PORTS.take()
-        (self.folder / "haproxy.cfg").write_text(
-            CONFIG.format(port=self.port, server_port=server_port, connections=connections))
+        config = GLOBAL.format(connections=connections)
+        for offset in (0, *offsets):
+            config += LISTENER.format(port=self.port + offset)
+            config += "".join(f"    server node-{x} 127.0.0.1:{x + offset}\n" for x in server_ports)
+        (self.folder / "haproxy.cfg").write_text(config)
 
     def command(self):
         return [PROGRAM, "-db", "-f", "haproxy.cfg"]

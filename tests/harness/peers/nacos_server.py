@@ -68,6 +68,7 @@ class Nacos(NacosApi, Peer):
         # Without a logging configuration, Nacos writes its detailed logs to nacos/logs in the user's folder.
         self.home = self.folder / "nacos"
         (self.home / "conf").mkdir(parents=True)
+        self.store = "first"
 
     def command(self):
         return self.words
@@ -95,6 +96,13 @@ class Nacos(NacosApi, Peer):
             "NACOS_PORT": str(self.port),
         }
         super().launch()
+
+    def use_store(self, name):
+        """Puts the data of the stopped server aside. It continues with that of this name, which is empty at first."""
+        (self.home / "data").rename(self.folder / f"data-{self.store}")
+        self.store = name
+        if (kept := self.folder / f"data-{name}").exists():
+            kept.rename(self.home / "data")
 
     def is_ready(self):
         paths = ("/nacos/v3/admin/core/state/readiness", "/nacos/v1/console/health/readiness")

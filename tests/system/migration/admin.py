@@ -75,6 +75,10 @@ class Admin:
     def service_key(self, name, group="DEFAULT_GROUP"):
         return {"serviceName": name, "groupName": group} if self.is_v3 else {"serviceName": f"{group}@@{name}"}
 
+    def instances(self, service):
+        """Also those that are offline."""
+        return self.items("instances", clusterName="DEFAULT", **self.service_key(service))
+
     def add_namespace(self, namespace_id, name):
         if self.is_v3:
             self.send("POST", "/nacos/v3/admin/core/namespace", namespaceId=namespace_id, namespaceName=name)

@@ -19,7 +19,7 @@ CALL_INTERVAL_S = 0.1
 class Listener(http.server.HTTPServer):
     """Answers each GET with `status`."""
 
-    def __init__(self, status=200):
+    def __init__(self, status=200, port=None):
         class Handler(http.server.BaseHTTPRequestHandler):
             timeout = 1  # a TCP check may keep its connection
 
@@ -31,13 +31,20 @@ class Listener(http.server.HTTPServer):
             def log_message(self, *_):
                 pass
 
-        self.port = PORTS.take()
+        self.port = port or PORTS.take()
         super().__init__(("127.0.0.1", self.port), Handler)
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def close(self):
         self.shutdown()
         self.server_close()
+
+
+def start_sdk(run, name, kit, addresses, user):
+    client = Client(run.log(name))
+    client.start(kit, addresses, "", run.new_folder(name) / "home", user, START_S)
+    eventually(lambda: client.ask("status").get("answer") == "UP", START_S, "the SDK has a connection")
+    return client
 
 
 class Pair:
@@ -114,15 +121,12 @@ class SdkConsumer:
 class SdkPair(Pair):
     """Applications that use the Java SDK directly."""
 
-    def start_client(self, role, addresses):
-        client = Client(self.run.log(f"{self.name}-{role}"))
-        client.start(self.kit, addresses, "", self.run.new_folder(self.name) / "home", self.user, START_S)
-        eventually(lambda: client.ask("status").get("answer") == "UP", START_S, "the SDK has a connection")
-        return client
+    def start_client(self, role, addresses, kit=None):
+        return start_sdk(self.run, f"{self.name}-{role}", kit or self.kit, addresses, self.user)
 
-    def send(self, provider, command):
+    def send(self, provider, command, **values):
         provider.client.call(command, service=self.name, group=stacks.GROUP, ip="127.0.0.1", port=provider.port,
-                             cluster="DEFAULT", metadata={"sdk": self.kit.version})
+                             cluster="DEFAULT", **(values or {"metadata": {"sdk": self.kit.version}}))
 
     def start_provider(self, addresses):
         provider = Listener()
@@ -133,6 +137,11 @@ class SdkPair(Pair):
     def stop_provider(self, provider):
         """It serves calls until its consumer knows that it has deregistered."""
         self.send(provider, "deregister")
+        self.await_forgotten(provider)
+        provider.client.kill()
+        provider.close()
+
+    def await_forgotten(self, provider):
         # The SDK 1.x polls any server, and one that lags behind would give it the provider again.
         for server in self.side_of_consumer:
             eventually(lambda: provider.port not in ports_of(server, self.name), START_S,
@@ -142,11 +151,9 @@ class SdkPair(Pair):
         def is_forgotten():
             self.check_calls()
             call = self.consumer.calls[-1]
-            return call.at >= since and call.text == [self.provider.port]
+            return call.at >= since and call.port and provider.port not in call.text
 
         eventually(is_forgotten, START_S, f"the consumer of {self.name} forgets port {provider.port}")
-        provider.client.kill()
-        provider.close()
 
     def start_consumer(self, addresses):
         return SdkConsumer(self.start_client("consumer", addresses), self.name)

@@ -9,6 +9,15 @@ from tests.harness.checks import check, check_equal
 from tests.harness.peers.peer import TIMEOUT_S
 from tests.harness.program import ROOT
 
+UNHEALTHY = 10
+
+
+def problems_in(status, output):
+    """The findings of `nacre bridge check`, which has to have some."""
+    found = "\n".join(x for x in output.splitlines() if x.startswith("problem:"))
+    check(status == UNHEALTHY and found, f"nacre bridge check finds no problem: status {status}\n{output}")
+    return found
+
 
 class Operator:
     def __init__(self, run, node, user, password):
@@ -29,6 +38,12 @@ class Operator:
         """A command that has to succeed. @returns its output"""
         status, output = self.attempt(*words, typed=typed)
         check(status == 0, f"nacre {' '.join(words)}: status {status}\n{output}")
+        return output
+
+    def refusal(self, *words):
+        """A command that has to report a problem. @returns its output"""
+        status, output = self.attempt(*words)
+        check(status == UNHEALTHY, f"nacre {' '.join(words)}: status {status} instead of {UNHEALTHY}\n{output}")
         return output
 
     def await_output(self, command, text):

@@ -1,9 +1,6 @@
 """All that a server has, read through its HTTP API without the bridge."""
 
-from tests.system.peers.steps import CONFIGS
-
-# Over HTTP, the bridge marks its copies in their metadata, and gives them settings for heartbeats.
-KEYS_OF_COPIES = ("nacre.", "preserved.")
+from tests.system.peers.steps import CONFIGS, own_metadata
 
 
 def either(item, *names):
@@ -42,9 +39,8 @@ def described(admin, namespace, group, name):
     found = {}
     for cluster_name, cluster in clusters.items():
         for x in admin.items("instances", clusterName=cluster_name, **key):
-            metadata = {k: v for k, v in x["metadata"].items() if not k.startswith(KEYS_OF_COPIES)}
             found["instance", namespace, group, name, cluster_name, x["ip"], x["port"]] = (
-                x["weight"], x["enabled"], x["healthy"], x["ephemeral"], metadata)
+                x["weight"], x["enabled"], x["healthy"], x["ephemeral"], own_metadata(x))
             checker = cluster["healthChecker"]
             found["health check", namespace, group, name, cluster_name] = (checker["type"], checker.get("path"))
             found["service", namespace, group, name] = (service["protectThreshold"], service["metadata"])

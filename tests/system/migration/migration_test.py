@@ -1,83 +1,30 @@
 """A site moves from real Nacos to nacre with the commands of docs/migration.md, while things fail: see README.md."""
 
-import concurrent.futures
 import itertools
 import os
 import pathlib
-import secrets
 import signal
 import time
 
 from tests.clients.apps import stacks
 from tests.clients.sdks import kits
-from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, eventually, wait_for
+from tests.harness.checks import Unavailable, check, check_equal, eventually, throughout, wait_for
 from tests.harness.network import become_a_host
-from tests.harness.peers import nacos, peer
-from tests.harness.program import main
-from tests.harness.proxy import Proxy
-from tests.system.migration import old_data
-from tests.system.migration.admin import Admin, version_of
+from tests.harness.peers import haproxy, nacos, peer
+from tests.harness.program import main, require
+from tests.system.migration import balancer, empty_store, old_data
+from tests.system.migration.admin import Admin
 from tests.system.migration.applications import DubboPair, Listener, SdkPair
-from tests.system.migration.commands import Operator
+from tests.system.migration.commands import UNHEALTHY
+from tests.system.migration.draining_pair import DrainingPair
 from tests.system.migration.inventory import differences, inventory
-from tests.system.peers.steps import CONFIGS, INSTANCE, content_of, ports_of, publish, register
-from tests.system.process.access import AUTH_ON, log_in, set_password
+from tests.system.migration.moving_site import BRIDGE_PERMISSIONS, SETTLED_S, Site, await_permission
+from tests.system.peers.steps import CONFIGS, INSTANCE, deregister, ports_of, publish, register
 
-UNHEALTHY = 10
-TOKEN_KEY = "nacos.core.auth.plugin.nacos.token.secret.key"
 # Longer than Nacos waits for a silent connection.
 FROZEN_S = 40
-# The bridge keeps copies for a while after each new connection, and Nacos checks health slowly.
-SETTLED_S = 300
-
-
-class Site:
-    """Both sides, with a proxy in front of each Nacos server for the bridge."""
-
-    def __init__(self, run):
-        self.run = run
-        self.old = nacos.start_cluster(run, run.options.members, auth=True)
-        self.proxies = [Proxy(x.port, grpc=True) for x in self.old]
-        self.version = version_of(self.old[0])
-        self.lists_clients = self.version >= (2,)
-        self.admin = Admin(self.old[0], self.version)
-        self.new = self.start_nacre()
-        self.operator = Operator(run, self.new[0], self.old[0].user, self.old[0].password)
-        self.bridge_user, self.app_user = ("nacre-bridge", secrets.token_hex(16)), ("shop", secrets.token_hex(16))
-        self.pairs = []
-        self.database_ports = []
-        self.probes = itertools.count(1)
-
-    def start_nacre(self):
-        nodes, first = self.run.cluster(), self.old[0]
-        for node in nodes:
-            node.unprobed = ""  # there is no other host in this network
-            node.launch(settings=[AUTH_ON, f"{TOKEN_KEY}={first.properties[TOKEN_KEY]}"])
-        for node in nodes:
-            node.await_ready()
-        wait_for(lambda: set_password(nodes[0], first.user, first.password)[0] == 0, "nacre has an administrator")
-        for node in nodes:
-            node.token = log_in(nodes[0], first.user, first.password)
-        return nodes
-
-    def for_each_pair(self, action, pairs=None):
-        with concurrent.futures.ThreadPoolExecutor() as pool:
-            list(pool.map(action, pairs or self.pairs))
-
-    def await_content(self, server, data_id, content):
-        eventually(lambda: content_of(server, data_id) == content, SETTLED_S, f"{server.address} has {data_id}")
-
-    def await_copies_in_both_directions(self):
-        """A new service and a changed configuration on each side reach the other one."""
-        number = next(self.probes)
-        sides = ((self.old[0], self.new[-1], "app-1.yaml"), (self.new[0], self.old[-1], "app-2.yaml"))
-        for source, target, data_id in sides:
-            service, port = f"probe-{number}-{source.port}", 9000 + number
-            register(source, service, port)
-            publish(source, data_id, f"probe: {number}")
-            eventually(lambda: ports_of(target, service) == [port], TIMEOUT_S, f"{target.address} has {service}")
-            self.await_content(target, data_id, f"probe: {number}")
-            source.request("DELETE", INSTANCE, serviceName=service, ip="127.0.0.1", port=port)
+# Longer than a copy needs to reach the other side, and to be read there.
+COPIED_S = 5
 
 
 # --- the steps, in their order ---
@@ -85,18 +32,18 @@ class Site:
 
 def run_on_nacos(site):
     site.database_ports = old_data.fill(site.admin)
-    site.admin.add_user(*site.bridge_user, [("*:*:*", "rw"), ("*", "r")])
+    site.admin.add_user(*site.bridge_user, BRIDGE_PERMISSIONS)
     site.admin.add_user(*site.app_user, [("*:*:*", "rw")])
     for server in site.old:
-        login = {"accessToken": wait_for(lambda: server.log_in(*site.app_user), "a login of the applications")}
-        wait_for(lambda: server.request("GET", f"{INSTANCE}/list", {"Authorization": ""}, serviceName="db",
-                                        **login)[0] == 200, "the permission of the applications")
+        await_permission(server, site.app_user)
     java_1, java_2, dubbo, dubbo_for_nacos_1 = site.run.options.kits
     has_grpc = site.version >= (2,)
+    site.draining_pair = DrainingPair(site.run, "billing", (java_1, java_2 if has_grpc else java_1), site.app_user)
     site.pairs = [
         SdkPair(site.run, "orders", java_1, site.app_user),
         SdkPair(site.run, "stock", java_2 if has_grpc else java_1, site.app_user),
         DubboPair(site.run, "dubbo", dubbo if has_grpc else dubbo_for_nacos_1, site.app_user),
+        site.draining_pair,
     ]
     site.for_each_pair(lambda x: x.deploy_provider(site.old))
     for server, service in itertools.product(site.old, ("orders", "stock", "providers:stack.Ports::")):
@@ -105,10 +52,10 @@ def run_on_nacos(site):
 
 
 def start_the_bridge(site):
-    operator, (user, password) = site.operator, site.bridge_user
-    link = [",".join(x.url for x in site.proxies), "--user", user]
-    print(operator.type("bridge", "check", *link, typed=password))
-    operator.type("bridge", "add", *link, typed=password)
+    operator = site.operator
+    print(operator.type("bridge", "check", *site.link(), typed=site.bridge_user[1]))
+    site.add_bridge()
+    site.draining_pair.servers = [*site.old, *site.new]
     print(operator.await_output("status", "applications can move in either direction"))
     print(operator.type("bridge", "users", typed=site.old[0].password))
     operator.type("bridge", "accept")
@@ -134,6 +81,10 @@ def move_the_consumers(site):
     site.for_each_pair(lambda x: x.deploy_consumer(site.new))
 
 
+def restart_an_application_that_drains_itself(site):
+    site.draining_pair.deploy_provider(site.old)
+
+
 def move_an_instance_with_its_address(site):
     node, where = site.new[0], {"serviceName": "shop", "ip": "127.0.0.1", "port": old_data.CANARY_PORT}
 
@@ -149,6 +100,32 @@ def move_an_instance_with_its_address(site):
     wait_for(lambda: has_values(node), "the instance keeps what an operator has set")
 
 
+def check_that_it_is_offline(site):
+    for server in (*site.new, *site.old):
+        check_equal(ports_of(server, "reports"), [], f"the offline instance at {server.address}")
+
+
+def offline_instance(site):
+    """@returns `enabled` and the weight of each entry in nacre"""
+    return [(x["enabled"], x["weight"]) for x in Admin(site.new[0], site.version).instances("reports")]
+
+
+def move_an_offline_instance(site):
+    """Its application knows nothing of what an operator has set."""
+    deregister(site.old[0], "reports", old_data.OFFLINE_PORT)
+    time.sleep(COPIED_S)
+    register(site.new[0], "reports", old_data.OFFLINE_PORT)
+    throughout(lambda: check_that_it_is_offline(site), COPIED_S)
+    wait_for(lambda: offline_instance(site) == [(False, 2)], "the instance is offline, with its weight")
+
+
+def check_overrides_in(output):
+    """Only operators have set something."""
+    for port in (old_data.CANARY_PORT, old_data.OFFLINE_PORT):
+        check(f"127.0.0.1:{port}" in output, f"the override of port {port} is missing:\n{output}")
+    check("billing" not in output, f"an override of an application that drains itself:\n{output}")
+
+
 def pause_nacre(site):
     for node in site.new:
         os.kill(node.process.pid, signal.SIGSTOP)
@@ -162,25 +139,19 @@ def pause_nacre(site):
 
 
 def restart_nacos(site):
-    for server in site.old:
-        server.kill()
-    site.operator.await_output("status", "no connection to Nacos")
-    for server in site.old:
-        server.launch()
-    for server in site.old:
-        server.await_ready()
-        server.await_login()
-    site.admin.send("GET", f"{INSTANCE}/list", serviceName="db")  # Nacos loads its permissions later
-    if site.version < (2,) and not site.old[0].get(f"{INSTANCE}/list", serviceName="db")["hosts"]:
-        # A single server of 1.4 can lose its persistent instances.
-        site.database_ports = old_data.add_database(site.admin)
-    site.operator.await_output("status", "applications can move in either direction")
+    site.kill_nacos()
+    site.start_nacos_again()
     site.await_copies_in_both_directions()
     wait_for(lambda: ports_of(site.old[0], "shop") == [old_data.CANARY_PORT], "Nacos has its copy again")
 
 
 def move_the_providers(site):
     site.for_each_pair(lambda x: x.deploy_provider(site.new))
+
+
+def deploy_twice_more(site):
+    for _ in range(2):
+        site.draining_pair.deploy_provider(site.new)
 
 
 def return_one_application_of_each_pair(site):
@@ -235,6 +206,8 @@ def move_all_applications(site):
 
 def correct_the_kind_of_instances(site):
     """As the guide says for Nacos 2.0."""
+    if not (2,) <= site.version < (2, 2):
+        return
     site.operator.type("bridge", "pause")
     site.operator.await_output("status", "configurations: not compared yet")
     old_data.register_database(site.admin, site.database_ports[0])
@@ -243,15 +216,14 @@ def correct_the_kind_of_instances(site):
     site.operator.type("bridge", "resume")
 
 
-def await_the_end(site):
-    verdict = "Nacos can be stopped" if site.lists_clients else "applications can move in either direction"
-    site.operator.await_output("status", verdict)
+def look_at_the_overrides(site):
+    site.await_the_end()
+    for command in ("status", "diff"):
+        check_overrides_in(site.operator.attempt("bridge", command)[1])
 
 
 def try_to_finish_without_a_configuration(site):
-    if (2,) <= site.version < (2, 2):
-        correct_the_kind_of_instances(site)
-    await_the_end(site)
+    site.await_the_end()
     for proxy in site.proxies:
         proxy.refuse(404, "dataId=unreadable")
     publish(site.old[0], "unreadable.yaml", "a: 1")
@@ -262,13 +234,14 @@ def try_to_finish_without_a_configuration(site):
 
 
 def finish(site):
-    await_the_end(site)
+    site.await_the_end()
     operator, anyway = site.operator, [] if site.lists_clients else ["--yes"]
     publish(site.old[0], "last.yaml", "published right before the end")
     site.admin.send("POST", INSTANCE, serviceName="last", ip="127.0.0.1", port=Listener().port, ephemeral="false")
     output = operator.type("bridge", "finish", *anyway)
     print(output)
     check(f"taken over {len(site.database_ports) + 1} persistent instances" in output, output)
+    check_overrides_in(output)
     check("Nacos refuses" not in operator.attempt("bridge", "status")[1], "the status after the end")
 
 
@@ -290,13 +263,17 @@ def stop_nacos(site):
     for server in site.old:
         server.kill()
     site.operator.type("bridge", "remove", "nacos", "--yes")
+    check_equal(offline_instance(site), [(False, 2)], "the instance that an operator has set offline")
     site.operator.check_that_all_commands_were_used()
 
 
-STEPS = (run_on_nacos, start_the_bridge, resolve_a_conflict, move_the_consumers, move_an_instance_with_its_address,
-         pause_nacre, restart_nacos, move_the_providers, return_one_application_of_each_pair, be_silent,
-         delay_answers, refuse_requests, return_the_other_applications, move_all_applications,
-         try_to_finish_without_a_configuration, finish, compare_both_sides, stop_nacos)
+STEPS = (run_on_nacos, start_the_bridge, resolve_a_conflict, move_the_consumers,
+         restart_an_application_that_drains_itself, move_an_instance_with_its_address, move_an_offline_instance,
+         pause_nacre, restart_nacos, move_the_providers, deploy_twice_more, return_one_application_of_each_pair,
+         be_silent, delay_answers, refuse_requests, return_the_other_applications, move_all_applications,
+         empty_store.start_nacos_with_the_wrong_store, correct_the_kind_of_instances,
+         balancer.try_to_finish_behind_a_load_balancer, look_at_the_overrides, try_to_finish_without_a_configuration,
+         finish, compare_both_sides, empty_store.clear_nacos, stop_nacos)
 
 
 def add_options(parser):
@@ -308,6 +285,7 @@ def add_options(parser):
 def install(options):
     if options.nacos:
         raise Unavailable("needs a Nacos of its own")
+    require(haproxy.PROGRAM)
     nacos.install(options)
     kinds = (kits.Java14, kits.Java25, stacks.Dubbo, stacks.DubboOverHttp)
     options.kits = [x(options.downloads / "sdks") for x in kinds]

@@ -8,20 +8,23 @@ from tests.system.peers.steps import CONFIGS, INSTANCE, WITHOUT_HEARTBEATS, publ
 NAMESPACE = "5c1f0a9e-7b3d-4e62-9a41-d08f6c2b7e15"
 # Nobody has created it.
 UNLISTED_NAMESPACE = "ghost"
-CANARY_PORT = 8001
+CANARY_PORT, OFFLINE_PORT = 8001, 8002
 
 
 def fill(admin):
     """@returns the ports of the persistent instances"""
     old = admin.server
     admin.add_namespace(NAMESPACE, "生产环境")
-    for number in range(20):
+    for number in range(50):
         publish(old, f"app-{number}.yaml", f"name: 订单 {number}\r\n")
     for namespace in (NAMESPACE, UNLISTED_NAMESPACE):
         admin.send("POST", CONFIGS, tenant=namespace, dataId="app.yaml", group="DEFAULT_GROUP", content="a: 1")
     register(old, "shop", CANARY_PORT)
     admin.change("PUT", "instance", **admin.service_key("shop"), ip="127.0.0.1", port=CANARY_PORT, weight=3,
                  metadata=json.dumps({"lane": "canary", **json.loads(WITHOUT_HEARTBEATS)}))
+    register(old, "reports", OFFLINE_PORT)
+    admin.change("PUT", "instance", **admin.service_key("reports"), ip="127.0.0.1", port=OFFLINE_PORT, weight=2,
+                 enabled="false")
     return add_database(admin)
 
 

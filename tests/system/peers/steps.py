@@ -4,13 +4,15 @@ import json
 import secrets
 import subprocess
 
-from tests.harness.checks import TIMEOUT_S, check, check_equal
+from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal, eventually
 from tests.system.process.access import AUTH_ON, log_in, set_password
 
 CONFIGS = "/nacos/v1/cs/configs"
 INSTANCE = "/nacos/v1/ns/instance"
 # Heartbeats are not the subject, so instances stay without them.
-WITHOUT_HEARTBEATS = json.dumps({"preserved.heart.beat.timeout": "900000", "preserved.ip.delete.timeout": "900000"})
+WITHOUT_HEARTBEATS = json.dumps({"preserved.heart.beat.timeout": "3600000", "preserved.ip.delete.timeout": "3600000"})
+# Over HTTP, the bridge marks its copies in their metadata, and gives them settings for heartbeats.
+KEYS_OF_COPIES = ("nacre.", "preserved.")
 
 
 def attempt(node, *words, typed=""):
@@ -59,17 +61,49 @@ def check_rights(node, token, user, allowed, refused):
             check_equal(status, wanted, f"status of a publish by {user} in {namespace}")
 
 
-def register(server, service, port):
+def register(server, service, port, metadata=None, **values):
     answer = server.request("POST", INSTANCE, serviceName=service, ip="127.0.0.1", port=port,
-                            metadata=WITHOUT_HEARTBEATS)
+                            metadata=json.dumps({**json.loads(WITHOUT_HEARTBEATS), **(metadata or {})}), **values)
     check_equal(answer, (200, "ok"), f"a registration at {server.address}")
+
+
+def deregister(server, service, port):
+    answer = server.request("DELETE", INSTANCE, serviceName=service, ip="127.0.0.1", port=port)
+    check_equal(answer, (200, "ok"), f"a deregistration at {server.address}")
+
+
+def healthy_hosts(server, service):
+    status, text = server.request("GET", f"{INSTANCE}/list", serviceName=service)
+    check_equal(status, 200, f"the list of {server.address}: {text}")
+    return [x for x in json.loads(text)["hosts"] if x["healthy"]]
 
 
 def ports_of(server, service):
     """The ports of the healthy instances."""
-    status, text = server.request("GET", f"{INSTANCE}/list", serviceName=service)
-    check_equal(status, 200, f"the list of {server.address}: {text}")
-    return sorted(x["port"] for x in json.loads(text)["hosts"] if x["healthy"])
+    return sorted(x["port"] for x in healthy_hosts(server, service))
+
+
+def own_metadata(host):
+    return {k: v for k, v in host["metadata"].items() if not k.startswith(KEYS_OF_COPIES)}
+
+
+def values_of(server, service, port):
+    """Weight and metadata of each entry that consumers get for this port."""
+    return [(x["weight"], own_metadata(x)) for x in healthy_hosts(server, service) if x["port"] == port]
+
+
+def await_values(servers, service, port, wanted, within_s=TIMEOUT_S):
+    """Consumers get the instance with this weight and metadata. With None, they don't get it."""
+    for server in servers:
+        def has_them(server=server):
+            found = values_of(server, service, port)
+            # During a move, Nacos lists the instance and its copy.
+            return found and all(x == wanted for x in found) if wanted else not found
+
+        try:
+            eventually(has_them, within_s, f"{server.address} lists port {port} of {service} with {wanted}")
+        except Failed as error:
+            raise Failed(f"{error}, but with {values_of(server, service, port)}") from None
 
 
 def publish(server, data_id, content):

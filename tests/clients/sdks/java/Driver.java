@@ -133,6 +133,9 @@ public final class Driver {
         if (command.has("healthy")) {
             x.setHealthy(command.get("healthy").asBoolean());
         }
+        if (command.has("enabled")) {
+            x.setEnabled(command.get("enabled").asBoolean());
+        }
         if (command.path("persistent").asBoolean()) {
             x.setEphemeral(false);
         }
