@@ -108,6 +108,7 @@ add_program(go_back data.go_back upgrade TIMEOUT 3600)
 # --- peers ---
 
 add_program(nacos_migration system.migration.migration_test peers TIMEOUT 2700)
+add_program(bridge_with_nacos system.peers.bridge_test peers TIMEOUT 1800)
 # Two programs, because the first one stays in the machine's network if it is to use another Nacos.
 add_program(nacos system.peers.peers_test peers TIMEOUT 1800 OPTIONS nacos)
 add_program(other_peers system.peers.peers_test peers TIMEOUT 1800 OPTIONS keycloak samba nginx)
