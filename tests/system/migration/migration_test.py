@@ -249,6 +249,7 @@ def compare_both_sides(site):
     deadline = time.monotonic() + SETTLED_S
     while True:
         sides = [inventory(Admin(x[-1], site.version), [old_data.UNLISTED_NAMESPACE]) for x in (site.old, site.new)]
+        sides[0] = {key: x for key, x in sides[0].items() if key[1] != site.bridge_user[0]}  # it is not copied
         if not (found := differences(*sides)) or time.monotonic() > deadline:
             break
         time.sleep(2)
