@@ -160,7 +160,8 @@ private:
                     + ", see nacre sites");
     if (integer(group["lost"]["count"]) == 0)
       return group["isReady"].boolean() != false;
-    set_home(group); // only with --drop-changes, or else the report has a refusal
+    // Without --drop-changes, the report has a refusal.
+    set_home(group, {{"keepsChanges", "false"}});
     return false;
   }
 

@@ -76,7 +76,8 @@ std::string home_report::effect_of_mirror() const {
     if (x["isHome"].boolean() != true)
       mirrors.push_back(name);
     if (x["exists"].boolean() == false && x["needsOwnRequest"].boolean() == true)
-      warnings += "warning: neither site has a configuration in " + printable(name)
+      warnings += "warning: neither site has a configuration in "
+                  + printable(name == "*" ? subject_ : name)
                   + ". Check the names of the group and the namespace.\n";
     warnings += warning_of_providers(name);
   }
@@ -90,12 +91,14 @@ std::string home_report::effect_of_mirror() const {
                  : hands_over    ? ". This site keeps its own until " + site + " has all of them.\n"
                                  : ".\n" + changes)
               + line("lost", "Changes of this site that will be dropped")
-              + (groups.size() > 1 ? "The groups" : "The group") + " will be read-only here.\n";
+              + (groups.size() > 1 || subject_.ends_with('*') ? "The groups" : "The group")
+              + " will be read-only here.\n";
   if (!mirrors.empty())
     text +=
       (mirrors.size() == groups.size() ? "It is a mirror at " + site + " too"
                                        : "Mirrors at " + site + " too: " + listed_names(mirrors))
-      + ". Nothing is copied until you run there: nacre sites home here\n";
+      + ". Nothing is copied until you run nacre sites home here at " + site
+      + ", with the same -n and -g\n";
   return text + staying_groups() + warnings;
 }
 
@@ -126,7 +129,8 @@ std::string home_report::refusal() const {
   auto site = printable(cell(groups.front()["site"]));
   auto lost = line("lost", site + " lacks changes of this site");
   lost.pop_back();
-  return lost + ". To keep them, publish or remove these configurations at " + site
+  return lost + ". Compare both versions. To keep those of this site, publish or remove them at "
+         + site
          + " too, or make it a mirror of this site if it has no changes of its own. Then run this "
            "command again. To drop them, use --drop-changes";
 }

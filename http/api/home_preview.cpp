@@ -97,9 +97,11 @@ private:
            || (!x.role.has_evidence && !x.role.is_home && x.configs_here > 0);
   }
 
-  /// If a part of a namespace has been shared, its other groups may just be too new for that.
+  /// If a part of a namespace has been shared, its other groups may just be too new for that. So
+  /// may a group that the other site doesn't have at all.
   bool keeps_changes(const config_group& group, const group_comparison& x) const {
-    return is_move(group, x) || is_namespace_move_;
+    return is_move(group, x) || is_namespace_move_
+           || (!homes_->setting_of(group) && x.configs_there == 0 && x.configs_here > 0);
   }
 
   /// Whether a mirror has nothing to wait for, as long as no operator acts at the other site.
@@ -133,6 +135,13 @@ private:
   /// Why waiting would not make the move safe. Empty if there is no such reason.
   std::string refusal(const config_group& group, const std::string& site,
                       const group_comparison& x) const {
+    if (auto* known = homes_->setting_of(group);
+        !moves_here_ && known && !known->is_leaving() && known->home != site && x.role.is_home
+        && !x.role.has_copied_this_site && x.only_here.count > 0)
+      return site + " has never copied " + group.text()
+             + ", so configurations here would be removed. To keep them, first run nacre sites "
+               "home here "
+               "for this group";
     if (x.role.is_home || x.is_equal())
       return {};
     if (moves_here_ && !can_take_over(group, x))
@@ -182,7 +191,7 @@ private:
                                     asked_.home
                                       + " has an older release, which "
                                         "can't list its groups. Update it, or name each group"});
-        is_namespace_move_ = is_namespace_move_ || (found.contains(whole_) && is_move(group, x));
+        is_namespace_move_ = is_namespace_move_ || is_move(group, x);
         has_idle_group_ = has_idle_group_ || (group != whole_ && is_idle(group, x));
         has_configs_there_ = has_configs_there_ || x.configs_there > 0;
       }

@@ -1,6 +1,7 @@
 // The operators' calls for joined sites.
 #include <algorithm>
 
+#include "actors/base/joined_tickets.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
@@ -21,10 +22,14 @@ constexpr std::size_t site_servers_max = 32;
 constexpr std::size_t site_text_bytes_max = 4'096;
 constexpr std::size_t site_reason_bytes_max = 256;
 
-std::optional<reply> change_sites(const http_call& c, sites::change what) {
-  return c.change(replicated::change_sites{std::move(what)}, c.later([](const outcome& done) {
+ticket_ptr later_site_answer(const http_call& c) {
+  return c.later([](const outcome& done) {
     return report_or_error(done.ok() ? outcome{ec::none, R"({"done":true})"} : done);
-  }));
+  });
+}
+
+std::optional<reply> change_sites(const http_call& c, sites::change what) {
+  return c.change(replicated::change_sites{std::move(what)}, later_site_answer(c));
 }
 
 std::string limited_text(const http_call& c, std::string_view key, std::size_t bytes_max) {
@@ -275,7 +280,26 @@ std::optional<reply> move_home(http_call& c) {
   sites::set_home change{std::move(x), keeps_changes};
   if (auto seen_at = parse_int64(c.optional("seenAt")))
     change.seen_at = static_cast<std::uint64_t>(*seen_at);
-  return change_sites(c, std::move(change));
+  if (change.what.home == this_site || !c.optional("keepsChanges").empty())
+    return change_sites(c, std::move(change));
+  // Callers from earlier releases don't know the parameter, and must not lose changes either.
+  home_question asked{.groups = {change.what.group}, .home = change.what.home};
+  auto send = [node = c.env.context, change, by = c.asked_by(),
+               answer = later_site_answer(c)](const outcome& preview) {
+    if (!preview.ok())
+      return complete(answer, preview);
+    json_document document(preview.text);
+    auto found = document.root();
+    if (found["refusal"].string() != "" || found["lost"]["count"].number() > 0.0)
+      return complete(answer, {ec::illegal_value,
+                               "this would drop changes of this site. To see them, run nacre sites "
+                               "home with the release of this node"});
+    auto decided = change;
+    decided.keeps_changes = found["keepsChanges"].boolean() == true;
+    send_change(*node, {replicated::change_sites{std::move(decided)}, by, answer});
+  };
+  preview_home(c.env.context, std::move(asked), ticket_for(std::move(send)));
+  return std::nullopt;
 }
 
 std::optional<reply> show_held_lists(http_call& c) {

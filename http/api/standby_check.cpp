@@ -12,7 +12,6 @@
 #include "http/metrics/site_ages.hpp"
 #include "http/server/internal_read.hpp"
 #include "protocol/access/token.hpp"
-#include "protocol/sites/dubbo.hpp"
 #include "protocol/sites/site_change.hpp"
 #include "protocol/sites/standby_users.hpp"
 #include "protocol/text/text.hpp"
@@ -38,15 +37,6 @@ std::string with_commas(const std::set<std::string>& all) {
   for (auto& x : all)
     text += (text.empty() ? "" : ",") + x;
   return text;
-}
-
-bool is_filled_by_providers(std::string_view group) {
-  constexpr std::string_view all[] = {
-    dubbo_mapping_group, "dubbo",         "mcp-server", "mcp-server-versions",
-    "mcp-tools",         "mcp-resources", "agent",      "agent-version"};
-  constexpr std::size_t revision_digits = 32;
-  return std::ranges::find(all, group) != std::end(all)
-         || (group.size() == revision_digits && is_dubbo_revision(group));
 }
 
 /// The check of one site.
@@ -263,8 +253,8 @@ private:
   /// Applications that move here keep their addresses, and stay until they reconnect.
   void check_way_back(const json_value& follows) {
     notes_.string("Further sites that follow this one can't be checked from here. Their --networks "
-                  "must also contain "
-                  + site_.networks);
+                  "must also allow the networks of "
+                  + name_ + ": " + site_.networks);
     if (!follows.is_object())
       return find("networks", name_ + " doesn't follow this site, or has not reached it",
                   "run nacre sites add there, with the networks of both sites. Otherwise, its "
@@ -307,14 +297,18 @@ private:
 
   void check_groups(const json_value& spaces) {
     auto homes = node_->sites.mirrors.get();
-    names hidden, missing;
+    names hidden, missing, own;
     for (auto& space : spaces.elements()) {
       if (space["readsAllGroups"].boolean() != true)
         hidden.insert(foreign_text(space["id"]));
       for (auto& x : space["groups"].elements()) {
         config_group group{foreign_text(space["id"]), foreign_text(x["name"])};
-        if (homes->find(group) || is_filled_by_providers(group.group))
+        if (homes->setting_of(group))
           continue;
+        if (homes->exceptions.contains(group) || is_written_by_providers(group.group)) {
+          own.insert(group.group);
+          continue;
+        }
         // A mirror there may have its home here.
         if (x["isHome"].boolean() == true || entries_of(node_->configs.table, group).empty())
           missing.insert(group.text());
@@ -324,6 +318,11 @@ private:
              "at " + name_ + ", run nacre sites allow with -n NAMESPACE --configs", hidden);
     find_any("groups", "groups of " + name_ + " have no mirror here",
              "run nacre sites home " + name_ + " -n NAMESPACE -g GROUP", missing);
+    std::string text;
+    for (auto& name : own)
+      text += (text.empty() ? "" : ", ") + name;
+    if (!text.empty())
+      notes_.string("Each site keeps its own contents in these groups: " + shortened(text, 200));
   }
 
   const node_context_ptr node_;

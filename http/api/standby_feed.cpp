@@ -81,7 +81,10 @@ void write_standby_groups(json_writer& out, const node_context& node, const read
   for (auto& name : groups)
     if (config_group group{space, name};
         out.size() < standby_page_bytes && rights.may_read(group.key()))
-      out.begin_object().field("name", name).field("isHome", !mirrors->find(group)).end_object();
+      out.begin_object()
+        .field("name", name)
+        .field("isHome", !mirrors->setting_of(group))
+        .end_object();
   out.end_array().end_object();
 }
 

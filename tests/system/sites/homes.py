@@ -76,6 +76,45 @@ def test_planned_moves_under_publishes_lose_nothing(run):
             x.await_content(data_id, data_id)
 
 
+def test_a_move_keeps_a_group_that_the_new_home_never_mirrored(run):
+    east, west = following_each_other(run)
+    east.publish("a", "1")
+    east.publish("b", "1", group="new")
+    home(west, "east")
+    for groups in (["-g", "new"], ["-g", "DEFAULT_GROUP", "-g", "new"]):
+        check_text(home(east, "west", *groups, status=1), "west lacks changes of this site")
+    east.publish("b", "still at home", group="new")
+    home(east, "west", "-g", "new", "--drop-changes")
+    check_equal(east.nodes[0].request("GET", CONFIGS, dataId="b", group="new", tenant="prod")[0], 404, "after the drop")
+
+
+def test_a_branch_keeps_a_group_that_the_standby_never_mirrored(run):
+    east, west, branch = following_each_other(run, "east", "west", "branch")
+    east.publish("a", "1")
+    east.publish("b", "1", group="new")
+    home(west, "east")
+    home(branch, "east", "-g", "*")
+    east.kill()
+    home(west, "here", "-g", "*")
+    check_text(home(branch, "west", "-g", "*", status=1), "west has never copied prod/new")
+    home(branch, "here", "-g", "new")
+    home(branch, "west", "-g", "*")
+    check_equal(branch.content("b", group="new"), "1", "the content at the branch")
+
+
+def test_a_caller_of_an_earlier_release_loses_nothing(run):
+    east, west = following_each_other(run, settings=SLOW)
+    east.publish("a", "1")
+    home(west, "east")
+    east.publish("a", "2")
+    for site, target in ((east, "west"), (west, "here")):
+        where = {"home": target, "namespaceId": "prod"}
+        store = site.nodes[0].get("/nacre/admin/sites/home/preview", **where).get("store", "")
+        check_equal(site.nodes[0].request("POST", "/nacre/admin/sites/home", **where, store=store)[0], 200, "the move")
+    wait_for(lambda: west.content("a") == "2" or "lacks changes" in str(east.report()), "the publish, or a report")
+    check_equal(east.content("a"), "2", "the content at the old home")
+
+
 def test_the_new_home_goes_first(run):
     east, west = following_each_other(run, settings=SLOW)
     for data_id in ("a", "b", "c"):
