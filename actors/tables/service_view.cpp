@@ -42,7 +42,37 @@ instance service_view::effective(const instance& published) const {
   return published;
 }
 
+namespace {
+
+/// Its heartbeats have stopped, for example because its client has moved to another site.
+bool is_silent(const instance& x) { return x.ephemeral && !x.healthy && x.enabled && x.weight > 0; }
+
+/// Sorted.
+std::vector<source_address> current_addresses(const source_choice& x) {
+  std::vector<source_address> all;
+  for (auto& source : x.sources)
+    if (source.state != source_state::stale)
+      for (auto& one : source.list->instances)
+        all.emplace_back(one.ip, one.port);
+  std::sort(all.begin(), all.end());
+  return all;
+}
+
+bool is_added(const source_choice& others, const instance& x) {
+  return std::binary_search(others.added.begin(), others.added.end(), &x, [](auto* a, auto* b) {
+    return std::tie(a->ip, a->port) < std::tie(b->ip, b->port);
+  });
+}
+
+} // namespace
+
 source_choice_ptr service_view::chosen(source_choice sources) const {
+  std::optional<std::vector<source_address>> elsewhere;
+  auto has_moved = [&](const instance& x) {
+    if (is_silent(x) && !elsewhere)
+      elsewhere = current_addresses(sources);
+    return is_silent(x) && std::ranges::binary_search(*elsewhere, source_address(x.ip, x.port));
+  };
   std::vector<own_instance> own;
   own.reserve(instances);
   copy_filter filter(*this);
@@ -51,7 +81,8 @@ source_choice_ptr service_view::chosen(source_choice sources) const {
       if (copies > 0 && filter.hides(*published, one))
         continue;
       auto note = [&](const instance& x) {
-        own.push_back({{one.ip, one.port}, one.cluster_name, x.enabled, is_usable(x)});
+        if (!has_moved(x))
+          own.push_back({{one.ip, one.port}, one.cluster_name, x.enabled, is_usable(x)});
       };
       overrides ? note(effective(one)) : note(one);
     }
@@ -103,7 +134,7 @@ selection_result service_view::select(const instance_selection& wanted,
     result.instances.reserve(instances);
   for_each_instance([&](const publication&, instance x) {
     if (!in_cluster(x) || (wanted.enabled_only && !x.enabled)
-        || (others && others->hides(x.cluster_name)))
+        || (others && (others->hides(x.cluster_name) || (!x.healthy && is_added(*others, x)))))
       return;
     bool shown = x.healthy;
     result.instances.push_back({std::move(x), shown});
