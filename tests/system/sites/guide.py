@@ -14,18 +14,40 @@ NETWORKS = {"east": "10.1", "west": "10.2"}
 REPEATABLE = re.compile(r"nacre (sites$|sites check|why|status|instances|configs get)")
 
 
+def page():
+    return (ROOT / "docs/sites.md").read_text(encoding="utf-8")
+
+
 def commands_of(section):
-    text = (ROOT / "docs/sites.md").read_text(encoding="utf-8").split(f"# {section}\n")[1].split("\n#")[0]
+    text = page().split(f"# {section}\n")[1].split("\n#")[0]
     for _, block in blocks_of(text):
         yield from re.findall(r"^(\w+)\$ ((?:.*\\\n)*.*)\n((?:(?!\w+\$ ).*\n)*)", block, re.MULTILINE)
+
+
+class Terminal:
+    """Runs commands of the page, with the addresses and certificates of these sites."""
+
+    def __init__(self, run, sites):
+        self.sites = sites
+        self.folder = run.new_folder("terminal")
+        (self.folder / "nacre").symlink_to(run.nacre)
+
+    def run(self, site, command, shown):
+        """If the page shows a question, it adds --yes. @returns the finished process"""
+        script = command + (" --yes" if "Continue?" in shown else "")
+        for name, network in NETWORKS.items():
+            script = re.sub(rf"https://{network}\.0\.1\S+", self.sites[name].servers, script)
+            script = script.replace(f"/etc/nacre/{name}-ca.pem", str(self.sites[name].certificate))
+        environment = {**site.environment, "PATH": f"{self.folder}:{site.environment['PATH']}"}
+        return subprocess.run(["bash", "-c", script], cwd=self.folder, env=environment, stdin=subprocess.DEVNULL,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
 
 
 class Reader:
     def __init__(self, run):
         key = common_key()
         self.sites = {x: Site(run, x, settings=[key]) for x in ("east", "west", "branch")}
-        self.folder = run.new_folder("reader")
-        (self.folder / "nacre").symlink_to(run.nacre)
+        self.terminal = Terminal(run, self.sites)
         for x in self.sites.values():
             x.start()
 
@@ -37,18 +59,11 @@ class Reader:
             self.type(self.sites[site], command, expected)
 
     def type(self, site, command, expected):
-        script = command + (" --yes" if "Continue?" in expected else "")
-        for name, network in NETWORKS.items():
-            script = re.sub(rf"https://{network}\.0\.1\S+", self.sites[name].servers, script)
-            script = script.replace(f"/etc/nacre/{name}-ca.pem", str(self.sites[name].certificate))
-        environment = {**site.environment, "PATH": f"{self.folder}:{site.environment['PATH']}"}
         output = ""
 
         def is_right():
             nonlocal output
-            done = subprocess.run(["bash", "-c", script], cwd=self.folder, env=environment, stdin=subprocess.DEVNULL,
-                                  stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
-            output = done.stdout
+            output = self.terminal.run(site, command, expected).stdout
             return matches(output, expected.replace("Continue? [y/N] y", ""))
 
         try:
@@ -68,7 +83,7 @@ def test_the_commands_of_the_guide_print_what_it_shows(run):
         east.publish(data_id, "timeout: 3\n")
     west.publish("shop.yaml", "timeout: 5\n")
     west.publish("old.yaml", "timeout: 5\n")
-    for section in ("Share services", "Share configurations", "What callers get"):
+    for section in ("Share services", "Share configurations", "Mirror a whole namespace", "What callers get", "Dubbo"):
         reader.follow(section)
     east.await_state("west", "current")
     reader.follow("Planned work")
@@ -76,7 +91,7 @@ def test_the_commands_of_the_guide_print_what_it_shows(run):
     east.register("shop", "10.1.4.10")
     eventually(lambda: "10.1.4.10" in west.ips("shop"), RECOVERY_S, "west uses east again")
     east.register("shop", "10.1.4.10", method="DELETE")
-    for section in ("A standby site", "A branch office with one node"):
+    for section in ("A standby site", "Check the standby", "A branch office with one node"):
         reader.follow(section)
     branch.await_ips("shop", "10.1.4.7", "10.1.4.8", "10.1.4.9")
     branch.await_content("shop.yaml", "timeout: 3\n")
@@ -84,6 +99,6 @@ def test_the_commands_of_the_guide_print_what_it_shows(run):
     reader.follow("Losing a site")
     west.publish("shop.yaml", "timeout: 9\n")
     east.start(same_data=True)
-    reader.follow("The site returns")
-    reader.follow("Move the home")
+    for section in ("The site returns", "Move the home", "Switch back"):
+        reader.follow(section)
     east.await_content("shop.yaml", "timeout: 9\n")
