@@ -85,6 +85,7 @@ endif()
 
 add_program(interop clients.sdks.sdks_test sdks ALONE TIMEOUT 1200)
 add_program(distant_sites system.sites.distant_test sdks ALONE TIMEOUT 1800)
+add_program(sites_drill system.sites.drill_test sdks ALONE TIMEOUT 1800)
 add_program(statefulset_full system.cluster.statefulset_test sdks TIMEOUT 1800 OPTIONS --full)
 add_program(drain clients.sdks.upgrade_test sdks ALONE TIMEOUT 1200 OPTIONS --steps drain)
 add_program(restarts clients.sdks.restart_test sdks ALONE TIMEOUT 1200)

@@ -56,8 +56,8 @@ def become_a_host():
 class Host:
     """`number` counts from 1."""
 
-    def __init__(self, number, router):
-        self.address = f"10.231.0.{number}"
+    def __init__(self, number, router, address=None):
+        self.address = address or f"10.231.0.{number}"
         self.device = f"n{number}"
         system_call("unshare", CLONE_NEWNET)
         self.namespace = own_namespace()
@@ -73,6 +73,16 @@ class Host:
         self.enter()
         system_call("unshare", CLONE_NEWUTS)
         socket.sethostname(name)
+
+    def socket(self):
+        """A TCP socket on this host, for any thread of this program."""
+        before = own_namespace()
+        system_call("setns", self.namespace, 0)
+        try:
+            return socket.socket()
+        finally:
+            system_call("setns", before, 0)
+            os.close(before)
 
 
 class Network:
@@ -103,9 +113,9 @@ class Network:
         if done.returncode:
             raise Unavailable(f"ip {' '.join(words)}: {done.stderr.strip()}")
 
-    def add_host(self):
-        """A host with an address that no other ever had."""
-        host = Host(len(self.hosts) + 1, self.router)
+    def add_host(self, address=None):
+        """A host with this address, or with one that no other ever had."""
+        host = Host(len(self.hosts) + 1, self.router, address)
         self.hosts.append(host)
         there = f"/proc/{os.getpid()}/fd/{host.namespace}"
         ends = host.device, "type", "veth", "peer", "name", "eth0", "netns", there

@@ -147,6 +147,13 @@ class Java20(GrpcJava):
     is_tested_with_configs = False
 
 
+class Java22(GrpcJava):
+    """Only the drill of joined sites uses it. Unlike later ones, it keeps a token that a node has refused."""
+
+    version = "2.2.3"
+    name = f"java {version}"
+
+
 class Java25(GrpcJava):
     version = "2.5.1"
     name = f"java {version}"

@@ -13,6 +13,20 @@ CALL_TIMEOUT_MS = 3_000
 FIRST_PORT = {"east": 18000, "west": 19000}
 
 
+def dubbo_properties(registry, host):
+    """Discovery by application with remote metadata needs most from the other site."""
+    return {
+        "dubbo.application.name": "stack-dubbo",
+        "dubbo.application.register-mode": "instance",
+        "dubbo.application.metadata-type": "remote",
+        "dubbo.application.service-discovery.migration": "FORCE_APPLICATION",
+        "dubbo.metadata-report.address": registry,
+        "dubbo.protocol.host": host.address,
+        "dubbo.consumer.timeout": CALL_TIMEOUT_MS,
+        "dubbo.consumer.check": "false",
+    }
+
+
 class Applications:
     def __init__(self, run, site, host):
         self.run, self.site, self.host = run, site, host
@@ -41,7 +55,7 @@ class Applications:
         else:
             first, *others = (x.address for x in self.site.nodes)
             registry = f"nacos://nacos:{PASSWORD}@{first}?backup={','.join(others)}"
-            properties |= self.dubbo_properties(registry)
+            properties |= dubbo_properties(registry, self.host)
             arguments = [registry, str(port)]
         app.start([*on_host(self.host), *kit.command(str(app.folder), role.title(), properties, arguments)])
         return app
@@ -58,19 +72,6 @@ class Applications:
             "server.port": port,
             "sun.net.client.defaultConnectTimeout": CALL_TIMEOUT_MS,
             "sun.net.client.defaultReadTimeout": CALL_TIMEOUT_MS,
-        }
-
-    def dubbo_properties(self, registry):
-        """Discovery by application with remote metadata needs most from the other site."""
-        return {
-            "dubbo.application.name": "stack-dubbo",
-            "dubbo.application.register-mode": "instance",
-            "dubbo.application.metadata-type": "remote",
-            "dubbo.application.service-discovery.migration": "FORCE_APPLICATION",
-            "dubbo.metadata-report.address": registry,
-            "dubbo.protocol.host": self.host.address,
-            "dubbo.consumer.timeout": CALL_TIMEOUT_MS,
-            "dubbo.consumer.check": "false",
         }
 
     def await_calls(self, *providers, within_s=START_S):

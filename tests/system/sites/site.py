@@ -24,8 +24,9 @@ def on_host(host):
 
 
 class SiteNode(plain_nodes.Node):
-    def __init__(self, run, name, host, certificate):
+    def __init__(self, run, name, host, certificate, port=None):
         super().__init__(run.nacre, run.new_folder(name), run.log(name))
+        self.port = port or self.port
         self.ip = host.address if host else "127.0.0.1"
         self.address = f"{self.ip}:{self.port}"
         self.runner = on_host(host) if host else []
@@ -50,12 +51,12 @@ class SiteNode(plain_nodes.Node):
 
 
 class Site:
-    def __init__(self, run, name, hosts=(None,), is_secure=True, settings=(), nodes=None):
-        """`hosts` has one entry per node. `nodes` are running ones instead."""
+    def __init__(self, run, name, hosts=(None,), is_secure=True, settings=(), nodes=None, port=None):
+        """`hosts` has one entry per node. `nodes` are running ones instead. `port` is for hosts of their own."""
         self.run, self.name, self.is_secure = run, name, is_secure
         self.folder = run.new_folder(name)
         self.certificate = self.folder / "cert.pem" if is_secure else None
-        self.nodes = nodes or [SiteNode(run, f"{name}-{i}", x, self.certificate) for i, x in enumerate(hosts, 1)]
+        self.nodes = nodes or [SiteNode(run, f"{name}-{i}", x, self.certificate, port) for i, x in enumerate(hosts, 1)]
         self.urls = [f"http{'s' * is_secure}://{x.address}" for x in self.nodes]
         self.servers = ",".join(self.urls)
         self.environment = {**os.environ, "XDG_CONFIG_HOME": str(self.folder)}

@@ -88,6 +88,7 @@ public final class Driver {
             return Map.of("count", page.getCount(), "names", page.getData());
         }
         String service = command.get("service").asText();
+        boolean subscribed = command.path("subscribed").asBoolean();
         switch (action) {
             case "register":
                 naming.registerInstance(service, group, instance(command));
@@ -104,10 +105,9 @@ public final class Driver {
                 naming.deregisterInstance(service, group, instance(command));
                 return "ok";
             case "list":
-                boolean subscribed = command.path("subscribed").asBoolean();
                 return naming.getAllInstances(service, group, subscribed);
             case "select":
-                return naming.selectInstances(service, group, true, false);
+                return naming.selectInstances(service, group, true, subscribed);
             case "subscribe":
                 EventListener listener = event -> {
                     NamingEvent change = (NamingEvent) event;
