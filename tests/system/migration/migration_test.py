@@ -117,6 +117,8 @@ def move_an_offline_instance(site):
     register(site.new[0], "reports", old_data.OFFLINE_PORT)
     throughout(lambda: check_that_it_is_offline(site), COPIED_S)
     wait_for(lambda: offline_instance(site) == [(False, 2)], "the instance is offline, with its weight")
+    wait_for(lambda: [x["reason"] for x in site.new[0].get("/nacre/admin/overrides")["overrides"]
+                      if "reports" in x["service"]] == ["set in Nacos"], "the hold has become an override")
 
 
 def check_overrides_in(output):
