@@ -54,6 +54,18 @@ def test_callers_and_dns_get_another_site_only_without_own_instances(run):
     check_equal(west.ips("shop"), [], "the list after the removal")
 
 
+def test_a_provider_that_has_moved_to_another_site_replaces_its_silent_instance(run):
+    east, west = joined(run)
+    east.register("shop", "10.1.0.1")
+    west.follow(east, *FOLLOW_PROD)
+    west.await_ips("shop", "10.1.0.1")
+    own = {"serviceName": "shop", "ip": "10.1.0.1", "port": 8080, "namespaceId": "prod"}
+    check_equal(west.nodes[0].request("POST", "/nacos/v1/ns/instance", **own, healthy="false")[0], 200, "its old instance")
+    check_equal([(x["healthy"], x["metadata"].get("nacre.site")) for x in west.hosts("shop")], [(True, "east")], "the list")
+    check_equal(west.nodes[0].request("PUT", "/nacos/v1/ns/instance", **own, enabled="false")[0], 200, "an override")
+    west.await_ips("shop")
+
+
 def test_a_frozen_site_is_used_only_where_nothing_else_is_left(run):
     east, west = joined(run, hosts=[None] * 3)
     east.register("shop", "10.1.0.1")
