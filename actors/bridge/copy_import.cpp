@@ -234,7 +234,7 @@ void copy_import::check(steady_time now) {
     budget_.share(duty_.nodes());
     handover_until_ = now + bridge_handover;
     follow_known_copies(now);
-    // The copies of a lost node end soon, so they can't wait for the budget.
+    // This needs no request, and the copies of a lost node may end before the budget has room.
     for (auto& [service, x] : services_) {
       if (duty_.rank(*service) == 0)
         adopt(service, x);

@@ -116,9 +116,11 @@ void client_shard_state::on(const connection_superseded& msg) {
 bool client_shard_state::drop_if_orphaned(const replica& x) {
   auto& cluster = *context->cluster;
   auto view = cluster.now();
+  // A bridge's copies pass between nodes and back, so a later one that has ended proves nothing.
+  bool may_have_moved = !x.lease->client.is_bridge() && holds(distro_rule::replace_after_loss);
   if (view->is_lost(*x.owner))
     drop_lost(x, x.version);
-  else if (view->is_down(*x.owner) && holds(distro_rule::replace_after_loss)
+  else if (view->is_down(*x.owner) && may_have_moved
            && cluster.registrations.has_later(*x.what, x.version, context->clock.steady()))
     drop_replaced(x);
   else
