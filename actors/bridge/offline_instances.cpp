@@ -10,8 +10,9 @@ namespace nacre {
 
 namespace {
 
-/// As long as Nacos keeps an operator's decision for an application that restarts.
-constexpr std::int64_t hold_outlasts_ms = 60'000;
+/// An instance that returns offline causes no push, so this is longer than any pause between two
+/// comparisons.
+constexpr std::int64_t hold_outlasts_ms = 360'000;
 
 } // namespace
 

@@ -248,9 +248,9 @@ TEST_CASE("a hold is stored once, and ends a while after its instance, or with i
   CHECK(site.override_of("shop", site.ip) == first);
   SUBCASE("the instance ends") {
     site.nacos->deregister("shop", site.ip);
-    site.run(55s);
+    site.run(300s);
     CHECK(site.override_of("shop", site.ip));
-    site.run(90s);
+    site.run(130s);
   }
   SUBCASE("the bridge ends") {
     site.change(bridges::remove_link{"old"});
