@@ -16,9 +16,8 @@ namespace {
 using namespace std::chrono_literals;
 
 /// Why Nacos may still have clients. Empty if it has none.
-/// @param is_compared whether the copies are current. Otherwise, those of clients that have just
-/// left
-///   would count
+/// @param is_compared whether the copies are current. If not, only connections are a reason to
+///   refuse, because a client that has just left may still have a copy
 std::string clients_left(call& c, bool is_compared) {
   json_document document(
     c.node().get(std::string(bridges_path) + "/clients", {{"name", bridge_name(c)}}));

@@ -9,7 +9,7 @@
 
 namespace nacre::cli {
 
-/// What a node says about a move of homes, and the texts of `sites home` for it.
+/// A node's preview of a move, and the texts that `sites home` prints for it.
 class home_report {
 public:
   /// @param subject the groups as the user has named them, such as `prod/*`
@@ -22,7 +22,7 @@ public:
 
   std::string effect_of_mirror() const;
   std::string effect_of_home_here() const;
-  /// Why a move can't go on without dropping changes, and what to do. Empty if it can.
+  /// The error, with its remedy, if the move would drop changes. Otherwise empty.
   std::string refusal() const;
 
   const std::string json;

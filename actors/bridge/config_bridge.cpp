@@ -66,7 +66,7 @@ static void write_reasons(json_writer& out, const std::map<config_key, std::stri
   out.end_array();
 }
 
-/// What differs without a failure of the bridge.
+/// Configurations with a pending removal, or with a name that is in both tenants.
 static std::map<config_key, std::string> different_in(const config_exchange& x) {
   auto all = x.pending_removals();
   for (auto& [key, text] : x.held())

@@ -337,12 +337,13 @@ void config_exchange::settle(const config_key& key, const reading& there) {
   kept_.erase(key);
   auto from =
     step == config_step::remove_here ? config_removals::side::nacre : config_removals::side::nacos;
-  if (!std::exchange(x.is_compared, true))
-    removals_.hold(key, from); // forgotten below, unless it is missing on one side
+  bool is_first_look = !std::exchange(x.is_compared, true);
   // After the move, Nacos may be cleared.
   bool is_kept = step == config_step::remove_here && decisions_->progress_of(link_).is_finished;
   if (is_kept || (step != config_step::remove_here && step != config_step::remove_there))
     removals_.forget(key);
+  else if (is_first_look)
+    removals_.hold(key, from);
   if (is_kept)
     return (void)kept_.insert(key);
   switch (step) {

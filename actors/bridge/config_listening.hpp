@@ -17,7 +17,7 @@ namespace nacre {
 class config_listening {
 public:
   struct events {
-    /// What Nacos is believed to have. Nothing if the key doesn't matter now.
+    /// The last known version in Nacos. Nothing if the key should be skipped.
     std::function<std::optional<nacos::known_config>(const config_key&)> known_version;
     /// Nacos has this version.
     std::function<void(const nacos::known_config&)> on_confirmed;

@@ -75,13 +75,13 @@ void copy_client::publish(const service_ref& service, instance_list copies, tick
   if (check())
     caf::anon_send(
       connection_->actor.get(),
-      publish_instances{service, std::move(copies), std::move(answer), "bridge " + link_});
+      publish_instances{service, std::move(copies), std::move(answer), user_of_bridge(link_)});
 }
 
 void copy_client::withdraw(const service_ref& service) {
   if (connection_)
     caf::anon_send(connection_->actor.get(),
-                   withdraw_instances{service, nullptr, "bridge " + link_});
+                   withdraw_instances{service, nullptr, user_of_bridge(link_)});
 }
 
 void copy_client::end() {

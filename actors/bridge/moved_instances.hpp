@@ -29,8 +29,8 @@ public:
   /// Call this regularly, also while the bridge is paused or Nacos can't be reached.
   void check(const copy_export& to_nacos, steady_time now);
 
-  /// What instances have lost with their move because Nacos didn't tell who had set it, by service
-  /// and `ip:port:cluster`.
+  /// The values that were dropped in a move because their origin was unknown, by service and
+  /// `ip:port:cluster`.
   using losses = std::map<std::pair<service_ref, std::string>, std::string>;
   const losses& dropped() const { return dropped_; }
 

@@ -146,8 +146,8 @@ std::set<config_key> nacos_inventory::in_both_tenants() const {
   return both;
 }
 
-void read_namespaces(const page_source& from, std::vector<std::string> more, inventory_user done) {
-  auto found = inventory_of(std::move(more));
+void read_namespaces(const page_source& from, inventory_user done) {
+  auto found = inventory_of({});
   read_part(from, namespaces_in(found), found, done);
 }
 

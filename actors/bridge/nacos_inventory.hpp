@@ -31,14 +31,15 @@ struct nacos_inventory {
 
 using inventory_user = std::function<void(const nacos_inventory&)>;
 
-/// This needs Nacos' database. @param more namespaces to search even if Nacos doesn't list them
-void read_namespaces(const page_source& from, std::vector<std::string> more, inventory_user done);
+/// This needs Nacos' database.
+void read_namespaces(const page_source& from, inventory_user done);
 
 /// This works without Nacos' database. Nacos 2 also reports the services of other namespaces.
 void read_service_names(const page_source& from, std::vector<std::string> namespaces,
                         inventory_user done);
 
-/// Both of these, one after the other.
+/// Reads the namespaces, and then their services.
+/// @param more namespaces to search even if Nacos doesn't list them
 void read_all_service_names(const page_source& from, std::vector<std::string> more,
                             inventory_user done);
 

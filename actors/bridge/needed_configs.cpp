@@ -32,21 +32,21 @@ bool needed_configs::are_here(const service_key& service, const instance& x, std
 void copy_new_config(const node_context& node, nacos_requests& requests, std::size_t server,
                      const std::string& link, const config_key& key, std::function<void()> done) {
   auto query = [key](nacos_api api) { return nacos::config_query(api, key); };
-  requests.get(
-    server, query,
-    [&node, &requests, key, by = "bridge " + link, done = std::move(done)](const nacos_page& page) {
-      auto read = nacos::read_config(page, key);
-      if (!read.found || read.encrypted_md5)
-        return done();
-      read.found->user = by;
-      auto made = configs::make_publish(std::move(*read.found), node.checks);
-      auto* publish = std::get_if<configs::publish>(&made);
-      if (!publish)
-        return done();
-      publish->only_if = configs::publish::condition::is_new;
-      send_change(node, {replicated::change_config{std::move(*publish)}, by,
-                         requests.ticket([done](const outcome&) { done(); })});
-    });
+  requests.get(server, query,
+               [&node, &requests, key, by = user_of_bridge(link),
+                done = std::move(done)](const nacos_page& page) {
+                 auto read = nacos::read_config(page, key);
+                 if (!read.found || read.encrypted_md5)
+                   return done();
+                 read.found->user = by;
+                 auto made = configs::make_publish(std::move(*read.found), node.checks);
+                 auto* publish = std::get_if<configs::publish>(&made);
+                 if (!publish)
+                   return done();
+                 publish->only_if = configs::publish::condition::is_new;
+                 send_change(node, {replicated::change_config{std::move(*publish)}, by,
+                                    requests.ticket([done](const outcome&) { done(); })});
+               });
 }
 
 } // namespace nacre

@@ -135,7 +135,7 @@ void service_bridge_state::read_names(link& x, steady_time now) {
   x.next_inventory = steady_time::max();
   auto server = x.requests.pages_of(x.from_nacos.working_server());
   if (!std::exchange(x.is_reading_namespaces, true))
-    read_namespaces(server, {}, [this, &x](auto& found) { take_namespaces(x, found); });
+    read_namespaces(server, [this, &x](auto& found) { take_namespaces(x, found); });
   auto ids = x.created.value_or(std::set<std::string>());
   for (auto& id : namespaces_in_use(*context))
     ids.insert(id);

@@ -68,7 +68,8 @@ void settings_import::take(const service_ref& service, const nacos_settings& the
   auto tickets = joined_tickets(changes.commands.size(),
                                 [stored](auto& all) { complete(stored, first_error(all)); });
   for (std::size_t i = 0; i < tickets.size(); ++i)
-    send_change(node_, {std::move(changes.commands[i]), "bridge " + link_, std::move(tickets[i])});
+    send_change(node_,
+                {std::move(changes.commands[i]), user_of_bridge(link_), std::move(tickets[i])});
 }
 
 std::string settings_import::problem() const {

@@ -222,9 +222,9 @@ private:
   std::string version_;
   std::vector<std::string> members_;
   std::vector<std::string> namespaces_;
-  /// What can't be read.
+  /// Errors while reading Nacos.
   std::vector<std::string> problems_;
-  /// What would fail after the move: the names of the items, by the reason.
+  /// The names of the items that would fail after the move, grouped by reason.
   std::map<std::string, std::set<std::string>> findings_;
   std::vector<std::string> notes_;
   /// The configurations that may have a beta version.

@@ -42,11 +42,10 @@ private:
 
   void take(const nacos_access& found) {
     if (!found.problem.empty())
-      return complete(order_.answer,
-                      {ec::unavailable, "the users can't be read as " + order_.link.username
-                                          + ", who must be an administrator of "
-                                            "Nacos: "
-                                          + found.problem});
+      return complete(
+        order_.answer,
+        {ec::unavailable, "the users can't be read as " + order_.link.username
+                            + ", who must be an administrator of Nacos: " + found.problem});
     theirs_ = found;
     ignore_users();
     steps_ = compare();
@@ -56,8 +55,9 @@ private:
     std::vector<replicated::command> changes;
     for (auto& x : steps_.additions)
       changes.emplace_back(replicated::change_access{x.what});
-    for (auto& x : removes_ ? steps_.removals : std::vector<user_step>())
-      changes.emplace_back(replicated::change_access{x.what});
+    if (removes_)
+      for (auto& x : steps_.removals)
+        changes.emplace_back(replicated::change_access{x.what});
     send_all(std::move(changes), [this](const sent_changes& sent) { note_synced(sent); });
   }
 
@@ -78,7 +78,7 @@ private:
                           : "If applications log in with it too, create it in nacre"));
   }
 
-  /// This records what has really arrived.
+  /// Compares again, so that failed changes are not recorded.
   void note_synced(const sent_changes& sent) {
     if (!members_understand(wire_level::moves, node_->cluster)) {
       notes_.emplace_back("nacre can't record what it has copied: repeat this after all nodes are "

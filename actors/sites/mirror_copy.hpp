@@ -61,7 +61,7 @@ private:
   void take_settings(steady_time now);
   void begin_round(steady_time now);
   void ask_again(const config_group& group);
-  /// What a request for listings says about a group.
+  /// The digest or `move_question` to send for a group in a request for listings.
   std::string question_about(const config_group& group) const;
   void ask_for_listings();
   std::string take_listings(const json_value& answer,
