@@ -61,8 +61,9 @@ std::vector<side_difference> compare_sides(const node_context& node,
       }
       if (auto what = difference_of(known->second, host); !what.empty())
         found.push_back({x.service, host.id, what});
-      ours.erase(known);
     }
+    for (auto& host : x.hosts) // not before: Nacos lists an instance and its copy during a move
+      ours.erase(host.id);
     for (auto& [id, one] : ours)
       if (one.enabled)
         found.push_back({x.service, id, "missing in Nacos"});
@@ -73,6 +74,7 @@ std::vector<side_difference> compare_sides(const node_context& node,
         if (one.enabled)
           found.push_back({view->key, id, "missing in Nacos"});
   std::sort(found.begin(), found.end());
+  found.erase(std::unique(found.begin(), found.end()), found.end());
   return found;
 }
 

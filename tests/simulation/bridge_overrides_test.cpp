@@ -209,6 +209,16 @@ TEST_CASE("an instance that is offline only in nacre is a difference") {
   CHECK(site.reports("offline only in nacre"));
 }
 
+TEST_CASE("an instance that Nacos lists together with its copy is no difference") {
+  moving_shop site;
+  site.deploy(2, "shop", site.ip, 1);
+  for (int i = 0; i < 90; ++i) {
+    site.run(1s);
+    REQUIRE_FALSE(site.reports(R"("unconfirmed":1)"));
+  }
+  CHECK(site.reports(R"("found":0,"unconfirmed":0)"));
+}
+
 TEST_CASE("the only instance of a service stays offline, although nacre never had a copy") {
   test::linked_site site;
   site.nacos->set_by_operator("10.2.0.2", {.enabled = false});
