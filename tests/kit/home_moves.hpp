@@ -28,6 +28,8 @@ public:
   /// From now on, moves the home of all sites to `last_home`. Drops changes only after a refusal.
   void finish();
   bool is_finished() const { return is_finishing_ && last_commands_.empty(); }
+  /// The sites at which the last move has not ended.
+  std::size_t sites_left() const { return last_commands_.size(); }
 
   /// @returns an acknowledged change that is lost, or an empty text
   std::string step();

@@ -33,7 +33,11 @@ public:
     }
     heal();
     moves_.finish();
+    auto sites_left = moves_.sites_left();
     for (auto end = now_ms() + 60'000; judge_.complaints.empty(); tick()) {
+      // The command at the next site is a change, so the time of C3 starts again.
+      if (auto left = moves_.sites_left(); std::exchange(sites_left, left) != left && left > 0)
+        end = now_ms() + 60'000;
       auto [invariant, what] = first_difference();
       if (what.empty())
         break;
