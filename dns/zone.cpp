@@ -1,10 +1,10 @@
 #include "dns/zone.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/readiness.hpp"
-#include "config/host_name.hpp"
 #include "logging/logs.hpp"
 #include "protocol/discovery/address_labels.hpp"
 #include "protocol/discovery/dns_message.hpp"
@@ -81,23 +81,33 @@ private:
       response_.add_soa(options_.suffix, missing_ttl, true);
     if (query_.type != dns_type::ns)
       return dns_code::noerror;
-    bool listens_on_all = options_.address == "0.0.0.0" || options_.address == "::";
-    std::vector<std::string> hosts{listens_on_all ? node_.own_ip : options_.address};
-    if (node_.cluster) {
-      hosts.clear();
-      auto view = node_.cluster->now();
-      for (auto& x : view->members())
-        if (auto place = split_host_port(x.address))
-          hosts.emplace_back(without_brackets(place->host));
-    }
-    std::sort(hosts.begin(), hosts.end());
-    hosts.erase(std::unique(hosts.begin(), hosts.end()), hosts.end());
-    add_list(hosts, [this](const std::string& host) {
-      if (auto address = parse_ip_address(host))
-        return response_.add_ns(name_of(*address, 0), options_.ttl_seconds);
-      return !is_host_name(host) || response_.add_ns(host, options_.ttl_seconds);
+    add_list(name_servers(), [this](const ip_address& x) {
+      return response_.add_ns(name_of(x, 0), options_.ttl_seconds);
     });
     return dns_code::noerror;
+  }
+
+  /// Not the host names of the members: a resolver replaces its delegation with this answer, and
+  /// may be unable to resolve them.
+  std::vector<ip_address> name_servers() const {
+    bool listens_on_all = options_.address == "0.0.0.0" || options_.address == "::";
+    auto& own_ip = listens_on_all ? node_.own_ip : options_.address;
+    std::set<ip_address> all;
+    auto add = [&](std::string_view host) {
+      auto address = parse_ip_address(without_brackets(host));
+      if (address)
+        all.insert(*address);
+      return address.has_value();
+    };
+    if (!node_.cluster)
+      add(own_ip);
+    if (auto view = node_.cluster ? node_.cluster->now() : nullptr)
+      for (auto& x : view->members())
+        if (auto place = split_host_port(x.address); place && !add(place->host)) {
+          auto peer = node_.cluster->peers.find(x.address);
+          add(peer ? peer->ip.get() : own_ip);
+        }
+    return {all.begin(), all.end()};
   }
 
   dns_code about_address(const ip_address& address) {
@@ -124,9 +134,7 @@ private:
     // gRPC would take the instances for load balancers.
     if (!is_protocol_label(take_label(name)) || first == "_grpclb")
       return dns_code::nxdomain;
-    auto view = find(name);
-    if (!view)
-      view = find(std::string(first.substr(1)).append(name.empty() ? "" : ".").append(name));
+    auto view = view_of(node_.discovery.names.find_for_srv(first.substr(1), name));
     return view ? about_service(*view, false) : unless_in_doubt(dns_code::nxdomain);
   }
 
@@ -152,20 +160,25 @@ private:
     return dns_code::noerror;
   }
 
-  /// Adds the whole list. If that doesn't fit, each client always gets the same part of it: load
-  /// balancers take each answer for the whole list. @param add returns false if there is no room
+  /// Adds the whole list, from a random record on. If that doesn't fit, each client always gets the
+  /// same part of it: load balancers take each answer for the whole list.
+  /// @param add returns false if there is no room
   template <class Item, class Add>
   void add_list(const std::vector<Item>& all, Add add) {
-    auto add_from = [&](std::size_t first) {
-      auto middle = all.begin() + static_cast<std::ptrdiff_t>(first % all.size());
-      return std::all_of(middle, all.end(), add) && std::all_of(all.begin(), middle, add);
+    auto add_part = [&](std::size_t first, std::size_t count, std::size_t rotation) {
+      response_.remove_answers();
+      std::size_t added = 0;
+      while (added < count && add(all[(first + (rotation + added) % count) % all.size()]))
+        ++added;
+      return added;
     };
-    if (all.empty() || add_from(client_.random))
+    if (add_part(0, all.size(), client_.random) == all.size())
       return;
     is_cut_ = true;
-    response_.remove_answers();
     // Not a keyed hash, because the client has to get the same part from every node.
-    add_from(static_cast<std::uint32_t>(java_hash(ip_text(client_.address))) * 2'654'435'761U >> 8);
+    auto first =
+      static_cast<std::uint32_t>(java_hash(ip_text(client_.address))) * 2'654'435'761U >> 8;
+    add_part(first, add_part(first, all.size(), 0), client_.random);
   }
 
   void report_cut(const service_view& service) {
@@ -180,7 +193,10 @@ private:
   }
 
   service_view_ptr find(std::string_view name) const {
-    auto service = node_.discovery.names.find(name);
+    return view_of(node_.discovery.names.find(name));
+  }
+
+  service_view_ptr view_of(const service_ref& service) const {
     return service ? node_.naming.directory.find(service->view()) : nullptr;
   }
 

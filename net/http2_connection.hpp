@@ -72,6 +72,7 @@ public:
   /// The client's address. Only for accepted connections.
   const std::string& address() const { return place_->address(); }
   std::uint16_t port() const { return port_; }
+  std::string remote_ip() const { return socket_.remote_ip(); }
 
   /// The client's certificate if it is valid only for servers. Otherwise null.
   std::shared_ptr<X509> server_certificate() const {

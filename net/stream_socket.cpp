@@ -10,6 +10,10 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <boost/asio/ip/tcp.hpp>
+
+#include "net/plain_address.hpp"
+
 namespace nacre {
 
 namespace {
@@ -79,6 +83,13 @@ std::size_t stream_socket::write(std::span<const std::string_view> pieces,
   for (auto& piece : pieces.first(std::min(pieces.size(), pieces_max)))
     list[message.msg_iovlen++] = {const_cast<char*>(piece.data()), piece.size()};
   return moved(::sendmsg(fd_, &message, MSG_NOSIGNAL), failed);
+}
+
+std::string stream_socket::remote_ip() const {
+  boost::asio::ip::tcp::endpoint peer;
+  auto size = static_cast<socklen_t>(peer.capacity());
+  return ::getpeername(fd_, peer.data(), &size) == 0 ? plain_address(peer.address()).to_string()
+                                                     : "";
 }
 
 void stream_socket::shutdown_send() { ::shutdown(fd_, SHUT_WR); }

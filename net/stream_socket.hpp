@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <memory>
 #include <span>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -52,6 +53,9 @@ public:
 
   /// Whether the peer has sent data that was not read yet.
   bool has_unread_data() const;
+
+  /// The peer's address. Empty if the socket is not connected.
+  std::string remote_ip() const;
 
   /// Reads into `space`, which must not be empty. @returns the number of bytes, 0 at the end
   std::size_t read(std::span<char> space, boost::system::error_code& failed);

@@ -64,6 +64,8 @@ public:
   cell<distro_load_actor> load;
   peer_counters counters;
   peer_clients clients;
+  /// The address at which this node has last reached it. Empty before that.
+  cell<std::string> ip;
   /// Its last report. Null if there was none, or it has an older release.
   cell<std::shared_ptr<const node_report>> report;
 

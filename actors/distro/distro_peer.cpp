@@ -48,7 +48,7 @@ public:
     : owner_(caf::actor_cast<caf::weak_actor_ptr>(owner)), dial_(dial) {}
 
   void on_open(const peer_info& peer) override {
-    tell(link_opened{dial_, peer.address, peer.level, peer.release});
+    tell(link_opened{dial_, peer.address, peer.level, peer.release, peer.ip});
   }
   void on_frame(std::string frame) override { tell(peer_frame{std::move(frame)}); }
   void on_closed(link_end end, const std::string& why) override {
@@ -152,6 +152,7 @@ void distro_peer_state::on(const link_opened& msg) {
   failures.clear();
   dial_end = link_end::closed;
   dial_failure.clear();
+  peer->ip.set(msg.ip);
   notify_membership(peer_introduced{peer->dial_address, msg.name, msg.level, nullptr, msg.release});
   choose_link();
 }

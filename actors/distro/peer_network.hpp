@@ -17,6 +17,8 @@ struct peer_info {
   wire_level level = wire_level::first;
   /// Its release, as in `build_name`.
   std::string release = {};
+  /// The address at which it was reached. Only for dialled links.
+  std::string ip = {};
 };
 
 /// Receives the events of a link that this node dialled. Any thread.

@@ -155,6 +155,7 @@ struct link_opened {
   wire_level level = wire_level::first;
   /// Empty if the peer doesn't report it.
   std::string release = {};
+  std::string ip = {};
 };
 
 /// The peer dialled this node. Frames can be sent back over that link.

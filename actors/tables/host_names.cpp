@@ -67,13 +67,14 @@ void host_names::remove(const service_key_view& service) {
 template <class F>
 bool host_names::any_key_of(std::string_view name, F f) const {
   auto key = name_key(name);
-  if (std::count(key.begin(), key.end(), '.') >= 2) {
-    // A service of the default namespace must not answer for one of another namespace.
-    auto last_label = std::string_view(key).substr(0, key.find('.'));
-    if (namespace_keys_.contains(last_label) || has_key_below(last_label))
-      return f(key);
-  }
-  return f(in_namespace_ + key) || f(in_group_ + key) || f(key);
+  // A service of the default namespace must not answer for one of another namespace.
+  return is_full_key(key) ? f(key) : f(in_namespace_ + key) || f(in_group_ + key) || f(key);
+}
+
+bool host_names::is_full_key(std::string_view key) const {
+  auto last_label = key.substr(0, key.find('.'));
+  return std::count(key.begin(), key.end(), '.') >= 2
+         && (namespace_keys_.contains(last_label) || has_key_below(last_label));
 }
 
 bool host_names::has_key_below(std::string_view key) const {
@@ -82,15 +83,28 @@ bool host_names::has_key_below(std::string_view key) const {
   return next != services_.end() && next->first.starts_with(start);
 }
 
-service_ref host_names::find(std::string_view name) const {
+service_ref host_names::look_up(std::string_view name) const {
   service_ref service;
-  std::shared_lock guard(lock_);
   any_key_of(name, [&](const std::string& key) {
     if (auto found = services_.find(key); found != services_.end())
       service = owner_of(found->second);
     return service != nullptr;
   });
   return service;
+}
+
+service_ref host_names::find(std::string_view name) const {
+  std::shared_lock guard(lock_);
+  return look_up(name);
+}
+
+service_ref host_names::find_for_srv(std::string_view first, std::string_view rest) const {
+  std::shared_lock guard(lock_);
+  auto service = look_up(rest);
+  if (service && is_full_key(name_key(rest)))
+    return service;
+  auto specific = look_up(std::string(first).append(rest.empty() ? "" : ".").append(rest));
+  return specific ? specific : service;
 }
 
 bool host_names::has_below(std::string_view name) const {
@@ -110,6 +124,53 @@ std::vector<service_ref> host_names::services() const {
 std::size_t host_names::shared_count() const {
   std::shared_lock guard(lock_);
   return shared_count_;
+}
+
+std::vector<ambiguous_name> host_names::ambiguous_names_of(const std::string& key,
+                                                           bool with_srv) const {
+  std::vector<ambiguous_name> all;
+  auto& service = owner_of(services_.at(key));
+  for (auto& omitted : {in_group_, in_namespace_, std::string()}) {
+    if (!key.starts_with(omitted))
+      continue;
+    auto name = name_key(std::string_view(key).substr(omitted.size())); // reverses it again
+    if (auto meant = look_up(name); meant != service) {
+      all.push_back({name, meant, service});
+    } else if (auto dot = name.find('.'); with_srv && dot != name.npos) {
+      auto rest = name.substr(dot + 1);
+      if (auto other = look_up(rest); other && other != service && !is_full_key(name_key(rest)))
+        all.push_back({'_' + name.substr(0, dot) + "._tcp." + rest, service, other});
+    }
+  }
+  return all;
+}
+
+std::vector<ambiguous_name> host_names::ambiguous_names(const service_key_view& service,
+                                                        bool with_srv) const {
+  auto key = name_key(host_name_of(service).value_or(""));
+  std::shared_lock guard(lock_);
+  auto found = services_.find(key);
+  bool has_name = found != services_.end() && owner_of(found->second)->view() == service;
+  return has_name ? ambiguous_names_of(key, with_srv) : std::vector<ambiguous_name>();
+}
+
+std::vector<ambiguous_name> host_names::ambiguous_names(std::size_t max, bool with_srv) const {
+  std::vector<ambiguous_name> all;
+  // Without dots in its name or group, a service has ambiguous names only if its whole group has.
+  std::string_view clear_group;
+  std::shared_lock guard(lock_);
+  for (auto i = services_.begin(); i != services_.end() && all.size() < max; ++i) {
+    std::string_view key = i->first;
+    bool is_plain = std::count(key.begin(), key.end(), '.') == 2;
+    auto group = key.substr(0, key.rfind('.'));
+    if (is_plain && group == clear_group)
+      continue;
+    if (auto found = ambiguous_names_of(i->first, with_srv); !found.empty())
+      all.push_back(std::move(found.front()));
+    else if (is_plain)
+      clear_group = group;
+  }
+  return all;
 }
 
 } // namespace nacre

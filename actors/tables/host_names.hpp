@@ -13,6 +13,15 @@
 
 namespace nacre {
 
+/// A name that could mean two services.
+struct ambiguous_name {
+  /// Without the suffix.
+  std::string name;
+  /// Null if it counts as a full name, and no service has that.
+  service_ref meant;
+  service_ref other;
+};
+
 /// The services that DNS and xDS show, by their names without the suffix. The `directory` adds and
 /// removes them. Thread-safe.
 class host_names {
@@ -32,6 +41,10 @@ public:
   /// The service with this full or short name. Null if there is none.
   service_ref find(std::string_view name) const;
 
+  /// The service of `_FIRST._tcp.REST`: that is `REST` if it is a full name, so that no other
+  /// service can take it over. Otherwise `FIRST.REST`, or else `REST`. Null if there is none.
+  service_ref find_for_srv(std::string_view first, std::string_view rest) const;
+
   /// Whether the name of any service ends with a dot and `name`.
   bool has_below(std::string_view name) const;
 
@@ -40,6 +53,11 @@ public:
 
   /// The number of names that several services with instances have.
   std::size_t shared_count() const;
+
+  /// The ambiguous ones among the names of a service. @param with_srv also those for SRV records
+  std::vector<ambiguous_name> ambiguous_names(const service_key_view& service, bool with_srv) const;
+  /// One for each service that has any, up to `max`.
+  std::vector<ambiguous_name> ambiguous_names(std::size_t max, bool with_srv) const;
 
 private:
   /// Services with the same key, and whether each has instances.
@@ -50,10 +68,14 @@ private:
 
   static bool is_shared(const namesakes& all);
 
-  /// Calls `f` with each key that `name` may stand for, until it returns true. Needs the lock.
+  // These need the lock.
+  /// Calls `f` with each key that `name` may stand for, until it returns true.
   template <class F>
   bool any_key_of(std::string_view name, F f) const;
+  bool is_full_key(std::string_view key) const;
   bool has_key_below(std::string_view key) const;
+  service_ref look_up(std::string_view name) const;
+  std::vector<ambiguous_name> ambiguous_names_of(const std::string& key, bool with_srv) const;
 
   std::set<std::string, std::less<>> namespaces_;
   /// The keys of `namespaces_`.

@@ -207,7 +207,8 @@ void dialed_link::on_challenge(const wire::Payload& message) {
   auto name = header(message, link_header::name);
   if (are_different_pods(name, said_.acceptor))
     return end(outdated_address(name));
-  peer_ = {name.empty() ? said_.acceptor : name, level_of(message), release_of(message)};
+  peer_ = {name.empty() ? said_.acceptor : name, level_of(message), release_of(message),
+           connection_ ? connection_->remote_ip() : ""};
   auto proof = make_link_message(link_message::proof);
   set_header(proof, link_header::proof, link_proof(link_role::dialer, identity, *secret, said_));
   frames_.send_message(*this, serialized(proof));
