@@ -9,6 +9,7 @@
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
 #include "config/network_list.hpp"
+#include "config/visible_text.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
@@ -108,7 +109,13 @@ void print_discovery(std::ostream& out, const json_value& answer, std::string_vi
                                        : " is missing: " + cell(state["problem"]);
     if (state["takenBy"])
       text += ": " + cell(state["takenBy"]);
-    lines += "  " + printable(service_name(x) + text) + '\n';
+    lines += "  " + with_visible_characters(service_name(x) + text) + '\n';
+    for (auto& name : state["ambiguousNames"].elements())
+      lines += "    " + with_visible_characters(cell(name)) + '\n';
+    if (auto host = state["istio"]["name"].string())
+      lines += "    In Istio, it is " + with_visible_characters(*host) + '\n';
+    if (auto problem = state["istio"]["problem"].string())
+      lines += "    In Istio, " + with_visible_characters(*problem) + '\n';
   }
   for (auto& x : answer["instances"].elements())
     if (auto problem = x[field]["problem"].scalar_text())

@@ -1,6 +1,7 @@
 #include "config/option_table.hpp"
 
 #include "config/host_name.hpp"
+#include "config/istio_lists.hpp"
 #include "config/key_names.hpp"
 #include "config/network_list.hpp"
 #include "config/parse_boolean.hpp"
@@ -765,6 +766,19 @@ std::vector<option_row> xds_rows() {
     number({.keys = {"nacre.xds.names-max"},
             .help = "Names that one xDS stream may request, of all types together."},
            at(x, &xds_options::names_max), 1, 1'000'000),
+    list({.keys = {"nacre.istio.http-ports"},
+          .help = "Ports that Istio gets as HTTP if their instances name no protocol."},
+         at(x, &xds_options::istio_http_ports), "ports, separated by commas",
+         if_true([](std::string_view all) { return parse_ports(all).has_value(); })),
+    list({.keys = {"nacre.istio.addresses"},
+          .help = "Virtual addresses of services in Istio. A TCP service needs one."},
+         at(x, &xds_options::istio_addresses),
+         "full names with different addresses, such as db.default-group.public.nacos=240.1.0.1",
+         if_true([](std::string_view all) { return parse_host_addresses(all).has_value(); })),
+    boolean({.keys = {"nacre.istio.legacy-entries"},
+             .help = "Give Istio all services, with capitals in their hosts, and HTTP as the "
+                     "default protocol. A TCP service then takes over its port in the whole mesh."},
+            at(x, &xds_options::has_legacy_entries)),
   };
 }
 

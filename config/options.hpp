@@ -164,6 +164,10 @@ struct xds_options : grpc_tls_options {
   std::string suffix = "nacos";
   std::size_t streams_max = 10'000;
   std::size_t names_max = 10'000;
+  // `istio_lists.hpp` reads these two.
+  std::string istio_http_ports = "80, 8080";
+  std::string istio_addresses;
+  bool has_legacy_entries = false;
   /// Size of a list of all services. Users can't change it.
   std::size_t list_bytes_max = 64 * 1024 * 1024;
 };

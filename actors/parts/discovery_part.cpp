@@ -9,6 +9,7 @@ namespace nacre {
 discovery_part::discovery_part(const options& opts, std::size_t memory_bytes_max)
   : names(opts),
     allowed_networks(network_list::parse(opts.discovery.allowed_networks).value_or(network_list())),
+    istio(opts.xds),
     xds(memory_bytes_max / 4) {}
 
 discovery_part::xds_members::xds_members(std::size_t name_bytes_max)

@@ -3,6 +3,7 @@
 #include <array>
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "actors/tables/host_names.hpp"
 #include "actors/xds_table.hpp"
 #include "config/network_list.hpp"
+#include "protocol/discovery/istio_ports.hpp"
 #include "protocol/log_limiter.hpp"
 #include "protocol/port_counters.hpp"
 
@@ -32,6 +34,7 @@ struct discovery_part {
 
   host_names names;
   const network_list allowed_networks;
+  const istio_rules istio;
   log_limiter logged{64};
 
   struct {
@@ -50,6 +53,9 @@ struct discovery_part {
   struct xds_members {
     explicit xds_members(std::size_t name_bytes_max);
 
+    /// Opens or closes the port, if the state of the node has changed. Any thread.
+    void update_port() const { port_updater.get()(); }
+
     xds_table streams;
     cell<xds_catalog_actor> catalog;
     /// The memory for the names that streams request.
@@ -60,6 +66,11 @@ struct discovery_part {
     refusal_counter refused;
     /// Why the port could not be opened. Empty if it is open, or off.
     cell<std::string> failure;
+    cell<std::function<void()>> port_updater{[] {}};
+    /// The port is still closed after the start, so the node is not ready.
+    std::atomic<bool> is_opening{false};
+    /// The services with instances that Istio doesn't get. Empty unless Istio is connected.
+    cell<std::vector<service_ref>> left_out;
   } xds;
 };
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/tables/istio_view.hpp"
 #include "protocol/discovery/service_entry.hpp"
 #include "protocol/discovery/service_names.hpp"
 #include "protocol/discovery/xds_resources.hpp"
@@ -15,16 +16,6 @@ xds_content whole_list(std::string bytes, const xds_options& opts) {
   if (bytes.size() > opts.list_bytes_max)
     return {.bytes = {}, .is_too_large = true};
   return make_xds_content(std::move(bytes));
-}
-
-std::string entry_of(const service_view& service, const xds_options& opts) {
-  std::vector<service_target> instances;
-  service.for_each_instance([&](const publication&, const instance& x) {
-    if (auto target = target_of(x))
-      instances.push_back(*std::move(target));
-  });
-  return istio_service_entry(host_name_of(service.key->view()).value_or(""), opts.suffix,
-                             make_targets(std::move(instances)), *service.targets());
 }
 
 } // namespace
@@ -64,13 +55,28 @@ xds_content service_entry_list::build(const node_context& node, bool keeps_earli
     bool stays =
       last
       && (last.mapped().targets == view->targets() || (keeps_earlier && !view->has_instances()));
-    add(service, stays ? std::move(last.mapped())
-                       : entry{view->targets(), entry_of(*view, node.options.xds)});
+    add(service, stays ? std::move(last.mapped()) : entry_of(node, *view));
   }
   if (keeps_earlier)
     for (auto& [service, x] : earlier)
       add(service, std::move(x));
   return whole_list(std::move(bytes), node.options.xds);
+}
+
+service_entry_list::entry service_entry_list::entry_of(const node_context& node,
+                                                       const service_view& service) {
+  auto ports = istio_ports_of(service, node.discovery.istio);
+  auto name = host_name_of(service.key->view()).value_or("");
+  return {service.targets(), istio_service_entries(name, ports, *service.targets()),
+          !ports.left_out.empty()};
+}
+
+std::vector<service_ref> service_entry_list::left_out() const {
+  std::vector<service_ref> all;
+  for (auto& [service, x] : entries_)
+    if (x.is_left_out)
+      all.push_back(service);
+  return all;
 }
 
 } // namespace nacre

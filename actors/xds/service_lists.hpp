@@ -2,6 +2,7 @@
 
 #include <map>
 #include <string>
+#include <vector>
 
 #include "actors/node_context.hpp"
 
@@ -20,12 +21,18 @@ public:
   xds_content build(const node_context& node, bool keeps_earlier);
   void clear() { entries_.clear(); }
 
+  /// The services of which the last list lacks some or all instances, because of their protocol.
+  std::vector<service_ref> left_out() const;
+
 private:
   struct entry {
     /// Each revision of a service has its own.
     service_targets_ptr targets;
     std::string bytes;
+    bool is_left_out = false;
   };
+
+  static entry entry_of(const node_context& node, const service_view& service);
 
   std::map<service_ref, entry> entries_;
 };

@@ -28,6 +28,7 @@ void xds_catalog_state::start(node_context_ptr ctx) {
   self->set_down_handler([this](const caf::down_msg& msg) { on_down(msg); });
   auto& table = context->discovery.xds.streams;
   table.unfollow_all();
+  context->discovery.xds.left_out.set({});
   for (auto& x : table.all())
     if (supervise(x->id))
       caf::anon_send(x->actor.get(), xds_catalog_restarted{});
@@ -109,8 +110,10 @@ void xds_catalog_state::set_watch(stream& x, const xds_watch& next) {
   }
   if (next.service_entries != x.watch.service_entries)
     next.service_entries ? table.follow(nullptr, id) : table.unfollow(nullptr, id);
-  if (service_entries.streams.empty())
+  if (service_entries.streams.empty()) {
     entries.clear();
+    context->discovery.xds.left_out.set({});
+  }
   if (names.empty())
     encoded.clear();
   x.watch = next;
@@ -213,8 +216,10 @@ void xds_catalog_state::refresh_lists(changes& out, bool is_sure) {
     replace(all_clusters, std::move(next), &xds_changed::all_clusters);
   }
   // Istio doesn't say whether it has entries from before the start of this node.
-  if (!service_entries.streams.empty() && is_warm)
+  if (!service_entries.streams.empty() && is_warm) {
     replace(service_entries, entries.build(*context, !is_sure), &xds_changed::service_entries);
+    context->discovery.xds.left_out.set(entries.left_out());
+  }
 }
 
 // --- status ---

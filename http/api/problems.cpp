@@ -7,6 +7,7 @@
 #include "actors/limit_figures.hpp"
 #include "config/open_console.hpp"
 #include "config/version.hpp"
+#include "http/api/discovery_states.hpp"
 #include "http/api/site_problems.hpp"
 #include "http/api/store_problems.hpp"
 #include "http/metrics/disk_space.hpp"
@@ -69,7 +70,7 @@ public:
               std::string(open_console_remedy));
     check_login_provider();
     check_withheld_pushes();
-    check_discovery();
+    add_discovery_problems(all_, node_, self_);
     add_site_problems(all_, node_, self_);
     check_certificates();
     check_limits();
@@ -237,25 +238,6 @@ private:
       error("login-provider-down", self_,
             "it can't use the " + provider + ", so only local users can log in: " + why,
             "check the " + provider + ", the network and the options for it");
-  }
-
-  void check_discovery() {
-    auto& discovery = node_.discovery;
-    if (auto why = discovery.dns.failure.get(); !why.empty())
-      error("discovery-port-failed", self_, "it does not serve DNS: " + why,
-            "change nacos.naming.dns.port or nacos.naming.dns.bind-address, and restart it");
-    if (auto why = discovery.xds.failure.get(); !why.empty())
-      error("discovery-port-failed", self_, "it does not serve xDS: " + why,
-            "change nacos.istio.mcp.server.port, and restart it");
-    if ((node_.options.dns.enabled || node_.options.xds.enabled) && !discovery.names.shows_any())
-      warning("discovery-shows-nothing", self_,
-              "DNS and xDS refuse all clients, because authentication is on",
-              "list the namespaces that they may see in nacre.discovery.namespaces");
-    if (auto count = discovery.names.shared_count(); count > 0)
-      warning("host-name-shared", self_,
-              "DNS and xDS hide services that have the same host name as another one (names: "
-                + std::to_string(count) + ')',
-              "search the log for host-name-shared, and rename these services");
   }
 
   void check_certificates() {

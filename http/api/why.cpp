@@ -81,7 +81,7 @@ void write_settings(json_writer& out, const node_context& node, const service_vi
     .field("ephemeral", x.kind != service_kind::persistent)
     .key("metadata");
   write(out, metadata_of(x));
-  write_discovery(out, node, x.key);
+  write_discovery(out, node, x);
   if (x.foreign)
     write_sites(out, node, x, address);
   out.end_object();

@@ -32,47 +32,20 @@ bool is_kubernetes_key(std::string_view x) {
          && (slash == x.npos || is_host_name(x.substr(0, slash)));
 }
 
-/// The lowest of the most frequent ports. 0 if there are no endpoints.
-std::uint16_t usual_port(const service_targets& instances) {
-  std::map<std::uint16_t, std::size_t> counts;
-  for (auto& x : instances.all)
-    if (x.is_endpoint())
-      ++counts[x.port];
-  auto most = std::max_element(counts.begin(), counts.end(),
-                               [](auto& a, auto& b) { return a.second < b.second; });
-  return most == counts.end() ? 0 : most->first;
+/// Istio refers to a port by its name, which therefore must not depend on the other ports.
+std::string port_name(std::string_view protocol, std::uint16_t port) {
+  return std::string(protocol).append("-").append(std::to_string(port));
 }
 
-struct istio_protocol {
-  std::string_view port_name;
-  std::string_view name;
-};
-
-/// Istio knows only some protocols. Others, such as Dubbo's, work as TCP.
-istio_protocol protocol_of(const service_targets& instances) {
-  constexpr istio_protocol known[] = {
-    {"http", "HTTP"},   {"https", "HTTPS"}, {"http2", "HTTP2"},       {"grpc", "GRPC"},
-    {"tls", "TLS"},     {"udp", "UDP"},     {"grpc-web", "GRPC-WEB"}, {"mongo", "MONGO"},
-    {"redis", "REDIS"}, {"mysql", "MYSQL"}};
-  std::string wanted = "http";
-  for (auto& x : instances.all)
-    if (auto given = find_metadata(x.metadata, "protocol"); given && !given->empty()) {
-      wanted = folded_case(*given);
-      break;
-    }
-  if (wanted == "tri" || wanted == "triple")
-    wanted = "grpc";
-  auto found = std::find_if(std::begin(known), std::end(known),
-                            [&](auto& x) { return x.port_name == wanted; });
-  return found == std::end(known) ? istio_protocol{"tcp", "TCP"} : *found;
-}
-
-std::string workload_entry(const service_target& x, std::string_view port_name) {
+std::string workload_entry(const service_target& x, std::string_view protocol,
+                           const std::set<std::uint16_t>& ports) {
   using namespace protobuf;
   std::map<std::string_view, std::string_view> labels{{"cluster", x.cluster.str()}};
   for (auto& [key, value] : x.metadata)
     labels.emplace(key, value);
-  auto out = bytes(1, x.host) + bytes(2, bytes(1, port_name) + number(2, x.port));
+  auto out = bytes(1, x.host);
+  for (auto port : ports)
+    out += bytes(2, bytes(1, port_name(protocol, port)) + number(2, x.port));
   for (auto& [key, value] : labels)
     if (is_kubernetes_key(key) && is_kubernetes_value(value))
       out += bytes(3, bytes(1, key) + bytes(2, value));
@@ -85,30 +58,43 @@ std::string version_of_entry(const std::string& entry) {
   return std::to_string(crc32_z(0, data, entry.size()) << 32 | adler32_z(1, data, entry.size()));
 }
 
-} // namespace
-
-std::string istio_service_entry(std::string_view name, std::string_view suffix,
-                                const service_targets& instances, const service_targets& callable) {
+std::string service_entry(const istio_ports& chosen, std::string_view protocol,
+                          const service_targets& callable) {
   using namespace protobuf;
   constexpr std::uint64_t mesh_internal = 1, static_resolution = 1;
-  auto host = std::string(name).append(".").append(suffix);
-  auto port_number = usual_port(instances);
-  if (port_number == 0 || !is_host_name(host))
-    return {};
-  auto protocol = protocol_of(instances);
-  auto port = number(1, port_number) + bytes(2, protocol.name) + bytes(3, protocol.port_name);
-  auto service_entry =
-    bytes(1, host) + bytes(3, port) + number(4, mesh_internal) + number(5, static_resolution);
+  std::string in_capitals(protocol);
+  for (char& c : in_capitals)
+    c = static_cast<char>(std::toupper(c));
+  auto& ports = chosen.published.at(protocol);
+  auto out = bytes(1, chosen.host) + (chosen.address.empty() ? "" : bytes(2, chosen.address));
+  for (auto port : ports)
+    out += bytes(3, number(1, port) + bytes(2, in_capitals) + bytes(3, port_name(protocol, port)));
+  out += number(4, mesh_internal) + number(5, static_resolution);
   for (auto& x : callable.all)
-    if (x.is_endpoint())
-      service_entry += bytes(6, workload_entry(x, protocol.port_name));
+    if (x.is_endpoint() && chosen.protocols.at(x.port) == protocol)
+      out += bytes(6, workload_entry(x, protocol, ports));
+  return out;
+}
+
+} // namespace
+
+std::string istio_service_entries(std::string_view name, const istio_ports& ports,
+                                  const service_targets& callable) {
+  using namespace protobuf;
+  // The names of other services in this namespace end with the namespace too, not with a protocol.
   auto in_namespace = folded_case(name.substr(name.rfind('.') + 1)).append("/").append(name);
-  auto metadata = bytes(1, in_namespace) + bytes(3, version_of_entry(service_entry))
-                  + bytes(4, bytes(1, "registryType") + bytes(2, "nacos"));
-  auto resource =
-    bytes(1, metadata)
-    + any(2, "type.googleapis.com/istio.networking.v1alpha3.ServiceEntry", service_entry);
-  return any(2, "type.googleapis.com/istio.mcp.v1alpha1.Resource", resource);
+  std::string out;
+  for (auto& [protocol, numbers] : ports.published) {
+    auto entry = service_entry(ports, protocol, callable);
+    auto entry_name =
+      protocol == "http" ? in_namespace : in_namespace + '-' + std::string(protocol);
+    auto metadata = bytes(1, entry_name) + bytes(3, version_of_entry(entry))
+                    + bytes(4, bytes(1, "registryType") + bytes(2, "nacos"));
+    auto resource = bytes(1, metadata)
+                    + any(2, "type.googleapis.com/istio.networking.v1alpha3.ServiceEntry", entry);
+    out += any(2, "type.googleapis.com/istio.mcp.v1alpha1.Resource", resource);
+  }
+  return out;
 }
 
 } // namespace nacre

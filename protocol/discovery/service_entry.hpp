@@ -3,15 +3,15 @@
 #include <string>
 #include <string_view>
 
-#include "protocol/discovery/targets.hpp"
+#include "protocol/discovery/istio_ports.hpp"
 
 namespace nacre {
 
-/// A service as Istio's `ServiceEntry`, with its field in the `DiscoveryResponse`. The same data
-/// gives the same bytes on every node. Empty if no instance has an IP address and a port.
+/// A service as Istio's `ServiceEntry`, with its field in the `DiscoveryResponse`. Each protocol
+/// has its own entry, because all endpoints of an entry serve all its ports. The same data gives
+/// the same bytes on every node.
 /// @param name the result of `host_name_of`
-/// @param instances all of them, so that the port and the protocol don't depend on their health
-std::string istio_service_entry(std::string_view name, std::string_view suffix,
-                                const service_targets& instances, const service_targets& callable);
+std::string istio_service_entries(std::string_view name, const istio_ports& ports,
+                                  const service_targets& callable);
 
 } // namespace nacre

@@ -38,6 +38,8 @@ const std::map<std::string, std::string> texts = {
   {"nacos.naming.dns.bind-address", "0.0.0.0"},
   {"nacos.naming.dns.domain-suffix", "services.example.org"},
   {"nacos.istio.domain.suffix", "mesh"},
+  {"nacre.istio.http-ports", "80,9000"},
+  {"nacre.istio.addresses", "db.default-group.public.nacos=240.1.0.1"},
   {"nacre.xds.tls.certChainFile", "/etc/nacre/xds.pem"},
   {"nacre.xds.tls.certPrivateKey", "/etc/nacre/xds-key.pem"},
   {"nacre.xds.tls.certPrivateKeyPassword", "secret 8"},

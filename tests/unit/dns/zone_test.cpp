@@ -123,6 +123,59 @@ TEST_CASE("a service can take the name of another one, but not in another namesp
   CHECK(node.look_up("shop.nacos") == "NXDOMAIN");
 }
 
+TEST_CASE("the more specific meaning of a short name wins, and the status reports it") {
+  name_server node;
+  auto reports = [&](const std::string& path, const std::string& text) {
+    return node.done(http_method::get, "/nacre/admin/" + path).find(text) != std::string::npos;
+  };
+  const std::string first = "0 256 80 10-0-0-1-80.ip.nacos.";
+  node.add("cart", "10.0.0.3", "port=80&groupName=other");
+  node.add("com.example.Pay", "10.0.0.3");
+  std::string name, meaning, service = "shop&groupName=sales";
+  auto add_both = [&](const std::string& meant, const std::string& other) {
+    node.add(meant, "10.0.0.1");
+    CHECK_FALSE(reports("status", "host-name-ambiguous"));
+    node.add(other, "10.0.0.2");
+    CHECK(node.look_up(name, type_srv) == first);
+    CHECK(reports("status", name + " means " + meaning));
+  };
+  SUBCASE("a service with the name of a group") {
+    name = "_shop._tcp.sales.nacos";
+    meaning = "shop.sales.public, not sales.DEFAULT-GROUP.public";
+    add_both(service, "sales");
+    CHECK(reports("why?service=sales@@shop", meaning));
+    CHECK(node.look_up("_http._tcp.sales.nacos", type_srv) == "0 256 80 10-0-0-2-80.ip.nacos.");
+  }
+  SUBCASE("a group with the name of a namespace") {
+    name = "_shop._tcp.sales.prod.nacos";
+    meaning = "shop.sales.prod, not sales.prod.public";
+    add_both(service + "&namespaceId=prod", "sales&groupName=prod");
+  }
+  SUBCASE("a service with a dot") {
+    name = "shop.sales.nacos";
+    meaning = "shop.sales.public, not shop.sales.DEFAULT-GROUP.public";
+    add_both(service, "shop.sales");
+  }
+  SUBCASE("a namespace that ends a short name") {
+    node.add("shop", "10.0.0.1", "port=80&namespaceId=pay");
+    CHECK(reports("status", "com.example.pay.nacos means a service of another namespace"));
+  }
+}
+
+TEST_CASE("no service takes over the names that the guide shows") {
+  name_server node;
+  node.add("shop", "10.0.0.1");
+  for (std::string other :
+       {"http.shop", "http&groupName=shop", "shop.DEFAULT-GROUP.public", "public",
+        "shop.DEFAULT-GROUP&groupName=public", "http.shop.DEFAULT-GROUP.public",
+        "shop&namespaceId=shop", "shop&groupName=nacos"})
+    node.add(other, "10.0.0.2");
+  for (std::string name :
+       {"shop", "shop.default-group.public", "_http._tcp.shop.default-group.public"})
+    CHECK_MESSAGE(node.look_up(name + ".nacos", type_srv) == "0 256 80 10-0-0-1-80.ip.nacos.",
+                  name);
+}
+
 TEST_CASE("a service without instances hides no other one") {
   name_server node;
   node.add("shop", "10.0.0.1");
@@ -185,7 +238,7 @@ TEST_CASE("a node that is cut off never says that a service is missing, unlike t
   CHECK(code_of(0) == 3);
 }
 
-TEST_CASE("a list is whole and starts anywhere, or is cut in the same way for each client") {
+TEST_CASE("a list starts anywhere, and is whole or always the same part for a client") {
   name_server node;
   for (int i = 0; i < 100; ++i)
     node.add("shop", "10.0.0." + std::to_string(i));
@@ -199,12 +252,20 @@ TEST_CASE("a list is whole and starts anywhere, or is cut in the same way for ea
   };
   CHECK(ask(4'096).size() == 100);
   CHECK(ask(4'096).front() != ask(4'096).front());
-  auto part = ask(0);
+  auto ask_for_part = [&] {
+    auto answers = ask(0);
+    return std::set(answers.begin(), answers.end());
+  };
+  auto part = ask_for_part();
   CHECK(part.size() == 30);
-  CHECK(ask(0) == part);
+  std::set<std::string> firsts;
+  for (int i = 0; i < 30; ++i)
+    firsts.insert(ask(0).front());
+  CHECK(firsts == part);
+  CHECK(ask_for_part() == part);
   CHECK(ask(1'232).size() == 74);
   node.client.address = *parse_ip_address("10.1.2.4");
-  CHECK(ask(0) != part);
+  CHECK(ask_for_part() != part);
   node.client.uses_tcp = true;
   CHECK(ask(0).size() == 100);
 }

@@ -33,7 +33,8 @@ std::vector<std::uint32_t> shares_of(std::vector<double> weights) {
 
 std::string entry_with(const std::vector<service_target>& all) {
   auto targets = make_targets(all);
-  return istio_service_entry("shop.G.Dev", "nacos", targets, targets);
+  auto ports = choose_istio_ports("shop.G.Dev", istio_rules({}), targets, targets);
+  return istio_service_entries("shop.G.Dev", ports, targets);
 }
 
 } // namespace
@@ -52,18 +53,14 @@ TEST_CASE("all spellings of an address are one target, with the highest weight")
   CHECK(targets.all[0].weight_hundredths == 300);
 }
 
-TEST_CASE("an entry for Istio has only labels and protocols that Istio accepts") {
-  auto entry = entry_with({target_at("10.0.0.1", 80, 1,
-                                     {{"protocol", "dubbo"},
-                                      {"methods", "get,put"},
-                                      {"example.org/zone", "east"},
-                                      {"not valid", "x"}})});
-  for (std::string part : {"dev/shop.G.Dev", "shop.G.Dev.nacos", "TCP", "example.org/zone"})
+TEST_CASE("an entry for Istio has only labels and endpoints that Istio accepts") {
+  auto entry = entry_with(
+    {target_at("10.0.0.1", 80, 1,
+               {{"example.org/zone", "east"}, {"methods", "get,put"}, {"not valid", "x"}})});
+  for (std::string part : {"dev/shop.G.Dev", "shop.g.dev.nacos", "example.org/zone"})
     CHECK_MESSAGE(entry.find(part) != entry.npos, part);
-  for (std::string part : {"DUBBO", "methods", "not valid"})
+  for (std::string part : {"methods", "not valid"})
     CHECK_MESSAGE(entry.find(part) == entry.npos, part);
-  CHECK(entry_with({target_at("10.0.0.1", 80, 1, {{"protocol", "tri"}})}).find("GRPC")
-        != entry.npos);
   CHECK(entry_with({target_at("db.example.org", 80), target_at("10.0.0.1", 0)}).empty());
 }
 
