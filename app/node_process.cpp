@@ -251,6 +251,7 @@ bool node_process::start() {
   }
   discovery_.emplace(io_, system_, context_);
   update_first_admin();
+  context_->discovery.xds.update_port();
   log_start(opts, context_->own_ip, http_.port(), sdk_->port(), thread_count_);
   log_missing_authentication(context_->access.table);
   log_public_secret(opts);
@@ -331,6 +332,7 @@ void node_process::serve() {
     charts_.update();
     update_first_admin();
     members_.update();
+    context_->discovery.xds.update_port();
     report_readiness();
     tend_disk();
     save_time();

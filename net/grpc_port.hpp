@@ -31,6 +31,9 @@ public:
   /// Opens the port. @throws std::runtime_error if that fails
   void start();
 
+  /// For `tcp_listener::set_paused`, also after the end of the port.
+  std::weak_ptr<tcp_listener> listener() const { return listener_; }
+
   /// Accepts no more connections and calls.
   void go_away();
 

@@ -36,6 +36,8 @@ accept_failure accept_failure_of(int error) {
     case EMFILE:
     case ENFILE:
       return accept_failure::no_descriptors;
+    case EINVAL:
+      return accept_failure::paused;
     default:
       return accept_failure::try_later;
   }
@@ -49,15 +51,31 @@ tcp_listener::tcp_listener(io_threads& threads, listen_options options, connecti
 
 void tcp_listener::start() {
   if (auto failed = listen_as_configured())
-    throw std::runtime_error("can't listen on "
-                             + (options_.address.empty() ? "port " : options_.address + ':')
-                             + std::to_string(options_.port) + ": " + failed.message());
+    throw std::runtime_error(listen_failure(failed));
   for (auto& x : entrances_)
     wait(*x);
 }
 
+/// A socket that is shut down stays bound, and can listen again.
+std::string tcp_listener::set_paused(bool is_paused) {
+  std::lock_guard guard(lock_);
+  if (stopped_)
+    return {};
+  for (auto& x : entrances_)
+    if (is_paused)
+      ::shutdown(x->acceptor.native_handle(), SHUT_RD);
+    else if (::listen(x->acceptor.native_handle(), backlog) != 0)
+      return listen_failure({errno, boost::system::system_category()});
+  return {};
+}
+
+std::string tcp_listener::listen_failure(boost::system::error_code why) const {
+  return "can't listen on " + (options_.address.empty() ? "port " : options_.address + ':')
+         + std::to_string(options_.port) + ": " + why.message();
+}
+
 void tcp_listener::stop() {
-  if (stopped_.exchange(true))
+  if (std::lock_guard guard(lock_); stopped_.exchange(true))
     return;
   threads_.on_each([this](std::size_t i) {
     if (i != 0)
@@ -134,6 +152,8 @@ void tcp_listener::on_waiting(entrance& at) {
         break;
       case accept_failure::no_descriptors:
         handler_.on_descriptors_exhausted(std::strerror(error));
+        return continue_after(at, 100ms);
+      case accept_failure::paused:
         return continue_after(at, 100ms);
       case accept_failure::try_later:
         return continue_after(at, 1ms); // not immediately: some errors persist

@@ -3,6 +3,7 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,8 @@ enum class accept_failure : std::uint8_t {
   connection_lost,
   /// The process or the system has no descriptor left.
   no_descriptors,
+  /// The port is paused.
+  paused,
   /// The system is short of memory, or a firewall or the network refuses a connection. This
   /// concerns neither the open connections nor the state of the node.
   try_later,
@@ -71,6 +74,10 @@ public:
   /// @throws std::runtime_error with the address and the cause if that fails
   void start();
 
+  /// While the port is paused, the kernel refuses connections. Open ones stay. Any thread.
+  /// @returns why the port can't be used again. Empty if it can
+  std::string set_paused(bool is_paused);
+
   /// Takes the connections that wait, and then no more. Must not be called on an I/O thread.
   void stop();
 
@@ -90,6 +97,7 @@ private:
   /// IPv6. Uses one socket per family, because IPv4 through an IPv6 socket is slower.
   boost::system::error_code listen_as_configured();
   boost::system::error_code listen(const boost::asio::ip::tcp::endpoint& endpoint);
+  std::string listen_failure(boost::system::error_code why) const;
   void wait(entrance& at);
   /// Accepts pending connections.
   void on_waiting(entrance& at);
@@ -105,6 +113,8 @@ private:
   connection_handler& handler_;
   const std::shared_ptr<connection_places> places_;
   std::atomic<bool> stopped_{false};
+  /// Keeps `stop` from closing a socket that `set_paused` is using.
+  std::mutex lock_;
   std::vector<std::unique_ptr<entrance>> entrances_;
   std::size_t next_thread_ = 0;
   std::uint16_t port_ = 0;

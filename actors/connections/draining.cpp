@@ -60,6 +60,7 @@ std::string start_draining(node_context& context, bool forced) {
     return "no other node is ready to take the clients";
   context.draining_is_forced = forced;
   context.draining_since = context.clock.steady();
+  context.discovery.xds.update_port();
   notify_others(context);
   caf::anon_send(context.configs.listeners.get(), release_polls{});
   logs::clients.info("drain-started: {} clients move to other nodes",
@@ -70,6 +71,7 @@ std::string start_draining(node_context& context, bool forced) {
 void stop_draining(node_context& context, std::string_view why) {
   if (context.draining_since.exchange(never) == never)
     return;
+  context.discovery.xds.update_port();
   notify_others(context);
   logs::clients.info("drain-undone: this node is back in service, {}", why);
 }

@@ -155,6 +155,8 @@ obstacle why_out_of_service(const node_context& node) {
     return obstacle::no_descriptors;
   if (auto why = why_no_requests(node); why != obstacle::none)
     return why;
+  if (node.discovery.xds.is_opening)
+    return obstacle::starting;
   return node.is_draining() ? obstacle::drained : only_if(is_joining(node), obstacle::joining);
 }
 

@@ -1,10 +1,12 @@
 #include "grpc/xds/xds_server.hpp"
 
 #include <algorithm>
+#include <mutex>
 
 #include "actors/distro/readiness.hpp"
 #include "config/usable_descriptors.hpp"
 #include "grpc/xds/xds_call.hpp"
+#include "logging/logs.hpp"
 
 namespace nacre {
 
@@ -59,6 +61,38 @@ private:
   std::vector<std::shared_ptr<xds_call>> calls_;
 };
 
+/// Pauses the port while the node refuses streams. Thread-safe.
+class xds_port_switch {
+public:
+  /// @param node owns this object
+  xds_port_switch(node_context& node, std::weak_ptr<tcp_listener> listener)
+    : node_(node), listener_(std::move(listener)) {}
+
+  void update() {
+    auto& xds = node_.discovery.xds;
+    std::lock_guard guard(lock_);
+    bool has_started = why_not_serving(node_) == obstacle::none;
+    bool refuses = why_no_xds_clients(node_) != obstacle::none;
+    if (auto listener = listener_.lock(); listener && (refuses != is_paused_ || has_failed_)) {
+      auto failure = listener->set_paused(refuses);
+      if (!failure.empty() && !has_failed_)
+        logs::api.error("discovery-port-failed xDS: {}; the node tries again", failure);
+      is_paused_ = refuses;
+      has_failed_ = !failure.empty();
+      xds.failure.set(std::move(failure));
+    }
+    if (has_started)
+      xds.is_opening = false;
+  }
+
+private:
+  node_context& node_;
+  const std::weak_ptr<tcp_listener> listener_;
+  std::mutex lock_;
+  bool is_paused_ = false;
+  bool has_failed_ = false;
+};
+
 listen_options xds_listen_options(const options& all) {
   auto connections = with_refused(all.xds.streams_max);
   return {all.http.address_of_grpc(), all.xds.port, connections, connections};
@@ -75,7 +109,8 @@ http2_limits xds_limits() {
 
 xds_server::xds_server(io_threads& threads, caf::actor_system& system,
                        const node_context_ptr& context)
-  : port_(threads, xds_listen_options(context->options), xds_limits(), context->discovery.xds.port,
+  : context_(context),
+    port_(threads, xds_listen_options(context->options), xds_limits(), context->discovery.xds.port,
           tls_settings_of(context->options.xds),
           [&system, context](const http2_connection_ptr& connection) {
             // gRPC clients only try their next address if the connection itself fails.
@@ -83,5 +118,14 @@ xds_server::xds_server(io_threads& threads, caf::actor_system& system,
                      ? std::make_shared<xds_channel>(system, context, connection)
                      : nullptr;
           }) {}
+
+void xds_server::start() {
+  port_.start();
+  auto& xds = context_->discovery.xds;
+  auto port_switch = std::make_shared<xds_port_switch>(*context_, port_.listener());
+  xds.is_opening = true;
+  xds.port_updater.set([port_switch] { port_switch->update(); });
+  port_switch->update();
+}
 
 } // namespace nacre
