@@ -166,7 +166,7 @@ void xds_stream_state::respond_with_all(const std::string& type_url, subscriptio
   auto list = !needs_list ? nullptr : is_clusters ? all_clusters : service_entries;
   if (needs_list && (!list || (list->is_partial && client->has_earlier_clusters)))
     return;
-  if (!x.is_due && (!list || x.sent_list == list->hash))
+  if (!x.is_due && (!list || (x.sent_list && x.sent_list->hash == list->hash)))
     return;
   if (list && list->is_too_large) {
     auto why = "the list of all services exceeds "
@@ -182,8 +182,22 @@ void xds_stream_state::respond_with_all(const std::string& type_url, subscriptio
   for (auto& resource : *x.names)
     if (!list || !has_name(list->names, resource))
       resources += is_clusters ? xds_cluster(resource) : xds_listener(resource);
-  if (send(type_url, x, resources, list) && list)
-    x.sent_list = list->hash;
+  if (!send(type_url, x, resources, list) || !list)
+    return;
+  if (is_clusters)
+    repeat_endpoints_of_new_clusters(x.sent_list.get(), *list);
+  x.sent_list = list;
+}
+
+void xds_stream_state::repeat_endpoints_of_new_clusters(const xds_content* before,
+                                                        const xds_content& now) {
+  auto is_new = [&](auto& x) {
+    return has_name(now.names, x.first) && !(before && has_name(before->names, x.first));
+  };
+  if (std::erase_if(sent_hashes, is_new) > 0) {
+    is_watch_outdated = true; // the catalog responds with all endpoints
+    update_watch();
+  }
 }
 
 bool xds_stream_state::send(const std::string& type_url, subscription& x,

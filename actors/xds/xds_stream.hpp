@@ -39,8 +39,8 @@ private:
     bool is_due = false;
     /// The last response waits to be sent.
     bool is_sending = false;
-    /// The hash of the list of all services in the last response.
-    std::optional<std::uint64_t> sent_list;
+    /// The list of all services in the last response.
+    xds_content_ptr sent_list;
   };
 
   void subscribe(const std::string& type_url, xds_request request);
@@ -50,6 +50,8 @@ private:
   void respond();
   void respond_with_endpoints(const std::string& type_url, subscription& x);
   void respond_with_all(const std::string& type_url, subscription& x);
+  /// Envoy waits for the endpoints of a new cluster, even if it has them for one of its own.
+  void repeat_endpoints_of_new_clusters(const xds_content* before, const xds_content& now);
   /// @param resources all, or the start of them if there is a shared part
   /// @returns false if there is no room for the response now
   bool send(const std::string& type_url, subscription& x, const std::string& resources,

@@ -87,6 +87,17 @@ TEST_CASE("a name that is dropped and requested again is sent again") {
   CHECK(node.received() == "[shop]");
 }
 
+TEST_CASE("endpoints are sent again once after a new cluster with their name") {
+  xds_fixture node;
+  node.add("shop", "10.0.0.1");
+  node.request(eds, {"shop.DEFAULT-GROUP.public.nacos"});
+  CHECK(node.received() == "[shop 10.0.0.1]");
+  node.request(cds);
+  CHECK(node.received() == "[shop][shop 10.0.0.1]");
+  node.add("cart", "10.0.0.2");
+  CHECK(node.received(2s) == "[cart shop]");
+}
+
 TEST_CASE("a client that reads slowly gets the newest state") {
   xds_fixture node;
   node.call->reads = false;
