@@ -3,6 +3,7 @@ has for the service, and `call` the address of the provider that answers a reque
 
 import json
 import os
+import pathlib
 import re
 import socket
 import subprocess
@@ -29,7 +30,7 @@ def dig(server, port, *query):
 
 
 def address_in(name):
-    return ".".join(name.split("-")[:4])
+    return ".".join(re.split("[-.]", name)[:4])
 
 
 class Dig:
@@ -41,6 +42,8 @@ class Dig:
 
 class Consumer(Peer):
     """A program with one file of settings. Subclasses define `settings` and `arguments`."""
+
+    ip = "127.0.0.1"
 
     def __init__(self, run, program, file="settings"):
         require(program)
@@ -54,15 +57,16 @@ class Consumer(Peer):
         return [self.program, *self.arguments()]
 
     def is_ready(self):
-        socket.create_connection(("127.0.0.1", self.port)).close()
+        socket.create_connection((self.ip, self.port)).close()
         return True
 
 
 class Resolver(Consumer):
     def members(self):
         """Those that A and SRV records agree on."""
-        targets = {address_in(x.split()[3]) for x in dig("127.0.0.1", self.port, "_shop._tcp.nacos", "SRV")}
-        return targets & set(dig("127.0.0.1", self.port, "shop.DEFAULT-GROUP.public.nacos"))
+        name = "shop.DEFAULT-GROUP.public.nacos"
+        targets = {address_in(x.split()[3]) for x in dig(self.ip, self.port, f"_http._tcp.{name}", "SRV")}
+        return targets & set(dig(self.ip, self.port, name))
 
 
 class Unbound(Resolver):
@@ -102,6 +106,41 @@ class CoreDns(Resolver):
 
     def arguments(self):
         return ["-conf", self.file]
+
+
+class Resolved(Resolver):
+    """Its machine has an interface with a name server for all other names."""
+
+    ip = "127.0.0.53"
+    OTHER_NAME, OTHER_IP = "www.example.org", "192.0.2.80"
+
+    def __init__(self, run):
+        super().__init__(run, run.options.resolved / "lib/systemd/systemd-resolved")
+        self.port = 53
+        self.environment = {"LD_LIBRARY_PATH": str(next(run.options.resolved.glob("usr/lib/*/systemd")))}
+        for words in ("link add lan type veth", "address add 192.0.2.1/24 dev lan", "link set lan up", "link set veth0 up"):
+            self.run_tool("ip", *words.split())
+        PROCESSES.start(["/usr/sbin/dnsmasq", "--no-daemon", "-C", "/dev/null", "--no-resolv", "--bind-interfaces",
+                         "--listen-address=192.0.2.1", "--local=/#/", f"--host-record={self.OTHER_NAME},{self.OTHER_IP}"],
+                        stderr=self.log)
+
+    def settings(self):
+        return examples("systemd-resolved")[0]
+
+    def command(self):
+        (self.folder / "passwd").write_text("systemd-resolve:x:0:0::/:\n")
+        (self.folder / "resolv.conf").write_text(f"nameserver {self.ip}\n")
+        (self.folder / "link").write_text("ADMIN_STATE=configured\nOPER_STATE=routable\nDNS=192.0.2.1\n")  # as from networkd
+        script = f"""for x in passwd resolv.conf; do mount --bind $x /etc/$x; done
+                     for x in /run /etc/systemd; do mount -t tmpfs none $x; done
+                     install -D link /run/systemd/netif/links/{socket.if_nametoindex("lan")}
+                     install -D {self.file.name} /etc/systemd/resolved.conf.d/nacre.conf
+                     exec "$0" """
+        return ["unshare", "--mount", "sh", "-ec", script, self.program]
+
+    def members(self):
+        check(dig(self.ip, self.port, self.OTHER_NAME) == [self.OTHER_IP], "systemd-resolved has lost the other names")
+        return super().members()
 
 
 class Prometheus(Consumer):
@@ -162,16 +201,28 @@ class Nginx(Proxy):
 
 
 class Envoy(Proxy):
+    # The two ways of the guide to declare a cluster.
+    OWN_CLUSTERS = {
+        "own": ("shop.DEFAULT-GROUP.public.nacos", "{ads: {}, resource_api_version: V3}"),
+        "apart": ("shop", "{resource_api_version: V3, api_config_source: {api_type: GRPC, transport_api_version: V3, "
+                          "grpc_services: [{envoy_grpc: {cluster_name: nacre}}]}}"),
+    }
+
     def settings(self):
         admin = f"admin: {{address: {{socket_address: {{address: 127.0.0.1, port_value: {self.port + 1}}}}}}}\n"
-        return admin + examples("Envoy")[0].replace("8080", str(self.port))
+        example = examples("Envoy")[0].replace("8080", str(self.port))
+        return admin + example.replace("  clusters:\n", "  clusters:\n" + "".join(
+            f"    - {{name: {name}, type: EDS, eds_cluster_config: {{service_name: {service}, eds_config: {source}}}}}\n"
+            for name, (service, source) in self.OWN_CLUSTERS.items()))
 
     def arguments(self):
         return ["-c", self.file, "--concurrency", "1", "--disable-hot-restart", "-l", "warn"]
 
     def members(self):
         text = web.request(f"127.0.0.1:{self.port + 1}", "GET", "/clusters", None)[1]
-        return set(re.findall(r"^shop\.[^:]*::([\d.]+):\d+::health_flags::healthy", text, re.M))
+        check("initial fetch timed out" not in pathlib.Path(self.log.name).read_text(), "Envoy has waited for endpoints in vain")
+        return set.intersection(*(set(re.findall(rf"^{x}::([\d.]+):\d+::health_flags::healthy", text, re.M))
+                                  for x in (r"shop\.[^:]*", *self.OWN_CLUSTERS)))
 
 
 class GrpcClient:
@@ -199,15 +250,17 @@ def start_all(run):
     """@returns the consumers that have a list, and the gRPC clients"""
     options = run.options
     servers = [Unbound(run, "/usr/sbin/unbound"), Dnsmasq(run, "/usr/sbin/dnsmasq"), Bind(run, "/usr/sbin/named"),
-               CoreDns(run, options.conda / "bin/coredns"), Prometheus(run, "prometheus"),
+               CoreDns(run, options.conda / "bin/coredns"), Resolved(run), Prometheus(run, "prometheus"),
                HaProxy(run, "/usr/sbin/haproxy"), Nginx(run, options.conda / "bin/nginx")]
     if options.envoy:
         servers.append(Envoy(run, options.envoy, "envoy.yaml"))
     for x in servers:
         x.start()
+    # Only Java can be given its own file of host names.
+    addresses = "ipv4:" + ",".join(f"{x}:18848" for x in NODES)
     clients = [
-        # Only Java can be given its own file of host names.
-        GrpcClient(run, "grpcio", "ipv4:" + ",".join(f"{x}:18848" for x in NODES), [options.python, CLIENTS / "consumer.py"]),
+        GrpcClient(run, "grpcio", addresses, [options.python, CLIENTS / "consumer.py"]),
+        GrpcClient(run, "grpc-js", addresses, ["env", f"NODE_PATH={options.node_modules}", "node", CLIENTS / "consumer.js"]),
         GrpcClient(run, "grpc-java", "nacre.example.org:18848",
                    ["java", *java.SMALL_JVM, "-Djdk.net.hosts.file=hosts", "-cp", options.class_path, "Consumer"]),
     ]

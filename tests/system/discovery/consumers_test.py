@@ -9,6 +9,7 @@ import subprocess
 import threading
 import time
 
+from tests.harness import dns_wire as dns
 from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.linux import leave_the_machines_network
 from tests.harness.processes import PROCESSES
@@ -24,6 +25,10 @@ CALLS = 8_000
 # Several times the TTL.
 WATCHED_S = 16
 FOLLOW_S = 120
+# Long enough that unbound gives up on the nodes, and that HAProxy would drop its list by default.
+OUTAGE_S = 200
+# The guide's time for gRPC clients. Java backs off twice: for its connection, and then for its stream.
+RETURN_S = 300
 
 
 class Site:
@@ -42,6 +47,7 @@ class Site:
             node.await_ready()
         self.providers = {}
         self.instances = set()
+        self.registered = {}
 
     def start_provider(self, ip, number):
         ports = 9000 + number, 9100 + number
@@ -55,8 +61,9 @@ class Site:
         for service, port in zip(("shop", "stock"), ports):
             register(self.nodes[len(self.instances) % 3], service, ip, port, weight=weight)
         self.instances.add(ip)
+        self.registered[ip] = ports, weight
 
-    def await_lists(self, followers):
+    def await_lists(self, followers, within_s=FOLLOW_S):
         for x in followers:
             seen = None
 
@@ -65,7 +72,7 @@ class Site:
                 return (seen := x.members()) == self.instances
 
             try:
-                eventually(has_all, FOLLOW_S, f"{x.name} has the instances")
+                eventually(has_all, within_s, f"{x.name} has the instances")
             finally:
                 if seen != self.instances:
                     print(f"{x.name} differs in {sorted((seen or set()) ^ self.instances)[:10]}")
@@ -142,15 +149,31 @@ def restart_in_turn(site):
         node.start(same_data=True)
 
 
-def call_without_nodes(site, callers):
-    with steady_calls(callers, "while no node was running"):
-        for node in site.nodes:
-            node.kill()
-        time.sleep(45)  # longer than HAProxy keeps its list by default
+def lose_all_nodes(site, followers):
+    for node in site.nodes:
+        node.kill()
+    with socket.socket(type=socket.SOCK_DGRAM) as client:
+        for _ in range(OUTAGE_S):
+            for x in followers:
+                if isinstance(x, consumers.Resolver):
+                    client.sendto(dns.query("shop.nacos"), (x.ip, x.port))
+            time.sleep(1)
+    for node in site.nodes:
+        node.warms_up = True
+        node.launch(same_data=True)
+    for node in site.nodes:
+        node.await_ready()
+    began = time.monotonic()
+    for ip in sorted(site.instances):  # as providers do
+        site.register(ip, *site.registered[ip])
+    site.register("127.0.1.6", site.start_provider("127.0.1.6", 6))
+    for x in followers:
+        site.await_lists([x], RETURN_S if isinstance(x, consumers.GrpcClient) else FOLLOW_S)
+        print(f"{x.name} has a new instance, {time.monotonic() - began:.0f} s after the return")
 
 
 def test(run):
-    require("dig", "curl")
+    require("dig", "curl", "ip")
     # The examples have fixed ports, and Prometheus needs port 53 and its own resolv.conf.
     leave_the_machines_network(as_root=True)
     site = Site(run)
@@ -168,6 +191,8 @@ def test(run):
         restart_in_turn(site)
     site.register("127.0.1.5", site.start_provider("127.0.1.5", 5))
     site.await_lists([*servers, *clients])
+    with steady_calls(callers, "during an outage of all nodes, and their return"):
+        lose_all_nodes(site, [*servers, *clients])
     ports = site.start_provider("0.0.0.0", 0)  # for all further addresses
     for number in range(300 - len(site.instances)):
         site.register(f"127.0.{2 + number // 200}.{1 + number % 200}", ports)
@@ -175,7 +200,6 @@ def test(run):
     with steady_calls(clients, "with 300 instances"):
         check_steady_lists(site, servers)
     check_equal([metric(x, "nacre_xds_rejections_total") for x in site.nodes], [0] * 3, "rejected responses")
-    call_without_nodes(site, callers)
 
 
 if __name__ == "__main__":

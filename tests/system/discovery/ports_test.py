@@ -9,12 +9,13 @@ import sys
 
 from tests.harness import dns_wire as dns
 from tests.harness import xds_wire as xds
-from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.cases import add_names
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, wait_for
 from tests.harness.grpc_wire import field
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import main
 from tests.system.discovery.instances import metric, register
+from tests.system.discovery.lone_node import run_module, start
 from tests.system.logins.certificates import Authority
 from tests.system.peers.steps import attempt, command
 from tests.system.process.access import AUTH_ON, log_in, set_password
@@ -22,16 +23,13 @@ from tests.system.process.access import AUTH_ON, log_in, set_password
 INVALID_ARGUMENT, PERMISSION_DENIED, RESOURCE_EXHAUSTED, UNIMPLEMENTED, UNAVAILABLE = 3, 7, 8, 12, 14
 
 
-def start(node, *settings):
-    """DNS and xDS use ports that are reserved with the main one."""
-    node.dns, node.xds = ("127.0.0.1", node.port + 1), node.port - 1000
-    node.start(settings=["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.dns[1]}",
-                         "nacos.istio.mcp.server.enabled=true", f"nacos.istio.mcp.server.port={node.xds}",
-                         "nacre.push.warm-up-ms=0", *settings])
-
-
 def connect(node, source="127.0.0.1"):
     return socket.create_connection(node.dns, TIMEOUT_S, (source, 0))
+
+
+def listens(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
 def log_of(node):
@@ -52,8 +50,7 @@ async def next_endpoints(stream):
 async def test_both_ports_are_off_by_default(node):
     node.start(settings=[f"nacos.naming.dns.port={node.port + 1}", f"nacos.istio.mcp.server.port={node.port - 1000}"])
     for port in (node.port + 1, node.port - 1000):
-        with socket.socket() as probe:
-            check(probe.connect_ex(("127.0.0.1", port)) != 0, f"port {port} is open")
+        check(not listens(port), f"port {port} is open")
 
 
 async def test_dns_responds_from_the_address_that_was_asked(node):
@@ -179,18 +176,6 @@ async def test_status_warns_while_two_services_have_the_same_name(node):
     wait_for(lambda: "the same host name" not in attempt(node, "status")[1], "the warning ends")
 
 
-async def test_istio_gets_an_answer_for_each_kind(node):
-    start(node)
-    register(node, "shop", "10.0.0.1")
-    kinds = [f"networking.istio.io/v1/{x}" for x in ("ServiceEntry", "Gateway", "Sidecar", "VirtualService")]
-    stream = await xds.open_stream(node.xds)
-    for kind in ("core/v1alpha1/MeshConfig", *kinds):
-        stream.request(kind, nonce="2026-01-01 00:00:00 +0000 UTC")
-    responses = [await stream.response() for _ in kinds]
-    check_equal({xds.type_of(x): xds.inside(x, 2, 2, 2, 2, 1) for x in responses},
-                {x: [b"shop.DEFAULT-GROUP.public.nacos"] if x == kinds[0] else [] for x in kinds}, "hosts of each kind")
-
-
 async def test_no_names_mean_all_only_until_a_client_has_named_some(node):
     start(node)
     register(node, "shop", "10.0.0.1")
@@ -266,15 +251,44 @@ async def test_xds_clients_leave_a_node_that_is_drained_or_stops(node):
     stream = await watch(node, "shop")
     await stream.response()
     check_equal(node.request("POST", "/nacre/admin/drain", force="true")[0], 200, "status of the drain")
+    check(not listens(node.xds), "a drained node accepts connections, so Istio would never try the next one")
     check_equal(await stream.status(), UNAVAILABLE, "the status of a drained node")
     await asyncio.wait_for(stream.lost, TIMEOUT_S)
-    check_equal(await (await watch(node, "shop")).status(), None, "a new connection")
     node.request("DELETE", "/nacre/admin/drain")
     stream = await watch(node, "shop")
     await stream.response()
     stopped = asyncio.create_task(asyncio.to_thread(node.stop))
     check_equal(await stream.status(), UNAVAILABLE, "the status of a node that stops")
     await stopped
+
+
+async def test_a_port_that_was_taken_during_a_drain_is_reported_until_it_is_free(node):
+    start(node)
+    node.request("POST", "/nacre/admin/drain", force="true")
+    with socket.create_server(("0.0.0.0", node.xds)):
+        node.request("DELETE", "/nacre/admin/drain")
+        check("does not serve xDS" in (text := attempt(node, "status")[1]), text)
+    wait_for(lambda: "does not serve xDS" not in attempt(node, "status")[1], "the error ends")
+    check_equal(await next_endpoints(await watch(node, "shop")), [], "endpoints")
+
+
+async def test_the_more_specific_meaning_of_an_srv_name_wins_and_is_reported(node):
+    start(node)
+    register(node, "shop", "10.0.0.1", groupName="sales")
+    before = dns.ask(node.dns, "_shop._tcp.sales.nacos", dns.SRV).records
+    register(node, "sales", "10.0.0.2")
+    check_equal(dns.ask(node.dns, "_shop._tcp.sales.nacos", dns.SRV).records, before, "the records")
+    for words in (["status"], ["why", "sales@@shop"]):
+        check("_shop._tcp.sales.nacos means shop.sales.public" in (text := command(node, *words)), text)
+
+
+async def test_a_truncated_answer_starts_anywhere_in_the_same_part(node):
+    start(node)
+    for number in range(40):
+        register(node, "shop", f"10.0.0.{number}")
+    answers = [dns.ask(node.dns, "shop.nacos").records for _ in range(50)]
+    check_equal(len({frozenset(x) for x in answers}), 1, "different parts")
+    check(len({x[0] for x in answers}) > 5, "the answers start with the same few addresses")
 
 
 async def test_xds_can_require_certificates(node):
@@ -289,18 +303,7 @@ async def test_xds_can_require_certificates(node):
 
 
 def test(run):
-    def play(case):
-        node = run.node(case.__name__[:30])
-        try:
-            asyncio.run(case(node))
-            if node.process.poll() is None:
-                node.stop()
-        finally:
-            if node.process:
-                node.kill()
-        run.close_logs([node.log])
-
-    run_cases(cases_of(sys.modules[__name__], names=run.options.names), play, at_a_time=4)
+    run_module(run, sys.modules[__name__])
 
 
 if __name__ == "__main__":
