@@ -6,6 +6,7 @@
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/readiness.hpp"
 #include "logging/logs.hpp"
+#include "net/own_address.hpp"
 #include "protocol/discovery/address_labels.hpp"
 #include "protocol/discovery/dns_message.hpp"
 #include "protocol/discovery/service_names.hpp"
@@ -90,8 +91,6 @@ private:
   /// Not the host names of the members: a resolver replaces its delegation with this answer, and
   /// may be unable to resolve them.
   std::vector<ip_address> name_servers() const {
-    bool listens_on_all = options_.address == "0.0.0.0" || options_.address == "::";
-    auto& own_ip = listens_on_all ? node_.own_ip : options_.address;
     std::set<ip_address> all;
     auto add = [&](std::string_view host) {
       auto address = parse_ip_address(without_brackets(host));
@@ -100,14 +99,21 @@ private:
       return address.has_value();
     };
     if (!node_.cluster)
-      add(own_ip);
+      add(own_ip());
     if (auto view = node_.cluster ? node_.cluster->now() : nullptr)
       for (auto& x : view->members())
         if (auto place = split_host_port(x.address); place && !add(place->host)) {
           auto peer = node_.cluster->peers.find(x.address);
-          add(peer ? peer->ip.get() : own_ip);
+          add(peer ? peer->ip.get() : own_ip());
         }
     return {all.begin(), all.end()};
+  }
+
+  const std::string& own_ip() const {
+    if (options_.address != "0.0.0.0" && options_.address != "::")
+      return options_.address;
+    static const std::string of_interface = first_own_ip();
+    return parse_ip_address(without_brackets(node_.own_ip)) ? node_.own_ip : of_interface;
   }
 
   dns_code about_address(const ip_address& address) {

@@ -9,6 +9,13 @@
 
 namespace nacre {
 
+namespace {
+
+/// The first label of the guide's SRV names. It never takes a name from the service after it.
+constexpr std::string_view srv_protocol = "http";
+
+} // namespace
+
 host_names::host_names(const options& opts)
   : shows_all_(opts.discovery.namespaces == "*"
                || (opts.discovery.namespaces.empty() && !opts.access.enabled)),
@@ -101,7 +108,8 @@ service_ref host_names::find(std::string_view name) const {
 service_ref host_names::find_for_srv(std::string_view first, std::string_view rest) const {
   std::shared_lock guard(lock_);
   auto service = look_up(rest);
-  if (service && is_full_key(name_key(rest)))
+  bool is_full = is_full_key(name_key(rest));
+  if (first == srv_protocol ? service || is_full : service && is_full)
     return service;
   auto specific = look_up(std::string(first).append(rest.empty() ? "" : ".").append(rest));
   return specific ? specific : service;
@@ -137,9 +145,13 @@ std::vector<ambiguous_name> host_names::ambiguous_names_of(const std::string& ke
     if (auto meant = look_up(name); meant != service) {
       all.push_back({name, meant, service});
     } else if (auto dot = name.find('.'); with_srv && dot != name.npos) {
-      auto rest = name.substr(dot + 1);
-      if (auto other = look_up(rest); other && other != service && !is_full_key(name_key(rest)))
-        all.push_back({'_' + name.substr(0, dot) + "._tcp." + rest, service, other});
+      auto first = name.substr(0, dot), rest = name.substr(dot + 1);
+      auto other = look_up(rest);
+      if (!other || other == service || is_full_key(name_key(rest)))
+        continue;
+      all.push_back({('_' + first).append("._tcp.").append(rest), service, other});
+      if (first == srv_protocol)
+        std::swap(all.back().meant, all.back().other);
     }
   }
   return all;

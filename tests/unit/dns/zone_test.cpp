@@ -107,6 +107,8 @@ TEST_CASE("a node that listens on all addresses names its own as the name server
   name_server node(opts);
   node.context->own_ip = "10.9.9.9";
   CHECK(node.look_up("nacos", type_ns) == "10-9-9-9.ip.nacos.");
+  node.context->own_ip = "nacre1";
+  CHECK(node.look_up("nacos", type_ns).ends_with(".ip.nacos."));
 }
 
 TEST_CASE("a service can take the name of another one, but not in another namespace") {
@@ -170,8 +172,10 @@ TEST_CASE("no service takes over the names that the guide shows") {
         "shop.DEFAULT-GROUP&groupName=public", "http.shop.DEFAULT-GROUP.public",
         "shop&namespaceId=shop", "shop&groupName=nacos"})
     node.add(other, "10.0.0.2");
-  for (std::string name :
-       {"shop", "shop.default-group.public", "_http._tcp.shop.default-group.public"})
+  node.add("http.pay", "10.0.0.2");
+  CHECK(node.look_up("_http._tcp.pay.default-group.public.nacos", type_srv) == "NXDOMAIN");
+  for (std::string name : {"shop", "shop.default-group.public", "_http._tcp.shop",
+                           "_http._tcp.shop.default-group.public"})
     CHECK_MESSAGE(node.look_up(name + ".nacos", type_srv) == "0 256 80 10-0-0-1-80.ip.nacos.",
                   name);
 }
