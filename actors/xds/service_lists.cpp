@@ -67,7 +67,8 @@ service_entry_list::entry service_entry_list::entry_of(const node_context& node,
                                                        const service_view& service) {
   auto ports = istio_ports_of(service, node.discovery.istio);
   auto name = host_name_of(service.key->view()).value_or("");
-  return {service.targets(), istio_service_entries(name, ports, *service.targets()),
+  return {service.targets(),
+          istio_service_entries(name, node.discovery.istio, ports, *service.targets()),
           !ports.left_out.empty()};
 }
 

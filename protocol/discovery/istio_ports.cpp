@@ -1,7 +1,6 @@
 #include "protocol/discovery/istio_ports.hpp"
 
 #include <algorithm>
-#include <tuple>
 
 #include "config/host_name.hpp"
 #include "config/istio_lists.hpp"
@@ -19,6 +18,8 @@ constexpr std::string_view routed_by_host[] = {"http", "http2", "grpc", "grpc-we
 constexpr std::string_view routed_by_address[] = {"tcp", "mongo", "redis", "mysql"};
 /// FTP, SSH, SMTP, POP3, IMAP, MySQL and NATS. Their clients wait for the server's greeting.
 constexpr std::uint16_t server_first_ports[] = {21, 22, 25, 110, 143, 587, 3306, 4222};
+/// Envoy rejects its own listener if an entry has the same port.
+constexpr std::uint16_t sidecar_ports[] = {15'000, 15'001, 15'006, 15'008, 15'020, 15'021, 15'090};
 
 bool is_among(const auto& all, const auto& x) { return std::ranges::find(all, x) != std::end(all); }
 
@@ -43,63 +44,114 @@ std::string declared_protocol_of(const service_target& x) {
   return {};
 }
 
-/// Istio knows only some protocols. Others, such as Dubbo's own, work as TCP.
-std::string_view istio_name_of(const std::string& protocol) {
+/// Istio knows only some protocols. Dubbo's own works as TCP.
+std::string_view istio_name_of(std::string_view declared, std::string_view otherwise) {
+  auto protocol = folded_case(declared);
   if (protocol == "tri" || protocol == "triple")
     return "grpc";
+  if (protocol == "dubbo")
+    return "tcp";
   if (protocol == "udp") // sidecars ignore it
     return "udp";
   if (auto* found = std::ranges::find(routed_by_host, protocol); found != std::end(routed_by_host))
     return *found;
   auto* found = std::ranges::find(routed_by_address, protocol);
-  return found == std::end(routed_by_address) ? "tcp" : *found;
+  return found == std::end(routed_by_address) ? otherwise : *found;
 }
 
-/// Callable instances come first, so that an offline one doesn't change what callers use.
-std::map<std::uint16_t, std::string_view> protocols_of(const istio_rules& rules,
-                                                       const service_targets& instances,
-                                                       const service_targets& callable) {
-  std::map<std::uint16_t, std::string_view> by_port;
-  std::string_view usual;
-  auto add = [&](std::uint16_t port, std::string_view protocol) {
-    by_port.emplace(port, protocol);
-    usual = usual.empty() ? protocol : usual;
-  };
-  for (auto* some : {&callable, &instances}) {
-    for (auto& x : some->all)
-      if (x.is_endpoint() && !by_port.contains(x.port))
-        if (auto declared = declared_protocol_of(x); !declared.empty())
-          add(x.port, istio_name_of(folded_case(declared)));
-    for (auto& x : some->all)
-      if (x.is_endpoint() && rules.http_ports.contains(x.port))
-        add(x.port, "http");
+using port_protocols = std::map<std::uint16_t, std::string_view>;
+
+/// The protocol that most instances of each port have. Lacks the ports of which nothing is known.
+port_protocols known_protocols(const istio_rules& rules, const service_targets& some) {
+  std::map<std::uint16_t, std::map<std::string_view, std::size_t>> counts;
+  for (auto& x : some.all) {
+    bool is_http_port = rules.http_ports.contains(x.port);
+    if (auto declared = declared_protocol_of(x);
+        x.is_endpoint() && (is_http_port || !declared.empty()))
+      ++counts[x.port][istio_name_of(declared, is_http_port ? "http" : "tcp")];
   }
-  for (auto& x : instances.all)
-    if (x.is_endpoint())
-      by_port.emplace(x.port, !usual.empty() ? usual : rules.is_legacy ? "http" : "tcp");
-  for (auto& [port, protocol] : by_port)
-    if (is_among(server_first_ports, port) && is_among(routed_by_host, protocol)
-        && !rules.http_ports.contains(port) && !rules.is_legacy)
-      protocol = "tcp";
-  return by_port;
+  port_protocols known;
+  for (auto& [port, by_protocol] : counts)
+    known[port] = std::ranges::max_element(by_protocol, {}, [](auto& x) {
+                    return std::pair(x.second, x.first == "http");
+                  })->first;
+  return known;
 }
 
-/// Those of callable instances first, then the most frequent, then the lowest.
-std::vector<std::uint16_t> ports_by_use(const service_targets& instances,
-                                        const service_targets& callable) {
-  std::map<std::uint16_t, std::pair<bool, std::size_t>> use;
-  for (auto& x : instances.all)
+port_protocols protocols_of(const istio_rules& rules, const service_targets& instances,
+                            const service_targets& callable) {
+  port_protocols all;
+  auto add_rest = [&](const service_targets& some, std::string_view protocol) {
+    for (auto& x : some.all)
+      if (x.is_endpoint())
+        all.emplace(x.port, protocol);
+  };
+  // Callable instances come first, so that an offline one doesn't change what callers use.
+  all = known_protocols(rules, callable);
+  if (!all.empty())
+    add_rest(callable, all.begin()->second);
+  all.merge(known_protocols(rules, instances));
+  auto usual = all.empty() ? "tcp" : all.begin()->second;
+  add_rest(callable, usual); // includes those of other sites
+  add_rest(instances, usual);
+  for (auto& [port, protocol] : all) {
+    bool would_block = is_among(server_first_ports, port) && !rules.http_ports.contains(port);
+    if (is_among(routed_by_host, protocol) && (would_block || is_among(sidecar_ports, port)))
+      protocol = "tcp";
+  }
+  return all;
+}
+
+/// The most frequent first, then the lowest.
+std::vector<std::uint16_t> ports_by_use(const service_targets& some) {
+  std::map<std::uint16_t, std::size_t> counts;
+  for (auto& x : some.all)
     if (x.is_endpoint())
-      ++use[x.port].second;
-  for (auto& x : callable.all)
-    if (x.is_endpoint())
-      use[x.port].first = true;
+      ++counts[x.port];
   std::vector<std::uint16_t> ports;
-  ports.reserve(use.size());
-  for (auto& x : use)
+  ports.reserve(counts.size());
+  for (auto& x : counts)
     ports.push_back(x.first);
-  std::stable_sort(ports.begin(), ports.end(), [&](auto a, auto b) { return use[a] > use[b]; });
+  std::stable_sort(ports.begin(), ports.end(),
+                   [&](auto a, auto b) { return counts[a] > counts[b]; });
   return ports;
+}
+
+void choose_safe_ports(istio_ports& chosen, const istio_rules& rules,
+                       const service_targets& instances, const service_targets& callable) {
+  chosen.protocols = protocols_of(rules, instances, callable);
+  // Without callable instances, a protocol keeps its ports, or calls would bypass the sidecar.
+  for (auto* some : {&callable, &instances}) {
+    auto served = chosen.published;
+    for (auto port : ports_by_use(*some)) {
+      auto protocol = chosen.protocols.at(port);
+      if (served.contains(protocol))
+        continue;
+      if (is_among(routed_by_address, protocol) && chosen.address.empty())
+        chosen.left_out.push_back(port);
+      else if (auto& ports = chosen.published[protocol]; ports.size() < istio_ports_max)
+        ports.insert(port);
+      else
+        chosen.has_more = true;
+    }
+  }
+  std::ranges::sort(chosen.left_out);
+  chosen.left_out.erase(std::unique(chosen.left_out.begin(), chosen.left_out.end()),
+                        chosen.left_out.end());
+}
+
+/// One port for all instances, with the protocol of the first one that names any.
+void choose_legacy_port(istio_ports& chosen, const service_targets& instances,
+                        const service_targets& callable) {
+  auto& known = instances.all.empty() ? callable : instances;
+  auto named =
+    std::ranges::find_if(known.all, [](auto& x) { return !value_of(x, "protocol").empty(); });
+  auto protocol =
+    named == known.all.end() ? "http" : istio_name_of(value_of(*named, "protocol"), "tcp");
+  for (auto& x : callable.all)
+    chosen.protocols[x.port] = protocol;
+  if (auto ports = ports_by_use(known); !ports.empty())
+    chosen.published[protocol] = {ports.front()};
 }
 
 } // namespace
@@ -123,16 +175,10 @@ istio_ports choose_istio_ports(std::string_view name, const istio_rules& rules,
   chosen.host = rules.is_legacy ? host : folded_case(host);
   if (auto found = rules.addresses.find(name_key(name)); found != rules.addresses.end())
     chosen.address = found->second;
-  chosen.protocols = protocols_of(rules, instances, callable);
-  for (auto port : ports_by_use(instances, callable)) {
-    auto protocol = chosen.protocols.at(port);
-    if (is_among(routed_by_address, protocol) && chosen.address.empty() && !rules.is_legacy)
-      chosen.left_out.push_back(port);
-    else if (auto& ports = chosen.published[protocol]; ports.size() < istio_ports_max)
-      ports.insert(port);
-    else
-      chosen.has_more = true;
-  }
+  if (rules.is_legacy)
+    choose_legacy_port(chosen, instances, callable);
+  else
+    choose_safe_ports(chosen, rules, instances, callable);
   return chosen;
 }
 

@@ -4,6 +4,7 @@ import asyncio
 import collections
 import json
 import sys
+import time
 
 from tests.harness import xds_wire as xds
 from tests.harness.cases import add_names
@@ -81,7 +82,8 @@ async def test_frameworks_and_metadata_tell_the_protocol(node):
     start(node)
     cases = {"spring": (9001, SPRING, "HTTP"), "secure": (8443, SPRING | {"secure": "true"}, "HTTPS"),
              "triple": (50051, dubbo(dubbo=20880, tri=50051), "GRPC"), "named": (8080, {"protocol": "gRPC"}, "GRPC"),
-             "plain": (80, {}, "HTTP"), "broken": (8080, {"dubbo.endpoints": "[{"}, "HTTP")}
+             "plain": (80, {}, "HTTP"), "rest": (8080, {"protocol": "rest"}, "HTTP"),
+             "broken": (8080, {"dubbo.endpoints": "[{"}, "HTTP")}
     for service, (port, metadata, _) in cases.items():
         register(node, service, port, metadata)
     check_equal(await protocols_of(node), {service: [(x[0], x[2])] for service, x in cases.items()}, "ports")
@@ -90,7 +92,8 @@ async def test_frameworks_and_metadata_tell_the_protocol(node):
 async def test_entries_that_would_affect_other_traffic_are_left_out_and_reported(node):
     start(node)
     for service, port, metadata in (("orders", 20880, {"protocol": "dubbo"}), ("cache", 6379, {"protocol": "redis"}),
-                                    ("db", 3306, {}), ("liar", 3306, {"protocol": "http"}), ("users", 20880, dubbo(dubbo=20880))):
+                                    ("db", 3306, {}), ("liar", 3306, {"protocol": "http"}), ("users", 20880, dubbo(dubbo=20880)),
+                                    ("vault", 15001, {"protocol": "https"})):
         register(node, service, port, metadata)
     check("is healthy" in (text := command(node, "status")), f"without Istio: {text}")
     check_equal(await entries_of(node), {}, "entries")
@@ -113,19 +116,48 @@ async def test_the_options_of_the_guide_include_them(node):
 async def test_an_option_keeps_the_earlier_entries(node):
     start(node, "nacre.istio.legacy-entries=true")
     register(node, "Orders", 20880, {"protocol": "dubbo"})
-    register(node, "db", 3306)
+    register(node, "users", 20880, dubbo(dubbo=20880))  # as TCP, it would take over the port
+    for port in (3306, 3307):
+        register(node, "db", port)
     check_equal(await entries_of(node), {
         "Orders.DEFAULT-GROUP.public.nacos": Entry([], {(20880, "TCP"): ["10.0.0.1:20880"]}),
-        "db.DEFAULT-GROUP.public.nacos": Entry([], {(3306, "HTTP"): ["10.0.0.1:3306"]})}, "entries")
+        "users.DEFAULT-GROUP.public.nacos": Entry([], {(20880, "HTTP"): ["10.0.0.1:20880"]}),
+        "db.DEFAULT-GROUP.public.nacos": Entry([], {(3306, "HTTP"): ["10.0.0.1:3306", "10.0.0.1:3307"]})}, "entries")
 
 
 async def test_an_offline_instance_changes_no_port_and_no_protocol(node):
+    """A gateway's rule without a port fails as soon as the service has a second one."""
     start(node)
     register(node, "pay", 9090, SPRING, ip="10.0.0.2")
-    register(node, "pay", 8081, SPRING, enabled="false")
-    register(node, "pay", 9090, {"protocol": "dubbo"}, enabled="false")
-    (entry,) = (await entries_of(node)).values()
-    check_equal(entry.ports, {(8081, "HTTP"): ["10.0.0.2:9090"], (9090, "HTTP"): ["10.0.0.2:9090"]}, "ports")
+    for port in (8080, 9000):
+        register(node, "web", port, ip="10.0.0.2")
+    before = await entries_of(node)
+    check_equal([len(x.ports) for x in before.values()], [1, 2], "numbers of ports")
+    node.istio.close()
+    for service, port, metadata in (("pay", 8081, SPRING), ("pay", 9090, {"protocol": "dubbo"}), ("web", 9000, {"protocol": "dubbo"})):
+        register(node, service, port, metadata, enabled="false")
+    register(node, "idle", 9090, SPRING, enabled="false")
+    await asyncio.sleep(0)
+    wait_for(lambda: instances.metric(node, "nacre_xds_streams") == 0, "the stream ends")  # or the next one gets its list first
+    check_equal(await entries_of(node), before | {"idle.default-group.public.nacos": Entry([], {(9090, "HTTP"): []})}, "entries")
+
+
+async def test_one_instance_changes_no_protocol_of_others(node):
+    start(node)
+    for service, protocol in (("shop", "grpc"), ("cart", "dubbo")):
+        register(node, service, 8080, {"protocol": protocol})
+        register(node, service, 8080, ip="10.0.0.2")
+    check_equal(await protocols_of(node), {"shop": [(8080, "HTTP")], "cart": [(8080, "HTTP")]}, "ports")
+
+
+async def test_entries_are_younger_than_those_of_operators(node):
+    """Of two entries that conflict, Istio uses the older one."""
+    start(node)
+    register(node, "shop", 8080)
+    stream = await xds.open_stream(node.xds)
+    stream.request(KIND)
+    (created,) = xds.inside(await stream.response(), 2, 2, 1, 2, 1)
+    check(created > time.time() + 10 * 365 * 86_400, f"the entry was created at {created}")
 
 
 async def test_a_port_leads_only_to_instances_with_its_protocol(node):
@@ -139,11 +171,12 @@ async def test_a_port_leads_only_to_instances_with_its_protocol(node):
     check_equal(entry.ports, {(9001, "HTTP"): web, (9002, "HTTP"): web, (50051, "GRPC"): ["10.0.0.1:50051"]}, "ports")
 
 
-async def test_of_many_ports_those_of_callable_instances_stay(node):
+async def test_of_many_ports_the_most_frequent_stay(node):
     start(node)
     for port in range(9000, 9020):
-        register(node, "pay", port, SPRING, enabled=str(port >= 9010).lower())
-    check_equal([port for port, _ in (await protocols_of(node))["pay"]], [*range(9000, 9006), *range(9010, 9020)], "ports")
+        register(node, "pay", port, SPRING)
+    register(node, "pay", 9019, SPRING, ip="10.0.0.2")
+    check_equal([port for port, _ in (await protocols_of(node))["pay"]], [*range(9000, 9015), 9019], "ports")
     check("only 16 of its ports" in (why := command(node, "why", "pay")), why)
 
 

@@ -33,8 +33,9 @@ std::vector<std::uint32_t> shares_of(std::vector<double> weights) {
 
 std::string entry_with(const std::vector<service_target>& all) {
   auto targets = make_targets(all);
-  auto ports = choose_istio_ports("shop.G.Dev", istio_rules({}), targets, targets);
-  return istio_service_entries("shop.G.Dev", ports, targets);
+  const istio_rules rules(xds_options{});
+  auto ports = choose_istio_ports("shop.G.Dev", rules, targets, targets);
+  return istio_service_entries("shop.G.Dev", rules, ports, targets);
 }
 
 } // namespace
@@ -62,6 +63,24 @@ TEST_CASE("an entry for Istio has only labels and endpoints that Istio accepts")
   for (std::string part : {"methods", "not valid"})
     CHECK_MESSAGE(entry.find(part) == entry.npos, part);
   CHECK(entry_with({target_at("db.example.org", 80), target_at("10.0.0.1", 0)}).empty());
+}
+
+TEST_CASE("callable instances of other sites have their ports in Istio") {
+  auto own = make_targets({target_at("10.0.0.1", 8080)});
+  auto callable = make_targets({target_at("10.9.0.1", 9000)});
+  for (bool is_legacy : {false, true}) {
+    xds_options opts;
+    opts.has_legacy_entries = is_legacy;
+    const istio_rules rules(opts);
+    auto has_endpoint = [&](const service_targets& instances) {
+      auto ports = choose_istio_ports("shop.G.Dev", rules, instances, callable);
+      auto entries = istio_service_entries("shop.G.Dev", rules, ports, callable);
+      CHECK(entries.empty() == !ports.left_out.empty());
+      return entries.find("10.9.0.1") != entries.npos;
+    };
+    CHECK(has_endpoint(own));
+    CHECK(has_endpoint({}) == is_legacy); // nothing tells its protocol
+  }
 }
 
 TEST_CASE("an entry for Istio doesn't depend on the order of the instances") {
