@@ -5,8 +5,8 @@
 
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/readiness.hpp"
+#include "config/host_name.hpp"
 #include "logging/logs.hpp"
-#include "net/own_address.hpp"
 #include "protocol/discovery/address_labels.hpp"
 #include "protocol/discovery/dns_message.hpp"
 #include "protocol/discovery/service_names.hpp"
@@ -85,6 +85,8 @@ private:
     add_list(name_servers(), [this](const ip_address& x) {
       return response_.add_ns(name_of(x, 0), options_.ttl_seconds);
     });
+    if (response_.answers() == 0 && is_host_name(own_ip()))
+      response_.add_ns(own_ip(), options_.ttl_seconds);
     return dns_code::noerror;
   }
 
@@ -109,11 +111,10 @@ private:
     return {all.begin(), all.end()};
   }
 
+  /// May be a host name.
   const std::string& own_ip() const {
-    if (options_.address != "0.0.0.0" && options_.address != "::")
-      return options_.address;
-    static const std::string of_interface = first_own_ip();
-    return parse_ip_address(without_brackets(node_.own_ip)) ? node_.own_ip : of_interface;
+    bool listens_on_all = options_.address == "0.0.0.0" || options_.address == "::";
+    return listens_on_all ? node_.own_ip : options_.address;
   }
 
   dns_code about_address(const ip_address& address) {

@@ -41,8 +41,8 @@ public:
   /// The service with this full or short name. Null if there is none.
   service_ref find(std::string_view name) const;
 
-  /// The service of `_FIRST._tcp.REST`: that is `REST` if it is a full name, so that no other
-  /// service can take it over. Otherwise `FIRST.REST`, or else `REST`. Null if there is none.
+  /// The service of `_FIRST._tcp.REST`, or null. `FIRST.REST` is more specific than `REST`, and
+  /// wins, except after a full name or for `http`: no service may take over the names of the guide.
   service_ref find_for_srv(std::string_view first, std::string_view rest) const;
 
   /// Whether the name of any service ends with a dot and `name`.

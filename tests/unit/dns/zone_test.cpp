@@ -107,8 +107,8 @@ TEST_CASE("a node that listens on all addresses names its own as the name server
   name_server node(opts);
   node.context->own_ip = "10.9.9.9";
   CHECK(node.look_up("nacos", type_ns) == "10-9-9-9.ip.nacos.");
-  node.context->own_ip = "nacre1";
-  CHECK(node.look_up("nacos", type_ns).ends_with(".ip.nacos."));
+  node.context->own_ip = "nacre.example.org";
+  CHECK(node.look_up("nacos", type_ns) == "nacre.example.org.");
 }
 
 TEST_CASE("a service can take the name of another one, but not in another namespace") {
