@@ -767,7 +767,8 @@ std::vector<option_row> xds_rows() {
             .help = "Names that one xDS stream may request, of all types together."},
            at(x, &xds_options::names_max), 1, 1'000'000),
     list({.keys = {"nacre.istio.http-ports"},
-          .help = "Ports that Istio gets as HTTP if their instances name no protocol."},
+          .help =
+            "Ports that Istio gets as HTTP, unless their instances name another known protocol."},
          at(x, &xds_options::istio_http_ports), "ports, separated by commas",
          if_true([](std::string_view all) { return parse_ports(all).has_value(); })),
     list({.keys = {"nacre.istio.addresses"},

@@ -16,8 +16,8 @@ void write_problem(json_writer& out, std::string_view problem) {
 constexpr std::size_t shown_max = 5;
 
 constexpr std::string_view istio_remedy =
-  "add the port to nacre.istio.http-ports if it is HTTP, or give the service an address in "
-  "nacre.istio.addresses";
+  "To include them, give the service an address in nacre.istio.addresses. If they use HTTP and "
+  "don't say so, add the port to nacre.istio.http-ports";
 
 std::string full_name_of(const service_ref& service) {
   return host_name_of(service->view()).value_or("");
@@ -39,8 +39,8 @@ std::string some_of(const auto& all, std::string_view separator, auto text_of) {
 std::string istio_problem_of(const istio_ports& x) {
   auto number = [](std::uint16_t port) { return std::to_string(port); };
   if (!x.left_out.empty())
-    return "instances are left out, because their port is not known to be HTTP, gRPC or TLS: "
-           + some_of(x.left_out, ", ", number) + ". To include them, " + std::string(istio_remedy);
+    return "instances are left out, because their port counts as TCP: "
+           + some_of(x.left_out, ", ", number) + ". " + std::string(istio_remedy);
   if (x.has_more)
     return "callers can use only " + std::to_string(istio_ports_max) + " of its ports";
   return x.published.empty() ? "it has no instance with an IP address and a port" : "";
@@ -152,9 +152,8 @@ void add_discovery_problems(std::vector<problem>& all, const node_context& node,
   }
   if (auto services = discovery.xds.left_out.get(); !services.empty())
     add("istio-left-out", false,
-        "Istio lacks instances that are not known to use HTTP, gRPC or TLS: "
-          + some_of(services, ", ", full_name_of),
-        "nacre why SERVICE shows their ports. To include them, " + std::string(istio_remedy));
+        "Istio lacks instances whose ports count as TCP: " + some_of(services, ", ", full_name_of),
+        "nacre why SERVICE shows their ports. " + std::string(istio_remedy));
 }
 
 } // namespace nacre

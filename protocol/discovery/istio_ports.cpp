@@ -61,39 +61,34 @@ std::string_view istio_name_of(std::string_view declared, std::string_view other
 
 using port_protocols = std::map<std::uint16_t, std::string_view>;
 
-/// The protocol that most instances of each port have. Lacks the ports of which nothing is known.
-port_protocols known_protocols(const istio_rules& rules, const service_targets& some) {
+/// The protocol that most instances of each port have.
+/// @param usual that of instances of which nothing is known. If it is empty, they don't count
+port_protocols protocols_by_majority(const istio_rules& rules, const service_targets& some,
+                                     std::string_view usual) {
   std::map<std::uint16_t, std::map<std::string_view, std::size_t>> counts;
   for (auto& x : some.all) {
-    bool is_http_port = rules.http_ports.contains(x.port);
-    if (auto declared = declared_protocol_of(x);
-        x.is_endpoint() && (is_http_port || !declared.empty()))
-      ++counts[x.port][istio_name_of(declared, is_http_port ? "http" : "tcp")];
+    auto declared = declared_protocol_of(x);
+    auto otherwise = rules.http_ports.contains(x.port) ? "http" : declared.empty() ? usual : "tcp";
+    if (auto protocol = istio_name_of(declared, otherwise); x.is_endpoint() && !protocol.empty())
+      ++counts[x.port][protocol];
   }
-  port_protocols known;
+  auto rank = [](auto& x) { return std::pair(x.second, x.first == "http"); };
+  port_protocols all;
   for (auto& [port, by_protocol] : counts)
-    known[port] = std::ranges::max_element(by_protocol, {}, [](auto& x) {
-                    return std::pair(x.second, x.first == "http");
-                  })->first;
-  return known;
+    all[port] = std::ranges::max_element(by_protocol, {}, rank)->first;
+  return all;
 }
 
+/// Callable instances come first, so that an offline one doesn't change what callers use. They also
+/// include those of other sites.
 port_protocols protocols_of(const istio_rules& rules, const service_targets& instances,
                             const service_targets& callable) {
-  port_protocols all;
-  auto add_rest = [&](const service_targets& some, std::string_view protocol) {
-    for (auto& x : some.all)
-      if (x.is_endpoint())
-        all.emplace(x.port, protocol);
-  };
-  // Callable instances come first, so that an offline one doesn't change what callers use.
-  all = known_protocols(rules, callable);
-  if (!all.empty())
-    add_rest(callable, all.begin()->second);
-  all.merge(known_protocols(rules, instances));
-  auto usual = all.empty() ? "tcp" : all.begin()->second;
-  add_rest(callable, usual); // includes those of other sites
-  add_rest(instances, usual);
+  auto known = protocols_by_majority(rules, callable, {});
+  if (known.empty())
+    known = protocols_by_majority(rules, instances, {});
+  auto usual = known.empty() ? "tcp" : known.begin()->second;
+  auto all = protocols_by_majority(rules, callable, usual);
+  all.merge(protocols_by_majority(rules, instances, usual));
   for (auto& [port, protocol] : all) {
     bool would_block = is_among(server_first_ports, port) && !rules.http_ports.contains(port);
     if (is_among(routed_by_host, protocol) && (would_block || is_among(sidecar_ports, port)))
@@ -120,13 +115,12 @@ std::vector<std::uint16_t> ports_by_use(const service_targets& some) {
 void choose_safe_ports(istio_ports& chosen, const istio_rules& rules,
                        const service_targets& instances, const service_targets& callable) {
   chosen.protocols = protocols_of(rules, instances, callable);
-  // Without callable instances, a protocol keeps its ports, or calls would bypass the sidecar.
-  for (auto* some : {&callable, &instances}) {
-    auto served = chosen.published;
+  std::set<std::uint16_t> seen;
+  for (auto* some : {&callable, &instances})
     for (auto port : ports_by_use(*some)) {
-      auto protocol = chosen.protocols.at(port);
-      if (served.contains(protocol))
+      if (!seen.insert(port).second)
         continue;
+      auto protocol = chosen.protocols.at(port);
       if (is_among(routed_by_address, protocol) && chosen.address.empty())
         chosen.left_out.push_back(port);
       else if (auto& ports = chosen.published[protocol]; ports.size() < istio_ports_max)
@@ -134,23 +128,18 @@ void choose_safe_ports(istio_ports& chosen, const istio_rules& rules,
       else
         chosen.has_more = true;
     }
-  }
-  std::ranges::sort(chosen.left_out);
-  chosen.left_out.erase(std::unique(chosen.left_out.begin(), chosen.left_out.end()),
-                        chosen.left_out.end());
 }
 
 /// One port for all instances, with the protocol of the first one that names any.
 void choose_legacy_port(istio_ports& chosen, const service_targets& instances,
                         const service_targets& callable) {
-  auto& known = instances.all.empty() ? callable : instances;
   auto named =
-    std::ranges::find_if(known.all, [](auto& x) { return !value_of(x, "protocol").empty(); });
+    std::ranges::find_if(instances.all, [](auto& x) { return !value_of(x, "protocol").empty(); });
   auto protocol =
-    named == known.all.end() ? "http" : istio_name_of(value_of(*named, "protocol"), "tcp");
+    named == instances.all.end() ? "http" : istio_name_of(value_of(*named, "protocol"), "tcp");
   for (auto& x : callable.all)
     chosen.protocols[x.port] = protocol;
-  if (auto ports = ports_by_use(known); !ports.empty())
+  if (auto ports = ports_by_use(instances); !ports.empty())
     chosen.published[protocol] = {ports.front()};
 }
 

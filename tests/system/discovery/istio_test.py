@@ -98,7 +98,7 @@ async def test_entries_that_would_affect_other_traffic_are_left_out_and_reported
     check("is healthy" in (text := command(node, "status")), f"without Istio: {text}")
     check_equal(await entries_of(node), {}, "entries")
     wait_for(lambda: "db.DEFAULT-GROUP.public, liar." in command(node, "status"), "the status names the services")
-    check("3306. To include them, add the port to nacre.istio.http-ports" in (why := command(node, "why", "db")), why)
+    check("3306. To include them, give the service an address in nacre.istio.addresses" in (why := command(node, "why", "db")), why)
     node.istio.close()
     await asyncio.sleep(0)
     wait_for(lambda: "is healthy" in command(node, "status"), "the warning ends")
@@ -125,29 +125,23 @@ async def test_an_option_keeps_the_earlier_entries(node):
         "db.DEFAULT-GROUP.public.nacos": Entry([], {(3306, "HTTP"): ["10.0.0.1:3306", "10.0.0.1:3307"]})}, "entries")
 
 
-async def test_an_offline_instance_changes_no_port_and_no_protocol(node):
-    """A gateway's rule without a port fails as soon as the service has a second one."""
+async def test_offline_instances_take_no_port_away_and_change_no_protocol(node):
     start(node)
     register(node, "pay", 9090, SPRING, ip="10.0.0.2")
-    for port in (8080, 9000):
-        register(node, "web", port, ip="10.0.0.2")
-    before = await entries_of(node)
-    check_equal([len(x.ports) for x in before.values()], [1, 2], "numbers of ports")
-    node.istio.close()
-    for service, port, metadata in (("pay", 8081, SPRING), ("pay", 9090, {"protocol": "dubbo"}), ("web", 9000, {"protocol": "dubbo"})):
-        register(node, service, port, metadata, enabled="false")
-    register(node, "idle", 9090, SPRING, enabled="false")
-    await asyncio.sleep(0)
-    wait_for(lambda: instances.metric(node, "nacre_xds_streams") == 0, "the stream ends")  # or the next one gets its list first
-    check_equal(await entries_of(node), before | {"idle.default-group.public.nacos": Entry([], {(9090, "HTTP"): []})}, "entries")
+    register(node, "pay", 8081, SPRING, enabled="false")
+    for ip in ("10.0.0.1", "10.0.0.3"):
+        register(node, "pay", 9090, {"protocol": "dubbo"}, ip=ip, enabled="false")
+    (entry,) = (await entries_of(node)).values()
+    check_equal(entry.ports, {(8081, "HTTP"): ["10.0.0.2:9090"], (9090, "HTTP"): ["10.0.0.2:9090"]}, "ports")
 
 
 async def test_one_instance_changes_no_protocol_of_others(node):
     start(node)
-    for service, protocol in (("shop", "grpc"), ("cart", "dubbo")):
-        register(node, service, 8080, {"protocol": protocol})
-        register(node, service, 8080, ip="10.0.0.2")
-    check_equal(await protocols_of(node), {"shop": [(8080, "HTTP")], "cart": [(8080, "HTTP")]}, "ports")
+    for service, port, protocol in (("shop", 8080, "grpc"), ("cart", 9000, "dubbo")):
+        for usual in {8080, port}:
+            register(node, service, usual, ip="10.0.0.2")
+        register(node, service, port, {"protocol": protocol})
+    check_equal(await protocols_of(node), {"shop": [(8080, "HTTP")], "cart": [(8080, "HTTP"), (9000, "HTTP")]}, "ports")
 
 
 async def test_entries_are_younger_than_those_of_operators(node):
@@ -171,12 +165,11 @@ async def test_a_port_leads_only_to_instances_with_its_protocol(node):
     check_equal(entry.ports, {(9001, "HTTP"): web, (9002, "HTTP"): web, (50051, "GRPC"): ["10.0.0.1:50051"]}, "ports")
 
 
-async def test_of_many_ports_the_most_frequent_stay(node):
+async def test_of_many_ports_those_of_callable_instances_stay(node):
     start(node)
     for port in range(9000, 9020):
-        register(node, "pay", port, SPRING)
-    register(node, "pay", 9019, SPRING, ip="10.0.0.2")
-    check_equal([port for port, _ in (await protocols_of(node))["pay"]], [*range(9000, 9015), 9019], "ports")
+        register(node, "pay", port, SPRING, enabled=str(port >= 9010).lower())
+    check_equal([port for port, _ in (await protocols_of(node))["pay"]], [*range(9000, 9006), *range(9010, 9020)], "ports")
     check("only 16 of its ports" in (why := command(node, "why", "pay")), why)
 
 

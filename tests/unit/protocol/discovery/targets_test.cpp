@@ -72,14 +72,12 @@ TEST_CASE("callable instances of other sites have their ports in Istio") {
     xds_options opts;
     opts.has_legacy_entries = is_legacy;
     const istio_rules rules(opts);
-    auto has_endpoint = [&](const service_targets& instances) {
+    auto entries_with = [&](const service_targets& instances) {
       auto ports = choose_istio_ports("shop.G.Dev", rules, instances, callable);
-      auto entries = istio_service_entries("shop.G.Dev", rules, ports, callable);
-      CHECK(entries.empty() == !ports.left_out.empty());
-      return entries.find("10.9.0.1") != entries.npos;
+      return istio_service_entries("shop.G.Dev", rules, ports, callable);
     };
-    CHECK(has_endpoint(own));
-    CHECK(has_endpoint({}) == is_legacy); // nothing tells its protocol
+    CHECK(entries_with(own).find("10.9.0.1") != std::string::npos);
+    CHECK(entries_with({}).empty()); // nothing tells its protocol
   }
 }
 
