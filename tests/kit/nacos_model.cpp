@@ -190,7 +190,8 @@ void nacos_model::publish(std::size_t at, const std::string& client, const std::
       if (!servers_[i].is_up || ended_.contains(client))
         return;
       auto& of = servers_[i].clients[client];
-      if (instances.empty())
+      // The data that it is loading may be older, and must not undo a removal.
+      if (instances.empty() && !servers_[i].is_loading)
         of.erase(service);
       else
         of[service] = instances;
@@ -329,7 +330,8 @@ void nacos_model::start(std::size_t server) {
     for (std::size_t i = 0; i < servers_count; ++i)
       if (i != server && servers_[i].is_up)
         for (auto& [id, published] : servers_[i].clients)
-          servers_[server].clients[id].insert(published.begin(), published.end());
+          if (!ended_.contains(id))
+            servers_[server].clients[id].insert(published.begin(), published.end());
   });
 }
 
