@@ -29,9 +29,8 @@ usage: nacre [OPTION]...                   starts a node
   --help [NAME]      This text, or details of the options and keys with this name or prefix.
   --version          The version.
 
-Settings come from three sources: the file, the environment (with underscores instead of dots) and
-the command line. Later ones take precedence. Keys of Nacos that have no effect here are accepted
-with a warning.
+Settings come from the file, the environment (with underscores for dots) and the command line. Later
+ones take precedence. Keys of Nacos that have no effect here are accepted with a warning.
 )";
 
 std::string joined(const std::vector<std::string>& words, std::size_t first = 0) {
