@@ -27,7 +27,7 @@ void add_notes(bridge_sum& sum, const json_value& x) {
   for (auto& one : x["overrides"].elements())
     add(one, "override: " + cell(one["what"]) + " (" + cell(one["reason"]) + ')');
   for (auto& one : x["dropped"].elements())
-    add(one, "dropped, as Nacos didn't tell who had set it: " + cell(one["what"]));
+    add(one, "dropped, because it is unknown who set it: " + cell(one["what"]));
   sum.more_overrides += integer(x["overridesFound"]) - std::ssize(x["overrides"].elements());
 }
 

@@ -24,7 +24,7 @@ std::vector<std::string_view> comma_items(std::string_view text) {
   return items;
 }
 
-/// Service, group and namespace. A short name could come to mean another service.
+/// Requires service, group and namespace, because a short name can change its meaning.
 bool is_full_service_name(std::string name) {
   std::replace(name.begin(), name.end(), '_', '-');
   return is_host_name(name) && std::count(name.begin(), name.end(), '.') >= 2;

@@ -31,7 +31,7 @@ public:
   /// Opens the port. @throws std::runtime_error if that fails
   void start();
 
-  /// For `tcp_listener::set_paused`, also after the end of the port.
+  /// For pausing the port from code that may outlive it.
   std::weak_ptr<tcp_listener> listener() const { return listener_; }
 
   /// Accepts no more connections and calls.

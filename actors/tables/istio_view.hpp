@@ -8,7 +8,7 @@
 
 namespace nacre {
 
-/// What Istio gets of a service. Any thread.
+/// Chooses the host and the ports of a service for Istio. Any thread.
 inline istio_ports istio_ports_of(const service_view& service, const istio_rules& rules) {
   std::vector<service_target> instances;
   service.for_each_instance([&](const publication&, const instance& x) {

@@ -21,7 +21,7 @@ public:
   xds_content build(const node_context& node, bool keeps_earlier);
   void clear() { entries_.clear(); }
 
-  /// The services of which the last list lacks some or all instances, because of their protocol.
+  /// The services with instances that the last list left out because of their protocol.
   std::vector<service_ref> left_out() const;
 
 private:

@@ -19,14 +19,14 @@ inline constexpr std::string_view hold_reason = "offline in Nacos, until it regi
 
 bool is_hold(const instance_override& x);
 
-/// Earlier releases took every instance that was offline in Nacos for an operator's decision.
+/// Earlier releases assumed that an operator had disabled every offline instance in Nacos.
 bool is_offline_by_guess(const instance_override& x);
 
-/// What an operator has set, if Nacos shows a copy with other values than it was published with.
+/// Returns an operator's values if the copy in Nacos differs from the one that was published.
 std::optional<instance_override> values_of_operator(const instance& published,
                                                     const instance_fields& shown);
 
-/// What an instance had in Nacos and no longer has, as text. Empty if nothing is missing.
+/// Describes the values that an instance lost in its move. Empty if it lost none.
 std::string lost_values(const instance& before, const instance& now);
 
 /// Such as `offline, weight 3, metadata lane`.

@@ -16,16 +16,16 @@ struct user_step {
   std::string text;
 };
 
-/// What makes the copied users equal to those of Nacos, without undoing a change in nacre.
+/// The changes that bring the copied users in line with Nacos, without undoing a change in nacre.
 struct user_steps {
   /// New users, roles and permissions, and changed passwords.
   std::vector<user_step> additions;
   std::vector<user_step> removals;
-  /// What differs and stays, for operators.
+  /// Descriptions of the differences that are left as they are.
   std::vector<std::string> kept;
-  /// What can't be copied until an operator acts, with the remedy.
+  /// Items that can't be copied until an operator acts, each with its remedy.
   std::vector<std::string> blocked;
-  /// What both sides have now, and what they had earlier and one of them still has.
+  /// Items that are on both sides, or that were on both and are still on one.
   synced_users synced;
 };
 

@@ -29,7 +29,7 @@ std::string_view value_of(const service_target& x, std::string_view key) {
   return value ? *value : std::string_view();
 }
 
-/// Empty if the metadata doesn't tell.
+/// Empty if the metadata names no protocol or framework.
 std::string declared_protocol_of(const service_target& x) {
   if (auto given = value_of(x, "protocol"); !given.empty())
     return std::string(given);

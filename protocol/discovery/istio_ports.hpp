@@ -10,11 +10,11 @@
 #include "config/options.hpp"
 #include "protocol/discovery/targets.hpp"
 
-/// Decides what Istio gets of a service. A sidecar applies an entry without an address to its port
-/// on every destination, so a wrong one takes over or blocks the connections of others.
+/// Decides which ports of a service Istio gets. A sidecar applies an entry without an address to
+/// its port on every destination, so a wrong one takes over or blocks other connections.
 namespace nacre {
 
-/// What the operator has decided.
+/// The parsed options for Istio.
 struct istio_rules {
   explicit istio_rules(const xds_options& opts);
 
@@ -26,9 +26,9 @@ struct istio_rules {
 };
 
 struct istio_ports {
-  /// Empty if the service has no valid one.
+  /// Empty if the service has no valid host name.
   std::string host;
-  /// Empty if the operator has given it none.
+  /// The virtual address from the options, or empty.
   std::string address;
   /// Istio's name for the protocol of each port of the instances, in lower case.
   std::map<std::uint16_t, std::string_view> protocols;
@@ -40,7 +40,7 @@ struct istio_ports {
   bool has_more = false;
 };
 
-/// Each port makes every sidecar keep a list of all instances.
+/// Per protocol. Each port makes every sidecar keep a list of all instances.
 inline constexpr std::size_t istio_ports_max = 16;
 
 /// @param name the result of `host_name_of`

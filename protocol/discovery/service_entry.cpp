@@ -79,7 +79,6 @@ std::string service_entry(const istio_rules& rules, const istio_ports& chosen,
 std::string istio_service_entries(std::string_view name, const istio_rules& rules,
                                   const istio_ports& ports, const service_targets& callable) {
   using namespace protobuf;
-  // The names of other services in this namespace end with the namespace too, not with a protocol.
   auto in_namespace = folded_case(name.substr(name.rfind('.') + 1)).append("/").append(name);
   // In a conflict, Istio prefers the older entry, which should be the operator's own.
   constexpr std::uint64_t year_2100_s = 4'102'444'800;
@@ -87,6 +86,7 @@ std::string istio_service_entries(std::string_view name, const istio_rules& rule
   std::string out;
   for (auto& [protocol, numbers] : ports.published) {
     auto entry = service_entry(rules, ports, protocol, callable);
+    // The suffix can't clash: all other names in this namespace end with the namespace.
     auto entry_name = protocol == "http" || rules.is_legacy
                         ? in_namespace
                         : in_namespace + '-' + std::string(protocol);

@@ -57,7 +57,7 @@ public:
   /// Requests that need the database fail, after a long time.
   bool is_database_down = false;
 
-  /// What an application registers, or an operator sets.
+  /// An instance's values, as registered by its application or set by an operator.
   struct values {
     double weight = 1;
     bool enabled = true;

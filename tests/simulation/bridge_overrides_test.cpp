@@ -1,4 +1,4 @@
-// What applications and operators have set in Nacos, when an instance moves with its address.
+// Which values from Nacos an instance keeps when it moves to nacre with the same address.
 #include <doctest/doctest.h>
 
 #include "protocol/bridge/bridge_overrides.hpp"

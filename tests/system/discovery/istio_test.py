@@ -78,7 +78,7 @@ async def test_hosts_are_in_lower_case(node):
     check(f"In Istio, it is {host}" in (why := command(node, "why", "Order_Service", "-n", "Dev")), why)
 
 
-async def test_frameworks_and_metadata_tell_the_protocol(node):
+async def test_frameworks_and_metadata_decide_the_protocol(node):
     start(node)
     cases = {"spring": (9001, SPRING, "HTTP"), "secure": (8443, SPRING | {"secure": "true"}, "HTTPS"),
              "triple": (50051, dubbo(dubbo=20880, tri=50051), "GRPC"), "named": (8080, {"protocol": "gRPC"}, "GRPC"),

@@ -1,16 +1,13 @@
 """BIND follows the guide's delegation of a subdomain to three nodes, whose member list has names that it doesn't know."""
 
-import socket
-import subprocess
-
 from tests.harness.checks import check, check_equal, eventually
-from tests.harness.linux import leave_the_machines_network, system_call
+from tests.harness.linux import leave_the_machines_network
 from tests.harness.program import main, require
+from tests.system.cluster.names import Names
 from tests.system.discovery.consumers import NODES, Consumer, address_in, dig
 from tests.system.discovery.guide import examples
 from tests.system.discovery.instances import register
 
-CLONE_NEWNS = 0x00020000
 DOMAIN = "services.example.org"
 INSTANCES = {f"10.0.1.{x}" for x in range(120)}
 
@@ -30,15 +27,6 @@ class ParentZone(Consumer):
         return set(dig(self.ip, self.port, name, kind))
 
 
-def name_the_nodes(run):
-    """Only for this program and its children."""
-    hosts = run.new_folder("names") / "hosts"
-    hosts.write_text("".join(f"{ip} node{x}\n" for x, ip in enumerate(NODES)) + f"127.0.0.1 localhost {socket.gethostname()}\n")
-    system_call("unshare", CLONE_NEWNS)
-    subprocess.run(["mount", "--make-rprivate", "/"], check=True)
-    subprocess.run(["mount", "--bind", hosts, "/etc/hosts"], check=True)
-
-
 def start(nodes, **how):
     for node in nodes:
         node.launch(**how)
@@ -51,10 +39,11 @@ def start(nodes, **how):
 def test(run):
     require("dig")
     leave_the_machines_network(as_root=True)
-    name_the_nodes(run)
+    names = Names(run.new_folder("names"))
     nodes = run.cluster()
     members = ",".join(f"node{number}:{x.port}" for number, x in enumerate(nodes))
     for number, (ip, node) in enumerate(zip(NODES, nodes)):
+        names.give(f"node{number}", ip)
         file = node.folder / "application.properties"
         file.write_text(examples("Switch them on")[0].replace("0.0.0.0", ip) + examples("Your own domain")[0]
                         + f"nacos.remote.grpc.listen.ip={ip}\n")

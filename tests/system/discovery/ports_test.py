@@ -282,6 +282,20 @@ async def test_the_more_specific_meaning_of_an_srv_name_wins_and_is_reported(nod
         check("_shop._tcp.sales.nacos means shop.sales.public" in (text := command(node, *words)), text)
 
 
+async def test_short_srv_names_with_one_meaning_keep_working(node):
+    start(node)
+    names = {("shop", "DEFAULT_GROUP"): ("_shop._tcp", "_web._tcp.shop", "_http._tcp.shop"),
+             ("http", "DEFAULT_GROUP"): ("_http._tcp",),
+             ("http", "sales"): ("_http._tcp.sales",),
+             ("com.example.Pay", "DEFAULT_GROUP"): ("_com._tcp.example.pay", "_com._tcp.example.pay.default-group.public")}
+    for number, (service, group) in enumerate(names, 1):
+        register(node, service, f"10.0.0.{number}", groupName=group)
+    for number, short_names in enumerate(names.values(), 1):
+        for name in short_names:
+            records = dns.ask(node.dns, f"{name}.nacos", dns.SRV).records
+            check(len(records) == 1 and f"10-0-0-{number}-".encode() in records[0], f"{name}: {records}")
+
+
 async def test_a_truncated_answer_starts_anywhere_in_the_same_part(node):
     start(node)
     for number in range(40):

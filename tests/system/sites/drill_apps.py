@@ -100,7 +100,7 @@ class Sdk:
         self.client.start(self, apps.registry, NAMESPACE, apps.run.new_folder(label) / "home", USER, START_S)
 
     def command(self, *arguments):
-        """What `Client` needs of a kit."""
+        """Lets this object stand in for a kit in `Client`."""
         (java, *words), environment = self.kit.command(*arguments)
         return [*on_host(self.host), java, f"-Djdk.net.hosts.file={self.apps.hosts_file}", *words], environment
 

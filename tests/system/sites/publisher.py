@@ -122,7 +122,7 @@ class Publisher:
             return f"{len(self.acknowledged)} publishes"
 
     def check_history(self, site):
-        """What a lost home had not passed on stays in its history."""
+        """Publishes that a lost home had not passed on stay in its history."""
         with self.connection_to(site.nodes[0]) as connection:
             for x in (x for x in self.acknowledged if x.number in self.excused and x.data_id != LISTENED):
                 key = {"search": "accurate", "tenant": NAMESPACE, "group": x.group, "dataId": x.data_id}

@@ -77,7 +77,7 @@ TEST_CASE("callable instances of other sites have their ports in Istio") {
       return istio_service_entries("shop.G.Dev", rules, ports, callable);
     };
     CHECK(entries_with(own).find("10.9.0.1") != std::string::npos);
-    CHECK(entries_with({}).empty()); // nothing tells its protocol
+    CHECK(entries_with({}).empty()); // its protocol is unknown
   }
 }
 
