@@ -3,26 +3,26 @@
 
 # These folders and files are compiled for size and build time, because no frequent request runs them...
 set(rare_code
-    actors/access/ actors/ai/ actors/bridge/ actors/health/ actors/node/ actors/review/ actors/sites/
-    actors/store/ actors/xds/
+    actors/access/ actors/ai/ actors/bridge/ actors/health/ actors/import/ actors/node/ actors/review/
+    actors/sites/ actors/store/ actors/xds/
     "actors/(configs/client_metrics|limit_figures|naming/override_keeper|tables/history_file)"
     "actors/connections/(client_shares|connection_balancer|connection_metrics|connection_moves|draining)"
     "actors/distro/([a-z]+_survey|cluster_report|client_loads|distro_load|member_clocks|member_table|membership)"
     "actors/(distro/(bucket_choice|cluster_context|distro_verify|shown_state)|naming/client_shard_losses)"
-    "actors/(changes/upload|connections/(connection_watches|fuzzy_watch))" grpc/link/grpc_peer_network
+    "actors/(changes/change_series|changes/upload|configs/awaited_configs|connections/(connection_watches|fuzzy_watch))" grpc/link/grpc_peer_network
     "net/tls/(tls_context|watched_tls)" raft/election
     "protocol/(access/(outside_user|public_key)|model/(http_check|override_change)|sites/(config_feed|site_state))"
-    app/ bridge/ cli/ client/ config/ http/api/ http/metrics/ identity/ probe/ sites/
+    app/ bridge/ cli/ client/ config/ http/api/ http/metrics/ identity/ import/ probe/ sites/
     "http/server/(console_port|internal_read|live_reads|multipart|relay|web_pages)"
     "net/(choose_mode|http_client|member_lookup|own_address|stateful_set)"
     "net/tls/(blocking_tls|key_store|pem_file|system_authorities|tls_file|tls_settings|trusting_context)"
     "protocol/(access/(access_change|mysql_login)|model/(member_list|switch_domain)|sites/site_change)"
-    "protocol/(bridge/|identity/|review/|wire/store_codec)")
+    "protocol/(bridge/|configs/missing_config|identity/|import/|review/|wire/store_codec)")
 # ...except for these, which get -O2 like all unlisted code.
 set(frequent_code
     "actors/access/(audit_log|authenticate)" "actors/ai/(ai_store|mcp_queries)"
     "http/api/(beat|config_call|config_query|configs|instance_form|instances|service_lookup|spring_parameters)"
-    http/metrics/request_metrics)
+    http/metrics/request_metrics "import/sql_(input|lexer)")
 
 # g++ can't use a header that was precompiled with other options, so this code gets none.
 function(compile_for_size target)

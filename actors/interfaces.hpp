@@ -163,6 +163,7 @@ using change_keeper_actor = caf::typed_actor<
 using access_keeper_actor = caf::typed_actor<
   caf::reacts_to<check_login>,
   caf::reacts_to<set_password>,
+  caf::reacts_to<users_changed>,
   // INTERNAL
   caf::reacts_to<check_passwords>,
   // INTERNAL: create the key for tokens if it is missing.
@@ -199,6 +200,7 @@ using config_listeners_actor = caf::typed_actor<
   caf::reacts_to<describe_config>,
   caf::reacts_to<count_config_listeners>,
   caf::reacts_to<list_listened_configs>,
+  caf::reacts_to<list_awaited_configs>,
   // INTERNAL: long polls have ended, or clients must be notified again.
   caf::reacts_to<timer_fired>>::extend_with<status_actor>;
 

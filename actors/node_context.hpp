@@ -94,6 +94,10 @@ struct node_context {
   std::shared_ptr<cluster_context> cluster;
   /// Empty unless the node runs alone although members are configured.
   cell<std::optional<ignored_members>> ignores_members;
+  /// Whether the data folder is lost with the container, and whether it had data of Nacos at the
+  /// start. Set before the ports open.
+  bool lacks_volume = false;
+  bool has_nacos_folder = false;
   /// A random number that identifies this run of the process, so that writes of an earlier run can
   /// be told apart.
   std::uint64_t run_id = 0;

@@ -1,6 +1,11 @@
 #include "app/data_folder.hpp"
 
+#include <fstream>
+#include <optional>
+
+#include <fcntl.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "actors/distro/cluster_context.hpp"
 #include "actors/store/durable_files.hpp"
@@ -9,6 +14,30 @@
 #include "logging/logs.hpp"
 
 namespace nacre {
+
+namespace {
+
+/// The device alone is not enough: a folder of the host can be mounted from the same one.
+std::optional<std::pair<dev_t, std::string>> mount_of(const std::filesystem::path& folder) {
+  struct stat about {};
+  int descriptor =
+    stat(folder.c_str(), &about) == 0 ? open(folder.c_str(), O_PATH | O_CLOEXEC) : -1;
+  if (descriptor < 0)
+    return std::nullopt;
+  std::ifstream details("/proc/self/fdinfo/" + std::to_string(descriptor));
+  std::string line;
+  while (std::getline(details, line) && !line.starts_with("mnt_id:"))
+    line.clear();
+  close(descriptor);
+  return std::pair(about.st_dev, line);
+}
+
+} // namespace
+
+bool is_in_container_layer(const options& opts) {
+  auto layer = mount_of(opts.container_layer);
+  return layer && layer == mount_of(opts.data_dir);
+}
 
 void create_data_folder(const std::filesystem::path& folder) {
   namespace fs = std::filesystem;

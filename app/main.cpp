@@ -73,7 +73,12 @@ void run_node(loaded_options& loaded) {
   {
     node_process node(opts, loaded.mode_is_set, std::move(ignored), add_test_calls);
     if (node.start()) {
-      node.serve();
+      try {
+        node.serve();
+      } catch (const std::exception&) {
+        node.stop();
+        throw;
+      }
       node.stop();
     }
   }

@@ -24,6 +24,7 @@
 #include "config/version.hpp"
 #include "grpc/sdk/request_service.hpp"
 #include "http/api/console_file.hpp"
+#include "http/api/data_folder_problems.hpp"
 #include "http/api/store_problems.hpp"
 #include "http/server/api_table.hpp"
 #include "http/server/relay.hpp"
@@ -133,6 +134,14 @@ void log_open_console(const options& opts) {
                     open_console_remedy);
 }
 
+void log_data_folder(const node_context& node) {
+  for (auto& x : data_folder_problems(node, {}))
+    if (x.name == "no-volume")
+      logs::store.warn("no-volume: {}; {}", x.what, x.remedy);
+    else if (x.name == "nacos-data-unused")
+      logs::store.warn("nacos-data-unused: {}; {}", x.what, x.remedy);
+}
+
 bool is_full(const std::filesystem::path& folder) {
   constexpr std::uintmax_t needed_bytes = 1024 * 1024;
   std::error_code unknown;
@@ -224,6 +233,7 @@ bool node_process::start() {
   manager_.report(false, "starting");
   context_->access.servers = start_identity_servers(opts.access);
   create_data_folder(opts.data_dir);
+  context_->lacks_volume = is_in_container_layer(opts);
   context_->audit = std::make_shared<audit_log>(opts.data_dir, opts.audit, context_->clock);
   io_.start();
   if (opts.mode == node_mode::cluster) {
@@ -232,6 +242,7 @@ bool node_process::start() {
       return false;
   }
   open_store(*context_);
+  first_start_.emplace(context_, !context_->store.read_from_disk, first_admin_.password());
   history_.emplace(context_->naming.history, opts.data_dir);
   time_.emplace(context_);
   create_local_credential(*context_); // not before, as another node may use the folder
@@ -256,6 +267,7 @@ bool node_process::start() {
   log_missing_authentication(context_->access.table);
   log_public_secret(opts);
   log_open_console(opts);
+  log_data_folder(*context_);
   return true;
 }
 
@@ -270,10 +282,15 @@ void node_process::start_actors() {
   wait_for_children(system_, context_->work.root.get());
 }
 
-/// Waits until queries to a standalone node return the stored data. @returns false if a signal
-/// arrived first
+/// Waits until queries to a standalone node return the stored or imported data. @returns false if a
+/// signal arrived first
 bool node_process::wait_for_data() {
-  while (!context_->cluster && !context_->store.is_shown) {
+  auto is_loading = [&] {
+    first_start_->update();
+    update_first_admin();
+    return context_->is_starting || first_start_->is_working();
+  };
+  while (!context_->cluster && is_loading()) {
     manager_.report(false, "starting");
     if (signals_.next(1ms))
       return false;
@@ -330,6 +347,7 @@ void node_process::serve() {
     }
     update_memory_use(context_->memory.all);
     charts_.update();
+    first_start_->update();
     update_first_admin();
     members_.update();
     context_->discovery.xds.update_port();

@@ -13,6 +13,7 @@
 #include "actors/tables/history_file.hpp"
 #include "app/cluster_part.hpp"
 #include "app/discovery_ports.hpp"
+#include "app/first_start.hpp"
 #include "app/member_check.hpp"
 #include "app/service_manager.hpp"
 #include "app/signal_wait.hpp"
@@ -42,7 +43,7 @@ public:
   /// Loads the stored data and opens the ports. @returns false if a signal arrived first
   bool start();
 
-  /// Returns when a signal arrives that ends the process.
+  /// Returns when a signal arrives that ends the process. Throws if the first import fails.
   void serve();
 
   /// Lets the other nodes take over, then closes the ports.
@@ -75,7 +76,8 @@ private:
   std::atomic<bool> saves_time_{false};
   actor_config config_;
   caf::actor_system system_;
-  first_admin_file first_admin_;
+  first_admin first_admin_;
+  std::optional<first_start> first_start_;
   member_check members_;
   slow_reads slow_reads_;
   /// All clients behind a proxy may query at the same moment.

@@ -20,6 +20,8 @@ void add_connection_commands(command_table& table);
 void add_context_commands(command_table& table);
 void add_draft_commands(command_table& table);
 void add_find_command(command_table& table);
+void add_import_command(command_table& table);
+void add_missing_configs_command(command_table& table);
 void add_namespace_commands(command_table& table);
 void add_node_commands(command_table& table);
 void add_override_commands(command_table& table);

@@ -33,6 +33,8 @@ command_table all_commands(void (*add_more)(command_table&)) {
                    add_namespace_commands,
                    add_config_commands,
                    add_config_overview_commands,
+                   add_missing_configs_command,
+                   add_import_command,
                    add_review_commands,
                    add_draft_commands,
                    add_cluster_commands,

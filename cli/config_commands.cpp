@@ -5,6 +5,7 @@
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/confirm.hpp"
+#include "cli/missing_configs.hpp"
 #include "cli/pages.hpp"
 #include "cli/read_content.hpp"
 #include "cli/units.hpp"
@@ -48,6 +49,8 @@ void list_configs(call& c) {
   if (rows.size() == 0)
     c.require_namespace();
   c.show(json, rows);
+  if (c["--output"].empty() || c["--output"] == "table")
+    warn_of_missing_configs(c, rows.size() == 0 && text.empty() && !c.has("--group"));
 }
 
 /// Prints the content without any change, so that it can be written to a file.

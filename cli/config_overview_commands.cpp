@@ -50,13 +50,17 @@ class client_rows {
 public:
   /// @param answer about the clients of `node`
   void add(const std::string& node, const json_value& answer) {
-    exists_ = exists_ || answer["exists"].boolean().value_or(false);
+    bool exists_there = answer["exists"].boolean().value_or(false);
+    exists_ = exists_ || exists_there;
     for (auto& x : answer["listeners"].elements()) {
       bool is_current = x["isCurrent"].boolean().value_or(false);
       auto gray = x["grayVersion"].string().value_or("");
       auto md5 = x["hasMd5"].string().value_or("");
       (is_current ? current_ : late_)
-        .push_back({cell(x["ip"]), cell(x["app"]), is_current ? "yes" : "no",
+        .push_back({cell(x["ip"]), cell(x["app"]),
+                    !is_current    ? "no"
+                    : exists_there ? "yes"
+                                   : "missing",
                     std::string(gray.empty() ? "formal" : gray),
                     std::string(md5.empty() ? "-" : md5), node});
     }
@@ -64,6 +68,8 @@ public:
 
   /// Whether a node has the configuration, or a client listens to it.
   bool found_any() const { return exists_ || !late_.empty() || !current_.empty(); }
+
+  bool exists() const { return exists_; }
 
   text_table table() const {
     text_table rows({"CLIENT", "APPLICATION", "CURRENT", "VERSION", "MD5", "NODE"});
@@ -105,6 +111,9 @@ void list_config_clients(call& c) {
   if (!is_complete)
     c.status = exit_status::unhealthy;
   c.show(json, clients.table());
+  if (is_complete && !clients.exists())
+    std::cerr << "warning: " << printable(c["CONFIG"])
+              << " doesn't exist, see nacre configs missing" << std::endl;
 }
 
 } // namespace

@@ -68,9 +68,9 @@ std::string node_client::get(const std::string& path, const fields& parameters) 
 }
 
 std::string node_client::send(const std::string& method, const std::string& path,
-                              const fields& parameters) {
+                              const fields& parameters, const std::string& json) {
   log_in();
-  auto answer = ask(method, path, parameters);
+  auto answer = ask(method, path, parameters, json);
   auto code = error_code(answer.body);
   if (answer.status == 200 && code == 0)
     return std::move(answer.body);
@@ -126,12 +126,13 @@ std::string node_client::target_of(const std::string& path) const {
 }
 
 http_answer node_client::ask(const std::string& method, const std::string& path,
-                             const fields& parameters) {
+                             const fields& parameters, const std::string& json) {
+  http_query query{method, target_of(path), node_.authorization, parameters};
+  query.json = json;
   auto answer = [&] {
     try {
       progress shown("waiting for " + name_);
-      return http_send(node_.address, {method, target_of(path), node_.authorization, parameters},
-                       {timeout_, [&] { shown.update(); }});
+      return http_send(node_.address, query, {timeout_, [&] { shown.update(); }});
     } catch (const std::runtime_error& failed) {
       throw failure(name_ + " can't be reached: " + failed.what() + hint_for(failed.what()));
     }

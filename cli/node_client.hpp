@@ -25,8 +25,9 @@ public:
 
   /// Also accepts answers that aren't JSON, such as `ok`.
   /// @param method such as `POST`
+  /// @param json the body, if it is no form
   std::string send(const std::string& method, const std::string& path,
-                   const fields& parameters = {});
+                   const fields& parameters = {}, const std::string& json = {});
 
   /// Logs in if the context has a user. Requests do this themselves.
   void log_in();
@@ -41,7 +42,8 @@ private:
   std::string target_of(const std::string& path) const;
   /// A sentence that says how to solve this connection problem. Empty if there is no advice.
   std::string hint_for(std::string_view problem) const;
-  http_answer ask(const std::string& method, const std::string& path, const fields& parameters);
+  http_answer ask(const std::string& method, const std::string& path, const fields& parameters,
+                  const std::string& json = {});
 
   server node_;
   const std::chrono::milliseconds timeout_;

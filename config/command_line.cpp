@@ -18,10 +18,8 @@ usage: nacre [OPTION]...                   starts a node
        nacre COMMAND [OPTION]...           manages a running node; nacre help lists the commands
        nacre backup FILE [OPTION]...       writes a backup of a running or stopped node
        nacre restore FILE [--replace] ...  creates a data folder from a backup
-       nacre store check DIR|FILE          checks a data folder or a backup
-       nacre store show DIR|FILE           prints its content as JSON
-       nacre password USER [OPTION]...     sets a password in a running node; reads it from the
-                                           terminal or standard input
+       nacre store check|show DIR|FILE     checks a data folder or a backup, or prints it as JSON
+       nacre password USER [OPTION]...     sets a password, from the terminal or standard input
 
   --config FILE      The properties file; environment: NACRE_CONFIG. Default:
                      <data-dir>/conf/application.properties, conf/application.properties.

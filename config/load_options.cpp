@@ -396,7 +396,7 @@ private:
 
   std::string warning_about_database() {
     auto look_up = [this](std::string_view name) { return find_placeholder(name); };
-    return database_warning(look_up, values_.http, is_set_to_standalone());
+    return database_warning(look_up, is_set_to_standalone());
   }
 
   void apply_properties(const option_row& row) { apply_entries(row, properties_); }

@@ -34,17 +34,14 @@ std::string database_kind(const placeholder_lookup& settings, bool is_standalone
 
 } // namespace
 
-std::string database_warning(const placeholder_lookup& settings, const http_options& http,
-                             bool is_standalone) {
+std::string database_warning(const placeholder_lookup& settings, bool is_standalone) {
   auto kind = database_kind(settings, is_standalone);
   if (kind.empty())
     return {};
   return std::string("Nacos keeps your configurations in ")
          + (kind == "mysql" ? "MySQL" : "a database")
-         + ", which nacre doesn't read. Export them in Nacos, import the archive with curl -F "
-           "file=@ARCHIVE 'localhost:"
-         + std::to_string(http.port) + http.context_path
-         + "/v1/cs/configs?import=true&namespace=', and remove the settings of the database";
+         + ", which nacre doesn't read. Load a dump or your project's SQL file with nacre import "
+           "FILE, and remove the settings of the database";
 }
 
 } // namespace nacre

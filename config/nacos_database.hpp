@@ -1,6 +1,5 @@
 #pragma once
 
-#include "config/options.hpp"
 #include "config/placeholders.hpp"
 
 #include <string>
@@ -10,7 +9,6 @@ namespace nacre {
 /// Says how configurations get from the database of Nacos into this node, because a node without
 /// them looks as if they were lost. Empty if Nacos uses no database with these settings.
 /// @param is_standalone whether the settings say so. A cluster of Nacos has another default
-std::string database_warning(const placeholder_lookup& settings, const http_options& http,
-                             bool is_standalone);
+std::string database_warning(const placeholder_lookup& settings, bool is_standalone);
 
 } // namespace nacre

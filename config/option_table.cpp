@@ -349,6 +349,15 @@ std::vector<option_row> node_rows() {
           .flag = "--data-dir",
           .help = "Folder for the node's files. It is created at startup."},
          at(&options::data_dir), "the path of a folder", not_empty),
+    text({.keys = {"nacre.container-layer"},
+          .help = "A folder that is lost with the container. The node warns if its data folder is "
+                  "on the same mount. The image sets it to /home."},
+         at(&options::container_layer), "the path of a folder", any_text),
+    list({.keys = {"nacre.import.initial"},
+          .help = "Files and folders that a new cluster imports before it serves configurations. "
+                  "Later ones win. Each path can be followed by -n, -g and --folders-are-groups, "
+                  "as in nacre import."},
+         at(&options::initial_import), "paths, separated by commas", any_text),
     text({.keys = {"nacos.server.ip", "nacos.inetutils.ip-address"},
           .variables = {"NACOS_SERVER_IP"},
           .flag = "--server-ip",
@@ -941,6 +950,13 @@ std::vector<option_row> access_rows() {
           .variables = {"NACOS_AUTH_SYSTEM_TYPE"},
           .help = "Where users come from. Those of the cluster itself can always log in."},
          at(x, &access_options::type), "nacos, ldap or oidc", any_text, lower_case),
+    text({.keys = {"nacre.auth.admin-password"},
+          .help = "Password of the first administrator, nacos. It has no effect once there is an "
+                  "administrator.",
+          .secret = true},
+         at(x, &access_options::first_admin_password), "a password", any_text),
+    text({.keys = {"nacre.auth.admin-password-file"}, .help = "File with this password."},
+         at(x, &access_options::first_admin_password_file), "the path of a file", check_file),
     text({.keys = {"nacre.auth.trust-file"},
           .help = "Authorities that sign the certificates of LDAP servers or the OIDC provider. If "
                   "not set, those that the machine trusts."},
@@ -1360,12 +1376,12 @@ const std::vector<option_row>& option_table() {
     add("authentication: LDAP", ldap_rows(), option_part::ldap);
     add("authentication: OIDC", oidc_rows(), option_part::oidc);
     add("configurations", config_rows());
-    add("log", log_rows());
-    add("audit log", audit_rows());
+    add("logs", log_rows());
+    add("logs", audit_rows());
     add("cluster", cluster_rows(), option_part::cluster);
     add("cluster: Kubernetes", kubernetes_rows(), option_part::cluster);
-    add("cluster: times", cluster_time_rows(), option_part::cluster);
-    add("cluster: sync", sync_rows(), option_part::cluster);
+    add("cluster: times and sync", cluster_time_rows(), option_part::cluster);
+    add("cluster: times and sync", sync_rows(), option_part::cluster);
     add("cluster: TLS", cluster_tls_rows(), option_part::cluster);
     return result;
   }();

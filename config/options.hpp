@@ -308,6 +308,8 @@ struct access_options {
   std::uint32_t token_seconds = 18'000;
   std::string type = "nacos";
   std::string trust_file;
+  std::string first_admin_password;
+  std::string first_admin_password_file;
   bool filters_discovery = true;
   ldap_options ldap;
   oidc_options oidc;
@@ -315,6 +317,9 @@ struct access_options {
   /// Whether any API needs logins.
   bool is_enabled() const {
     return enabled || admin_enabled.value_or(false) || console_enabled.value_or(false);
+  }
+  bool has_first_admin() const {
+    return !first_admin_password.empty() || !first_admin_password_file.empty();
   }
   bool uses_ldap() const { return type == "ldap" && is_enabled(); }
   bool uses_oidc() const { return type == "oidc" && is_enabled(); }
@@ -363,6 +368,9 @@ struct log_options {
 struct options {
   node_mode mode = node_mode::standalone;
   std::filesystem::path data_dir = "data";
+  std::string container_layer;
+  /// `import/import_paths.hpp` reads it.
+  std::string initial_import;
   std::string server_ip;
   std::int32_t snowflake_worker = -1;
   std::size_t actor_threads = 0;

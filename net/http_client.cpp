@@ -54,7 +54,11 @@ http::request<http::string_body> request_of(const http_address& to, const http_q
     fields += (fields.empty() ? "" : "&") + key + '=' + url_encoded(value);
   auto method = http::string_to_verb(query.method);
   http::request<http::string_body> result(method, query.target, 11);
-  if (method == http::verb::post || method == http::verb::put) {
+  if (!query.json.empty()) {
+    result.set(http::field::content_type, "application/json");
+    result.body() = query.json;
+  }
+  if (query.json.empty() && (method == http::verb::post || method == http::verb::put)) {
     result.set(http::field::content_type, "application/x-www-form-urlencoded");
     result.body() = std::move(fields);
   } else if (!fields.empty()) {

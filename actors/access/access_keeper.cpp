@@ -53,6 +53,21 @@ void access_keeper_state::on(set_password& msg) {
   check_soon();
 }
 
+/// Looks for the published password. All users would take too long.
+void access_keeper_state::on(const users_changed&) {
+  constexpr std::size_t checked_max = 10;
+  auto& state = context->access.table.now().view.state();
+  auto before = context->access.checked_hashes.get();
+  std::map<std::string, bool> checked;
+  for (auto& [user, record] : state.users) {
+    auto& hash = record.password_hash;
+    if (checked.size() < checked_max && (user == admin_name || state.has_role(user, admin_role)))
+      checked[hash] =
+        before.contains(hash) ? before[hash] : matches_password(published_password, hash);
+  }
+  context->access.checked_hashes.set(std::move(checked));
+}
+
 void access_keeper_state::check_soon() {
   if (!std::exchange(is_checking, true))
     self->send(self, check_passwords{});

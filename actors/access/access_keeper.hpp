@@ -20,6 +20,7 @@ struct access_keeper_state : actor_state {
 
   void on(check_login& msg);
   void on(set_password& msg);
+  void on(const users_changed& msg);
   void on(const check_passwords& msg);
   void on(const caf::tick_atom& msg);
 

@@ -151,6 +151,20 @@ public:
     return first_error(all);
   }
 
+  // --- the first import ---
+
+  outcome check(const replicated::begin_import&) { return {}; }
+  outcome check(const replicated::import_config& x) {
+    return check_publish(std::get_if<configs::publish>(&x.what));
+  }
+  outcome check(const replicated::finish_import& x) {
+    if (metadata_.namespaces_count() + x.namespaces.size() <= limits_.namespaces_max)
+      return {};
+    return limit_reached(node_, node_.naming.refused.namespaces,
+                         "namespace limit reached (" + std::to_string(limits_.namespaces_max)
+                           + ')');
+  }
+
 private:
   outcome check_instance(const replicated::put_instance& x) {
     auto view = find(x.service);

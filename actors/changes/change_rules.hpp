@@ -3,7 +3,7 @@
 #include "actors/node_context.hpp"
 
 /// Checks commands against the published state and the limits of this node. The state machine can't
-/// do that: its results may not depend on options. One thread at a time.
+/// do that: its results may not depend on options. Any thread.
 namespace nacre {
 
 /// Replaces a command by an older one with the same effect if a member doesn't understand it.

@@ -97,6 +97,8 @@ public:
 
   void operator()(const replicated::access_changed& x) const {
     context_->access.table.set(x.now);
+    if (auto keeper = context_->access.keeper.get(); keeper && !x.now->users.empty())
+      caf::anon_send(keeper, users_changed{});
     complete(answer_);
   }
   void operator()(const replicated::bridges_changed& x) const {
@@ -147,6 +149,12 @@ public:
 
   void operator()(const configs::capacity_effect& x) const {
     context_->configs.table.set_capacity(x.of, x.now);
+    complete(answer_);
+  }
+
+  void operator()(const replicated::import_changed& x) const {
+    context_->store.import.set(x.now);
+    context_->store.import_stage = x.now.at;
     complete(answer_);
   }
 

@@ -45,6 +45,8 @@ auto published_by(Command& x) {
     add(draft->what);
   if (auto change = std::get_if<replicated::change_config>(&x))
     add(change->what);
+  if (auto imported = std::get_if<replicated::import_config>(&x))
+    add(imported->what);
   if (auto release = std::get_if<replicated::change_release>(&x))
     for (auto& part : release->configs)
       add(part);

@@ -34,6 +34,7 @@ struct config_listeners_state : actor_state {
   void on(const describe_config& msg);
   void on(const count_config_listeners& msg);
   void on(const list_listened_configs& msg);
+  void on(const list_awaited_configs& msg);
   void on(const timer_fired& msg);
 
   std::string summary() const;

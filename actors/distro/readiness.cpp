@@ -24,6 +24,12 @@ bool is_joining(const node_context& node) {
   return !group || !group->ready || node.cluster->now()->awaited_link();
 }
 
+/// Without a leader, the node must be ready, so that an ordered start continues with the next one.
+bool can_finish_import(const node_context& node) {
+  auto group = node.store.awaits_import() ? node.store.view.get() : nullptr;
+  return group && (group->leads_here || !group->leader.empty());
+}
+
 /// After a partition, the instances of the other side arrive with the next comparison.
 bool is_just_reunited(const node_context& node, const cluster_view& view) {
   return !view.is_cut_off()
@@ -105,6 +111,8 @@ std::string describe(obstacle x, const node_context& node) {
     case obstacle::store_incomplete:
     case obstacle::store_behind:
       return standing_text(node);
+    case obstacle::importing:
+      return "the import of the first start (nacre.import.initial) is not complete";
     case obstacle::no_descriptors:
       return "no file descriptors are left for connections; raise the limit of open files";
     case obstacle::drained:
@@ -139,6 +147,7 @@ obstacle why_no_requests(const node_context& node) {
 obstacle why_no_configs(const node_context& node) {
   auto standing = node.store.standing.load();
   return standing == store_standing::incomplete ? obstacle::store_incomplete
+         : node.store.awaits_import()           ? obstacle::importing
          : standing == store_standing::behind   ? obstacle::store_behind
                                                 : obstacle::none;
 }
@@ -157,6 +166,8 @@ obstacle why_out_of_service(const node_context& node) {
     return why;
   if (node.discovery.xds.is_opening)
     return obstacle::starting;
+  if (can_finish_import(node))
+    return obstacle::importing;
   return node.is_draining() ? obstacle::drained : only_if(is_joining(node), obstacle::joining);
 }
 

@@ -20,6 +20,7 @@ enum class obstacle : std::uint8_t {
   /// See `store_standing`.
   store_incomplete,
   store_behind,
+  importing,
   no_descriptors,
   drained,
   joining,

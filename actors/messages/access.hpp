@@ -33,6 +33,9 @@ struct set_password {
   ticket_ptr answer;
 };
 
+/// Queries return other users or passwords.
+struct users_changed {};
+
 /// INTERNAL: check the next passwords.
 struct check_passwords {};
 

@@ -10,6 +10,7 @@
 #include "actors/base/local_message.hpp"
 #include "actors/base/ticket.hpp"
 #include "protocol/configs/config_entry.hpp"
+#include "protocol/configs/missing_config.hpp"
 #include "protocol/time.hpp"
 
 /// Messages to the `config_listeners`.
@@ -103,6 +104,14 @@ struct list_listened_configs {
   std::string ip;
   /// The gRPC clients at this address.
   std::vector<std::shared_ptr<connection>> clients;
+  std::function<bool(const config_key&)> may_read;
+  ticket_ptr answer;
+};
+
+/// Adds the configurations that clients listen to, but that don't exist, to `found`. Then completes
+/// `answer`.
+struct list_awaited_configs {
+  std::shared_ptr<std::vector<missing_config>> found;
   std::function<bool(const config_key&)> may_read;
   ticket_ptr answer;
 };

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <map>
 #include <memory>
 #include <string>
 
@@ -47,6 +48,9 @@ struct access_part {
   /// The code for creating the first administrator, see `actors/access/first_admin.hpp`. Empty if
   /// there is none.
   cell<std::string> first_admin_code;
+  /// The hashes of administrators, and whether each is that of `published_password`. Written by the
+  /// `access_keeper`.
+  cell<std::map<std::string, bool>> checked_hashes;
 };
 
 } // namespace nacre

@@ -8,6 +8,7 @@
 #include "actors/interfaces.hpp"
 #include "actors/tables/store_view.hpp"
 #include "protocol/configs/config_change.hpp"
+#include "protocol/import/first_import.hpp"
 
 namespace nacre {
 
@@ -58,6 +59,19 @@ struct store_part {
   /// The log index of the state that was last sent to the `state_publisher`.
   std::atomic<std::uint64_t> published_index{0};
   std::atomic<store_standing> standing{store_standing::current};
+
+  /// The store was created by a start that had something to import. Set before the actors start.
+  /// The `store` resets it if this node has joined a group that was founded without an import.
+  std::atomic<bool> expects_import{false};
+  /// `state_publisher` replaces these two.
+  cell<first_import> import;
+  std::atomic<first_import::stage> import_stage{first_import::stage::none};
+  /// Whether queries may lack a part of the first import.
+  bool awaits_import() const {
+    auto stage = import_stage.load();
+    return stage == first_import::stage::none ? expects_import.load()
+                                              : stage == first_import::stage::running;
+  }
 
   /// Once the node runs, only `store_writer` uses it, except for `copy` and `size`.
   std::shared_ptr<store_disk> disk;

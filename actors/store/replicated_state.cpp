@@ -39,12 +39,13 @@ constexpr std::uint8_t reviews = 7;
 constexpr std::uint8_t accounts = 8;
 constexpr std::uint8_t sites = 9;
 constexpr std::uint8_t moves = 10;
-constexpr std::uint8_t newest = moves;
+constexpr std::uint8_t imports = 11;
+constexpr std::uint8_t newest = imports;
 } // namespace snapshot_format
 
 /// The level of the commands that make a format necessary.
 wire_level level_of_format(std::uint8_t format) {
-  static_assert(snapshot_format::newest == snapshot_format::moves, "add the new format here");
+  static_assert(snapshot_format::newest == snapshot_format::imports, "add the new format here");
   switch (format) {
     case snapshot_format::users:
       return wire_level::users;
@@ -62,6 +63,8 @@ wire_level level_of_format(std::uint8_t format) {
       return wire_level::sites;
     case snapshot_format::moves:
       return wire_level::moves;
+    case snapshot_format::imports:
+      return wire_level::imports;
     default:
       return wire_level::first;
   }
@@ -130,6 +133,15 @@ std::shared_ptr<const mirror_state> load_mirrors(wire::frame_reader& in, bool ha
     if (one.stage > mirror_stage::leaving)
       throw unreadable_frame("unknown stage of a mirror");
   x->restore(std::move(moves));
+  return x;
+}
+
+first_import load_import(wire::frame_reader& in, std::uint8_t written_as) {
+  first_import x;
+  if (written_as >= snapshot_format::imports)
+    in(x);
+  if (x.at > first_import::stage::done)
+    throw unreadable_frame("unknown stage of the first import");
   return x;
 }
 
@@ -412,6 +424,12 @@ public:
     return state_.apply_copies(x, from_, index_, out_);
   }
 
+  // --- the first import ---
+
+  outcome run(const replicated::begin_import& x) { return state_.apply_import(x, out_); }
+  outcome run(const replicated::import_config& x) { return state_.apply_import(x, from_, out_); }
+  outcome run(const replicated::finish_import& x) { return state_.apply_import(x, out_); }
+
 private:
   /// A name is linked to an account as long as it has an entry or an exemption.
   /// @returns whether there was another link
@@ -474,7 +492,9 @@ replicated_state::applied replicated_state::apply(const replicated::request& x,
   }
   used_level_ = std::max(used_level_, replicated::needs_of(x.what).level);
   applier one(*this, x, index, out);
-  out.done = std::visit([&](auto& command) { return one.run(command); }, x.what);
+  out.done = must_wait_for_import(x.what)
+               ? outcome{ec::unavailable, "the first import is running, try again"}
+               : std::visit([&](auto& command) { return one.run(command); }, x.what);
   of.answered_below = std::max(of.answered_below, x.answered_below);
   of.done[x.number] = out.done;
   of.done.erase(of.done.begin(), of.done.lower_bound(of.answered_below));
@@ -492,6 +512,9 @@ void replicated_state::forget_old_sessions() {
 
 std::vector<replicated::change> replicated_state::everything() const {
   std::vector<replicated::change> all;
+  // Queries are refused from before the first configuration of an import until after its last one.
+  if (import_.at == first_import::stage::running)
+    all.emplace_back(replicated::import_changed{import_});
   for (auto& [service, x] : services_) {
     // Settings come first, so that they apply from the first instance on.
     if (x.overrides)
@@ -513,6 +536,7 @@ std::vector<replicated::change> replicated_state::everything() const {
   all.push_back(replicated::reviews_changed{reviews_});
   all.emplace_back(replicated::mirrors_changed{mirrors_});
   all.emplace_back(replicated::sites_changed{sites_});
+  all.emplace_back(replicated::import_changed{import_});
   return all;
 }
 
@@ -528,6 +552,8 @@ bool replicated_state::has_override_terms() const {
 }
 
 std::uint8_t replicated_state::format() const {
+  if (import_.at != first_import::stage::none || access_->has_several_admins())
+    return snapshot_format::imports;
   if (!bridges_->progress.empty() || mirrors_->has_moves())
     return snapshot_format::moves;
   if (!sites_->empty()) // there are no mirrors without sites
@@ -581,6 +607,8 @@ std::string replicated_state::save() const {
     out(*sites_, *mirrors_);
   if (written_as >= snapshot_format::moves)
     out(mirrors_->moves());
+  if (written_as >= snapshot_format::imports)
+    out(import_);
   count(services_);
   for (auto& [service, x] : services_) {
     out(service, x.metadata != nullptr);
@@ -629,6 +657,7 @@ replicated_state replicated_state::load(std::string_view bytes) {
     x.sites_ = read_shared<site_state>(in);
     x.mirrors_ = load_mirrors(in, written_as >= snapshot_format::moves);
   }
+  x.import_ = load_import(in, written_as);
   each([&] {
     replicated::service_name name;
     bool has_metadata = false;

@@ -59,6 +59,7 @@ public:
   const review_state& reviews() const { return *reviews_; }
   const site_state& sites() const { return *sites_; }
   const mirror_state& mirrors() const { return *mirrors_; }
+  const first_import& import() const { return import_; }
   std::size_t instances() const { return instances_; }
   /// A level that all members had when this state was written.
   wire_level used_level() const { return used_level_; }
@@ -98,6 +99,12 @@ private:
   outcome apply_copies(replicated::copy_configs x, const replicated::request& from,
                        std::uint64_t index, applied& out);
 
+  outcome apply_import(const replicated::begin_import& x, applied& out);
+  outcome apply_import(replicated::import_config x, const replicated::request& from, applied& out);
+  outcome apply_import(const replicated::finish_import& x, applied& out);
+  /// Whether `x` has to wait for the end of the first import, which would undo it.
+  bool must_wait_for_import(const replicated::command& x) const;
+
   /// Whether any override has a reason or an end.
   bool has_override_terms() const;
   /// The oldest version of the format that can hold this state. Nodes of earlier releases can read
@@ -116,6 +123,7 @@ private:
   std::shared_ptr<const review_state> reviews_ = std::make_shared<const review_state>();
   std::shared_ptr<const site_state> sites_ = std::make_shared<const site_state>();
   std::shared_ptr<const mirror_state> mirrors_ = std::make_shared<const mirror_state>();
+  first_import import_;
   std::map<std::uint64_t, session> sessions_;
   std::size_t instances_ = 0;
   wire_level used_level_ = wire_level::first;

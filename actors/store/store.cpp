@@ -117,6 +117,7 @@ void store_state::work() {
   apply_committed();
   if (context->cluster)
     context->cluster->assume_level(state.used_level());
+  record_import();
   send_writes();
   send_messages();
   take_reads();

@@ -181,6 +181,11 @@ private:
   void ask_for_history(steady_time now);
   void take_history(store_config_answer& x);
 
+  // --- store_import.cpp: whether the group starts with an import ---
+  /// Whether this node has founded its group for an import, which the state doesn't say yet.
+  bool owes_import() const;
+  void record_import();
+
   // --- store_report.cpp: what operators and other actors see ---
   /// Why this node can't take part in the group at present; empty if it can.
   std::string hindrance() const;
@@ -312,6 +317,7 @@ private:
   /// Addresses that got a hello since their link opened.
   std::set<std::string> greeted;
   steady_time offer_sent = never;
+  steady_time import_proposed = never;
   /// The address of a node with a copy of this node's data folder, and when it last sent a hello.
   std::string twin;
   steady_time twin_heard = never;

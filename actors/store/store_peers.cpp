@@ -297,7 +297,7 @@ void store_state::join_other_group() {
 }
 
 void store_state::tend_group() {
-  if (!core || !core->leads())
+  if (!core || !core->leads() || owes_import()) // a new member must find the import in the log
     return;
   auto now = context->clock.steady();
   bool gives_way = has_no_data() && !members->group_to_join(identity.group, now).empty();

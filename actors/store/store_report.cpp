@@ -152,7 +152,8 @@ void store_state::note_standing(steady_time now) {
                               ? incomplete
                             : lag.is_behind && holds(store_rule::refuse_when_behind) ? behind
                                                                                      : current;
-  context->access.table.set_complete(context->store.is_shown && context->store.standing == current);
+  context->access.table.set_complete(context->store.is_shown && context->store.standing == current
+                                     && !context->store.awaits_import());
 }
 
 /// A node can't catch up without a leader, so it must not block the start of the next member. An

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "http/api/spring_parameters.hpp"
-#include "protocol/access/outside_user.hpp"
 #include "protocol/access/resource_pattern.hpp"
 #include "protocol/text/text.hpp"
 
@@ -19,14 +18,8 @@ std::string required_text(const http_call& c, std::string_view key) {
 
 std::string new_name(const http_call& c, std::string_view key) {
   auto name = required_text(c, key);
-  const std::size_t name_chars_max = has_outside_prefix(name) ? 200 : 50;
-  auto refuse = [&](std::string_view why) { refuse_value(c, std::string(key).append(why)); };
-  if (is_blank(name))
-    refuse(" is blank");
-  if (utf16_length(name) > name_chars_max)
-    refuse(" has more than " + std::to_string(name_chars_max) + " characters");
-  if (std::any_of(name.begin(), name.end(), [](unsigned char x) { return x < ' ' || x == 0x7F; }))
-    refuse(" contains a control character");
+  if (auto why = access::check_name(name))
+    refuse_value(c, std::string(key) + ' ' + *why);
   return name;
 }
 

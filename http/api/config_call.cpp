@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/base/joined_tickets.hpp"
+#include "actors/changes/change_series.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "http/api/access_call.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -159,56 +159,6 @@ reply message_reply(dialect how, const outcome& result, std::string_view message
 
 // --- changes ---
 
-namespace {
-
-/// Changes of one request, with the results of those that were made.
-struct change_series {
-  node_context_ptr node;
-  std::string by;
-  std::vector<configs::change> changes;
-  std::function<void(const std::vector<outcome>&)> at_end;
-  bool stops_at_conflict;
-  std::vector<outcome> results{};
-};
-
-/// Only a limited number of changes can wait for the cluster, and far fewer with long contents.
-/// Other callers need some of these places too.
-std::size_t size_of_batch(const std::vector<configs::change>& changes, std::size_t begin) {
-  constexpr std::size_t changes_max = 100;
-  constexpr std::size_t long_ones_max = configs::uploads_max / 4;
-  std::size_t count = 0, long_ones = 0;
-  for (; begin + count < changes.size() && count < changes_max && long_ones < long_ones_max;
-       ++count)
-    if (auto* x = std::get_if<configs::publish>(&changes[begin + count]);
-        x && x->content.size() > configs::upload_part_bytes)
-      ++long_ones;
-  return count;
-}
-
-void continue_series(const std::shared_ptr<change_series>& all) {
-  auto begin = all->results.size();
-  auto count = size_of_batch(all->changes, begin);
-  if (count == 0)
-    return all->at_end(all->results);
-  auto tickets = joined_tickets(count, [all](const std::vector<outcome>& results) {
-    all->results.insert(all->results.end(), results.begin(), results.end());
-    if (all->stops_at_conflict && std::any_of(results.begin(), results.end(), [](auto& x) {
-          return x.code == ec::config_conflict;
-        }))
-      return all->at_end(all->results);
-    // Without a leader, the others would only wait for the same error.
-    if (std::all_of(results.begin(), results.end(),
-                    [](auto& x) { return x.code == ec::unavailable; }))
-      all->results.resize(all->changes.size(), results.back());
-    continue_series(all);
-  });
-  for (std::size_t i = 0; i < count; ++i)
-    send_change(*all->node, {replicated::change_config{std::move(all->changes[begin + i])}, all->by,
-                             std::move(tickets[i])});
-}
-
-} // namespace
-
 void send_change(const http_call& c, configs::change x, ticket_ptr answer) {
   c.change(replicated::change_config{std::move(x)}, std::move(answer));
 }
@@ -269,8 +219,12 @@ void refuse_unreviewed(const http_call& c, const std::vector<configs::change>& c
 void send_changes(http_call& c, std::vector<configs::change> changes,
                   std::function<void(const std::vector<outcome>&)> at_end, bool stops_at_conflict) {
   refuse_unreviewed(c, changes);
-  continue_series(std::make_shared<change_series>(change_series{
-    c.env.context, c.asked_by(), std::move(changes), std::move(at_end), stops_at_conflict}));
+  std::vector<replicated::command> commands;
+  commands.reserve(changes.size());
+  for (auto& x : changes)
+    commands.emplace_back(replicated::change_config{std::move(x)});
+  send_series(c.env.context, c.asked_by(), std::move(commands), std::move(at_end),
+              stops_at_conflict);
 }
 
 } // namespace nacre

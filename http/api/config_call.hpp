@@ -114,9 +114,8 @@ void send_removal(const http_call& c, configs::remove x, ticket_ptr answer);
 /// Refuses the request if one of the changes needs a review.
 void refuse_unreviewed(const http_call& c, const std::vector<configs::change>& changes);
 
-/// Makes several changes, and calls `at_end` with their results, in the same order. Refuses the
-/// whole request if one of them needs a review.
-/// @param stops_at_conflict start no more changes after a conflict. These have no result
+/// Makes several changes with `send_series`. Refuses the whole request if one of them needs a
+/// review.
 void send_changes(http_call& c, std::vector<configs::change> changes,
                   std::function<void(const std::vector<outcome>&)> at_end,
                   bool stops_at_conflict = false);

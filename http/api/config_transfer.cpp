@@ -9,20 +9,18 @@
 #include "http/api/access_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/config_search.hpp"
-#include "http/api/config_zip.hpp"
 #include "http/server/http_date.hpp"
 #include "http/server/multipart.hpp"
+#include "import/config_zip.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/text/file_text.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
 
 namespace {
-
-/// Windows editors write it at the start of UTF-8 files. Properties and JSON can't contain it.
-constexpr std::string_view utf8_mark = "\xEF\xBB\xBF";
 
 /// An archive is built in memory.
 constexpr std::uint64_t export_bytes_max = 64 * 1024 * 1024;
@@ -53,22 +51,6 @@ existing policy_of(const http_call& c) {
 
 bool has_namespace(const http_call& c, const std::string& id) {
   return id == default_namespace || c.context().naming.metadata.find_namespace(id);
-}
-
-/// Imports and clones hold all their contents until they are published.
-using transfer_memory = std::shared_ptr<address_budget::share>;
-
-/// Large transfers share the budget of one address, so the largest ones run alone.
-transfer_memory reserve_transfer(const http_call& c, std::size_t configs, std::size_t bytes) {
-  constexpr std::size_t bytes_per_config = 1024, small_bytes = 1024 * 1024;
-  bytes += configs * bytes_per_config;
-  auto& budget = c.context().memory.bodies;
-  std::string user(bytes <= small_bytes ? c.request.remote_ip : "imports and clones");
-  auto share = budget.take(user, std::min(bytes, budget.now().max.address));
-  if (!share)
-    throw refusal{done_reply(
-      c.speaks, {ec::unavailable, "other imports or clones are running, try again later"})};
-  return std::make_shared<address_budget::share>(std::move(share));
 }
 
 /// The planned changes of an import or a clone.
@@ -208,21 +190,13 @@ transfer_plan pin_versions(const http_call& c, std::vector<configs::publish>& al
   return plan;
 }
 
-/// Refuses other values: `preview=1` must not change anything.
-bool wants_preview(const http_call& c) {
-  auto text = c.optional("preview", "false");
-  if (text != "true" && text != "false")
-    refuse_value(c, "preview must be true or false");
-  return text == "true";
-}
-
 /// Publishes `all` and answers with a report.
 std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all,
                                  std::string_view message, transfer_report report,
                                  transfer_memory memory) {
   auto policy = policy_of(c);
   apply_policy(c, policy, all, report);
-  bool is_preview = wants_preview(c);
+  bool is_preview = strict_flag(c, "preview");
   if (is_preview)
     report.plan = pin_versions(c, all);
   else if (auto seen = c.optional("digest"); !seen.empty() && seen != pin_versions(c, all).digest)
@@ -273,8 +247,7 @@ configs::publish_fields imported(const http_call& c, const std::string& to, arch
         (is_blank(given) ? "it has no type" : "the type " + in_quotes(given) + " is unknown")
           + " in .metadata.yml, so its type is " + type);
   }
-  if (result.content.starts_with(utf8_mark))
-    result.content.erase(0, utf8_mark.size());
+  result.content.erase(0, result.content.size() - without_byte_order_mark(result.content).size());
   // Archives in the old format from earlier releases have encrypted contents without their keys.
   if (known && result.encrypted_key.empty() && !known->formal.encrypted_key.empty()
       && known->formal.md5 == hex_md5(result.content))
@@ -351,6 +324,33 @@ std::string attachment_name() {
 
 } // namespace
 
+transfer_memory reserve_transfer(const http_call& c, std::size_t configs, std::size_t bytes) {
+  constexpr std::size_t bytes_per_config = 1024, small_bytes = 1024 * 1024;
+  bytes += configs * bytes_per_config;
+  auto& budget = c.context().memory.bodies;
+  std::string user(bytes <= small_bytes ? c.request.remote_ip : "imports and clones");
+  auto share = budget.take(user, std::min(bytes, budget.now().max.address));
+  if (!share)
+    throw refusal{done_reply(
+      c.speaks, {ec::unavailable, "other imports or clones are running, try again later"})};
+  return std::make_shared<address_budget::share>(std::move(share));
+}
+
+bool strict_flag(const http_call& c, const std::string& name) {
+  auto text = c.optional(name, "false");
+  if (text != "true" && text != "false")
+    refuse_value(c, name + " must be true or false");
+  return text == "true";
+}
+
+std::optional<std::string_view> uploaded_file(const http_call& c) {
+  auto boundary = header_attribute(c.request.content_type, "boundary").value_or("");
+  for (auto& x : read_multipart(c.request.body, boundary).value_or(std::vector<form_field>()))
+    if (x.is_file)
+      return x.value;
+  return std::nullopt;
+}
+
 reply archive_reply(const http_call& c, const std::vector<config_entry_ptr>& found,
                     archive_format format) {
   std::uint64_t bytes = 0;
@@ -389,15 +389,11 @@ std::optional<reply> import_configs(http_call& c) {
   if (!has_namespace(c, to))
     return refuse_transfer(no_such_namespace, "the namespace does not exist");
   c.continue_in(c.env.run_in_background);
-  auto fields = read_multipart(c.request.body,
-                               header_attribute(c.request.content_type, "boundary").value_or(""));
-  auto file = fields
-                ? std::find_if(fields->begin(), fields->end(), [](auto& x) { return x.is_file; })
-                : std::vector<form_field>::iterator();
-  if (!fields || file == fields->end())
+  auto file = uploaded_file(c);
+  if (!file)
     return refuse_transfer(unreadable_archive, "the request contains no file");
   transfer_memory memory;
-  auto read = read_config_zip(file->value, [&](std::size_t files, std::size_t bytes) {
+  auto read = read_config_zip(*file, [&](std::size_t files, std::size_t bytes) {
     memory = reserve_transfer(c, files, bytes);
   });
   if (auto* invalid = std::get_if<invalid_archive>(&read))

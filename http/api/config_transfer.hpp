@@ -4,10 +4,23 @@
 #include <vector>
 
 #include "http/api/config_call.hpp"
-#include "http/api/config_zip.hpp"
+#include "import/config_zip.hpp"
 
 /// The calls that v1 offers at its path for all configurations, and v3 at paths of their own.
 namespace nacre {
+
+/// Imports and clones hold all their contents until they are published.
+using transfer_memory = std::shared_ptr<address_budget::share>;
+
+/// Refuses the request if other transfers use the memory. Large ones share the budget of one
+/// address, so the largest ones run alone.
+transfer_memory reserve_transfer(const http_call& c, std::size_t configs, std::size_t bytes);
+
+/// Refuses values other than `true` and `false`: `preview=1` must not change anything.
+bool strict_flag(const http_call& c, const std::string& name);
+
+/// The first file of a multipart form.
+std::optional<std::string_view> uploaded_file(const http_call& c);
 
 /// An archive of the formal versions. Refuses the request if they are too large.
 reply archive_reply(const http_call& c, const std::vector<config_entry_ptr>& found,

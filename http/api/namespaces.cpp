@@ -53,19 +53,6 @@ std::string new_uuid(const std::function<std::uint32_t()>& random) {
   return text;
 }
 
-/// Returns Nacos' error text if the id or the name is not allowed.
-complaint check_namespace(std::string_view id, std::string_view name) {
-  constexpr std::size_t id_max = 128;
-  if (id.size() > id_max)
-    return "too long namespaceId, over 128";
-  for (char x : id)
-    if (!std::isalnum(static_cast<unsigned char>(x)) && x != '_' && x != '-')
-      return "namespaceId [" + shortened(id, 64) + "] mismatch the pattern";
-  if (name.empty() || name.size() > 256 || name.find_first_of("@#$%^&*") != std::string_view::npos)
-    return "namespaceName [" + shortened(name, 64) + "] contains illegal char";
-  return std::nullopt;
-}
-
 std::optional<reply> get_namespaces_v1(http_call& c) {
   auto& store = c.context().naming.metadata;
   if (equals_ignore_case(c.optional("checkNamespaceIdExist"), "true"))
@@ -92,7 +79,7 @@ std::optional<reply> put_namespace_v1(http_call& c, std::string_view id, std::st
     return json_reply(result.ok() ? "true" : "false");
   });
   namespace_record record{std::move(new_id), std::string(name),
-                          shortened(c.optional("namespaceDesc"), 1024)};
+                          shortened(c.optional("namespaceDesc"), namespace_description_bytes_max)};
   return c.change(replicated::put_namespace{std::move(record), must_exist}, std::move(answer));
 }
 
@@ -149,7 +136,7 @@ std::optional<reply> save_namespace(http_call& c, bool must_exist) {
   if (auto complaint = check_namespace(new_id, name))
     c.refuse(result_code::illegal_namespace, *complaint);
   namespace_record record{std::move(new_id), std::string(name),
-                          shortened(c.optional("namespaceDesc"), 1024)};
+                          shortened(c.optional("namespaceDesc"), namespace_description_bytes_max)};
   return c.change(replicated::put_namespace{std::move(record), must_exist}, c.later_json("true"));
 }
 

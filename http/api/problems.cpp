@@ -7,11 +7,13 @@
 #include "actors/limit_figures.hpp"
 #include "config/open_console.hpp"
 #include "config/version.hpp"
+#include "http/api/data_folder_problems.hpp"
 #include "http/api/discovery_states.hpp"
 #include "http/api/site_problems.hpp"
 #include "http/api/store_problems.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/server_status.hpp"
+#include "protocol/access/password.hpp"
 
 namespace nacre {
 
@@ -60,11 +62,13 @@ public:
     check_draining();
     add_store_problems(all_, node_, self_);
     check_disk();
+    std::ranges::move(data_folder_problems(node_, self_), std::back_inserter(all_));
     if (node_.cluster)
       check_members(*node_.cluster);
     check_time();
     check_hidden_instances();
     check_administrator();
+    check_published_passwords();
     if (has_open_console(node_.options))
       warning("console-open", self_, std::string(open_console_text),
               std::string(open_console_remedy));
@@ -98,7 +102,10 @@ private:
             "wait if it has just started, otherwise see its log");
     else if (auto lack = why_no_configs(node_); lack != obstacle::none)
       error("configs-unavailable", self_, "it serves no configurations: " + describe(lack, node_),
-            "it catches up when it reaches a Raft leader, and can write to its disk");
+            lack == obstacle::importing
+              ? "wait, or start a majority of the nodes with the files of the import, and see "
+                "their logs"
+              : "it catches up when it reaches a Raft leader, and can write to its disk");
     else if (status.overridden && !status.up())
       warning("status-overridden", self_,
               "an operator has set the status " + std::string(status.name),
@@ -217,6 +224,27 @@ private:
                     is_locked ? "authentication is on, but there is no user, so nobody can log in"
                               : "authentication is on, but there is no local administrator",
                     "run nacre password nacos on a node, or open the console"});
+  }
+
+  /// Only administrators learn which users these are.
+  void check_published_passwords() {
+    constexpr std::size_t named_max = 5;
+    auto checked = node_.access.checked_hashes.get();
+    std::string names;
+    std::size_t count = 0;
+    for (auto& [name, user] : node_.access.table.now().view.state().users) {
+      auto known = checked.find(user.password_hash);
+      bool is_published =
+        is_published_hash(user.password_hash) || (known != checked.end() && known->second);
+      if (is_published && ++count <= named_max)
+        names += (names.empty() ? ": " : ", ") + name;
+    }
+    if (count > 0)
+      warning("password-published", "",
+              (count == 1 ? "1 user has" : std::to_string(count) + " users have")
+                + std::string(" the password from Nacos' examples, which everybody knows")
+                + (call_.caller && call_.caller->is_admin ? names : ""),
+              "change it with nacre password USER, and in the applications that log in with it");
   }
 
   void check_withheld_pushes() {

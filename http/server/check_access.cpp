@@ -1,5 +1,6 @@
 #include "http/server/check_access.hpp"
 
+#include "actors/access/first_admin.hpp"
 #include "actors/access/log_refusal.hpp"
 #include "actors/distro/readiness.hpp"
 #include "config/base64.hpp"
@@ -108,7 +109,8 @@ bool is_protected(const http_call& c, const api_call& row) {
 }
 
 bool knows_users(const node_context& node) {
-  return node.store.is_shown && why_no_configs(node) != obstacle::store_incomplete;
+  return node.store.is_shown && why_no_configs(node) != obstacle::store_incomplete
+         && !node.store.awaits_import() && !awaits_first_admin(node);
 }
 
 credentials login_of(http_call& c, const api_call& found) {

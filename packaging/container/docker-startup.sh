@@ -117,5 +117,8 @@ find_properties
 choose_mode
 choose_console_port
 [[ ! -w logs ]] || set_default nacre.log.file NACRE_LOG_FILE logs/nacre.log
+set_default nacre.container-layer NACRE_CONTAINER_LAYER /home
+# The images of databases run the files in this folder, so projects already mount their SQL there.
+[[ ! -d /docker-entrypoint-initdb.d ]] || set_default nacre.import.initial NACRE_IMPORT_INITIAL /docker-entrypoint-initdb.d
 count_pods
 exec nacre "${arguments[@]}"

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocol/access/outside_user.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -13,6 +14,10 @@ bool access_state::has_role(std::string_view user, std::string_view role) const 
 
 bool access_state::role_exists(std::string_view role) const {
   return std::any_of(roles.begin(), roles.end(), [&](auto& x) { return has_role(x.first, role); });
+}
+
+bool access_state::has_several_admins() const {
+  return std::ranges::count_if(roles, [&](auto& x) { return has_role(x.first, admin_role); }) > 1;
 }
 
 namespace access {
@@ -62,7 +67,7 @@ complaint run(access_state& state, const change_password& x, std::int64_t at_ms)
 }
 
 complaint run(access_state& state, const remove_user& x, std::int64_t) {
-  if (state.has_role(x.name, admin_role))
+  if (state.has_role(x.name, admin_role) && !state.has_several_admins())
     return "cannot delete admin: " + x.name;
   state.users.erase(x.name);
   state.roles.erase(x.name);
@@ -80,6 +85,14 @@ complaint run(access_state& state, const add_role& x, std::int64_t) {
   if (roles.size() >= roles_per_user_max)
     return too_many("roles per user", roles_per_user_max);
   roles.push_back(x.role);
+  return std::nullopt;
+}
+
+complaint run(access_state& state, const add_admin& x, std::int64_t) {
+  if (!state.users.contains(x.user))
+    return "user '" + x.user + "' not found!";
+  if (!state.has_role(x.user, admin_role))
+    state.roles[x.user].emplace_back(admin_role);
   return std::nullopt;
 }
 
@@ -140,6 +153,17 @@ complaint run(access_state& state, const link_account& x, std::int64_t) {
 }
 
 } // namespace
+
+std::optional<std::string> check_name(std::string_view name) {
+  const std::size_t chars_max = has_outside_prefix(name) ? 200 : 50;
+  if (is_blank(name))
+    return "is blank";
+  if (utf16_length(name) > chars_max)
+    return "has more than " + std::to_string(chars_max) + " characters";
+  if (std::any_of(name.begin(), name.end(), [](unsigned char x) { return x < ' ' || x == 0x7F; }))
+    return "contains a control character";
+  return std::nullopt;
+}
 
 std::optional<std::string> apply(access_state& state, const change& x, std::int64_t at_ms) {
   return std::visit([&](auto& what) { return run(state, what, at_ms); }, x);

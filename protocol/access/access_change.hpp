@@ -28,7 +28,7 @@ struct change_password {
   auto fields() { return std::tie(name, password_hash); }
 };
 
-/// Removes a user and their roles.
+/// Removes a user and their roles, unless they are the only administrator.
 struct remove_user {
   std::string name;
 
@@ -80,9 +80,20 @@ struct link_account {
   auto fields() { return std::tie(name, account); }
 };
 
+/// Gives a user the administrator's role. Only imports do this, as Nacos has no call for it.
+struct add_admin {
+  std::string user;
+
+  auto fields() { return std::tie(user); }
+};
+
 /// The index is part of the format on the disk, so add new changes at the end.
-using change = std::variant<create_user, change_password, remove_user, add_role, remove_role,
-                            add_permission, remove_permission, create_token_key, link_account>;
+using change =
+  std::variant<create_user, change_password, remove_user, add_role, remove_role, add_permission,
+               remove_permission, create_token_key, link_account, add_admin>;
+
+/// Checks the name of a new user or role. @returns a complaint such as `is blank`
+std::optional<std::string> check_name(std::string_view name);
 
 /// Applies `x`, or changes nothing and returns Nacos' error text.
 /// @param at_ms when the change was requested, in milliseconds since 1970

@@ -52,6 +52,7 @@ struct access_state {
   bool has_role(std::string_view user, std::string_view role) const;
   bool role_exists(std::string_view role) const;
   bool has_admin() const { return role_exists(admin_role); }
+  bool has_several_admins() const;
 };
 
 } // namespace nacre

@@ -1,5 +1,7 @@
 #include "protocol/access/password.hpp"
 
+#include <algorithm>
+#include <cctype>
 #include <memory>
 #include <stdexcept>
 
@@ -47,6 +49,18 @@ bool matches_password(std::string_view password, std::string_view hash) {
   auto expected = is_possible ? std::string(hash) : nobodys_hash;
   auto found = bcrypt(std::string(password.substr(0, password_bytes_max)), expected);
   return is_possible && same_secret(found, expected);
+}
+
+bool is_password_hash(std::string_view text) {
+  constexpr std::size_t hash_bytes = 60, cost_at = 4, salt_at = 7;
+  constexpr int cost_min = 4, cost_max = 14;
+  if (text.size() != hash_bytes || text[salt_at - 1] != '$'
+      || !(text.starts_with("$2a$") || text.starts_with("$2b$") || text.starts_with("$2y$")))
+    return false;
+  auto its_cost = parse_int32(text.substr(cost_at, 2)).value_or(0);
+  auto is_digit = [](unsigned char x) { return std::isalnum(x) != 0 || x == '.' || x == '/'; };
+  return its_cost >= cost_min && its_cost <= cost_max
+         && std::ranges::all_of(text.substr(salt_at), is_digit);
 }
 
 std::string login_digest(std::string_view user, std::string_view password, std::string_view key) {

@@ -17,6 +17,15 @@ std::string hash_password(std::string_view password);
 ///             that nobody can find out which users exist
 bool matches_password(std::string_view password, std::string_view hash);
 
+/// Whether a text from outside is a bcrypt hash that takes no unusual time to check.
+bool is_password_hash(std::string_view text);
+
+/// The password in Nacos' examples and schema files.
+inline constexpr std::string_view published_password = "nacos";
+
+/// Whether this is the hash of `published_password` in Nacos' schema files. Takes no time.
+inline bool is_published_hash(std::string_view hash) { return hash.starts_with("$2a$10$EuWPZHzz"); }
+
 /// A hash of user and password that is fast to compute, but useless without `key`.
 std::string login_digest(std::string_view user, std::string_view password, std::string_view key);
 

@@ -70,6 +70,18 @@ std::string normal_namespace(std::string_view text) {
   return std::string(is_public ? default_namespace : text);
 }
 
+complaint check_namespace(std::string_view id, std::string_view name) {
+  constexpr std::size_t id_max = 128;
+  if (id.size() > id_max)
+    return "too long namespaceId, over 128";
+  for (char x : id)
+    if (!std::isalnum(static_cast<unsigned char>(x)) && x != '_' && x != '-')
+      return "namespaceId [" + shortened(id, 64) + "] mismatch the pattern";
+  if (name.empty() || name.size() > 256 || name.find_first_of("@#$%^&*") != std::string_view::npos)
+    return "namespaceName [" + shortened(name, 64) + "] contains illegal char";
+  return std::nullopt;
+}
+
 complaint check_config_names(std::string_view namespace_id, std::string_view group,
                              std::string_view data_id, const param_check& checks) {
   if (auto complaint = checks.names({.namespace_id = namespace_id}))

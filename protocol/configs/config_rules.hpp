@@ -12,6 +12,12 @@ namespace nacre {
 /// Clients write the public namespace as an empty text, `public` or `null`.
 std::string normal_namespace(std::string_view text);
 
+/// Returns Nacos' error text if a new namespace can't have this id or name.
+complaint check_namespace(std::string_view id, std::string_view name);
+
+/// Longer descriptions are cut off.
+inline constexpr std::size_t namespace_description_bytes_max = 1024;
+
 /// The longest name of an author that is stored.
 inline constexpr std::size_t author_bytes_max = 128;
 

@@ -41,9 +41,11 @@ enum class wire_level : std::uint32_t {
   node_conditions = 14,
   /// Mirrors of whole namespaces, finished bridges, and the users that a bridge has copied.
   moves = 15,
+  /// The import at the first start, and further administrators.
+  imports = 16,
 };
 
 /// The level of this release.
-inline constexpr wire_level node_level = wire_level::moves;
+inline constexpr wire_level node_level = wire_level::imports;
 
 } // namespace nacre

@@ -6,6 +6,7 @@
 #include <string>
 #include <variant>
 
+#include "protocol/import/first_import.hpp"
 #include "protocol/model/switch_domain.hpp"
 #include "protocol/wire/replicated_command.hpp"
 
@@ -80,9 +81,14 @@ struct mirrors_changed {
   std::shared_ptr<const mirror_state> now;
 };
 
-using change = std::variant<overrides_changed, metadata_changed, service_removed, instance_put,
-                            instance_removed, namespace_put, namespace_removed, switches_changed,
-                            access_changed, configs::effect, configs::capacity_effect,
-                            bridges_changed, reviews_changed, sites_changed, mirrors_changed>;
+struct import_changed {
+  first_import now;
+};
+
+using change =
+  std::variant<overrides_changed, metadata_changed, service_removed, instance_put, instance_removed,
+               namespace_put, namespace_removed, switches_changed, access_changed, configs::effect,
+               configs::capacity_effect, bridges_changed, reviews_changed, sites_changed,
+               mirrors_changed, import_changed>;
 
 } // namespace nacre::replicated

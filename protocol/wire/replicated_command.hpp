@@ -281,6 +281,39 @@ struct copy_configs {
   auto fields() { return std::tie(group, counter, configs, home_change); }
 };
 
+/// Records that a new group imports its first data, or lets another run take over. Has no effect
+/// once the import is done.
+struct begin_import {
+  static constexpr needed_level needs{
+    wire_level::imports, "this needs all members to have this release; update all nodes first"};
+  /// See `first_import::run`. 0 keeps the present one.
+  std::uint64_t run = 0;
+
+  auto fields() { return std::tie(run); }
+};
+
+/// A part of the first import. Fails with `ec::config_conflict` unless `run` is the present one.
+struct import_config {
+  static constexpr needed_level needs = begin_import::needs;
+  std::uint64_t run = 0;
+  proposal what;
+
+  auto fields() { return std::tie(run, what); }
+};
+
+/// Ends the first import, under the same condition. Adds its namespaces and users in the same step,
+/// so that an interrupted run leaves none behind.
+struct finish_import {
+  static constexpr needed_level needs = begin_import::needs;
+  std::uint64_t run = 0;
+  std::vector<namespace_record> namespaces{};
+  std::vector<access::change> accounts{};
+  /// See `first_import::skipped`.
+  std::vector<config_key> skipped{};
+
+  auto fields() { return std::tie(run, namespaces, accounts, skipped); }
+};
+
 /// The group of the services that releases create for their addresses.
 inline constexpr std::string_view release_services_group = "mcp-endpoints";
 
@@ -296,7 +329,8 @@ using command =
   std::variant<put_overrides, expire_overrides, create_service, update_service, put_cluster,
                remove_service, put_instance, remove_instance, put_namespace, remove_namespace,
                set_switch, set_health, change_access, change_config, put_limited_overrides,
-               change_bridge, change_review, change_release, change_sites, copy_configs>;
+               change_bridge, change_review, change_release, change_sites, copy_configs,
+               begin_import, import_config, finish_import>;
 
 /// Release 0.1.0 understands the commands that have no `needs`.
 inline needed_level needs_of(const command& x) {
@@ -309,6 +343,8 @@ inline needed_level needs_of(const command& x) {
       || (review && std::holds_alternative<reviews::submit_with_account>(review->what)))
     return {wire_level::accounts,
             "an older node in the cluster can't store accounts; update all nodes first"};
+  if (users && std::holds_alternative<access::add_admin>(users->what))
+    return begin_import::needs;
   if (auto* bridge = std::get_if<change_bridge>(&x);
       bridge && bridges::changes_progress(bridge->what))
     return {wire_level::moves,

@@ -28,9 +28,9 @@ struct loaded_in_folder : in_folder {
 
 TEST_CASE_FIXTURE(loaded_in_folder,
                   "a warning says how configurations get here from the database of Nacos") {
-  auto text = warning("spring.datasource.platform=mysql\nserver.port=18848");
+  auto text = warning("spring.datasource.platform=mysql");
   CHECK(text.find("in MySQL, which nacre doesn't read") != text.npos);
-  CHECK(text.find("'localhost:18848/nacos/v1/cs/configs?import=true&namespace='") != text.npos);
+  CHECK(text.find("nacre import FILE") != text.npos);
   CHECK(warning("spring.sql.init.platform=postgresql").find("a database") != text.npos);
   CHECK(!warning("", {{"SPRING_DATASOURCE_PLATFORM", "mysql"}}).empty());
 }

@@ -23,6 +23,10 @@ namespace {
 const std::map<std::string, std::string> texts = {
   {"nacre.mode", "cluster"},
   {"nacre.data-dir", "/var/lib/nacre"},
+  {"nacre.container-layer", "/home"},
+  {"nacre.import.initial", "/init/nacos.sql"},
+  {"nacre.auth.admin-password", "secret"},
+  {"nacre.auth.admin-password-file", "/run/secrets/admin"},
   {"nacos.server.ip", "fe80::1%eth0"},
   {"nacos.member.list", "10.0.0.1:8848,node-2,[::1]:8850?raft_port=8807"},
   {"nacre.log.level", "warn,store=debug,api=error"},

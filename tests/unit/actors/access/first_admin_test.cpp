@@ -57,7 +57,7 @@ struct fixture {
 TEST_CASE("the code is in a file for the owner until there is an administrator") {
   fixture x;
   captured_log log;
-  first_admin_file file(x.node, x.file);
+  first_admin file(x.node, x.file);
   CHECK_FALSE(first_admin_code_matches(*x.node, ""));
   file.update();
   auto code = x.code();
@@ -80,7 +80,7 @@ TEST_CASE("the code is in a file for the owner until there is an administrator")
 TEST_CASE("there is no code before the node knows the users") {
   fixture x;
   x.node->store.is_shown = false;
-  first_admin_file file(x.node, x.file);
+  first_admin file(x.node, x.file);
   file.update();
   CHECK_FALSE(fs::exists(x.file));
   CHECK_FALSE(file.is_settled()); // so the node is not ready
@@ -93,7 +93,7 @@ TEST_CASE("there is no code before the node knows the users") {
 TEST_CASE("without authentication, the file of an earlier run is removed") {
   fixture x(false);
   std::ofstream(x.file) << "old\n";
-  first_admin_file(x.node, x.file).update();
+  first_admin(x.node, x.file).update();
   CHECK_FALSE(fs::exists(x.file));
   CHECK_FALSE(first_admin_code_matches(*x.node, "old"));
 }
@@ -110,7 +110,7 @@ TEST_CASE("the local credential is a code too, also without authentication") {
 TEST_CASE("a file that can't be written is reported once") {
   fixture x;
   captured_log log;
-  first_admin_file file(x.node, x.folder.path / "missing" / "first-admin-code");
+  first_admin file(x.node, x.folder.path / "missing" / "first-admin-code");
   file.update();
   file.update();
   CHECK(log.count("first-admin-code-failed") == 1);

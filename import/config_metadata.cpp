@@ -1,4 +1,4 @@
-#include "http/api/config_metadata.hpp"
+#include "import/config_metadata.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "http/api/config_zip.hpp"
+#include "import/config_zip.hpp"
 #include "protocol/model/naming_rules.hpp"
 
 /// The metadata files in archives of configurations. Pure, any thread.

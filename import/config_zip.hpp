@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "protocol/configs/config_entry.hpp"
+#include "protocol/model/naming_rules.hpp"
 
 /// The archives in which consoles export and import configurations. Pure, any thread.
 namespace nacre {
@@ -16,6 +17,11 @@ namespace nacre {
 /// Limits of one archive, and of one clone.
 inline constexpr std::size_t archive_files_max = 100'000;
 inline constexpr std::size_t archive_bytes_max = 256 * 1024 * 1024;
+inline constexpr std::size_t packed_file_bytes_max = 64 * 1024 * 1024;
+
+/// The files with the details of configurations.
+inline constexpr std::string_view meta_v1 = ".meta.yml";
+inline constexpr std::string_view meta_v2 = ".metadata.yml";
 
 struct archived_config {
   std::string group;
@@ -63,5 +69,25 @@ struct invalid_archive {
 std::variant<config_archive_contents, invalid_archive>
 read_config_zip(std::string_view bytes,
                 const std::function<void(std::size_t files, std::size_t bytes)>& reserve = {});
+
+// --- the two steps of `read_config_zip` ---
+
+/// A file in an archive or a folder, with `/` between the parts of its path.
+struct packed_file {
+  std::string path;
+  std::string content;
+};
+
+/// @returns why the archive can't be read
+complaint
+read_zip_files(std::string_view bytes, std::vector<packed_file>& files,
+               std::vector<ignored_file>& ignored,
+               const std::function<void(std::size_t files, std::size_t bytes)>& reserve = {});
+
+std::variant<config_archive_contents, invalid_archive>
+read_export(std::vector<packed_file> files, std::vector<ignored_file> ignored);
+
+/// Whether editors, version control or Windows probably added the file.
+bool is_hidden_path(std::string_view path);
 
 } // namespace nacre

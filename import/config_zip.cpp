@@ -1,4 +1,4 @@
-#include "http/api/config_zip.hpp"
+#include "import/config_zip.hpp"
 
 #include <algorithm>
 #include <memory>
@@ -6,14 +6,12 @@
 
 #include <zip.h>
 
-#include "http/api/config_metadata.hpp"
+#include "import/config_metadata.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
 
 namespace {
-
-constexpr std::size_t packed_file_bytes_max = 64 * 1024 * 1024;
 
 /// The names, comments and attributes of all files.
 constexpr std::size_t directory_bytes_max = 12 * 1024 * 1024;
@@ -24,9 +22,6 @@ std::size_t unpacked_bytes_max(std::size_t packed_bytes) {
   constexpr std::size_t any_export_bytes = 72 * 1024 * 1024, ratio_max = 32;
   return std::min(any_export_bytes + packed_bytes * ratio_max, archive_bytes_max);
 }
-
-constexpr std::string_view meta_v1 = ".meta.yml";
-constexpr std::string_view meta_v2 = ".metadata.yml";
 
 struct discard_archive {
   void operator()(zip_t* x) const { zip_discard(x); }
@@ -64,12 +59,6 @@ void add_entry(zip_t* archive, const std::string& name, std::string_view bytes) 
 }
 
 // --- reading ---
-
-/// A file in an archive, with `/` between the parts of its path.
-struct packed_file {
-  std::string path;
-  std::string content;
-};
 
 /// libzip builds the whole directory before it reports any size, once for each end record that it
 /// finds. So this counts all records that could belong to a directory.
@@ -131,18 +120,11 @@ bool is_skipped(std::string_view path) {
          || file.starts_with("._");
 }
 
-/// Whether editors, version control or Windows probably added the file.
-bool is_hidden(std::string_view path) {
-  auto parts = split(path, '/');
-  return path.ends_with("/Thumbs.db") || path.ends_with("/desktop.ini")
-         || std::any_of(parts.begin(), parts.end(), [](auto x) { return x.starts_with('.'); });
-}
-
 /// The folders that contain all groups, if the archive was packed too high. Ends with `/`.
 std::string outer_folders(const std::vector<packed_file>& files) {
   std::optional<std::string_view> common;
   for (auto& x : files) {
-    if (is_hidden(x.path))
+    if (is_hidden_path(x.path))
       continue;
     std::string_view path = x.path;
     auto group = path.substr(0, path.rfind('/') + 1);
@@ -159,10 +141,17 @@ std::string outer_folders(const std::vector<packed_file>& files) {
   return std::string(common.value_or(""));
 }
 
-/// @returns why the archive can't be read
-complaint read_files(std::string_view bytes, std::vector<packed_file>& files,
-                     std::vector<ignored_file>& ignored,
-                     const std::function<void(std::size_t, std::size_t)>& reserve) {
+} // namespace
+
+bool is_hidden_path(std::string_view path) {
+  auto parts = split(path, '/');
+  return path.ends_with("/Thumbs.db") || path.ends_with("/desktop.ini")
+         || std::any_of(parts.begin(), parts.end(), [](auto x) { return x.starts_with('.'); });
+}
+
+complaint read_zip_files(std::string_view bytes, std::vector<packed_file>& files,
+                         std::vector<ignored_file>& ignored,
+                         const std::function<void(std::size_t, std::size_t)>& reserve) {
   if (auto why = check_directory(bytes))
     return why;
   auto source = open_source(bytes);
@@ -210,8 +199,6 @@ complaint read_files(std::string_view bytes, std::vector<packed_file>& files,
   return std::nullopt;
 }
 
-} // namespace
-
 std::string write_config_zip(const std::vector<archived_config>& all, archive_format format) {
   auto meta = format == archive_format::v1 ? write_metadata_v1(all) : write_metadata_v2(all);
   if (all.empty() && meta.empty()) // libzip writes nothing without an entry
@@ -240,10 +227,16 @@ std::string write_config_zip(const std::vector<archived_config>& all, archive_fo
 std::variant<config_archive_contents, invalid_archive>
 read_config_zip(std::string_view bytes,
                 const std::function<void(std::size_t, std::size_t)>& reserve) {
-  config_archive_contents result;
   std::vector<packed_file> files;
-  if (auto why = read_files(bytes, files, result.ignored, reserve))
+  std::vector<ignored_file> ignored;
+  if (auto why = read_zip_files(bytes, files, ignored, reserve))
     return invalid_archive{false, std::move(*why)};
+  return read_export(std::move(files), std::move(ignored));
+}
+
+std::variant<config_archive_contents, invalid_archive>
+read_export(std::vector<packed_file> files, std::vector<ignored_file> ignored) {
+  config_archive_contents result{.configs = {}, .ignored = std::move(ignored)};
   std::optional<std::string> old_metadata, new_metadata;
   auto outer = outer_folders(files);
   for (auto& [path, content] : files) {
@@ -264,7 +257,7 @@ read_config_zip(std::string_view bytes,
   if (result.are_listed)
     return result;
   std::erase_if(result.configs, [&](auto& x) {
-    if (!is_hidden(x.path()))
+    if (!is_hidden_path(x.path()))
       return false;
     result.ignored.push_back({x.path(), "it is hidden, and no .metadata.yml lists it"});
     return true;

@@ -1,0 +1,141 @@
+#include "actors/import/import_plan.hpp"
+
+#include <algorithm>
+
+#include "actors/changes/change_rules.hpp"
+#include "actors/import/user_plan.hpp"
+#include "protocol/access/crypto.hpp"
+#include "protocol/configs/config_rules.hpp"
+#include "protocol/configs/make_publish.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+using step_action = import_step::action;
+
+constexpr auto only_with_overwrite = "it exists and differs";
+
+void refuse_step(import_step& step, std::string why) {
+  step.what = step_action::refuse;
+  step.reason = std::move(why);
+}
+
+class import_planner {
+public:
+  import_planner(node_context& node, const import_terms& terms) : node_(node), terms_(terms) {}
+
+  import_step plan(namespace_record x) const {
+    import_step step{"namespace", x.id};
+    auto known = node_.naming.metadata.find_namespace(x.id);
+    if (known && x.name.empty())
+      return step;
+    x.name = x.name.empty() ? x.id : x.name;
+    x.description = shortened(x.description, namespace_description_bytes_max);
+    if (known && known->name == x.name && known->description == x.description)
+      return step;
+    if (known && !terms_.overwrites)
+      return {step.kind, step.name, {}, step_action::skip, only_with_overwrite};
+    if (!terms_.may_add_namespaces)
+      refuse_step(step, "only an administrator can import namespaces");
+    else if (auto why = check_namespace(x.id, x.name))
+      refuse_step(step, std::move(*why));
+    else
+      add_change(step, known.has_value(),
+                 replicated::put_namespace{std::move(x), known.has_value()});
+    return step;
+  }
+
+  import_step plan(const config_key& key, imported_config x) const {
+    import_step step{.kind = "configuration",
+                     .name = key.group + "@@" + key.data_id,
+                     .of = key.namespace_id,
+                     .key = key};
+    if (!terms_.may_write(key))
+      x.problem = "you have no permission to write it";
+    if (!x.problem.empty()) {
+      refuse_step(step, std::move(x.problem));
+      return step;
+    }
+    auto entry = node_.configs.table.find(key);
+    auto known = entry ? entry->formal : config_version();
+    step.replaced_md5 = known.md5;
+    bool has_same_content = known && known.md5 == hex_md5(x.content);
+    if (has_same_content && x.encrypted_key.empty()) // archives of Nacos lack the key
+      x.encrypted_key = known.encrypted_key;
+    choose_type(x.details, key, known);
+    if (has_same_content && x.encrypted_key == known.encrypted_key && has_details(known, x.details))
+      return step;
+    if (known && !terms_.overwrites) {
+      step.what = step_action::skip;
+      step.reason = has_same_content ? "it exists with other details" : only_with_overwrite;
+      return step;
+    }
+    add_publish(step, std::move(x));
+    return step;
+  }
+
+private:
+  /// A file without a known type keeps the present one, or gets that of its extension.
+  static void choose_type(config_details& details, const config_key& key,
+                          const config_version& known) {
+    auto given = details["type"];
+    auto type = type_by_name('.' + given);
+    if (type == "text" && !equals_ignore_case(given, "text"))
+      type = known ? std::string(known.type()) : type_by_name(key.data_id);
+    details["type"] = std::move(type);
+  }
+
+  static bool has_details(const config_version& known, const config_details& details) {
+    return std::ranges::all_of(details, [&](auto& x) {
+      return x.second == (x.first == "type" ? known.type() : known.detail(x.first));
+    });
+  }
+
+  void add_publish(import_step& step, imported_config x) const {
+    auto made = configs::make_publish({.key = step.key,
+                                       .content = std::move(x.content),
+                                       .expected_md5 = step.replaced_md5,
+                                       .encrypted_key = std::move(x.encrypted_key),
+                                       .details = std::move(x.details),
+                                       .user = terms_.user,
+                                       .ip = terms_.ip},
+                                      node_.checks);
+    if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
+      return refuse_step(step, std::move(rejected->detail));
+    auto& publish = std::get<configs::publish>(made);
+    bool replaces = !step.replaced_md5.empty();
+    if (!replaces)
+      publish.only_if = configs::publish::condition::is_new;
+    add_change(step, replaces, replicated::change_config{std::move(publish)});
+  }
+
+  void add_change(import_step& step, bool replaces, replicated::command what) const {
+    propose x{std::move(what), terms_.by, nullptr};
+    if (auto checked = check_change(node_, x); !checked.ok())
+      return refuse_step(step, std::move(checked.text));
+    step.what = replaces ? step_action::replace : step_action::add;
+    step.changes.push_back(std::move(x.what));
+  }
+
+  node_context& node_;
+  const import_terms& terms_;
+};
+
+} // namespace
+
+std::vector<import_step> plan_import(node_context& node, import_set set,
+                                     const import_terms& terms) {
+  import_planner planner(node, terms);
+  std::vector<import_step> all;
+  all.reserve(set.namespaces.size() + set.configs.size());
+  for (auto& [id, record] : set.namespaces)
+    all.push_back(planner.plan(std::move(record)));
+  for (auto& [key, config] : set.configs)
+    all.push_back(planner.plan(key, std::move(config)));
+  add_user_steps(all, node, set, terms.may_add_users);
+  return all;
+}
+
+} // namespace nacre

@@ -1,0 +1,58 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "actors/node_context.hpp"
+#include "protocol/import/import_set.hpp"
+
+/// Compares an import with the data of this node, and checks it like single requests. Any thread.
+namespace nacre {
+
+struct import_terms {
+  /// Replace configurations and namespaces that differ.
+  bool overwrites = false;
+  bool may_add_namespaces = true;
+  bool may_add_users = true;
+  std::function<bool(const config_key&)> may_write = [](const config_key&) { return true; };
+  /// The author, their address, and both as in `propose`.
+  std::string user{};
+  std::string ip{};
+  std::string by{};
+};
+
+struct import_step {
+  enum class action : std::uint8_t {
+    add,
+    replace,
+    /// The node has the same.
+    keep,
+    /// The node has something else, which stays.
+    skip,
+    refuse,
+  };
+
+  /// `namespace`, `configuration`, `user`, `role` or `permission`.
+  std::string_view kind;
+  std::string name;
+  /// The namespace of a configuration, the user of a role, or the role of a permission.
+  std::string of{};
+  action what = action::keep;
+  /// For `skip` and `refuse`, or a warning.
+  std::string reason{};
+  /// For `add` and `replace`, in the order in which they are needed.
+  std::vector<replicated::command> changes{};
+  /// For configurations.
+  config_key key{};
+  /// The md5 of the version that the node has.
+  std::string replaced_md5{};
+};
+
+/// In the order in which the changes must be proposed. Each publish only replaces the version that
+/// exists now.
+std::vector<import_step> plan_import(node_context& node, import_set set, const import_terms& terms);
+
+} // namespace nacre

@@ -1,0 +1,91 @@
+#include "app/first_start.hpp"
+
+#include "actors/store/durable_files.hpp"
+#include "config/secret_file.hpp"
+#include "config/visible_text.hpp"
+#include "import/import_paths.hpp"
+#include "import/nacos_folder.hpp"
+#include "import/read_path.hpp"
+#include "logging/logs.hpp"
+#include "protocol/access/password.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// Applications would not find the files in a new namespace that has the name of another as its id.
+void refuse_names_as_ids(const import_set& set) {
+  for (auto& [id, x] : set.namespaces)
+    if (auto other = set.namespaces.find(x.name);
+        other != set.namespaces.end() && other->second.name.empty())
+      throw import_error("-n needs the id of the namespace " + x.name + ", which is " + id);
+}
+
+/// The copies of Nacos come last: they are what applications have now, while a project's SQL file
+/// has the contents of their first day.
+import_set read_first_data(const options& opts, const std::string& admin_password) {
+  import_set set;
+  for (auto& x : read_import_paths(opts.initial_import))
+    set.merge(read_path(x.path, x.place));
+  if (is_nacos_folder(opts.data_dir)) {
+    auto copies = read_path(opts.data_dir, {});
+    for (auto& [key, copy] : copies.configs)
+      if (auto known = set.configs.find(key); known != set.configs.end()
+                                              && known->second.content != copy.content
+                                              && copy.problem.empty())
+        set.note(key.text() + " has the content of Nacos' copy, not that of nacre.import.initial");
+    set.merge(std::move(copies));
+  }
+  refuse_names_as_ids(set);
+  if (!admin_password.empty()) {
+    auto& admin = set.users[std::string(admin_name)];
+    admin.password_hash = hash_password(admin_password);
+    admin.roles.emplace(admin_role);
+  }
+  return set;
+}
+
+} // namespace
+
+first_start::first_start(node_context_ptr node, bool is_new, const std::string& admin_password)
+  : node_(std::move(node)), mark_(node_->options.data_dir / "first-import") {
+  auto& opts = node_->options;
+  node_->has_nacos_folder = is_nacos_folder(opts.data_dir);
+  bool has_sources = !read_import_paths(opts.initial_import).empty() || node_->has_nacos_folder;
+  if (is_new && has_sources) {
+    write_secret_file(mark_,
+                      "This store was created for an import. The store says whether it is done.\n");
+    sync_to_disk(mark_);
+    sync_to_disk(opts.data_dir);
+  } else if (is_new) {
+    std::filesystem::remove(mark_);
+  }
+  node_->store.expects_import = has_mark_ = std::filesystem::exists(mark_);
+  if (has_mark_ || has_sources)
+    importer_.emplace(node_,
+                      [&opts, admin_password] { return read_first_data(opts, admin_password); });
+  if (!has_mark_ && !opts.initial_import.empty())
+    logs::store.info(
+      "import-ignored: only a new cluster imports nacre.import.initial; use nacre import");
+}
+
+void first_start::update() {
+  if (has_mark_ && !node_->store.expects_import) {
+    has_mark_ = false;
+    std::error_code ignored; // the next start finds out again
+    std::filesystem::remove(mark_, ignored);
+    logs::store.info(
+      "import-ignored: this node has joined a cluster that was founded without an import");
+  }
+  try {
+    if (importer_)
+      importer_->update();
+  } catch (const import_error& failed) {
+    auto why = with_visible_characters(failed.what());
+    logs::store.error("import-failed: {}", why);
+    throw std::runtime_error("the first import has failed, and is repeated at the next start: "
+                             + why);
+  }
+}
+
+} // namespace nacre

@@ -1,0 +1,13 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "http/api/problems.hpp"
+
+namespace nacre {
+
+/// A data folder without a volume, and data of Nacos in it that this node doesn't serve.
+std::vector<problem> data_folder_problems(const node_context& node, const std::string& self);
+
+} // namespace nacre

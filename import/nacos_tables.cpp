@@ -1,0 +1,232 @@
+#include "import/nacos_tables.hpp"
+
+#include <utility>
+
+#include "config/config_error.hpp"
+#include "protocol/access/access_state.hpp"
+#include "protocol/access/outside_user.hpp"
+#include "protocol/access/password.hpp"
+#include "protocol/access/resource_pattern.hpp"
+#include "protocol/configs/config_rules.hpp"
+#include "protocol/model/service_key.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// A row with its table.
+struct nacos_row {
+  const sql_table* table;
+  sql_row* row;
+
+  /// Empty for `NULL`.
+  std::string_view operator[](std::string_view column) const {
+    auto* x = table->find(*row, column);
+    if (x && x->what == sql_value::kind::unknown)
+      refuse(column, "is an expression, which only a database can compute");
+    if (x && !is_valid_utf8(x->text))
+      refuse(column, "is not UTF-8. Save the file as UTF-8");
+    return x ? std::string_view(x->text) : std::string_view();
+  }
+
+  std::string text(std::string_view column) const { return std::string((*this)[column]); }
+
+  /// Sorts like the time. Empty if it is unknown.
+  std::string_view modified() const {
+    auto* x = table->find(*row, "gmt_modified");
+    return x ? std::string_view(x->text) : std::string_view();
+  }
+
+  [[noreturn]] void refuse(std::string_view column, std::string_view why) const {
+    throw import_error(row->line, "the value of " + std::string(column) + ' ' + std::string(why));
+  }
+};
+
+config_key key_of_row(const nacos_row& x) {
+  auto group = x["group_id"];
+  return {normal_namespace(x["tenant_id"]), std::string(group.empty() ? default_group : group),
+          x.text("data_id")};
+}
+
+/// The column of each detail.
+constexpr std::pair<const char*, const char*> detail_columns[] = {{"appName", "app_name"},
+                                                                  {"desc", "c_desc"},
+                                                                  {"use", "c_use"},
+                                                                  {"effect", "effect"},
+                                                                  {"schema", "c_schema"}};
+
+class table_reader {
+public:
+  explicit table_reader(sql_database& tables) : tables_(tables) {}
+
+  import_set run() && {
+    for (auto& [name, table] : tables_) {
+      if (table.problem)
+        throw import_error(*table.problem);
+      if (table.skipped > 0)
+        set_.note("the table " + printable(name)
+                  + " is left out (rows: " + std::to_string(table.skipped) + ')');
+    }
+    read_namespaces();
+    read_configs();
+    read_users();
+    read_roles();
+    return std::move(set_);
+  }
+
+private:
+  /// The rows that a database keeps if `key` is unique.
+  /// @param value the column in which duplicates must not differ
+  std::vector<nacos_row> rows_of(const std::string& name, const std::vector<std::string_view>& key,
+                                 std::string_view value) {
+    auto& table = tables_[name];
+    std::vector<nacos_row> all;
+    std::map<std::vector<std::string_view>, std::size_t> places;
+    for (auto& row : table.rows) {
+      nacos_row x{&table, &row};
+      std::vector<std::string_view> its_key;
+      its_key.reserve(key.size());
+      for (auto column : key)
+        its_key.push_back(x[column]);
+      auto [place, is_new] = places.try_emplace(std::move(its_key), all.size());
+      if (is_new)
+        all.push_back(x);
+      else if (auto& earlier = all[place->second]; row.as_duplicate == sql_row::duplicate::replaces)
+        earlier = x;
+      else if (row.as_duplicate == sql_row::duplicate::fails && earlier[value] != x[value])
+        throw import_error(row.line, "the row has the key of the one in line "
+                                       + std::to_string(earlier.row->line) + ", but another "
+                                       + std::string(value));
+    }
+    return all;
+  }
+
+  void read_namespaces() {
+    for (auto& x : rows_of("tenant_info", {"kp", "tenant_id"}, "tenant_name")) {
+      namespace_record record{x.text("tenant_id"), x.text("tenant_name"), x.text("tenant_desc")};
+      if (normal_namespace(record.id) == default_namespace)
+        continue;
+      if (x["kp"] != "1") {
+        set_.note("the namespace " + printable(record.id)
+                  + " is left out, as Nacos doesn't list it either");
+        continue;
+      }
+      if (check_namespace("", record.name)) {
+        set_.note("the namespace " + printable(record.id)
+                  + " has an invalid name, and gets its id as name");
+        record.name = record.id;
+      }
+      set_.namespaces[x.text("tenant_id")] = std::move(record);
+    }
+  }
+
+  /// Nacos 3 has each row of the public namespace twice, and either one can be the copy.
+  std::map<config_key, nacos_row> newest_configs() {
+    std::map<config_key, nacos_row> all;
+    for (auto& x : rows_of("config_info", {"tenant_id", "group_id", "data_id"}, "content")) {
+      auto [known, is_new] = all.try_emplace(key_of_row(x), x);
+      auto& other = known->second;
+      if (is_new)
+        continue;
+      bool differs = other["content"] != x["content"];
+      if (x.modified() >= other.modified())
+        other = x;
+      if (differs)
+        set_.note(known->first.text()
+                  + " has two rows with different contents. The newer one in line "
+                  + std::to_string(other.row->line) + " counts");
+    }
+    return all;
+  }
+
+  /// The columns are longer than the limits of a publish.
+  void set_detail(const config_key& key, config_details& details, const std::string& name,
+                  std::string value) {
+    if (auto why = check_config_details({{name, value}}))
+      set_.note("a detail of " + key.text() + " is left out: " + *why);
+    else
+      details[name] = std::move(value);
+  }
+
+  /// The column `md5` is often wrong, and Nacos doesn't use it either.
+  void read_configs() {
+    std::map<config_key, std::vector<std::string_view>> tags;
+    for (auto& x : rows_of("config_tags_relation", {"tenant_id", "group_id", "data_id", "tag_name"},
+                           "tag_name"))
+      tags[key_of_row(x)].push_back(x["tag_name"]);
+    for (auto& [key, x] : newest_configs()) {
+      if (is_blank(x["content"])) {
+        set_.note(key.text() + " is left out: it is empty");
+        continue;
+      }
+      auto& config = set_.configs[key];
+      config.encrypted_key = x["encrypted_data_key"];
+      config.details["type"] = type_by_name('.' + x.text("type"));
+      for (auto [name, column] : detail_columns)
+        set_detail(key, config.details, name, x.text(column));
+      set_detail(key, config.details, "config_tags", joined_tags(tags[key]));
+      config.content = tables_["config_info"].take(*x.row, "content");
+    }
+  }
+
+  static std::string joined_tags(const std::vector<std::string_view>& all) {
+    std::string text;
+    std::set<std::string_view> seen;
+    for (auto tag : all)
+      if (seen.insert(tag).second)
+        text.append(text.empty() ? "" : ",").append(tag);
+    return text;
+  }
+
+  /// Nacos never reads the column `enabled`.
+  void read_users() {
+    for (auto& x : rows_of("users", {"username"}, "password")) {
+      auto name = name_from_nacos(x.text("username"));
+      if (name != x["username"])
+        set_.users[name] = {};
+      else if (is_password_hash(x["password"]))
+        set_.users[name] = {x.text("password")};
+      else
+        set_.note("the user " + printable(name)
+                  + " is left out: the password is no usual bcrypt hash");
+    }
+  }
+
+  void read_roles() {
+    std::set<std::string> used;
+    for (auto& x : rows_of("roles", {"username", "role"}, "role")) {
+      auto user = set_.users.find(name_from_nacos(x.text("username")));
+      auto text =
+        "the role " + printable(x["role"]) + " of " + printable(x["username"]) + " is left out: ";
+      if (user == set_.users.end())
+        set_.note(text + "the file lacks this user");
+      else if (x["role"] == admin_role && user->second.password_hash.empty())
+        set_.note(text + "nacre.auth.ldap.admin-group names the administrators from LDAP");
+      else
+        used.insert(*user->second.roles.insert(x.text("role")).first);
+    }
+    for (auto& x : rows_of("permissions", {"role", "resource", "action"}, "role")) {
+      imported_permission one{x.text("role"), x.text("resource"), x.text("action")};
+      auto text = "the permission " + printable(one.resource) + " of " + printable(one.role)
+                  + " is left out: ";
+      if (one.role == admin_role)
+        set_.note(text + "administrators need none");
+      else if (!used.contains(one.role))
+        set_.note(text + "no user has this role");
+      else if (auto why = check_resource(one.resource))
+        set_.note(text + *why);
+      else
+        set_.permissions.insert(std::move(one));
+    }
+  }
+
+  sql_database& tables_;
+  import_set set_;
+};
+
+} // namespace
+
+import_set read_nacos_tables(sql_database& tables) { return table_reader(tables).run(); }
+
+} // namespace nacre

@@ -1,0 +1,136 @@
+#include "import/read_path.hpp"
+
+#include <algorithm>
+
+#include "import/local_files.hpp"
+#include "import/nacos_folder.hpp"
+#include "import/read_sql.hpp"
+#include "protocol/configs/config_rules.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Puts a name in front of the errors and notes of `read`.
+template <class Read>
+import_set with_name(const std::string& name, Read read) {
+  import_set set = naming_errors(name, read);
+  for (auto& text : set.notes)
+    text.insert(0, name + ": ");
+  return set;
+}
+
+bool has_extension(const fs::path& file, std::string_view extension) {
+  return equals_ignore_case(file.extension().string(), extension);
+}
+
+/// Database images also unpack files such as `dump.sql.gz`, so these must not be taken for others.
+bool is_sql_name(const fs::path& file) {
+  return has_extension(file, ".sql")
+         || (has_extension(file.stem(), ".sql")
+             && (has_extension(file, ".gz") || has_extension(file, ".xz")
+                 || has_extension(file, ".zst") || has_extension(file, ".bz2")));
+}
+
+import_set read_archive(const fs::path& file, const import_place& place) {
+  std::vector<packed_file> files;
+  std::vector<ignored_file> ignored;
+  if (auto why = read_zip_files(read_bytes(file, archive_bytes_max), files, ignored))
+    throw import_error(*why);
+  auto set = read_loose_files(std::move(files), place, true);
+  for (auto& x : ignored)
+    set.note(x.path + " is left out: " + x.why);
+  return set;
+}
+
+/// The SQL file of an application may lie next to that of Nacos.
+import_set read_sql_if_for_nacos(const fs::path& file) {
+  if (!has_extension(file, ".sql"))
+    throw import_error("it is compressed. Unpack it first");
+  auto set = read_sql(open_bytes(file), import_bytes_max);
+  if (!set)
+    set.emplace().note("it is left out: " + std::string(no_nacos_table));
+  return std::move(*set);
+}
+
+/// SQL files and archives come first, as other files are meant to replace their contents.
+import_set read_folder(const fs::path& folder, const import_place& place) {
+  auto paths = list_files(folder);
+  bool is_export = std::ranges::any_of(paths, is_export_metadata);
+  import_set set;
+  std::vector<packed_file> files;
+  std::size_t bytes = 0;
+  for (auto& path : paths) {
+    bool is_source = is_sql_name(path) || has_extension(path, ".zip");
+    bool is_nested = path.find('/') != path.npos;
+    if (!is_valid_utf8(path))
+      set.note(path + " is left out: its name is not UTF-8");
+    else if (auto why = why_no_config(path); !why.empty() && !is_export)
+      set.note(path + " is left out: " + std::string(why));
+    else if (is_source && !is_nested)
+      set.merge(with_name(path, [&] {
+        return is_sql_name(path) ? read_sql_if_for_nacos(folder / path)
+                                 : read_archive(folder / path, place);
+      }));
+    else if (is_source && !is_export)
+      set.note(path + " is left out: SQL files and archives in subfolders are not read");
+    else
+      bytes += files.emplace_back(read_file_in(folder, path)).content.size();
+    if (bytes > import_bytes_max)
+      throw import_error("its files have more than " + std::to_string(import_bytes_max) + " bytes");
+  }
+  set.merge(read_loose_files(std::move(files), place, false));
+  return set;
+}
+
+bool is_archive(const fs::path& file) {
+  std::error_code missing;
+  if (!fs::is_regular_file(file, missing)) // a pipe can only be read once
+    return false;
+  char start[2] = {};
+  open_bytes(file)(start, sizeof start);
+  return has_extension(file, ".zip") || std::string_view(start, sizeof start) == "PK";
+}
+
+import_set read_any(const fs::path& path, const import_place& place) {
+  std::error_code missing;
+  if (path != "-" && fs::is_directory(path, missing)) {
+    for (auto& data : {path, path / "data"})
+      if (is_nacos_folder(data))
+        return read_nacos_folder(data, import_bytes_max);
+    return read_folder(path, place);
+  }
+  if (path != "-" && is_archive(path))
+    return read_archive(path, place);
+  if (type_by_name(path.filename().string()) != "text")
+    return read_loose_files({{path.filename().string(), read_bytes(path, packed_file_bytes_max)}},
+                            place, false);
+  auto set = read_sql(open_bytes(path), import_bytes_max);
+  if (!set)
+    throw import_error(std::string(no_nacos_table));
+  if (!place.namespace_id.empty() || !place.group.empty())
+    set->note("its rows name their namespaces and groups, so -n and -g have no effect");
+  return std::move(*set);
+}
+
+/// Clients may use a namespace that nobody has created, but the user has asked for this one.
+void add_named_namespace(import_set& set, const import_place& place) {
+  auto id = normal_namespace(place.namespace_id);
+  if (id != default_namespace
+      && std::ranges::any_of(set.configs, [&](auto& x) { return x.first.namespace_id == id; }))
+    set.namespaces.try_emplace(id, namespace_record{id, {}, {}});
+}
+
+} // namespace
+
+import_set read_path(const fs::path& path, const import_place& place) {
+  auto set = with_name(path == "-" ? "standard input" : path.string(),
+                       [&] { return read_any(path, place); });
+  add_named_namespace(set, place);
+  return set;
+}
+
+} // namespace nacre

@@ -1,0 +1,21 @@
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "import/sql_input.hpp"
+#include "protocol/import/import_set.hpp"
+
+namespace nacre {
+
+/// Reads the rows that an SQL file has for the tables of Nacos. No database is involved. Any
+/// thread.
+/// @param bytes_max for these rows. The file can have any size
+/// @returns nothing if the file has no table of Nacos
+/// @throws import_error with the line
+std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max);
+std::optional<import_set> read_sql(std::string_view bytes, std::size_t bytes_max);
+
+inline constexpr std::string_view no_nacos_table = "it has no table of Nacos, such as config_info";
+
+} // namespace nacre
