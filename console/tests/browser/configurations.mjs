@@ -1,6 +1,6 @@
 /** Changes of configurations, from the editor to the history. */
 import assert from "node:assert/strict";
-import { ask, becomes, button, change, changes, open, test } from "./kit.mjs";
+import { ask, becomes, button, change, changes, keepPicture, open, test } from "./kit.mjs";
 import {
   gateway,
   limit,
@@ -134,6 +134,39 @@ test("configurations are exported and imported", async page => {
     await button(await previewImport(page, file, "Overwrite"), "Import").click();
   };
   await changes(page, contents(names, staging.id), importAll, wanted);
+});
+
+test("an SQL file is imported into its own namespaces", async page => {
+  const sql = `INSERT INTO config_info (data_id, group_id, content, tenant_id)
+    VALUES ('from-sql.yml', 'DEFAULT_GROUP', 'a: 1', '${staging.id}'), ('bad name', 'G', 'b', '');
+    INSERT INTO his_config_info VALUES (1);`;
+  await open(page, "configurations?ns=public", "table");
+  const importIt = async () => {
+    const file = { name: "nacos.sql", mimeType: "text/plain", buffer: Buffer.from(sql) };
+    const dialog = await previewImport(page, file, "Skip");
+    await dialog.getByText("his_config_info is left out").waitFor();
+    await keepPicture(page, "import-sql");
+    await button(dialog, "Import").click();
+    await page.getByText("1 saved, 0 skipped, 1 rejected").waitFor();
+  };
+  await changes(page, contents(["from-sql.yml"], staging.id), importIt, ["a: 1"]);
+});
+
+test("a client that names a namespace by its name is explained", async page => {
+  const namespace = { customNamespaceId: "7d1e0c52", namespaceName: "by-name" };
+  await ask("v1/console/namespaces", namespace, { method: "POST" });
+  const key = { dataId: "shop.yml", group: "DEFAULT_GROUP", tenant: "7d1e0c52" };
+  await ask("v1/cs/configs", { ...key, content: "a: 1" }, { method: "POST" });
+  const lines = { "Listening-Configs": "shop.yml\x02DEFAULT_GROUP\x02\x02by-name\x01" };
+  const headers = { "Long-Pulling-Timeout": "60000" };
+  // Its answer is no JSON.
+  const poll = ask("v1/cs/configs/listener", lines, { method: "POST", headers }).catch(() => {});
+  await open(page, "configurations?ns=7d1e0c52", "table");
+  await page.getByText("by-name is the name of a namespace").waitFor();
+  await keepPicture(page, "missing-configuration");
+  await ask("v1/cs/configs", { ...key, tenant: "by-name", content: "a" }, { method: "POST" });
+  await poll;
+  await page.getByText("by-name is the name of a namespace").waitFor({ state: "detached" });
 });
 
 test("several configurations are copied and removed", async page => {

@@ -14,6 +14,7 @@ import { useCalmRows, useFollowed, useSettled } from "../services/hooks";
 import { ConfigTable, rowName, useCounts } from "./config-table";
 import { filterOf, Filters, type Filter } from "./filters";
 import { ImportDialog } from "./import";
+import { MissingConfigs } from "./missing";
 import { keyOfRow, newName, type ConfigList as List, type ConfigRow } from "./model";
 import { mayCreateSome, mayEverywhere } from "./rights";
 import { ExportButton, Selection } from "./selection";
@@ -106,6 +107,7 @@ export function ConfigList({ place }: { place: Place }) {
           </>
         }
       />
+      {list && <MissingConfigs namespace={namespace} isEmpty={list.total === 0} />}
       {(isFiltered || !!known.answer?.total) && <Filters value={filterOf(place)} />}
       {!list && <Waiting of={known} />}
       {list && (
@@ -186,7 +188,7 @@ function Nothing({
   return (
     <p>
       {phrase(
-        "You can {0}, import an archive, or {1}.",
+        "You can {0}, import an archive or an SQL file, or {1}.",
         <a href={to("configurations", newName, { ns: namespace })}>{t("create one")}</a>,
         <a href={to("compare", "", { ns: namespace })}>{t("clone from another namespace")}</a>,
       )}

@@ -1,23 +1,15 @@
 /** The dialog of imports and clones. It shows first what they will add, overwrite and skip. */
 import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useState } from "preact/hooks";
-import type { Known } from "../../api/live";
+import { useMemo, useState } from "preact/hooks";
 import { Refusal } from "../../api/node";
-import { Choice, Name, State, type Kind } from "../../parts/basics";
+import { Choice, type Kind } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
-import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { plural, sentence, t } from "../../words/language";
+import { StepsPreview, usePreview, type Step } from "./preview";
 import type { Plan, Policy, Transfer, TransferReport } from "./transfer";
 import { lastChangeIn, undoWritten, writtenSince } from "./undo";
-
-interface Step {
-  name: string;
-  kind: Kind;
-  action: string;
-  reason?: string;
-}
 
 const pathOfFile = (x: { group: string; dataId: string }): string => `${x.group}/${x.dataId}`;
 
@@ -47,68 +39,16 @@ function stepsOf(plan: Plan): Step[] {
   ];
 }
 
-const stepsMax = 500;
-
 function PlanPreview({ plan }: { plan: Plan }) {
-  const steps = stepsOf(plan);
   const count = (action: string) => plan.planData.filter(x => x.action === action).length;
   return (
-    <div class="effect">
-      <p class="strong" role="status">
-        {sentence(
-          "{0} to add, {1} to overwrite, {2} to skip, {3} with the same content.",
-          count("add"),
-          count("replace"),
-          plan.skipCount,
-          count("keep"),
-        )}
-      </p>
-      <div class="scrolls" tabIndex={0} role="region" aria-label={t("Preview")}>
-        <Table
-          key={plan.digest}
-          label={t("Preview")}
-          rows={steps.slice(0, stepsMax)}
-          keyOf={x => `${x.action} ${x.name}`}
-          columns={[
-            { title: t("Configuration"), cell: x => <Name text={x.name} /> },
-            {
-              title: t("Action"),
-              phone: "side",
-              cell: x => (
-                <>
-                  <State kind={x.kind}>{x.action}</State> {x.reason}
-                </>
-              ),
-            },
-          ]}
-        />
-        {steps.length > stepsMax && <p>{sentence("and {0} more", steps.length - stepsMax)}</p>}
-      </div>
-    </div>
+    <StepsPreview
+      key={plan.digest}
+      heading={t("Configuration")}
+      steps={stepsOf(plan)}
+      counts={[count("add"), count("replace"), plan.skipCount, count("keep")]}
+    />
   );
-}
-
-/** The plan for exactly this transfer and policy, and a way to ask for it again. */
-function usePlan(transfer: Transfer | undefined, policy: Policy) {
-  const [attempt, setAttempt] = useState(0);
-  const [known, set] = useState<Known<Plan>>({});
-  useLayoutEffect(() => {
-    set({});
-    if (!transfer) return;
-    let isOver = false;
-    // Names may still be being typed.
-    const timer = setTimeout(() => {
-      transfer({ policy, preview: true }).then(
-        answer => isOver || set({ answer: answer as Plan }),
-        (refusal: unknown) => isOver || set({ refusal: refusal as Refusal }),
-      );
-    }, 200);
-    return () => {
-      isOver = true;
-      clearTimeout(timer);
-    };
-  }, [transfer, policy, attempt]);
-  return { ...known, again: () => setAttempt(attempt + 1) };
 }
 
 function resultOf(x: TransferReport, namespace: string): string {
@@ -147,7 +87,12 @@ export function TransferDialog({
   children: ComponentChildren;
 }) {
   const [policy, setPolicy] = useState<Policy>("SKIP");
-  const preview = usePlan(transfer, policy);
+  const preview = usePreview(
+    useMemo(
+      () => transfer && (() => transfer({ policy, preview: true }) as Promise<Plan>),
+      [transfer, policy],
+    ),
+  );
   const plan = preview.answer;
   const act = async () => {
     const since = await lastChangeIn(namespace);

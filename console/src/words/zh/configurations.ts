@@ -7,7 +7,8 @@ export const configurations: Readonly<Record<string, string>> = {
   "{0} on a gray version.": "{0}使用灰度版本。",
   "Compare namespaces": "对比命名空间",
   "New configuration": "新建配置",
-  "You can {0}, import an archive, or {1}.": "可以{0}、导入压缩包，或{1}。",
+  "You can {0}, import an archive or an SQL file, or {1}.":
+    "可以{0}、导入压缩包或 SQL 文件，或{1}。",
   "create one": "新建一个",
   "clone from another namespace": "从其他命名空间克隆",
   "Data ID": "Data ID",
@@ -29,9 +30,27 @@ export const configurations: Readonly<Record<string, string>> = {
   "Import…": "导入…",
   Import: "导入",
   "Import configurations into {0}": "导入配置到 {0}",
-  "Select a ZIP file, or drop it here": "选择 ZIP 文件，或拖放到此处",
-  "An export from nacre or Nacos, or an archive with one folder per group.":
-    "nacre 或 Nacos 的导出文件，或自行打包的压缩包（每个分组一个文件夹）。",
+  "Select a ZIP or SQL file, or drop it here": "选择 ZIP 或 SQL 文件，或拖放到此处",
+  "An export from nacre or Nacos, an archive with one folder per group, or an SQL file for Nacos.":
+    "nacre 或 Nacos 的导出文件、每个分组一个文件夹的压缩包，或 Nacos 的 SQL 文件。",
+  "Import an SQL file": "导入 SQL 文件",
+  "The file is too large for the console. Use nacre import.":
+    "文件过大，无法在控制台导入。请使用 nacre import。",
+  "role of {0}": "{0} 的角色",
+  "permission of {0}": "{0} 的权限",
+  "The import is incomplete. Import the file again. {0}: {1}":
+    "导入未完成，请再次导入该文件。{0}：{1}",
+  "Import finished: {0} saved, {1} skipped, {2} rejected.":
+    "导入完成：保存 {0} 项，跳过 {1} 项，拒绝 {2} 项。",
+  "{0} clients, such as {1}, wait for {2}, which doesn't exist":
+    "{0} 个客户端（如 {1}）正在等待不存在的配置 {2}",
+  "{0} is the name of a namespace. Applications need its ID, {1}.":
+    "{0} 是命名空间的名称。应用需要填写其 ID：{1}。",
+  "It exists in the namespace {0}, but they ask in {1}.":
+    "该配置位于命名空间 {0}，但客户端请求的是 {1}。",
+  "It exists in the group {0}, but they ask in {1}.": "该配置位于分组 {0}，但客户端请求的是 {1}。",
+  "It exists with another extension, as {0}.": "存在扩展名不同的配置 {0}。",
+  "Applications wait for configurations that don't exist": "应用正在等待不存在的配置",
   "and {0} more": "以及其他 {0} 个",
   "Clone…": "克隆…",
   "Select another namespace, or change the name.": "请选择其他命名空间或其他名称。",
