@@ -37,6 +37,7 @@ class Container:
         self.log = log
         self.user = None
         self.read_only = False
+        self.volumes = []
         self.process = None
         (self.home / "bin").mkdir(parents=True)
         shutil.copy(startup, self.home / START)
@@ -62,6 +63,7 @@ class Container:
         place.parent.mkdir(parents=True, exist_ok=True)
         if text is None:
             place.mkdir()
+            self.volumes.append(path)
         else:
             place.write_text(text)
 
@@ -74,8 +76,9 @@ class Container:
         for file in (self.folder / "etc").iterdir():
             bind(file, f"/etc/{file.name}")
         bind(self.folder / "home", "/home")
+        for path in self.volumes:
+            bind(self.home / path, f"/home/nacos/{path}")
         if self.read_only:
-            bind(self.home / "data", "/home/nacos/data")
             make_read_only("/home")
             bind(self.folder / "etc", "/tmp")
             make_read_only("/tmp")

@@ -100,6 +100,9 @@ class Example:
             # Commands know the variables of the container, but not those of the start script.
             services = container.execute(["nacre", "services"])
             check(re.search(r"^s\b", services, re.M), f"nacre services: {services}")
+            lacks_volume = "data" not in container.volumes
+            check_equal(["no-volume" in container.output(), "not a volume" in container.execute(["nacre", "status"])],
+                        [lacks_volume] * 2, "warnings of the log and the status")
             self.check_owner(container)
             container.process.send_signal(signal.SIGTERM)
         for container in self.containers:

@@ -1,4 +1,4 @@
-#include "http/api/config_zip.hpp"
+#include "import/config_zip.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "tests/kit/access.hpp"

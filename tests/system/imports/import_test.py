@@ -1,0 +1,320 @@
+"""`nacre import`, the first start of a single node, and configurations that applications miss."""
+
+import concurrent.futures
+import shutil
+import sys
+import zipfile
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.processes import PROCESSES
+from tests.harness.program import main
+from tests.system.imports.sql_files import (
+    AUTH_ON,
+    DEV,
+    HASH,
+    configs_sql,
+    content,
+    insert,
+    nacre,
+    problems,
+    scaffold,
+    write,
+)
+from tests.system.process.access import data_folder, log_in
+
+CONFIGS = "/nacos/v1/cs/configs"
+
+
+def publish(node, name, text, namespace="", group="DEFAULT_GROUP"):
+    check_equal(node.request("POST", CONFIGS, dataId=name, group=group, tenant=namespace, content=text), (200, "true"), name)
+
+
+def has(text, *parts):
+    check(all(x in text for x in parts), f"{parts} in:\n{text}")
+
+
+def log_of(node):
+    with open(node.log.name, encoding="utf-8") as log:
+        return log.read()
+
+
+def fails_to_start(node, *settings, same_data=False):
+    node.launch(same_data, settings)
+    check_equal(PROCESSES.wait(node.process, TIMEOUT_S), 1, "exit status of the node")
+    return log_of(node).splitlines()[-1]
+
+
+# --- the command ---
+
+
+def test_an_sql_file_gives_namespaces_configurations_and_users(node):
+    node.start(settings=[AUTH_ON])
+    write(node.folder, {"nacos.sql": scaffold()})
+    preview = nacre(node, "import", "nacos.sql", status=1)
+    has(preview, "DEFAULT_GROUP@@app.yml", "febs", "published", "his_config_info", "8 to add", "--yes")
+    check("$2a$" not in preview, "a hash is shown")
+    check_equal(log_in(node, "shop", "s3cret"), 403, "a login after the preview")
+    has(nacre(node, "import", "nacos.sql", "--yes"), "imported 2 configurations, 1 namespace, 1 permission, 2 roles, 2 users")
+    shop = log_in(node, "shop", "s3cret")
+    check_equal((content(node, "db", DEV, "SHOP", accessToken=shop), content(node, "app.yml", accessToken=shop)),
+                ("密码=a;b", 403), "what the application may read")
+    node.token = log_in(node, "febs", "nacos")
+    check_equal(content(node, "app.yml"), "port: 8080\r\n", "the content")
+    found = node.get("/nacos/v3/admin/cs/config", namespaceId=DEV, groupName="SHOP", dataId="db")["data"]
+    check_equal([found[x] for x in ("type", "desc", "appName", "configTags")], ["properties", "数据库", "shop", "a,b"], "details")
+    has(nacre(node, "namespaces"), DEV, "开发")
+    has(problems(node)["password-published"], "febs")
+    has(nacre(node, "import", "nacos.sql", "--yes"), "8 unchanged", "imported nothing")
+
+
+def test_only_overwrite_replaces_and_never_a_password(node):
+    node.start()
+    nacre(node, "import", "-", "--yes", stdin=scaffold().encode())
+    nacre(node, "password", "febs", "--port", node.port, "--data-dir", data_folder(node), stdin=b"better\n")
+    changed = scaffold("port: 1").encode()
+    has(nacre(node, "import", "-", "--yes", stdin=changed), "2 to skip", "--overwrite")
+    check_equal(content(node, "app.yml"), "port: 8080\r\n", "without the option")
+    has(nacre(node, "import", "-", "--yes", "--overwrite", stdin=changed), "1 to replace", "keeps its password")
+    check_equal(content(node, "app.yml"), "port: 1", "with it")
+    check("password-published" not in problems(node), "the warning stays")
+    node.stop()
+    node.start(True, [AUTH_ON])
+    check_equal([log_in(node, "febs", x) == 403 for x in ("nacos", "better")], [True, False], "refused logins")
+
+
+def test_a_file_that_cannot_be_read_changes_nothing(node):
+    node.start()
+    start = configs_sql({f"{x}.yml": "a: 1" for x in range(3000)})
+    for end in ("INSERT INTO config_info (data_id, content) VALUES ('a', 'b", "UPDATE config_info SET content = 'x' WHERE id > 3;"):
+        has(nacre(node, "import", "-", "--yes", stdin=(start + end).encode(), status=1), "line 3001")
+    has(nacre(node, "import", "-", "--yes", status=1), "no table of Nacos")
+    has(nacre(node, "import", "absent.sql", status=1), "absent.sql", "No such file")
+    check_equal(content(node, "0.yml"), 404, "the first row")
+
+
+def test_an_import_passes_the_checks_of_a_publish(node):
+    node.start(settings=["maxContent=100"])
+    sql = configs_sql({"good.yml": "a: 1", "bad name": "a: 1", "long.yml": "a" * 101})
+    has(nacre(node, "import", "-", "--yes", stdin=sql.encode(), status=10), "2 refused", "maxContent", "illegal")
+    check_equal([content(node, x) for x in ("good.yml", "long.yml")], ["a: 1", 404], "contents")
+    # Without authentication, strangers must not leave an administrator behind.
+    body = f'{{"users":[{{"name":"guest","passwordHash":"{HASH}","roles":["ROLE_ADMIN"]}}]}}'
+    has(node.request("POST", "/nacre/admin/import", {"Content-Type": "application/json"}, body)[1], "only an administrator")
+    check("guest" not in nacre(node, "users"), "the user exists")
+
+
+def test_permissions_and_reviews_apply(node):
+    node.start(settings=[AUTH_ON, "nacre.auth.admin-password=secret"])
+    node.token = log_in(node, "nacos", "secret")
+    users = insert("users", "username, password", [("ann", HASH)]) + insert("roles", "username, role", [("ann", "team")])
+    nacre(node, "import", "-", "--yes", stdin=(users + insert("permissions", "role, resource, action", [("team", ":*:*", "rw")])).encode())
+    nacre(node, "context", "add", "ann", node.address, "--user", "ann", stdin=b"s3cret\n")
+    has(nacre(node, "import", "-", "--yes", "--context", "ann", stdin=scaffold().encode(), status=10), "1 to add", "7 refused")
+    check_equal((content(node, "app.yml"), content(node, "db", DEV, "SHOP"), "shop" in nacre(node, "users")),
+                ("port: 8080\r\n", 404, False), "what ann has imported")
+    check_equal(node.request("PUT", "/nacre/admin/review", namespaceId="public")[0], 200, "a review")
+    has(nacre(node, "import", "-", "--yes", stdin=configs_sql({"new.yml": "a"}).encode(), status=10), "requires a review")
+    # Neither role gets the rights of the other.
+    other = users.replace("ann", "bob") + insert("permissions", "role, resource, action", [("team", "prod:*:*", "r")])
+    has(nacre(node, "import", "-", "--yes", stdin=other.encode(), status=10), "exists with other permissions")
+    node.token = ""
+    check_equal(content(node, "app.yml", accessToken=log_in(node, "bob", "s3cret")), 403, "what bob may read")
+
+
+def test_a_second_administrator_can_be_removed(node):
+    node.start(settings=[AUTH_ON, "nacre.auth.admin-password=secret"])
+    nacre(node, "import", "-", "--yes", stdin=scaffold().encode())
+    node.stop()
+    node.start(True, [AUTH_ON])
+    nacre(node, "users", "remove", "febs")
+    has(nacre(node, "users", "remove", "nacos", status=1), "cannot delete admin")
+
+
+def test_a_change_after_the_preview_is_not_overwritten(node):
+    node.start()
+    publish(node, "a.yml", "first")
+    body = '{"configs":[{"groupName":"DEFAULT_GROUP","dataId":"a.yml","content":"imported"}]}'
+
+    def send(**parameters):
+        return node.request("POST", "/nacre/admin/import", {"Content-Type": "application/json"}, body, overwrite="true", **parameters)
+
+    digest = send(preview="true")[1].split('"')[3]
+    publish(node, "a.yml", "second")
+    check_equal((send(digest=digest)[0], content(node, "a.yml")), (409, "second"), "the import")
+
+
+def test_an_interrupted_import_is_completed_by_the_next(node):
+    node.start()
+    contents = {f"{x}.yml": f"number: {x}\n" * 50 for x in range(5000)}
+    write(node.folder, {"all.sql": scaffold() + configs_sql(contents)})
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        first = pool.submit(nacre, node, "import", "all.sql", "--yes", status=1)
+        wait_for(lambda: content(node, "0.yml") != 404, "the import has begun")
+        node.kill()
+        has(first.result(), "run it again")
+    node.start(True)
+    has(nacre(node, "import", "all.sql", "--yes"), "0 to skip", "0 refused")
+    has(nacre(node, "import", "all.sql"), "5008 unchanged")
+
+
+def test_folders_and_archives_say_or_are_told_their_groups(node):
+    node.start()
+    flat = write(node.folder / "flat", {"a.yml": "\ufeffa: 1", "b.json": "{}".encode("utf-16"), "README.md": "x", ".git/HEAD": "x"})
+    has(nacre(node, "import", flat, "--yes", "-n", "dev"), "README.md is left out", "2 configurations, 1 namespace")
+    check_equal([content(node, x, "dev") for x in ("a.yml", "b.json")], ["a: 1", "{}"], "contents")
+    apps = write(node.folder / "apps", {"shop/shop.yml": "s", "pay/pay.yml": "p"})
+    has(nacre(node, "import", apps, "--yes", status=1), "-g GROUP", "--folders-are-groups")
+    nacre(node, "import", apps, "--yes", "-g", "G")
+    nacre(node, "import", apps, "--yes", "--folders-are-groups")
+    check_equal([content(node, "pay.yml", group=x) for x in ("G", "pay")], ["p", "p"], "groups")
+    with zipfile.ZipFile(node.folder / "export.zip", "w") as archive:
+        archive.writestr("X/x", "x=1")
+        archive.writestr(".metadata.yml", "metadata:\n- {dataId: x, group: X, type: properties}\n")
+    with zipfile.ZipFile(node.folder / "packed.zip", "w") as archive:
+        archive.writestr("nacos/blade.yaml", "b")
+    nacre(node, "import", "export.zip", "--yes", "-g", "DEFAULT_GROUP")
+    nacre(node, "import", "packed.zip", "--yes", "-g", "DEFAULT_GROUP")
+    check_equal((content(node, "x", group="X"), content(node, "blade.yaml")), ("x=1", "b"), "archives")
+    nacre(node, "namespaces", "add", DEV, "test")
+    has(nacre(node, "import", flat, "--yes", "-n", "test", status=3), DEV)
+    has(nacre(node, "configs", "publish", "x", flat, status=1), "nacre import")
+
+
+# --- the first start ---
+
+
+def test_the_first_start_imports_once(node):
+    init = write(node.folder / "init", {"nacos.sql": scaffold(), "shop.sql": "CREATE TABLE users (id int);\nINSERT INTO users VALUES (1);"})
+    later = write(node.folder / "later files", {"db": "later"})
+    settings = [AUTH_ON, f"nacre.import.initial={init}, {later} -n {DEV} -g SHOP"]
+    node.start(settings=settings)
+    node.token = log_in(node, "febs", "nacos")
+    check_equal((content(node, "app.yml"), content(node, "db", DEV, "SHOP")), ("port: 8080\r\n", "later"), "contents")
+    has(log_of(node), "shop.sql: it is left out", "import-done 2 configurations")
+    check("admin-missing" not in log_of(node), "the log asks for an administrator")
+    node.request("DELETE", CONFIGS, dataId="app.yml", group="DEFAULT_GROUP")
+    nacre(node, "backup", "copy.db", "--data-dir", data_folder(node))
+    node.kill()
+    shutil.rmtree(later)
+    node.start(True, settings)
+    check_equal(content(node, "app.yml"), 404, "after a restart")
+    node.stop()
+    node.starts += 1
+    nacre(node, "restore", "copy.db", "--data-dir", data_folder(node))
+    node.start(True, settings)
+    check_equal((content(node, "app.yml"), content(node, "db", DEV, "SHOP")), (404, "later"), "after a restore")
+
+
+def test_an_existing_empty_store_never_imports(node):
+    setting = f"nacre.import.initial={write(node.folder / 'init', {'app.yml': 'a: 1'})}"
+    node.start()
+    nacre(node, "backup", "empty.db", "--data-dir", data_folder(node))
+    node.stop()
+    node.start(True, [setting])
+    check_equal(content(node, "app.yml"), 404, "after a restart")
+    node.stop()
+    node.start(settings=[setting])
+    node.stop()
+    nacre(node, "restore", "empty.db", "--replace", "--data-dir", data_folder(node))
+    node.start(True, [setting])
+    check_equal(content(node, "app.yml"), 404, "after a restore over an import")
+
+
+def test_a_failed_first_import_is_repeated(node):
+    setting = f"nacre.import.initial={node.folder / 'nacos.sql'}"
+    has(fails_to_start(node, setting), "nacos.sql", "No such file")
+    write(node.folder, {"nacos.sql": scaffold() + "INSERT INTO users VALUES ('a'"})
+    has(fails_to_start(node, setting, same_data=True), "nacos.sql: line 12")
+    write(node.folder, {"nacos.sql": configs_sql({"a.yml": "a", "bad name": "b"})})
+    has(fails_to_start(node, setting, same_data=True), "bad name")
+    write(node.folder, {"nacos.sql": configs_sql({f"{x}.yml": "a" for x in range(500)})})
+    has(fails_to_start(node, setting, "nacre.configs.max=150", same_data=True), "nacre.configs.max")
+    write(node.folder, {"nacos.sql": scaffold()})
+    node.start(True, [setting])
+    check_equal((content(node, "app.yml"), content(node, "0.yml")), ("port: 8080\r\n", 404), "only the last file counts")
+
+
+def test_a_new_store_takes_over_the_copies_of_nacos(node):
+    copies = {"config-data/DEFAULT_GROUP/app.yml": "\ufeffchanged: true", f"tenant-config-data/{DEV}/G/b": "b",
+              "tenant-config-data/public/G/cipher-c": "c", "config-data/G/订单.yml": "d", "derby-data/log/x": "x"}
+    write(node.folder / "node-data-1", copies)
+    write(node.folder, {"nacos.sql": scaffold()})
+    node.start(settings=["nacre.import.initial=nacos.sql"])
+    check_equal([content(node, "app.yml"), content(node, "b", DEV, "G"), content(node, "cipher-c", group="G")],
+                ["\ufeffchanged: true", "b", 404], "contents")
+    has(problems(node)["nacos-data-unused"], "cipher-c", "订单.yml")
+    publish(node, "cipher-c", "c", group="G")
+    check("cipher-c" not in problems(node)["nacos-data-unused"], "the status names a published one")
+    node.stop()
+    write(node.folder / "node-data-2", {"derby-data/log/x": "x"})
+    node.start()
+    has(problems(node)["nacos-data-unused"], "no configurations")
+    has(nacre(node, "import", node.folder / "node-data-1", "--yes", status=10), "encrypted", "2 refused")
+    check("nacos-data-unused" not in problems(node), "the warning stays")
+
+
+def test_a_variable_or_a_file_gives_the_first_password(node):
+    node.start(settings=[AUTH_ON])
+    node.stop()
+    write(node.folder, {"password": "\ufeffnacos\r\n", "nacos.sql": scaffold().replace("febs", "nacos")})
+    node.start(True, [AUTH_ON, "nacre.auth.admin-password-file=password"])
+    node.token = log_in(node, "nacos", "nacos")
+    wait_for(lambda: "password-published" in problems(node), "the status warns")
+    node.stop()
+    node.token, node.environment = "", {"NACRE_AUTH_ADMIN_PASSWORD": "chosen-one"}
+    node.start(True, [AUTH_ON])
+    check_equal(log_in(node, "nacos", "chosen-one"), 403, "the variable with an existing administrator")
+    node.stop()
+    node.start(settings=[AUTH_ON, "nacre.import.initial=nacos.sql"])
+    check(isinstance(log_in(node, "nacos", "chosen-one"), str), "the variable wins over the file")
+    node.stop()
+    check("chosen-one" not in log_of(node), "the log has the password")
+    node.environment = {}
+    has(fails_to_start(node, "nacre.auth.admin-password-file=absent"), "absent")
+
+
+# --- missing configurations ---
+
+
+def test_missing_configurations_have_a_likely_cause(node):
+    node.start()
+    nacre(node, "import", "-", "--yes", stdin=scaffold().encode())
+    md5 = node.get("/nacre/admin/configs", key="app.yml")["md5"]
+    wanted = {
+        "name of a namespace": [("db", "SHOP2", "", "dev")],
+        "another group": [("db", "DEFAULT_GROUP", "", DEV)],
+        "another extension": [("app.yaml", "DEFAULT_GROUP", "", "")],
+        f"in the namespace {DEV}": [("db", "SHOP", "", "unknown")],
+        "optional": [("app", "DEFAULT_GROUP", "", ""), ("app.yml", "DEFAULT_GROUP", md5, "")],
+    }
+    nacre(node, "namespaces", "add", "dev-id", "dev")
+    publish(node, "db", "x", "dev-id", "SHOP2")
+    with concurrent.futures.ThreadPoolExecutor(len(wanted)) as pool:
+        for configs in wanted.values():
+            lines = "".join("\2".join(x) + "\1" for x in configs)
+            pool.submit(node.send_form, "POST", f"{CONFIGS}/listener", {"Long-Pulling-Timeout": "60000"}, **{"Listening-Configs": lines})
+        try:
+            rows = wait_for(lambda: len(x := nacre(node, "configs", "missing").splitlines()) == 6 and x, "all wait")
+            has("\n".join(rows), *(x for x in wanted if x != "optional"))
+            check_equal(rows[-1].split()[::4], ["app", "-"], "an optional configuration")
+            has(nacre(node, "configs", "list", "-n", "dev-id"), "warning: applications wait for SHOP2@@db in dev")
+            has(nacre(node, "configs", "clients", "app.yaml"), "missing")
+            check_equal(set(problems(node)), {"password-published"}, "problems")
+        finally:
+            node.stop()
+
+
+def test(run):
+    def play(case):
+        node = run.node()
+        case(node)
+        if node.runs():
+            node.stop()
+        run.close_logs([node.log])
+
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), play, at_a_time=2)
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_names)

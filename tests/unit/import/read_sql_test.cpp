@@ -1,0 +1,245 @@
+#include "import/read_sql.hpp"
+
+#include <doctest/doctest.h>
+
+#include <boost/locale/encoding_utf.hpp>
+
+TEST_SUITE_BEGIN("SQL files");
+
+using namespace nacre;
+using namespace std::string_literals;
+
+namespace {
+
+constexpr std::size_t bytes_max = 1024 * 1024;
+using contents = std::map<std::string, std::string>;
+
+/// Gives the reader one byte at a time, so that each token crosses the end of its buffer.
+std::optional<import_set> read(std::string_view sql) {
+  auto source = [&sql](char* buffer, std::size_t) {
+    auto count = sql.copy(buffer, 1);
+    sql.remove_prefix(count);
+    return count;
+  };
+  return read_sql(source, bytes_max);
+}
+
+contents contents_of(std::string_view sql) {
+  auto set = read(sql);
+  REQUIRE(set);
+  contents all;
+  for (auto& [key, x] : set->configs)
+    all[key.data_id] = x.content;
+  return all;
+}
+
+std::string error_of(std::string_view sql) {
+  try {
+    read(sql);
+  } catch (const import_error& failed) {
+    return failed.what();
+  }
+  return "no error";
+}
+
+std::string row(const std::string& content, const std::string& name = "a") {
+  return "INSERT INTO config_info (id, data_id, group_id, content) VALUES (1, '" + name + "', 'G', "
+         + content + ");\n";
+}
+
+const std::string definition =
+  "CREATE TABLE config_info (id int, data_id text, group_id text, content text);\n";
+const std::string hash = "$2a$10$" + std::string(53, 'a');
+
+const std::string navicat = R"(/*
+ Navicat Premium Data Transfer
+ Source Server Type    : MySQL
+*/
+SET NAMES utf8mb4;
+DROP TABLE IF EXISTS `config_info`;
+CREATE TABLE `config_info`  (
+  `id` bigint(20) NOT NULL AUTO_INCREMENT COMMENT 'id; (it\'s, unique)',
+  `content` longtext NOT NULL COMMENT '内容',
+  `data_id` varchar(255) NOT NULL,
+  `group_id` decimal(10, 2) NULL DEFAULT NULL,
+  PRIMARY KEY (`id`) USING BTREE,
+  UNIQUE INDEX `uk`(`data_id`, `group_id`) USING BTREE
+) ENGINE = InnoDB COMMENT = 'config_info';
+-- Records of config_info
+BEGIN;
+INSERT INTO `config_info` VALUES (1, 'a: \"密码😀\";\r\n# b', 'a', 'G');
+COMMIT;
+)";
+
+} // namespace
+
+TEST_CASE("the forms of Navicat, SQLyog and files by hand give the same content") {
+  const contents wanted{{"a", "a: \"密码😀\";\r\n# b"}};
+  CHECK(contents_of(navicat) == wanted);
+  CHECK(contents_of(R"(/*
+SQLyog Ultimate
+*/
+/*!40101 SET NAMES utf8 */;
+CREATE DATABASE /*!32312 IF NOT EXISTS*/`ry-config`;
+USE `ry-config`;
+insert  into `config_info`(`id`,`data_id`,`group_id`,`content`,`gmt_create`) values (1,'a','G','a: \"密码😀\";\r\n# b',sysdate());)")
+        == wanted);
+  CHECK(contents_of(
+          "use ry-config;\n# by hand\ninsert into CONFIG_INFO(data_id, group_id, content) value\n"
+          "(\"a\", 'G', N'a: \"密码😀\";\r\n# b')")
+        == wanted);
+  CHECK(
+    contents_of(
+      R"(INSERT INTO "public"."config_info" OVERRIDING SYSTEM VALUE VALUES (1, 'a', 'G', 'a: "密码😀";)"
+      "\r\n# b'::text, 'wrong md5', '2024-01-01', now(), NULL, '', '', '', '', '', '', 'yaml', "
+      "NULL);")
+    == wanted);
+}
+
+TEST_CASE("a file reads the same in each way that editors save it") {
+  auto wanted = contents_of(navicat);
+  auto with_line_ends = [](std::string_view end) {
+    std::string text;
+    for (char x : navicat)
+      text += x == '\n' ? end : std::string_view(&x, 1);
+    return text;
+  };
+  std::string little = "\xFF\xFE", big = "\xFE\xFF";
+  for (auto unit : boost::locale::conv::utf_to_utf<char16_t>(navicat)) {
+    little += {static_cast<char>(unit & 0xFF), static_cast<char>(unit >> 8)};
+    big += {static_cast<char>(unit >> 8), static_cast<char>(unit & 0xFF)};
+  }
+  auto marked = "\xEF\xBB\xBF" + navicat;
+  for (auto& text :
+       {with_line_ends("\r\n"), with_line_ends("\r"), with_line_ends(" \t\n\n"), little, big,
+        marked, marked + marked, navicat + '\x1A', navicat.substr(0, navicat.size() - 1)})
+    CHECK(contents_of(text) == wanted);
+  CHECK(
+    error_of(row("'\xC3\xDC\xC2\xEB'")).starts_with("line 1: the value of content is not UTF-8"));
+}
+
+TEST_CASE("a backslash is an escape only in MySQL") {
+  auto text = R"('\0\b\t\Z\%\_\U\\''x')";
+  CHECK(contents_of(row(text))["a"] == "\0\b\t\x1A\\%\\_U\\'x"s);
+  for (std::string start :
+       {"SET standard_conforming_strings = on;", "SET sql_mode = 'NO_BACKSLASH_ESCAPES';",
+        "DROP TABLE \"config_info\";", "CREATE TABLE other (id bigserial);"})
+    CHECK(contents_of(start + row(text))["a"] == R"(\0\b\t\Z\%\_\U\\'x)");
+  CHECK(contents_of(row(R"(E'\n\101\x42\u4e2d\'')"))["a"] == "\nAB中'");
+  CHECK(contents_of(row("$x$a$$'b$x$"))["a"] == "a$$'b");
+  CHECK(contents_of(row("0x6162") + row("_utf8mb4 X'63'", "b"))
+        == contents{{"a", "ab"}, {"b", "c"}});
+  CHECK(error_of(row(R"('a\n')") + "DROP TABLE public.other;").starts_with("line 1: a backslash"));
+}
+
+TEST_CASE("updates and deletions change earlier rows") {
+  auto start = definition + row("'x x'") + row("'x'", "b");
+  CHECK(contents_of(
+          start
+          + "UPDATE config_info SET content = REPLACE(REPLACE(content, 'x', 'yx'), 'y', 'z'),\n"
+            "md5 = MD5(content) WHERE id = 1 AND data_id = 'a';")
+        == contents{{"a", "zx zx"}, {"b", "x"}});
+  CHECK(contents_of(start
+                    + "UPDATE config_info SET data_id = 'c', content = 'y' WHERE data_id = 'b';"
+                      "DELETE FROM config_info WHERE data_id = 'a';")
+        == contents{{"c", "y"}});
+  for (std::string end : {"DELETE FROM config_info;", "TRUNCATE TABLE config_info;",
+                          "DROP TABLE config_info;" + definition})
+    CHECK(contents_of(start + end).empty());
+}
+
+TEST_CASE("any other change of a table that matters is an error with its line") {
+  for (std::string change : {
+         "UPDATE config_info SET content = 'y' WHERE data_id LIKE 'a%';",
+         "UPDATE config_info SET content = 'y' WHERE id = 1 OR id = 2;",
+         "UPDATE config_info SET content = 'y' WHERE data_id = 'A';",
+         "UPDATE other JOIN config_info SET content = 'y';",
+         "DELETE c FROM config_info c;",
+         "INSERT INTO config_info SELECT * FROM other;",
+         "INSERT INTO config_info VALUES (2, 'b');",
+         "INSERT INTO config_info VALUES (2, 'a', 'G', 'y');",
+         "INSERT INTO config_info VALUES (2, 'b', 'G', CONCAT('a', 'b'));",
+         "INSERT INTO [dbo].[config_info] VALUES (2, 'b', 'G', 'y');",
+         "SET NAMES utf8 INSERT INTO config_info VALUES (2, 'b', 'G', 'y');",
+         "ALTER TABLE config_info ADD COLUMN x int AFTER id;",
+         "LOAD DATA INFILE 'x' INTO TABLE config_info;",
+         "RENAME TABLE config_info TO old;",
+         "UPDATE users SET password = 'x' LIMIT 1;",
+         "SOURCE more.sql;",
+         "INSERT INTO config_info VALUES (2, 'b', 'G', 'y'),",
+         "INSERT INTO other VALUES ('",
+         "/* open",
+         "COPY config_info FROM stdin;",
+       }) {
+    CAPTURE(change);
+    CHECK(error_of(definition + row("'x'") + change).starts_with("line 3: "));
+  }
+  CHECK(error_of("UPDATE config_info SET content = 'y';").find("not in this file")
+        != std::string::npos);
+}
+
+TEST_CASE("duplicates follow their statements, and the newer copy of a public row counts") {
+  auto second = " config_info (data_id, group_id, content) VALUES ('a', 'G', 'y')"s;
+  CHECK(contents_of(row("'x'") + "REPLACE INTO" + second)["a"] == "y");
+  CHECK(contents_of(row("'x'") + "INSERT IGNORE INTO" + second)["a"] == "x");
+  CHECK(contents_of(row("'x'") + "INSERT INTO" + second + " ON CONFLICT DO NOTHING")["a"] == "x");
+  auto set = read("INSERT INTO config_info (data_id, content, tenant_id, gmt_modified) VALUES "
+                  "('a', 'new', '', '2025-02-01'), ('a', 'old', 'public', '2025-01-01');");
+  CHECK(set->configs.at({"public", "DEFAULT_GROUP", "a"}).content == "new");
+  CHECK(set->notes.size() == 1);
+}
+
+TEST_CASE("the tables of applications are not taken for those of Nacos") {
+  auto users = "INSERT INTO users (username, password, enabled) VALUES ('ann', '" + hash
+               + "', TRUE);"
+                 "INSERT INTO roles (username, role) VALUES ('ann', 'ROLE_ADMIN');";
+  CHECK(read(users)->users.at("ann").roles == std::set{"ROLE_ADMIN"s});
+  for (auto& sql : {users + "CREATE TABLE orders (id int);",
+                    "CREATE TABLE tenant_info (id int, tenant_id int);"s,
+                    "INSERT INTO config_info (name, value) VALUES ('a', 'b');"s, "SELECT 'no end"s,
+                    ""s, "INSERT INTO his_config_info (data_id, content) VALUES ('a', 'b');"s}) {
+    CAPTURE(sql);
+    CHECK(!read(sql));
+  }
+  auto both =
+    read("USE shop;" + users
+         + "CREATE TABLE orders (id int); UPDATE users SET a = 1 LIMIT 1; USE nacos;" + row("'x'"));
+  CHECK(both->users.empty());
+  CHECK(both->configs.size() == 1);
+  CHECK(error_of("USE a;" + row("'x'") + "USE b;" + row("'x'")).find("two databases")
+        != std::string::npos);
+}
+
+TEST_CASE("what Nacos could not use either is left out with a note") {
+  auto set = read(
+    row("''")
+    + "INSERT INTO tenant_info (kp, tenant_id, tenant_name) VALUES ('2', 'mcp', 'x'), (1, 'dev', "
+      "'a&b');"
+      "INSERT INTO users VALUES ('LDAP_bob', '"
+    + hash + "', 1), ('plain', 'secret', 1), ('slow', '$2a$31$" + hash.substr(7)
+    + "', 1);"
+      "INSERT INTO roles VALUES ('LDAP_bob', 'dev'), ('LDAP_bob', 'ROLE_ADMIN'), ('gone', 'old');"
+      "INSERT INTO permissions VALUES ('dev', ':*:*', 'r'), ('dev', '(a|b):*:*', 'r'), ('old', "
+      "':*:*', 'r');");
+  CHECK(set->configs.empty());
+  CHECK(set->namespaces.at("dev").name == "dev");
+  REQUIRE(set->users.size() == 1);
+  CHECK(set->users.at("ldap:bob").password_hash == "");
+  CHECK(set->users.at("ldap:bob").roles == std::set{"dev"s});
+  CHECK(set->permissions.size() == 1);
+  CHECK(set->notes.size() == 9);
+  for (auto& text : set->notes)
+    CHECK(text.find("secret") == text.npos);
+}
+
+TEST_CASE("a short file can't take much memory or time") {
+  auto growing = definition + row("'x'");
+  auto slow = definition;
+  for (int i = 0; i < 1000; ++i) {
+    growing += "UPDATE config_info SET content = REPLACE(content, 'x', 'xxxx');";
+    slow = slow.insert(definition.size(), row("'x'", std::to_string(i)))
+           + "DELETE FROM config_info WHERE id = 2;";
+  }
+  CHECK(error_of(growing).find("bytes of memory") != std::string::npos);
+  CHECK(error_of(slow).find("too many") != std::string::npos);
+}
