@@ -98,6 +98,8 @@ struct node_context {
   /// start. Set before the ports open.
   bool lacks_volume = false;
   bool has_nacos_folder = false;
+  /// Nacos has written to it after the first import.
+  bool has_newer_copies = false;
   /// A random number that identifies this run of the process, so that writes of an earlier run can
   /// be told apart.
   std::uint64_t run_id = 0;

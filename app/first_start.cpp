@@ -25,8 +25,15 @@ void refuse_names_as_ids(const import_set& set) {
 /// has the contents of their first day.
 import_set read_first_data(const options& opts, const std::string& admin_password) {
   import_set set;
-  for (auto& x : read_import_paths(opts.initial_import))
-    set.merge(read_path(x.path, x.place));
+  for (auto& x : read_import_paths(opts.initial_import)) {
+    auto found = read_path(x.path, x.place);
+    // After a wrong mount or a failed dump, applications would hear that they have no
+    // configurations.
+    if (found.empty() && !found.has_read_tables)
+      throw import_error(x.path.string() + " has nothing to import"
+                         + (found.notes.empty() ? "" : ". " + found.notes.front()));
+    set.merge(std::move(found));
+  }
   if (is_nacos_folder(opts.data_dir)) {
     auto copies = read_path(opts.data_dir, {});
     for (auto& [key, copy] : copies.configs)
@@ -61,6 +68,8 @@ first_start::first_start(node_context_ptr node, bool is_new, const std::string& 
     std::filesystem::remove(mark_);
   }
   node_->store.expects_import = has_mark_ = std::filesystem::exists(mark_);
+  node_->has_newer_copies =
+    has_mark_ && has_copies_after(opts.data_dir, std::filesystem::last_write_time(mark_));
   if (has_mark_ || has_sources)
     importer_.emplace(node_,
                       [&opts, admin_password] { return read_first_data(opts, admin_password); });

@@ -140,6 +140,8 @@ void log_data_folder(const node_context& node) {
       logs::store.warn("no-volume: {}; {}", x.what, x.remedy);
     else if (x.name == "nacos-data-unused")
       logs::store.warn("nacos-data-unused: {}; {}", x.what, x.remedy);
+    else
+      logs::store.warn("import-empty: {}; {}", x.what, x.remedy);
 }
 
 bool is_full(const std::filesystem::path& folder) {

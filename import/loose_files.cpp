@@ -20,6 +20,12 @@ std::string_view folder_of(std::string_view path) {
   return end == path.npos ? std::string_view() : last_part(path.substr(0, end));
 }
 
+/// As a configuration, it would show the hashes of all passwords to its readers.
+bool is_dump(std::string_view text) {
+  auto has = [&](std::string_view part) { return find_ignore_case(text, part) != text.npos; };
+  return text.find("config_info") != text.npos && has("data_id") && has("create table ");
+}
+
 void add_file(import_set& to, const import_place& place, archived_config x) {
   config_key key{normal_namespace(place.namespace_id), std::move(x.group), std::move(x.data_id)};
   imported_config config{.encrypted_key = std::move(x.encrypted_key),
@@ -92,6 +98,8 @@ import_set read_loose_files(std::vector<packed_file> files, const import_place& 
     if (why.empty() && type_by_name(x.path) == "text" && x.content.find('\0') != x.content.npos
         && !file_text(x.content))
       why = "it is no text";
+    if (why.empty() && is_dump(x.content))
+      why = "it is SQL. Import it by itself, or give it the extension .sql";
     if (!why.empty())
       set.note(x.path + " is left out: " + std::string(why));
     return !why.empty();

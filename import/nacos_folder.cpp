@@ -1,5 +1,7 @@
 #include "import/nacos_folder.hpp"
 
+#include <algorithm>
+
 #include "import/config_zip.hpp"
 #include "import/local_files.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -23,7 +25,7 @@ bool has_folder(const std::filesystem::path& folder, std::string_view name) {
 imported_config read_copy(const config_key& key, packed_file file) {
   imported_config x{.content = std::move(file.content), .is_copy = true};
   if (key.data_id.starts_with("cipher-"))
-    x.problem = "it is encrypted, and only the database of Nacos has its key";
+    x.problem = "its name says that it is encrypted, and only the database of Nacos has the key";
   else if (!is_valid_utf8(x.content))
     x.problem = "it is not UTF-8";
   return x;
@@ -61,6 +63,17 @@ std::map<config_key, std::filesystem::path> find_copies(const std::filesystem::p
 bool is_nacos_folder(const std::filesystem::path& folder) {
   return has_folder(folder, public_copies) || has_folder(folder, tenant_copies)
          || has_folder(folder, own_database);
+}
+
+bool has_copies_after(const std::filesystem::path& folder, std::filesystem::file_time_type time) {
+  try {
+    import_set unused;
+    std::error_code unknown;
+    return std::ranges::any_of(find_copies(folder, unused),
+                               [&](auto& x) { return last_write_time(x.second, unknown) > time; });
+  } catch (const import_error&) {
+    return false;
+  }
 }
 
 import_set read_nacos_folder(const std::filesystem::path& folder, std::size_t bytes_max) {

@@ -27,12 +27,11 @@ bool has_extension(const fs::path& file, std::string_view extension) {
   return equals_ignore_case(file.extension().string(), extension);
 }
 
-/// Database images also unpack files such as `dump.sql.gz`, so these must not be taken for others.
-bool is_sql_name(const fs::path& file) {
-  return has_extension(file, ".sql")
-         || (has_extension(file.stem(), ".sql")
-             && (has_extension(file, ".gz") || has_extension(file, ".xz")
-                 || has_extension(file, ".zst") || has_extension(file, ".bz2")));
+/// Database images also unpack files such as `dump.sql.gz`, so leaving these out would surprise.
+bool is_packed_sql(const fs::path& file) {
+  constexpr std::string_view endings[] = {".bz2", ".gz", ".xz", ".zip", ".zst"};
+  return has_extension(file.stem(), ".sql")
+         && std::ranges::any_of(endings, [&](auto x) { return has_extension(file, x); });
 }
 
 import_set read_archive(const fs::path& file, const import_place& place) {
@@ -46,43 +45,57 @@ import_set read_archive(const fs::path& file, const import_place& place) {
   return set;
 }
 
-/// The SQL file of an application may lie next to that of Nacos.
-import_set read_sql_if_for_nacos(const fs::path& file) {
-  if (!has_extension(file, ".sql"))
+/// A file at the top of a folder. The SQL file of an application may lie next to that of Nacos.
+import_set read_source(const fs::path& file, const import_place& place, sql_neighbours& others) {
+  if (is_packed_sql(file))
     throw import_error("it is compressed. Unpack it first");
-  auto set = read_sql(open_bytes(file), import_bytes_max);
+  if (has_extension(file, ".zip"))
+    return read_archive(file, place);
+  auto set = read_sql(open_bytes(file), import_bytes_max, &others);
   if (!set)
     set.emplace().note("it is left out: " + std::string(no_nacos_table));
   return std::move(*set);
+}
+
+bool is_source(const std::string& path) {
+  return has_extension(path, ".sql") || has_extension(path, ".zip") || is_packed_sql(path);
+}
+
+/// Why a file of a folder that is no export is not read. Empty if it is.
+/// @param has_sql such a folder also has the settings and secrets of a database
+std::string_view why_not_read(const std::string& path, bool has_sql) {
+  if (auto why = why_no_config(path); !why.empty())
+    return why;
+  if (is_source(path))
+    return path.find('/') == path.npos ? "" : "SQL files and archives in subfolders are not read";
+  return has_sql && type_by_name(path) == "text"
+           ? "next to SQL files, a configuration needs an extension such as .yml"
+           : "";
 }
 
 /// SQL files and archives come first, as other files are meant to replace their contents.
 import_set read_folder(const fs::path& folder, const import_place& place) {
   auto paths = list_files(folder);
   bool is_export = std::ranges::any_of(paths, is_export_metadata);
+  bool has_sql = std::ranges::any_of(paths, [](auto& x) { return has_extension(x, ".sql"); });
   import_set set;
+  sql_neighbours others;
   std::vector<packed_file> files;
   std::size_t bytes = 0;
   for (auto& path : paths) {
-    bool is_source = is_sql_name(path) || has_extension(path, ".zip");
-    bool is_nested = path.find('/') != path.npos;
     if (!is_valid_utf8(path))
       set.note(path + " is left out: its name is not UTF-8");
-    else if (auto why = why_no_config(path); !why.empty() && !is_export)
+    else if (auto why = is_export ? "" : why_not_read(path, has_sql); !why.empty())
       set.note(path + " is left out: " + std::string(why));
-    else if (is_source && !is_nested)
-      set.merge(with_name(path, [&] {
-        return is_sql_name(path) ? read_sql_if_for_nacos(folder / path)
-                                 : read_archive(folder / path, place);
-      }));
-    else if (is_source && !is_export)
-      set.note(path + " is left out: SQL files and archives in subfolders are not read");
+    else if (is_source(path) && path.find('/') == path.npos)
+      set.merge(with_name(path, [&] { return read_source(folder / path, place, others); }));
     else
       bytes += files.emplace_back(read_file_in(folder, path)).content.size();
     if (bytes > import_bytes_max)
       throw import_error("its files have more than " + std::to_string(import_bytes_max) + " bytes");
   }
   set.merge(read_loose_files(std::move(files), place, false));
+  set.has_read_tables = others.has_tables;
   return set;
 }
 
@@ -111,6 +124,7 @@ import_set read_any(const fs::path& path, const import_place& place) {
   auto set = read_sql(open_bytes(path), import_bytes_max);
   if (!set)
     throw import_error(std::string(no_nacos_table));
+  set->has_read_tables = true;
   if (!place.namespace_id.empty() || !place.group.empty())
     set->note("its rows name their namespaces and groups, so -n and -g have no effect");
   return std::move(*set);

@@ -10,21 +10,38 @@ namespace nacre {
 
 namespace {
 
-/// Applications have tables with the same names, so only columns and other tables are evidence.
-bool is_of_nacos(const sql_database& tables) {
-  auto has = [&](const std::string& table, std::string_view a, std::string_view b) {
-    auto found = tables.find(table);
-    return found != tables.end() && found->second.has_column(a) && found->second.has_column(b);
-  };
+constexpr auto join_the_files = ". Join the SQL files into one, for example with cat";
+
+bool has_columns(const sql_database& tables, const std::string& table, std::string_view a,
+                 std::string_view b) {
+  auto found = tables.find(table);
+  return found != tables.end() && found->second.has_column(a) && found->second.has_column(b);
+}
+
+/// Applications have tables with the same names, so only columns are evidence.
+bool has_nacos_configs(const sql_database& tables) {
   auto configs = tables.find("config_info");
-  bool is_unreadable =
-    configs != tables.end() && configs->second.problem && !configs->second.has_any_column();
-  bool has_only_imported =
-    std::ranges::all_of(tables, [](auto& x) { return !nacos_columns(x.first).empty(); });
-  return is_unreadable || has("config_info", "data_id", "content")
-         || has("tenant_info", "kp", "tenant_id")
-         || (has_only_imported
-             && (has("roles", "username", "role") || has("permissions", "role", "resource")));
+  return (configs != tables.end() && !configs->second.has_any_column()
+          && (configs->second.problem || configs->second.outside_update != 0))
+         || has_columns(tables, "config_info", "data_id", "content")
+         || has_columns(tables, "tenant_info", "kp", "tenant_id");
+}
+
+/// Whether nothing in it differs from Nacos, as in a file that only adds users.
+bool may_be_part_of_nacos(const sql_database& tables) {
+  return !tables.empty() && std::ranges::all_of(tables, [](auto& x) {
+    auto columns = nacos_columns(x.first);
+    bool is_imported = !columns.empty();
+    columns.emplace_back("id"); // Nacos 2.4.0
+    return is_imported && x.second.has_only(columns) && !x.second.problem;
+  });
+}
+
+/// Such a part only counts if the user has named it, or if it continues a file for Nacos.
+bool is_part_of_nacos(const sql_databases::value_type& x, const sql_neighbours* folder) {
+  bool is_meant =
+    !folder || (folder->database && (x.first.empty() || *folder->database == x.first));
+  return is_meant && may_be_part_of_nacos(x.second);
 }
 
 bool has_rows(const sql_database& tables) {
@@ -33,17 +50,36 @@ bool has_rows(const sql_database& tables) {
 }
 
 /// Null if there is none.
-sql_database* database_of_nacos(sql_databases& all) {
+sql_databases::value_type* database_of_nacos(sql_databases& all, const sql_neighbours* folder) {
+  bool has_configs = std::ranges::any_of(all, [](auto& x) { return has_nacos_configs(x.second); });
   sql_databases::value_type* found = nullptr;
   for (auto& x : all) {
-    if (!is_of_nacos(x.second) || (found && !has_rows(x.second)))
+    if (!(has_configs ? has_nacos_configs(x.second) : is_part_of_nacos(x, folder))
+        || (found && !has_rows(x.second)))
       continue;
     if (found && has_rows(found->second))
       throw import_error("it has rows for Nacos in two databases, " + in_quotes(found->first)
                          + " and " + in_quotes(x.first) + ". Dump only one of them");
     found = &x;
   }
-  return found ? &found->second : nullptr;
+  return found;
+}
+
+/// Each file is read by itself, so its statements must not depend on the rows of others. A deletion
+/// is harmless in the first one: it makes room for its own rows.
+void refuse_dependent(sql_database& tables, bool follows_another) {
+  for (auto& [name, table] : tables)
+    if (auto line = table.outside_update != 0 || !follows_another ? table.outside_update
+                                                                  : table.outside_deletion;
+        line != 0)
+      throw import_error(line, std::string("the statement changes rows that are not in this file")
+                                 + join_the_files);
+  for (auto* name : {"roles", "permissions"})
+    if (auto& rows = tables[name].rows;
+        follows_another && !rows.empty() && tables["users"].rows.empty())
+      throw import_error(rows.front().line, "the " + std::string(name)
+                                              + " are for users that are not in this file"
+                                              + join_the_files);
 }
 
 void refuse_packed(sql_input& input) {
@@ -56,25 +92,35 @@ void refuse_packed(sql_input& input) {
 
 } // namespace
 
-std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max) {
+std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max,
+                                   sql_neighbours* folder) {
   sql_input input(std::move(source));
   refuse_packed(input);
   sql_databases all;
+  std::size_t cut_off_at = 0;
   try {
-    run_sql(input, bytes_max, all);
+    cut_off_at = run_sql(input, bytes_max, all);
   } catch (const import_error&) {
     // The file of an application may be for any database system.
-    if (database_of_nacos(all) || input.mentions_configs())
+    if (database_of_nacos(all, folder) || input.mentions_configs())
       throw;
-    return std::nullopt;
   }
-  auto* tables = database_of_nacos(all);
-  if (!tables)
+  if (cut_off_at != 0)
+    throw import_error(cut_off_at, "the dump lacks its end. If you have shortened it on purpose, "
+                                   "add the line -- Dump completed");
+  auto* found = database_of_nacos(all, folder);
+  if (folder)
+    folder->has_tables = folder->has_tables || !all.empty();
+  if (!found)
     return std::nullopt;
+  auto* tables = &found->second;
+  refuse_dependent(*tables, folder && folder->database);
+  if (folder && has_nacos_configs(*tables))
+    folder->database = found->first;
   auto result = read_nacos_tables(*tables);
   for (auto& [name, other] : all)
     if (&other != tables && !other.empty())
-      result.note(name.empty() ? "the tables before the first USE are left out"
+      result.note(name.empty() ? "the tables outside of its database for Nacos are left out"
                                : "the database " + printable(name) + " is left out");
   return result;
 }

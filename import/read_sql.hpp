@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <string_view>
 
 #include "import/sql_input.hpp"
@@ -8,12 +9,22 @@
 
 namespace nacre {
 
+/// What is known from the earlier SQL files of a folder.
+struct sql_neighbours {
+  /// The name of the database of Nacos, which may be empty. Nothing if no file had one.
+  std::optional<std::string> database;
+  /// Whether a file had any tables.
+  bool has_tables = false;
+};
+
 /// Reads the rows that an SQL file has for the tables of Nacos. No database is involved. Any
 /// thread.
 /// @param bytes_max for these rows. The file can have any size
+/// @param folder null if the user has named this file
 /// @returns nothing if the file has no table of Nacos
 /// @throws import_error with the line
-std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max);
+std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max,
+                                   sql_neighbours* folder = nullptr);
 std::optional<import_set> read_sql(std::string_view bytes, std::size_t bytes_max);
 
 inline constexpr std::string_view no_nacos_table = "it has no table of Nacos, such as config_info";

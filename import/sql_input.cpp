@@ -7,6 +7,18 @@
 
 namespace nacre {
 
+namespace {
+
+/// `sys_config_info` is another table.
+bool has_whole_name(std::string_view text, std::string_view name) {
+  for (auto at = text.find(name, 1); at != text.npos; at = text.find(name, at + 1))
+    if (text[at - 1] != '_')
+      return true;
+  return false;
+}
+
+} // namespace
+
 bool sql_input::take(std::string_view text) {
   if (!ahead(text.size()).starts_with(text))
     return false;
@@ -48,7 +60,7 @@ void sql_input::fill(std::size_t bytes) {
       continue;
     tail_.append(text_, known);
     mentions_configs_ =
-      std::ranges::any_of(names, [&](auto x) { return tail_.find(x) != tail_.npos; });
+      std::ranges::any_of(names, [&](auto x) { return has_whole_name(tail_, x); });
     tail_.erase(0, tail_.size() - std::min(tail_.size(), names[0].size()));
   }
 }

@@ -28,7 +28,7 @@ public:
   statement_runner(sql_input& input, std::size_t bytes_max, sql_databases& databases)
     : in_(input, bytes_max), budget_(bytes_max), databases_(databases) {}
 
-  void run() {
+  std::size_t run() {
     for (start(); in_.token().what != sql_token::kind::end_of_file; start()) {
       if (in_.token().what == sql_token::kind::command)
         run_psql_command();
@@ -37,9 +37,7 @@ public:
       else
         run_or_blame();
     }
-    if (in_.lexer.is_cut_off())
-      throw import_error(in_.token().line, "the dump lacks its end. If you have shortened it on "
-                                           "purpose, add the line -- Dump completed");
+    return in_.lexer.is_cut_off() ? in_.token().line : 0;
   }
 
 private:
@@ -86,30 +84,32 @@ private:
   ///                   missing semicolon
   void skip_rest(bool is_unknown) {
     in_.lexer.keeps_strings = false;
-    bool may_change = is_unknown;
-    for (; !in_.token().is_end(); in_.advance()) {
-      auto& x = in_.token();
-      may_change = may_change || is_one_of(x, {"into", "update", "delete"});
-      if (!may_change || !x.is_name() || !is_imported_table(in_lower_case(x.text)))
-        continue;
-      if (auto& table = table_of({{}, in_lower_case(x.text)}); !table.problem)
-        table.problem = import_error(line_, "nacre can't read this statement, which may change "
-                                              + in_lower_case(x.text));
+    for (bool is_target = false; !in_.token().is_end();) {
+      auto x = in_.advance();
+      bool is_qualifier = in_.token().is(".") || x.is(".");
+      if (x.is_name() && !is_qualifier && (is_unknown || (is_target && !in_.token().is("="))))
+        blame(in_lower_case(x.text));
+      is_target =
+        is_one_of(x, {"into", "update", "delete"}) || (is_target && (is_qualifier || x.is("from")));
     }
+  }
+
+  void blame(const std::string& name) {
+    if (auto* table = is_imported_table(name) ? &table_of({{}, name}) : nullptr;
+        table && !table->problem)
+      table->problem =
+        import_error(line_, "nacre can't read this statement, which may change " + name);
   }
 
   // --- databases and tables ---
 
   sql_table& table_of(const sql_parser::table_name& x) {
     constexpr std::size_t bytes_per_table = 1024;
-    // A file without `USE` may name its database in only some statements.
-    if (database_.empty() && !x.database.empty() && x.table == "config_info"
-        && !databases_.contains(x.database)) {
-      database_ = x.database;
-      databases_[database_] = std::exchange(databases_[""], {});
-    }
-    auto [table, is_new] =
-      databases_[x.database.empty() ? database_ : x.database].try_emplace(x.table);
+    // In PostgreSQL, it is a schema of the database in use.
+    auto database = x.database.empty() || !in_.lexer.is_mysql() ? database_ : x.database;
+    if (!x.database.empty() && !in_.lexer.is_mysql())
+      database += (database.empty() ? "" : ".") + x.database;
+    auto [table, is_new] = databases_[database].try_emplace(x.table);
     budget_.hold(is_new ? bytes_per_table : 0, line_);
     return table->second;
   }
@@ -386,8 +386,11 @@ private:
     constexpr std::size_t changes_max = 200;
     if (in_.token().is_name())
       read_subject();
+    while (!subject_ && !in_.token().is_end() && !in_.token().is("set"))
+      if (auto joined = in_.advance(); joined.is_name())
+        blame(in_lower_case(joined.text));
     if (!subject_)
-      return skip_rest(true);
+      return skip_rest(false);
     in_.expect("set");
     std::vector<sql_assignment> changes;
     do
@@ -411,7 +414,7 @@ private:
     in_.take("table");
     do {
       auto& table = read_subject();
-      table.rows.clear();
+      table.remove({}, budget_, line_);
       table.skipped = 0;
     } while (in_.take(","));
     skip_rest(true);
@@ -434,8 +437,8 @@ private:
 
 } // namespace
 
-void run_sql(sql_input& input, std::size_t bytes_max, sql_databases& databases) {
-  statement_runner(input, bytes_max, databases).run();
+std::size_t run_sql(sql_input& input, std::size_t bytes_max, sql_databases& databases) {
+  return statement_runner(input, bytes_max, databases).run();
 }
 
 } // namespace nacre

@@ -68,6 +68,11 @@ bool sql_table::has_column(std::string_view name) const {
   return places_.contains(name) || std::ranges::count(defined, name) > 0;
 }
 
+bool sql_table::has_only(const std::vector<std::string>& columns) const {
+  return std::ranges::all_of(places_,
+                             [&](auto& x) { return std::ranges::count(columns, x.first) > 0; });
+}
+
 const sql_value* sql_table::find(const sql_row& row, std::string_view column) const {
   auto place = places_.find(column);
   return place == places_.end() || place->second >= row.values.size() ? nullptr
@@ -146,12 +151,14 @@ void sql_table::update(const std::vector<sql_assignment>& changes,
       row.values[place] = std::move(value);
     }
   }
-  if (!has_match && defined.empty())
-    throw import_error(line, "the statement changes rows that are not in this file");
+  if (!has_match && defined.empty() && outside_update == 0)
+    outside_update = line;
 }
 
 void sql_table::remove(const std::vector<sql_condition>& where, sql_budget& budget,
                        std::size_t line) {
+  if (defined.empty() && outside_deletion == 0)
+    outside_deletion = line;
   std::erase_if(rows, [&](auto& row) { return matches(row, where, budget, line); });
 }
 

@@ -80,9 +80,13 @@ public:
   std::size_t skipped = 0;
   /// The first statement that could not be read. It only matters in a database of Nacos.
   std::optional<import_error> problem;
+  /// The lines of the first statements that are meant for rows outside of this file, or 0.
+  std::size_t outside_update = 0;
+  std::size_t outside_deletion = 0;
 
   /// Whether the definition or a row has this column.
   bool has_column(std::string_view name) const;
+  bool has_only(const std::vector<std::string>& columns) const;
   bool has_any_column() const { return !defined.empty() || !places_.empty(); }
 
   /// Null if the row lacks the column.

@@ -23,7 +23,7 @@ public:
     return &(found_[key] = {key, clients});
   }
 
-  /// Sets `has_similar`. Looks at the configurations of each client only once.
+  /// Sets `has_any` and `has_similar`. Looks at the configurations of each client only once.
   /// @param key_of returns the key of an element of `listened`
   template <class Range, class Key>
   void compare(missing_config& x, const Range& listened, Key key_of) {
@@ -32,6 +32,7 @@ public:
       for (auto& one : listened)
         if (auto& key = key_of(one); table_.find(key))
           stems->second.insert(config_stem(key.data_id));
+    x.has_any = !stems->second.empty();
     x.has_similar = stems->second.contains(config_stem(x.key.data_id));
   }
 

@@ -20,6 +20,7 @@ constexpr auto only_with_overwrite = "it exists and differs";
 void refuse_step(import_step& step, std::string why) {
   step.what = step_action::refuse;
   step.reason = std::move(why);
+  step.changes.clear();
 }
 
 class import_planner {
@@ -102,8 +103,14 @@ private:
                                        .user = terms_.user,
                                        .ip = terms_.ip},
                                       node_.checks);
-    if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
-      return refuse_step(step, std::move(rejected->detail));
+    if (auto* rejected = std::get_if<configs::rejected_publish>(&made)) {
+      // Nacos before 2.3 has no such check.
+      bool is_optional =
+        rejected->why == configs::rejected_publish::reason::name && !check_config_key(step.key);
+      return refuse_step(
+        step, rejected->detail
+                + (is_optional ? " nacos.core.param.check.enabled=false allows more names" : ""));
+    }
     auto& publish = std::get<configs::publish>(made);
     bool replaces = !step.replaced_md5.empty();
     if (!replaces)
@@ -132,8 +139,12 @@ std::vector<import_step> plan_import(node_context& node, import_set set,
   all.reserve(set.namespaces.size() + set.configs.size());
   for (auto& [id, record] : set.namespaces)
     all.push_back(planner.plan(std::move(record)));
-  for (auto& [key, config] : set.configs)
-    all.push_back(planner.plan(key, std::move(config)));
+  auto count = node.configs.table.size();
+  for (auto& [key, config] : set.configs) {
+    auto& step = all.emplace_back(planner.plan(key, std::move(config)));
+    if (step.what == step_action::add && ++count > node.options.configs.entries_max)
+      refuse_step(step, "there would be more configurations than nacre.configs.max");
+  }
   add_user_steps(all, node, set, terms.may_add_users);
   return all;
 }

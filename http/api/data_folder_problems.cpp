@@ -18,6 +18,17 @@ std::string skipped_copies(const node_context& node) {
   return names + (count > named_max ? " and more" : "");
 }
 
+/// Empty if there is none.
+std::string unused_nacos_data(const node_context& node) {
+  if (node.has_newer_copies)
+    return "Nacos has run in its data folder since the import, and may have newer configurations";
+  if (auto skipped = skipped_copies(node); !skipped.empty())
+    return "some configurations in the data of Nacos were not imported: " + skipped;
+  return node.configs.table.size() == 0
+           ? "its data folder has data of Nacos, but there are no configurations"
+           : "";
+}
+
 } // namespace
 
 std::vector<problem> data_folder_problems(const node_context& node, const std::string& self) {
@@ -29,16 +40,18 @@ std::vector<problem> data_folder_problems(const node_context& node, const std::s
                    "the container",
                    "mount a volume at " + std::filesystem::absolute(folder).string()
                      + ". If the node has data, save it first with nacre backup"});
-  if (!node.has_nacos_folder || !node.store.is_shown || why_no_configs(node) != obstacle::none)
+  if (!node.store.is_shown || why_no_configs(node) != obstacle::none)
     return all;
-  auto skipped = skipped_copies(node);
-  if ((node.configs.table.size() == 0 || !skipped.empty()) && is_nacos_folder(folder))
+  if (auto what = node.has_nacos_folder ? unused_nacos_data(node) : "";
+      !what.empty() && is_nacos_folder(folder))
     all.push_back(
-      {"nacos-data-unused", false, self,
-       skipped.empty() ? "its data folder has data of Nacos, but there are no configurations"
-                       : "some configurations in the data of Nacos were not imported: " + skipped,
-       "export or dump them from Nacos, and run nacre import FILE. If they are not needed, "
-       "delete derby-data, config-data and tenant-config-data in the data folder"});
+      {"nacos-data-unused", false, self, std::move(what),
+       "run nacre import with a dump, an export or the data folder. Then move derby-data, "
+       "config-data and tenant-config-data out of the data folder"});
+  else if (!node.options.initial_import.empty() && node.configs.table.size() == 0)
+    all.push_back({"import-empty", false, self,
+                   "nacre.import.initial is set, but there are no configurations",
+                   "only the first start imports. Use nacre import, or remove the option"});
   return all;
 }
 

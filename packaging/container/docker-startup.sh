@@ -119,6 +119,8 @@ choose_console_port
 [[ ! -w logs ]] || set_default nacre.log.file NACRE_LOG_FILE logs/nacre.log
 set_default nacre.container-layer NACRE_CONTAINER_LAYER /home
 # The images of databases run the files in this folder, so projects already mount their SQL there.
-[[ ! -d /docker-entrypoint-initdb.d ]] || set_default nacre.import.initial NACRE_IMPORT_INITIAL /docker-entrypoint-initdb.d
+if [[ -d /docker-entrypoint-initdb.d && -n $(ls /docker-entrypoint-initdb.d 2>&1) ]]; then
+  set_default nacre.import.initial NACRE_IMPORT_INITIAL /docker-entrypoint-initdb.d
+fi
 count_pods
 exec nacre "${arguments[@]}"

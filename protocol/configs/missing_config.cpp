@@ -1,7 +1,6 @@
 #include "protocol/configs/missing_config.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "protocol/configs/config_rules.hpp"
 
@@ -15,7 +14,6 @@ public:
                      const std::map<std::string, std::string>& namespace_ids)
     : namespace_ids_(namespace_ids) {
     for (auto& x : existing) {
-      used_namespaces_.insert(x.namespace_id);
       by_stem_[{x.namespace_id, config_stem(x.data_id)}].push_back(&x);
       by_name_.try_emplace({x.group, x.data_id}, &x);
     }
@@ -30,21 +28,20 @@ public:
         x.meant = *meant;
       }
     };
-    if (used_namespaces_.contains(key.namespace_id)) {
-      if (x.has_similar)
-        return;
-      suggest(extension,
-              find(key.namespace_id, key, [&](auto& y) { return y.group == key.group; }));
-      suggest(group,
-              find(key.namespace_id, key, [&](auto& y) { return y.data_id == key.data_id; }));
-      suggest(group, find(key.namespace_id, key, [](auto&) { return true; }));
+    if (x.has_similar)
+      return;
+    auto is_same_group = [&](auto& y) { return y.group == key.group; };
+    auto is_same_name = [&](auto& y) { return y.data_id == key.data_id; };
+    auto is_any = [](auto&) { return true; };
+    suggest(extension, find(key.namespace_id, key, is_same_group));
+    suggest(group, find(key.namespace_id, key, is_same_name));
+    suggest(group, find(key.namespace_id, key, is_any));
+    if (auto id = namespace_ids_.find(key.namespace_id); id != namespace_ids_.end()) {
+      suggest(namespace_name,
+              find(id->second, key, [&](auto& y) { return is_same_group(y) && is_same_name(y); }));
+      suggest(namespace_name, find(id->second, key, is_any));
     }
-    if (auto id = namespace_ids_.find(key.namespace_id); id != namespace_ids_.end())
-      suggest(namespace_name, find(id->second, key, [&](auto& y) {
-                return y.group == key.group && y.data_id == key.data_id;
-              }));
-    if (auto same = by_name_.find({key.group, key.data_id});
-        same != by_name_.end() && !used_namespaces_.contains(key.namespace_id))
+    if (auto same = by_name_.find({key.group, key.data_id}); same != by_name_.end() && !x.has_any)
       suggest(other_namespace, same->second);
   }
 
@@ -65,7 +62,6 @@ private:
   }
 
   const std::map<std::string, std::string>& namespace_ids_;
-  std::set<std::string_view> used_namespaces_;
   /// By namespace and stem.
   std::map<name_pair, std::vector<const config_key*>> by_stem_;
   /// By group and data id.

@@ -19,7 +19,7 @@ struct missing_config {
     namespace_name,
     group,
     extension,
-    /// The client's namespace has no configurations, and another one has this.
+    /// The client has got no configuration at all, and another namespace has this one.
     other_namespace,
   };
 
@@ -28,7 +28,9 @@ struct missing_config {
   /// The address and the application of one of them.
   std::string ip{};
   std::string app{};
-  /// This client also listens to an existing configuration with the same `config_stem`.
+  /// Whether this client also listens to an existing configuration, and to one with the same
+  /// `config_stem`.
+  bool has_any = false;
   bool has_similar = false;
 
   cause why = cause::unknown;

@@ -97,6 +97,7 @@ void import_set::merge(import_set later) {
     known.roles.merge(user.roles);
   }
   permissions.merge(later.permissions);
+  has_read_tables = has_read_tables || later.has_read_tables;
   for (auto& [key, x] : later.configs) {
     auto [known, is_new] = configs.try_emplace(key);
     auto& earlier = known->second;

@@ -55,6 +55,8 @@ struct import_set {
   std::set<imported_permission> permissions;
   /// Sentences about what was left out or adapted.
   std::vector<std::string> notes;
+  /// An SQL file had tables, of Nacos or not. So an empty set is not due to a wrong path.
+  bool has_read_tables = false;
 
   bool empty() const {
     return namespaces.empty() && configs.empty() && users.empty() && permissions.empty();

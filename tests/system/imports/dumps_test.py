@@ -59,7 +59,7 @@ def check_dump(run, name, dump, contents):
     node.start()
     has_end = b"Dump completed on" in dump or b"dump complete" in dump
     if has_end:  # a tool that fails between two statements leaves valid SQL
-        cut = dump[:dump.rindex(b"\n--\n-- D", 0, dump.rindex(b"roles"))]
+        cut = dump[:dump.rindex(b"\n--\n-- D", 0, dump.rindex(b"his_config_info"))]
         check("lacks its end" in nacre(node, "import", "-", "--yes", stdin=cut, status=1), f"{name}: without its end")
     report = nacre(node, "import", "-", "--yes", stdin=dump)
     check(f"his_config_info is left out (rows: {len(contents)})" in report, f"{name}: {report[-500:]}")
@@ -110,7 +110,8 @@ def test_dumps_of_postgresql(run):
     psql = [f"{programs}/psql", *login, "-X", "-v", "ON_ERROR_STOP=1", "postgres"]
     wait_for(lambda: subprocess.run([*psql, "-c", ""], capture_output=True).returncode == 0, "PostgreSQL runs")
     contents = hostile_contents()
-    other = "CREATE FUNCTION clean() RETURNS void AS $$ DELETE FROM users; $$ LANGUAGE sql;"
+    other = "CREATE FUNCTION clean() RETURNS void AS $$ DELETE FROM users; $$ LANGUAGE sql; CREATE ROLE app; GRANT ALL ON config_info TO app;"
+    other += "GRANT INSERT, UPDATE, DELETE ON users TO app; CREATE SCHEMA shop; CREATE TABLE shop.roles (id int); INSERT INTO shop.roles VALUES (1);"
     output(*psql, stdin=filling_sql(contents, lambda x: f"convert_from('\\x{x}', 'UTF8')", serial="bigserial", text="text") + other)
     for options in ("", "--inserts", "--column-inserts --on-conflict-do-nothing", "--rows-per-insert=50 --quote-all-identifiers",
                     "--clean --if-exists --create", "--data-only --disable-triggers", "--no-owner --no-privileges"):

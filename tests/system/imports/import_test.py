@@ -229,10 +229,43 @@ def test_a_failed_first_import_is_repeated(node):
     write(node.folder, {"nacos.sql": configs_sql({"a.yml": "a", "bad name": "b"})})
     has(fails_to_start(node, setting, same_data=True), "bad name")
     write(node.folder, {"nacos.sql": configs_sql({f"{x}.yml": "a" for x in range(500)})})
-    has(fails_to_start(node, setting, "nacre.configs.max=150", same_data=True), "nacre.configs.max")
+    has(fails_to_start(node, setting, "nacre.configs.max=499", same_data=True), "nacre.configs.max")
+    has(fails_to_start(node, setting, "isCapacityLimitCheck=true", same_data=True), "limit of 200")  # after some are stored
     write(node.folder, {"nacos.sql": scaffold()})
     node.start(True, [setting])
     check_equal((content(node, "app.yml"), content(node, "0.yml")), ("port: 8080\r\n", 404), "only the last file counts")
+
+
+def test_a_wrong_mount_or_a_failed_dump_is_no_empty_import(node):
+    failed_dump = "-- MariaDB dump 10.19\n/*!40111 SET @OLD_SQL_NOTES=@@SQL_NOTES, SQL_NOTES=0 */;\n"
+    whole = "CREATE TABLE config_info (data_id text, group_id text, content text, tenant_id text, type text);" + scaffold()
+    node.starts = 1
+    for number, files in enumerate(({"nacos.sql": failed_dump}, {"nacos.sql": ""}, {"nacos.sql/.keep": ""},
+                                    {"nacos/nacos.sql": whole}, {"nacos.dump": whole}, {"nacos.sql.zip": "PK"})):
+        folder = write(node.folder / str(number), files)
+        has(fails_to_start(node, f"nacre.import.initial={folder}", same_data=True), "first import has failed")
+    folder = write(node.folder / "right", {"nacos.sql": whole, "nacos.sql.bak": whole, "init.env": "PASSWORD=x"})
+    node.start(True, [f"nacre.import.initial={folder}"])
+    check_equal([content(node, x) for x in ("app.yml", "nacos.sql.bak", "init.env")], ["port: 8080\r\n", 404, 404], "contents")
+    node.stop()
+    node.start(settings=[f"nacre.import.initial={write(node.folder / 'other', {'shop.sql': 'CREATE TABLE shop (id int);'})}"])
+    check("import-empty" in problems(node), "the status has no warning")
+
+
+def test_a_later_sql_file_never_loses_its_changes(node):
+    node.start()
+    ann = insert("users", "username, password", [("ann", HASH)]) + insert("roles", "username, role", [("ann", "ROLE_ADMIN")])
+
+    def preview(later, status=1):
+        return nacre(node, "import", write(node.folder / "init", {"1.sql": scaffold(), "2.sql": later}), status=status)
+
+    for change in (f"UPDATE users SET password = '{HASH}' WHERE username = 'febs';", "DELETE FROM users WHERE username = 'febs';",
+                   "DELETE FROM config_info WHERE data_id = 'app.yml';", insert("roles", "username, role", [("shop", "writers")])):
+        has(preview(change), "2.sql: line 1", "Join the SQL files")
+    has(preview(ann), "ann")
+    for of_application in (f"USE shop; {ann}", ann.replace("password", "password, email").replace(f"'{HASH}'", f"'{HASH}', 'a@b'"),
+                           "INSERT INTO roles VALUES (1, 'admin'); INSERT INTO users VALUES (1, 'bob', 'x', 'y');"):
+        has(preview(of_application), "2.sql: it is left out", "8 to add")
 
 
 def test_a_new_store_takes_over_the_copies_of_nacos(node):
@@ -246,6 +279,10 @@ def test_a_new_store_takes_over_the_copies_of_nacos(node):
     has(problems(node)["nacos-data-unused"], "cipher-c", "订单.yml")
     publish(node, "cipher-c", "c", group="G")
     check("cipher-c" not in problems(node)["nacos-data-unused"], "the status names a published one")
+    node.stop()
+    write(data_folder(node), {"config-data/DEFAULT_GROUP/app.yml": "after the way back"})
+    node.start(True)
+    has(problems(node)["nacos-data-unused"], "Nacos has run")
     node.stop()
     write(node.folder / "node-data-2", {"derby-data/log/x": "x"})
     node.start()
@@ -282,10 +319,10 @@ def test_missing_configurations_have_a_likely_cause(node):
     nacre(node, "import", "-", "--yes", stdin=scaffold().encode())
     md5 = node.get("/nacre/admin/configs", key="app.yml")["md5"]
     wanted = {
-        "name of a namespace": [("db", "SHOP2", "", "dev")],
+        "name of a namespace": [("db.yml", "SHOP2", "", "dev")],
         "another group": [("db", "DEFAULT_GROUP", "", DEV)],
         "another extension": [("app.yaml", "DEFAULT_GROUP", "", "")],
-        f"in the namespace {DEV}": [("db", "SHOP", "", "unknown")],
+        f"in the namespace {DEV}": [("db", "SHOP", "", "")],
         "optional": [("app", "DEFAULT_GROUP", "", ""), ("app.yml", "DEFAULT_GROUP", md5, "")],
     }
     nacre(node, "namespaces", "add", "dev-id", "dev")
@@ -298,7 +335,7 @@ def test_missing_configurations_have_a_likely_cause(node):
             rows = wait_for(lambda: len(x := nacre(node, "configs", "missing").splitlines()) == 6 and x, "all wait")
             has("\n".join(rows), *(x for x in wanted if x != "optional"))
             check_equal(rows[-1].split()[::4], ["app", "-"], "an optional configuration")
-            has(nacre(node, "configs", "list", "-n", "dev-id"), "warning: applications wait for SHOP2@@db in dev")
+            has(nacre(node, "configs", "list", "-n", "dev-id"), "warning: applications wait for SHOP2@@db.yml in dev")
             has(nacre(node, "configs", "clients", "app.yaml"), "missing")
             check_equal(set(problems(node)), {"password-published"}, "problems")
         finally:

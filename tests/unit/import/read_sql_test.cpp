@@ -143,7 +143,7 @@ TEST_CASE("updates and deletions change earlier rows") {
                     + "UPDATE config_info SET data_id = 'c', content = 'y' WHERE data_id = 'b';"
                       "DELETE FROM config_info WHERE data_id = 'a';")
         == contents{{"c", "y"}});
-  for (std::string end : {"DELETE FROM config_info;", "TRUNCATE TABLE config_info;",
+  for (std::string end : {"DELETE FROM config_info;"s, "TRUNCATE TABLE config_info;"s,
                           "DROP TABLE config_info;" + definition})
     CHECK(contents_of(start + end).empty());
 }
@@ -208,6 +208,28 @@ TEST_CASE("the tables of applications are not taken for those of Nacos") {
   CHECK(both->configs.size() == 1);
   CHECK(error_of("USE a;" + row("'x'") + "USE b;" + row("'x'")).find("two databases")
         != std::string::npos);
+}
+
+TEST_CASE("each schema of PostgreSQL is a database of its own") {
+  auto set = read("SET standard_conforming_strings = on;"
+                  "INSERT INTO nacos.config_info (data_id, content) VALUES ('a', 'x');"
+                  "INSERT INTO public.users (username, password) VALUES ('customer', '"
+                  + hash + "');");
+  CHECK(set->configs.size() == 1);
+  CHECK(set->users.empty());
+}
+
+TEST_CASE("statements that only mention a table of Nacos are harmless") {
+  for (std::string other :
+       {"GRANT SELECT,INSERT,DELETE,UPDATE ON TABLE public.config_info TO app;",
+        "CREATE TRIGGER t BEFORE UPDATE ON config_info EXECUTE FUNCTION f();",
+        "CREATE TABLE menu (t timestamp ON UPDATE CURRENT_TIMESTAMP, permissions text);",
+        "UPDATE menu SET permissions = 'a' WHERE roles = 1;",
+        "INSERT INTO menu VALUES (1) ON DUPLICATE KEY UPDATE permissions = 1;"}) {
+    CAPTURE(other);
+    CHECK(error_of(row("'x'") + other) == "no error");
+  }
+  CHECK(!read("INSERT INTO sys_config_info VALUES ('no end"));
 }
 
 TEST_CASE("what Nacos could not use either is left out with a note") {
