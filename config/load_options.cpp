@@ -122,10 +122,11 @@ bool is_service_link(std::string_view name, std::string_view value) {
 
 bool is_empty(std::string_view value) { return without_quotes(trimmed(value)).empty(); }
 
-/// Also true if the folder is hidden from this user. Reading the file then gives an error.
+/// Also true for a symbolic link without a target, and if the folder is hidden from this user.
+/// Reading the file then gives an error.
 bool may_exist(const std::filesystem::path& file) {
   std::error_code hidden;
-  return exists(file, hidden) || hidden;
+  return exists(file, hidden) || hidden || is_symlink(file, hidden);
 }
 
 /// Nacos accepts short identity values, which can be guessed. Together with the key for tokens,

@@ -65,6 +65,19 @@ TEST_CASE_FIXTURE(
   CHECK(load({"--config", "g"}, {{"NACRE_CONFIG", "f"}}).values.http.port == 5);
 }
 
+TEST_CASE_FIXTURE(in_folder, "a link to a missing configuration file is an error") {
+  for (std::filesystem::path file : {"data/conf/application.properties",
+                                     "conf/application.properties", "init.d/custom.properties"}) {
+    create_directories(file.parent_path());
+    create_symlink(folder / "target", file);
+    CHECK(load_error({}).starts_with(file.string() + ": No such file"));
+    write("target", "server.port=1");
+    CHECK(load({}).values.http.port == 1);
+    std::filesystem::remove("target");
+    std::filesystem::remove(file);
+  }
+}
+
 TEST_CASE_FIXTURE(in_folder, "the files in init.d take precedence over the one in conf") {
   write("conf/application.properties", "server.port=1\nnacre.data-dir=from-conf");
   write("init.d/application.properties", "server.port=2\nnacos.console.port=2");
