@@ -114,8 +114,9 @@ void back_up(cli::call& c) {
 
 void restore(cli::call& c) {
   auto node = c.node_here();
-  if (!node.problem.empty() && !node.names_folder)
-    throw store_error(node.problem + ". Name the data folder with --data-dir");
+  auto& problem = node.problem.empty() ? node.folder_problem : node.problem;
+  if (!problem.empty() && !node.names_folder)
+    throw store_error(problem + ". Name the data folder with --data-dir");
   auto& folder = node.values.data_dir;
   auto name = shown_folder(folder);
   bool replace = c.has("--replace");

@@ -149,8 +149,12 @@ installed_service read_unit(const std::vector<fs::path>& files) {
   };
   auto variables = variables_of(settings);
   auto line = line_of(value_of("ExecStart", ""), variables);
-  return {{std::move(line), std::move(variables), value_of("WorkingDirectory", "/")},
-          value_of("User", "root")};
+  auto has_specifier = [](auto& x) {
+    return x.first == "EnvironmentFile" && x.second.find('%') != std::string::npos;
+  };
+  return {.start = {std::move(line), std::move(variables), value_of("WorkingDirectory", "/")},
+          .user = value_of("User", "root"),
+          .lacks_variables = std::any_of(settings.begin(), settings.end(), has_specifier)};
 }
 
 } // namespace

@@ -16,6 +16,8 @@ struct installed_service {
   std::string user;
   /// Why `start` is not what the unit says, but what that of the package says. Usually empty.
   std::string problem = {};
+  /// The path of a file with variables has a specifier, such as `%E`, so `start` lacks them.
+  bool lacks_variables = false;
 };
 
 /// Reads the unit with all changes by `systemctl edit`. If there is only the configuration of a

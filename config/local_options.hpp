@@ -21,6 +21,8 @@ struct local_settings {
   std::filesystem::path denied = {};
   /// The user that the installed service runs as. Empty if this is another node.
   std::string user = {};
+  /// Why the data folder may be another one. A running node can still be asked for it.
+  std::string folder_problem = {};
 
   /// Changes to the node on this port. Another one than before has another data folder.
   void choose_port(std::uint16_t port);

@@ -93,6 +93,19 @@ TEST_CASE_FIXTURE(installed_machine, "commands know what systemctl edit has chan
   CHECK(port() == 18400);
 }
 
+TEST_CASE_FIXTURE(installed_machine, "a specifier of systemd makes only the data folder unknown") {
+  for (std::string line :
+       {"ExecStart=/opt/nacre --data-dir %S/nacre", "Environment=NACRE_DATA_DIR=/data/%H",
+        "WorkingDirectory=%S/nacre", "EnvironmentFile=-%E/default/nacre"}) {
+    CAPTURE(line);
+    change_unit("a.conf", "[Service]\nExecStart=/opt/nacre\n" + line);
+    CHECK(found().folder_problem.find("% specifier") != std::string::npos);
+    CHECK(found().problem == "");
+  }
+  change_unit("a.conf", "[Service]\nEnvironment=HOST=%H\n");
+  CHECK(found().folder_problem == "");
+}
+
 TEST_CASE_FIXTURE(installed_machine, "a port, data folder or file that the user names wins") {
   CHECK(port({"--port", "1"}) == 1);
   CHECK(data({"--port", "1"}) == "data"); // not that of the service, which has another port
