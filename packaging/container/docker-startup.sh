@@ -52,13 +52,40 @@ java_option() {
   echo "${BASH_REMATCH[2]}"
 }
 
+# Prints the lines of the properties files that set a key. Like nacre, this ignores the letter case.
+property_lines() {
+  ((${#properties[@]} > 0)) && grep -hi "^[[:space:]]*${1//./\\.}[[:space:]=:]" "${properties[@]}"
+}
+
+property() {
+  property_lines "$1" | sed -En '$s/^\s*[^[:space:]=:]+[[:space:]=:]+|\s+$//gp' || true
+}
+
+# A file that can't be read may name members too.
+may_list_members() {
+  [[ (-e $1 || -L $1) && ! -r $1 ]] || grep -qs '^[[:space:]]*[^#[:space:]]' "$1"
+}
+
 # Without other members, a node runs alone, so that a single container needs no settings. Otherwise
 # the mode is set, so that a node without the cluster's secret stops instead of running alone.
 choose_mode() {
   [[ -z ${MODE:-}${NACOS_STANDALONE:-}$(java_option nacos.standalone) ]] || return 0
   if [[ -n ${NACOS_SERVERS:-}${MEMBER_LIST:-}${POD_NAMESPACE:+${SERVICE_NAME:-}} ]] \
-    || grep -qs '^[[:space:]]*[^#[:space:]]' "${CLUSTER_CONF:-conf/cluster.conf}"; then
+    || may_list_members "${CLUSTER_CONF:-conf/cluster.conf}"; then
     export MODE=cluster
+  fi
+}
+
+# A pod that DNS shows alone may only be the first one. If it took itself for the whole cluster, it
+# would form a new one. So only its store can prove that a cluster has fewer than three pods.
+least_pods() {
+  local data=${NACRE_DATA_DIR:-$(property nacre.data-dir)} scratch=${TMPDIR:-/tmp}
+  data=${data:-data}
+  [[ -w $scratch ]] || scratch=$data
+  if [[ $(TMPDIR=$scratch nacre store check "$data" 2>/dev/null) =~ ,\ ([12])\ voter ]]; then
+    echo "${BASH_REMATCH[1]}"
+  else
+    echo 3
   fi
 }
 
@@ -67,7 +94,7 @@ choose_mode() {
 count_pods() {
   [[ ${MODE:-} == cluster && -n ${SERVICE_NAME:-} && -n ${POD_NAMESPACE:-} ]] || return 0
   [[ -z ${NACOS_SERVERS:-}${MEMBER_LIST:-}${NACOS_REPLICAS:-} ]] || return 0
-  local domain=$SERVICE_NAME.$POD_NAMESPACE.svc.${DOMAIN_NAME:-cluster.local} same=0 count i
+  local domain=$SERVICE_NAME.$POD_NAMESPACE.svc.${DOMAIN_NAME:-cluster.local} same=0 count least i
   NACOS_REPLICAS=0
   echo "nacre: NACOS_REPLICAS is not set, counting the pods of $domain"
   while ((same < 10)); do
@@ -83,6 +110,12 @@ count_pods() {
     ((same = count > 0 && count == NACOS_REPLICAS ? same + 1 : 0)) || true
     NACOS_REPLICAS=$count
   done
+  if ((count < 3)); then
+    least=$(least_pods)
+    ((count >= least)) || NACOS_REPLICAS=$least
+  fi
+  echo "nacre: the size of the cluster is taken to be $NACOS_REPLICAS, and DNS shows $count;" \
+    "for another size, set NACOS_REPLICAS to the number of pods"
   export NACOS_REPLICAS
 }
 
@@ -90,7 +123,7 @@ count_pods() {
 set_default() {
   local key=$1 name=$2 value=$3
   [[ -z ${!name:-} ]] || return 0
-  ((${#properties[@]} == 0)) || ! grep -q "^[[:space:]]*${key//./\\.}[[:space:]=:]" "${properties[@]}" || return 0
+  ! property_lines "$key" >/dev/null || return 0
   export "$name=$value"
 }
 
@@ -103,8 +136,9 @@ choose_console_port() {
       exit 1
       ;;
     server) export NACOS_CONSOLE_PORT=0 ;;
-    *) set_default nacos.console.port NACOS_CONSOLE_PORT 8080 ;;
+    '') [[ $(property nacos.deployment.type) != server ]] || export NACOS_CONSOLE_PORT=0 ;;
   esac
+  set_default nacos.console.port NACOS_CONSOLE_PORT 8080
 }
 
 export HOME=$home

@@ -16,6 +16,7 @@ MS_BIND, MS_REC, MS_PRIVATE = 0x1000, 0x4000, 0x40000
 MS_RESTRICTIONS = os.ST_NOSUID | os.ST_NODEV | os.ST_NOEXEC
 NACOS_ID = 7001
 START = "bin/docker-startup.sh"
+INITDB = "/docker-entrypoint-initdb.d"
 
 
 def bind(source, target):
@@ -41,6 +42,8 @@ class Container:
         self.process = None
         (self.home / "bin").mkdir(parents=True)
         shutil.copy(startup, self.home / START)
+        # The root folder is that of the machine, so nothing can be mounted at a new path there.
+        (self.home / START).write_text(startup.read_text().replace(INITDB, f"/home/nacos{INITDB}"))
         (self.home / "bin/nacre").touch()
 
     def write_names(self, addresses):

@@ -66,6 +66,8 @@ class Example:
                 container.mount(path)
             for path, text in self.values.get("files", {}).items():
                 container.mount(path, text)
+            if "unreadable" in self.values:
+                (container.home / self.values["unreadable"]).chmod(0)
             container.read_only = self.values.get("read_only", False)
             if self.values.get("user") and has_several_users():
                 container.user = self.values["user"]
@@ -160,6 +162,7 @@ def test(run):
         Example(run, network, name, values)
         for name, values in json.loads(EXAMPLES.read_text()).items()
         if not run.options.names or any(x in name for x in run.options.names)
+        if "unreadable" not in values or has_several_users()  # root can read everything
     ]
     check(examples, "no example has such a name")
     # All start together, as a cluster needs some seconds.

@@ -1,0 +1,92 @@
+"""Nacos' Helm chart doesn't set NACOS_REPLICAS, so the start script of the image counts the pods."""
+
+import shutil
+import sys
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import check, check_equal, eventually
+from tests.harness.network import Network
+from tests.harness.program import main
+from tests.system.container.container import START, Container
+from tests.system.container.container_test import OPTIONS, READINESS, STARTUP, TIMEOUT_S, request
+
+VARIABLES = {"MODE": "cluster", "SERVICE_NAME": "nacos-hs", "POD_NAMESPACE": "default",
+             "NACOS_AUTH_IDENTITY_KEY": "x-node", "NACOS_AUTH_IDENTITY_VALUE": "a secret for this test"}
+CONFIG = "/nacos/v1/cs/configs?dataId=db&group=G"
+
+
+def new_pods(run, network, count):
+    return [Container(network.add_host(), f"nacos-{i}.nacos-hs.default.svc.cluster.local", run.new_folder("pod"),
+                      run.log("pod"), run.options.nacre, STARTUP) for i in range(count)]
+
+
+def start(pods, **variables):
+    """DNS has only these pods."""
+    for pod in pods:
+        shutil.rmtree(pod.folder / "etc", ignore_errors=True)
+        pod.write_names({x.name: x.host.address for x in pods})
+        pod.start(["bash", START, *OPTIONS], {**VARIABLES, **variables})
+    for pod in pods:
+        eventually(lambda: ask(pod, "GET", READINESS)[0] == 200, TIMEOUT_S, f"{pod.name} is ready")
+
+
+def ask(pod, method, path):
+    return request(pod.host.address, 8848, method, path)
+
+
+def publish(pod):
+    eventually(lambda: ask(pod, "POST", f"{CONFIG}&content=1")[0] == 200, TIMEOUT_S, "a write")
+
+
+def used_pods(run, network, count):
+    """Pods that have been a cluster, and are stopped."""
+    pods = new_pods(run, network, count)
+    start(pods, NACOS_REPLICAS=str(count))
+    publish(pods[0])
+    eventually(lambda: f", {count} voter" in pods[0].execute(["nacre", "store", "check", "data"]), TIMEOUT_S, "votes")
+    for pod in pods:
+        pod.process.kill()
+    for pod in pods:
+        pod.process.wait()
+    return pods
+
+
+def check_size(pod, size):
+    check(f"is taken to be {size}," in pod.output() and "set NACOS_REPLICAS" in pod.output(), f"the log has {size}")
+
+
+def test_an_empty_pod_that_is_alone_forms_no_cluster(run, network):
+    pods = new_pods(run, network, 1)
+    start(pods)
+    check_equal([ask(pods[0], x, f"{CONFIG}&content=1")[0] for x in ("GET", "POST")], [503, 503], "a read and a write")
+    check_size(pods[0], 3)
+
+
+def test_one_of_three_pods_returns_first(run, network):
+    pods = used_pods(run, network, 3)
+    start(pods[:1])
+    check_size(pods[0], 3)
+
+
+def test_an_existing_cluster_of_one_pod_with_only_its_data_writable(run, network):
+    pods = used_pods(run, network, 1)
+    pods[0].read_only, pods[0].volumes = True, ["data"]
+    start(pods)
+    check_size(pods[0], 1)
+    publish(pods[0])
+
+
+def test_an_existing_cluster_of_two_pods(run, network):
+    pods = used_pods(run, network, 2)
+    start(pods)
+    check_size(pods[0], 2)
+    publish(pods[0])
+
+
+def test(run):
+    network = Network(0)
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(run, network))
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_names, own_network=False)
