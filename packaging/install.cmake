@@ -26,6 +26,16 @@ endif()
 configure_file(${source}/nacre.service ${created}/nacre.service @ONLY)
 file(INSTALL ${created}/nacre.service DESTINATION ${prefix}/lib/systemd/system)
 file(INSTALL ${source}/sysusers/nacre.conf DESTINATION ${prefix}/lib/sysusers.d)
-if(NOT EXISTS $ENV{DESTDIR}/etc/nacre/application.properties)
+if(prefix STREQUAL /usr) # for the scripts of the packages
+  file(INSTALL DESTINATION ${prefix}/share/nacre TYPE PROGRAM FILES ${source}/restart-service)
+endif()
+
+if(EXISTS $ENV{DESTDIR}/etc/nacre/application.properties)
+  return()
+elseif(EXISTS $ENV{DESTDIR}/var/lib/nacre/store.db)
+  # With the default configuration, the node would serve existing data without its authentication.
+  message(SEND_ERROR "/var/lib/nacre has data, but /etc/nacre/application.properties is missing. Put the node's "
+                     "file back, or create an empty one to run without authentication.")
+else()
   file(INSTALL ${source}/application.properties DESTINATION /etc/nacre)
 endif()

@@ -12,15 +12,13 @@ nacre speaks the protocols of Nacos, so Nacos' SDKs, Spring Cloud Alibaba and
 Dubbo use it unchanged. It runs alone or as a replicated cluster.
 
 %post
-/usr/share/nacre/set-up-service
+# It prints why it fails. The files are installed in any case.
+/usr/share/nacre/set-up-service || exit 0
 if [ "$1" = 1 ]; then
   echo "nacre: to start the node, run: sudo systemctl enable --now nacre"
   echo "nacre: authentication is off by default; see /etc/nacre/application.properties"
 elif [ -d /run/systemd/system ] && systemctl --quiet is-active nacre.service; then
-  # Move the clients to other nodes first.
-  nacre drain --wait --context local >/dev/null 2>&1 || true
-  # A node that its cluster refuses never gets ready.
-  timeout 120 systemctl restart nacre.service || echo "nacre: not ready yet; see systemctl status nacre" >&2
+  /usr/share/nacre/restart-service systemctl restart nacre.service
 fi
 if [ -e /usr/local/bin/nacre ]; then
   echo "nacre: warning: the nacre in /usr/local takes precedence over this package; remove it" >&2

@@ -139,6 +139,12 @@ def check_backup(machine):
     check_equal(machine.run("nacre", "restore", "/tmp/copy", "--replace"), f"restored to /{DATA}\n", "restore")
 
 
+def check_no_default_file(machine, *installer):
+    """The machine has data, but no configuration."""
+    output = machine.run("sh", "-c", '! "$@"', "sh", *installer)
+    check(f"/{PROPERTIES} is missing" in output and not (machine.root / PROPERTIES).exists(), output)
+
+
 def make_deb(build, version, folder):
     execute("cpack", "--config", build / "CPackConfig.cmake", "-G", "DEB", "-R", version, "-B", folder)
     return next(folder.glob(f"nacre_{version}_*.deb"))
@@ -152,6 +158,7 @@ def check_life_of_deb(machine, name, first, second):
     check((root / "usr/share/bash-completion/completions/nacre").stat().st_size > 0, "completion")
     check("\nweb console\n" in (root / f"usr/share/doc/{name}/copyright").read_text(), "licences of the console")
     check(all(x.startswith("#") for x in (root / PROPERTIES).read_text().splitlines()), "the options set nothing")
+    machine.run("test", "-x", "/usr/share/nacre/restart-service")
     check_unit(machine)
     machine.store_data()
     check_backup(machine)
@@ -165,3 +172,7 @@ def check_life_of_deb(machine, name, first, second):
     check(not (root / "usr/bin/nacre").exists(), "removing deletes the program")
     machine.run("apt-get", "purge", "-y", name)
     check(not (root / DATA).exists() and not (root / "etc/nacre").exists(), "purging deletes the data")
+
+    (root / DATA).mkdir()
+    (root / DATA / "store.db").touch()
+    check_no_default_file(machine, "dpkg", "--install", f"/tmp/{second.name}")

@@ -18,6 +18,7 @@ from tests.system.package.machine import (
     WARNING,
     check_backup,
     check_life_of_deb,
+    check_no_default_file,
     debian,
     execute,
     make_deb,
@@ -98,6 +99,7 @@ def test_rpm(run):
             shutil.copy(package, machine.root / "tmp")
         rpm = ("rpm", "--force-debian", "--nodeps")
         check("systemctl enable" in machine.run(*rpm, "-i", f"/tmp/{first.name}"), "the next step is named")
+        machine.run("test", "-x", "/usr/share/nacre/restart-service")
         check_plain_service(machine)
         machine.run("systemctl", "enable", "nacre")
         enabled = machine.root / "etc/systemd/system/multi-user.target.wants/nacre.service"
@@ -127,7 +129,8 @@ def test_archive(run):
         # dpkg asks whether to keep the archive's configuration. This is its default answer.
         (machine.root / "etc/dpkg/dpkg.cfg.d/keep").write_text("force-confold\n")
         check("takes precedence" in machine.install(files(run, "*.deb")[1]), "a package warns of the archive")
-        machine.run("apt-get", "purge", "-y", "nacre-static")
+        check("Put it back" in machine.run("apt-get", "purge", "-y", "nacre-static"), "its purge warns")
+        check_no_default_file(machine, "/usr/local/share/nacre/set-up-service")
         check((machine.root / DATA / "store.db").exists(), "its purge keeps the data of the archive")
         machine.run("bash", "-ec", re.search(r"sudo (rm -r .*?)\n```", guide, re.S)[1])
         check_equal(list((machine.root / "usr/local").rglob("*nacre*")), [], "what is left of the archive")
