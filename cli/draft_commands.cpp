@@ -84,7 +84,12 @@ std::string comparison_of_draft(const json_value& x) {
   auto before = x["current"];
   auto after = x["proposed"];
   auto lines = line_diff(draft_text(before["content"]), draft_text(after["content"]));
-  return text + '\n' + (after.is_object() ? changed_fields(before, after) : "")
+  if (!after.is_object())
+    return text + '\n' + lines
+           + (draft_text(x["gray"]).empty()
+                ? "The configuration is removed, with any gray versions.\n"
+                : "Only this gray version is removed.\n");
+  return text + '\n' + changed_fields(before, after)
          + (lines.empty() ? "The content is the same.\n" : lines);
 }
 

@@ -143,7 +143,7 @@ private:
   /// The columns are longer than the limits of a publish.
   void set_detail(const config_key& key, config_details& details, const std::string& name,
                   std::string value) {
-    if (auto why = check_config_details({{name, value}}))
+    if (auto why = check_config_details(key.group, {{name, value}}))
       set_.note("a detail of " + key.text() + " is left out: " + *why);
     else
       details[name] = std::move(value);

@@ -72,9 +72,11 @@ rpc_reply found(const config_entry& entry, const visible_config& visible,
             + ",\"lastModified\":" + std::to_string(version.modified_ms);
   bool is_beta = visible.gray && visible.gray->name == beta_name;
   fields += is_beta ? ",\"beta\":true" : ",\"beta\":false";
-  if (!visible.gray || !visible.gray->rule().empty())
+  bool has_tag = visible.gray && !visible.gray->tag().empty();
+  // Nacos leaves out an empty key for these versions.
+  if (!version.encrypted_key.empty() || (!is_beta && !has_tag))
     fields += ',' + json_field("encryptedDataKey", version.encrypted_key);
-  else if (!is_beta) // some SDKs can't read a text here, so only with tags
+  if (has_tag) // some SDKs can't read a text here, so only with tags
     fields += ',' + json_field("tag", visible.gray->tag());
   return {config_query_response, success_body(std::move(*content))};
 }
@@ -183,8 +185,9 @@ void publish_config(const rpc_call& call, config_publish_request& request) {
 
 void remove_config(const rpc_call& call, const config_request& request) {
   require_key(call, config_remove_response, request);
-  configs::remove x{request.key(), gray_name(request.tag.value_or("")), user_of(call, {}),
-                    call.client->info.client_ip};
+  auto entry = call.context().configs.table.find(request.key());
+  auto x = configs::make_removal(request.key(), gray_name(request.tag.value_or(""), entry.get()),
+                                 user_of(call, {}), call.client->info.client_ip);
   send_change(call.context(), {replicated::change_config{std::move(x)},
                                asked_by(call.user, call.client->info.client_ip),
                                call.later(change_reply<config_remove_response>)});

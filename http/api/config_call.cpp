@@ -167,9 +167,7 @@ void send_removal(const http_call& c, configs::remove x, ticket_ptr answer) {
   auto expected = c.request.cas_md5;
   if (expected.empty())
     return send_change(c, std::move(x), std::move(answer));
-  auto entry = c.context().configs.table.find(x.key);
-  auto* gray = entry ? entry->gray(x.gray) : nullptr;
-  auto md5 = gray ? gray->version.md5 : entry && x.gray.empty() ? entry->formal.md5 : "";
+  auto md5 = md5_of_version(c.context().configs.table.find(x.key).get(), x.gray);
   if (!md5.empty() && md5 != expected)
     return complete(answer, {ec::config_conflict, "the configuration has another md5"});
   // Only this kind of log entry has a condition for removals, and only for formal versions.
@@ -188,8 +186,8 @@ void take_message(const http_call& c, config_details& details) {
     details[message_detail] = text;
 }
 
-configs::remove removal_of_caller(const http_call& c, config_key key, std::string gray) {
-  return {std::move(key), std::move(gray), author_of(c), c.source_ip()};
+configs::remove removal_of_caller(const http_call& c, config_key key, std::string_view gray) {
+  return configs::make_removal(std::move(key), gray, author_of(c), c.source_ip());
 }
 
 std::variant<configs::publish, configs::rejected_publish>

@@ -103,7 +103,7 @@ publish_of_caller(const http_call& c, configs::publish_fields x);
 configs::publish required_publish(const http_call& c, configs::publish_fields x);
 
 /// Removes one gray version, or the whole configuration.
-configs::remove removal_of_caller(const http_call& c, config_key key, std::string gray);
+configs::remove removal_of_caller(const http_call& c, config_key key, std::string_view gray);
 
 /// Makes one change.
 void send_change(const http_call& c, configs::change x, ticket_ptr answer);

@@ -232,7 +232,7 @@ std::optional<reply> change_details(http_call& c) {
   for (auto& [name, value] : x.details)
     if (!is_valid_utf8(value))
       refuse_value(c, name + " is not UTF-8 text");
-  if (auto complaint = check_config_details(x.details))
+  if (auto complaint = check_config_details(x.key.group, x.details))
     refuse_value(c, *complaint);
   if (auto entry = c.context().configs.table.find(x.key); !entry || !entry->formal)
     c.refuse(result_code::resource_not_found, "the configuration does not exist", 404);
@@ -242,8 +242,9 @@ std::optional<reply> change_details(http_call& c) {
 
 /// Removes the named configuration or one of its gray versions.
 std::optional<reply> remove_config(http_call& c) {
-  send_removal(c, removal_of_caller(c, required_config(c), gray_name(c.optional("tag"))),
-               later_true(c));
+  auto key = required_config(c);
+  auto gray = gray_name(c.optional("tag"), c.context().configs.table.find(key).get());
+  send_removal(c, removal_of_caller(c, std::move(key), gray), later_true(c));
   return std::nullopt;
 }
 
@@ -251,8 +252,7 @@ std::optional<reply> remove_beta(http_call& c) {
   auto answer = c.later([how = c.speaks](const outcome& result) {
     return message_reply(how, result, "stop beta ok", "true");
   });
-  send_removal(c, removal_of_caller(c, required_config(c), std::string(beta_name)),
-               std::move(answer));
+  send_removal(c, removal_of_caller(c, required_config(c), beta_name), std::move(answer));
   return std::nullopt;
 }
 

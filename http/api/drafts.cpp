@@ -50,6 +50,12 @@ void write_draft(json_writer& out, const config_draft& x, const config_entry* en
 void write_current(json_writer& out, const http_call& c, const config_draft& x,
                    const config_entry* entry) {
   auto* version = reviews::compared_version(x.what, entry);
+  auto* gray = entry ? entry->gray(gray_of(x.what)) : nullptr;
+  bool removes_all = std::holds_alternative<configs::remove>(x.what) && gray_of(x.what).empty();
+  if (removes_all && !version && entry && !entry->grays.empty()) { // clients lose this content
+    gray = &entry->grays.front();
+    version = &gray->version;
+  }
   if (!version) {
     out.null_field("current");
     return;
@@ -59,7 +65,6 @@ void write_current(json_writer& out, const http_call& c, const config_draft& x,
     refuse_review(503, "this node doesn't have the present content yet, try again");
   auto text = *content;
   make_valid_utf8(text);
-  auto* gray = entry->gray(gray_of(x.what));
   out.key("current").begin_object().field("content", text).field("md5", version->md5);
   out.field("clients", gray ? gray->clients : "").field("encryptedDataKey", version->encrypted_key);
   write_details_of_draft(out, version->details);
@@ -74,7 +79,9 @@ void write_proposed(json_writer& out, const config_draft& x, const config_entry*
     return;
   }
   auto details = publish->details;
-  if (auto* current = reviews::compared_version(x.what, entry))
+  // A new gray version is compared with the formal one, but doesn't get its details.
+  auto* current = reviews::compared_version(x.what, entry);
+  if (current && (publish->gray.empty() || entry->gray(publish->gray)))
     details.insert(current->details.begin(), current->details.end());
   out.key("proposed").begin_object().field("content", publish->content);
   out.field("clients", publish->clients).field("encryptedDataKey", publish->encrypted_key);
@@ -123,16 +130,35 @@ std::int64_t publish_time(const http_call& c, std::int64_t otherwise) {
   return *at_ms;
 }
 
+/// The parameter, or the header as in a direct change.
+std::string_view md5_for_draft(const http_call& c) {
+  return c.optional("casMd5", c.request.cas_md5);
+}
+
 configs::remove proposed_removal(const http_call& c) {
   auto key = named_config(c);
-  if (auto complaint = check_config_key(key))
+  auto wrong = check_config_names(key.namespace_id, key.group, key.data_id, {.enabled = false});
+  if (auto complaint = wrong ? wrong : check_config_key(key))
     refuse_review(400, *complaint);
-  auto gray = c.optional("grayName");
-  return removal_of_caller(c, std::move(key),
-                           gray.empty() ? gray_name(c.optional("tag")) : std::string(gray));
+  if (!c.optional("betaIps").empty() || equals_ignore_case(c.optional("beta"), "true"))
+    refuse_review(
+      400, "to remove the version for addresses, use grayName=beta instead of betaIps or beta");
+  auto entry = c.context().configs.table.find(key);
+  std::string gray(c.optional("grayName"));
+  if (gray.empty())
+    gray = gray_name(c.optional("tag"), entry.get());
+  // A removal has no condition in the log, so this node checks it.
+  auto expected = md5_for_draft(c);
+  auto md5 = md5_of_version(entry.get(), gray);
+  if (!expected.empty() && !md5.empty() && md5 != expected)
+    refuse_review(409, "the configuration has another md5");
+  return removal_of_caller(c, std::move(key), gray);
 }
 
 configs::publish proposed_publish(const http_call& c) {
+  if (!c.optional("grayName").empty())
+    refuse_review(400, "grayName is only for action=remove; a draft selects clients with the "
+                       "parameter betaIps or tag");
   auto bytes = [&](std::string_view name) {
     return std::string(c.params.find_bytes(name).value_or(""));
   };
@@ -140,14 +166,11 @@ configs::publish proposed_publish(const http_call& c) {
                             .content = bytes("content"),
                             .beta_ips = std::string(c.optional("betaIps")),
                             .tag = std::string(c.optional("tag")),
-                            .expected_md5 = std::string(c.optional("casMd5")),
+                            .expected_md5 = std::string(md5_for_draft(c)),
                             .encrypted_key = bytes("encryptedDataKey")};
   for (auto* name : detail_names)
     if (auto value = c.params.find_bytes(name))
       x.details[name] = *value;
-  // The approver must see the type that is stored.
-  if (auto type = x.details.find("type"); type != x.details.end() && !type->second.empty())
-    type->second = known_type(type->second);
   auto made = publish_of_caller(c, std::move(x));
   if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
     refuse_review(400, rejected->detail);
@@ -221,6 +244,11 @@ std::optional<reply> submit_draft(http_call& c) {
   auto action = c.optional("action", "publish");
   if (action != "publish" && action != "remove")
     refuse_review(400, "action must be publish or remove");
+  // Ignoring these would make a change for some clients a draft for all of them.
+  if (!c.first_of({"grayRuleExp", "grayMatchRuleExp"}, "").empty())
+    refuse_review(400, "a draft can't select clients by their labels");
+  if (!c.request.beta_ips.empty() && c.request.beta_ips != c.optional("betaIps"))
+    refuse_review(400, "a draft needs betaIps as a parameter, not as a header");
   auto what = action == "remove" ? proposal(proposed_removal(c)) : proposal(proposed_publish(c));
   reviews::submit x{std::move(what), author.name, draft_note(c, "message"), publish_time(c, 0)};
   if (author.account.empty())

@@ -14,16 +14,24 @@ constexpr std::string_view types[] = {"properties", "xml",  "json", "text",
 
 constexpr std::size_t tags_max = 5;
 constexpr std::size_t tag_chars_max = 64;
+constexpr std::size_t app_name_chars_max = 128;
 constexpr std::size_t version_tag_chars_max = 16;
 
 struct size_limit {
   std::string_view name;
   std::size_t chars_max;
 };
-constexpr size_limit size_limits[] = {{"appName", 128},    {"desc", 128},
-                                      {"use", 32},         {"effect", 32},
-                                      {"schema", 32'768},  {"encryptedDataKey", 32'768},
-                                      {"betaIps", 65'536}, {message_detail, 1'024}};
+constexpr size_limit size_limits[] = {{"desc", 128},
+                                      {"use", 32},
+                                      {"effect", 32},
+                                      {"schema", 32'768},
+                                      {"encryptedDataKey", 32'768},
+                                      {"betaIps", 65'536},
+                                      {message_detail, 1'024}};
+
+/// Their configurations have the name of an MCP server or an agent in `appName` and in a tag.
+constexpr std::string_view ai_groups[] = {"mcp-server-versions", "mcp-server", "mcp-tools",
+                                          "mcp-resources",       "agent",      "agent-version"};
 
 bool has_only_name_characters(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](unsigned char c) {
@@ -101,7 +109,12 @@ complaint check_config_key(const config_key& x) {
   return std::nullopt;
 }
 
-complaint check_config_details(const config_details& x) {
+complaint check_config_details(std::string_view group, const config_details& x) {
+  bool is_ai = std::find(std::begin(ai_groups), std::end(ai_groups), group) != std::end(ai_groups);
+  auto app_max = is_ai ? ai_name_chars_max : app_name_chars_max;
+  auto tag_max = tag_chars_max + (is_ai ? ai_name_chars_max : 0);
+  if (auto app = x.find("appName"); app != x.end() && utf16_length(app->second) > app_max)
+    return too_long("appName", app_max);
   for (auto [name, chars_max] : size_limits)
     if (auto i = x.find(name);
         i != x.end() && i->second.size() > chars_max && utf16_length(i->second) > chars_max)
@@ -113,8 +126,8 @@ complaint check_config_details(const config_details& x) {
   if (all.size() > tags_max)
     return "too much config_tags, over " + std::to_string(tags_max);
   for (auto tag : all)
-    if (utf16_length(tag) > tag_chars_max)
-      return too_long("tag", tag_chars_max);
+    if (utf16_length(tag) > tag_max)
+      return too_long("tag", tag_max);
   return std::nullopt;
 }
 
@@ -148,10 +161,21 @@ std::string group_key(std::string_view data_id, std::string_view group, std::str
   return text;
 }
 
-std::string gray_name(std::string_view tag) {
-  if (tag.empty() || tag == beta_name || tag.starts_with(tag_prefix))
-    return std::string(tag);
-  return std::string(tag_prefix).append(tag);
+std::string gray_name(std::string_view tag, const config_entry* entry) {
+  auto for_tag = std::string(tag_prefix).append(tag);
+  if (entry && entry->gray(for_tag))
+    return for_tag;
+  bool is_name = tag.empty() || tag == beta_name || tag.starts_with(tag_prefix);
+  return is_name ? std::string(tag) : for_tag;
+}
+
+std::string md5_of_version(const config_entry* entry, std::string_view gray) {
+  if (!entry)
+    return {};
+  if (gray.empty())
+    return entry->formal.md5;
+  auto* found = entry->gray(gray);
+  return found ? found->version.md5 : std::string();
 }
 
 std::string known_type(std::string_view type) {

@@ -21,6 +21,9 @@ inline constexpr std::size_t namespace_description_bytes_max = 1024;
 /// The longest name of an author that is stored.
 inline constexpr std::size_t author_bytes_max = 128;
 
+/// The longest name of an MCP server or an agent.
+inline constexpr std::size_t ai_name_chars_max = 256;
+
 /// Checks the parts of a key that are not empty, in the same way as for services.
 complaint check_config_names(std::string_view namespace_id, std::string_view group,
                              std::string_view data_id, const param_check& checks);
@@ -30,7 +33,8 @@ complaint check_config_names(std::string_view namespace_id, std::string_view gro
 complaint check_config_key(const config_key& x);
 
 /// Checks the size of everything that a publish contains besides key and content.
-complaint check_config_details(const config_details& x);
+/// @param group of the configuration. Those of the AI registry allow longer names
+complaint check_config_details(std::string_view group, const config_details& x);
 complaint check_config_tag(std::string_view tag);
 
 /// The names in `config_details` that a version inherits from the previous one.
@@ -44,8 +48,14 @@ config_details with_all_details(config_details x);
 /// `dataId+group+tenant`, or without an empty tenant (Nacos `GroupKey2`).
 std::string group_key(std::string_view data_id, std::string_view group, std::string_view tenant);
 
-/// The gray version that a request to remove one means: `beta`, `tag_blue` or `blue`.
-std::string gray_name(std::string_view tag);
+/// The gray version that a request to remove one means: the version for this tag if it exists.
+/// Otherwise, `beta` and `tag_blue` are names of versions.
+/// @param entry may be null
+std::string gray_name(std::string_view tag, const config_entry* entry);
+
+/// The md5 of the gray version, or of the formal one if `gray` is empty. Empty if there is none.
+/// @param entry may be null
+std::string md5_of_version(const config_entry* entry, std::string_view gray);
 
 /// One of the types that Nacos knows. Others become `text`.
 std::string known_type(std::string_view type);

@@ -12,6 +12,9 @@ namespace {
 
 using reason = rejected_publish::reason;
 
+/// No md5 and no name of a gray version is this long, so a shortened text matches nothing either.
+constexpr std::size_t compared_bytes_max = 128;
+
 rejected_publish not_utf8(const std::string& what) {
   return {reason::value, what + " is not UTF-8 text. Save it as UTF-8 and try again"};
 }
@@ -47,7 +50,7 @@ std::optional<rejected_publish> check(publish_fields& x, const param_check& chec
   for (auto& [name, value] : all)
     if (!is_valid_utf8(value) && (!x.is_stored || name == message_detail || name == "betaIps"))
       return not_utf8(name);
-  if (auto complaint = check_config_details(all))
+  if (auto complaint = check_config_details(x.key.group, all))
     return rejected_publish{reason::value, std::move(*complaint)};
   return std::nullopt;
 }
@@ -72,13 +75,22 @@ std::variant<publish, rejected_publish> make_publish(publish_fields x, const par
   made.content = std::move(x.content);
   if (!x.expected_md5.empty()) {
     made.only_if = publish::condition::same_md5;
-    made.expected_md5 = std::move(x.expected_md5);
+    made.expected_md5 = shortened(x.expected_md5, compared_bytes_max);
   }
   made.encrypted_key = std::move(x.encrypted_key);
   made.details = std::move(x.details);
+  // The type has no limit of its own, and the approver of a draft must see what is stored.
+  if (auto type = made.details.find("type");
+      type != made.details.end() && !type->second.empty() && !x.is_stored)
+    type->second = known_type(type->second);
   made.user = shortened(x.user, author_bytes_max);
   made.ip = std::move(x.ip);
   return made;
+}
+
+remove make_removal(config_key key, std::string_view gray, std::string_view user, std::string ip) {
+  return {std::move(key), shortened(gray, compared_bytes_max), shortened(user, author_bytes_max),
+          std::move(ip)};
 }
 
 } // namespace nacre::configs

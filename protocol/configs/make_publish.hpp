@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 
 #include "protocol/configs/config_change.hpp"
@@ -54,5 +55,9 @@ struct rejected_publish {
 /// Checks `x` and makes a change of it. If `x` has several errors, the first in the order of
 /// `publish_fields` is reported.
 std::variant<publish, rejected_publish> make_publish(publish_fields x, const param_check& checks);
+
+/// A removal whose texts besides the key have a bounded size.
+/// @param gray empty for the whole configuration
+remove make_removal(config_key key, std::string_view gray, std::string_view user, std::string ip);
 
 } // namespace nacre::configs

@@ -165,6 +165,12 @@ def use_the_commands(site):
     check("withdrawn: draft 3" in site.run("ann", "drafts", "withdraw", "3"), "withdrawal")
     check_equal(site.run("ann", "drafts", "--all", "-o", "name").split(), ["3", "2", "1"], "closed drafts")
 
+    site.send(site.home, "dubbo", "POST", CONFIGS, content="for blue", tag="blue", **key("gray"))
+    site.run("ann", "drafts", "submit-removal", "gray")
+    shown = site.run("bob", "drafts", "show", "4")
+    check("- for blue" in shown and "is removed, with any gray versions" in shown, shown)
+    site.run("ann", "drafts", "withdraw", "4")
+
 
 def write_until_snapshot(site, nodes):
     def has_snapshot(node):

@@ -64,4 +64,27 @@ TEST_CASE("a client that has the current content does not get it again") {
   CHECK(other.root()["content"].string() == "1");
 }
 
+TEST_CASE("versions for addresses and tags come with their encryptedDataKey") {
+  rpc_node node;
+  publish(node, "a", R"("content":"1","additionMap":{"tag":"blue","encryptedDataKey":"t"})");
+  publish(node, "b",
+          R"("content":"2","additionMap":{"betaIps":"10.0.0.1","encryptedDataKey":"b"})");
+  json_document tag(
+    node.call("ConfigQueryRequest", R"({"group":"G","dataId":"a","tag":"blue"})").body);
+  CHECK(tag.root()["encryptedDataKey"].string() == "t");
+  CHECK(tag.root()["tag"].string() == "blue");
+  json_document beta(node.call("ConfigQueryRequest", R"({"group":"G","dataId":"b"})").body);
+  CHECK(beta.root()["encryptedDataKey"].string() == "b");
+}
+
+TEST_CASE("a removal over gRPC prefers the version for its tag to the one with this name") {
+  rpc_node node;
+  publish(node, "a", R"("content":"1","additionMap":{"tag":"beta"})");
+  publish(node, "a", R"("content":"2","additionMap":{"betaIps":"10.0.0.1"})");
+  node.call("ConfigRemoveRequest", R"({"group":"G","dataId":"a","tag":"beta"})");
+  auto entry = node.context->configs.table.find({"public", "G", "a"});
+  CHECK(entry->gray("beta"));
+  CHECK_FALSE(entry->gray("tag_beta"));
+}
+
 TEST_SUITE_END();

@@ -247,4 +247,58 @@ TEST_CASE("without authentication, a review can only be switched off") {
   node.done(post, publish);
 }
 
+TEST_CASE("a draft doesn't ignore parameters that narrow it") {
+  reviewed_node node;
+  auto status = [&](const std::string& more, std::string_view beta_ips = {},
+                    std::string_view md5 = {}) {
+    auto target = drafts + app + more;
+    auto request = request_of(post, "POST", target);
+    auto token = token_of("ann", node.context->clock.wall());
+    request.access_token = token;
+    request.beta_ips = beta_ips;
+    request.cas_md5 = md5;
+    return node.ask(request).status;
+  };
+  for (auto* more : {"&action=remove&betaIps=10.0.0.1", "&action=remove&beta=true",
+                     "&content=2&grayName=canary", "&content=2&grayRuleExp=zone%3Da"})
+    CHECK_MESSAGE(status(more) == 400, more);
+  CHECK(status("&content=2", "10.0.0.1") == 400);
+  CHECK(status("&content=2", "", "0") == 409);
+  CHECK(status("&action=remove&casMd5=0") == 409);
+  CHECK(status("&action=remove&betaIps=&tag=&grayName=&casMd5=" + hex_md5("1")) == 200);
+  CHECK(status("&content=2&betaIps=10.0.0.1", "10.0.0.1") == 200);
+}
+
+TEST_CASE("a removal prefers the version for its tag to the one with this name") {
+  reviewed_node node;
+  const auto direct = "/nacos/v1/cs/configs" + app;
+  auto proposed = [&](const std::string& tag) {
+    return field(node.ok("ann", post, drafts + app + "&action=remove&tag=" + tag), "gray");
+  };
+  node.ok("bob", post, node.submit("&content=2&betaIps=10.0.0.1"));
+  for (auto* tag : {"beta", "blue", "tag_blue"})
+    node.ok("dubbo", post, direct + "&content=3&tag=" + tag);
+  CHECK(proposed("beta") == "tag_beta");
+  CHECK(proposed("tag_blue") == "tag_tag_blue");
+  node.ok("dubbo", del, direct + "&tag=beta");
+  node.ok("dubbo", del, direct + "&tag=tag_blue");
+  CHECK(proposed("beta") == "beta");
+  CHECK(proposed("tag_blue") == "tag_blue");
+}
+
+TEST_CASE("the comparison shows gray versions as they are") {
+  reviewed_node node;
+  auto compare = [&](const std::string& parameters) {
+    auto id = field(node.ok("ann", post, drafts + parameters), "id");
+    return node.read_as("bob", drafts + "/comparison?id=" + id);
+  };
+  node.ok("dubbo", post, "/nacos/v1/cs/configs" + app + "&content=1&desc=formal");
+  CHECK(compare(app + "&content=2&tag=blue").ends_with(R"("details":{}}})"));
+  CHECK(compare(app + "&content=2").ends_with(R"("details":{"desc":"formal"}}})"));
+  const std::string other = "?groupName=G&dataId=other";
+  node.ok("dubbo", post, "/nacos/v1/cs/configs" + other + "&content=3&tag=blue&desc=gray");
+  CHECK(compare(other + "&content=4&tag=blue").ends_with(R"("details":{"desc":"gray"}}})"));
+  CHECK(has(compare(other + "&action=remove"), R"("current":{"content":"3",)"));
+}
+
 TEST_SUITE_END();

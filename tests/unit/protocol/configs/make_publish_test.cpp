@@ -101,4 +101,27 @@ TEST_CASE("without the check of names, they may contain letters of all scripts")
                  "Param 'dataId' is illegal, the param length should not exceed 256.", disabled);
 }
 
+TEST_CASE("texts without a limit of their own don't get into the log") {
+  const std::string text(100'000, 'a');
+  auto x =
+    accepted({.key = key, .content = "a", .expected_md5 = text, .details = {{"type", text}}});
+  CHECK(x.expected_md5.size() < 200);
+  CHECK(x.details == config_details{{"type", "text"}});
+  CHECK(accepted({.key = key, .content = "a", .details = {{"type", ""}}}).details["type"].empty());
+  auto removal = configs::make_removal(key, text, text, "");
+  CHECK(removal.gray.size() + removal.user.size() < 400);
+  CHECK(configs::make_removal(key, text.substr(0, 64), "", "").gray == text.substr(0, 64));
+}
+
+TEST_CASE("only configurations of the AI registry can have long names in their details") {
+  config_details tag{{"config_tags", "mcpServerName=" + std::string(256, 'a')}};
+  accepted({.key = {"public", "mcp-server-versions", "a"}, .content = "a", .details = tag});
+  check_rejected({.key = key, .content = "a", .details = tag}, reason::value,
+                 "too long tag, over 64");
+  check_rejected({.key = {"public", "agent", "a"},
+                  .content = "a",
+                  .details = {{"appName", std::string(257, 'a')}}},
+                 reason::value, "too long appName, over 256");
+}
+
 TEST_SUITE_END();
