@@ -20,6 +20,9 @@ constexpr std::size_t parts_at_once = 8;
 /// node already differ in the lower bits.
 constexpr int content_number_shift = 56;
 
+/// The contents that may stay in a command, well below the limit of one write.
+constexpr std::size_t kept_content_bytes_max = 4 * 1024 * 1024;
+
 struct upload {
   node_context_ptr node;
   /// Uses the contents after their last part.
@@ -60,6 +63,24 @@ bool has_long_content(const node_context& node, const configs::publish* x) {
   return x->content.size() > node.store.sizes.upload_part_bytes;
 }
 
+/// The longest content, and further long ones until the rest fits into the command. The cluster has
+/// few places for uploads, and each content keeps its place until the command is applied.
+std::vector<configs::publish*> contents_to_upload(const node_context& node,
+                                                  replicated::command& x) {
+  auto all = published_by(x);
+  std::stable_sort(all.begin(), all.end(),
+                   [](auto* a, auto* b) { return a->content.size() > b->content.size(); });
+  std::size_t kept_bytes = 0;
+  for (auto* one : all)
+    kept_bytes += one->content.size();
+  std::size_t count = 0;
+  while (count < all.size() && has_long_content(node, all[count])
+         && (count == 0 || kept_bytes > kept_content_bytes_max))
+    kept_bytes -= all[count++]->content.size();
+  all.resize(count);
+  return all;
+}
+
 /// Any thread, but only one at a time.
 void send_next_parts(const std::shared_ptr<upload>& x) {
   auto store = x->node->store.raft.get();
@@ -95,11 +116,13 @@ bool is_long(const node_context& node, const replicated::command& x) {
 
 void begin_upload(node_context_ptr node, std::uint64_t id, propose command) {
   auto x = std::make_shared<upload>(upload{std::move(node), std::move(command)});
-  for (auto* publish : published_by(x->last.what))
-    if (has_long_content(*x->node, publish)) {
-      publish->upload = id + (std::uint64_t{x->waiting.size()} << content_number_shift);
-      x->waiting.emplace_back(publish, "").second.swap(publish->content);
-    }
+  auto contents = contents_to_upload(*x->node, x->last.what);
+  if (contents.size() > configs::uploads_max) // it would take all places, and then fail
+    return complete(x->last.answer, {ec::limit_reached, "the change has too many long contents"});
+  for (auto* publish : contents) {
+    publish->upload = id + (std::uint64_t{x->waiting.size()} << content_number_shift);
+    x->waiting.emplace_back(publish, "").second.swap(publish->content);
+  }
   send_next_parts(x);
 }
 
