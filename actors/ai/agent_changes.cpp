@@ -38,8 +38,8 @@ public:
       return no_agent(name_);
     auto next = agent_.value_or(agent_record{version, x.usual_type, {}});
     auto* known = next.find(version);
-    plan_.is_done = known && x.what == kind::release; // clients release their card at each start
-    if (plan_.is_done)
+    plan_.is_repeated = known && x.what == kind::release;
+    if (plan_.is_repeated)
       return {};
     // The agent `a` with the version `b-1` has the same dataId as `a-b` with `1`.
     if (auto other = plan_.find(place_.card(version));

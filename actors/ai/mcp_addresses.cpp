@@ -13,6 +13,39 @@ service_ref own_services::of_stored(const json_value& stored, const std::string&
   return is_own ? service : nullptr;
 }
 
+own_services::versions_by_service own_services::named_by(const json_value& stored,
+                                                         const std::string& version) const {
+  versions_by_service all;
+  auto name = text_of(stored["name"]);
+  for (auto& service : services_in(server_.space, stored)) {
+    std::string_view usual = service->name;
+    if (usual.ends_with('#' + server_.id))
+      usual.remove_suffix(1 + server_.id.size());
+    auto owner = usual.substr(std::min(name.size() + 2, usual.size()));
+    if (service->group == endpoints_group && usual == service_name_of(name, owner)
+        && owner.find('#') == owner.npos)
+      all[service] = owner;
+  }
+  if (auto own = of_stored(stored, version))
+    all[own] = version;
+  return all;
+}
+
+bool own_services::is_in_use(const service_ref& service) {
+  if (!named_) {
+    named_.emplace();
+    for (auto& x : server_.versions)
+      if (auto stored = x.version == changed_
+                          ? nullptr
+                          : plan_.read(server_key(server_.space, server_.id, x.version)))
+        for (auto& one : services_in(server_.space, stored->root()))
+          named_->insert(one);
+  }
+  return named_->contains(service)
+         || std::any_of(successors_.begin(), successors_.end(),
+                        [&](auto& x) { return x.second == service; });
+}
+
 bool own_services::belongs_to_another_server(const service_ref& service) {
   constexpr std::string_view end = "-mcp-server.json";
   if (!others_) {
@@ -40,10 +73,9 @@ void own_services::put(const service_ref& service, const instance& address) {
   plan_.change.new_addresses.push_back({replicated::name_of(*service), address});
 }
 
-void own_services::remove(const service_ref& service, const service_ref& successor) {
-  if (!belongs_to_another_server(service))
-    plan_.change.old_addresses.push_back(
-      {replicated::name_of(*service), successor ? successor->name : std::string()});
+void own_services::remove(const service_ref& service) {
+  if (!belongs_to_another_server(service) && !is_in_use(service) && removed_.insert(service).second)
+    plan_.change.old_addresses.push_back({replicated::name_of(*service), {}});
 }
 
 void own_services::remove_leftovers(const service_ref& service) {
@@ -54,13 +86,18 @@ void own_services::remove_leftovers(const service_ref& service) {
     remove(service);
 }
 
-service_ref own_services::moved(const std::string& version, const service_ref& before) {
-  if (belongs_to_another_server(before))
-    return before;
+void own_services::move(const service_ref& before, const std::string& version) {
   auto service = next(version, before);
-  if (service != before)
-    remove(before, service);
-  return service;
+  if (service == before || successors_.contains(before) || belongs_to_another_server(before)
+      || is_in_use(service))
+    return;
+  successors_[before] = service;
+  plan_.change.old_addresses.push_back({replicated::name_of(*before), service->name});
+}
+
+service_ref own_services::successor(const service_ref& service) const {
+  auto found = service ? successors_.find(service) : successors_.end();
+  return found == successors_.end() ? service : found->second;
 }
 
 } // namespace nacre::ai

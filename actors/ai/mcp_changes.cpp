@@ -1,6 +1,5 @@
 // Releases and removals of MCP servers.
 #include <algorithm>
-#include <map>
 
 #include "actors/ai/mcp_addresses.hpp"
 #include "actors/ai/mcp_specification.hpp"
@@ -82,12 +81,13 @@ class new_version {
 public:
   /// @param server as it is after the release
   new_version(release_plan& plan, const mcp_specification& wanted, const server_record& server)
-    : plan_(plan), wanted_(wanted), server_(server), services_(plan, server) {}
+    : plan_(plan), wanted_(wanted), server_(server), services_(plan, server, wanted.version) {}
 
   /// Gives the other versions and their services the new name, so that another server can take the
   /// old one.
   error rename_others() {
     std::vector<std::pair<config_key, stored_object_ptr>> all;
+    own_services::versions_by_service named;
     std::size_t bytes = 0;
     for (auto& x : server_.versions) {
       auto key = server_key(server_.space, server_.id, x.version);
@@ -99,35 +99,43 @@ public:
         return {400, invalid_parameter,
                 "a rename rewrites all versions, which can have at most "
                   + std::to_string(renamed_bytes_max) + " bytes without their tools: remove some"};
-      if (auto own = services_.of_stored(stored->root(), x.version))
-        successors_[own] = services_.moved(x.version, own);
+      named.merge(services_.named_by(stored->root(), x.version));
       all.emplace_back(std::move(key), std::move(stored));
     }
+    for (auto& [service, version] : named)
+      services_.move(service, version);
     for (auto& [key, stored] : all)
       plan_.publish(key, renamed(stored->root()), server_.name, mark_tag);
     return {};
   }
 
-  /// @returns the service with the addresses of this version. Null if it has none
-  service_ref change_addresses() {
+  /// @returns the JSON of this version, which names the services as they are afterwards
+  std::string change_addresses(const std::string& now) {
     auto& version = wanted_.version;
     auto stored = plan_.read(server_key(server_.space, server_.id, version));
-    auto before = stored ? services_.of_stored(stored->root(), version) : nullptr;
-    auto named = wanted_.named_service(server_.space);
+    auto replaced = stored ? stored->root() : json_value();
+    auto before = services_.of_stored(replaced, version);
     auto own = services_.next(version, before);
     auto address = wanted_.direct_address();
-    bool uses_own = !wanted_.is_stdio() && (!named || named == own || named == before);
-    if (before && uses_own && !address)
-      return successors_[before] = services_.moved(version, before);
-    if (before && (before != own || !uses_own))
-      services_.remove(before);
+    auto service = wanted_.named_service(server_.space);
+    if (!wanted_.is_stdio() && (!service || service == own))
+      service = before && !address ? before : own;
+    auto json = wanted_.server_json(server_, service, now);
+    json_document made(json, json_numbers::exact);
+    auto named = services_in(server_.space, made.root());
+    auto had = services_.named_by(replaced, version);
+    for (auto& [one, owner] : had) {
+      if (std::find(named.begin(), named.end(), one) == named.end())
+        one == before ? services_.remove(one) : services_.remove_leftovers(one);
+      else if (services_.next(owner, one) != one && !services_.is_in_use(one))
+        services_.move(one, owner);
+    }
     if (address)
       services_.put(own, *address);
-    else if (before != own)
+    else if (!had.contains(own))
       services_.remove_leftovers(own);
-    if (uses_own)
-      return own;
-    return successors_.contains(named) ? successors_[named] : named;
+    auto has_moved = [&](auto& x) { return services_.successor(x) != x; };
+    return std::any_of(named.begin(), named.end(), has_moved) ? renamed(made.root()) : json;
   }
 
   /// Refuses a version that shows services which its author may not see.
@@ -140,23 +148,38 @@ public:
   }
 
 private:
+  /// A copy of `object` in which the member `key` names the successor of its service.
+  std::string with_successor(const json_value& object, std::string_view key) const {
+    auto service = service_named(server_.space, object[key]);
+    auto successor = services_.successor(service);
+    if (!service || successor == service)
+      return json_text(object);
+    return with_members(
+      object, {{key, with_members(object[key], {{"serviceName", json_string(successor->name)}})}});
+  }
+
   std::string renamed(const json_value& stored) const {
-    auto remote = stored["remoteServerConfig"];
-    auto successor = successors_.find(service_named(server_.space, remote["serviceRef"]));
-    if (successor == successors_.end())
-      return with_members(stored, {{"name", json_string(server_.name)}});
-    auto ref =
-      with_members(remote["serviceRef"], {{"serviceName", json_string(successor->second->name)}});
-    return with_members(stored,
-                        {{"name", json_string(server_.name)},
-                         {"remoteServerConfig", with_members(remote, {{"serviceRef", ref}})}});
+    constexpr std::string_view fronts_key = "frontEndpointConfigList";
+    auto name = json_string(server_.name);
+    if (!stored["remoteServerConfig"].is_object())
+      return with_members(stored, {{"name", name}});
+    auto remote = with_successor(stored["remoteServerConfig"], "serviceRef");
+    if (auto fronts = stored["remoteServerConfig"][fronts_key]; fronts.is_array()) {
+      json_writer out;
+      out.begin_array();
+      for (auto& x : fronts.elements())
+        out.raw(with_successor(x, "endpointData"));
+      const auto text = std::move(remote);
+      json_document with_old_fronts(text, json_numbers::exact);
+      remote = with_members(with_old_fronts.root(), {{fronts_key, out.end_array().take()}});
+    }
+    return with_members(stored, {{"name", name}, {"remoteServerConfig", remote}});
   }
 
   release_plan& plan_;
   const mcp_specification& wanted_;
   const server_record& server_;
   own_services services_;
-  std::map<service_ref, service_ref> successors_;
 };
 
 error plan_release(release_plan& plan, const mcp_release& x) {
@@ -170,7 +193,8 @@ error plan_release(release_plan& plan, const mcp_release& x) {
   if (!x.expected_md5.empty() && x.expected_md5 != md5_of_parts(plan, server))
     return {409, exists, "the MCP server has another md5"};
   auto& version = wanted.version;
-  if (x.what == mcp_release::kind::release && server.has(version))
+  plan.is_repeated = x.what == mcp_release::kind::release && server.has(version);
+  if (plan.is_repeated)
     return {409, version_exists,
             "mcp server `" + wanted.name + "` version `" + version + "` has existed"};
   bool has_new_name = std::exchange(server.name, wanted.name) != wanted.name;
@@ -187,7 +211,7 @@ error plan_release(release_plan& plan, const mcp_release& x) {
     if (auto refused = made.rename_others())
       return refused;
   }
-  auto json = wanted.server_json(server, made.change_addresses(), now);
+  auto json = made.change_addresses(now);
   json_document stored(json, json_numbers::exact);
   if (auto refused = made.check_services(stored.root()))
     return refused;
@@ -242,6 +266,8 @@ error plan_removal(release_plan& plan, const mcp_name& name, const std::string& 
       services.remove(own);
     else
       services.remove_leftovers(services.next(x.version, nullptr));
+    for (auto& named : services.named_by(stored ? stored->root() : json_value(), x.version))
+      services.remove_leftovers(named.first);
     for (auto key_of_part : {server_key, tools_key, resources_key})
       plan.remove(key_of_part(server.space, server.id, x.version));
   }

@@ -1,14 +1,13 @@
 #include "actors/ai/mcp_specification.hpp"
 
 #include "actors/ai/field_types.hpp"
+#include "protocol/configs/config_rules.hpp"
 #include "protocol/text/copy_json.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::ai {
 
 namespace {
-
-constexpr std::size_t mcp_name_chars_max = 256;
 
 error missing_field(const std::string& path) {
   return {400, missing_parameter, "request parameter `" + path + "` is required"};
@@ -56,9 +55,9 @@ error mcp_specification::check(const node_context& node) const {
   // The name is stored in a list of tags.
   if (name.find(',') != name.npos)
     return {400, invalid_parameter, "`serverSpecification.name` contains a comma"};
-  if (utf16_length(name) > mcp_name_chars_max)
+  if (utf16_length(name) > ai_name_chars_max)
     return {400, invalid_parameter,
-            "`serverSpecification.name` has more than " + std::to_string(mcp_name_chars_max)
+            "`serverSpecification.name` has more than " + std::to_string(ai_name_chars_max)
               + " characters"};
   if (trim(name) != name) // parameters lose such blanks, so nobody could name it
     return {400, invalid_parameter, "`serverSpecification.name` starts or ends with a blank"};

@@ -26,8 +26,9 @@ error check_part(const node_context& node, const proposal& part, const author& b
     return {400, invalid_parameter,
             x->key.data_id + " would have more than " + std::to_string(limit)
               + " bytes (maxContent)"};
-  // As in Nacos, names may have letters of any script, and may be longer than a tag.
-  auto made = configs::make_publish({.key = x->key, .content = "{}"}, {.enabled = false});
+  // As in Nacos, names may have letters of any script.
+  auto made = configs::make_publish({.key = x->key, .content = "{}", .details = x->details},
+                                    {.enabled = false});
   if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
     return {400, invalid_parameter, "the name or the version can't be stored: " + rejected->detail};
   return {};
@@ -61,14 +62,17 @@ struct release_run : std::enable_shared_from_this<release_run> {
   void attempt() {
     release_plan plan(*node, by);
     auto refused = fill_and_check(plan);
-    if (!refused && !plan.is_done)
+    if (!refused && !plan.is_repeated)
       return send(std::move(plan.change), plan.id);
     bool depends_on_state = !refused || refused.status == 404 || refused.status == 409;
     if (!depends_on_state || !node->cluster || std::exchange(is_confirmed, true))
       return done(refused, plan.id);
     // This node may not have a change yet that another node has acknowledged.
-    auto again = [self = shared_from_this(), refused, id = plan.id](const outcome& confirmed) {
-      confirmed.ok() ? self->attempt() : self->done(refused, id);
+    auto again = [self = shared_from_this(), refused, id = plan.id,
+                  is_repeated = plan.is_repeated](const outcome& confirmed) {
+      if (confirmed.ok())
+        return self->attempt();
+      self->done(is_repeated ? refused : error{503, server_error, confirmed.text}, id);
     };
     caf::anon_send(node->store.raft.get(), confirm_reads{ticket_for(again)});
   }

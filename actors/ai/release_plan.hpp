@@ -28,8 +28,9 @@ public:
   replicated::change_release change;
   /// The id of the server, for the caller.
   std::string id;
-  /// The request succeeds without a change, and doesn't need a leader to confirm this.
-  bool is_done = false;
+  /// An SDK releases a version that exists, as it does at each start. This changes nothing, and is
+  /// answered without a majority too, so that the application can start.
+  bool is_repeated = false;
 };
 
 /// Fills the plan, or refuses the request. Runs again if another change gets in between.

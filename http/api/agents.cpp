@@ -9,8 +9,17 @@ namespace nacre {
 
 namespace {
 
+/// Permissions and handlers both use this, so that they mean the same agent.
+ai_request protected_agent(const http_call& c) {
+  return {ai_namespace(c), c.form_text_or("agentName", "")};
+}
+
 ai::agent_name named_agent(const http_call& c) {
-  return {ai_namespace(c), c.form_text("agentName")};
+  auto x = protected_agent(c);
+  if (x.name.empty())
+    c.refuse(result_code::parameter_missing,
+             "Required parameter 'agentName' type String is not present");
+  return {x.namespace_id, x.name};
 }
 
 std::optional<reply> list_a2a(http_call& c) {
@@ -50,13 +59,9 @@ std::optional<reply> remove_a2a(http_call& c) {
   return std::nullopt;
 }
 
-ai_request protected_agent(const http_call& c) {
-  return {ai_namespace(c), std::string(c.optional("agentName"))};
-}
-
-/// A search for a part of a name can find any agent.
+/// A search for a part of a name can find any agent. Lists read the name as `ai_page_reply` does.
 ai_request protected_agent_list(const http_call& c) {
-  return is_partial_search(c) ? ai_request{ai_namespace(c), ""} : protected_agent(c);
+  return {ai_namespace(c), is_partial_search(c) ? "" : std::string(c.optional("agentName"))};
 }
 
 /// The agent that a card describes, whatever else the request says.

@@ -138,3 +138,55 @@ def test_each_version_of_an_agent_has_its_own_type_of_address(run):
     check_equal([live["url"], live["registrationType"]], ["wss://127.0.0.8:9", "SERVICE"], "the latest version")
     stored = node.get("/nacos/v1/cs/configs", group="agent-version", dataId="a-2")
     check_equal(stored["registrationType"], "URL", "the type in the stored card")
+
+
+def with_shared_address(node, name):
+    """Version 2 is a copy of the details of version 1, so it names the same service. @returns the id"""
+    server_id = data_of(store_server(node, "POST", name, endpoint=direct(8000)))
+    data_of(store_server(node, "PUT", **{**server(node, name), "version": "2", "versionDetail": {"version": "2"}}))
+    return server_id
+
+
+def test_a_service_stays_as_long_as_a_version_names_it(run):
+    node = started(run)
+
+    def remove(version):
+        return node.request("DELETE", MCP, mcpName="a", version=version)
+
+    def replace(version):
+        return store_server(node, "PUT", "a", version, endpoint=ref("other"))
+
+    for change in (remove, replace):
+        for first, second in ("12", "21"):
+            with_shared_address(node, "a")
+            data_of(change(first))
+            check_equal(ports(server(node, "a", version=second)), [8000], f"after {change.__name__} of {first}")
+            data_of(change(second))
+            check_equal(leftovers(node)[:2], (0, 0), f"services and instances after {change.__name__} of {second}")
+            remove("")
+
+
+def test_a_shared_service_follows_a_rename(run):
+    node = started(run)
+
+    def check_ports(name, versions, port):
+        for x in versions:
+            details = server(node, name, version=x)
+            check_equal([ports(details), details["remoteServerConfig"]["serviceRef"]["serviceName"]],
+                        [[port], f"{name}::1"], f"version {x} of {name}")
+        check_equal(leftovers(node)[:2], (1, 1), f"services and instances of {name}")
+
+    server_id = with_shared_address(node, "a")
+    data_of(store_server(node, "PUT", "b", "1", id=server_id))
+    check_ports("b", "12", 8000)
+    data_of(store_server(node, "PUT", "c", "1", endpoint=direct(8001), id=server_id))
+    check_ports("c", "12", 8001)
+    data_of(node.request("DELETE", MCP, mcpName="c", version="1"))
+    details = server(node, "c")
+    remote = details["remoteServerConfig"]
+    remote["frontEndpointConfigList"] = [{"endpointType": "REF", "endpointData": remote["serviceRef"]}]
+    data_of(store_server(node, "PUT", **{**details, "name": "d"}))
+    check_ports("d", "2", 8001)
+    check_equal(ports(server(node, "d"), "frontendEndpoints"), [8001], "the front end")
+    data_of(node.request("DELETE", MCP, mcpName="d"))
+    check_equal(leftovers(node), (0, 0, 0), "services, instances and configurations")

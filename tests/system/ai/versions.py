@@ -133,3 +133,32 @@ def test_the_audit_log_names_releases(run):
     data_of(store_server(node, "POST", "weather", "1.2", description="secret"))
     wait_for(lambda: "weather 1.2" in node.request("GET", "/nacre/admin/audit")[1], "the entry")
     check("secret" not in node.request("GET", "/nacre/admin/audit")[1], "the log has more than the name")
+
+
+def test_a_server_with_many_long_versions_can_be_renamed(run):
+    node = started(run)
+    text = "d" * 265_000
+    server_id = data_of(store_server(node, "POST", "a", "0", description=text))
+    for version in range(1, 16):
+        data_of(store_server(node, "PUT", "a", str(version), description=text))
+    tools = {"tools": [{"name": "t", "description": "t" * 5_000_000}]}
+    data_of(store_server(node, "PUT", "b", "15", tools=tools, description=text, id=server_id))
+    check(all(server(node, "b", version=x)["description"] == text for x in (0, 14, 15)), "the descriptions")
+    check(server(node, "b")["toolSpec"]["tools"] == tools["tools"], "the tools")
+
+
+def test_the_removal_of_a_server_or_an_agent_with_a_long_name_can_be_undone(run):
+    node = started(run)
+    name = "n" * 250
+    data_of(store_server(node, "POST", name, tools={"tools": []}, form={"resourceSpecification": "{}"}))
+    data_of(store_agent(node, "POST", card(name, "1")))
+    parts = node.get("/nacos/v3/admin/cs/config/list")["data"]["pageItems"]
+    data_of(node.request("DELETE", MCP, mcpName=name))
+    data_of(node.request("DELETE", A2A, agentName=name))
+    for part in parts:
+        key = {"dataId": part["dataId"], "group": part["groupName"]}
+        changes = wait_for(lambda x=key: (found := node.get("/nacos/v2/cs/history/list", **x)["data"]["pageItems"])[1:]
+                           and found, "the history has the removal")
+        status, text = node.request("POST", "/nacre/admin/configs/rollback", nid=changes[0]["id"], **key)
+        check_equal(status, 200, text)
+    check_equal([len(parts), server(node, name)["name"], agent(node, name)["name"]], [6, name, name], "what is back")

@@ -135,4 +135,18 @@ TEST_CASE("of two updates that name the same md5, the second is refused") {
   CHECK(node.read_as("nacos", servers + "?mcpName=theirs").find("first") != std::string::npos);
 }
 
+TEST_CASE("the permission is checked for the agent that the request reaches") {
+  registry node;
+  for (auto* name : {"mine", "mine,theirs", "mine "})
+    REQUIRE(node.status("nacos", post, agents + card(name, "1")) == 200);
+  for (auto* query : {"?agentName=mine&agentName=theirs", "?agentName=mine%20"}) {
+    CHECK(node.status("team", get, agents + query) == 403);
+    CHECK(node.status("team", get, agents + "/version/list" + query) == 403);
+    CHECK(node.status("team", del, agents + query) == 403);
+    CHECK(node.status("nacos", get, agents + query) == 200);
+  }
+  CHECK(node.status("team", get, agents + "?agentName=mine") == 200);
+  CHECK(node.status("nacos", get, agents) == 400);
+}
+
 TEST_SUITE_END();
