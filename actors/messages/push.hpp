@@ -35,7 +35,7 @@ struct udp_push_task {
   wall_time list_ref_time{};
   /// `lastRefTime` of the datagram. The acknowledgement repeats it.
   std::int64_t packet_ref_time = 0;
-  /// Never null: a list that is too long for a datagram is not sent.
+  /// Null if the list is too long for a datagram. The task then only cancels older ones.
   std::shared_ptr<const std::string> packet;
   /// When the pushed change happened.
   steady_time changed_at{};

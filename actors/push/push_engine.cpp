@@ -119,10 +119,6 @@ void push_engine_state::push_to(const service_view& view, const subscriber_ptr& 
   }
   for (auto& clusters : who->clusters) {
     auto message = packet(view, clusters);
-    if (!message.packet) {
-      ++context->push.failed;
-      continue;
-    }
     message.who = who;
     message.changed_at = task.since;
     self->send(context->push.udp.get(), std::move(message));

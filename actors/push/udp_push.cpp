@@ -38,7 +38,14 @@ void udp_push_state::arm() {
 
 void udp_push_state::on(const udp_push_task& msg) {
   auto now = context->clock.steady();
-  if (context->push.targets.admit(msg.who->lease->client.ip, msg.packet->size(), now))
+  auto& client = msg.who->lease->client;
+  if (!msg.packet) { // the client polls this list, so no older one may follow
+    table->cancel_older(msg);
+    held.erase({client.ip.str(), client.port, msg.who->lease->service, msg.clusters});
+    ++context->push.failed;
+    return;
+  }
+  if (context->push.targets.admit(client.ip, msg.packet->size(), now))
     start_push(msg, now);
   else
     hold(msg, now);

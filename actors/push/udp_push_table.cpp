@@ -9,6 +9,13 @@ void udp_push_table::forget(std::map<packet_key, waiting>::iterator i) {
   pending_.erase(i);
 }
 
+void udp_push_table::cancel_older(const udp_push_task& task) {
+  auto& lease = *task.who->lease;
+  if (auto newest = newest_.find({lease.client, lease.service, task.clusters});
+      newest != newest_.end())
+    forget(pending_.find(newest->second));
+}
+
 bool udp_push_table::add(const udp_push_task& task, steady_time now) {
   auto& client = task.who->lease->client;
   channel_key channel{client, task.who->lease->service, task.clusters};
@@ -16,8 +23,7 @@ bool udp_push_table::add(const udp_push_task& task, steady_time now) {
   auto& pushed = task.who->lease->pushed_ref_time;
   if (task.list_ref_time < pushed.load())
     return false;
-  if (auto newest = newest_.find(channel); newest != newest_.end())
-    forget(pending_.find(newest->second));
+  cancel_older(task);
   if (!pending_.try_emplace(key, waiting{task, channel}).second)
     return false; // the number is not unique, so an acknowledgement would match both
   pushed = task.list_ref_time;

@@ -24,6 +24,9 @@ public:
   /// @returns whether it may be sent: false if the subscriber was already sent a newer list
   bool add(const udp_push_task& task, steady_time now);
 
+  /// Stops repeating the datagram that `task` would replace.
+  void cancel_older(const udp_push_task& task);
+
   /// Removes the task that `ack` belongs to. Late, repeated and forged ones belong to none.
   std::optional<udp_push_task> take(const udp_ack& ack);
 

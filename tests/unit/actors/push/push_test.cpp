@@ -332,4 +332,24 @@ TEST_CASE("a list that fits no datagram is not sent, which is logged once per mi
   CHECK(node.context->push.sent == 0);
 }
 
+TEST_CASE("an unacknowledged list is not repeated after a newer one that fits no datagram") {
+  node_fixture node;
+  node.register_instance("s", "10.0.1.1");
+  node.settle();
+  node.subscribe("s", "10.9.9.9");
+  node.advance(1s);
+  auto sent = node.sink->sent.size();
+  REQUIRE(sent > 0);
+  for (int i = 0; i < 200; ++i) {
+    std::string noise;
+    for (int k = 0; k < 1'000; ++k)
+      noise += "0123456789abcdef"[node.rng() % 16];
+    node.register_instance("s", "10.0.0." + std::to_string(i), {{"k", noise}});
+  }
+  node.advance(2s);
+  sent = node.sink->sent.size();
+  node.advance(11s);
+  CHECK(node.sink->sent.size() == sent);
+}
+
 TEST_SUITE_END();
