@@ -38,7 +38,8 @@ void connection_client_state::on(const start_watch& msg) {
   };
   if (!pattern)
     return complete(msg.answer, {ec::illegal_value, "groupKeyPattern is illegal"});
-  if (!watches.contains(id) && watches.size() >= patterns_max)
+  bool is_new = !watches.contains(id);
+  if (is_new && watches.size() >= patterns_max)
     return refuse(ec::watch_patterns_limit, "fuzzy watch pattern over limit");
   // No client can know this many keys from a watch.
   if (received.size() > watch_notices::queued_max)
@@ -50,15 +51,17 @@ void connection_client_state::on(const start_watch& msg) {
   watch.pattern = std::move(*pattern);
   notify_fuzzy_watch();
   auto matched = present_keys(watch.pattern);
-  auto cancel = [&](const char* why) {
-    on(cancel_watch{id, nullptr});
+  // The SDK compares its keys every few minutes, and relies on the watch even if that is refused.
+  auto refuse_sync = [&](const char* why) {
+    if (is_new)
+      on(cancel_watch{id, nullptr});
     refuse(ec::watch_matches_limit, why);
   };
   if (matched.size() > matches_max)
-    return cancel("fuzzy watch pattern matched count over limit");
+    return refuse_sync("fuzzy watch pattern matched count over limit");
   if (!notices->has_room_for(matched.size() + received.size(),
                              bytes_of(matched) + bytes_of(received)))
-    return cancel("fuzzy watch: too many unacknowledged notices");
+    return refuse_sync("fuzzy watch: too many unacknowledged notices");
   sync_watch(msg, matched);
   watch.told = std::move(matched);
   complete(msg.answer);

@@ -175,6 +175,8 @@ TEST_CASE("fuzzy watches of configurations have the limits and errors of Nacos")
   node.read_notices();
   CHECK(node.known.size() == 500);
   CHECK(node.watch("public>>*>>*") == 50311);
+  // The SDK's periodic comparison is refused too, but the watch continues.
+  CHECK(node.watch("public>>G>>*", R"("initializing":false)") == 50311);
   node.remove("0");
   node.read_notices();
   CHECK(node.known.contains("more+G+public"));
