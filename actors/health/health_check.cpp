@@ -96,12 +96,11 @@ void health_check_state::on(const timer_fired& msg) {
   while (auto x = targets->take_due(until)) {
     complaint why;
     auto order = order_for(*x, own_nodes, why);
-    x->second.unprobed = why.value_or("");
     if (order) {
       targets->start_probe(*x, order->number, !order->checker);
       orders.push_back(std::move(*order));
     } else {
-      targets->postpone(*x, context->clock.steady());
+      targets->postpone(*x, why.value_or(""), context->clock.steady());
     }
   }
   probe(std::move(orders));
@@ -215,11 +214,13 @@ void health_check_state::propose_health(const entry& x, bool healthy) {
 
 bool health_check_state::suspects_local_fault() {
   auto now = context->clock.steady();
-  bool holds = suspicion->holds(targets->failing(), targets->healthy(), now);
+  bool holds = suspicion->holds(targets->failing(), targets->watched(), now);
+  if (!holds)
+    context->naming.checks_refuted_at = never;
   if (suspicion->is_new())
     logs::health.warn("local-fault-suspected: {} of {} healthy targets fail their health checks at "
                       "once; keeping them healthy for a while",
-                      targets->failing(), targets->healthy());
+                      targets->failing(), targets->watched());
   if (holds && now - asked_another >= second_opinion_interval)
     ask_another();
   return holds;
@@ -250,10 +251,12 @@ void health_check_state::on(const second_opinion& msg) {
     "health-check-second-opinion from {}: {} of {} failing targets respond there, {}", msg.from,
     msg.well, msg.well + msg.failed,
     agrees ? "so all failing ones become unhealthy" : "so they stay healthy");
+  auto now = context->clock.steady();
   if (agrees)
     suspicion->confirm();
   else
-    suspicion->refute(context->clock.steady());
+    suspicion->refute(now);
+  context->naming.checks_refuted_at = agrees ? never : now;
 }
 
 /// Probes only instances that this node knows too, and only if its own policy allows it. So a peer

@@ -20,6 +20,7 @@ void probe_table::count(const target& x, int by) {
     return;
   ours_ += by;
   healthy_ += x.is_healthy() ? by : 0;
+  watched_ += x.is_healthy() && x.unprobed.empty() ? by : 0;
   failing_ += x.is_healthy() && x.state.failed_last() ? by : 0;
 }
 
@@ -28,6 +29,14 @@ void probe_table::change(target& x, Change f) {
   count(x, -1);
   f();
   count(x, 1);
+}
+
+void probe_table::set_unprobed(target& x, std::string why) {
+  change(x, [&] {
+    if (!why.empty())
+      x.state = {}; // its results will be outdated when probes resume
+    x.unprobed = std::move(why);
+  });
 }
 
 probe_table::entry& probe_table::put(const target_key& key, const std::string& cluster,
@@ -91,12 +100,14 @@ probe_table::entry* probe_table::take_due(steady_time until) {
 }
 
 void probe_table::start_probe(entry& x, std::uint64_t number, bool resolves_name) {
+  set_unprobed(x.second, "");
   x.second.probe_number = number;
   x.second.is_resolving = resolves_name;
   under_way_.emplace(number, x.first);
 }
 
-void probe_table::postpone(entry& x, steady_time now) {
+void probe_table::postpone(entry& x, std::string why, steady_time now) {
+  set_unprobed(x.second, std::move(why));
   schedule(x, now + varied(unprobed_interval, 0.1));
 }
 
@@ -113,7 +124,7 @@ void probe_table::set_address(entry& x, const probe_answer& answer, steady_time 
   x.second.is_resolving = false;
   x.second.resolved = answer.address;
   if (answer.address.empty())
-    x.second.unprobed = "its host name does not resolve";
+    set_unprobed(x.second, "its host name does not resolve");
   schedule(x, answer.address.empty() ? now + resolve_interval : now);
 }
 

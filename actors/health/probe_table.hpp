@@ -67,7 +67,7 @@ public:
   entry* take_due(steady_time until);
   void start_probe(entry& x, std::uint64_t number, bool resolves_name);
   /// The target can't be probed now. Try again later, as settings may change.
-  void postpone(entry& x, steady_time now);
+  void postpone(entry& x, std::string why, steady_time now);
 
   /// @returns the target of this probe, null if it is no longer awaited
   entry* finish_probe(std::uint64_t number);
@@ -92,6 +92,8 @@ public:
   // Number of targets that this node is responsible for.
   std::size_t ours() const { return ours_; }
   std::size_t healthy() const { return healthy_; }
+  /// Published as healthy, and probed: only these can fail.
+  std::size_t watched() const { return watched_; }
   /// Published as healthy, but failed their last probe.
   std::size_t failing() const { return failing_; }
   std::size_t under_way() const { return under_way_.size(); }
@@ -101,6 +103,7 @@ private:
   template <class Change>
   void change(target& x, Change f);
   void count(const target& x, int by);
+  void set_unprobed(target& x, std::string why);
   void schedule(entry& x, steady_time at);
   /// Changes `span` by a random part of it, up to `share`.
   milliseconds varied(milliseconds span, double share);
@@ -112,6 +115,7 @@ private:
   std::size_t unhealthy_ = 0;
   std::size_t ours_ = 0;
   std::size_t healthy_ = 0;
+  std::size_t watched_ = 0;
   std::size_t failing_ = 0;
 };
 

@@ -49,6 +49,8 @@ struct naming_part {
   gauge persistent_clients;
   /// Persistent instances that are unhealthy, on all nodes.
   std::atomic<std::size_t> unhealthy_persistent{0};
+  /// When another node last reached targets that fail here. `never` once this node reaches them.
+  std::atomic<steady_time> checks_refuted_at{never};
   /// Health checks of persistent instances, by their type.
   std::atomic<std::uint64_t> tcp_checks{0};
   std::atomic<std::uint64_t> http_checks{0};

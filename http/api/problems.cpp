@@ -9,6 +9,7 @@
 #include "config/version.hpp"
 #include "http/api/data_folder_problems.hpp"
 #include "http/api/discovery_states.hpp"
+#include "http/api/health_problems.hpp"
 #include "http/api/site_problems.hpp"
 #include "http/api/store_problems.hpp"
 #include "http/metrics/disk_space.hpp"
@@ -76,6 +77,7 @@ public:
     check_withheld_pushes();
     add_discovery_problems(all_, node_, self_);
     add_site_problems(all_, node_, self_);
+    add_health_problems(all_, node_, self_);
     check_certificates();
     check_limits();
     if (auto count = node_.naming.unhealthy_persistent.load(); count > 0)

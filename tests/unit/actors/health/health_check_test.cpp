@@ -254,6 +254,16 @@ TEST_CASE("a node that finds nearly all targets dead at once waits before it rep
   CHECK(node.report().find("\"suspectsItself\":false") != std::string::npos);
 }
 
+TEST_CASE("instances that are never probed don't hide that nearly all probes fail") {
+  probing_node node;
+  for (int i = 1; i <= 10; ++i)
+    node.put("host-" + std::to_string(i));
+  node.silence_many();
+  node.advance(20s);
+  CHECK(node.reported("healthy") == 40);
+  CHECK(node.reported("failing") == 30);
+}
+
 TEST_CASE("targets that stay dead for long are reported") {
   probing_node node;
   node.silence_many();
