@@ -88,8 +88,15 @@ std::string summary_of(const json_value& answer) {
   return out.str();
 }
 
+bool keeps_override(const json_value& answer) {
+  return std::ranges::any_of(answer["services"].elements(),
+                             [](auto& x) { return x["keepsOverride"].boolean().value_or(false); });
+}
+
 /// Looks at the effect first, and asks if no instance or no end would be left.
-void change(call& c, const std::string& method, fields parameters) {
+/// @param if_kept printed if an override exists afterwards
+void change(call& c, const std::string& method, fields parameters,
+            const std::string& if_kept = {}) {
   if (!c.has("--yes")) {
     auto preview = parameters;
     preview.emplace_back("preview", "true");
@@ -106,21 +113,31 @@ void change(call& c, const std::string& method, fields parameters) {
   json_document answer(json);
   if (answer.root()["services"].size() == 0)
     c.require_namespace();
-  c.show(json, summary_of(answer.root()));
+  c.show(json, summary_of(answer.root()) + (keeps_override(answer.root()) ? if_kept : ""));
 }
 
-void set(call& c, const target& x, const std::string& field, const std::string& value) {
+void set(call& c, const target& x, const std::string& field, const std::string& value,
+         const std::string& if_kept = {}) {
   auto parameters = x.where;
   parameters.insert(parameters.end(), {{"instance", x.instance},
                                        {"cluster", c["--cluster"]},
                                        {field, value},
                                        {"reason", c["--reason"]},
                                        {"for", c["--for"]}});
-  change(c, "PUT", std::move(parameters));
+  change(c, "PUT", std::move(parameters), if_kept);
 }
 
 void take_offline(call& c) { set(c, target_of(c, false), "enabled", "false"); }
-void take_online(call& c) { set(c, target_of(c, false), "enabled", "true"); }
+
+/// Overrides don't record which values an operator has set, so the node can't drop the others.
+void take_online(call& c) {
+  auto x = target_of(c, false);
+  auto clear = "nacre overrides " + (c.has("--everywhere") ? "" : c["SERVICE"] + ' ') + "--clear "
+               + x.instance + (c.has("--namespace") ? " --namespace " + c.namespace_id() : "");
+  set(c, x, "enabled", "true",
+      "An override remains, so the client can't change its weight or disable itself. To clear it: "
+        + printable(clear) + '\n');
+}
 
 void set_weight(call& c) {
   auto x = target_of(c, true);

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/readiness.hpp"
 #include "protocol/bridge/bridge_overrides.hpp"
 #include "protocol/nacos/model_json.hpp"
 
@@ -18,6 +19,16 @@ constexpr std::size_t expired_at_once_max = 10'000;
 
 /// How often to look for overrides whose end has come.
 constexpr milliseconds end_interval{500};
+
+/// A silent member may still serve instances that the other nodes have removed.
+bool knows_all_instances(const node_context& node) {
+  if (why_in_doubt(node) != obstacle::none)
+    return false;
+  auto view = node.cluster ? node.cluster->now() : nullptr;
+  return !view || std::ranges::all_of(view->members(), [](const member& x) {
+    return x.state == member_state::up || x.dead;
+  });
+}
 
 } // namespace
 
@@ -43,7 +54,7 @@ void override_keeper_state::on(const end_overrides&) {
   }
 }
 
-void override_keeper_state::expire_overrides(const service_ref& service) {
+void override_keeper_state::expire_overrides(const service_ref& service, bool is_sure) {
   auto overrides = context->naming.metadata.overrides(service->view());
   if (!overrides)
     return;
@@ -65,7 +76,7 @@ void override_keeper_state::expire_overrides(const service_ref& service) {
     bool has_ended = false;
     if (is_hold(*content)) // its bridge ends it, or it ends with its bridge
       has_ended = !bridges.contains(content->set_by);
-    else if (present.count(id) != 0 || content->until_ms != 0)
+    else if (!is_sure || present.count(id) != 0 || content->until_ms != 0)
       absent_since.erase(mark);
     else
       has_ended = now - absent_since.try_emplace(mark, now).first->second >= expired;
@@ -113,7 +124,7 @@ void override_keeper_state::on(const describe_overrides& msg) {
                   to_ms(context->clock.wall(absent->second
                                             + context->options.cleaning.expired_metadata_expired)));
       else
-        out.null_field("holdsUntil"); // its instance exists
+        out.null_field("holdsUntil"); // its instance may exist
       out.end_object();
     }
   }
@@ -125,8 +136,9 @@ void override_keeper_state::on(const caf::tick_atom&) {
   self->delayed_send(self, context->options.cleaning.expired_metadata_interval, caf::tick_atom_v);
   if (context->cluster && !context->cluster->serves())
     return absent_since.clear(); // instances of other nodes may not be known yet
+  bool is_sure = knows_all_instances(*context);
   for (auto& service : context->naming.metadata.overridden_services())
-    expire_overrides(service);
+    expire_overrides(service, is_sure);
   // Forget overrides that were removed for another reason.
   std::erase_if(absent_since, [this](const auto& mark) {
     auto overrides = context->naming.metadata.overrides(mark.first.first->view());

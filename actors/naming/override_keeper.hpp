@@ -28,11 +28,12 @@ struct override_keeper_state : actor_state {
 
 private:
   /// Proposes to remove overrides whose instances were removed long ago.
-  void expire_overrides(const service_ref& service);
+  /// @param is_sure whether an instance that this node lacks is really absent
+  void expire_overrides(const service_ref& service, bool is_sure);
 
   override_keeper_actor::pointer self;
   node_context_ptr context;
-  /// When the instance of an override was removed, by service and id.
+  /// Since when the instance of an override is known to be absent, by service and id.
   std::map<std::pair<service_ref, std::string>, steady_time> absent_since;
 };
 

@@ -2,6 +2,7 @@
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
+#include "http/api/confirmation.hpp"
 #include "http/api/instance_form.hpp"
 #include "http/api/service_lookup.hpp"
 #include "protocol/text/text.hpp"
@@ -40,6 +41,11 @@ bool is_set_by_hand(const service_view& view, const std::string& cluster) {
   return cluster_of(view.metadata, cluster).checker.type == health_checker::kind::none;
 }
 
+bool has_persistent_instance(const service_view& view, const health_form& form) {
+  auto published = view.publications.find(client_id{form.ip, form.port, client_kind::persistent});
+  return published && (*published)->instances.front().cluster_name == form.cluster;
+}
+
 std::optional<reply> set_health(http_call& c) {
   auto service = c.service();
   auto form = read_health_form(c);
@@ -48,11 +54,23 @@ std::optional<reply> set_health(http_call& c) {
     c.refuse(result_code::server_error, "health check is still working, service: "
                                           + service->grouped_name() + ", cluster: " + form.cluster);
   client_id client{form.ip, form.port, client_kind::persistent};
-  auto published = view->publications.find(client);
-  if (!published || (*published)->instances.front().cluster_name != form.cluster)
-    return done_reply(c.speaks, {}); // unknown or ephemeral: nothing to set
-  return c.change(replicated::set_health{replicated::name_of(*service), client.ip.str(),
-                                         client.port, form.healthy});
+  replicated::set_health change{replicated::name_of(*service), client.ip.str(), client.port,
+                                form.healthy};
+  if (has_persistent_instance(*view, form))
+    return c.change(std::move(change));
+  if (view->kind == service_kind::ephemeral)
+    return done_reply(c.speaks, {}); // nothing to set, and no reason to wait for consensus
+  auto answer = c.later_done();
+  auto look_again = [node = c.env.context, by = std::string(c.asked_by()), service, form, change,
+                     answer] {
+    auto now = node->naming.directory.find(service->view());
+    if (now && has_persistent_instance(*now, form))
+      send_change(*node, {change, by, answer});
+    else
+      complete(answer); // Nacos ignores unknown instances
+  };
+  after_confirmation(c, answer, std::move(look_again));
+  return std::nullopt;
 }
 
 std::optional<reply> show_server_health(http_call& c) {

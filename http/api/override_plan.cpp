@@ -73,6 +73,7 @@ private:
     auto id = published.metadata_id();
     auto known = next_.find(id);
     override_ptr now = known == next_.end() ? nullptr : known->second;
+    bool was_overridden = now != nullptr;
     auto present = now ? with_override(published, *now) : published;
     // A change of one field stores all of this if the instance has no override yet.
     instance_override content{wish_.weight.value_or(present.weight),
@@ -89,7 +90,9 @@ private:
     step(wish_.weight.has_value(), override_change::kind::set_weight);
     step(wish_.enabled.has_value(), override_change::kind::set_enabled);
     step(wish_.metadata.has_value(), override_change::kind::set_metadata);
-    if (same_instance(with_override(published, *now), published)) {
+    // A client that has disabled itself may enable itself again.
+    bool keeps_offline = !now->enabled && (was_overridden || wish_.enabled.has_value());
+    if (!keeps_offline && same_instance(with_override(published, *now), published)) {
       if (next_.erase(id) > 0)
         plan_.removals.push_back(std::move(id));
       return;

@@ -7,6 +7,7 @@
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
+#include "http/api/confirmation.hpp"
 #include "http/api/override_plan.hpp"
 #include "http/api/service_sites.hpp"
 #include "protocol/text/text.hpp"
@@ -182,7 +183,8 @@ std::string report(const std::vector<override_plan>& plans, const override_task&
       .field("availableAfter", plan.available_after)
       .field("protectThreshold", plan.protect_threshold)
       .field("reachesProtection", plan.reaches_protection)
-      .field("subscribers", plan.subscribers);
+      .field("subscribers", plan.subscribers)
+      .field("keepsOverride", !plan.changes.empty());
     if (plan.removed_end_ms != 0)
       out.field("removedEnd", plan.removed_end_ms);
     out.end_object();
@@ -265,14 +267,16 @@ std::optional<reply> change_overrides(http_call& c) {
   if (x.is_preview)
     c.audit = audited::refusals;
   x.answer = c.later(report_or_error);
-  if (x.service || !c.env.run_in_background) {
-    run(x);
-    return std::nullopt;
-  }
-  auto answer = x.answer;
-  auto taken = c.env.run_in_background(c.request.remote_ip, [x = std::move(x)] { run(x); });
-  if (!taken.ok())
-    complete(answer, std::move(taken));
+  auto start = [x, queue = c.env.run_in_background, ip = std::string(c.request.remote_ip)] {
+    if (x.service || !queue)
+      run(x);
+    else if (auto taken = queue(ip, [x] { run(x); }); !taken.ok())
+      complete(x.answer, std::move(taken));
+  };
+  if (x.is_preview)
+    start();
+  else
+    after_confirmation(c, x.answer, std::move(start));
   return std::nullopt;
 }
 

@@ -751,4 +751,71 @@ TEST_CASE("a batch changes the metadata of many instances, each once, up to a li
   }
 }
 
+TEST_CASE("an override outlasts a partition, but not the crash of its instance's node") {
+  for (bool crashes : {false, true}) {
+    CAPTURE(crashes);
+    cluster_api cluster;
+    auto client = cluster.run_all().connect(2);
+    cluster.publish(client, "s", "1.1.1.1");
+    cluster.run(1s);
+    CHECK(
+      cluster
+        .ask(0, http_method::put, "/nacre/admin/overrides?service=s&instance=1.1.1.1&enabled=false")
+        .status
+      == 200);
+    crashes ? cluster.crash(2) : cluster.isolate(2);
+    cluster.run(240s);
+    CHECK(cluster.shown(0, "s").empty());
+    CHECK(cluster.get(0, "/nacre/admin/overrides").has("1.1.1.1") == !crashes);
+  }
+}
+
+TEST_CASE("an isolated node doesn't claim that there is nothing to change") {
+  using enum http_method;
+  cluster_api cluster;
+  cluster.run_all().register_instance(0, "p", "1.1.1.1", {}, false);
+  cluster.register_instance(2, "e", "1.1.1.1");
+  cluster.run(1s);
+  for (std::string service : {"p", "e"})
+    CHECK(cluster
+            .ask(0, put,
+                 "/nacos/v1/ns/"
+                 "cluster?clusterName=DEFAULT&checkPort=80&useInstancePort4Check=true&"
+                 "healthChecker=%7B%22type%22:%22NONE%22%7D&serviceName="
+                   + service)
+            .status
+          == 200);
+  const std::string overrides = "/nacre/admin/overrides?service=p&instance=1.1.1.1";
+  const std::string health = "/nacos/v1/ns/health/instance?port=80&healthy=false&serviceName=";
+  CHECK(cluster.ask(2, put, overrides + "&enabled=true").status == 200);
+  CHECK(cluster.ask(2, put, health + "p&ip=1.1.1.2").status == 200);
+  cluster.isolate(2);
+  CHECK(cluster.ask(2, put, health + "e&ip=1.1.1.1").status == 200);
+  CHECK(cluster.ask(2, put, overrides + "&enabled=true").status == 503);
+  CHECK(cluster.ask(2, del, overrides).status == 503);
+  CHECK(cluster.ask(2, put, health + "p&ip=1.1.1.2").status >= 500);
+  CHECK(cluster.ask(2, put, overrides + "&enabled=true&preview=true").status == 200);
+}
+
+TEST_CASE("the status reports a node that alone can't reach the instances that it checks") {
+  cluster_api cluster;
+  for (auto& x : cluster.nodes)
+    x.prober = std::make_shared<scripted_prober>();
+  cluster.run_all();
+  for (int i = 1; i <= 120; ++i) {
+    auto ip = "10.0.0." + std::to_string(i);
+    cluster.register_instance(0, "p", ip, {}, false);
+    cluster.nodes[2].prober->says[ip] = scripted_prober::silent();
+  }
+  auto is_reported = [&] {
+    return cluster.get(2, "/nacre/admin/status").has("health-checks-blocked");
+  };
+  cluster.run(60s);
+  CHECK(cluster.shown(0, "p").find('-') == std::string::npos);
+  CHECK(is_reported());
+  cluster.nodes[2].prober->says.clear();
+  cluster.run(10s);
+  CHECK_FALSE(is_reported());
+}
+
 TEST_SUITE_END();

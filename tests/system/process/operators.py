@@ -38,6 +38,19 @@ def test_an_instance_is_offline_for_a_while_even_if_the_node_restarts(node):
     check_equal(len(run(node, "overrides").splitlines()), 1, "lines of an empty list")
 
 
+def test_online_says_how_to_clear_an_override_that_remains(node):
+    node.start()
+    register_two(node, "shop")
+    run(node, "offline", "shop", "10.0.0.1:80")
+    check("remains" not in run(node, "online", "shop", "10.0.0.1:80"), "no override remains")
+    run(node, "weight", "shop", "10.0.0.1:80", "5")
+    run(node, "offline", "shop", "10.0.0.1:80")
+    done = run(node, "online", "shop", "10.0.0.1:80")
+    check("An override remains" in done, done)
+    run(node, *done.split("To clear it: nacre ")[1].split())
+    check_equal(len(run(node, "overrides").splitlines()), 1, "lines of an empty list")
+
+
 def test_the_last_instance_is_taken_offline_only_on_request(node):
     node.start()
     register(node, "shop", "10.0.0.1")

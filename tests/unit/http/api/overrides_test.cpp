@@ -165,4 +165,41 @@ TEST_CASE("a change through Nacos' API replaces an override with an end") {
   CHECK(left.until_ms == 0);
 }
 
+TEST_CASE("an instance stays offline although its client had disabled itself") {
+  http_node node;
+  auto announce = [&](const std::string& enabled) {
+    node.done(http_method::post,
+              "/nacos/v1/ns/instance?serviceName=shop&ip=10.0.0.1&port=80&ephemeral=false&enabled="
+                + enabled);
+  };
+  const auto instance = path + "service=shop&instance=10.0.0.1:80&";
+  announce("false");
+  node.done(put, instance + "weight=1"); // changes nothing, so the client still decides
+  announce("true");
+  CHECK(consumers_get(node, "shop") == "10.0.0.1");
+  for (auto fields : {"enabled=false&for=1h", "enabled=false&for=4h", "weight=1"}) {
+    CAPTURE(fields);
+    announce("false");
+    node.done(put, instance + fields);
+    announce("true");
+    CHECK(consumers_get(node, "shop").empty());
+  }
+  node.done(put, instance + "enabled=true");
+  CHECK(node.context->naming.metadata.overrides(node.key("shop")->view()) == nullptr);
+}
+
+TEST_CASE("the absence of an instance only counts after the warm-up") {
+  http_node node{options{}};
+  register_persistent(node, "shop", "10.0.0.1");
+  node.done(put, path + "service=shop&instance=10.0.0.1:80&enabled=false");
+  node.deregister("shop", "10.0.0.1", false);
+  auto is_kept = [&] {
+    return node.context->naming.metadata.overrides(node.key("shop")->view()) != nullptr;
+  };
+  node.advance(130s, 1s);
+  CHECK(is_kept());
+  node.advance(20s, 1s);
+  CHECK_FALSE(is_kept());
+}
+
 TEST_SUITE_END();
