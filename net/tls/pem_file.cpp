@@ -43,7 +43,10 @@ std::vector<certificate_ptr> read_pem_certificates(const tls_file& file) {
   std::vector<certificate_ptr> result;
   while (certificate_ptr next{PEM_read_bio_X509_AUX(text.get(), nullptr, nullptr, nullptr)})
     result.push_back(std::move(next));
-  ERR_clear_error(); // the end of the file counts as an error
+  if (ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE) // the end of the file
+    throw file.unusable("its certificate " + std::to_string(result.size() + 1)
+                        + " is incomplete or damaged");
+  ERR_clear_error();
   return result;
 }
 

@@ -76,7 +76,9 @@ void use_pem_files(SSL_CTX* context, const tls_settings& settings) {
     throw certificate.unusable(refusal("it does not start with a PEM certificate"));
   for (auto next = chain.begin() + 1; next != chain.end(); ++next)
     SSL_CTX_add1_chain_cert(context, next->get());
-  if (!parsed_key || SSL_CTX_use_PrivateKey(context, parsed_key.get()) != 1)
+  // OpenSSL would keep a key of another type for a second certificate.
+  if (!parsed_key || X509_check_private_key(chain.front().get(), parsed_key.get()) != 1
+      || SSL_CTX_use_PrivateKey(context, parsed_key.get()) != 1)
     throw key.unusable(
       settings.key_password.empty()
         ? "it is not an unencrypted PEM key, or does not match the certificate"

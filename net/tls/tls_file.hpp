@@ -15,7 +15,7 @@ struct tls_file {
   /// The error if this file can't be used. Also clears the errors of OpenSSL.
   std::runtime_error unusable(std::string_view why) const;
 
-  /// Checks the file. @throws std::runtime_error if it is missing or empty
+  /// Checks the file. @throws std::runtime_error if it is missing, empty or can't be opened
   void check_readable() const;
 };
 

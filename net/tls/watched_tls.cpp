@@ -1,8 +1,13 @@
 #include "net/tls/watched_tls.hpp"
 
+#include <algorithm>
 #include <ctime>
 #include <filesystem>
+#include <optional>
 #include <stdexcept>
+#include <utility>
+
+#include <openssl/x509v3.h>
 
 #include "logging/logs.hpp"
 
@@ -31,11 +36,23 @@ std::string signs_of(const tls_settings& settings) {
   return signs;
 }
 
-/// When the certificate of a port becomes invalid.
-watched_tls::time expiry_of(SSL_CTX* context) {
+watched_tls::time expiry_of(const X509* certificate) {
   std::tm end{};
-  ASN1_TIME_to_tm(X509_get0_notAfter(SSL_CTX_get0_certificate(context)), &end);
+  ASN1_TIME_to_tm(X509_get0_notAfter(certificate), &end);
   return std::chrono::system_clock::from_time_t(timegm(&end));
+}
+
+/// When the certificate of a port becomes invalid: with its issuer at the latest. Certificates
+/// further up may be expired cross-signatures, which clients don't need.
+watched_tls::time expiry_of(SSL_CTX* context) {
+  auto* own = SSL_CTX_get0_certificate(context);
+  STACK_OF(X509)* chain = nullptr;
+  SSL_CTX_get0_chain_certs(context, &chain);
+  std::optional<watched_tls::time> issuer_end;
+  for (int i = 0; i < sk_X509_num(chain); ++i)
+    if (auto* x = sk_X509_value(chain, i); X509_check_issued(x, own) == X509_V_OK)
+      issuer_end = std::max(issuer_end, std::optional(expiry_of(x)));
+  return std::min(expiry_of(own), issuer_end.value_or(watched_tls::time::max()));
 }
 
 } // namespace
@@ -76,15 +93,17 @@ void watched_tls::reload_changed_files() {
   auto signs = signs_of(settings_);
   if (signs == files_seen_)
     return;
-  files_seen_ = std::move(signs);
   try {
     auto next = make_(settings_);
+    files_seen_ = signs;
     std::lock_guard guard(lock_);
     context_.swap(next);
     next_warning_ = {};
     logs::api.info("tls-reloaded {}: new connections use it", settings_.name());
   } catch (const std::runtime_error& failure) {
-    logs::api.error("tls-reload-failed: {}; still using the previous files", failure.what());
+    // The next look tries again, because a repair of permissions changes neither time nor size.
+    if (std::exchange(files_refused_, signs) != signs)
+      logs::api.error("tls-reload-failed: {}; still using the previous files", failure.what());
   }
 }
 

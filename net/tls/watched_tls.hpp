@@ -48,8 +48,9 @@ private:
   const tls_settings settings_;
   const maker make_;
   std::atomic<std::int64_t>* const expires_s_;
-  /// Times and sizes of the files before they were last read.
+  /// Times and sizes of the files that are in use, and of the last ones that couldn't be used.
   std::string files_seen_;
+  std::string files_refused_;
   mutable std::mutex lock_;
   tls_context context_;
   /// When the next warning is due if the certificate expires soon.

@@ -34,13 +34,26 @@ std::string error_with(const tls_settings& settings) {
   }
 }
 
+std::string key_of_another_type() {
+  std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> key(
+    EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"), &EVP_PKEY_free);
+  std::unique_ptr<BIO, decltype(&BIO_free)> out(BIO_new(BIO_s_mem()), &BIO_free);
+  REQUIRE(PEM_write_bio_PrivateKey(out.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr)
+          == 1);
+  char* text = nullptr;
+  auto size = BIO_get_mem_data(out.get(), &text);
+  return {text, static_cast<std::size_t>(size)};
+}
+
 } // namespace
 
 TEST_CASE("an unusable TLS file is named in the error, with the reason") {
   pem_files x;
   const auto good = x.settings;
   CHECK(error_with(good).empty());
-  auto bad_file = x.files.write("bad.pem", "-----BEGIN CERTIFICATE-----\nnothing\n");
+  auto bad_file =
+    x.files.write("bad.pem", x.node.certificate() + x.authority.certificate().substr(0, 200));
+  const std::string cut_off = "\": its certificate 2 is incomplete or damaged";
   auto check = [&](std::string tls_settings::*file, const std::string& path,
                    const std::string& error) {
     auto settings = good;
@@ -51,19 +64,26 @@ TEST_CASE("an unusable TLS file is named in the error, with the reason") {
   };
   check(&tls_settings::certificate, "/nowhere",
         R"(can't use the TLS certificate "/nowhere": it is missing or empty)");
-  check(&tls_settings::certificate, bad_file,
-        "can't use the TLS certificate \"" + bad_file
+  check(&tls_settings::certificate, good.key,
+        "can't use the TLS certificate \"" + good.key
           + "\": it does not start with a PEM certificate");
+  check(&tls_settings::certificate, good.key + "/x",
+        "can't use the TLS certificate \"" + good.key + "/x\": Not a directory");
+  check(&tls_settings::certificate, bad_file,
+        "can't use the TLS certificate \"" + bad_file + cut_off);
   check(&tls_settings::key, "", R"(can't use the TLS key "": it is missing or empty)");
   for (auto& key : {good.certificate, x.files.write("other.pem", x.authority.key()),
+                    x.files.write("ed25519.pem", key_of_another_type()),
                     x.files.write("locked.pem", x.node.locked_key("word"))})
     check(&tls_settings::key, key,
           "can't use the TLS key \"" + key
             + "\": it is not an unencrypted PEM key, or does not match the certificate");
   check(&tls_settings::trust, "",
         R"(can't use the TLS trust collection "": it is missing or empty)");
+  check(&tls_settings::trust, good.key,
+        "can't use the TLS trust collection \"" + good.key + "\": it contains no PEM certificate");
   check(&tls_settings::trust, bad_file,
-        "can't use the TLS trust collection \"" + bad_file + "\": it contains no PEM certificate");
+        "can't use the TLS trust collection \"" + bad_file + cut_off);
 }
 
 TEST_CASE("a PEM key may have a password") {
@@ -216,6 +236,38 @@ TEST_CASE("the log warns once a day that a certificate expires within 30 days") 
   write(60 * 24h);
   tls.look(now);
   CHECK(log.count("tls-certificate-expire") == 3);
+}
+
+TEST_CASE("files that couldn't be used are read again, and the log names them once") {
+  pem_files x;
+  captured_log log;
+  boost::asio::io_context io;
+  watched_tls tls(io, x.settings, server_tls);
+  auto first = tls.get();
+  auto key = x.node.key() + '\n';
+  auto changed =
+    std::filesystem::last_write_time(x.files.write("key.pem", std::string(key.size(), 'x')));
+  tls.look();
+  tls.look();
+  CHECK(log.count("tls-reload-failed") == 1);
+  // Like a repair of permissions, this changes neither time nor size.
+  std::filesystem::last_write_time(x.files.write("key.pem", key), changed);
+  tls.look();
+  CHECK(tls.get() != first);
+}
+
+TEST_CASE("a certificate expires with its issuer") {
+  tls_identity authority(nullptr, 3'600);
+  tls_identity node(&authority, 100 * 24 * 3'600);
+  scratch_files files;
+  tls_settings settings{.enabled = true,
+                        .certificate =
+                          files.write("chain.pem", node.certificate() + authority.certificate()),
+                        .key = files.write("key.pem", node.key())};
+  captured_log log;
+  boost::asio::io_context io;
+  watched_tls(io, settings, server_tls).look(std::chrono::system_clock::now() + 2h);
+  CHECK(log.count("error tls-certificate-expired") == 1);
 }
 
 TEST_SUITE_END();
