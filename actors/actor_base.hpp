@@ -48,6 +48,8 @@ void respawn_failed(State& state, Self* self, const caf::down_msg& msg, node_con
     return;
   log_failure(failed->kind, state.shown(failed->key), failed->reason, failed->delay);
   ++node.work.restarts;
+  if (failed->delay >= restart_delay::of_a_loop)
+    node.work.keeps_failing.set({failed->kind, node.clock.steady()});
   Respawn respawn{failed->key};
   if (failed->delay.count() == 0)
     state.on(respawn);

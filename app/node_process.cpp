@@ -226,7 +226,8 @@ node_process::~node_process() {
   cluster_.reset();
   udp_.reset();
   context_->work.reads_for_nodes.set(nullptr);
-  for (auto* reads : {&slow_reads_, &list_queries_, &config_queries_, &site_queries_})
+  for (auto* reads :
+       {&slow_reads_, &file_writes_, &list_queries_, &config_queries_, &site_queries_})
     reads->stop(); // they use the calls of `http_`
 }
 
@@ -314,13 +315,12 @@ void node_process::report_readiness() {
                   problem.empty() ? "ready" : "ready, but replicated writes fail: " + problem);
 }
 
-/// Uses the disk on the thread that also waits for it to read.
 void node_process::tend_disk() {
   auto now = std::chrono::steady_clock::now();
   if (now - disk_tended_ < disk_interval)
     return;
   disk_tended_ = now;
-  slow_reads_.post({}, [this] {
+  file_writes_.post({}, [this] {
     history_->save();
     context_->store.is_full = is_full(context_->options.data_dir);
   });
@@ -335,7 +335,7 @@ void node_process::save_time() {
     time_->save();
     saves_time_ = false;
   };
-  if (!slow_reads_.post({}, save).ok())
+  if (!file_writes_.post({}, save).ok())
     saves_time_ = false;
 }
 

@@ -72,7 +72,7 @@ private:
   std::optional<time_file> time_;
   std::chrono::steady_clock::time_point disk_tended_{};
   std::chrono::steady_clock::time_point time_saved_{};
-  /// A disk that hangs must not fill the queue of `slow_reads_`.
+  /// A disk that hangs must not fill the queue of `file_writes_`.
   std::atomic<bool> saves_time_{false};
   actor_config config_;
   caf::actor_system system_;
@@ -80,6 +80,8 @@ private:
   std::optional<first_start> first_start_;
   member_check members_;
   slow_reads slow_reads_;
+  /// No request waits behind these if the disk hangs.
+  slow_reads file_writes_;
   /// All clients behind a proxy may query at the same moment.
   static constexpr std::size_t waiting_queries_max = 40'000;
   slow_reads list_queries_{waiting_queries_max};

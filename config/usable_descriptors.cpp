@@ -35,6 +35,8 @@ bool fit_connections(options& opts, std::size_t descriptors) {
   http = fitted(http);
   clients = fitted(clients);
   xds = fitted(xds);
+  // Waiting clients can't make room, so they must leave some for heartbeats and probes.
+  opts.configs.polls_max = std::min(opts.configs.polls_max, http - http / 10);
   return true;
 }
 

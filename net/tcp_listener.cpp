@@ -147,6 +147,7 @@ void tcp_listener::on_waiting(entrance& at) {
       continue;
     switch (accept_failure_of(error)) {
       case accept_failure::none_pending:
+        handler_.on_descriptors_available(); // the kernel reports their lack first
         return wait(at);
       case accept_failure::connection_lost:
         break;

@@ -12,6 +12,10 @@ namespace nacre {
 /// immediate. The delay grows with each failure that follows within a minute of the last one.
 class restart_delay {
 public:
+  /// An actor that has to wait this long is in a loop of failures.
+  static constexpr milliseconds of_a_loop{200};
+  static constexpr milliseconds delay_max{5'000};
+
   std::chrono::milliseconds next(steady_time now) {
     if (failures_ > 0 && now - last_ > forget_after)
       failures_ = 0;
@@ -27,7 +31,6 @@ public:
 
 private:
   static constexpr milliseconds forget_after{60'000};
-  static constexpr milliseconds delay_max{5'000};
 
   steady_time last_{};
   std::uint32_t failures_ = 0;

@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <functional>
+#include <string>
 
 #include "actors/base/cell.hpp"
 #include "actors/base/stall_log.hpp"
@@ -17,6 +18,12 @@ namespace nacre {
 /// thread.
 using answer_read = std::function<void(read_query wanted, std::function<void(read_answer)> done)>;
 
+/// The last failure of an actor that fails again and again.
+struct repeated_failure {
+  std::string kind;
+  steady_time at = never;
+};
+
 /// The actors at work: who supervises them, who delays others, and how much the node has to do.
 struct work_part {
   cell<node_actor> root;
@@ -30,6 +37,7 @@ struct work_part {
   actor_loads loads;
   /// Restarts of failed actors.
   std::atomic<std::uint64_t> restarts{0};
+  cell<repeated_failure> keeps_failing;
   /// Messages that all services, all clients of gRPC connections, and all xDS streams have handled.
   thread_counter handled_by_services;
   thread_counter handled_by_connections;

@@ -59,6 +59,8 @@ public:
 
   std::vector<problem> find() {
     check_readiness();
+    check_descriptors();
+    check_actors();
     check_ignored_members();
     check_draining();
     add_store_problems(all_, node_, self_);
@@ -112,6 +114,20 @@ private:
       warning("status-overridden", self_,
               "an operator has set the status " + std::string(status.name),
               "set the switch overriddenServerStatus to UP after the maintenance");
+  }
+
+  void check_descriptors() {
+    if (node_.connections.descriptors_scarce)
+      error("descriptors-exhausted", self_,
+            "it can't accept connections, because it has no file descriptors left",
+            "raise the limit of open files");
+  }
+
+  void check_actors() {
+    auto last = node_.work.keeps_failing.get();
+    if (last.at != never && now_ - last.at < 2 * restart_delay::delay_max)
+      error("actor-keeps-failing", self_, "its actor " + last.kind + " fails again and again",
+            "search its log for actor-failed, and restart the node if this lasts");
   }
 
   void check_ignored_members() {

@@ -19,8 +19,10 @@ TEST_CASE("limits of connections are lowered to fit the file descriptors") {
     CHECK(fit_connections(few, descriptors));
     CHECK(few.http.connections_max >= 1);
     CHECK(few.connections.connections_max >= 1);
-    if (descriptors > 200)
+    if (descriptors > 200) {
       CHECK(few.http.connections_max + with_refused(few.connections.connections_max) < descriptors);
+      CHECK(few.configs.polls_max < few.http.connections_max);
+    }
   }
 }
 
