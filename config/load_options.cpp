@@ -133,10 +133,13 @@ bool may_exist(const std::filesystem::path& file) {
 /// which all nodes share too, the value is long enough. It only signs messages, so it reveals
 /// neither.
 void extend_identity(options& values) {
-  auto& value = values.cluster.identity_value;
   auto& key = values.access.token_key;
-  if (!value.empty() && value.size() < identity_chars_min && decode_token_key(key))
-    value.append(":").append(key);
+  auto& previous = values.cluster.previous_identity_value;
+  for (auto* value : {&values.cluster.identity_value, &previous})
+    if (!value->empty() && value->size() < identity_chars_min && decode_token_key(key))
+      value->append(":").append(key);
+  if (previous.size() < identity_chars_min)
+    previous.clear(); // no member can have started with it
 }
 
 /// Each line is a reason not to start.
@@ -694,7 +697,10 @@ std::string missing_identity(const cluster_options& cluster) {
 
 bool has_public_identity(const cluster_options& cluster) {
   return std::any_of(std::begin(public_token_keys), std::end(public_token_keys),
-                     [&](std::string_view key) { return cluster.identity_value.ends_with(key); });
+                     [&](std::string_view key) {
+                       return cluster.identity_value.ends_with(key)
+                              || cluster.previous_identity_value.ends_with(key);
+                     });
 }
 
 environment process_environment() {

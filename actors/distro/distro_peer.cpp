@@ -44,8 +44,28 @@ constexpr std::size_t questions_max = 64;
 /// Forwards the events of a link to the actor of the peer.
 class link_events final : public peer_listener {
 public:
-  link_events(distro_peer_actor owner, std::uint64_t dial)
-    : owner_(caf::actor_cast<caf::weak_actor_ptr>(owner)), dial_(dial) {}
+  link_events(distro_peer_actor owner, std::uint64_t dial, const node_context_ptr& node,
+              std::string address)
+    : owner_(caf::actor_cast<caf::weak_actor_ptr>(owner)),
+      dial_(dial),
+      node_(node),
+      address_(std::move(address)) {}
+
+  /// Two entries of the member list may lead to one node, and then count as one. But if each entry
+  /// is a voter, a name server is wrong, and the group would shrink.
+  bool expects(const std::string& name) const override {
+    auto node = node_.lock();
+    if (!node)
+      return false;
+    auto view = node->cluster->now();
+    auto* other = view->find(name);
+    if (!other || other->listed_as.empty() || other->listed_as == address_ || name == address_)
+      return true;
+    auto group = node->store.view.get();
+    auto listed =
+      std::ranges::count_if(view->members(), [](auto& x) { return !x.listed_as.empty(); });
+    return group && static_cast<std::size_t>(listed) > group->voter_count;
+  }
 
   void on_open(const peer_info& peer) override {
     tell(link_opened{dial_, peer.address, peer.level, peer.release, peer.ip});
@@ -64,6 +84,8 @@ private:
 
   caf::weak_actor_ptr owner_;
   const std::uint64_t dial_;
+  const std::weak_ptr<node_context> node_;
+  const std::string address_;
 };
 
 } // namespace
@@ -141,7 +163,7 @@ void distro_peer_state::on(const respawn_child& msg) {
 void distro_peer_state::dial() {
   waits_to_dial = false;
   auto owner = caf::actor_cast<distro_peer_actor>(self);
-  auto events = std::make_shared<link_events>(owner, ++dials);
+  auto events = std::make_shared<link_events>(owner, ++dials, context, peer->dial_address);
   dialled = context->cluster->network->dial(peer->dial_address, std::move(events));
 }
 

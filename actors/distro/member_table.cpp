@@ -116,7 +116,9 @@ std::string member_table::listed_as(const std::string& name) const {
 
 void member_table::apply(const peer_introduced& msg, steady_time now) {
   auto listed = msg.listed != msg.name || find(msg.name) ? msg.listed : listed_as(msg.name);
-  if (listed != msg.name && std::exchange(names_[listed], msg.name) != msg.name)
+  bool is_renamed = listed == msg.name ? names_.erase(listed) > 0
+                                       : std::exchange(names_[listed], msg.name) != msg.name;
+  if (is_renamed)
     apply_list(now);
   auto x = find(msg.name);
   if (!x && msg.name != last_->self()) {

@@ -26,6 +26,9 @@ class peer_listener {
 public:
   virtual ~peer_listener() = default;
 
+  /// Whether the node with this name can be the one that was dialled. If not, the link fails.
+  virtual bool expects(const std::string& /*name*/) const { return true; }
+
   /// Both sides have proved their identity. Frames may be sent.
   virtual void on_open(const peer_info& peer) = 0;
 

@@ -48,8 +48,8 @@ link_end meaning_of(status_code x) {
   }
 }
 
-/// A pod has another address after each start. Until the name server knows it, the old address may
-/// belong to another pod.
+/// A container has another address after each start. Until the name server knows it, the old
+/// address may belong to another member.
 std::string outdated_address(const std::string& owner) {
   return "the name server returns an old address, which is now that of "
          + loggable(owner, reason_max);
@@ -194,6 +194,10 @@ void dialed_link::on_part(wire::Payload& message) {
   }
 }
 
+bool dialed_link::is_expected(const std::string& name) const {
+  return !are_different_pods(name, said_.acceptor) && (!listener_ || listener_->expects(name));
+}
+
 void dialed_link::on_challenge(const wire::Payload& message) {
   said_.acceptor_nonce = header(message, link_header::nonce);
   auto& identity = settings_->identity;
@@ -205,7 +209,7 @@ void dialed_link::on_challenge(const wire::Payload& message) {
                link_end::unproved);
   proved_ = true;
   auto name = header(message, link_header::name);
-  if (are_different_pods(name, said_.acceptor))
+  if (!name.empty() && !is_expected(name))
     return end(outdated_address(name));
   peer_ = {name.empty() ? said_.acceptor : name, level_of(message), release_of(message),
            connection_ ? connection_->remote_ip() : ""};
@@ -235,8 +239,7 @@ void dialed_link::on_late() {
 }
 
 void dialed_link::on_end(const call_status& status) {
-  if (meaning_of(status.code) == link_end::itself
-      && are_different_pods(settings_->self, said_.acceptor))
+  if (meaning_of(status.code) == link_end::itself && !is_expected(settings_->self))
     return end(outdated_address(settings_->self));
   end(loggable(status.text, reason_max), meaning_of(status.code));
 }

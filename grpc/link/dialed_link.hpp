@@ -60,6 +60,8 @@ private:
   void connect();
   void say_hello();
   void on_part(wire::Payload& message);
+  /// Whether the node with this name can be the one that was dialled.
+  bool is_expected(const std::string& name) const;
   void on_challenge(const wire::Payload& message);
   void on_welcome();
   void on_late();

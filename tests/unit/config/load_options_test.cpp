@@ -656,4 +656,15 @@ TEST_CASE("the environment of this process can be read") {
   CHECK(process_environment().contains("PATH"));
 }
 
+TEST_CASE_FIXTURE(in_folder, "a short previous secret is never accepted as it is") {
+  const std::string token = "dG9rZW4ga2V5IGZvciB0ZXN0cywgMzIgYnl0ZXMgb3IgbW9yZQ==";
+  const std::string line = "nacre.cluster.previous-identity-value=security\n";
+  auto previous = [&](const std::string& text) {
+    return load_text(text).values.cluster.previous_identity_value;
+  };
+  CHECK(previous(line + "nacos.core.auth.plugin.nacos.token.secret.key=" + token)
+        == "security:" + token);
+  CHECK(previous(line).empty());
+}
+
 TEST_SUITE_END();

@@ -98,7 +98,7 @@ const std::map<std::string, std::string> texts = {
   {"nacos.plugin.auth.oidc.admin-role", "operators"},
   {"nacos.core.auth.server.identity.key", "x-node"},
   {"nacos.core.auth.server.identity.value", "secret 1"},
-  {"nacre.cluster.previous-identity-value", "secret 0"},
+  {"nacre.cluster.previous-identity-value", "secret 0, long enough"},
   {"nacos.core.member.lookup.type", "address-server"},
   {"nacre.cluster.file", "/etc/nacre/cluster.conf"},
   {"address.server.domain", "nodes.example.org"},

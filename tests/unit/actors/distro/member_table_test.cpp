@@ -634,6 +634,29 @@ TEST_CASE("a ready node counts as refused only by a majority, or after its remov
   CHECK_FALSE(x.table.view(at(20'000))->is_refused());
 }
 
+TEST_CASE("two removed nodes don't keep each other in service") {
+  three_nodes x(cluster_context("a:1", 7, {"a:1", "b:1", "c:1", "d:1", "e:1"}).now());
+  x.table.own.loaded = true;
+  x.hear("b:1", 20'000);
+  for (auto* peer : {"c:1", "d:1", "e:1"}) {
+    CHECK_FALSE(x.table.view(at(20'000))->is_refused());
+    x.table.apply(link_changed{peer, false, link_end::not_a_member, "why"}, at(20'000));
+  }
+  CHECK(x.table.view(at(20'000))->is_refused());
+}
+
+TEST_CASE("a member that returns under its listed name loses its other one") {
+  three_nodes x;
+  x.table.apply(peer_introduced{"c:1", "other:1", wire_level::two_way_links}, at(1'000));
+  REQUIRE(x.table.view(at(1'000))->find("other:1"));
+  x.table.apply(peer_introduced{"c:1", "c:1", wire_level::two_way_links}, at(2'000));
+  auto view = x.table.view(at(2'000));
+  CHECK(view->members().size() == 3);
+  CHECK(view->removed().empty());
+  REQUIRE(view->find("c:1"));
+  CHECK(view->find("c:1")->listed_as == "c:1");
+}
+
 TEST_CASE("clients of a node that was removed before the start have time to register elsewhere") {
   three_nodes x;
   CHECK_FALSE(x.table.view(at(14'999))->is_lost({"d:1", 1}));
