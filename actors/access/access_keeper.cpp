@@ -106,7 +106,13 @@ void access_keeper_state::check(const check_login& x) {
 void access_keeper_state::change_next_password() {
   auto x = std::move(changes.front());
   changes.pop_front();
-  auto hash = hash_password(x.password);
+  // Scripts set the same password on each run. The same hash keeps the tokens of applications
+  // valid.
+  auto* user = context->access.table.now().view.find(x.user);
+  bool is_same = x.what == set_password::kind::change && user
+                 && members_understand(wire_level::imports, context->cluster)
+                 && matches_password(x.password, user->password_hash);
+  auto hash = is_same ? user->password_hash : hash_password(x.password);
   access::change what;
   if (x.what == set_password::kind::change)
     what = access::change_password{std::move(x.user), std::move(hash)};

@@ -5,8 +5,10 @@
 #include <unordered_map>
 #include <utility>
 
+#include "actors/access/first_admin.hpp"
 #include "actors/access/local_credential.hpp"
 #include "actors/access/outside_accounts.hpp"
+#include "actors/distro/readiness.hpp"
 #include "protocol/access/password.hpp"
 #include "protocol/access/token.hpp"
 #include "protocol/identity/ldap_text.hpp"
@@ -150,8 +152,9 @@ bool is_for_ldap(const node_context& node, std::string_view user) {
 
 authenticated by_ldap(const node_context& node, const credentials& x) {
   auto name = x.user.substr(x.user.starts_with(ldap_prefix) ? ldap_prefix.size() : 0);
-  // A starting node doesn't know the local users yet.
-  if (!node.store.is_shown || !is_valid_outside_name(name)
+  // The name may be that of a local user whom this node doesn't know yet.
+  if (!node.store.is_shown || node.store.standing == store_standing::incomplete
+      || node.store.awaits_import() || !is_valid_outside_name(name)
       || !is_possible_ldap_password(x.password))
     return refused(no_login);
   auto identity = node.access.outside_logins.find(x.user, x.password, node.clock.steady());
@@ -175,6 +178,10 @@ credentials choose_login(std::string_view authorization, std::string_view access
 const access_view::user& local_administrator() {
   static const access_view::user x{"local-administrator", {}, 0, true};
   return x;
+}
+
+bool knows_users(const node_context& node) {
+  return node.store.is_shown && why_no_configs(node) == obstacle::none && !awaits_first_admin(node);
 }
 
 authenticated authenticate(const node_context& node, const credentials& x) {
@@ -214,6 +221,9 @@ std::string issue_token(const node_context& node, const std::string& identity) {
     return {};
   auto now = seconds(node.clock.wall());
   token_claims claims{identity, now + node.access.table.token_seconds(), now};
+  // The password may have been changed or removed since then, which must revoke this token.
+  if (auto since = node.store.unsure_since_s.load(); since != 0)
+    claims.issued_s = std::min(now, std::max(since, user->tokens_from_s));
   // A token that is dated ahead could fit the next user with this name. Others get no mark, because
   // another site with the same key and user has another hash.
   if (user->tokens_from_s > now) {

@@ -55,6 +55,11 @@ struct authenticated {
 /// The caller who has the local credential. Stands for everyone who can read the data folder.
 const access_view::user& local_administrator();
 
+/// False while a refused login may be right.
+bool knows_users(const node_context& node);
+inline constexpr std::string_view users_unknown =
+  "the node doesn't know its users yet, because it is starting or lacks current data";
+
 /// Never waits, any thread.
 authenticated authenticate(const node_context& node, const credentials& x);
 

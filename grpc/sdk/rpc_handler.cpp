@@ -39,6 +39,9 @@ bool rpc_handler::is_protected(const rpc_call& call) const {
 }
 
 void rpc_handler::refuse(const rpc_call& call, const authenticated& who) const {
+  if (!knows_users(call.context()))
+    call.refuse(failure(response_, rpc_error::server_error, users_unknown, defaults_),
+                users_unknown);
   auto why = who.user ? "authorization failed!" : who.error;
   call.refuse(failure(response_, rpc_error::forbidden, why, defaults_), why);
 }

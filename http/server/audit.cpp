@@ -67,12 +67,16 @@ audited_call audited_request(const http_call& c) {
                                             : audited_call();
 }
 
+void finish_audit(const audited_call& call, const reply& answer) {
+  if (answer.status < 400)
+    return call.finish(audit_result::ok, {});
+  call.finish(answer.status < 500 ? audit_result::refused : audit_result::failed,
+              reason_in(answer));
+}
+
 void audit(const http_call& c, const reply& answer) {
-  if (answer.status >= 400)
-    audited_request(c).finish(answer.status < 500 ? audit_result::refused : audit_result::failed,
-                              reason_in(answer));
-  else if (c.audit == audited::everything)
-    audited_request(c).finish(audit_result::ok, {});
+  if (answer.status >= 400 || c.audit == audited::everything)
+    finish_audit(audited_request(c), answer);
 }
 
 } // namespace nacre

@@ -15,4 +15,7 @@ audited_call audited_request(const http_call& c);
 /// Records a request that was answered immediately.
 void audit(const http_call& c, const reply& answer);
 
+/// Records the result that the status of `answer` shows.
+void finish_audit(const audited_call& call, const reply& answer);
+
 } // namespace nacre

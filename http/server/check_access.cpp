@@ -1,8 +1,6 @@
 #include "http/server/check_access.hpp"
 
-#include "actors/access/first_admin.hpp"
 #include "actors/access/log_refusal.hpp"
-#include "actors/distro/readiness.hpp"
 #include "config/base64.hpp"
 #include "http/server/router.hpp"
 #include "protocol/text/text.hpp"
@@ -106,11 +104,6 @@ bool is_protected(const http_call& c, const api_call& row) {
   return row.needs.what == protection::kind::admin
          && (access.protects(main_api) || access.protects(admin_api)
              || access.protects(console_api));
-}
-
-bool knows_users(const node_context& node) {
-  return node.store.is_shown && why_no_configs(node) != obstacle::store_incomplete
-         && !node.store.awaits_import() && !awaits_first_admin(node);
 }
 
 credentials login_of(http_call& c, const api_call& found) {

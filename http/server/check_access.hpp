@@ -17,11 +17,6 @@ enum class login_result : std::uint8_t { none, right, wrong };
 /// of the port asks for one, and any switch does for the calls of administrators.
 bool is_protected(const http_call& c, const api_call& row);
 
-/// False while a refused login may be right.
-bool knows_users(const node_context& node);
-inline constexpr std::string_view users_unknown =
-  "the node is starting and doesn't know its users yet";
-
 /// What the request contains to prove who sent it. Valid as long as `c`.
 credentials login_of(http_call& c, const api_call& found);
 

@@ -1,5 +1,6 @@
 #include "http/server/filters.hpp"
 
+#include "actors/access/authenticate.hpp"
 #include "http/server/server_status.hpp"
 #include "protocol/text/text.hpp"
 
@@ -40,6 +41,10 @@ std::optional<reply> revise_traffic(const http_call& c) {
 }
 
 std::optional<reply> refuse_unready(const http_call& c) {
+  bool lists_access = c.row->scope == user_api && c.row->needs.what == protection::kind::admin
+                      && is_read(c.request.method);
+  if (lists_access && !knows_users(c.context()))
+    return container_error(503, users_unknown, c.request.uri);
   bool needs_configs = c.row->more.config || c.row->more.ai;
   if (c.row->style != api_style::naming && !needs_configs)
     return std::nullopt;

@@ -53,8 +53,11 @@ public:
 
 private:
   void deliver(outcome result) override {
-    audit_.finish(result);
     auto answer = rendered(result);
+    if (result.ok()) // the result may be the answer of another node, which has failed
+      finish_audit(audit_, answer);
+    else
+      audit_.finish(result);
     add_headers(answer, more_headers_);
     sink_->post(std::move(answer));
   }

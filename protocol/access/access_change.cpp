@@ -60,6 +60,8 @@ complaint run(access_state& state, const change_password& x, std::int64_t at_ms)
   auto user = state.users.find(x.name);
   if (user == state.users.end())
     return "user " + x.name + " not exist!";
+  if (user->second.password_hash == x.password_hash)
+    return std::nullopt;
   // The clocks of two nodes can differ.
   auto from = std::max(next_second(at_ms), user->second.tokens_from_s + 1);
   user->second = {x.password_hash, from};

@@ -61,6 +61,19 @@ TEST_CASE_FIXTURE(fixture, "a token identifies its user until it expires") {
   CHECK(issue_token(node, "bob").empty());
 }
 
+TEST_CASE_FIXTURE(fixture, "a new password revokes the tokens of a node that has missed it") {
+  now_s += 100;
+  node.store.unsure_since_s = start_s + 10;
+  auto token = issue_token(node, "ann");
+  CHECK(by_token(token).what == state::known);
+  CHECK(by_token(token).expires_s == now_s + 18'000);
+  REQUIRE_FALSE(
+    access::apply(users, access::change_password{"ann", "new"}, (start_s + 50) * 1'000));
+  publish();
+  CHECK(by_token(token).error == "token expired!");
+  CHECK(by_token(issue_token(node, "ann")).what == state::known);
+}
+
 TEST_CASE_FIXTURE(fixture, "a new password or a deletion revokes earlier tokens") {
   auto token = issue_token(node, "ann");
   CHECK(by_token(token).what == state::known);

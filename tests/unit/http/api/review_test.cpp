@@ -156,7 +156,7 @@ TEST_CASE("history and audit log name author and approver") {
   CHECK(node.content() == "2");
   auto entries = audit.take();
   REQUIRE(entries.size() == 2);
-  CHECK(has(entries[1], R"("dataId":"app","author":"ann","approvedBy":"bob","id":"1")"));
+  CHECK(has(entries[0], R"("dataId":"app","author":"ann","approvedBy":"bob","id":"1")"));
   node.ok("bob", post, node.submit("&action=remove"));
   auto history = node.read_as("ann", "/nacos/v3/admin/cs/history/list" + app);
   CHECK(has(history, R"("srcUser":"ann","approvedBy":"bob","opType":"U)"));

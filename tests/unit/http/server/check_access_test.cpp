@@ -438,7 +438,10 @@ struct password_node : deterministic {
                                      ? outcome{}
                                      : outcome{ec::login_refused, "user not found!"});
             },
-            [](const set_password&) {}, [](const check_passwords&) {}, [](caf::tick_atom) {},
+            [](const set_password&) {},
+            [](const users_changed&) {},
+            [](const check_passwords&) {},
+            [](caf::tick_atom) {},
             [](const status_request&) { return actor_status(); }};
   }
 

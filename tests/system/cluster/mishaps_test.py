@@ -1,0 +1,258 @@
+"""Trouble around a node must not stop its callers, let anybody in, or pass as health: a log that nobody reads,
+a disk that hangs, too few file descriptors, a failing actor, a wrong name server, and outdated users."""
+
+import contextlib
+import fcntl
+import http.client
+import os
+import resource
+import socket
+import sys
+import time
+import urllib.parse
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import Unavailable, check, check_equal, eventually, throughout, wait_for
+from tests.harness.disks import MIB, Disks
+from tests.harness.grpc_wire import registration
+from tests.harness.program import absolute, main
+from tests.system.cluster.names import Names
+from tests.system.guards.sdk import Sdk, start_loop
+from tests.system.logins.site_of_company import bearer
+from tests.system.process.access import AUTH_ON, log_in, read_secret
+
+READINESS = "/nacos/v1/console/health/readiness"
+WITH_ADMIN = [AUTH_ON, "nacre.auth.admin-password=admin password"]
+
+
+def problems(node):
+    return [x["name"] for x in node.get("/nacre/admin/status")["problems"]]
+
+
+def register(node, service, headers=None):
+    return node.request("POST", "/nacos/v1/ns/instance", headers, serviceName=service, ip="10.0.0.1", port=80)[0]
+
+
+def start(nodes, same_data=False, settings=()):
+    for node in nodes:
+        node.launch(same_data, settings)
+    for node in nodes:
+        node.await_ready()
+
+
+def test_a_log_that_nobody_reads_stops_no_caller(run):
+    node = run.node()
+    reading, writing = os.pipe()
+    with open(reading, "rb", buffering=0) as collector, open(writing, "wb") as node.log:
+        fcntl.fcntl(writing, fcntl.F_SETPIPE_SZ, 8192)
+        os.set_blocking(reading, False)
+        node.start()
+
+        def log_a_line(number):
+            answer = node.request("PUT", "/nacos/v1/ns/operator/switches", entry="defaultCacheMillis", value=5000 + number)
+            check_equal(answer, (200, "ok"), "a change")
+
+        for number in range(200):
+            log_a_line(number)
+        collector.read()
+        log_a_line(200)
+        wait_for(lambda: b"log-lines-lost standard output" in (collector.read() or b""), "the log reports the gap")
+        node.stop()
+
+
+def test_a_hanging_disk_stops_no_read_from_memory(run):
+    node = run.node()
+    disk = run.disks.add(node.folder / "disk", 64 * MIB)
+    node.folder = disk.path
+    node.start()
+    disk.freeze()
+    try:
+        throughout(lambda: check_equal(node.request("GET", "/nacos/actuator/prometheus")[0], 200, "the metrics"), 12)
+    finally:
+        disk.thaw()
+        node.stop()
+
+
+def test_a_node_reports_missing_descriptors_while_they_are_missing(run):
+    node = run.node()
+    node.start()
+    pid = node.process.pid
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port, timeout=node.patience_s)) as kept:
+
+        def get(path):
+            kept.request("GET", path)
+            return kept.getresponse().read().decode()
+
+        check_equal(get(READINESS), "OK", "readiness")
+        limits = resource.prlimit(pid, resource.RLIMIT_NOFILE)
+        resource.prlimit(pid, resource.RLIMIT_NOFILE, (len(os.listdir(f"/proc/{pid}/fd")) + 12, limits[1]))
+        with contextlib.ExitStack() as others:
+            # The last connection gets the last descriptor, so that none is waiting afterwards.
+            for _ in range(100):
+                others.enter_context(socket.create_connection(("127.0.0.1", node.port)))
+                time.sleep(0.05)
+                if get(READINESS) != "OK":
+                    break
+            check("descriptors-exhausted" in get("/nacre/admin/status"), "the status has the error")
+        wait_for(lambda: get(READINESS) == "OK", "the node is ready without a new connection")
+    node.stop()
+
+
+def test_an_actor_that_keeps_failing_is_an_error(run):
+    if not run.options.test_node:
+        raise Unavailable("needs --test-node")
+    node = run.node()
+    node.binary = run.options.test_node
+    node.start()
+
+    def keeper():
+        return [x["id"] for x in node.get("/nacre/admin/actors", kind="change-keeper")["actors"]]
+
+    def kill():
+        (victim,) = keeper()
+        node.request("POST", f"/nacre/test/actors/{victim}/kill")
+        wait_for(lambda: keeper() not in ([], [victim]), "the actor is back")
+
+    kill()
+    check_equal(problems(node), [], "problems after one failure")
+    for _ in range(3):
+        kill()
+    check_equal(problems(node), ["actor-keeps-failing"], "problems after four failures")
+    wait_for(lambda: not problems(node), "the error ends")
+    node.stop()
+
+
+def serve_at(node, ip):
+    """Requests of the test go to this address of the loopback network."""
+
+    def request(method, path, **parameters):
+        with contextlib.closing(http.client.HTTPConnection(ip, node.port, timeout=node.patience_s)) as connection:
+            connection.request(method, f"{path}?{urllib.parse.urlencode(parameters)}")
+            answer = connection.getresponse()
+            return answer.status, answer.read().decode()
+
+    node.request = request
+    node.options += ["--set", f"nacre.http.address={ip}"]
+
+
+def test_a_wrong_name_server_does_not_shrink_the_group(run):
+    nodes = run.cluster()
+    first, second, third = nodes
+    members = [f"member{number}:{first.port}" for number in (1, 2, 3)]
+    for number, node in enumerate(nodes, 1):
+        node.port = first.port
+        node.options = ["--mode", "cluster", "--members", ",".join(members), "--server-ip", f"member{number}"]
+        serve_at(node, f"127.0.0.1{number}")
+        run.names.give(f"member{number}", f"127.0.0.1{number}")
+    start(nodes)
+    wait_for(lambda: not problems(first) and not problems(second), "all nodes vote")
+    third.stop()
+    run.names.give("member3", "127.0.0.12")
+    for node in (first, second):
+        wait_for(lambda x=node: "an old address" in x.request("GET", "/nacre/admin/cluster")[1], "the node has dialled")
+    run.names.give("member3", "127.0.0.13")
+    start([third], same_data=True)
+    for node in nodes:
+        listed = [x["address"] for x in node.get("/nacre/admin/cluster")["members"] if x["listed"]]
+        check_equal(sorted(listed), members, "the listed members")
+    for node in nodes:
+        node.stop()
+
+
+def change(node, admin, method, what, **fields):
+    answer = node.request(method, f"/nacos/v3/auth/{what}", bearer(admin), **fields)
+    check_equal(answer[0], 200, f"{method} {what}: {answer[1]}")
+
+
+def token_of(node, user, password):
+    wait_for(lambda: isinstance(log_in(node, user, password), str), f"{user} can log in")
+    return log_in(node, user, password)
+
+
+def start_with_user(nodes):
+    """@returns the tokens of the administrator and of the user"""
+    start(nodes, settings=WITH_ADMIN)
+    admin = token_of(nodes[0], "nacos", "admin password")
+    change(nodes[0], admin, "POST", "user", username="shop", password="old")
+    change(nodes[0], admin, "POST", "role", username="shop", role="shop")
+    change(nodes[0], admin, "POST", "permission", role="shop", resource="public:*:*", action="rw")
+    user = token_of(nodes[0], "shop", "old")
+    for node in nodes:
+        wait_for(lambda x=node: register(x, "orders", bearer(user)) == 200, "each node knows the user")
+    return admin, user
+
+
+def test_the_same_password_revokes_no_token(run):
+    node = run.node()
+    admin, user = start_with_user([node])
+    change(node, admin, "PUT", "user", username="shop", newPassword="old")
+    check_equal(register(node, "orders", bearer(user)), 200, "the token after the same password")
+    change(node, admin, "PUT", "user", username="shop", newPassword="new")
+    check_equal(register(node, "orders", bearer(user)), 403, "the token after another password")
+    node.stop()
+
+
+def test_an_old_password_gets_no_lasting_token_from_an_outdated_node(run):
+    *others, outdated = nodes = run.cluster()
+    admin, _ = start_with_user(nodes)
+    outdated.stop()
+    form = {"username": "shop", "newPassword": "new"}
+    wait_for(lambda: others[0].request("PUT", "/nacos/v3/auth/user", bearer(admin), **form)[0] == 200, "the change")
+    for node in others:
+        node.kill()
+    time.sleep(2)  # tokens are dated in seconds
+    start([outdated], True, WITH_ADMIN)
+    late = token_of(outdated, "shop", "old")
+    check_equal(register(outdated, "orders", bearer(late)), 200, "the token while the node is alone")
+    start(others, True, WITH_ADMIN)
+    for node in nodes:
+        token_of(node, "shop", "new")
+        wait_for(lambda x=node: register(x, "orders", bearer(late)) == 403, "the token is refused")
+    for node in nodes:
+        node.stop()
+
+
+def test_a_node_without_data_does_not_deny_users(run):
+    keeper, lost, empty = nodes = run.cluster()
+    keeper.token, user = start_with_user(nodes)
+    lost.kill()
+    empty.kill()
+    wait_for(lambda: "no-leader" in problems(keeper), "the last node has no leader")
+    empty.launch(False, WITH_ADMIN)
+    eventually(empty.is_ready, 120, "the node is ready without a leader")
+    check_equal(register(empty, "orders", bearer(user)), 503, "a registration over HTTP")
+    with contextlib.closing(Sdk(empty, user)) as sdk:
+        answer = sdk.try_to_call("InstanceRequest", registration("orders", "10.0.0.2"))
+        check_equal(answer["errorCode"], 500, "a registration over gRPC")
+    local = dict([read_secret(empty, "local-credential").split(": ")])
+    users = empty.request("GET", "/nacos/v3/auth/user/list", local, pageNo=1, pageSize=9)
+    check_equal(users[0], 503, "the list of users")
+    for node in (keeper, empty):
+        node.stop()
+
+
+def test_a_change_that_fails_on_another_node_is_audited_as_failed(run):
+    asked, other, dead = nodes = run.cluster()
+    admin, _ = start_with_user(nodes)
+    dead.kill()
+    check_equal(asked.request("POST", "/nacre/admin/drain", bearer(admin), node=dead.address)[0], 503, "the drain")
+    entries = asked.get("/nacre/admin/audit", accessToken=admin, action="drain")["entries"]
+    check_equal([x["result"] for x in entries], ["failed"], "the audit log")
+    for node in (asked, other):
+        node.stop()
+
+
+def add_options(parser):
+    add_names(parser)
+    parser.add_argument("--test-node", type=absolute, metavar="PROGRAM", help="a node whose actors can be killed")
+
+
+def test(run):
+    run.names = Names(run.folder)
+    with Disks(run.folder) as run.disks:
+        start_loop()
+        run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(run))
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_options)
