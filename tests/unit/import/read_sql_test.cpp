@@ -195,7 +195,7 @@ TEST_CASE("the tables of applications are not taken for those of Nacos") {
                  "INSERT INTO roles (username, role) VALUES ('ann', 'ROLE_ADMIN');";
   CHECK(read(users)->users.at("ann").roles == std::set{"ROLE_ADMIN"s});
   for (auto& sql : {users + "CREATE TABLE orders (id int);",
-                    "CREATE TABLE tenant_info (id int, tenant_id int);"s,
+                    "CREATE TABLE tenant_info (id int, tenant_id int, name text);"s,
                     "INSERT INTO config_info (name, value) VALUES ('a', 'b');"s, "SELECT 'no end"s,
                     ""s, "INSERT INTO his_config_info (data_id, content) VALUES ('a', 'b');"s}) {
     CAPTURE(sql);

@@ -479,6 +479,7 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     change_access{access::remove_permission{"reader", {"ns1:*:*", "r"}}},
     change_access{access::create_token_key{"key"}},
     change_access{access::link_account{"oidc:ann", "account"}},
+    change_access{access::add_admin{"ann"}},
     change_release{.reads = {{{"public", "G", "a"}, "md5"}},
                    .list = {"public", "G", "list"},
                    .unique_tag = "name",
@@ -516,6 +517,10 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     change_sites{sites::set_home{{{"prod", "*"}, "east", "7", "digest"}, true}},
     change_sites{sites::advance_mirror{{"prod", "*"}, 7, true, {"G"}}},
     copy_configs{{"prod", "G"}, 7, {publishing("one")}},
+    begin_import{7},
+    import_config{7, publishing("one")},
+    finish_import{
+      7, {{"dev", "Dev", "d"}}, {access::create_user{"ann", "hash"}}, {{"dev", "G", "a"}}},
   };
   // These commands contain a list of changes.
   const std::array nested = {
