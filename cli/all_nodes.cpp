@@ -1,5 +1,7 @@
 #include "cli/all_nodes.hpp"
 
+#include <iostream>
+
 #include "cli/text_table.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
@@ -30,11 +32,23 @@ std::vector<node_answer> answers_of_nodes(const json_value& response, const std:
   return answers;
 }
 
-void print_missing(std::ostream& out, const std::vector<node_answer>& answers) {
-  for (auto& x : answers)
-    if (!x.problem.empty())
-      out << '\n'
-          << printable(x.node) << " is missing: " << with_visible_characters(x.problem) << '\n';
+bool name_missing_nodes(const std::vector<node_answer>& answers) {
+  bool has_any = false;
+  for (auto& x : answers) {
+    if (x.problem.empty())
+      continue;
+    has_any = true;
+    std::cerr << "nacre: " << printable(x.node)
+              << " is missing: " << with_visible_characters(x.problem) << std::endl;
+  }
+  return has_any;
+}
+
+bool report_missing_nodes(call& c, const std::vector<node_answer>& answers) {
+  bool has_any = name_missing_nodes(answers);
+  if (has_any)
+    c.status = exit_status::unhealthy;
+  return has_any;
 }
 
 } // namespace nacre::cli

@@ -1,9 +1,9 @@
 #pragma once
 
-#include <ostream>
 #include <string>
 #include <vector>
 
+#include "cli/call.hpp"
 #include "protocol/text/json_reader.hpp"
 
 namespace nacre::cli {
@@ -20,7 +20,11 @@ struct node_answer {
 /// @param asked the node that got the request
 std::vector<node_answer> answers_of_nodes(const json_value& response, const std::string& asked);
 
-/// Names the nodes that have not answered.
-void print_missing(std::ostream& out, const std::vector<node_answer>& answers);
+/// Names the nodes that have not answered on standard error, so that every output format has this.
+/// @returns whether there are any
+bool name_missing_nodes(const std::vector<node_answer>& answers);
+
+/// The same for a list that lacks their rows. Also sets the exit status.
+bool report_missing_nodes(call& c, const std::vector<node_answer>& answers);
 
 } // namespace nacre::cli

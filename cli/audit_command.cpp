@@ -1,16 +1,19 @@
 // nacre audit: who changed what on any node.
 #include <algorithm>
-#include <sstream>
+#include <deque>
 
 #include "cli/all_nodes.hpp"
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/units.hpp"
+#include "protocol/text/copy_json.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
 
 namespace {
+
+constexpr auto audit_path = "/nacre/admin/audit";
 
 /// An entry of the log of one node.
 struct audit_entry {
@@ -55,25 +58,81 @@ std::size_t limit_in(const std::string& text) {
   return static_cast<std::size_t>(number);
 }
 
+/// A node searches only a part of its log for each request. This continues the search.
+/// @param search the filters, and the node. @returns an answer like `first`, with all entries
+std::string continued_search(node_client& node, const fields& search, std::size_t limit,
+                             const json_value& first) {
+  std::deque<json_document> pages;
+  auto entries = first["entries"].elements();
+  auto next = first["continueTo"];
+  while (next.number() && entries.size() < limit) {
+    auto to = integer(next);
+    // The next page repeats the entries of this millisecond.
+    std::erase_if(entries, [&](auto& x) { return integer(x["at"]) <= to; });
+    auto parameters = search;
+    parameters.emplace_back("limit", std::to_string(limit - entries.size()));
+    parameters.emplace_back("to", std::to_string(to));
+    auto page = pages.emplace_back(node.get(audit_path, parameters)).root();
+    for (auto& x : page["entries"].elements())
+      entries.push_back(x);
+    next = page["continueTo"];
+    if (next.number() && integer(next) >= to && entries.size() < limit)
+      throw failure("the search doesn't get beyond " + time_text(to));
+  }
+  json_writer out;
+  out.begin_object().key("entries").begin_array();
+  for (auto& x : entries)
+    copy_json(out, x);
+  out.end_array().key("continueTo");
+  next.number() ? out.integer(integer(next)) : out.null();
+  return out.end_object().take();
+}
+
+/// The response of all nodes, after each has reached the limit or the start of its log.
+std::string search_all_logs(node_client& node, const fields& filters, std::size_t limit) {
+  fields parameters{{"node", "all"}, {"limit", std::to_string(limit)}};
+  parameters.insert(parameters.end(), filters.begin(), filters.end());
+  auto json = node.get(audit_path, parameters);
+  json_document response(json);
+  auto nodes = response.root()["nodes"];
+  if (!nodes.is_array()) // an older release only answers for itself
+    return continued_search(node, filters, limit, response.root());
+  json_writer out;
+  out.begin_object().key("nodes").begin_array();
+  for (auto& x : nodes.elements()) {
+    if (!x["answer"]["continueTo"].number()) {
+      copy_json(out, x);
+      continue;
+    }
+    auto search = filters;
+    search.emplace_back("node", cell(x["node"]));
+    out.begin_object().field("node", cell(x["node"]));
+    try {
+      auto answer = continued_search(node, search, limit, x["answer"]);
+      out.field("status", integer(x["status"])).key("answer").raw(answer);
+    } catch (const failure& failed) {
+      copy_json(out.field("error", failed.what()).key("answer"), x["answer"]);
+    }
+    out.end_object();
+  }
+  return out.end_array().end_object().take();
+}
+
 void show_audit(call& c) {
   auto limit = limit_in(c["--limit"]);
-  fields parameters{{"node", "all"}, {"limit", std::to_string(limit)}};
+  fields filters;
   for (auto* name : {"user", "address", "action", "result"})
     if (auto& value = c[std::string("--") + name]; !value.empty())
-      parameters.emplace_back(name, value);
-  auto json = c.node().get("/nacre/admin/audit", parameters);
+      filters.emplace_back(name, value);
+  auto json = search_all_logs(c.node(), filters, limit);
   json_document response(json);
   auto nodes = answers_of_nodes(response.root(), c.node().name());
   text_table rows({"TIME", "WHO", "WHAT", "PARAMETERS", "RESULT", "NODE"});
   for (auto& [node, x] : merged_entries(nodes, limit))
     rows.add({time_text(integer(x["at"])), caller_of(x), cell(x["action"]), parameters_of(x),
               result_of(x), node});
-  if (c["--output"] == "name")
-    return c.show(json, rows);
-  std::ostringstream text;
-  rows.print(text);
-  print_missing(text, nodes);
-  c.show(json, text.str());
+  c.show(json, rows);
+  report_missing_nodes(c, nodes);
 }
 
 } // namespace

@@ -33,7 +33,9 @@ std::pair<bridge_sum, bool> await_state(call& c, const std::string& name, const 
 
 void post_to_each_node(call& c, const std::string& action, const fields& more) {
   json_document document(c.node().get(bridges_path, {{"node", "all"}}));
-  for (auto& x : ask_all_nodes(c, document.root())) {
+  auto nodes = ask_all_nodes(c, document.root());
+  name_missing_nodes(nodes);
+  for (auto& x : nodes) {
     auto all = more;
     all.insert(all.end(), {{"name", bridge_name(c)}, {"node", x.node}});
     if (x.problem.empty())

@@ -52,8 +52,8 @@ void show_bridges(call& c) {
     if (!obstacle.empty())
       c.status = exit_status::unhealthy;
   }
-  print_missing(out, nodes);
   c.show(json, out.str());
+  name_missing_nodes(nodes);
 }
 
 void list_differences(call& c) {
@@ -91,6 +91,7 @@ void list_differences(call& c) {
   if (sum.more_overrides > 0)
     rows.add({"", "", counted(sum.more_overrides, "more override") + ": see nacre overrides", ""});
   c.show(json, rows);
+  name_missing_nodes(nodes);
 }
 
 void list_nacos_clients(call& c) {

@@ -23,9 +23,11 @@ fields config_of(const call& c) {
 }
 
 /// The answer about a configuration. @throws failure if there is none
-std::string find_config(call& c) {
+std::string find_config(call& c, fields more = {}) {
+  auto key = config_of(c);
+  more.insert(more.begin(), key.begin(), key.end());
   try {
-    return c.node().get("/v3/admin/cs/config", config_of(c));
+    return c.node().get("/v3/admin/cs/config", more);
   } catch (const failure& x) {
     if (x.status() != exit_status::not_found)
       throw;
@@ -33,6 +35,9 @@ std::string find_config(call& c) {
     throw failure("there is no configuration " + in_quotes(c["CONFIG"]), x.status());
   }
 }
+
+/// For reads that decide about a write: an isolated node doesn't know the latest changes.
+void require_current_config(call& c) { find_config(c, {{"consistency", "linearizable"}}); }
 
 void list_configs(call& c) {
   text_table rows({"CONFIG", "TYPE", "CHANGED", "MD5"});
@@ -60,12 +65,19 @@ void get_config(call& c) {
   c.show(json, answer.root()["data"]["content"].string().value_or(""));
 }
 
-bool exists(call& c) {
+bool has_type_to_keep(call& c) {
   try {
-    find_config(c);
+    require_current_config(c);
     return true;
-  } catch (const failure&) {
-    return false; // also if this user may only write
+  } catch (const not_permitted&) {
+    return false; // this user may only write
+  } catch (const server_failure& x) {
+    throw failure("nothing was published, as the present type can't be read (see --type): "
+                  + std::string(x.what()));
+  } catch (const failure& x) {
+    if (x.status() != exit_status::not_found)
+      throw;
+    return false;
   }
 }
 
@@ -88,7 +100,7 @@ void publish_config(call& c) {
     throw failure("the content is empty, so nothing was published");
   if (c.has("--type"))
     parameters.emplace_back("type", c["--type"]);
-  else if (!exists(c))
+  else if (!has_type_to_keep(c))
     parameters.emplace_back("type", type_by_name(c["CONFIG"]));
   if (c.has("--message"))
     parameters.emplace_back("message", c["--message"]);
@@ -98,7 +110,7 @@ void publish_config(call& c) {
 }
 
 void remove_config(call& c) {
-  find_config(c); // fails if there is none, as removing doesn't
+  require_current_config(c); // fails if there is none, as removing doesn't
   if (!c.has("--yes"))
     confirm_on_terminal("Delete " + printable(c["CONFIG"]) + " from " + c.place() + '?');
   c.node().send("DELETE", "/v3/admin/cs/config", config_of(c));
@@ -159,7 +171,7 @@ void undo_change(call& c) {
   auto number = printable(c["CHANGE"]);
   bool removes = change.what == "created";
   if (removes && change.gray.empty())
-    find_config(c); // fails if it is removed already
+    require_current_config(c); // fails if it is removed already
   auto name = printable(c["CONFIG"]);
   if (!change.gray.empty())
     name = "the version " + printable(change.gray) + " of " + name;

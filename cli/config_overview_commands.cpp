@@ -1,9 +1,11 @@
 // The commands that compare configurations, and show which clients have which version.
 #include <iostream>
 
+#include "cli/all_nodes.hpp"
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/namespaces.hpp"
+#include "cli/pages.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
 
@@ -34,6 +36,7 @@ void compare_configs(call& c) {
                                     : "content",
                 changed_in(x["from"]), changed_in(x["to"])});
   }
+  warn_of_rows_left_out(rows.size(), answer.root()["differing"]);
   if (!from_has_any)
     require_namespace(c.node(), from);
   if (!to_has_any)
@@ -92,24 +95,12 @@ void list_config_clients(call& c) {
     {{"key", group + "@@" + name}, {"namespaceId", c.namespace_id()}, {"node", "all"}});
   json_document answer(json);
   client_rows clients;
-  auto nodes = answer.root()["nodes"];
-  if (!nodes) // an older node only knows its own clients
-    clients.add(c.node().name(), answer.root());
-  bool is_complete = true;
-  for (auto& x : nodes.elements()) {
-    if (integer(x["status"]) == 200) {
-      clients.add(cell(x["node"]), x["answer"]);
-      continue;
-    }
-    is_complete = false;
-    auto why = x["error"] ? x["error"] : x["answer"]["error"];
-    std::cerr << "nacre: the clients of " << printable(cell(x["node"]))
-              << " are missing: " << printable(cell(why)) << std::endl;
-  }
+  auto nodes = answers_of_nodes(answer.root(), c.node().name());
+  for (auto& x : nodes)
+    clients.add(x.node, x.answer);
+  bool is_complete = !report_missing_nodes(c, nodes);
   if (is_complete && !clients.found_any())
     throw failure("there is no configuration " + in_quotes(c["CONFIG"]), exit_status::not_found);
-  if (!is_complete)
-    c.status = exit_status::unhealthy;
   c.show(json, clients.table());
   if (is_complete && !clients.exists())
     std::cerr << "warning: " << printable(c["CONFIG"])

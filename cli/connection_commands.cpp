@@ -4,11 +4,11 @@
 #include <iostream>
 #include <map>
 #include <set>
-#include <sstream>
 
 #include "cli/all_nodes.hpp"
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
+#include "cli/pages.hpp"
 #include "cli/progress.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
@@ -37,9 +37,20 @@ std::string awaited_in(const std::string& json) {
   return text;
 }
 
-bool is_draining(const std::string& json) {
+/// A field that each answer of a node about its drain has.
+bool drain_flag(call& c, const std::string& json, std::string_view name) {
   json_document answer(json);
-  return answer.root()["draining"].boolean().value_or(false);
+  auto value = answer.root()[name].boolean();
+  if (!value)
+    throw c.node().foreign_answer();
+  return *value;
+}
+
+bool can_stop(call& c, const std::string& json) {
+  if (!drain_flag(c, json, "draining"))
+    throw failure(c.node().name()
+                  + " is back in service: an operator wants it, or no other node is ready");
+  return drain_flag(c, json, "canStop");
 }
 
 /// Whether everything is done, except that the other nodes can't write without this one.
@@ -65,7 +76,8 @@ std::string wait_until_drained(call& c, std::string json) {
   auto began = std::chrono::steady_clock::now();
   auto advanced = began;
   progress shown("draining " + c.node().name());
-  for (auto awaited = awaited_in(json); !awaited.empty(); awaited = awaited_in(json)) {
+  while (!can_stop(c, json)) {
+    auto awaited = awaited_in(json);
     auto now = std::chrono::steady_clock::now();
     if (!is_only_blocked(json))
       advanced = now;
@@ -78,17 +90,14 @@ std::string wait_until_drained(call& c, std::string json) {
     shown.update("waiting for " + awaited);
     shown.wait(drain_interval);
     json = c.node().get(drain_path);
-    if (!is_draining(json))
-      throw failure(c.node().name()
-                    + " is back in service: an operator wants it, or no other node "
-                      "is ready");
   }
   return json;
 }
 
 void drain(call& c) {
   if (c.has("--undo")) {
-    c.node().send("DELETE", drain_path);
+    if (drain_flag(c, c.node().send("DELETE", drain_path), "draining"))
+      throw failure(c.node().name() + " is still drained");
     c.out << c.node().name() << " is back in service\n";
     return;
   }
@@ -98,10 +107,9 @@ void drain(call& c) {
   json_document answer(json);
   for (auto& x : answer.root()["silentNodes"].elements())
     std::cerr << "nacre: warning: " << printable(cell(x)) << " doesn't answer\n";
-  auto awaited = awaited_in(json);
-  c.out << c.node().name()
-        << (awaited.empty() ? " can be stopped\n"
-                            : " is waiting for " + with_visible_characters(awaited) + '\n');
+  auto state = can_stop(c, json) ? " can be stopped"
+                                 : " is waiting for " + with_visible_characters(awaited_in(json));
+  c.out << c.node().name() << state << '\n';
 }
 
 /// The clients with the same application and version, on all nodes.
@@ -142,12 +150,8 @@ void list_applications(call& c) {
   for (auto& [name, x] : sorted)
     rows.add({name.first, name.second, std::to_string(x.clients), std::to_string(x.silent),
               some_of(x.addresses)});
-  if (c["--output"] == "name")
-    return c.show(json, rows);
-  std::ostringstream text;
-  rows.print(text);
-  print_missing(text, nodes);
-  c.show(json, text.str());
+  c.show(json, rows);
+  report_missing_nodes(c, nodes);
 }
 
 void list_connections(call& c) {
@@ -167,6 +171,7 @@ void list_connections(call& c) {
     rows.add({cell(x["id"]), cell(x["ip"]), cell(x["app"]), cell(x["version"]),
               time_text(integer(x["connectedAt"]))});
   c.show(json, rows);
+  warn_of_rows_left_out(rows.size(), answer.root()["found"]);
 }
 
 void move_connection(call& c) {

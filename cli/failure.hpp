@@ -25,6 +25,16 @@ class wrong_password : public failure {
   using failure::failure;
 };
 
+/// The request needs a login, or a permission that the user lacks.
+class not_permitted : public failure {
+  using failure::failure;
+};
+
+/// The answer has a status of 500 or more, for example because the node has no current data.
+class server_failure : public failure {
+  using failure::failure;
+};
+
 /// The node's state doesn't allow this at the moment.
 class state_conflict : public failure {
   using failure::failure;

@@ -65,10 +65,8 @@ void list_missing_configs(call& c) {
     rows.add({std::get<2>(key), std::get<1>(key), std::to_string(x.clients), x.example,
               x.cause.empty() ? "-" : x.cause});
   c.show(json, rows);
-  print_missing(std::cerr, answers);
+  report_missing_nodes(c, answers);
   for (auto& x : answers) {
-    if (!x.problem.empty())
-      c.status = exit_status::unhealthy;
     if (auto more =
           integer(x.answer["total"]) - static_cast<std::int64_t>(x.answer["configs"].size());
         more > 0)

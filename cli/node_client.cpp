@@ -20,8 +20,13 @@ namespace {
 /// Codes in results of Nacos' API for something that doesn't exist.
 constexpr double codes_of_missing[] = {20004, 21003, 21008, 22001};
 
+/// Nacos' lists of instances send this general code with the status 404.
+constexpr double code_of_server_error = 30000;
+
 /// The error text of Spring for an unknown path, which nacre uses too.
 constexpr std::string_view unknown_path = "No message available";
+
+constexpr auto login_path = "/v1/auth/login";
 
 /// The node's own words. Its APIs have different forms of errors.
 std::string reason_in(const std::string& body) {
@@ -53,6 +58,26 @@ double error_code(const std::string& body) {
   return code == 200 ? 0 : code;
 }
 
+/// A proxy also answers with 404, for any path that it doesn't know.
+bool reports_missing(std::string_view path, const http_answer& answer) {
+  auto code = error_code(answer.body);
+  if (std::find(std::begin(codes_of_missing), std::end(codes_of_missing), code)
+      != std::end(codes_of_missing))
+    return true;
+  json_document text(answer.body);
+  bool is_own_error = text.root().size() == 1 && text.root()["error"].string();
+  return answer.status == 404
+         && (path.starts_with("/nacre/") ? is_own_error : code == code_of_server_error);
+}
+
+/// A proxy may answer with the status 200 although the node never got the request.
+bool confirms_change(std::string_view path, const std::string& body) {
+  json_document text(body);
+  if (path.starts_with("/v3/"))
+    return text.root()["code"].number().has_value();
+  return body == "true" || (path != "/v1/cs/configs" && text.root().size() > 0);
+}
+
 } // namespace
 
 node_client::node_client(server node, std::chrono::milliseconds timeout)
@@ -63,8 +88,12 @@ node_client::node_client(server node, std::chrono::milliseconds timeout)
 std::string node_client::get(const std::string& path, const fields& parameters) {
   auto body = send("GET", path, parameters);
   if (json_document text(body); !text.root())
-    throw failure(name_ + " doesn't respond like a nacre node");
+    throw foreign_answer();
   return body;
+}
+
+failure node_client::foreign_answer() const {
+  return failure(name_ + " doesn't respond like a nacre node");
 }
 
 std::string node_client::send(const std::string& method, const std::string& path,
@@ -72,25 +101,33 @@ std::string node_client::send(const std::string& method, const std::string& path
   log_in();
   auto answer = ask(method, path, parameters, json);
   auto code = error_code(answer.body);
-  if (answer.status == 200 && code == 0)
+  if (answer.status == 200 && code == 0) {
+    if (method != "GET" && !confirms_change(path, answer.body))
+      throw foreign_answer();
     return std::move(answer.body);
+  }
   auto reason = reason_in(answer.body);
   if (answer.status == 401 || answer.status == 403)
-    throw failure(node_.authorization.empty() && is_about_login(reason)
-                    ? name_
-                        + " needs a login. Use sudo on its own machine, or see nacre context add "
-                          "--help"
-                    : name_ + " refuses this: " + refusal_in(answer.body));
+    throw not_permitted(
+      node_.authorization.empty() && is_about_login(reason)
+        ? name_
+            + " needs a login. Use sudo on its own machine, or see nacre context add "
+              "--help"
+        : name_ + " refuses this: " + refusal_in(answer.body));
   if (answer.status == 404 && reason == unknown_path)
     throw failure(name_ + " doesn't know this command. It may be older than this program");
   if (answer.status == 409 && !reason.empty())
     throw state_conflict(reason);
-  bool is_missing = answer.status == 404
-                    || std::find(std::begin(codes_of_missing), std::end(codes_of_missing), code)
-                         != std::end(codes_of_missing);
-  throw failure(reason.empty() ? name_ + " responds with status " + std::to_string(answer.status)
-                               : reason,
-                is_missing ? exit_status::not_found : exit_status::failed);
+  auto with_status = name_ + " responds with status " + std::to_string(answer.status);
+  if (reason.empty())
+    reason = with_status;
+  if (reports_missing(path, answer))
+    throw failure(reason, exit_status::not_found);
+  if (answer.status == 404)
+    throw failure(with_status + ". Check the address, and the proxy if there is one");
+  if (answer.status >= 500)
+    throw server_failure(reason);
+  throw failure(reason);
 }
 
 void node_client::download(const std::string& path, const std::filesystem::path& file) {
@@ -107,8 +144,7 @@ void node_client::download(const std::string& path, const std::filesystem::path&
 void node_client::log_in() {
   if (node_.user.empty() || !node_.authorization.empty())
     return;
-  auto answer =
-    ask("POST", "/v1/auth/login", {{"username", node_.user}, {"password", node_.password}});
+  auto answer = ask("POST", login_path, {{"username", node_.user}, {"password", node_.password}});
   json_document text(answer.body);
   auto token = text.root()["accessToken"].string();
   if (answer.status != 200 || !token) {
@@ -134,7 +170,14 @@ http_answer node_client::ask(const std::string& method, const std::string& path,
       progress shown("waiting for " + name_);
       return http_send(node_.address, query, {timeout_, [&] { shown.update(); }});
     } catch (const std::runtime_error& failed) {
-      throw failure(name_ + " can't be reached: " + failed.what() + hint_for(failed.what()));
+      std::string problem = failed.what();
+      // TLS 1.3 reports a refused certificate only after the request was sent.
+      bool may_have_arrived = dynamic_cast<const unanswered_request*>(&failed) != nullptr
+                              && problem.find(" alert ") == problem.npos;
+      if (may_have_arrived && method != "GET" && path != login_path)
+        throw failure(name_ + " did not confirm the request: " + problem
+                      + "; a write may still take effect" + hint_for(problem));
+      throw failure(name_ + " can't be reached: " + problem + hint_for(problem));
     }
   }();
   if (!node_.doubt.empty())

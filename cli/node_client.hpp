@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "cli/failure.hpp"
 #include "cli/server.hpp"
 
 namespace nacre::cli {
@@ -23,7 +24,7 @@ public:
   /// @returns JSON
   std::string get(const std::string& path, const fields& parameters = {});
 
-  /// Also accepts answers that aren't JSON, such as `ok`.
+  /// Only accepts the forms in which a node confirms a change. `GET` also accepts any text.
   /// @param method such as `POST`
   /// @param json the body, if it is no form
   std::string send(const std::string& method, const std::string& path,
@@ -34,6 +35,9 @@ public:
 
   /// Writes the answer to a new file.
   void download(const std::string& path, const std::filesystem::path& file);
+
+  /// The error for an answer that no node gives, such as the login page of a proxy.
+  failure foreign_answer() const;
 
   /// Host and port, for messages.
   const std::string& name() const { return name_; }

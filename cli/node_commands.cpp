@@ -1,6 +1,7 @@
 // The commands that look into one node.
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
+#include "cli/pages.hpp"
 #include "cli/units.hpp"
 
 namespace nacre::cli {
@@ -51,6 +52,7 @@ void list_actors(call& c) {
     rows.add({cell(x["id"]), cell(x["kind"]), cell(x["key"]), cell(x["mailboxLength"]),
               cell(x["messagesHandled"]), cell(x["restarts"]), cell(x["summary"])});
   c.show(json, rows);
+  warn_of_rows_left_out(rows.size(), answer.root()["count"]);
 }
 
 } // namespace

@@ -1,5 +1,10 @@
 #include "cli/pages.hpp"
 
+#include <iostream>
+
+#include "cli/text_table.hpp"
+#include "cli/units.hpp"
+
 namespace nacre::cli {
 
 std::string read_pages(node_client& node, const std::string& path, fields parameters,
@@ -18,6 +23,12 @@ std::string read_pages(node_client& node, const std::string& path, fields parame
     if (page >= data["pagesAvailable"].number().value_or(0))
       return all;
   }
+}
+
+void warn_of_rows_left_out(std::size_t shown, const json_value& found) {
+  if (integer(found) > static_cast<std::int64_t>(shown))
+    std::cerr << "warning: only " << shown << " of " << integer(found) << " rows are listed"
+              << std::endl;
 }
 
 } // namespace nacre::cli

@@ -13,4 +13,7 @@ namespace nacre::cli {
 std::string read_pages(node_client& node, const std::string& path, fields parameters,
                        const std::function<void(const json_value&)>& add);
 
+/// Warns if a list that consists of one page lacks some of the rows that the node has `found`.
+void warn_of_rows_left_out(std::size_t shown, const json_value& found);
+
 } // namespace nacre::cli

@@ -1,6 +1,9 @@
 // The commands that list services, their instances and their subscribers.
 #include <algorithm>
+#include <set>
+#include <sstream>
 
+#include "cli/all_nodes.hpp"
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/pages.hpp"
@@ -42,7 +45,7 @@ std::string state_of(const json_value& instance) {
   return instance["healthy"].boolean().value_or(true) ? "healthy" : "unhealthy";
 }
 
-std::string metadata_of(const json_value& instance) {
+std::string metadata_cell(const json_value& instance) {
   std::string result;
   for (auto& [key, value] : instance["metadata"].members())
     result += (result.empty() ? "" : ",") + std::string(key) + '=' + cell(value);
@@ -76,7 +79,7 @@ void list_instances(call& c) {
                              cell(x["weight"]),
                              cell(x["clusterName"]),
                              x["ephemeral"].boolean().value_or(true) ? "ephemeral" : "persistent",
-                             metadata_of(x)};
+                             metadata_cell(x)};
     if (sites.is_object())
       row.insert(row.begin() + 1, site);
     rows.add(std::move(row));
@@ -94,13 +97,27 @@ void list_instances(call& c) {
   c.show(json, rows);
 }
 
+/// The nodes that any of the pages names as incomplete.
+std::vector<node_answer> incomplete_nodes(const std::string& pages) {
+  std::set<std::string> names;
+  std::vector<node_answer> nodes;
+  std::istringstream lines(pages);
+  for (std::string line; std::getline(lines, line);) {
+    json_document page(line);
+    for (auto& x : page.root()["data"]["incomplete"].elements())
+      if (names.insert(cell(x)).second)
+        nodes.push_back({cell(x), {}, "it has not reported all of its subscribers"});
+  }
+  return nodes;
+}
+
 void list_subscribers(call& c) {
   text_table rows({"ADDRESS", "APPLICATION", "CLIENT"});
   auto json =
     read_pages(c.node(), "/v3/admin/ns/service/subscribers", c.service(), [&](const json_value& x) {
       rows.add({cell(x["address"]), cell(x["appName"]), cell(x["agent"])});
     });
-  if (rows.size() == 0)
+  if (!report_missing_nodes(c, incomplete_nodes(json)) && rows.size() == 0)
     c.node().get(instances_path, c.service()); // fails if there is no such service
   c.show(json, rows);
 }

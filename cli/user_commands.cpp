@@ -1,5 +1,6 @@
 // The commands that manage users and their permissions.
 #include <algorithm>
+#include <functional>
 #include <iostream>
 #include <map>
 
@@ -29,6 +30,15 @@ std::string no_such_user(const call& c) {
 /// A removal that has nothing to remove succeeds, so that a script can run twice.
 void warn_of_nothing_to_remove(const std::string& why) {
   std::cerr << "warning: " << why << std::endl;
+}
+
+/// Only for the wording. A removal is always sent, because the node may lack the latest changes.
+bool may_exist(const std::function<bool()>& is_listed) {
+  try {
+    return is_listed();
+  } catch (const server_failure&) {
+    return true;
+  }
 }
 
 void list_users(call& c) {
@@ -99,17 +109,20 @@ void change_password_here(call& c) {
 }
 
 void remove_user(call& c) {
-  if (!user_exists(c.node(), c["USER"]))
-    return warn_of_nothing_to_remove(no_such_user(c));
+  bool existed = may_exist([&] { return user_exists(c.node(), c["USER"]); });
   auto name = printable(c["USER"]);
   if (!c.has("--yes"))
     confirm_on_terminal("Remove the user " + name + " and their permissions from " + c.node().name()
                         + '?');
   c.node().send("DELETE", "/v3/auth/user", {{"username", c["USER"]}});
-  c.out << "user removed: " << name << '\n';
+  if (existed)
+    c.out << "user removed: " << name << '\n';
+  else
+    warn_of_nothing_to_remove(no_such_user(c));
+  // Also without the user, as an earlier run may have stopped here.
   if (auto others = users_with_role(c.node(), c["USER"]); others.empty())
     remove_own_permissions(c.node(), c["USER"], c.out);
-  else
+  else if (existed)
     c.out << "the role " << name << " stays, because others have it: " << name_list(others) << '\n';
 }
 
@@ -124,13 +137,16 @@ void allow(call& c) {
 }
 
 void forbid(call& c) {
-  auto known = permissions_of_role(c.node(), c["USER"]);
-  if (std::find(known.begin(), known.end(), c["RESOURCE"] + ' ' + c["ACTION"]) == known.end())
-    return warn_of_nothing_to_remove("the role " + printable(c["USER"]) + " has no permission "
-                                     + in_quotes(c["RESOURCE"] + ' ' + c["ACTION"])
-                                     + ", see nacre users permissions");
+  auto permission = c["RESOURCE"] + ' ' + c["ACTION"];
+  bool existed = may_exist([&] {
+    auto known = permissions_of_role(c.node(), c["USER"]);
+    return std::find(known.begin(), known.end(), permission) != known.end();
+  });
   c.node().send("DELETE", "/v3/auth/permission",
                 {{"role", c["USER"]}, {"resource", c["RESOURCE"]}, {"action", c["ACTION"]}});
+  if (!existed)
+    return warn_of_nothing_to_remove("the role " + printable(c["USER"]) + " has no permission "
+                                     + in_quotes(permission) + ", see nacre users permissions");
   c.out << "permission removed: " << printable(c["RESOURCE"]) << '\n';
 }
 

@@ -121,6 +121,8 @@ public:
     socket_.is_open() ? send() : look_up();
   }
 
+  bool is_sent() const { return is_sent_; }
+
 private:
   /// Returns the handler of an operation. It calls `next` with the result, unless the operation or
   /// the whole request has failed.
@@ -191,6 +193,7 @@ private:
   }
 
   void read_head() {
+    is_sent_ = true;
     on_stream([this](auto& from) {
       http::async_read_header(from, in_, head_, then([this](auto&) { read_body(); }));
     });
@@ -275,6 +278,7 @@ private:
   const http::request<http::string_body> request_;
   http::response_parser<http::empty_body> tunnel_answer_;
   http::response_parser<http::empty_body> head_;
+  bool is_sent_ = false;
   unsigned status_ = 0;
   /// One of these reads the body.
   std::optional<http::response_parser<http::string_body>> text_;
@@ -293,10 +297,13 @@ http_answer wait_for_answer(const http_address& to, const http_query& query,
     result = std::move(answer);
     io.stop();
   };
-  std::make_shared<exchange>(io, to, query, patience.timeout, done)->start(file);
+  auto request = std::make_shared<exchange>(io, to, query, patience.timeout, done);
+  request->start(file);
   while (io.run_for(notice_interval), !io.stopped())
     if (patience.on_wait)
       patience.on_wait();
+  if (!failed.empty() && request->is_sent())
+    throw unanswered_request(failed);
   if (!failed.empty())
     throw std::runtime_error(failed);
   return result;

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <stdexcept>
 #include <string>
 #include <utility>
 #include <vector>
@@ -88,8 +89,13 @@ void http_start_kept(boost::asio::io_context& io, const http_address& to, const 
                      std::chrono::milliseconds timeout, std::shared_ptr<http_channel> channel,
                      http_done done);
 
+/// The request was sent, so the server may have handled it.
+class unanswered_request : public std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
 /// Sends a request and waits for the response, so it is for commands, not for a running node.
-/// @throws std::runtime_error with the reason if there is none
+/// @throws std::runtime_error with the reason if there is none, such as `unanswered_request`
 http_answer http_send(const http_address& to, const http_query& query,
                       const http_patience& patience = {});
 

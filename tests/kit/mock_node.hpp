@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <iostream>
 #include <map>
 #include <mutex>
 #include <sstream>
@@ -99,6 +100,19 @@ struct command_result {
   cli::exit_status status;
   /// With single spaces between the columns of tables.
   std::string output;
+  std::string errors;
+};
+
+/// Collects the standard error while it exists.
+class collected_errors {
+public:
+  ~collected_errors() { std::cerr.rdbuf(usual_); }
+
+  std::string text() const { return text_.str(); }
+
+private:
+  std::ostringstream text_;
+  std::streambuf* usual_ = std::cerr.rdbuf(text_.rdbuf());
 };
 
 /// Runs a command that asks `node`. @throws cli::failure
@@ -109,12 +123,13 @@ inline command_result run_command(const mock_node& node, cli::words line) {
   std::ostringstream out;
   auto* what = cli::find_command(table, line);
   cli::call one(table, cli::parse(*what, line), out);
+  collected_errors errors;
   what->run(one);
   std::string text;
   for (char x : out.str())
     if (x != ' ' || !text.ends_with(' '))
       text += x;
-  return {one.status, std::move(text)};
+  return {one.status, std::move(text), errors.text()};
 }
 
 } // namespace nacre::test

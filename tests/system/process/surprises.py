@@ -6,6 +6,7 @@ import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.processes import PROCESSES
+from tests.harness.proxy import Proxy
 from tests.system.process.commands import AUTH_ON, register, run
 
 
@@ -123,6 +124,35 @@ def test_a_namespace_is_removed_without_its_content_only_on_request(node):
     run(node, "namespaces", "remove", "public", "--yes", status=1)
 
 
+def test_a_publish_behind_a_failing_proxy_reports_what_it_knows(node):
+    node.start()
+    proxy = Proxy(node.port)
+
+    def publish(*more, status):
+        return run(node, "configs", "publish", "routes.yaml", "--server", proxy.url, *more, text="{}", status=status,
+                   server=False)
+
+    def stored_type():
+        return run(node, "configs").splitlines()[1].split()[1]
+
+    proxy.refuse(403, "/v3/admin/cs/config")
+    publish(status=0)
+    check_equal(stored_type(), "yaml", "type from a user who may only write")
+    publish("--type", "json", status=0)
+    proxy.refuse(503, "/v3/admin/cs/config")
+    check("nothing was published" in publish(status=1), "a failed read stops the command")
+    check_equal(stored_type(), "json", "type after a failed read")
+    proxy.refuse(200, "/v1/cs/configs")
+    check("like a nacre node" in publish(status=1), "an empty answer confirms nothing")
+    proxy.freeze()
+    check("may still take effect" in publish("--type", "json", "--timeout", "0.3", status=1), "a late write")
+    check("can't be reached" in publish("--timeout", "0.3", status=1), "a late read")
+    proxy.restore()
+    node.stop()
+    error = run(node, "configs", "publish", "a", "--type", "json", text="{}", status=1)
+    check("can't be reached" in error, f"a write that was never sent: {error}")
+
+
 def test_a_removed_user_takes_their_permissions_along(node):
     node.start()
     everything = ["public:*:*", "rw"]
@@ -147,6 +177,13 @@ def test_a_removed_user_takes_their_permissions_along(node):
     add("bob")
     run(node, "users", "allow", "bob", "public:*:naming/x", "r")
     check_equal(permissions(), [["bob", "public:*:naming/x", "r"]], "permissions of the new user")
+
+    # The first attempt has stopped after its first request.
+    add("eve")
+    run(node, "users", "allow", "eve", *everything)
+    node.request("DELETE", "/nacos/v1/auth/users", username="eve", headers=local_credential(node))
+    check("public:*:* rw" in run(node, "users", "remove", "eve"), "the second attempt removes the permissions")
+    run(node, "users", "forbid", "x" * 500, "no resource", "no action")
 
     # Another user has the same role.
     add("ann")

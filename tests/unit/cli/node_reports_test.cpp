@@ -55,13 +55,13 @@ TEST_CASE("the audit logs of all nodes are merged, the newest entry first") {
                                               + R"(},{"node":"c:1","error":"not connected"}]})"}});
   auto done = run_command(node, {"audit", "--action", "ns"});
   auto lines = lines_of(done.output);
-  REQUIRE(lines.size() == 6);
+  REQUIRE(lines.size() == 4);
   CHECK(lines[1].ends_with("ann@10.0.0.7 DELETE /nacos/v1/ns/service serviceName=shop ok a:1"));
   CHECK(lines[2].ends_with("10.0.0.9 POST /nacos/v1/ns/instance refused: user not found! b:1"));
   CHECK(lines[3].ends_with("ben@10.0.0.8 PUT /x ok a:1"));
-  CHECK(lines[5] == "c:1 is missing: not connected");
+  CHECK(done.errors == "nacre: c:1 is missing: not connected\n");
   CHECK(node.requests() == words{std::string(audit_path) + "?node=all&limit=100&action=ns"});
-  CHECK(lines_of(run_command(node, {"audit", "--limit", "1"}).output).size() == 4);
+  CHECK(lines_of(run_command(node, {"audit", "--limit", "1"}).output).size() == 2);
 }
 
 TEST_CASE("the audit log of a node that doesn't know the others is shown alone") {
@@ -74,7 +74,68 @@ TEST_CASE("the audit log of a node that doesn't know the others is shown alone")
 TEST_CASE("a node whose answer is an error is missing from the audit log") {
   mock_node node(fixed_answers{{audit_path, R"({"nodes":[{"node":"a:1","status":503,)"
                                             R"("answer":{"error":"the node is starting"}}]})"}});
-  CHECK(has(run_command(node, {"audit"}).output, "a:1 is missing: the node is starting"));
+  CHECK(has(run_command(node, {"audit"}).errors, "a:1 is missing: the node is starting"));
+}
+
+TEST_CASE("the search in an audit log continues until it has reached the limit or the start") {
+  auto page = [](const std::string& entries, const std::string& next) {
+    return R"({"entries":[)" + entries + R"(],"continueTo":)" + next + '}';
+  };
+  mock_node node([&](std::string_view target) -> nacre::http_answer {
+    if (target.find("node=all") != target.npos)
+      return {200, R"({"nodes":[{"node":"a","status":200,"answer":)" + page(entry_of_ann, "3000")
+                     + R"(},{"node":"b","status":200,"answer":)" + page("", "500") + "}]}"};
+    if (target.find("node=b") != target.npos)
+      return {200, page("", "500")};
+    return {200, target.ends_with("to=3000") ? page(entry_of_ann, "1500") : log_of({first_entry})};
+  });
+  auto done = run_command(node, {"audit", "--result", "ok"});
+  auto lines = lines_of(done.output);
+  REQUIRE(lines.size() == 3);
+  CHECK(has(lines[1], "ann@"));
+  CHECK(has(lines[2], "ben@"));
+  CHECK(node.requests().at(2).ends_with("?result=ok&node=a&limit=99&to=1500"));
+  CHECK(has(done.errors, "b is missing: the search doesn't get beyond"));
+  auto json = run_command(node, {"audit", "-o", "json"}).output;
+  CHECK(has(json, log_of({entry_of_ann, first_entry})));
+  CHECK(nacre::json_document(json).root().is_object());
+  CHECK_FALSE(has(run_command(node, {"audit", "--limit", "1", "-o", "json"}).output, "1500"));
+}
+
+TEST_CASE("lists of all nodes name a missing node in every output format") {
+  constexpr auto silent = R"({"nodes":[{"node":"c:1","error":"not connected"}]})";
+  mock_node node(fixed_answers{{audit_path, silent},
+                               {"/nacre/admin/connections/groups", silent},
+                               {"/nacre/admin/configs", silent},
+                               {"/nacre/admin/configs/missing", silent},
+                               {"/nacre/admin/bridges", silent},
+                               {"/nacos/v3/admin/ns/service/subscribers",
+                                R"({"code":0,"data":{"pageItems":[],"incomplete":["c:1"]}})"}});
+  for (auto& command : std::vector<words>{{"audit"},
+                                          {"connections", "--apps"},
+                                          {"subscribers", "shop"},
+                                          {"configs", "clients", "a"},
+                                          {"configs", "missing"},
+                                          {"bridge", "status"},
+                                          {"bridge", "diff"}})
+    for (auto* format : {"table", "name", "json"}) {
+      auto line = command;
+      line.insert(line.end(), {"-o", format});
+      auto done = run_command(node, line);
+      CHECK_MESSAGE(done.errors.starts_with("nacre: c:1 is missing: "), command.front());
+      // The other nodes take over the work of a bridge.
+      CHECK((done.status == exit_status::success) == (command.front() == "bridge"));
+    }
+}
+
+TEST_CASE("a list that lacks rows has a warning") {
+  mock_node node(
+    fixed_answers{{"/nacre/admin/connections", R"({"connections":[{"id":"a"}],"found":3})"},
+                  {"/nacre/admin/actors", R"({"actors":[{"id":1}],"count":3})"},
+                  {"/nacre/admin/configs/compare",
+                   R"({"configs":[{"state":"differs","from":{},"to":{}}],"differing":3})"}});
+  for (auto& line : {words{"connections"}, words{"actors"}, words{"configs", "compare", "a", "b"}})
+    CHECK(run_command(node, line).errors == "warning: only 1 of 3 rows are listed\n");
 }
 
 TEST_CASE("the audit command refuses a limit that nodes don't accept") {
