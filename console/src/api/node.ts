@@ -149,10 +149,30 @@ async function exchange(
   }
 }
 
+/** A proxy may answer with the status 200 too, for example with its login page. */
+async function isAnswerOfNode(method: string, path: string, response: Response): Promise<boolean> {
+  if (method === "GET") return !response.headers.get("Content-Type")?.startsWith("text/html");
+  try {
+    const x: unknown = await response.clone().json();
+    if (typeof x !== "object" || x === null) return x === true;
+    return path.startsWith("v3/") && path !== loginPath ? "code" in x : Object.keys(x).length > 0;
+  } catch {
+    return false;
+  }
+}
+
+const badGateway = 502;
+
 /** Sends a request, and throws a `Refusal` if the node doesn't accept it. */
 export async function send(method: string, path: string, content: Content = {}): Promise<Response> {
   const response = await exchange(method, path, content);
-  if (response.ok) return response;
+  if (response.ok) {
+    if (await isAnswerOfNode(method, path, response)) return response;
+    throw new Refusal(
+      badGateway,
+      t("The answer did not come from the node. If a proxy needs a login, reload the page."),
+    );
+  }
   const refusal = refusalOf(await response.text(), response.status);
   if (refusal.needsLogin && path !== loginPath) for (const f of listeners) f();
   throw refusal;
@@ -185,12 +205,7 @@ export async function change<T = unknown>(
   const response = await (method === "DELETE"
     ? send(method, pathOf(path, fields), { headers })
     : send(method, path, { body: new URLSearchParams(pathOf("", fields).slice(1)), headers }));
-  const text = await response.text();
-  try {
-    return valueOf<T>(JSON.parse(text));
-  } catch {
-    return text as T;
-  }
+  return valueOf<T>(await response.json());
 }
 
 /** Returns the token that `setToken` needs. */
@@ -207,6 +222,11 @@ export function answersOf<T>(all: AllNodes<T> | undefined): { node: string; answ
   return (all?.nodes ?? []).flatMap(({ node, answer, status }) =>
     answer !== undefined && (status ?? 200) < 400 ? [{ node, answer }] : [],
   );
+}
+
+/** For sums: the answers of all nodes, or nothing if one of them is missing. */
+export function completeAnswersOf<T>(all: AllNodes<T> | undefined): T[] | undefined {
+  return all && missingOf(all).length === 0 ? answersOf(all).map(x => x.answer) : undefined;
 }
 
 /** The nodes that have not answered. */

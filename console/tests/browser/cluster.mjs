@@ -21,6 +21,22 @@ test("a node is taken out of service, and put back", async page => {
   await becomes(isDraining, false);
 });
 
+test(
+  "the message about a drain continues after a failed read",
+  async page => {
+    const answers = [{ status: 503 }, { json: { canStop: true } }];
+    await page.route(/admin\/drain/, route =>
+      route.fulfill(
+        route.request().method() === "GET" ? answers.shift() : { json: { draining: true } },
+      ),
+    );
+    await open(page, "cluster", "table");
+    await change(page, "Drain…", "Drain", {}, nodeRow(page));
+    await page.locator(".said").getByText("is safe to stop").waitFor();
+  },
+  { expects: /status 503/ },
+);
+
 test("clients are spread over all nodes", async page => {
   await open(page, "clients", "table");
   await change(page, "Rebalance…", "Rebalance");

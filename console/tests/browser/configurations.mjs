@@ -1,5 +1,6 @@
 /** Changes of configurations, from the editor to the history. */
 import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
 import { ask, becomes, button, change, changes, keepPicture, open, test } from "./kit.mjs";
 import {
   gateway,
@@ -141,15 +142,13 @@ test("an SQL file is imported into its own namespaces", async page => {
     VALUES ('from-sql.yml', 'DEFAULT_GROUP', 'a: 1', '${staging.id}'), ('bad name', 'G', 'b', '');
     INSERT INTO his_config_info VALUES (1);`;
   await open(page, "configurations?ns=public", "table");
-  const importIt = async () => {
-    const file = { name: "nacos.sql", mimeType: "text/plain", buffer: Buffer.from(sql) };
-    const dialog = await previewImport(page, file, "Skip");
-    await dialog.getByText("his_config_info is left out").waitFor();
-    await keepPicture(page, "import-sql");
-    await button(dialog, "Import").click();
-    await page.getByText("1 saved, 0 skipped, 1 rejected").waitFor();
-  };
-  await changes(page, contents(["from-sql.yml"], staging.id), importIt, ["a: 1"]);
+  const file = { name: "nacos.sql", mimeType: "text/plain", buffer: Buffer.from(sql) };
+  const dialog = await previewImport(page, file, "Skip");
+  await dialog.getByText("his_config_info is left out").waitFor();
+  await keepPicture(page, "import-sql");
+  await button(dialog, "Import").click();
+  await page.getByText("1 saved, 0 skipped, 1 rejected").waitFor();
+  await becomes(contents(["from-sql.yml"], staging.id), ["a: 1"]);
 });
 
 test("a client that names a namespace by its name is explained", async page => {

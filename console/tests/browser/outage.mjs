@@ -48,7 +48,7 @@ test(
     for (let s = 0; s < 40; ++s) await page.clock.runFor(1000);
     await lost.waitFor();
     await page.getByText(/Last updated \d+ sec ago/).waitFor();
-    assert.equal(await page.getByText("You can safely stop").count(), 0);
+    assert.equal(await page.getByText("nodes are healthy").count(), 0);
     await order("thaw", 0);
     await page.clock.resume();
     await page.getByText("All 3 nodes are healthy").waitFor();

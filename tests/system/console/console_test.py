@@ -21,7 +21,7 @@ SERVICES = 100_000
 SDKS = 30
 SHORT = ("page ", "an instance is taken offline", "a change is published to all clients")
 CHANGES = ("instances", "services", "configurations", "cluster", "bridges")
-DAILY_USE = ("conflicts", "rivals", "ai", "review", "access", "rights")
+DAILY_USE = ("conflicts", "rivals", "ai", "review", "access", "rights", "doubts")
 
 
 def start_site(nodes, has_logins, more_services=0, settings=()):

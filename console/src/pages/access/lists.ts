@@ -1,7 +1,7 @@
 /** Users, roles and permissions, and the changes of them. */
 import { useEffect, useReducer, useState } from "preact/hooks";
 import type { Known } from "../../api/live";
-import { change, getValue, Refusal } from "../../api/node";
+import { change, getValue, Refusal, type Fields } from "../../api/node";
 
 interface PageOf<Row> {
   totalCount: number;
@@ -33,10 +33,15 @@ export const adminRole = "ROLE_ADMIN";
 /** The node returns at most this many rows. */
 const pageSize = 10_000;
 
-async function readAll<Row>(path: string): Promise<Row[]> {
+async function readAll<Row>(path: string, filter: Fields = {}): Promise<Row[]> {
   const rows: Row[] = [];
   for (let pageNo = 1; ; ++pageNo) {
-    const page = await getValue<PageOf<Row>>(path, { pageNo, pageSize, search: "accurate" });
+    const page = await getValue<PageOf<Row>>(path, {
+      ...filter,
+      pageNo,
+      pageSize,
+      search: "accurate",
+    });
     rows.push(...page.pageItems);
     if (rows.length >= page.totalCount || page.pageItems.length === 0) return rows;
   }
@@ -87,6 +92,15 @@ export const giveRole = (username: string, role: string) =>
   change("POST", "v3/auth/role", { username, role });
 export const takeRole = (username: string, role: string) =>
   change("DELETE", "v3/auth/role", { username, role });
+
+/**
+ * Removes the permissions of a role that no user has: a new user with its name would get them.
+ * Call this after a change, because the node then has current data.
+ */
+export async function clearUnusedRole(role: string): Promise<void> {
+  const holders = await readAll("v3/auth/role/list", { role });
+  if (holders.length === 0) await change("DELETE", "v3/auth/role", { role });
+}
 
 /** Makes `next` the permissions of a role. */
 export async function setPermissions(

@@ -10,7 +10,7 @@ import { namespaceOptions, useNamespaces } from "../../parts/namespace";
 import { NewPassword } from "../../parts/password";
 import { phrase, plural, sentence, t } from "../../words/language";
 import { inWords } from "./in-words";
-import { giveRole, setPermissions, takeRole, type Access } from "./lists";
+import { clearUnusedRole, giveRole, setPermissions, takeRole, type Access } from "./lists";
 import { PermissionEditor } from "./permission-editor";
 
 type User = Access["users"][number];
@@ -35,8 +35,11 @@ export function AddUser({ access, again }: { access: Access; again: () => void }
           password: needsPassword ? password : "",
         });
         try {
-          if (namespace) await giveRole(name, name);
-          if (namespace) await setPermissions(name, [], [{ resource: `${namespace}:*:*`, action }]);
+          if (namespace) {
+            await clearUnusedRole(name);
+            await giveRole(name, name);
+            await setPermissions(name, [], [{ resource: `${namespace}:*:*`, action }]);
+          }
         } finally {
           again();
         }
@@ -184,7 +187,6 @@ export function RemoveUser({
   again: () => void;
 }) {
   const own = access.permissions.get(user.name) ?? [];
-  const isOwnRole = !access.users.some(x => x !== user && x.roles.includes(user.name));
   return (
     <Ask
       title={sentence("Delete user {0}?", user.name)}
@@ -192,11 +194,7 @@ export function RemoveUser({
       kind="harm"
       act={async () => {
         await change("DELETE", "v3/auth/user", { username: user.name });
-        // Otherwise, a later user of this name would get these permissions.
-        if (isOwnRole && own.length > 0) {
-          await takeRole(user.name, user.name);
-          await setPermissions(user.name, own, []);
-        }
+        await clearUnusedRole(user.name);
         again();
         say(sentence("Deleted {0}", user.name));
       }}

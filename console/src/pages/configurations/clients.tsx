@@ -154,7 +154,9 @@ export function ClientsPart({ configKey }: { configKey: ConfigKey }) {
           <ClientTable clients={state.clients} />
         </>
       ) : (
-        <p>{t("No listeners. Clients that only read the configuration are not listed.")}</p>
+        state.missing.length === 0 && (
+          <p>{t("No listeners. Clients that only read the configuration are not listed.")}</p>
+        )
       )}
     </section>
   );

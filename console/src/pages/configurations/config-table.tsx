@@ -15,7 +15,7 @@ export const rowName = (x: ConfigRow): string => fullName({ group: x.groupName, 
 /** Numbers of clients for the visible rows. They stay until the node has counted again. */
 export function useCounts(namespace: string, rows: ConfigRow[]) {
   const names = rows.map(rowName);
-  const { answer } = useLive<AllNodes<Listening>>("nacre/admin/configs/listening", {
+  const { answer, refusal } = useLive<AllNodes<Listening>>("nacre/admin/configs/listening", {
     namespaceId: namespace,
     config: names,
     node: "all",
@@ -25,7 +25,7 @@ export function useCounts(namespace: string, rows: ConfigRow[]) {
   if (sum) {
     known.current.total = sum.total;
     sum.configs.forEach((x, i) => known.current.rows.set(names[i]!, x));
-  }
+  } else if (answer ?? refusal) known.current = { rows: new Map() };
   return known.current;
 }
 

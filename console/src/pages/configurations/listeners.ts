@@ -1,6 +1,6 @@
 /** Who listens to a configuration, on all nodes. */
 import type { Known } from "../../api/live";
-import { answersOf, missingOf, type AllNodes } from "../../api/node";
+import { answersOf, completeAnswersOf, missingOf, type AllNodes } from "../../api/node";
 import {
   fullName,
   type ConfigKey,
@@ -62,8 +62,8 @@ const sum = (all: (Counts | undefined)[]): Counts =>
 
 /** The numbers of all nodes together: those of the namespace, and of each configuration. */
 export function added(answer: AllNodes<Listening> | undefined): Listening | undefined {
-  const nodes = answersOf(answer).map(x => x.answer);
-  if (nodes.length === 0) return undefined;
+  const nodes = completeAnswersOf(answer);
+  if (!nodes?.length) return undefined;
   return {
     total: sum(nodes.map(x => x.total)),
     configs: nodes[0]!.configs.map((_, i) => sum(nodes.map(x => x.configs[i]))),

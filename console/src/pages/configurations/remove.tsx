@@ -31,12 +31,13 @@ export const NameList = ({ keys }: { keys: ConfigKey[] }) => (
 export function RemoveDialog({ keys, onDone }: { keys: SeenConfig[]; onDone?: () => void }) {
   const { namespace } = keys[0]!;
   const [first] = keys;
-  const { answer } = useRead<AllNodes<Listening>>("nacre/admin/configs/listening", {
+  const { answer, refusal } = useRead<AllNodes<Listening>>("nacre/admin/configs/listening", {
     namespaceId: namespace,
     config: keys.slice(0, 50).map(fullName),
     node: "all",
   });
-  const waiting = added(answer)?.configs.reduce((sum, x) => sum + (x.clients ?? 0), 0) ?? 0;
+  const counts = added(answer)?.configs.flatMap(x => x.clients ?? []) ?? [];
+  const waiting = counts.reduce((sum, x) => sum + x, 0);
   const act = async () => {
     // The history doesn't keep the clients of beta versions, but they are needed to restore one.
     const betas = new Map<ConfigKey, string>();
@@ -84,9 +85,11 @@ export function RemoveDialog({ keys, onDone }: { keys: SeenConfig[]; onDone?: ()
       {keys.length > 1 && <NameList keys={keys} />}
       <p>{t("Gray versions are deleted too. You can restore a configuration from its history.")}</p>
       <p>
-        {waiting > 0
-          ? sentence("{0} will be notified of the deletion.", plural(waiting, "client"))
-          : t("No listeners.")}
+        {counts.length < keys.length
+          ? (answer ?? refusal) && t("The number of listeners is unknown.")
+          : waiting > 0
+            ? sentence("{0} will be notified of the deletion.", plural(waiting, "client"))
+            : t("No listeners.")}
       </p>
     </AskOrSubmit>
   );

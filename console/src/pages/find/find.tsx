@@ -2,7 +2,7 @@
 import type { Status } from "../../api/answers";
 import { useConnection, useLive } from "../../api/live";
 import { useMe } from "../../api/me";
-import { answersOf, type AllNodes } from "../../api/node";
+import { completeAnswersOf, type AllNodes } from "../../api/node";
 import type { Page } from "../../frame/frame";
 import { to } from "../../frame/place";
 import { Seek } from "../../frame/seek";
@@ -10,7 +10,7 @@ import { Figure, Section, Terminal } from "../../parts/basics";
 import { Waiting } from "../../parts/waiting";
 import { byCount, bytes, number, phrase, plural, t } from "../../words/language";
 import { NodeChart, type Charts } from "../operation/charts";
-import { Problems, problemsOf } from "../operation/problems";
+import { doubtAbout, isUnready, Problems, problemsOf } from "../operation/problems";
 import type { Drafts } from "../review/model";
 import { OutageNotices, ReviewNotices, type Outages } from "./attention";
 import { ChangeList, type Changes } from "./changes";
@@ -19,10 +19,12 @@ import { overviewReads } from "./reads";
 
 function Answer({
   status,
+  doubt,
   problems,
   isKnown,
 }: {
   status: Status;
+  doubt: string | undefined;
   problems: number;
   isKnown: boolean;
 }) {
@@ -35,11 +37,14 @@ function Answer({
           byCount(problems, "{0} needs attention.", "{0} need attention."),
           plural(problems, "issue"),
         )
-      : isKnown && t("Nothing needs attention.");
+      : isKnown && !doubt && t("Nothing needs attention.");
   const down = (count: number) =>
     phrase(byCount(count, "{0} of {1} nodes is down.", "{0} of {1} nodes are down."), count, all);
 
-  if (status.problems.some(x => x.name === "no-leader" && x.node === status.self))
+  if (
+    !isUnready(status) &&
+    status.problems.some(x => x.name === "no-leader" && x.node === status.self)
+  )
     return (
       <>
         {phrase(
@@ -48,7 +53,7 @@ function Answer({
         )}
       </>
     );
-  if (up + drained < all)
+  if (!isUnready(status) && up + drained < all)
     return (
       <>
         <span class="fails">{down(all - up - drained)}</span>{" "}
@@ -57,8 +62,9 @@ function Answer({
     );
   return (
     <>
-      <span class={status.healthy ? "works" : "warns"}>
-        {all === 1 ? t("The node is healthy.") : phrase("All {0} nodes are healthy.", all)}
+      <span class={doubt ? "fails" : "works"}>
+        {doubt ??
+          (all === 1 ? t("The node is healthy.") : phrase("All {0} nodes are healthy.", all))}
       </span>{" "}
       {rest}
     </>
@@ -78,12 +84,13 @@ export const FindPage: Page = () => {
   const now = status.answer;
   if (!now) return <Waiting of={status} />;
   const isNew = now.services === 0 && changes.answer?.changes.length === 0;
-  if (isNew) return <FirstHour status={now} />;
   const problems = problemsOf(all.answer, now);
+  const doubt = doubtAbout(now, problems);
+  if (isNew && now.ready && !doubt) return <FirstHour status={now} />;
   const pending = drafts?.filter(x => x.state === "pending") ?? [];
   const issues = problems.length + (outages?.found ?? 0) + pending.length;
-  const nodes = answersOf(all.answer).map(x => x.answer);
-  const clients = (nodes.length > 0 ? nodes : [now]).reduce((sum, x) => sum + x.grpcConnections, 0);
+  const nodes = now.mode === "standalone" ? [now] : completeAnswersOf(all.answer);
+  const clients = nodes ? number(nodes.reduce((sum, x) => sum + x.grpcConnections, 0)) : "–";
   return (
     <>
       <div class="stack opening">
@@ -94,7 +101,7 @@ export const FindPage: Page = () => {
           {isLost ? (
             t("The current status is unknown.")
           ) : (
-            <Answer status={now} problems={issues} isKnown={!!outages && !!drafts} />
+            <Answer status={now} doubt={doubt} problems={issues} isKnown={!!outages && !!drafts} />
           )}
         </p>
         <div class="seek">
@@ -126,7 +133,7 @@ export const FindPage: Page = () => {
             </Figure>
             <Figure name={t("Instances")}>{number(now.instances)}</Figure>
             <Figure name={t("Clients")}>
-              {me.admin ? <a href={to("clients")}>{number(clients)}</a> : number(clients)}
+              {me.admin ? <a href={to("clients")}>{clients}</a> : clients}
             </Figure>
             {now.disk.freeBytes !== undefined && (
               <Figure name={t("Free disk space")}>{bytes(now.disk.freeBytes)}</Figure>

@@ -1,5 +1,5 @@
 /** Do all nodes work, and do they agree? */
-import type { Member, Status } from "../../api/answers";
+import type { Member, Problem, Status } from "../../api/answers";
 import { useConnection, useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import { answersOf, type AllNodes } from "../../api/node";
@@ -13,7 +13,7 @@ import { byCount, duration, number, phrase, sentence, t } from "../../words/lang
 import { ClusterMap, type Links } from "./cluster-map";
 import { CompareNodes, type Differing } from "./compare-nodes";
 import { Drain, Undrain } from "./drain";
-import { Problems, problemsOf } from "./problems";
+import { doubtAbout, isUnready, Problems, problemsOf } from "./problems";
 
 /** `nacre/admin/store`, as far as it is shown. */
 interface Store {
@@ -44,9 +44,20 @@ function rowsOf(status: Status, all: AllNodes<Status> | undefined): MemberRow[] 
   }));
 }
 
-function Answer({ status, rows }: { status: Status; rows: MemberRow[] }) {
+function Answer({
+  status,
+  rows,
+  problems,
+}: {
+  status: Status;
+  rows: MemberRow[];
+  problems: Problem[];
+}) {
   const down = rows.filter(x => x.state === "DOWN").length;
   if (useConnection().isLost) return <>{t("The current status is unknown.")}</>;
+  const doubt = doubtAbout(status, problems);
+  if (doubt && (isUnready(status) || status.mode === "standalone"))
+    return <span class="fails">{doubt}</span>;
   if (status.mode === "standalone")
     return (
       <>
@@ -93,18 +104,14 @@ function Answer({ status, rows }: { status: Status; rows: MemberRow[] }) {
         {sentence("{0} of {1} nodes in service. Don't stop another one.", up, rows.length)}
       </span>
     );
+  if (doubt) return <span class="fails">{doubt}</span>;
   const differ = rows.some(x => (x.differingForMs ?? 0) > 10_000);
+  const healthy = <span class="works">{phrase("All {0} nodes are healthy", rows.length)}</span>;
   return (
     <>
       {differ
-        ? phrase(
-            "{0}, but their data is out of sync.",
-            <span class="works">{phrase("All {0} nodes are healthy", rows.length)}</span>,
-          )
-        : phrase(
-            "{0} and in sync. You can safely stop one of them.",
-            <span class="works">{phrase("All {0} nodes are healthy", rows.length)}</span>,
-          )}
+        ? phrase("{0}, but their data is out of sync.", healthy)
+        : phrase("{0} and in sync.", healthy)}
     </>
   );
 }
@@ -229,7 +236,10 @@ export const ClusterPage: Page = () => {
   const problems = problemsOf(all.answer, status.answer);
   return (
     <>
-      <Head title={t("Cluster")} answer={<Answer status={status.answer} rows={rows} />} />
+      <Head
+        title={t("Cluster")}
+        answer={<Answer status={status.answer} rows={rows} problems={problems} />}
+      />
       <div class={isCluster ? "columns even" : undefined}>
         <div class="stack loose">
           <Members rows={rows} self={status.answer.self} />

@@ -18,15 +18,21 @@ const putBack = (node: string) => change("DELETE", "nacre/admin/drain", { node }
 
 /** Follows a drained node until it can be stopped. */
 function DrainProgress({ node }: { node: string }) {
-  const [progress, set] = useState<Progress>();
+  // Each read stores a new object, also a failed one, which starts the next read.
+  const [last, set] = useState<{ progress?: Progress }>({});
+  const { progress } = last;
   useEffect(() => {
-    if (progress?.canStop) return;
+    if (last.progress?.canStop) return;
     const timer = setTimeout(
-      () => void get<Progress>("nacre/admin/drain", { node }).then(set, () => undefined),
+      () =>
+        void get<Progress>("nacre/admin/drain", { node }).then(
+          x => set({ progress: x }),
+          () => set({}),
+        ),
       1000,
     );
     return () => clearTimeout(timer);
-  }, [progress, node]);
+  }, [last, node]);
   if (!progress) return <>{sentence("Draining {0}", shortNode(node))}</>;
   return (
     <>

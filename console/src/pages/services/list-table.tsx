@@ -1,5 +1,5 @@
 /** The table of services. */
-import { answersOf, missingOf, type AllNodes } from "../../api/node";
+import { missingOf } from "../../api/node";
 import { replaceQuery, to } from "../../frame/place";
 import { LinkButton, Name, ServiceLink, State, When } from "../../parts/basics";
 import { Share } from "../../parts/signs";
@@ -8,6 +8,7 @@ import { number, phrase, sentence, t } from "../../words/language";
 import type { ServiceRow, ServiceRows } from "./answers";
 import { useCalmRows, useFollowed } from "./hooks";
 import { MissingNodes } from "./missing-nodes";
+import { subscriberCount, type SubscriberCounts } from "./subscriber-counts";
 import { limit, type ListWish } from "./wish";
 
 const nameOf = (x: ServiceRow) => `${x.groupName}@@${x.name}`;
@@ -15,16 +16,17 @@ const nameOf = (x: ServiceRow) => `${x.groupName}@@${x.name}`;
 /** How many clients of all nodes have subscribed to each service. */
 function useSubscribers(namespace: string, rows: ServiceRow[]) {
   const service = rows.map(nameOf).sort();
-  const all = useFollowed<AllNodes<{ subscribers: (number | null)[] }>>(
-    "nacre/admin/services/subscribers",
-    { namespaceId: namespace, service, node: "all" },
-  );
+  const all = useFollowed<SubscriberCounts>("nacre/admin/services/subscribers", {
+    namespaceId: namespace,
+    service,
+    node: "all",
+  });
   const asked = new URLSearchParams(all.question.split("?")[1]).getAll("service");
   const counts = new Map<string, number>();
-  for (const { answer } of answersOf(all.answer))
-    answer.subscribers.forEach((x, i) => {
-      if (x !== null) counts.set(asked[i]!, (counts.get(asked[i]!) ?? 0) + x);
-    });
+  asked.forEach((name, i) => {
+    const count = subscriberCount(all.answer, i);
+    if (count !== undefined) counts.set(name, count);
+  });
   return { counts, missing: missingOf(all.answer) };
 }
 

@@ -1,6 +1,5 @@
 /** One service: who gets which instances, and why. */
 import { useLive } from "../../api/live";
-import { answersOf, type AllNodes } from "../../api/node";
 import { namespaceOf, to, toService, ungrouped, type Place } from "../../frame/place";
 import { Head, optionsFor, quoted, Tabs, Terminal } from "../../parts/basics";
 import { Namespace, namespaceName } from "../../parts/namespace";
@@ -15,6 +14,7 @@ import { fullName, type ServiceId } from "./names";
 import { NodesPart } from "./nodes";
 import { OtherSites } from "./other-sites";
 import { SettingsPart } from "./settings/part";
+import { subscriberCount, type SubscriberCounts } from "./subscriber-counts";
 import { SubscribersPart } from "./subscribers";
 
 const parts = ["instances", "history", "subscribers", "nodes", "settings"] as const;
@@ -144,9 +144,10 @@ function useCounted(service: ServiceId, why: Why | undefined) {
 
 /** The subscribers of all nodes together. */
 function useSubscriberCount(service: ServiceId): number | undefined {
-  const { answer } = useLive<AllNodes<{ subscribers: (number | null)[] }>>(
-    "nacre/admin/services/subscribers",
-    { service: fullName(service), namespaceId: service.namespace, node: "all" },
-  );
-  return answer && answersOf(answer).reduce((sum, x) => sum + (x.answer.subscribers[0] ?? 0), 0);
+  const { answer } = useLive<SubscriberCounts>("nacre/admin/services/subscribers", {
+    service: fullName(service),
+    namespaceId: service.namespace,
+    node: "all",
+  });
+  return subscriberCount(answer);
 }

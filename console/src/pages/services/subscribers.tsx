@@ -52,7 +52,7 @@ export function SubscribersPart({ service, place }: { service: ServiceId; place:
         </p>
       )}
       {totalCount === 0 ? (
-        <p>{t("No subscribers.")}</p>
+        incomplete.length === 0 && <p>{t("No subscribers.")}</p>
       ) : (
         <>
           <Table

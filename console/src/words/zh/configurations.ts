@@ -63,6 +63,7 @@ export const configurations: Readonly<Record<string, string>> = {
   "The only client is up to date.": "唯一的客户端为最新版本。",
   "The only client is outdated.": "唯一的客户端仍为旧版本。",
   "No listeners.": "没有客户端监听。",
+  "The number of listeners is unknown.": "监听的客户端数量未知。",
   "Modified by {0} {1}.": "{0} 于 {1}修改。",
   "Deleted by {0} {1}. You can restore it from the history.": "{0} 于 {1}删除，可从历史版本恢复。",
   "This configuration is not published to all clients.": "没有面向所有客户端的版本。",

@@ -93,6 +93,8 @@ export const frame: Readonly<Record<string, string>> = {
   Create: "创建",
   Delete: "删除",
   "The node is not responding.": "节点没有响应。",
+  "The answer did not come from the node. If a proxy needs a login, reload the page.":
+    "该响应不是来自节点。如果代理需要登录，请刷新页面。",
   "The node is not responding. The change may still be applied: check before you retry.":
     "节点没有响应。变更仍可能生效，重试前请先确认。",
   "Log out?": "退出登录？",

@@ -1,12 +1,12 @@
 /** What a change would do, as the node predicts it. */
 import { useEffect, useState } from "preact/hooks";
 import { useRead } from "../../../api/live";
-import { answersOf, type AllNodes } from "../../../api/node";
 import { classes, State } from "../../../parts/basics";
 import { clock, number, phrase, plural, sentence, t } from "../../../words/language";
 import type { Instance } from "../answers";
 import { useSettled } from "../hooks";
 import { fullName, keyOf, serviceOf, type ServiceId } from "../names";
+import { subscriberCount, type SubscriberCounts } from "../subscriber-counts";
 import { send, together, type Effect, type Wish } from "./overrides";
 import { isEverywhere, targetsOf, type Chosen, type Subject } from "./subject";
 
@@ -77,6 +77,11 @@ export function Effects({ subject, preview }: { subject: Subject; preview: Previ
       ) : (
         <EffectOnOne subject={subject} effect={effects[0]!} />
       )}
+      {effects?.some(x => x.staysOffline) && (
+        <p class="warns strong">
+          {t("The override keeps the instance offline, even if its client enables it.")}
+        </p>
+      )}
       {effects && <EndRemoved effects={effects} />}
     </div>
   );
@@ -137,14 +142,15 @@ function reachesProtection({ chosen, all }: Chosen, x: Effect): boolean {
 }
 
 function Subscribers({ of: service }: { of: ServiceId }) {
-  const { answer } = useRead<AllNodes<{ subscribers: (number | null)[] }>>(
-    "nacre/admin/services/subscribers",
-    { service: fullName(service), namespaceId: service.namespace, node: "all" },
-  );
-  const count = answersOf(answer).reduce((sum, x) => sum + (x.answer.subscribers[0] ?? 0), 0);
+  const { answer } = useRead<SubscriberCounts>("nacre/admin/services/subscribers", {
+    service: fullName(service),
+    namespaceId: service.namespace,
+    node: "all",
+  });
+  const count = subscriberCount(answer);
   return (
     <p class="soft">
-      {answer &&
+      {count !== undefined &&
         phrase(
           "{0} will be notified immediately. In-flight requests can finish.",
           plural(count, "subscriber"),

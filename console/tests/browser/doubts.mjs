@@ -1,0 +1,92 @@
+/** Pages claim nothing that the answers of the nodes don't show. */
+import assert from "node:assert/strict";
+import { append, content, edit } from "./config-steps.mjs";
+import { ask, button, change, open, test } from "./kit.mjs";
+import { gateway, orders, staging } from "./sample.mjs";
+
+/** Lets `edit` change each part of the page that contains `path` before the page gets it. */
+const rewrite = (page, path, edit) =>
+  page.route(/admin\/live/, async route => {
+    const query = new URL(route.request().url()).searchParams;
+    if (query.has("revision")) return; // nothing changes later
+    const json = await route
+      .fetch()
+      .then(x => x.json())
+      .catch(() => undefined);
+    if (!json) return; // the test has closed its page
+    query.getAll("part").forEach((x, i) => x.includes(path) && edit(json.parts[i].answer));
+    await route.fulfill({ json });
+  });
+
+const setStatus = (page, fields) =>
+  rewrite(page, "admin/status", x => x.nodes ?? Object.assign(x, fields));
+
+const addSilentNode = x => x.nodes.push({ node: "10.0.0.9:8848", error: "not connected" });
+
+for (const mode of ["standalone", "cluster"])
+  test(`doubt: an unhealthy status in ${mode} mode is reported`, async page => {
+    await setStatus(page, { mode, healthy: false });
+    for (const place of ["cluster", ""]) await open(page, place, "text=is not healthy");
+  });
+
+test("doubt: an empty node that is not ready has no welcome page", async page => {
+  await setStatus(page, { ready: false, services: 0 });
+  await open(page, "", "text=This node is not ready");
+});
+
+test("doubt: the login page of a proxy confirms no publish", async page => {
+  await edit(page, "doubt.txt", "old");
+  await append(page, " and new");
+  await page.route(/cs\/config/, route =>
+    route.request().method() === "POST"
+      ? route.fulfill({ contentType: "text/html", body: "<title>Sign in</title>" })
+      : route.fallback(),
+  );
+  await button(page, "Publish…").click();
+  await button(page.getByRole("dialog"), "Publish").click();
+  await page.getByText("did not come from the node").waitFor();
+  await page.reload();
+  await page.locator(".cm-content").getByText("and new").waitFor();
+  assert.equal(await content("doubt.txt", staging.id)(), "old");
+});
+
+test(
+  "doubt: listeners are unknown after a failed read",
+  async page => {
+    await page.route(/admin\/configs\/listening/, route => route.fulfill({ status: 503 }));
+    await open(page, `configurations/${gateway}?ns=public`, ".cm-content");
+    await button(page, "Delete…").click();
+    await page.getByText("The number of listeners is unknown.").waitFor();
+  },
+  { expects: /status 503/ },
+);
+
+test("doubt: subscribers have no count while a node is missing", async page => {
+  await rewrite(page, "services/subscribers", addSilentNode);
+  await open(page, "services?ns=public", "text=did not respond");
+  await open(page, `services/${orders.name}?ns=public`, "table");
+  assert.doesNotMatch(await page.locator("main").innerText(), /Subscribers\s*\d/);
+});
+
+test("doubt: a new user gets no permissions of a removed one", async page => {
+  const send = (method, path, fields) => ask(`v3/auth/${path}`, fields, { method, node: 0 });
+  const [username, role, password] = ["heir", "heir", "long-enough"];
+  await send("POST", "user", { username, password });
+  await send("POST", "role", { username, role });
+  await send("POST", "permission", { role, resource: "public:*:*", action: "rw" });
+  await send("DELETE", "user", { username });
+  const actions = async () =>
+    (await send("GET", "permission/list", { role, pageNo: 1, pageSize: 9 })).data.pageItems.map(
+      x => x.action,
+    );
+  await open(page, "users", "table");
+  await change(page, "Create user…", "Create", {
+    Name: username,
+    "New password": password,
+    "Confirm password": password,
+    "Access to": { option: "public" },
+  });
+  assert.deepEqual(await actions(), ["r"]);
+  await change(page, "Delete…", "Delete", {}, page.getByRole("row", { name: /^heir / }));
+  assert.deepEqual(await actions(), []);
+});
