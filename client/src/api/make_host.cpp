@@ -47,6 +47,7 @@ static connection_options connection_options_of(const option_values& x) {
                     : x.protocol == "grpc" ? protocol::grpc
                                            : protocol::any;
   result.tls = x.tls;
+  result.tls_by_default = x.tls_by_default;
   result.tls_grpc = x.tls_grpc;
   result.tls_trusts_all = x.tls_trusts_all;
   result.tls_ca = x.tls_ca;

@@ -24,6 +24,7 @@ struct option_values {
   std::string access_key = {}, secret_key = {};
   std::string tls_ca = {}, tls_certificate = {}, tls_key = {};
   bool tls = false;
+  bool tls_by_default = false;
   /// Nacos can have TLS on its main port alone.
   bool tls_grpc = true;
   bool tls_trusts_all = false;

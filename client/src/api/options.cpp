@@ -122,7 +122,7 @@ client_options& client_options::set(std::string_view name, std::string value) {
     }
   if (name == "nacos.remote.client.rpc.tls.enable") {
     values_->tls_grpc = parse_lenient_bool(value);
-    values_->tls = values_->tls || values_->tls_grpc;
+    values_->tls_by_default = values_->tls_grpc;
   } else if (name == "nacos.remote.client.rpc.tls.trustAll")
     values_->tls_trusts_all = parse_lenient_bool(value);
   else if (name == "namingPushEmptyProtection")

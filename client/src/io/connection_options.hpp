@@ -34,6 +34,8 @@ struct connection_options {
 
   /// Encrypts all connections. An `https://` in `servers` does the same.
   bool tls = false;
+  /// The same, except for main ports with `http://`. Nacos can have TLS on its gRPC port alone.
+  bool tls_by_default = false;
   /// Whether gRPC is encrypted if the rest is.
   bool tls_grpc = true;
   /// Accepts all certificates.

@@ -31,6 +31,9 @@ void use_certificate(SSL_CTX* context, const connection_options& options) {
   require(SSL_CTX_use_certificate_chain_file(context, certificate.c_str()),
           "the certificate in " + certificate);
   require(SSL_CTX_use_PrivateKey_file(context, key.c_str(), SSL_FILETYPE_PEM), "the key in " + key);
+  // OpenSSL has only compared them if they have the same type.
+  require(SSL_CTX_check_private_key(context),
+          "the key in " + key + " for the certificate in " + certificate);
 }
 
 tls_context make_context(const connection_options& options) {

@@ -31,16 +31,14 @@ std::vector<std::string> lines_of(std::string_view text) {
 
 server_list::server_list(const io_context& io) : io_(io), uses_tls_(io.options.tls) {
   auto& given = io.options.servers;
-  for (auto& x : given)
-    if (auto parsed = parse_server_address(x)) {
-      uses_tls_ = uses_tls_ || parsed->scheme == server_address::scheme::https;
-      if (given.size() == 1 && !parsed->path.empty())
-        url_ = parsed;
-    }
-  if (url_)
+  auto only = given.size() == 1 ? parse_server_address(given.front()) : std::nullopt;
+  if (only && !only->path.empty()) {
+    url_ = only;
+    uses_tls_ = uses_tls_ || url_->scheme == server_address::scheme::https;
     read_url();
-  else
+  } else {
     set(given);
+  }
 }
 
 void server_list::set(const std::vector<std::string>& texts) {
@@ -48,6 +46,7 @@ void server_list::set(const std::vector<std::string>& texts) {
   known_.clear();
   for (auto& x : texts) {
     auto parsed = parse_server_address(x);
+    uses_tls_ = uses_tls_ || (parsed && parsed->scheme == server_address::scheme::https);
     // Invalid addresses stay, so that connecting to them reports the problem.
     auto text = parsed ? parsed->text() : x;
     if (std::count(addresses_.begin(), addresses_.end(), text) > 0)
@@ -63,7 +62,8 @@ std::optional<stream_target> server_list::http_of(const std::string& address) co
   auto x = found == known_.end() ? parse_server_address(address) : std::optional(found->second);
   if (!x)
     return std::nullopt;
-  return stream_target{x->host, x->port, uses_tls_ && x->scheme != server_address::scheme::http};
+  bool is_default = io_.options.tls_by_default && x->scheme != server_address::scheme::http;
+  return stream_target{x->host, x->port, uses_tls_ || is_default};
 }
 
 std::optional<stream_target> server_list::grpc_of(const std::string& address) const {
@@ -71,8 +71,8 @@ std::optional<stream_target> server_list::grpc_of(const std::string& address) co
   auto port = x ? x->port + io_.options.grpc_port_offset : 0;
   if (port < 1 || port > 65535)
     return std::nullopt;
-  return stream_target{x->host, static_cast<std::uint16_t>(port), uses_tls_ && io_.options.tls_grpc,
-                       true};
+  bool is_encrypted = (uses_tls_ || io_.options.tls_by_default) && io_.options.tls_grpc;
+  return stream_target{x->host, static_cast<std::uint16_t>(port), is_encrypted, true};
 }
 
 void server_list::read_url() {

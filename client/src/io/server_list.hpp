@@ -31,6 +31,7 @@ private:
   void on_response(const result<http_response>& x);
 
   const io_context io_;
+  /// For all servers. Stays true, so that a later list can't switch encryption off.
   bool uses_tls_ = false;
   /// Nothing if the addresses are configured.
   std::optional<server_address> url_;
