@@ -85,6 +85,9 @@ public:
   /// Number of message bytes that wait to be sent.
   std::size_t unsent() const { return unsent_; }
 
+  /// Number of bytes that have arrived of an incomplete message.
+  std::size_t incomplete_bytes() const { return held_; }
+
   /// Whether the peer doesn't read enough to receive the end of the call now.
   bool is_held_up() const;
 

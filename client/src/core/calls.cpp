@@ -57,6 +57,7 @@ void calls::send(const call_ptr& x) {
 void calls::on_answer(const call_ptr& x, answer got) {
   if (is_unregistered(got) || (x->is_too_early && x->is_too_early(got))) {
     --x->attempts; // only the deadline limits these attempts
+    x->refusal = got.problem;
     x->is_sent = false;
     x->again = timers_.after(repeat_delay, [this, waiting = std::weak_ptr(x)] {
       if (auto again = waiting.lock(); again && !again->is_sent)
@@ -64,7 +65,7 @@ void calls::on_answer(const call_ptr& x, answer got) {
     });
     return;
   }
-  got.is_repeated = x->attempts > 1;
+  got.is_repeated = got.is_repeated || x->attempts > 1;
   if (got.problem.code != error_code::unavailable)
     return finish(x, std::move(got));
   if (x->attempts < attempts_max) {
@@ -79,7 +80,8 @@ void calls::on_answer(const call_ptr& x, answer got) {
 void calls::on_deadline(const call_ptr& x) {
   // A request that was sent may have changed something.
   auto code = x->attempts ? error_code::timeout : error_code::unavailable;
-  auto reason = problem_ ? problem_.message : "no server has answered in time";
+  auto& known = problem_ ? problem_ : x->refusal;
+  auto reason = known ? known.message : "no server has answered in time";
   finish(x, {{code, reason}, 0, {}, {}});
 }
 

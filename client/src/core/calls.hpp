@@ -44,6 +44,8 @@ private:
     bool is_sent = false;
     timer limit = {};
     timer again = {};
+    /// Of the last answer that came too early.
+    error refusal = {};
   };
   using call_ptr = std::shared_ptr<call>;
 

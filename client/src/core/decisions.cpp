@@ -81,7 +81,9 @@ void decisions::query(const service_key& service,
                       std::function<void(result<std::shared_ptr<const service_list>>)> done) {
   calls_.ask(naming_.query(service), [this, done = std::move(done)](const answer& x) {
     auto list = x.problem ? std::nullopt : read_list(x.body);
-    if (list)
+    if (list && !list->is_valid)
+      done(error{error_code::server_error, "the server doesn't know the instances yet"});
+    else if (list)
       done(std::make_shared<const service_list>(std::move(list->instances), own_cluster_));
     else
       done(x.problem ? x.problem : unreadable("a list of instances"));
@@ -112,8 +114,7 @@ void decisions::set_persistent(const service_key& service, instance x, bool is_r
 void decisions::query(const config_key& key, std::function<void(result<config>)> done) {
   calls_.ask(
     configs_.query(key),
-    [key, done = std::move(done)](const answer& x) { done(read_answer(key, x)); },
-    is_being_published);
+    [key, done = std::move(done)](const answer& x) { done(read_answer(key, x)); }, must_try_later);
 }
 
 void decisions::get(const config_key& key, std::function<void(result<config>)> done) {
@@ -159,7 +160,7 @@ void decisions::on_refused(const config_key& key, const config& previous, const 
   };
   // Queries read a cache, which may not have the version of the rival yet.
   auto is_too_early = [=, must_wait = is_unexplained(refusal)](const answer& x) {
-    return is_being_published(x) || (must_wait && !x.problem && !has_changed(x));
+    return must_try_later(x) || (must_wait && !x.problem && !has_changed(x));
   };
   auto explain = [=, other = refusal.problem](const answer& x) {
     done(has_changed(x) ? changed : other);

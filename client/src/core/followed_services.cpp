@@ -113,6 +113,8 @@ void followed_services::take(std::uint64_t line, sent_list list, bool is_answer)
   x.is_known_there = x.is_known_there || (!list.instances.empty() && !may_forget);
   x.line = line;
   x.last_ref_time = list.last_ref_time;
+  if (!list.is_valid)
+    return take_placeholder(x);
   if (is_doubtful(x, list))
     return;
   x.doubtful_since.reset();
@@ -128,11 +130,22 @@ void followed_services::take(std::uint64_t line, sent_list list, bool is_answer)
   show(x);
 }
 
+/// The server doesn't know the instances yet. Without a copy, followers get an empty list, so that
+/// applications can start. That list is not saved.
+void followed_services::take_placeholder(service& x) {
+  x.use_copy.cancel();
+  if (copies_)
+    use_copy(x);
+  if (!x.known)
+    x.known = list_of({});
+  show(x);
+}
+
 /// Whether an empty list would replace others, and its server may not have learnt them yet.
 bool followed_services::is_doubtful(service& x, const sent_list& list) {
   if (!list.instances.empty() || !x.known || x.known->begin() == x.known->end())
     return false;
-  if (keeps_last_instances_ || !list.is_valid)
+  if (keeps_last_instances_)
     return true;
   if (x.is_known_there)
     return false;

@@ -89,6 +89,7 @@ private:
     bool is_unsaved = false;
   };
 
+  void take_placeholder(service& x);
   bool is_doubtful(service& x, const sent_list& list);
   void ask_again(const service& x);
   void show(service& x);

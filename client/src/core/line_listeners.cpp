@@ -67,10 +67,14 @@ void line_listeners::check(const config_key& key) {
     listen(found->second);
 }
 
-void line_listeners::refresh() {
+void line_listeners::check_all() {
   for (auto& [name, x] : items_)
     if (x.is_listening)
       listen(x);
+}
+
+void line_listeners::refresh() {
+  check_all();
   refresh_ = timers_.after(refresh_time, [this] { refresh(); });
 }
 
@@ -161,7 +165,7 @@ void line_listeners::take_refusal(const error& why) {
 
 void line_listeners::take_listen(item& x, bool succeeded, bool has_changed) {
   x.must_listen = x.must_listen || !succeeded;
-  x.is_listening = x.is_listening || succeeded;
+  x.is_listening = succeeded;
   if (succeeded) {
     x.refusal = {};
     x.refused_delay.reset();
@@ -177,8 +181,9 @@ error line_listeners::take_query(item& x, const answer& got) {
   timers_.soon(alive_.guard([this, name] { all_.report(name); }));
   bool is_missing =
     got.server_code == nacos_code::config_is_missing && got.type == "ConfigQueryResponse";
+  x.is_outdated = true; // unless the answer has a version
   if (got.problem && !is_missing) {
-    if (is_being_published(got)) // `redo` asks again soon, and `wait` continues to wait
+    if (must_try_later(got)) // `redo` asks again soon, and `wait` continues to wait
       return {error_code::unavailable, got.problem.message};
     if (got.problem.code != error_code::unavailable && !std::exchange(x.is_problem_logged, true))
       outside_.log(log_level::warning,
@@ -193,7 +198,7 @@ error line_listeners::take_query(item& x, const answer& got) {
       return {error_code::server_error, line_.address() + " sent an invalid configuration"};
     version = std::make_shared<const config>(std::move(*found));
   }
-  x.is_problem_logged = false;
+  x.is_problem_logged = x.is_outdated = false;
   bool has_changed = all_.take(number_, x.key, std::move(version));
   if (!has_changed && x.is_listening)
     x.listen_later = timers_.after(x.loop_delay.next(outside_.random()), [this, &x] { listen(x); });
@@ -218,9 +223,9 @@ bool line_listeners::is_done() const {
          });
 }
 
-bool line_listeners::is_listening(const std::string& config) const {
+bool line_listeners::is_current(const std::string& config) const {
   auto found = items_.find(config);
-  return found != items_.end() && found->second.is_listening;
+  return found != items_.end() && found->second.is_listening && !found->second.is_outdated;
 }
 
 error line_listeners::problem(const std::string& config) const {

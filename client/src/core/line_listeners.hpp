@@ -30,6 +30,8 @@ public:
 
   /// Asks whether the known version is the latest one.
   void check(const config_key& key);
+  /// The same for all configurations whose changes the server reports.
+  void check_all();
 
   void on_push(const std::string& body);
 
@@ -38,7 +40,8 @@ public:
   /// Whether all versions are the latest ones.
   bool is_done() const;
 
-  bool is_listening(const std::string& config) const;
+  /// Whether the server reports changes, and answers the queries for them.
+  bool is_current(const std::string& config) const;
   error problem(const std::string& config) const;
 
 private:
@@ -46,6 +49,8 @@ private:
     config_key key;
     bool must_listen = false;
     bool is_listening = false;
+    /// The last query has failed.
+    bool is_outdated = false;
     /// The server may have a listener for it.
     bool is_sent = false;
     /// Why the server refuses to report its changes.

@@ -43,16 +43,25 @@ std::vector<publication> line_publications::wanted(const std::string& service) c
   return {all[lane_]};
 }
 
+/// A request over gRPC only affects the instances of its own connection.
+std::vector<instance> line_publications::abandoned(const std::string& service) const {
+  return keeps_instances() ? all_.abandoned(service) : std::vector<instance>();
+}
+
 void line_publications::send(const service_key& service) {
   auto name = text_of(service);
   auto found = items_.find(name);
   if (found == items_.end()) {
-    if (wanted(name).empty())
+    if (wanted(name).empty() && abandoned(name).empty())
       return;
     found = items_.emplace(name, item{service}).first;
     auto& x = found->second;
     x.sending = std::make_unique<redo>(
-      line_, timers_, outside_, [this, &x] { return make(x); },
+      line_, timers_, outside_,
+      [this, &x] {
+        auto next = make(x);
+        return with_abandoned(std::move(next), x.sent.abandoned);
+      },
       [this, &x](const answer& got) { return take(x, got); });
   }
   found->second.sending->start();
@@ -61,6 +70,7 @@ void line_publications::send(const service_key& service) {
 /// A change that has to wait is replaced by the version that the server has confirmed, if any.
 line_publications::batch line_publications::next_batch(const item& x) const {
   batch next;
+  next.abandoned = abandoned(text_of(x.service));
   for (auto& one : wanted(text_of(x.service))) {
     bool is_changed = !contains(x.confirmed, one);
     bool is_refused = std::any_of(x.refused.begin(), x.refused.end(), [&](auto& each) {
@@ -103,6 +113,7 @@ error line_publications::take(item& x, const answer& got) {
     take_refusal(x, got.problem);
   } else if (!got.problem || (is_invalid(got) && has_nothing_to_remove)) {
     x.confirmed = x.sent.all;
+    all_.forget_abandoned(name, x.sent.abandoned);
     x.is_problem_logged = false;
     std::erase_if(x.refused, [&](auto& each) { return contains(x.confirmed, each.what); });
   } else {
@@ -151,11 +162,13 @@ bool line_publications::is_done() const {
                      [](auto& x) { return x.second.sending->is_done(); });
 }
 
-bool line_publications::may_have(const std::string& service,
-                                 const registration_events& owner) const {
+const publication* line_publications::may_have(const std::string& service,
+                                               const registration_events& owner) const {
   auto found = items_.find(service);
-  return found != items_.end()
-         && (find(found->second.sent.all, owner) || find(found->second.confirmed, owner));
+  if (found == items_.end())
+    return nullptr;
+  auto known = find(found->second.confirmed, owner);
+  return known ? known : find(found->second.sent.all, owner);
 }
 
 std::uint64_t line_publications::confirmed(const std::string& service,

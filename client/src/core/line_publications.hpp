@@ -30,8 +30,10 @@ public:
 
   const std::string& local_ip() const { return line_.server().local_ip; }
 
-  /// Whether the server has, or may have, an instance of this owner.
-  bool may_have(const std::string& service, const registration_events& owner) const;
+  bool keeps_instances() const { return line_.server().keeps_instances; }
+
+  /// The instance of this owner that the server has, or may have. Null if there is none.
+  const publication* may_have(const std::string& service, const registration_events& owner) const;
 
   /// The version that the server has confirmed, or 0.
   std::uint64_t confirmed(const std::string& service, const registration_events& owner) const;
@@ -53,6 +55,8 @@ private:
     std::vector<publication> all;
     /// Those that the server doesn't have in this version.
     std::vector<publication> changed;
+    /// Of earlier connections. The request replaces them too.
+    std::vector<instance> abandoned;
   };
 
   struct item {
@@ -72,6 +76,7 @@ private:
   };
 
   std::vector<publication> wanted(const std::string& service) const;
+  std::vector<instance> abandoned(const std::string& service) const;
   batch next_batch(const item& x) const;
   request make(item& x);
   void take_refusal(item& x, const error& why);

@@ -42,6 +42,11 @@ void line_subscriptions::send(const service_key& service) {
   x.sending->start();
 }
 
+void line_subscriptions::check(const std::string& service) {
+  if (auto found = items_.find(service); found != items_.end())
+    found->second.sending->start();
+}
+
 error line_subscriptions::take(item& x, const answer& got) {
   auto name = text_of(x.service);
   timers_.soon(alive_.guard([this, name] {
@@ -49,6 +54,7 @@ error line_subscriptions::take(item& x, const answer& got) {
     all_.report(name);
   }));
   if (got.problem) {
+    x.is_subscribed = false;
     if (got.problem.code != error_code::unavailable && !std::exchange(x.is_problem_logged, true))
       outside_.log(log_level::warning,
                    "can't subscribe to " + x.service.name + " yet: " + got.problem.message);

@@ -25,6 +25,9 @@ public:
   /// service any more. The answer to both contains the list.
   void send(const service_key& service);
 
+  /// Subscribes again, to find out whether the server still allows it.
+  void check(const std::string& service);
+
   void on_push(const std::string& body);
 
   std::uint64_t number() const { return number_; }

@@ -46,7 +46,15 @@ struct server_info {
   bool takes_batches = true;
   /// Over HTTP, a server can restart between two calls.
   bool may_restart_unnoticed = false;
+  /// Over HTTP, instances outlive their connection until their heartbeats are missing.
+  bool keeps_instances = false;
 };
+
+// Pushes that only a link over HTTP creates: the server has denied one of its polls.
+
+/// The body is the `text_of` the service.
+inline constexpr const char* subscription_denied = "SubscriptionDenied";
+inline constexpr const char* listening_denied = "ListeningDenied";
 
 /// Receives what happens on a connection. Nothing is called after its `link` was destroyed.
 class link_events {

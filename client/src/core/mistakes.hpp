@@ -12,9 +12,10 @@ inline bool is_mistake(const error& x) {
   return x.code == error_code::access_denied || x.code == error_code::invalid_argument;
 }
 
-/// Whether the server refuses a query only because the configuration is being published.
-inline bool is_being_published(const answer& x) {
-  return x.type == "ConfigQueryResponse"
+/// Whether the server can't serve a configuration at the moment: it is being published, or the
+/// server has no current data.
+inline bool must_try_later(const answer& x) {
+  return (x.type == "ConfigQueryResponse" || x.type == "ConfigChangeBatchListenResponse")
          && (x.problem.code == error_code::conflict
              || x.problem.message.find("is being modified") != std::string::npos);
 }
@@ -32,7 +33,7 @@ inline bool is_unexplained(const answer& x) {
 
 /// Whether the server finds something in the request invalid.
 inline bool is_invalid(const answer& x) {
-  return !is_being_published(x)
+  return !must_try_later(x)
          && (x.problem.code == error_code::invalid_argument
              || x.server_code == nacos_code::invalid_request);
 }

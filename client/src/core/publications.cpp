@@ -12,6 +12,8 @@ namespace {
 
 /// Updates within this time are sent together.
 constexpr milliseconds merge_time{100};
+/// Servers remove an instance after this time without heartbeats.
+constexpr milliseconds expiry_time{30'000};
 
 } // namespace
 
@@ -126,7 +128,47 @@ void publications::detach(line_publications& line) {
   for (auto& [name, x] : services_)
     names.push_back(name);
   for (auto& name : names)
-    report(name);
+    abandon(line, name) ? send(name) : report(name);
+}
+
+/// Notes the instances that outlive this connection, unless another one has taken them over.
+/// @return whether there are any
+bool publications::abandon(const line_publications& line, const std::string& service) {
+  if (!line.keeps_instances())
+    return false;
+  auto& all = services_.at(service);
+  bool has_any = false;
+  for (auto& x : all.instances) {
+    auto left = line.may_have(service, *x.owner);
+    auto has_it = [&](auto other) { return other->confirmed(service, *x.owner) > 0; };
+    if (!left || std::any_of(lines_.begin(), lines_.end(), has_it))
+      continue;
+    x.abandoned = left->self;
+    has_any = true;
+  }
+  if (has_any)
+    all.expire_abandoned = timers_.after(expiry_time, [this, service] {
+      forget_abandoned(service, abandoned(service));
+      report(service);
+    });
+  return has_any;
+}
+
+std::vector<instance> publications::abandoned(const std::string& service) const {
+  std::vector<instance> versions;
+  if (auto found = services_.find(service); found != services_.end())
+    for (auto& x : found->second.instances)
+      if (x.abandoned)
+        versions.push_back(*x.abandoned);
+  return versions;
+}
+
+void publications::forget_abandoned(const std::string& service,
+                                    const std::vector<instance>& versions) {
+  if (auto found = services_.find(service); found != services_.end())
+    for (auto& x : found->second.instances)
+      if (x.abandoned && std::count(versions.begin(), versions.end(), *x.abandoned) > 0)
+        x.abandoned.reset();
 }
 
 registration_report publications::report_of(const std::string& service, const publication& x,
@@ -150,8 +192,8 @@ registration_report publications::report_of(const std::string& service, const pu
 }
 
 bool publications::may_be_registered(const std::string& service, const publication& x) const {
-  return std::any_of(lines_.begin(), lines_.end(),
-                     [&](auto line) { return line->may_have(service, *x.owner); });
+  auto may_have = [&](auto line) { return line->may_have(service, *x.owner) != nullptr; };
+  return x.abandoned || std::any_of(lines_.begin(), lines_.end(), may_have);
 }
 
 void publications::report(const std::string& service) {

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -46,6 +47,8 @@ struct publication {
   std::uint64_t version = 1;
   /// No longer wanted. Kept until no server has it.
   bool is_leaving = false;
+  /// The version that servers may still list, although its connection was lost.
+  std::optional<instance> abandoned = {};
 };
 
 /// The instances that this process registers. Each connected server gets a `line_publications`,
@@ -76,6 +79,10 @@ public:
   void attach(line_publications& line);
   void detach(line_publications& line);
   void report(const std::string& service);
+  /// The `abandoned` versions of the instances of a service.
+  std::vector<instance> abandoned(const std::string& service) const;
+  /// Servers have replaced or removed these versions.
+  void forget_abandoned(const std::string& service, const std::vector<instance>& versions);
 
 private:
   struct service {
@@ -83,9 +90,11 @@ private:
     std::vector<publication> instances;
     steady_time last_sent = steady_time::min();
     timer send_later;
+    timer expire_abandoned = {};
   };
 
   publication* find(const service_key& service, const registration_events& owner);
+  bool abandon(const line_publications& line, const std::string& service);
   void on_change(const std::string& service);
   void send(const std::string& service);
   registration_report report_of(const std::string& service, const publication& x,

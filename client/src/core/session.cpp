@@ -30,6 +30,10 @@ void session::on_push(const std::string& type, const std::string& body) {
     followed_->on_push(body);
   else if (type == "ConfigChangeNotifyRequest" && watched_)
     watched_->on_push(body);
+  else if (type == subscription_denied && followed_)
+    followed_->check(body);
+  else if (type == listening_denied && watched_)
+    watched_->check_all();
 }
 
 void session::on_move(const std::string& recommended) { events_.on_move(*this, recommended); }

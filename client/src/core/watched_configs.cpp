@@ -172,7 +172,7 @@ void watched_configs::report(const std::string& config) {
   bool is_current = false;
   error problem;
   for (auto line : lines_) {
-    is_current = is_current || line->is_listening(config);
+    is_current = is_current || line->is_current(config);
     problem = line->problem(config);
   }
   for (auto& watcher : found->second.watchers)

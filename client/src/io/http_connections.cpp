@@ -150,7 +150,7 @@ void http_connections::start(exchange& x) {
   x.used->send(x.id, bytes_of(x.request, true));
 }
 
-void http_connections::on_response(connection& from, const result<http_response>& got) {
+void http_connections::on_response(connection& from, result<http_response> got) {
   auto id = from.request();
   bool was_closed_before =
     got.error().code == error_code::unavailable && from.is_used() && !from.has_received();
@@ -164,11 +164,13 @@ void http_connections::on_response(connection& from, const result<http_response>
     found->used = nullptr;
     return send_waiting();
   }
-  finish(id, got);
+  finish(id, std::move(got));
 }
 
-void http_connections::finish(std::uint64_t id, const result<http_response>& got) {
+void http_connections::finish(std::uint64_t id, result<http_response> got) {
   auto found = find(id);
+  if (got)
+    got->is_repeated = found->is_repeated;
   auto done = std::move(found->done);
   exchanges_.erase(found);
   send_waiting();

@@ -51,10 +51,10 @@ private:
 
   void send_waiting();
   void start(exchange& x);
-  void on_response(connection& from, const result<http_response>& got);
+  void on_response(connection& from, result<http_response> got);
   /// An idle connection was closed by the server.
   void drop(connection& x);
-  void finish(std::uint64_t id, const result<http_response>& got);
+  void finish(std::uint64_t id, result<http_response> got);
   exchanges::iterator find(std::uint64_t id);
 
   const io_context io_;

@@ -6,6 +6,7 @@
 #include "io/access_key.hpp"
 #include "io/datagram_socket.hpp"
 #include "io/http_connections.hpp"
+#include "nacos1/http_answers.hpp"
 #include "nacos1/http_session.hpp"
 #include "protocol/text/text.hpp"
 
@@ -25,10 +26,6 @@ std::string form_of(const http_call::fields& fields) {
   for (auto& [name, value] : fields)
     text += (text.empty() ? "" : "&") + name + '=' + url_encoded(value);
   return text;
-}
-
-bool is_refused(const result<http_response>& x) {
-  return x && (x->status == 401 || x->status == 403);
 }
 
 /// Servers send changes over UDP only to clients of such a name, from version 1.0.12 on.
@@ -131,7 +128,7 @@ private:
                    const result<http_response>& got) {
     auto& x = calls_.at(id);
     bool has_new_token = login_.token() != used_token;
-    if (!is_refused(got) || x.is_repeated || !(has_new_token || login_.may_renew()))
+    if (!is_denied(got) || x.is_repeated || !(has_new_token || login_.may_renew()))
       return finish(id, got);
     x.is_repeated = true;
     if (has_new_token)

@@ -94,6 +94,17 @@ request naming_requests::list_services(const std::string& group, int page, int s
   return {"ServiceListRequest", out.take()};
 }
 
+request with_abandoned(request x, const std::vector<instance>& instances) {
+  if (instances.empty())
+    return x;
+  json_writer out;
+  out.begin_array();
+  for (auto& each : instances)
+    write_instance(out, each);
+  x.body.insert(x.body.size() - 1, ",\"abandoned\":" + out.end_array().take());
+  return x;
+}
+
 void write_instance(json_writer& out, const instance& x) {
   out.begin_object().field("ip", x.ip).field("port", x.port).field("weight", x.weight);
   out.field("healthy", x.healthy).field("enabled", x.enabled).field("ephemeral", x.ephemeral);
@@ -157,7 +168,7 @@ void write_list(json_writer& out, const sent_list& x) {
   for (auto& host : x.instances)
     write_instance(out, host);
   out.end_array().field("lastRefTime", x.last_ref_time).field("checksum", "");
-  out.field("allIPs", false).field("reachProtectionThreshold", false).field("valid", true);
+  out.field("allIPs", false).field("reachProtectionThreshold", false).field("valid", x.is_valid);
   out.end_object();
 }
 

@@ -45,6 +45,10 @@ private:
   std::string namespace_id_;
 };
 
+/// Only for `http_session`: adds the instances that an earlier connection has registered to a
+/// request of `register_all` or `deregister`, which then replaces them too.
+request with_abandoned(request x, const std::vector<instance>& instances);
+
 /// The instances of a service, as a server has sent them.
 struct sent_list {
   service_key service;

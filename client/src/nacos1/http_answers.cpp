@@ -4,7 +4,6 @@
 
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
-#include "session/nacos_codes.hpp"
 
 namespace nacre::sdk {
 
@@ -51,15 +50,18 @@ answer failed_answer(std::string type, const std::string& server,
     return refused_answer(std::move(type), 0, got.error());
   auto text =
     server + ": " + reason_in(*got) + " (HTTP status " + std::to_string(got->status) + ")";
-  if (is_starting(*got))
-    return refused_answer("ErrorResponse", nacos_code::server_is_starting,
-                          {error_code::unavailable, text});
+  if (is_unavailable(*got)) // like no response, it is no verdict on the request
+    return refused_answer(std::move(type), 0, {error_code::unavailable, text});
   return refused_answer(std::move(type), got->status, {meaning_of(got->status), text});
 }
 
 bool is_accepted(const result<http_response>& got) { return got && got->status == 200; }
 
-bool is_starting(const http_response& x) {
+bool is_denied(const result<http_response>& got) {
+  return got && meaning_of(got->status) == error_code::access_denied;
+}
+
+bool is_unavailable(const http_response& x) {
   bool is_overloaded = x.body.starts_with("tps over limit");
   return x.status == 502 || (x.status == 503 && !is_overloaded) || x.status == 504;
 }

@@ -22,7 +22,11 @@ answer failed_answer(std::string type, const std::string& server, const result<h
 /// Whether the server has accepted a call.
 bool is_accepted(const result<http_response>& got);
 
-/// Whether the server, or the one after a proxy, can't handle any call at the moment.
-bool is_starting(const http_response& x);
+/// Whether the server has refused a call because of its login.
+bool is_denied(const result<http_response>& got);
+
+/// Whether the server, or the one after a proxy, can't handle this call at the moment. It may be
+/// able to handle others.
+bool is_unavailable(const http_response& x);
 
 } // namespace nacre::sdk

@@ -86,6 +86,10 @@ void http_instances::set(const http_service& service, const std::vector<instance
     register_all(x);
 }
 
+void http_instances::adopt(const http_service& service, const instance& x) {
+  items_.try_emplace(name_of(service, x), item{service, x});
+}
+
 void http_instances::register_all(const std::shared_ptr<change>& x) {
   std::vector<instance> changed;
   for (auto& each : x->wanted) {

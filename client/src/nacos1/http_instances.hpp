@@ -24,6 +24,9 @@ public:
   void set(const http_service& service, const std::vector<instance>& instances,
            steady_time deadline, done done);
 
+  /// The server may have this instance from an earlier session. The next `set` takes care of it.
+  void adopt(const http_service& service, const instance& x);
+
   /// The calls that deregister everything.
   std::vector<http_call> farewell() const;
 

@@ -13,6 +13,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
+constexpr const char* change_notice = "ConfigChangeNotifyRequest";
 constexpr std::size_t keys_per_poll = 3000;
 constexpr auto poll_patience = 45s;
 /// After a failure. Also the shortest time between two polls without a change.
@@ -98,7 +99,9 @@ void http_listeners::on_poll(steady_time start, const result<http_response>& got
   if (!changed) {
     restart_later(pause);
     if (is_accepted(got))
-      push_(got->body);
+      push_(change_notice, got->body);
+    else if (is_denied(got))
+      push_(listening_denied, {});
     return;
   }
   if (changed->empty())
@@ -110,7 +113,7 @@ void http_listeners::on_poll(steady_time start, const result<http_response>& got
       continue;
     json_writer out;
     write_key(out, tenant_, key);
-    push_(out.take());
+    push_(change_notice, out.take());
   }
 }
 

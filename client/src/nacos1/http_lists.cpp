@@ -111,9 +111,13 @@ void http_lists::poll(const std::string& name) {
        [this, name](auto& got, const std::string& list) {
          if (!items_.count(name))
            return;
+         if (is_denied(got)) {
+           items_.erase(name);
+           return push_(subscription_denied, name);
+         }
          plan_poll(name, got);
          if (is_accepted(got))
-           push_(list);
+           push_("NotifySubscriberRequest", list);
        });
 }
 

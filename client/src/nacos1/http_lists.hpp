@@ -15,8 +15,7 @@ namespace nacre::sdk {
 class http_lists {
 public:
   using done = std::function<void(answer)>;
-  /// Receives the body of a push.
-  using push = std::function<void(const std::string& body)>;
+  using push = std::function<void(const char* type, const std::string& body)>;
 
   /// @param address of the server, for errors
   http_lists(http_server& server, std::string address, push push)

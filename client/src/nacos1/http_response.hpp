@@ -14,6 +14,8 @@ struct http_response {
   int status = 0;
   std::string body = {};
   std::vector<std::pair<std::string, std::string>> headers = {};
+  /// The request was sent before without a response, so it may have had an effect.
+  bool is_repeated = false;
 
   /// The value of a header in any case, or an empty text.
   std::string_view header(std::string_view name) const;

@@ -22,6 +22,18 @@ constexpr auto silence_max = 5s;
 
 http_call health_call() { return {"GET", "/v1/ns/operator/metrics"}; }
 
+/// @param got the response to `health_call`
+error why_unusable(const std::string& server, const result<http_response>& got) {
+  if (got && got->status == 404)
+    return {error_code::unavailable, server + " has no HTTP API for clients"};
+  if (!is_accepted(got))
+    return failed_answer("", server, got).problem;
+  json_document body(got->body);
+  if (body.root()["status"].string() != "UP")
+    return {error_code::unavailable, server + " is not ready"};
+  return {};
+}
+
 std::string text_of(const json_value& x) { return x.scalar_text().value_or(""); }
 
 http_service service_of(const json_value& x) {
@@ -67,24 +79,19 @@ http_session::http_session(http_server& server, std::string address, link_events
     events_(&events),
     heard_(server.now()),
     instances_(*this, address_),
-    lists_(*this, address_, [this](auto& body) { push("NotifySubscriberRequest", body); }) {}
+    lists_(*this, address_, [this](auto type, auto& body) { push(type, body); }) {}
 
 // --- start and end ---
 
 void http_session::start() {
   call(health_call(), now() + start_patience, [this](const result<http_response>& got) {
-    json_document body(is_accepted(got) ? got->body : "");
-    if (!is_accepted(got)) {
-      auto failed = failed_answer("", address_, got);
-      bool has_no_api = got && got->status == 404;
-      end(has_no_api ? error{error_code::unavailable, address_ + " has no HTTP API for clients"}
-                     : failed.problem);
-    } else if (body.root()["status"].string() != "UP") {
-      end({error_code::unavailable, address_ + " is not ready"});
-    } else {
-      is_open_ = true;
-      events_->on_open({.address = address_, .local_ip = own_ip(), .may_restart_unnoticed = true});
-    }
+    if (auto problem = why_unusable(address_, got))
+      return end(problem);
+    is_open_ = true;
+    events_->on_open({.address = address_,
+                      .local_ip = own_ip(),
+                      .may_restart_unnoticed = true,
+                      .keeps_instances = true});
   });
 }
 
@@ -92,7 +99,8 @@ void http_session::end(const error& why) {
   if (std::exchange(is_over_, true))
     return;
   end_ = {error_code::unavailable, why.message};
-  while (events_ && !waiting_.empty())
+  // Not those that are sent in reaction, or a request would use up its attempts on this server.
+  for (auto last = last_request_; !waiting_.empty() && waiting_.begin()->first <= last;)
     answer_request(waiting_.begin()->first, {end_, 0, {}, {}});
   if (events_)
     events_->on_closed(why);
@@ -120,25 +128,27 @@ std::uint64_t http_session::call(http_call x, steady_time deadline, http_server:
                       [this, done = std::move(done)](const result<http_response>& got) {
                         if (is_over_)
                           return;
-                        bool works = got && !is_starting(*got);
-                        if (works)
+                        if (!got && got.error().code == error_code::unavailable)
+                          return end(got.error());
+                        if (got && is_unavailable(*got))
+                          doubt();
+                        else if (got)
                           heard_ = now();
                         done(got);
-                        if (!got && got.error().code == error_code::unavailable)
-                          end(got.error());
-                        else if (got && !works)
-                          doubt();
                       });
 }
 
-/// Ends the session if the server refuses the health check, too.
+/// Ends the session if the server refuses the health check, too. Refused requests wait for the
+/// result, so that they are not repeated on a server that the client is about to leave.
 void http_session::doubt() {
-  if (is_over_ || std::exchange(is_doubted_, true))
+  if (!is_open_ || std::exchange(is_doubted_, true))
     return;
   call(health_call(), now() + start_patience, [this](const result<http_response>& got) {
     is_doubted_ = false;
-    if (!is_accepted(got))
-      end(failed_answer("", address_, got).problem);
+    if (auto problem = why_unusable(address_, got))
+      return end(problem);
+    for (auto& [id, held] : std::exchange(held_answers_, {}))
+      answer_request(id, std::move(held));
   });
 }
 
@@ -175,6 +185,8 @@ void http_session::answer_request(std::uint64_t id, answer x) {
       for (auto& [each, early] : std::exchange(early_answers_, {}))
         answer_request(each, std::move(early));
     });
+  } else if (is_doubted_ && !is_over_ && x.problem.code == error_code::unavailable) {
+    held_answers_.emplace_back(id, std::move(x));
   } else if (auto found = waiting_.extract(id)) {
     found.mapped()(std::move(x));
   }
@@ -217,6 +229,9 @@ void http_session::change_instances(const json_value& body, steady_time deadline
   for (auto& each : body["instances"].elements())
     if (auto x = read_instance(each))
       wanted.push_back(std::move(*x));
+  for (auto& each : body["abandoned"].elements())
+    if (auto x = read_instance(each))
+      instances_.adopt(service_of(body), *x);
   instances_.set(service_of(body), wanted, deadline, done);
 }
 
@@ -298,7 +313,7 @@ void http_session::listen(const json_value& body, steady_time deadline, const do
   if (known.empty())
     return done(accepted_answer("ConfigChangeBatchListenResponse"));
   auto tenant = text_of(contexts.elements().front()["tenant"]);
-  auto push_change = [this](auto& change) { push("ConfigChangeNotifyRequest", change); };
+  auto push_change = [this](auto type, auto& change) { push(type, change); };
   http_server& server = *this;
   auto& of = listeners_.try_emplace(tenant, server, address_, push_change).first->second;
   if (body["listen"].boolean() == false) {
@@ -316,13 +331,12 @@ void http_session::check_health(steady_time deadline, const done& done) {
 
 void http_session::change(http_call x, const char* type, steady_time deadline, const done& done) {
   call(std::move(x), deadline, [this, type, done](const result<http_response>& got) {
-    if (!is_accepted(got))
-      done(failed_answer(type, address_, got));
-    else if (trim(got->body) == "false")
-      done(refused_answer(type, nacos_code::internal_error,
-                          {error_code::server_error, address_ + " refused the change"}));
-    else
-      done(accepted_answer(type));
+    auto reply = is_accepted(got) ? accepted_answer(type) : failed_answer(type, address_, got);
+    if (is_accepted(got) && trim(got->body) == "false")
+      reply = refused_answer(type, nacos_code::internal_error,
+                             {error_code::server_error, address_ + " refused the change"});
+    reply.is_repeated = got && got->is_repeated;
+    done(std::move(reply));
   });
 }
 

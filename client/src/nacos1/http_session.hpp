@@ -88,6 +88,8 @@ private:
   error end_;
   steady_time heard_;
   bool is_doubted_ = false;
+  /// Those that wait for the result of `doubt`.
+  std::vector<std::pair<std::uint64_t, answer>> held_answers_;
   std::map<std::uint64_t, done> waiting_;
   std::uint64_t last_request_ = 0;
   /// Answers must not be given inside `send`.

@@ -25,21 +25,40 @@ constexpr auto acknowledgement_patience = 5s;
 /// Servers before 2.3.0 need this time to register a connection.
 constexpr auto setup_time = 100ms;
 
+/// Large answers delay each other and all others. No request is late while they continue to arrive.
+constexpr auto stall_patience = 3s;
+
+/// Fits the largest configuration of Nacos, even if JSON has to escape each of its characters.
+constexpr std::size_t answer_bytes_max = 64 * 1024 * 1024;
+
 constexpr int unreadable_max = 3;
 constexpr std::size_t shown_bytes_max = 300;
+
+http2_limits answer_limits() {
+  http2_limits x;
+  x.partial_bytes_max = answer_bytes_max;
+  return x;
+}
 
 nacre::steady_time http2_time(steady_time x) {
   return nacre::steady_time(std::chrono::duration_cast<milliseconds>(x.time_since_epoch()));
 }
 
-error_code meaning_of(const answer& x) {
+/// Servers have one code for invalid names and for configurations that they can't serve at the
+/// moment. Only the text for invalid names is always the same (Nacos `RemoteParamCheckFilter`).
+bool means_try_later(const answer& x, std::string_view reason) {
+  return (x.type == "ConfigQueryResponse" || x.type == "ConfigChangeBatchListenResponse")
+         && !reason.starts_with("Param check invalid");
+}
+
+error_code meaning_of(const answer& x, std::string_view reason) {
   switch (x.server_code) {
     case nacos_code::server_is_starting:
     case nacos_code::connection_is_unregistered:
       // Other types of answers use these numbers for something else.
       return x.type == "ErrorResponse" ? error_code::unavailable : error_code::server_error;
     case 400:
-      return error_code::invalid_argument;
+      return means_try_later(x, reason) ? error_code::conflict : error_code::invalid_argument;
     case 403:
       return error_code::access_denied;
     case 404:
@@ -95,8 +114,7 @@ std::string setup_body(const session_options& x) {
 
 class grpc_session::call : public http2_call {
 public:
-  explicit call(grpc_session& session)
-    : http2_call(http2_limits().message_bytes_max), session(session) {}
+  call(grpc_session& session, std::size_t bytes_max) : http2_call(bytes_max), session(session) {}
 
   void send_envelope(const envelope& x) {
     outgoing_message message;
@@ -115,7 +133,7 @@ private:
 class grpc_session::unary_call final : public call {
 public:
   unary_call(grpc_session& session, grpc_session::done done)
-    : call(session), done(std::move(done)) {}
+    : call(session, answer_bytes_max), done(std::move(done)) {}
 
   grpc_session::done done;
   deadlines::iterator deadline;
@@ -131,7 +149,7 @@ private:
 /// Carries requests of the server.
 class grpc_session::push_stream final : public call {
 public:
-  using call::call;
+  explicit push_stream(grpc_session& session) : call(session, http2_limits().message_bytes_max) {}
 
 private:
   void on_message(std::string_view bytes) override { session.on_stream_message(bytes); }
@@ -144,7 +162,7 @@ grpc_session::grpc_session(session_options options, session_events& events, stea
   : options_(std::move(options)),
     events_(events),
     now_(now),
-    common_(http2_limits(), counters_),
+    common_(answer_limits(), counters_),
     http2_(common_, *this, http2_time(now)) {
   check_server();
 }
@@ -227,6 +245,11 @@ void grpc_session::check(steady_time now) {
   while (!deadlines_.empty() && deadlines_.begin()->first <= now) {
     auto late =
       std::static_pointer_cast<unary_call>(deadlines_.begin()->second->shared_from_this());
+    if (now < arriving_until_) {
+      deadlines_.erase(late->deadline);
+      late->deadline = deadlines_.emplace(arriving_until_, late.get());
+      continue;
+    }
     late->is_late = true;
     late->cancel(); // removes it from `deadlines_`
   }
@@ -250,8 +273,19 @@ void grpc_session::receive(std::string_view bytes, steady_time now) {
                                            ? "does not speak gRPC"
                                            : "does not speak gRPC, or requires TLS");
   has_received_ = true;
+  auto before = incomplete_bytes();
   http2_.receive(bytes, http2_time(now));
+  // Pushes and complete answers don't count, or a busy server could drop a request unnoticed.
+  if (incomplete_bytes() != before)
+    arriving_until_ = now + stall_patience;
   check_connection();
+}
+
+std::size_t grpc_session::incomplete_bytes() const {
+  std::size_t sum = 0;
+  for (auto& [time, each] : deadlines_)
+    sum += each->incomplete_bytes();
+  return sum;
 }
 
 void grpc_session::collect(std::string& out, std::size_t bytes_max) {
@@ -288,7 +322,7 @@ std::optional<answer> grpc_session::read_answer(std::string_view bytes) const {
     return x;
   x.server_code = code != 0 ? code : nacos_code::internal_error;
   auto reason = shortened(fields.text("message").value_or("error"), shown_bytes_max);
-  x.problem = {meaning_of(x),
+  x.problem = {meaning_of(x, reason),
                options_.server + ": " + reason + " (" + std::to_string(x.server_code) + ")"};
   return x;
 }

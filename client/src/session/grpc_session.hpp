@@ -68,7 +68,9 @@ public:
   void collect(std::string& out, std::size_t bytes_max);
 
   /// Sends a request. Must not be called when the session is over. `done` is called once, and never
-  /// inside this function. @param more headers, such as the login
+  /// inside this function.
+  /// @param more headers, such as the login
+  /// @param deadline is postponed while large answers arrive
   void send(const request& x, const headers& more, steady_time deadline, done done);
 
   /// Ends requests and waits that take too long. Call it at the time of `next_check`.
@@ -105,6 +107,8 @@ private:
   void on_stream_end(const call_status& status);
   /// Call it for each message. The third unreadable one in a row ends the session.
   void note_readable(bool is_readable);
+  /// How much has arrived of the answers that are incomplete.
+  std::size_t incomplete_bytes() const;
   /// Ends the session if its connection can't be used any more.
   void check_connection();
   void fail(error_code code, const std::string& why);
@@ -125,6 +129,8 @@ private:
   bool is_over_ = false;
   error end_;
   deadlines deadlines_;
+  /// Until then, an answer counts as arriving.
+  steady_time arriving_until_ = steady_time::min();
   std::shared_ptr<push_stream> stream_;
   /// The last member, because its calls use the others.
   http2_session http2_;

@@ -400,4 +400,57 @@ TEST_CASE("closing deregisters, and ends the connection") {
     CHECK(servers.connections(cluster::address(i)) == 0);
 }
 
+TEST_CASE("the placeholder of a starting server replaces no copy, and is not saved") {
+  copies_in_memory disk;
+  cluster servers(1);
+  std::string expected;
+  SUBCASE("without a copy") {}
+  SUBCASE("with a copy") {
+    servers.data.set_instances(stock_name, {make_instance("10.2.0.1")});
+    busy_client client(servers, {}, &disk);
+    servers.pass(2s);
+    expected = "10.2.0.1:80";
+  }
+  auto saved = disk.texts["service stock"];
+  servers.data.set_instances(stock_name, {});
+  auto& node = servers.nodes.begin()->second;
+  node.distort = [](std::string& body) {
+    if (auto at = body.find("\"valid\":true"); at != body.npos)
+      body.replace(at + 8, 4, "false");
+  };
+  busy_client client(servers, {}, &disk);
+  error problem;
+  client.decide->query(service_key("stock"), [&](auto x) { problem = x.error(); });
+  servers.pass(10ms);
+  CHECK(client.stock->addresses() == expected);
+  CHECK(problem.code == error_code::server_error);
+  servers.pass(10min);
+  CHECK(client.stock->lists.size() == 1);
+  CHECK(disk.texts["service stock"] == saved);
+
+  node.distort = {};
+  servers.data.set_instances(stock_name, {make_instance("10.2.0.2")});
+  servers.pass(2s);
+  CHECK(client.stock->addresses() == "10.2.0.2:80");
+  CHECK(disk.texts["service stock"].find("10.2.0.2") != std::string::npos);
+}
+
+TEST_CASE("lists and configurations are not current while the server refuses them") {
+  cluster servers(1);
+  busy_client client(servers);
+  servers.pass(1s);
+  auto& node = servers.nodes.begin()->second;
+  node.fails = {error_code::access_denied, "token expired"};
+  servers.data.set_config("a.yaml", {"x: 2", "yaml", {}, {}});
+  servers.pass(1s);
+  CHECK(!client.text->is_current);
+  servers.pass(4min);
+  CHECK(!client.stock->is_current);
+  node.fails = {};
+  servers.pass(2min);
+  CHECK(client.stock->is_current);
+  CHECK(client.text->is_current);
+  CHECK(client.text->contents.back() == "x: 2");
+}
+
 TEST_SUITE_END();

@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 
+#include "core/mistakes.hpp"
 #include "tests/io/scripted_server.hpp"
 
 TEST_SUITE_BEGIN("grpc session");
@@ -255,7 +256,7 @@ TEST_CASE("all requests are answered when the session ends") {
 }
 
 TEST_CASE("large messages arrive, and too large ones fail") {
-  std::size_t size = 9'000'000;
+  std::size_t size = 6 * 10 * 1024 * 1024; // the largest configuration, with each byte escaped
   connected to([&](const message& x) {
     auto answer = scripted_server::usual_answer(x);
     if (x.type == "A")
@@ -263,7 +264,7 @@ TEST_CASE("large messages arrive, and too large ones fail") {
     return answer;
   });
   CHECK(to.ask("A").body.size() > size);
-  size = 11'000'000;
+  size = 70'000'000;
   CHECK(to.ask("A").problem.code == error_code::server_error);
   CHECK(!to.over);
 }
@@ -293,6 +294,63 @@ TEST_CASE("the session is over if the server ends its half of the stream, and no
                       to.now);
   REQUIRE(to.over);
   CHECK(to.over->message == "10.0.0.1:8848: the server is stopping");
+}
+
+TEST_CASE("a server without current configurations is asked later, but invalid names are not") {
+  std::string type = "ConfigQueryResponse", text = "this node serves no configurations";
+  bool is_wrong = false;
+  SUBCASE("query") {}
+  SUBCASE("listener") { type = "ConfigChangeBatchListenResponse"; }
+  SUBCASE("invalid name") {
+    text = "Param check invalid:Param 'dataId' is illegal";
+    is_wrong = true;
+  }
+  connected to(except("A", message{type, scripted_server::error_response(400, text).body}));
+  auto got = to.ask("A");
+  CHECK(is_final_refusal(got) == is_wrong);
+  CHECK(must_try_later(got) == !is_wrong);
+  CHECK(!to.over);
+}
+
+TEST_CASE("requests are not late while large answers continue to arrive") {
+  connected to([](const message& x) -> std::optional<message> {
+    if (x.type == "A")
+      return message{"AResponse", R"({"a":")" + std::string(50'000, 'x') + "\"}"};
+    return x.type == "Dropped" ? std::nullopt : scripted_server::usual_answer(x);
+  });
+  std::vector<error_code> codes;
+  for (auto type : {"A", "A", "Dropped"})
+    to.session->send({type, "{}"}, {}, to.now + 3s,
+                     [&](answer x) { codes.push_back(x.problem.code); });
+  std::string out;
+  to.session->collect(out, 1'000'000);
+  to.server.receive(out);
+  auto back = to.server.collect();
+  auto expected = error_code::none;
+  SUBCASE("completely") {}
+  SUBCASE("until the connection stalls") {
+    back.resize(40'000);
+    expected = error_code::timeout;
+  }
+  constexpr std::size_t bytes_per_second = 5000;
+  for (std::size_t at = 0; at < back.size(); at += bytes_per_second) {
+    to.session->check(to.now += 1s);
+    to.session->receive(std::string_view(back).substr(at, bytes_per_second), to.now);
+  }
+  CHECK(std::count(codes.begin(), codes.end(), error_code::timeout) == 0);
+  to.session->check(to.now += 3s);
+  CHECK(codes == std::vector{expected, expected, error_code::timeout});
+}
+
+TEST_CASE("pushes don't keep a dropped request waiting") {
+  connected to(except("A", std::nullopt));
+  error problem;
+  to.session->send({"A", "{}"}, {}, to.now + 3s, [&](answer x) { problem = x.problem; });
+  for (int second = 0; second < 4; ++second) {
+    to.server.push("NotifySubscriberRequest", R"({"requestId":"8"})");
+    to.pass(1s);
+  }
+  CHECK(problem.code == error_code::timeout);
 }
 
 TEST_SUITE_END();

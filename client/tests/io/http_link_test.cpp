@@ -107,9 +107,12 @@ TEST_CASE("a connection that the server has closed since the last request is rep
   });
   connected_client client(server.options());
   REQUIRE(client.opens());
-  CHECK(!client.ask("ConfigRemoveRequest").problem);
+  auto got = client.ask("ConfigRemoveRequest");
+  CHECK(!got.problem);
+  CHECK(got.is_repeated);
   CHECK(server.count("DELETE") == 2);
   CHECK(server.server.accepted == 2);
+  CHECK(!client.ask("ConfigRemoveRequest").is_repeated);
 }
 
 TEST_CASE("a call without a response ends in time, and others don't wait for it") {

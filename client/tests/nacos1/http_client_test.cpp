@@ -427,4 +427,107 @@ TEST_CASE("a server without the HTTP API is not used") {
   CHECK(world.status.problem.message.ends_with(":8848 has no HTTP API for clients"));
 }
 
+TEST_CASE("a list that the server withholds affects nothing else") {
+  http_world world;
+  world.a.instead = [](const http_call& x) {
+    return x.path.ends_with("instance/list") ? std::optional(http_response{503, "not yet"})
+                                             : std::nullopt;
+  };
+  auto absent = world.follow("absent");
+  auto shop = world.add("shop", make_instance("10.0.0.9"));
+  world.time.pass(1min);
+  CHECK(world.logs == std::vector<std::string>{"connected to a:8848"});
+  CHECK(shop->last.is_registered);
+  CHECK(absent->problem.code == error_code::unavailable);
+  world.a.instead = {};
+  world.time.pass(6s);
+  CHECK(absent->is_current);
+}
+
+TEST_CASE("a request goes to the next server if its own one no longer works") {
+  http_world world;
+  world.b.set_config("shop", "1");
+  world.a.instead = [](const http_call& x) {
+    return x.path.ends_with("metrics") ? http_response{200, R"({"status":"DOWN"})"}
+                                       : http_response{503, "server is DOWN now"};
+  };
+  SUBCASE("it is not ready") {}
+  SUBCASE("it is down") { world.a.is_down = true; }
+  received<result<config>> found;
+  world.client->get("shop", found.take());
+  world.time.pass(1s);
+  REQUIRE((found.value && *found.value));
+  CHECK((*found.value)->content == "1");
+}
+
+TEST_CASE("lists and configurations are not current while the server denies their polls") {
+  http_world world;
+  auto stock = world.follow("stock");
+  auto shop = world.watch("shop");
+  world.time.pass(1s);
+  world.a.instead = [](const http_call& x) {
+    return x.path.ends_with("metrics") ? std::nullopt : std::optional(http_response{403, "no"});
+  };
+  world.time.pass(50s);
+  CHECK(!stock->is_current);
+  CHECK(!shop->is_current);
+  CHECK(stock->problem.code == error_code::access_denied);
+  world.a.instead = {};
+  world.time.pass(2min);
+  world.a.add("DEFAULT_GROUP@@stock", "10.0.0.1");
+  world.a.set_config("shop", "1");
+  world.time.pass(4s);
+  CHECK((stock->is_current && shop->is_current));
+  CHECK(stock->addresses() == "10.0.0.1:80");
+  CHECK(shop->contents.back() == "1");
+}
+
+TEST_CASE("an instance that is removed without a connection is deregistered by the next one") {
+  http_world world;
+  world.b.is_down = true;
+  auto shop = world.add("shop", make_instance("10.0.0.9"));
+  std::string others;
+  SUBCASE("alone") {}
+  SUBCASE("besides another port") {
+    world.add("shop", make_instance("10.0.0.9", 81));
+    others = "10.0.0.9:81";
+  }
+  world.time.pass(4900ms);
+  world.a.is_down = true;
+  world.time.pass(1s);
+  REQUIRE(!world.status.is_connected);
+  world.client->registered().remove("shop", *shop);
+  world.time.pass(200ms);
+  CHECK(!shop->last.is_gone);
+  world.a.is_down = false;
+  world.time.pass(3s);
+  CHECK(shop->last.is_gone);
+  CHECK(world.a.registered("shop") == others);
+}
+
+TEST_CASE("without a connection, an instance counts as removed once servers have dropped it") {
+  http_world world;
+  auto shop = world.add("shop", make_instance("10.0.0.9"));
+  world.time.pass(1s);
+  world.a.is_down = world.b.is_down = true;
+  world.client->registered().remove("shop", *shop);
+  world.time.pass(29s);
+  CHECK(!shop->last.is_gone);
+  world.time.pass(2s);
+  CHECK(shop->last.is_gone);
+}
+
+TEST_CASE("a replacement that the connection has sent twice has an unknown result") {
+  http_world world;
+  world.a.version = "2.3.0";
+  world.a.instead = [](const http_call& x) {
+    http_response refusal{500, "Cas publish fail, server md5 may have changed.", {}, true};
+    return x.method == "POST" ? std::optional(refusal) : std::nullopt;
+  };
+  received<error> done;
+  world.client->replace("shop", {"1", "text", "md5", {}}, "2", done.take());
+  world.time.pass(1s);
+  CHECK(done.value.value().code == error_code::timeout);
+}
+
 TEST_SUITE_END();
