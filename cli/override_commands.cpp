@@ -88,15 +88,19 @@ std::string summary_of(const json_value& answer) {
   return out.str();
 }
 
-bool keeps_override(const json_value& answer) {
-  return std::ranges::any_of(answer["services"].elements(),
-                             [](auto& x) { return x["keepsOverride"].boolean().value_or(false); });
-}
+/// A text to print if the answer has a flag for any service.
+struct remark {
+  std::string flag;
+  std::string text;
+
+  std::string about(const json_value& answer) const {
+    auto has_flag = [this](auto& x) { return x[flag].boolean().value_or(false); };
+    return std::ranges::any_of(answer["services"].elements(), has_flag) ? text : "";
+  }
+};
 
 /// Looks at the effect first, and asks if no instance or no end would be left.
-/// @param if_kept printed if an override exists afterwards
-void change(call& c, const std::string& method, fields parameters,
-            const std::string& if_kept = {}) {
+void change(call& c, const std::string& method, fields parameters, const remark& more = {}) {
   if (!c.has("--yes")) {
     auto preview = parameters;
     preview.emplace_back("preview", "true");
@@ -113,35 +117,45 @@ void change(call& c, const std::string& method, fields parameters,
   json_document answer(json);
   if (answer.root()["services"].size() == 0)
     c.require_namespace();
-  c.show(json, summary_of(answer.root()) + (keeps_override(answer.root()) ? if_kept : ""));
+  c.show(json, summary_of(answer.root()) + more.about(answer.root()));
 }
 
 void set(call& c, const target& x, const std::string& field, const std::string& value,
-         const std::string& if_kept = {}) {
+         const remark& more = {}) {
   auto parameters = x.where;
   parameters.insert(parameters.end(), {{"instance", x.instance},
                                        {"cluster", c["--cluster"]},
                                        {field, value},
                                        {"reason", c["--reason"]},
                                        {"for", c["--for"]}});
-  change(c, "PUT", std::move(parameters), if_kept);
+  change(c, "PUT", std::move(parameters), more);
 }
 
 void take_offline(call& c) { set(c, target_of(c, false), "enabled", "false"); }
 
+std::string how_to_clear(const call& c, const target& x) {
+  auto line = "nacre overrides " + (c.has("--everywhere") ? "" : c["SERVICE"] + ' ') + "--clear "
+              + x.instance;
+  for (const char* option : {"--namespace", "--group"})
+    if (c.has(option))
+      line += std::string(" ") + option + ' ' + c[option];
+  return "To clear it: " + printable(line) + '\n';
+}
+
 /// Overrides don't record which values an operator has set, so the node can't drop the others.
 void take_online(call& c) {
   auto x = target_of(c, false);
-  auto clear = "nacre overrides " + (c.has("--everywhere") ? "" : c["SERVICE"] + ' ') + "--clear "
-               + x.instance + (c.has("--namespace") ? " --namespace " + c.namespace_id() : "");
   set(c, x, "enabled", "true",
-      "An override remains, so the client can't change its weight or disable itself. To clear it: "
-        + printable(clear) + '\n');
+      {"keepsOverride",
+       "An override remains, so the client can't change its weight or disable itself. "
+         + how_to_clear(c, x)});
 }
 
 void set_weight(call& c) {
   auto x = target_of(c, true);
-  set(c, x, "weight", x.value);
+  set(c, x, "weight", x.value,
+      {"staysOffline", "The override keeps the instance offline, even if its client enables it. "
+                         + how_to_clear(c, x)});
 }
 
 void clear_overrides(call& c) {

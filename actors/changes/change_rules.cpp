@@ -279,9 +279,13 @@ private:
     auto key = x.service.view();
     // A bridge has no copy of a service whose instances are all offline in Nacos.
     bool is_hold = terms && terms->reason == hold_reason && by_.starts_with(user_of_bridge(""));
-    if (!is_hold && !node_.naming.directory.find_actor(key))
-      return {ec::service_not_found, "service not found"};
     auto present = metadata_.overrides(key);
+    // Overrides with an end outlive their service.
+    bool are_stored = present && std::ranges::all_of(x.changes, [&](const override_change& one) {
+                        return present->find(one.metadata_id) != present->end();
+                      });
+    if (!is_hold && !are_stored && !node_.naming.directory.find_actor(key))
+      return {ec::service_not_found, "service not found"};
     auto next = present ? *present : override_table();
     override_changes changes(by_, 0, terms);
     override_ptr checked;

@@ -1,7 +1,9 @@
 #include "http/api/override_plan.hpp"
 
 #include <algorithm>
+#include <set>
 
+#include "protocol/bridge/bridge_overrides.hpp"
 #include "protocol/model/instance_address.hpp"
 #include "protocol/text/text.hpp"
 
@@ -47,11 +49,7 @@ public:
     if (wish_.removes)
       remove_overrides();
     else
-      service_.publications.for_each([&](const publication_ptr& x) {
-        for (auto& one : x->instances)
-          if (is_meant(one.metadata_id(), wish_))
-            change(one);
-      });
+      set_overrides();
     plan_.service = service_.key;
     if (!plan_.empty())
       compare();
@@ -68,16 +66,37 @@ private:
     plan_.found = !plan_.removals.empty();
   }
 
-  void change(const instance& published) {
+  void set_overrides() {
+    std::set<std::string> present;
+    service_.publications.for_each([&](const publication_ptr& x) {
+      for (auto& one : x->instances)
+        if (auto id = one.metadata_id(); is_meant(id, wish_)) {
+          present.insert(id);
+          change(std::move(id), &one);
+        }
+    });
+    if (service_.overrides)
+      for (auto& [id, x] : *service_.overrides)
+        if (is_meant(id, wish_) && !present.contains(id) && changes_while_absent(*x))
+          change(id, nullptr);
+  }
+
+  /// Without its end, the override of an absent instance expires soon, which is the same as
+  /// `enabled=true`. A hold belongs to its bridge.
+  bool changes_while_absent(const instance_override& x) const {
+    bool loses_end = x.until_ms != 0 && wish_.terms.until_ms == 0;
+    return !is_hold(x) && (!loses_end || wish_.enabled == true);
+  }
+
+  /// @param published null if only the override of the instance is left
+  void change(std::string id, const instance* published) {
     plan_.found = true;
-    auto id = published.metadata_id();
     auto known = next_.find(id);
     override_ptr now = known == next_.end() ? nullptr : known->second;
     bool was_overridden = now != nullptr;
-    auto present = now ? with_override(published, *now) : published;
     // A change of one field stores all of this if the instance has no override yet.
-    instance_override content{wish_.weight.value_or(present.weight),
-                              wish_.enabled.value_or(present.enabled),
+    instance_override content{wish_.weight.value_or(now ? now->weight : published->weight),
+                              wish_.enabled.value_or(now ? now->enabled : published->enabled),
                               wish_.metadata.value_or(metadata_map{})};
     override_changes maker("", 0, wish_.terms);
     std::vector<override_change> steps;
@@ -92,13 +111,15 @@ private:
     step(wish_.metadata.has_value(), override_change::kind::set_metadata);
     // A client that has disabled itself may enable itself again.
     bool keeps_offline = !now->enabled && (was_overridden || wish_.enabled.has_value());
-    if (!keeps_offline && same_instance(with_override(published, *now), published)) {
+    if (published && !keeps_offline && same_instance(with_override(*published, *now), *published)) {
       if (next_.erase(id) > 0)
         plan_.removals.push_back(std::move(id));
       return;
     }
     if (auto& earlier = next_[id]; earlier && wish_.terms.until_ms == 0)
       plan_.removed_end_ms = std::max(plan_.removed_end_ms, earlier->until_ms);
+    if (!now->enabled && !wish_.enabled.has_value())
+      plan_.stays_offline = true;
     next_[id] = now;
     std::move(steps.begin(), steps.end(), std::back_inserter(plan_.changes));
   }

@@ -30,7 +30,7 @@ struct override_wish {
 /// The effect on one service.
 struct override_plan {
   service_ref service;
-  /// Whether the service has such an instance or, if overrides are removed, such an override.
+  /// Whether the service has such an override or, if overrides are set, such an instance.
   bool found = false;
   std::vector<override_change> changes;
   /// Overrides to remove, as `ip:port:cluster`. Also those that would no longer change anything.
@@ -46,6 +46,8 @@ struct override_plan {
   std::size_t subscribers = 0;
   /// The change removes the end of earlier ones. This is the latest, or 0.
   std::int64_t removed_end_ms = 0;
+  /// An override disables its instance afterwards, although this change doesn't ask for that.
+  bool stays_offline = false;
 
   bool empty() const { return changes.empty() && removals.empty(); }
 };

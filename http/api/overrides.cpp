@@ -140,17 +140,19 @@ std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
   auto is_wanted = [&](const service_ref& service) {
     return x.namespace_id == "*" || service->namespace_id == x.namespace_id;
   };
+  std::set<service_ref> named;
   if (x.service)
-    consider(*view_of(*x.node, x.service));
-  else if (x.wish.removes)
-    for (auto& service : x.node->naming.metadata.overridden_services()) {
-      if (is_wanted(service))
-        consider(*view_of(*x.node, service));
-    }
+    named.insert(x.service);
   else
+    for (auto& service : x.node->naming.metadata.overridden_services())
+      if (is_wanted(service))
+        named.insert(service);
+  for (auto& service : named)
+    consider(*view_of(*x.node, service));
+  if (!x.service && !x.wish.removes)
     x.node->naming.directory.for_each(
       [&](const service_ref& service, const service_actor&, const service_view_ptr& view) {
-        if (view && is_wanted(service))
+        if (view && is_wanted(service) && !named.contains(service))
           consider(*view);
       });
   std::sort(plans.begin(), plans.end(), [](auto& a, auto& b) { return a.service < b.service; });
@@ -185,6 +187,8 @@ std::string report(const std::vector<override_plan>& plans, const override_task&
       .field("reachesProtection", plan.reaches_protection)
       .field("subscribers", plan.subscribers)
       .field("keepsOverride", !plan.changes.empty());
+    if (plan.stays_offline)
+      out.field("staysOffline", true);
     if (plan.removed_end_ms != 0)
       out.field("removedEnd", plan.removed_end_ms);
     out.end_object();

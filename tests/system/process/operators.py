@@ -51,6 +51,31 @@ def test_online_says_how_to_clear_an_override_that_remains(node):
     check_equal(len(run(node, "overrides").splitlines()), 1, "lines of an empty list")
 
 
+def test_weight_says_how_to_clear_an_override_that_keeps_an_instance_offline(node):
+    node.start()
+
+    def announce(enabled):
+        register(node, "shop", "10.0.0.1", groupName="G", enabled=enabled)
+
+    def change(command, *more):
+        return run(node, command, "-g", "G", "shop", "10.0.0.1:80", *more)
+
+    def clear_as_in(output):
+        run(node, *output.split("To clear it: nacre ")[1].split(), "--yes")
+        check_equal(len(run(node, "overrides").splitlines()), 1, "lines of an empty list")
+
+    announce("true")
+    check("offline" not in change("weight", "5"), "an instance that is online needs no warning")
+    clear_as_in(change("online"))
+    announce("false")
+    for weight in ("0.1", "1"):
+        done = change("weight", weight)
+        check("keeps the instance offline" in done, done)
+    clear_as_in(done)
+    announce("true")
+    check_equal(consumers_get(node, "G@@shop"), ["10.0.0.1"], "instances")
+
+
 def test_the_last_instance_is_taken_offline_only_on_request(node):
     node.start()
     register(node, "shop", "10.0.0.1")

@@ -148,6 +148,8 @@ export const services: Readonly<Record<string, string>> = {
   "currently {0}": "现在 {0}",
   "{0} available now, {1} afterwards": "现在 {0} 个可用，之后 {1} 个",
   "{0} → {1} available": "可用 {0} → {1}",
+  "The override keeps the instance offline, even if its client enables it.":
+    "即使客户端启用该实例，此人工变更也会使其保持下线。",
   "Consumers will have no instance to call.": "消费者将找不到任何实例。",
   "This reaches the protection threshold of {0}, so consumers will also get unhealthy instances.":
     "低于保护阈值 {0}，消费者也会得到不健康的实例。",

@@ -188,6 +188,34 @@ TEST_CASE("an instance stays offline although its client had disabled itself") {
   CHECK(node.context->naming.metadata.overrides(node.key("shop")->view()) == nullptr);
 }
 
+TEST_CASE("the override of an absent instance can be extended and ended") {
+  for (std::string where : {"service=shop", "everywhere=true"})
+    for (bool has_service : {true, false}) {
+      CAPTURE(where);
+      CAPTURE(has_service);
+      http_node node;
+      const auto instance = path + where + "&instance=10.0.0.1&";
+      auto leave = [&] {
+        node.deregister("shop", "10.0.0.1", false);
+        node.advance(has_service ? 1s : 200s, 1s);
+        REQUIRE((node.context->naming.directory.find(node.key("shop")->view()) != nullptr)
+                == has_service);
+      };
+      register_persistent(node, "shop", "10.0.0.1");
+      node.done(put, instance + "enabled=false&for=4m");
+      leave();
+      CHECK(node.ask(put, instance + "enabled=false").status == 404); // it would expire sooner
+      node.done(put, instance + "enabled=false&for=2h");
+      node.advance(4min, 1s);
+      register_persistent(node, "shop", "10.0.0.1");
+      CHECK(consumers_get(node, "shop").empty());
+      leave();
+      node.done(put, instance + "enabled=true");
+      register_persistent(node, "shop", "10.0.0.1");
+      CHECK(consumers_get(node, "shop") == "10.0.0.1");
+    }
+}
+
 TEST_CASE("the absence of an instance only counts after the warm-up") {
   http_node node{options{}};
   register_persistent(node, "shop", "10.0.0.1");

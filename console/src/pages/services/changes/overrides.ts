@@ -38,6 +38,8 @@ export interface Effect {
   reachesProtection: boolean;
   /** The end of an earlier change, if the new one has none. */
   removedEnd?: number;
+  /** The override disables an instance, although the wish doesn't ask for that. */
+  staysOffline?: boolean;
 }
 
 interface Answer {
@@ -84,6 +86,7 @@ export function together(answers: Answer[]): Effect[] {
               known.availableAfter + x.availableAfter - x.availableBefore,
             ),
             reachesProtection: known.reachesProtection || x.reachesProtection,
+            staysOffline: Boolean(known.staysOffline) || Boolean(x.staysOffline),
             removedEnd: Math.max(known.removedEnd ?? 0, x.removedEnd ?? 0),
           }
         : x,
