@@ -23,6 +23,26 @@ std::size_t bytes_of(const Keys& keys) {
   return bytes;
 }
 
+/// For a pattern with too many matches: those that the client knows, and others while there is
+/// room.
+std::set<std::string> known_keys_first(const node_context& node, const watch_pattern& pattern,
+                                       const std::vector<std::string>& received) {
+  std::set<std::string_view> known(received.begin(), received.end());
+  std::set<std::string> keys;
+  std::vector<std::string> others;
+  for_each_watched(node, pattern, [&](std::string key) {
+    if (known.contains(key))
+      keys.insert(std::move(key));
+    else if (others.size() < matches_max)
+      others.push_back(std::move(key));
+    return true;
+  });
+  for (auto& key : others)
+    if (keys.size() < matches_max)
+      keys.insert(std::move(key));
+  return keys;
+}
+
 } // namespace
 
 void connection_client_state::on(const start_watch& msg) {
@@ -57,14 +77,25 @@ void connection_client_state::on(const start_watch& msg) {
       on(cancel_watch{id, nullptr});
     refuse(ec::watch_matches_limit, why);
   };
-  if (matched.size() > matches_max)
-    return refuse_sync("fuzzy watch pattern matched count over limit");
+  constexpr auto over_limit = "fuzzy watch pattern matched count over limit";
+  bool overflows = matched.size() > matches_max;
+  if (overflows && received.empty())
+    return refuse_sync(over_limit);
+  // As in Nacos, the watch works despite the error. A client that reconnects needs the removals.
+  if (overflows)
+    matched = known_keys_first(*context, watch.pattern, received);
   if (!notices->has_room_for(matched.size() + received.size(),
                              bytes_of(matched) + bytes_of(received)))
     return refuse_sync("fuzzy watch: too many unacknowledged notices");
   sync_watch(msg, matched);
+  while (matched.size() > matches_max) // the next comparison covers these
+    matched.erase(matched.begin());
   watch.told = std::move(matched);
-  complete(msg.answer);
+  watch.overflows = overflows;
+  if (overflows)
+    refuse(ec::watch_matches_limit, over_limit);
+  else
+    complete(msg.answer);
   send_notices(context->clock.steady());
 }
 

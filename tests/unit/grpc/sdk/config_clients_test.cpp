@@ -185,6 +185,31 @@ TEST_CASE("fuzzy watches of configurations have the limits and errors of Nacos")
   CHECK(node.watch("public>>H>>20") == 50310);
 }
 
+TEST_CASE("a fuzzy watch that has grown beyond its limit continues on a new connection") {
+  for (int last_known : {519, 599}) {
+    CAPTURE(last_known);
+    config_client node;
+    std::string received = R"("initializing":false,"receivedGroupKeys":["old+G+public")";
+    node.known = {"old+G+public"};
+    for (int i = 0; i < 600; ++i) {
+      node.create(std::to_string(i));
+      if (i < 21 || i > last_known)
+        continue;
+      node.known.insert(std::to_string(i) + "+G+public");
+      received += ",\"" + std::to_string(i) + "+G+public\"";
+    }
+    CHECK(node.watch("public>>G>>*", received + ']') == 50311);
+    node.read_notices();
+    CHECK_FALSE(node.known.contains("old+G+public"));
+    CHECK(node.known.size() == (last_known == 519 ? 500 : 579));
+    REQUIRE(node.client->rows.watches.size() == 1);
+    CHECK(node.client->rows.watches.begin()->second.told.size() == 500);
+    node.remove("99");
+    node.read_notices();
+    CHECK_FALSE(node.known.contains("99+G+public"));
+  }
+}
+
 TEST_CASE("a fuzzy watch of configurations needs a permission for all that it could show") {
   config_client node(with_access(warm()));
   const users allowed{
