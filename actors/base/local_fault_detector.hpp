@@ -42,6 +42,9 @@ public:
       since_ = now;
   }
 
+  /// Whether too many failed at the last call of `holds`. Only another call ends this state.
+  bool has_mass_failure() const { return since_ != never; }
+
   bool is_suspicious() const { return since_ != never && !confirmed_; }
 
   /// Whether the last call of `holds` started the suspicion.

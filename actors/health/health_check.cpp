@@ -196,7 +196,7 @@ void health_check_state::judge(entry& x, const probe_answer& answer) {
   auto switches = context->naming.metadata.switches();
   auto healthy = targets->judge(x, answer, switches->check_times, params_of(type, *switches),
                                 context->clock.steady(), to_ms(context->clock.wall()));
-  bool suspicious = (healthy == false || suspicion->is_suspicious()) && suspects_local_fault();
+  bool suspicious = (healthy == false || suspicion->has_mass_failure()) && suspects_local_fault();
   if (healthy && is_enabled(service) && !is_isolated() && (*healthy || !suspicious))
     propose_health(x, *healthy);
 }

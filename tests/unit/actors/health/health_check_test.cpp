@@ -381,6 +381,21 @@ TEST_CASE("a target that another node finds dead as well is reported immediately
   CHECK(cluster.asked_elsewhere() >= 3);
 }
 
+TEST_CASE("the confirmation of a short outage doesn't apply to a later local fault") {
+  doubting_cluster cluster;
+  for (auto& x : cluster.own)
+    for (std::size_t i = 1; i < 3; ++i)
+      cluster.prober(i).says[x] = scripted_prober::silent();
+  REQUIRE(cluster.run_until([&] { return cluster.asked_elsewhere() >= 3; }, 15s));
+  for (std::size_t i = 0; i < 3; ++i)
+    cluster.prober(i).says.clear();
+  cluster.run(40s);
+  for (auto& x : cluster.own)
+    cluster.prober(0).says[x] = scripted_prober::silent();
+  cluster.run(25s);
+  CHECK(cluster.shown(1, "p").find('-') == std::string::npos);
+}
+
 TEST_CASE("a second local fault is suspected for as long as the first") {
   probing_node node;
   node.silence_many();
