@@ -1,10 +1,12 @@
 #include "http/api/metadata_batch.hpp"
 
 #include <map>
+#include <memory>
 #include <tuple>
+#include <utility>
 
+#include "http/api/confirmation.hpp"
 #include "http/api/instance_form.hpp"
-#include "http/api/service_lookup.hpp"
 #include "http/server/api_call.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
@@ -79,8 +81,8 @@ void find_targets(const service_view& view, std::vector<batch_target>& targets) 
 /// Collects the changes and the answer of a request.
 class metadata_batch {
 public:
-  metadata_batch(const http_call& c, metadata_map metadata, override_change::kind how)
-    : call_(c), metadata_(std::move(metadata)), how_(how) {
+  metadata_batch(metadata_map metadata, override_change::kind how)
+    : metadata_(std::move(metadata)), how_(how) {
     for (auto& [key, value] : metadata_)
       bytes_of_one_ += 8 + key.size() + value.size();
     out_.begin_object().key("updated").begin_array();
@@ -91,14 +93,14 @@ public:
     // here, although the request only changes metadata.
     auto id = published.metadata_id();
     bytes_ += bytes_of_one_ + id.size();
-    if (bytes_ > changes_bytes_max)
-      call_.refuse(result_code::parameter_validate_error,
-                   "the changes take more than " + std::to_string(changes_bytes_max)
-                     + " bytes, use fewer instances per request");
+    if (is_too_large())
+      return;
     changes.push_back({std::move(id), {published.weight, published.enabled, metadata_}, how_});
     out_.string(published.ip + ':' + std::to_string(published.port) + ":unknown:"
                 + published.cluster_name + (ephemeral_as_asked ? ":ephemeral" : ":persist"));
   }
+
+  bool is_too_large() const { return bytes_ > changes_bytes_max; }
 
   /// `{"updated":[…]}`. Call it once, at the end.
   std::string answer() { return out_.end_array().end_object().take(); }
@@ -106,7 +108,6 @@ public:
   std::vector<override_change> changes;
 
 private:
-  const http_call& call_;
   const metadata_map metadata_;
   const override_change::kind how_;
   /// Approximate size of a change without its id.
@@ -115,16 +116,26 @@ private:
   json_writer out_;
 };
 
-/// Adds the instances of the service that the request names, or all of them.
-void add_instances(metadata_batch& batch, const http_call& c, const service_key_view& key) {
-  auto targets = read_targets(c);
-  auto view = find_listed(c, key);
-  if (view && targets) {
-    find_targets(*view, *targets);
-    for (auto& x : *targets)
+/// A request, which may outlive its call.
+struct batch_request {
+  service_ref service;
+  metadata_map metadata;
+  override_change::kind how;
+  /// Nothing for all instances.
+  std::optional<std::vector<batch_target>> targets;
+};
+
+/// Adds the instances that this node knows now.
+void add_instances(metadata_batch& batch, const node_context& node, batch_request& request) {
+  auto view = node.naming.directory.find(request.service->view());
+  if (!view || !view->listed)
+    return;
+  if (request.targets) {
+    find_targets(*view, *request.targets);
+    for (auto& x : *request.targets)
       if (x.found)
-        batch.add(*x.found, x.ephemeral);
-  } else if (view) {
+        batch.add(*std::exchange(x.found, nullptr), x.ephemeral);
+  } else {
     view->publications.for_each([&](const publication_ptr& x) {
       for (auto& one : x->instances)
         batch.add(one, one.ephemeral);
@@ -132,21 +143,53 @@ void add_instances(metadata_batch& batch, const http_call& c, const service_key_
   }
 }
 
+std::string batch_too_large() {
+  return "the changes take more than " + std::to_string(changes_bytes_max)
+         + " bytes, use fewer instances per request";
+}
+
+/// A node with stale data may lack persistent instances.
+void change_after_confirmation(const http_call& c, batch_request request) {
+  auto json = std::make_shared<std::string>();
+  auto answer = c.later(
+    [how = c.speaks, json](const outcome& result) { return done_reply(how, result, *json); });
+  auto look_again = [node = c.env.context, by = std::string(c.asked_by()), json, answer,
+                     x = std::make_shared<batch_request>(std::move(request))] {
+    metadata_batch batch(x->metadata, x->how);
+    add_instances(batch, *node, *x);
+    if (batch.is_too_large())
+      return complete(answer, {ec::illegal_value, batch_too_large()});
+    *json = batch.answer();
+    if (batch.changes.empty())
+      return complete(answer);
+    replicated::put_overrides change{replicated::name_of(*x->service), std::move(batch.changes)};
+    send_change(*node, {std::move(change), by, answer});
+  };
+  after_confirmation(c, answer, std::move(look_again));
+}
+
 } // namespace
 
 std::optional<reply> change_metadata(http_call& c) {
   auto service = c.service();
   c.text("metadata"); // refuses a missing one
-  metadata_batch batch(c, read_metadata(c),
-                       c.row->method == http_method::del ? override_change::kind::remove_metadata
-                                                         : override_change::kind::add_metadata);
-  add_instances(batch, c, service->view());
-  if (batch.changes.empty())
-    return c.value(batch.answer());
-  auto answer = c.later_json(batch.answer());
-  return c.change(
-    replicated::put_overrides{replicated::name_of(*service), std::move(batch.changes)},
-    std::move(answer));
+  batch_request request{service, read_metadata(c),
+                        c.row->method == http_method::del ? override_change::kind::remove_metadata
+                                                          : override_change::kind::add_metadata,
+                        read_targets(c)};
+  metadata_batch batch(request.metadata, request.how);
+  add_instances(batch, c.context(), request);
+  if (batch.is_too_large())
+    c.refuse(result_code::parameter_validate_error, batch_too_large());
+  if (!batch.changes.empty())
+    return c.change(
+      replicated::put_overrides{replicated::name_of(*service), std::move(batch.changes)},
+      c.later_json(batch.answer()));
+  auto view = c.context().naming.directory.find(service->view());
+  if (view && view->kind == service_kind::ephemeral)
+    return c.value(batch.answer()); // no reason to wait for consensus
+  change_after_confirmation(c, std::move(request));
+  return std::nullopt;
 }
 
 } // namespace nacre

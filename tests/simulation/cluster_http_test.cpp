@@ -789,11 +789,18 @@ TEST_CASE("an isolated node doesn't claim that there is nothing to change") {
   const std::string health = "/nacos/v1/ns/health/instance?port=80&healthy=false&serviceName=";
   CHECK(cluster.ask(2, put, overrides + "&enabled=true").status == 200);
   CHECK(cluster.ask(2, put, health + "p&ip=1.1.1.2").status == 200);
+  const std::string batch =
+    "/nacos/v1/ns/instance/metadata/batch?metadata=a%3Db&"
+    "instances=%5B%7B%22ip%22:%221.1.1.2%22,%22port%22:80%7D%5D&serviceName=";
+  CHECK(cluster.ask(2, put, batch + "p").has(R"({"updated":[]})"));
   cluster.isolate(2);
+  CHECK(cluster.ask(2, put, batch + "e").status == 200);
   CHECK(cluster.ask(2, put, health + "e&ip=1.1.1.1").status == 200);
   CHECK(cluster.ask(2, put, overrides + "&enabled=true").status == 503);
   CHECK(cluster.ask(2, del, overrides).status == 503);
   CHECK(cluster.ask(2, put, health + "p&ip=1.1.1.2").status >= 500);
+  CHECK(cluster.ask(2, put, batch + "p").status >= 500);
+  CHECK(cluster.ask(2, del, batch + "unknown").status >= 500);
   CHECK(cluster.ask(2, put, overrides + "&enabled=true&preview=true").status == 200);
 }
 
