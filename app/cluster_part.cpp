@@ -80,6 +80,7 @@ std::unique_ptr<cluster_part> join_cluster(io_threads& threads, const node_conte
         // The other thread may wait for a name server, which nothing can interrupt. End the process
         // without it: nothing is open yet that needs closing.
         logs::node.info("node-stopped");
+        logs::node.flush();
         std::_Exit(0);
       }
     try {

@@ -4,6 +4,7 @@
 
 #include "logging/log_output.hpp"
 #include "logging/logs.hpp"
+#include "logging/standard_output.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -26,16 +27,17 @@ void set_levels(std::string_view levels) {
 node_log::node_log(const log_options& opts) {
   set_levels(opts.levels);
   log_output()->set_formatter(log_formatter(opts.format));
-  if (opts.file.empty())
-    return;
-  file_ = std::make_shared<background_file>(std::make_unique<rotating_file>(
-    opts.file, rotation{opts.file_bytes_max, opts.files_max}, log_formatter(opts.format), true));
-  log_output()->add_sink(file_);
+  sinks_before_ = log_output()->sinks();
+  auto sinks = sinks_before_;
+  if (standard_output_has_reader())
+    sinks = {std::make_shared<background_file>(standard_output(log_formatter(opts.format)))};
+  if (!opts.file.empty())
+    sinks.push_back(std::make_shared<background_file>(std::make_unique<rotating_file>(
+      opts.file, rotation{opts.file_bytes_max, opts.files_max}, log_formatter(opts.format), true)));
+  own_sinks_ = sinks;
+  log_output()->set_sinks(std::move(sinks));
 }
 
-node_log::~node_log() {
-  if (file_)
-    log_output()->remove_sink(file_);
-}
+node_log::~node_log() { log_output()->set_sinks(sinks_before_); }
 
 } // namespace nacre

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <memory>
+#include <vector>
 
 #include "config/options.hpp"
 #include "logging/background_file.hpp"
@@ -15,7 +15,9 @@ public:
   ~node_log();
 
 private:
-  std::shared_ptr<background_file> file_;
+  std::vector<spdlog::sink_ptr> sinks_before_;
+  /// They must not be destroyed under the lock of the log, because their threads log too.
+  std::vector<spdlog::sink_ptr> own_sinks_;
 };
 
 } // namespace nacre

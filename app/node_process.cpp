@@ -389,6 +389,7 @@ void node_process::stop_actors() {
     // The actor system would wait forever, for example for an actor whose thread could not start.
     logs::node.error("node-stuck: {} actors did not stop in time; exiting without them",
                      system_.registry().running());
+    logs::node.flush();
     std::_Exit(1);
   }
   // An actor with its own thread keeps that thread as long as there are handles to the actor.

@@ -58,7 +58,7 @@ const disk_policy disk_policy::for_logs = {
 /// The end of the queue. Used on the thread of the file, except for `failed` and `wait_for`.
 class background_file::writer final : public spdlog::sinks::base_sink<spdlog::details::null_mutex> {
 public:
-  writer(std::unique_ptr<rotating_file> file, const disk_policy& policy,
+  writer(std::unique_ptr<log_destination> file, const disk_policy& policy,
          spdlog::details::thread_pool& queue)
     : file_(std::move(file)), policy_(policy), queue_(queue) {}
 
@@ -107,13 +107,13 @@ private:
       return;
     reported_at_ = now;
     reported_ = lost;
-    logs::node.warn("log-lines-lost {}: the disk is too slow for {} lines since the start",
+    logs::node.warn("log-lines-lost {}: it was too slow for {} lines since the start",
                     file_->path().string(), lost);
   }
 
   void flush_() override {}
 
-  const std::unique_ptr<rotating_file> file_;
+  const std::unique_ptr<log_destination> file_;
   const disk_policy policy_;
   spdlog::details::thread_pool& queue_;
   std::atomic<std::size_t> failed_{0};
@@ -128,7 +128,7 @@ private:
   std::size_t flushed_ = 0;
 };
 
-background_file::background_file(std::unique_ptr<rotating_file> file, const disk_policy& policy)
+background_file::background_file(std::unique_ptr<log_destination> file, const disk_policy& policy)
   : thread_(std::make_shared<spdlog::details::thread_pool>(policy.waiting_max, 1, block_signals)),
     writer_(std::make_shared<writer>(std::move(file), policy, *thread_)),
     logger_(std::make_shared<spdlog::async_logger>("file", writer_, thread_)) {}

@@ -37,7 +37,7 @@ struct disk_policy {
 /// node. Lines get lost instead, which the log reports. Any thread.
 class background_file final : public spdlog::sinks::sink {
 public:
-  explicit background_file(std::unique_ptr<rotating_file> file,
+  explicit background_file(std::unique_ptr<log_destination> file,
                            const disk_policy& policy = disk_policy::for_logs);
   /// Writes the lines that are waiting, but gives up if the disk doesn't respond.
   ~background_file() override;
@@ -50,8 +50,9 @@ public:
   /// Number of lines that found too many others waiting, or that could not be written.
   std::size_t lost() const;
 
-  // The file has its formatter, and its thread decides when to flush.
-  void flush() override {}
+  void flush() override { wait_until_written(); }
+
+  // The file has its formatter.
   void set_pattern(const std::string&) override {}
   void set_formatter(std::unique_ptr<spdlog::formatter>) override {}
 

@@ -4,14 +4,11 @@
 #include <string>
 #include <utility>
 
-#include <unistd.h>
-
 #include <spdlog/pattern_formatter.h>
 #include <spdlog/sinks/stdout_color_sinks.h>
 
 #include "config/visible_text.hpp"
 #include "logging/escaped_controls.hpp"
-#include "logging/unblocked_output.hpp"
 #include "protocol/text/json_writer.hpp"
 #include "protocol/text/text.hpp"
 
@@ -70,8 +67,7 @@ public:
 const std::shared_ptr<spdlog::sinks::dist_sink_mt>& log_output() {
   // Never destroyed, because threads may log until the process ends.
   static const auto& output = *new auto([] {
-    auto console = std::make_shared<unblocked_output>(
-      std::make_shared<spdlog::sinks::stdout_color_sink_mt>(), STDOUT_FILENO);
+    auto console = std::make_shared<spdlog::sinks::stdout_color_sink_mt>();
     console->set_formatter(log_formatter("text"));
     return std::make_shared<spdlog::sinks::dist_sink_mt>(
       std::vector<spdlog::sink_ptr>{std::move(console)});

@@ -8,6 +8,8 @@
 #include <spdlog/formatter.h>
 #include <spdlog/sinks/rotating_file_sink.h>
 
+#include "logging/log_destination.hpp"
+
 namespace nacre {
 
 struct rotation {
@@ -19,18 +21,17 @@ struct rotation {
 
 /// A log file, with older ones next to it: `nacre.log`, `nacre.1.log`. spdlog never writes to a
 /// file again after an error, so this opens it anew. Not thread-safe.
-class rotating_file {
+class rotating_file final : public log_destination {
 public:
   /// The file is opened by the first line.
   /// @param readable_by_group whether log collectors that run as another user can read it
   rotating_file(std::filesystem::path path, rotation limits,
                 std::unique_ptr<spdlog::formatter> formatter, bool readable_by_group);
 
-  const std::filesystem::path& path() const { return path_; }
+  const std::filesystem::path& path() const override { return path_; }
 
-  /// Writes a line. @throws spdlog::spdlog_ex if the file can't be written, for example because the
-  /// disk is full
-  void write(const spdlog::details::log_msg& line, bool flush = true);
+  void write(const spdlog::details::log_msg& line, bool flush) override;
+  void write(const spdlog::details::log_msg& line) { write(line, true); }
 
 private:
   void open();

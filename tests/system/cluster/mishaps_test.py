@@ -52,11 +52,11 @@ def test_a_log_that_nobody_reads_stops_no_caller(run):
             answer = node.request("PUT", "/nacos/v1/ns/operator/switches", entry="defaultCacheMillis", value=5000 + number)
             check_equal(answer, (200, "ok"), "a change")
 
+        for number in range(4500):  # more than the pipe and the queue hold
+            log_a_line(number)
+        wait_for(lambda: b"log-lines-lost" in (collector.read() or b""), "the log reports the gap")
         for number in range(200):
             log_a_line(number)
-        collector.read()
-        log_a_line(200)
-        wait_for(lambda: b"log-lines-lost standard output" in (collector.read() or b""), "the log reports the gap")
         node.stop()
 
 
@@ -148,6 +148,8 @@ def test_a_wrong_name_server_does_not_shrink_the_group(run):
     wait_for(lambda: not problems(first) and not problems(second), "all nodes vote")
     third.stop()
     run.names.give("member3", "127.0.0.12")
+    second.stop()
+    start([second], same_data=True)
     for node in (first, second):
         wait_for(lambda x=node: "an old address" in x.request("GET", "/nacre/admin/cluster")[1], "the node has dialled")
     run.names.give("member3", "127.0.0.13")
