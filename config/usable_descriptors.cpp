@@ -16,8 +16,19 @@ std::size_t usable_descriptors() {
   return limit.rlim_cur;
 }
 
+namespace {
+
+/// Waiting clients can't make room, so they must leave some for heartbeats and probes.
+void fit_polls(options& opts) {
+  auto connections = opts.http.connections_max;
+  opts.configs.polls_max = std::min(opts.configs.polls_max, connections - connections / 10);
+}
+
+} // namespace
+
 bool fit_connections(options& opts, std::size_t descriptors) {
   constexpr std::size_t own = 64;
+  fit_polls(opts);
   auto left = descriptors - std::min(descriptors, descriptors / 8 + own);
   auto& http = opts.http.connections_max;
   auto& clients = opts.connections.connections_max;
@@ -35,8 +46,7 @@ bool fit_connections(options& opts, std::size_t descriptors) {
   http = fitted(http);
   clients = fitted(clients);
   xds = fitted(xds);
-  // Waiting clients can't make room, so they must leave some for heartbeats and probes.
-  opts.configs.polls_max = std::min(opts.configs.polls_max, http - http / 10);
+  fit_polls(opts);
   return true;
 }
 

@@ -13,6 +13,7 @@ TEST_CASE("limits of connections are lowered to fit the file descriptors") {
   CHECK_FALSE(fit_connections(opts, 1'000'000));
   CHECK(opts.http.connections_max == http);
   CHECK(opts.connections.connections_max == clients);
+  CHECK(opts.configs.polls_max < http);
   for (std::size_t descriptors : {20'000, 1'024, 256, 10}) {
     CAPTURE(descriptors);
     options few;
