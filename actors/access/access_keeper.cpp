@@ -100,6 +100,9 @@ void access_keeper_state::check(const check_login& x) {
     known.add(x.user, x.password, hash, *is_right, context->clock.steady());
     logins.note_result(x, *is_right, context->clock.steady());
   }
+  // The check takes long, and a token would belong to the password that is set now.
+  if (auto* now = context->access.table.now().view.find(x.user); now && now->password_hash != hash)
+    return complete(x.answer, {ec::unavailable, "the password has just changed, please try again"});
   complete(x.answer, *is_right ? outcome{} : outcome{ec::login_refused, "user not found!"});
 }
 

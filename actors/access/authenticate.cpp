@@ -79,6 +79,11 @@ private:
 
 std::int64_t seconds(wall_time x) { return to_ms(x) / 1000; }
 
+std::string own_group(const node_context& node) {
+  auto view = node.store.view.get();
+  return std::to_string(view ? static_cast<std::uint32_t>(view->group) : 0);
+}
+
 authenticated refused(std::string_view why) {
   return {authenticated::state::refused, nullptr, why};
 }
@@ -122,13 +127,17 @@ authenticated by_token(const node_context& node, std::string_view token) {
   auto claims = tokens.read(token, keys, now_s, [&] { return read_token(token, *keys, now_s); });
   if (auto* error = std::get_if<std::string_view>(&claims))
     return refused(*error);
-  auto& [name, expires_s, issued_s, mark] = *std::get<const token_claims*>(claims);
+  auto& [name, expires_s, issued_s, mark, group, password_from_s] =
+    *std::get<const token_claims*>(claims);
   auto* user = node.access.table.find(name);
   if (!user)
     return refused("authorization failed!");
   // Tokens of Nacos nodes don't say when they were issued. They usually have the same lifetime.
   if (issued_s.value_or(expires_s - node.access.table.token_seconds()) < user->tokens_from_s
       || (!mark.empty() && mark != user->mark))
+    return refused(expired);
+  // Another site with the same key and user has set the password at another time.
+  if (password_from_s && *password_from_s < user->tokens_from_s && group == own_group(node))
     return refused(expired);
   return accepted(node, user, expires_s);
 }
@@ -153,9 +162,8 @@ bool is_for_ldap(const node_context& node, std::string_view user) {
 authenticated by_ldap(const node_context& node, const credentials& x) {
   auto name = x.user.substr(x.user.starts_with(ldap_prefix) ? ldap_prefix.size() : 0);
   // The name may be that of a local user whom this node doesn't know yet.
-  if (!node.store.is_shown || node.store.standing == store_standing::incomplete
-      || node.store.awaits_import() || !is_valid_outside_name(name)
-      || !is_possible_ldap_password(x.password))
+  bool may_be_local = !node.store.is_shown || (name == x.user && !knows_users(node));
+  if (may_be_local || !is_valid_outside_name(name) || !is_possible_ldap_password(x.password))
     return refused(no_login);
   auto identity = node.access.outside_logins.find(x.user, x.password, node.clock.steady());
   if (!identity)
@@ -221,9 +229,10 @@ std::string issue_token(const node_context& node, const std::string& identity) {
     return {};
   auto now = seconds(node.clock.wall());
   token_claims claims{identity, now + node.access.table.token_seconds(), now};
-  // The password may have been changed or removed since then, which must revoke this token.
-  if (auto since = node.store.unsure_since_s.load(); since != 0)
-    claims.issued_s = std::min(now, std::max(since, user->tokens_from_s));
+  if (user->outside_identity.empty()) {
+    claims.group = own_group(node);
+    claims.password_from_s = user->tokens_from_s;
+  }
   // A token that is dated ahead could fit the next user with this name. Others get no mark, because
   // another site with the same key and user has another hash.
   if (user->tokens_from_s > now) {

@@ -59,9 +59,6 @@ struct store_part {
   /// The log index of the state that was last sent to the `state_publisher`.
   std::atomic<std::uint64_t> published_index{0};
   std::atomic<store_standing> standing{store_standing::current};
-  /// The state may lack changes from this time on, in seconds since 1970. 0 while the node follows
-  /// a leader.
-  std::atomic<std::int64_t> unsure_since_s{0};
 
   /// The store was created by a start that had something to import. Set before the actors start.
   /// The `store` resets it if this node has joined a group that was founded without an import.

@@ -202,7 +202,6 @@ private:
   bool is_incomplete(steady_time now) const;
   /// Updates `lag`, and publishes this node's `store_standing`.
   void note_standing(steady_time now);
-  void note_certainty();
   /// Whether another node has data that this one should get before the next one is restarted.
   bool awaits_data(steady_time now) const;
   void publish_view(const std::string& conflict);

@@ -154,17 +154,6 @@ void store_state::note_standing(steady_time now) {
                                                                                      : current;
   context->access.table.set_complete(context->store.is_shown && context->store.standing == current
                                      && !context->store.awaits_import());
-  note_certainty();
-}
-
-void store_state::note_certainty() {
-  // A node notices only after a while that it is cut off or behind.
-  constexpr std::int64_t unnoticed_s = 30;
-  auto& since = context->store.unsure_since_s;
-  if (leader() != raft::nobody && context->store.standing == store_standing::current)
-    since = 0;
-  else if (since == 0)
-    since = caught_up ? to_ms(context->clock.wall()) / 1'000 - unnoticed_s : 1;
 }
 
 /// A node can't catch up without a leader, so it must not block the start of the next member. An

@@ -21,8 +21,12 @@ std::optional<token_claims> read_claims(std::string_view json) {
   auto expires = time_claim(document.root()["exp"]);
   if (!user || !expires)
     return std::nullopt;
-  return token_claims{std::string(*user), *expires, time_claim(document.root()["iat"]),
-                      std::string(document.root()["mark"].string().value_or(""))};
+  return token_claims{std::string(*user),
+                      *expires,
+                      time_claim(document.root()["iat"]),
+                      std::string(document.root()["mark"].string().value_or("")),
+                      std::string(document.root()["grp"].string().value_or("")),
+                      time_claim(document.root()["pwt"])};
 }
 
 struct algorithm {
@@ -92,6 +96,8 @@ std::string make_token(const token_claims& claims, std::string_view key) {
     body.field("iat", *claims.issued_s);
   if (!claims.mark.empty())
     body.field("mark", claims.mark);
+  if (claims.password_from_s)
+    body.field("grp", claims.group).field("pwt", *claims.password_from_s);
   body.end_object();
   auto text = header_of(how) + '.' + to_base64url(body.take());
   return text + '.' + sign(text, key, how);

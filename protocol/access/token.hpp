@@ -22,6 +22,10 @@ struct token_claims {
   std::optional<std::int64_t> issued_s{};
   /// See `password_mark`. Usually empty.
   std::string mark{};
+  /// The Raft group of the issuer, and the user's `tokens_from_s` as the issuer knew it. Its data
+  /// may have been outdated, so the time of issue doesn't show which password it has checked.
+  std::string group{};
+  std::optional<std::int64_t> password_from_s{};
 };
 
 /// Ties a token to one password of one user. The hash has a random salt, so the result reveals

@@ -63,7 +63,6 @@ TEST_CASE_FIXTURE(fixture, "a token identifies its user until it expires") {
 
 TEST_CASE_FIXTURE(fixture, "a new password revokes the tokens of a node that has missed it") {
   now_s += 100;
-  node.store.unsure_since_s = start_s + 10;
   auto token = issue_token(node, "ann");
   CHECK(by_token(token).what == state::known);
   CHECK(by_token(token).expires_s == now_s + 18'000);
@@ -72,6 +71,11 @@ TEST_CASE_FIXTURE(fixture, "a new password revokes the tokens of a node that has
   publish();
   CHECK(by_token(token).error == "token expired!");
   CHECK(by_token(issue_token(node, "ann")).what == state::known);
+  // A standby has set the same password later.
+  auto standby = std::make_shared<store_view>();
+  standby->group = 7;
+  node.store.view.set(standby);
+  CHECK(by_token(token).what == state::known);
 }
 
 TEST_CASE_FIXTURE(fixture, "a new password or a deletion revokes earlier tokens") {
