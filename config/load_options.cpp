@@ -135,7 +135,12 @@ bool may_exist(const std::filesystem::path& file) {
 void extend_identity(options& values) {
   auto& key = values.access.token_key;
   auto& previous = values.cluster.previous_identity_value;
-  for (auto* value : {&values.cluster.identity_value, &previous})
+  auto& own = values.cluster.identity_value;
+  // While the key is being changed, other nodes may have extended the value with the other one.
+  if (previous.empty() && !own.empty() && own.size() < identity_chars_min
+      && decode_token_key(values.access.previous_token_key))
+    previous = own + ':' + values.access.previous_token_key;
+  for (auto* value : {&own, &previous})
     if (!value->empty() && value->size() < identity_chars_min && decode_token_key(key))
       value->append(":").append(key);
   if (previous.size() < identity_chars_min)

@@ -183,8 +183,11 @@ std::string own_member(const texts& members, const std::string& server_ip, std::
                        const host_addresses& addresses) {
   const own_identity own(server_ip, port, addresses);
   texts found, unresolved;
+  const bool is_listed =
+    own.is_set && std::ranges::any_of(members, [&](auto& x) { return same_address(x, own.exact); });
   for (const auto& member : members) {
-    const auto result = compare(own, member);
+    const auto result =
+      is_listed && are_different_hosts(member, own.exact) ? match::other : compare(own, member);
     if (result != match::other)
       (result == match::own ? found : unresolved).push_back(member);
   }

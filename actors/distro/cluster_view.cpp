@@ -151,7 +151,7 @@ const member* cluster_view::unreached() const {
 bool cluster_view::is_refused() const {
   auto removed_by = std::ranges::count_if(
     members_, [](auto& x) { return !x.link_open && x.dial_end == link_end::not_a_member; });
-  if (static_cast<std::size_t>(removed_by) * 2 > members_.size())
+  if (static_cast<std::size_t>(removed_by) * 2 >= members_.size())
     return true;
   std::size_t refusing = 0;
   bool is_removed = false;

@@ -230,7 +230,7 @@ public:
   /// Whether the cluster no longer accepts this node. That is the case if a member says that this
   /// node was removed, or if more than half of the members refuse it. A single refusal for another
   /// reason is not enough: one node with a wrong secret must not stop another. As long as this node
-  /// is in contact with any member, it counts as accepted, unless a majority has removed it.
+  /// is in contact with any member, it counts as accepted, unless half of them have removed it.
   bool is_refused() const;
 
   /// Why this node may not answer clients. Empty if it may.

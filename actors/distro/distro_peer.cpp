@@ -13,6 +13,7 @@
 #include "actors/distro/service_survey.hpp"
 #include "actors/distro/subscriber_survey.hpp"
 #include "logging/logs.hpp"
+#include "protocol/model/member_list.hpp"
 #include "protocol/wire/cluster_codec.hpp"
 
 namespace nacre {
@@ -51,20 +52,13 @@ public:
       node_(node),
       address_(std::move(address)) {}
 
-  /// Two entries of the member list may lead to one node, and then count as one. But if each entry
-  /// is a voter, a name server is wrong, and the group would shrink.
+  /// Two entries that lead to one node count as one member, so a wrong answer of a name server
+  /// would shrink the group.
   bool expects(const std::string& name) const override {
     auto node = node_.lock();
-    if (!node)
-      return false;
-    auto view = node->cluster->now();
-    auto* other = view->find(name);
-    if (!other || other->listed_as.empty() || other->listed_as == address_ || name == address_)
-      return true;
-    auto group = node->store.view.get();
-    auto listed =
-      std::ranges::count_if(view->members(), [](auto& x) { return !x.listed_as.empty(); });
-    return group && static_cast<std::size_t>(listed) > group->voter_count;
+    auto view = node ? node->cluster->now() : nullptr;
+    auto* other = view ? view->find(name) : nullptr;
+    return !other || other->listed_as.empty() || !are_different_hosts(other->listed_as, address_);
   }
 
   void on_open(const peer_info& peer) override {

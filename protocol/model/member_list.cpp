@@ -7,6 +7,7 @@
 
 #include <arpa/inet.h>
 
+#include "config/network_list.hpp"
 #include "config/visible_text.hpp"
 #include "protocol/text/text.hpp"
 
@@ -120,6 +121,13 @@ member_list parse_member_list(std::string_view text, std::uint16_t default_port)
   std::erase_if(list.addresses,
                 [&](const auto& x) { return !seen.insert(normalized_address(x)).second; });
   return list;
+}
+
+bool are_different_hosts(std::string_view a, std::string_view b) {
+  auto is_name = [](std::string_view x) {
+    return !parse_ip_address(without_brackets(x.substr(0, x.rfind(':'))));
+  };
+  return is_name(a) && is_name(b) && !same_address(a, b);
 }
 
 bool same_address(std::string_view a, std::string_view b) {

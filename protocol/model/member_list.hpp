@@ -28,4 +28,8 @@ std::string normalized_address(std::string_view address);
 /// Whether both are spellings of one member's address. Pure, any thread.
 bool same_address(std::string_view a, std::string_view b);
 
+/// Whether two entries of a member list are different nodes, even if they lead to the same one.
+/// Two host names only do that while a name server returns an old address. Pure, any thread.
+bool are_different_hosts(std::string_view a, std::string_view b);
+
 } // namespace nacre

@@ -665,6 +665,10 @@ TEST_CASE_FIXTURE(in_folder, "a short previous secret is never accepted as it is
   CHECK(previous(line + "nacos.core.auth.plugin.nacos.token.secret.key=" + token)
         == "security:" + token);
   CHECK(previous(line).empty());
+  CHECK(
+    previous("nacos.core.auth.server.identity.value=security\nnacre.auth.previous-token-secret-key="
+             + token)
+    == "security:" + token);
 }
 
 TEST_SUITE_END();

@@ -75,6 +75,12 @@ TEST_CASE("a node finds itself in the member list, and uses the spelling of the 
   }
 }
 
+TEST_CASE("a node knows its own name although that of another member leads to it") {
+  auto hosts = known_hosts();
+  hosts.of = [](const std::string&) { return texts{"10.0.0.1"}; };
+  CHECK(own_member({"node-1:8848", "node-2:8848"}, "node-1", 8848, hosts) == "node-1:8848");
+}
+
 TEST_CASE("a node that is missing in the list, or is listed twice, gets an error with advice") {
   const std::string add = ": add it to the list, or set --server-ip (nacos.server.ip) to the "
                           "address by which the list names it";
