@@ -39,7 +39,8 @@ std::string signs_of(const tls_settings& settings) {
 watched_tls::time expiry_of(const X509* certificate) {
   std::tm end{};
   ASN1_TIME_to_tm(X509_get0_notAfter(certificate), &end);
-  return std::chrono::system_clock::from_time_t(timegm(&end));
+  constexpr std::time_t latest = 7'258'118'400; // the year 2200: the clock can't count much further
+  return std::chrono::system_clock::from_time_t(std::min(timegm(&end), latest));
 }
 
 /// When the certificate of a port becomes invalid: with its issuer at the latest. Certificates

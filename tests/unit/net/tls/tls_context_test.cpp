@@ -256,6 +256,20 @@ TEST_CASE("files that couldn't be used are read again, and the log names them on
   CHECK(tls.get() != first);
 }
 
+TEST_CASE("a certificate that is valid for centuries has not expired") {
+  tls_identity authority(nullptr, 99'999L * 24 * 3'600);
+  tls_identity node(&authority, 99'999L * 24 * 3'600);
+  scratch_files files;
+  tls_settings settings{.enabled = true,
+                        .certificate =
+                          files.write("chain.pem", node.certificate() + authority.certificate()),
+                        .key = files.write("key.pem", node.key())};
+  captured_log log;
+  boost::asio::io_context io;
+  watched_tls(io, settings, server_tls).look();
+  CHECK(log.count("tls-certificate-expire") == 0);
+}
+
 TEST_CASE("a certificate expires with its issuer") {
   tls_identity authority(nullptr, 3'600);
   tls_identity node(&authority, 100 * 24 * 3'600);
