@@ -37,16 +37,26 @@ bool may_be_part_of_nacos(const sql_database& tables) {
   });
 }
 
+bool changes_other_rows(const sql_database& tables) {
+  return std::ranges::any_of(
+    tables, [](auto& x) { return x.second.outside_update != 0 || x.second.outside_deletion != 0; });
+}
+
 /// Such a part only counts if the user has named it, or if it continues a file for Nacos.
 bool is_part_of_nacos(const sql_databases::value_type& x, const sql_neighbours* folder) {
-  bool is_meant =
-    !folder || (folder->database && (x.first.empty() || *folder->database == x.first));
-  return is_meant && may_be_part_of_nacos(x.second);
+  auto& [name, tables] = x;
+  if (!folder || (folder->database && name.empty()))
+    return may_be_part_of_nacos(tables);
+  if (folder->database == name)
+    return !tables.empty();
+  // The file for Nacos doesn't name its database, so it may be this one.
+  return folder->database == "" && may_be_part_of_nacos(tables) && changes_other_rows(tables);
 }
 
 bool has_rows(const sql_database& tables) {
-  return std::ranges::any_of(tables,
-                             [](auto& x) { return !x.second.rows.empty() || x.second.problem; });
+  return changes_other_rows(tables) || std::ranges::any_of(tables, [](auto& x) {
+           return !x.second.rows.empty() || x.second.problem;
+         });
 }
 
 /// Null if there is none.
@@ -105,12 +115,12 @@ std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max,
     if (database_of_nacos(all, folder) || input.mentions_configs())
       throw;
   }
-  if (cut_off_at != 0)
+  auto* found = database_of_nacos(all, folder);
+  if (cut_off_at != 0 && (found || all.empty() || !folder))
     throw import_error(cut_off_at, "the dump lacks its end. If you have shortened it on purpose, "
                                    "add the line -- Dump completed");
-  auto* found = database_of_nacos(all, folder);
   if (folder)
-    folder->has_tables = folder->has_tables || !all.empty();
+    folder->has_tables = folder->has_tables || found;
   if (!found)
     return std::nullopt;
   auto* tables = &found->second;

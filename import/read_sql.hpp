@@ -13,7 +13,7 @@ namespace nacre {
 struct sql_neighbours {
   /// The name of the database of Nacos, which may be empty. Nothing if no file had one.
   std::optional<std::string> database;
-  /// Whether a file had any tables.
+  /// Whether a file had tables of Nacos.
   bool has_tables = false;
 };
 

@@ -55,7 +55,7 @@ struct import_set {
   std::set<imported_permission> permissions;
   /// Sentences about what was left out or adapted.
   std::vector<std::string> notes;
-  /// An SQL file had tables, of Nacos or not. So an empty set is not due to a wrong path.
+  /// An SQL file had tables of Nacos. So an empty set is not due to a wrong path.
   bool has_read_tables = false;
 
   bool empty() const {

@@ -241,14 +241,16 @@ def test_a_wrong_mount_or_a_failed_dump_is_no_empty_import(node):
     whole = "CREATE TABLE config_info (data_id text, group_id text, content text, tenant_id text, type text);" + scaffold()
     node.starts = 1
     for number, files in enumerate(({"nacos.sql": failed_dump}, {"nacos.sql": ""}, {"nacos.sql/.keep": ""},
-                                    {"nacos/nacos.sql": whole}, {"nacos.dump": whole}, {"nacos.sql.zip": "PK"})):
+                                    {"nacos/nacos.sql": whole}, {"nacos.dump": whole}, {"nacos.sql.zip": "PK"},
+                                    {"shop.sql": "CREATE TABLE shop (id int);", "nacos/nacos.sql": whole})):
         folder = write(node.folder / str(number), files)
         has(fails_to_start(node, f"nacre.import.initial={folder}", same_data=True), "first import has failed")
-    folder = write(node.folder / "right", {"nacos.sql": whole, "nacos.sql.bak": whole, "init.env": "PASSWORD=x"})
+    folder = write(node.folder / "right", {"nacos.sql": whole, "nacos.sql.bak": whole, "init.env": "PASSWORD=x",
+                                           "shop.sql": failed_dump + "CREATE TABLE shop (id int);"})
     node.start(True, [f"nacre.import.initial={folder}"])
     check_equal([content(node, x) for x in ("app.yml", "nacos.sql.bak", "init.env")], ["port: 8080\r\n", 404, 404], "contents")
     node.stop()
-    node.start(settings=[f"nacre.import.initial={write(node.folder / 'other', {'shop.sql': 'CREATE TABLE shop (id int);'})}"])
+    node.start(settings=[f"nacre.import.initial={write(node.folder / 'schema', {'nacos.sql': whole.split(';')[0] + ';'})}"])
     check("import-empty" in problems(node), "the status has no warning")
 
 
@@ -263,6 +265,12 @@ def test_a_later_sql_file_never_loses_its_changes(node):
                    "DELETE FROM config_info WHERE data_id = 'app.yml';", insert("roles", "username, role", [("shop", "writers")])):
         has(preview(change), "2.sql: line 1", "Join the SQL files")
     has(preview(ann), "ann")
+    patch = "USE nacos; DELETE FROM users WHERE username = 'febs';"
+    has(preview(patch), "Join the SQL files")
+    has(nacre(node, "import", "-", stdin=f"{scaffold()} {patch} UPDATE config_info SET content = 'x';".encode(), status=1),
+        "two databases")
+    named = {"1.sql": f"USE nacos; {scaffold()}", "2.sql": f"{patch} TRUNCATE his_config_info;"}
+    has(nacre(node, "import", write(node.folder / "named", named), status=1), "Join the SQL files")
     for of_application in (f"USE shop; {ann}", ann.replace("password", "password, email").replace(f"'{HASH}'", f"'{HASH}', 'a@b'"),
                            "INSERT INTO roles VALUES (1, 'admin'); INSERT INTO users VALUES (1, 'bob', 'x', 'y');"):
         has(preview(of_application), "2.sql: it is left out", "8 to add")
