@@ -77,15 +77,15 @@ choose_mode() {
 }
 
 # A pod that DNS shows alone may only be the first one. If it took itself for the whole cluster, it
-# would form a new one. So only its store can prove that a cluster has fewer than three pods.
+# would form a new one. So only its store can prove that a cluster has one pod.
 least_pods() {
-  local data=${NACRE_DATA_DIR:-$(property nacre.data-dir)} scratch=${TMPDIR:-/tmp}
+  local count=$1 data=${NACRE_DATA_DIR:-$(property nacre.data-dir)} scratch=${TMPDIR:-/tmp}
   data=${data:-data}
   [[ -w $scratch ]] || scratch=$data
-  if [[ $(TMPDIR=$scratch nacre store check "$data" 2>/dev/null) =~ ,\ ([12])\ voter ]]; then
-    echo "${BASH_REMATCH[1]}"
+  if [[ $(TMPDIR=$scratch nacre store check "$data" 2>/dev/null) =~ ,\ ([1-9][0-9]*)\ voter ]]; then
+    echo $((BASH_REMATCH[1] < 3 ? BASH_REMATCH[1] : 3))
   else
-    echo 3
+    echo $((count == 1 ? 3 : count))
   fi
 }
 
@@ -111,7 +111,7 @@ count_pods() {
     NACOS_REPLICAS=$count
   done
   if ((count < 3)); then
-    least=$(least_pods)
+    least=$(least_pods "$count")
     ((count >= least)) || NACOS_REPLICAS=$least
   fi
   echo "nacre: the size of the cluster is taken to be $NACOS_REPLICAS, and DNS shows $count;" \
@@ -153,7 +153,7 @@ choose_console_port
 [[ ! -w logs ]] || set_default nacre.log.file NACRE_LOG_FILE logs/nacre.log
 set_default nacre.container-layer NACRE_CONTAINER_LAYER /home
 # The images of databases run the files in this folder, so projects already mount their SQL there.
-if [[ -d /docker-entrypoint-initdb.d && -n $(ls /docker-entrypoint-initdb.d 2>&1) ]]; then
+if [[ -d /docker-entrypoint-initdb.d ]]; then
   set_default nacre.import.initial NACRE_IMPORT_INITIAL /docker-entrypoint-initdb.d
 fi
 count_pods

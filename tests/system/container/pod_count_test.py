@@ -62,6 +62,13 @@ def test_an_empty_pod_that_is_alone_forms_no_cluster(run, network):
     check_size(pods[0], 3)
 
 
+def test_two_new_pods_are_a_cluster_of_two(run, network):
+    pods = new_pods(run, network, 2)
+    start(pods)
+    check_size(pods[0], 2)
+    publish(pods[0])
+
+
 def test_one_of_three_pods_returns_first(run, network):
     pods = used_pods(run, network, 3)
     start(pods[:1])
