@@ -109,6 +109,11 @@ export const usualTimeoutMs = 33_000;
 /** For archives, which can be large. */
 export const transferTimeoutMs = 300_000;
 
+const isChange = (method: string, path: string) => method !== "GET" && !path.includes("/login");
+
+const unconfirmedText = () =>
+  t("The node is not responding. The change may still be applied: check before you retry.");
+
 /** Returns the whole body, so that the timeout also covers it. */
 async function exchange(
   method: string,
@@ -139,9 +144,7 @@ async function exchange(
     if (signal?.aborted) throw failed;
     throw new Refusal(
       0,
-      method === "GET" || path.includes("/login")
-        ? t("The node is not responding.")
-        : t("The node is not responding. The change may still be applied: check before you retry."),
+      isChange(method, path) ? unconfirmedText() : t("The node is not responding."),
     );
   } finally {
     clearTimeout(timer);
@@ -162,6 +165,7 @@ async function isAnswerOfNode(method: string, path: string, response: Response):
 }
 
 const badGateway = 502;
+const gatewayTimeout = 504;
 
 /** Sends a request, and throws a `Refusal` if the node doesn't accept it. */
 export async function send(method: string, path: string, content: Content = {}): Promise<Response> {
@@ -174,6 +178,9 @@ export async function send(method: string, path: string, content: Content = {}):
     );
   }
   const refusal = refusalOf(await response.text(), response.status);
+  // A proxy may have passed the request on before it gave up.
+  if (isChange(method, path) && [badGateway, gatewayTimeout].includes(response.status))
+    refusal.message = `${unconfirmedText()} (${refusal.message})`;
   if (refusal.needsLogin && path !== loginPath) for (const f of listeners) f();
   throw refusal;
 }

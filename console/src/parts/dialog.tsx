@@ -170,10 +170,10 @@ export function MessageHost() {
     close();
     try {
       await undo?.();
-      refresh();
     } catch (failed) {
       set({ text: failed instanceof Error ? failed.message : String(failed), undo: undefined });
     }
+    refresh();
   };
   return (
     <div class="said" role="status" aria-live="polite">

@@ -68,9 +68,11 @@ test("doubt: subscribers have no count while a node is missing", async page => {
   assert.doesNotMatch(await page.locator("main").innerText(), /Subscribers\s*\d/);
 });
 
+const send = (method, path, fields) => ask(`v3/auth/${path}`, fields, { method, node: 0 });
+const password = "long-enough";
+
 test("doubt: a new user gets no permissions of a removed one", async page => {
-  const send = (method, path, fields) => ask(`v3/auth/${path}`, fields, { method, node: 0 });
-  const [username, role, password] = ["heir", "heir", "long-enough"];
+  const [username, role] = ["heir", "heir"];
   await send("POST", "user", { username, password });
   await send("POST", "role", { username, role });
   await send("POST", "permission", { role, resource: "public:*:*", action: "rw" });
@@ -89,4 +91,54 @@ test("doubt: a new user gets no permissions of a removed one", async page => {
   assert.deepEqual(await actions(), ["r"]);
   await change(page, "Delete…", "Delete", {}, page.getByRole("row", { name: /^heir / }));
   assert.deepEqual(await actions(), []);
+});
+
+async function startPermission(page, user) {
+  await button(page.getByRole("row", { name: new RegExp(`^${user} `) }), "Permissions…").click();
+  await button(page.getByRole("dialog"), "Add permission").click();
+}
+
+test("doubt: a user doesn't join the role of others with the same name", async page => {
+  for (const username of ["holder", "twin"]) await send("POST", "user", { username, password });
+  for (const role of ["twin", "newtwin"]) await send("POST", "role", { username: "holder", role });
+  const dialog = page.getByRole("dialog");
+  const isRefused = async confirm => {
+    await dialog.getByText("Other users have a role with this name.").waitFor();
+    assert.ok(await button(dialog, confirm).isDisabled());
+    await button(dialog, "Cancel").click();
+  };
+  await open(page, "users", "table");
+  await startPermission(page, "twin");
+  await isRefused("Save");
+  await button(page, "Create user…").click();
+  await dialog.getByLabel(/^Name/).fill("newtwin");
+  for (const x of ["New password", "Confirm password"]) await dialog.getByLabel(x).fill(password);
+  await dialog.getByLabel("Access to").selectOption({ label: "public" });
+  await isRefused("Create");
+  for (const username of ["holder", "twin"]) await send("DELETE", "user", { username });
+});
+
+test(
+  "doubt: the users show a change that a proxy has not confirmed",
+  async page => {
+    await send("POST", "user", { username: "late", password });
+    await open(page, "users", "table");
+    await page.route(/auth\/permission$/, async route => {
+      await route.fetch();
+      await route.fulfill({ status: 504 });
+    });
+    await startPermission(page, "late");
+    await button(page.getByRole("dialog"), "Save").click();
+    await page.getByText("may still be applied").waitFor();
+    await button(page.getByRole("dialog"), "Cancel").click();
+    await page.getByRole("row", { name: /^late .*public/ }).waitFor();
+    await change(page, "Delete…", "Delete", {}, page.getByRole("row", { name: /^late / }));
+  },
+  { expects: /status 504/ },
+);
+
+test("doubt: a node that can't write to its disk is not in sync", async page => {
+  await setStatus(page, { disk: { fails: true } });
+  await open(page, "cluster", "table");
+  await page.getByRole("cell", { name: "unknown" }).waitFor();
 });

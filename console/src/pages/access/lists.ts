@@ -1,7 +1,8 @@
 /** Users, roles and permissions, and the changes of them. */
 import { useEffect, useReducer, useState } from "preact/hooks";
-import type { Known } from "../../api/live";
+import { onRefresh, type Known } from "../../api/live";
 import { change, getValue, Refusal, type Fields } from "../../api/node";
+import { t } from "../../words/language";
 
 interface PageOf<Row> {
   totalCount: number;
@@ -65,17 +66,22 @@ async function readAccess(): Promise<Access> {
   };
 }
 
-export function useAccess(): Known<Access> & { again: () => void } {
+export function useAccess(): Known<Access> {
   const [known, set] = useState<Known<Access>>({});
   const [count, again] = useReducer((x: number) => x + 1, 0);
+  useEffect(() => onRefresh(() => again(0)), []);
   useEffect(() => {
+    let show = set;
     readAccess().then(
-      answer => set({ answer }),
+      answer => show({ answer }),
       (failed: unknown) =>
-        set({ refusal: failed instanceof Refusal ? failed : new Refusal(0, String(failed)) }),
+        show({ refusal: failed instanceof Refusal ? failed : new Refusal(0, String(failed)) }),
     );
+    return () => {
+      show = () => undefined; // a later read has replaced this one
+    };
   }, [count]);
-  return { ...known, again: () => again(0) };
+  return known;
 }
 
 /** What a user may do through all roles, each once. */
@@ -92,6 +98,23 @@ export const giveRole = (username: string, role: string) =>
   change("POST", "v3/auth/role", { username, role });
 export const takeRole = (username: string, role: string) =>
   change("DELETE", "v3/auth/role", { username, role });
+
+/** Whether others have the role with a user's name, and this user doesn't. */
+export function isRoleOfOthers(access: Access, name: string): boolean {
+  const holders = access.users.filter(x => x.roles.includes(name));
+  return holders.length > 0 && !holders.some(x => x.name === name);
+}
+
+export const roleOfOthersText = (): string =>
+  t("Other users have a role with this name. Give this user permissions through a role instead.");
+
+/** Gives a user the role with the same name. Asks the node, as the page may be out of date. */
+export async function giveOwnRole(name: string): Promise<void> {
+  const holders = await readAll<RoleRow>("v3/auth/role/list", { role: name });
+  if (holders.some(x => x.username === name)) return;
+  if (holders.length > 0) throw new Error(roleOfOthersText());
+  await giveRole(name, name);
+}
 
 /**
  * Removes the permissions of a role that no user has: a new user with its name would get them.

@@ -49,7 +49,7 @@ const UserBoxes = ({
   </fieldset>
 );
 
-export function AddRole({ access, again }: { access: Access; again: () => void }) {
+export function AddRole({ access }: { access: Access }) {
   const [name, setName] = useState("");
   const [users, setUsers] = useState<string[]>([]);
   const isTaken = access.permissions.has(name) || access.users.some(x => x.roles.includes(name));
@@ -60,7 +60,6 @@ export function AddRole({ access, again }: { access: Access; again: () => void }
       isReady={!!name && users.length > 0 && !isTaken}
       act={async () => {
         for (const user of users) await giveRole(user, name);
-        again();
         say(sentence("Created {0} without permissions", name));
       }}
     >
@@ -84,12 +83,10 @@ export function ChangeRole({
   role,
   access,
   namespaces,
-  again,
 }: {
   role: Role;
   access: Access;
   namespaces: NamespaceRow[];
-  again: () => void;
 }) {
   const [permissions, setRights] = useState(role.permissions);
   const [users, setUsers] = useState(role.users);
@@ -97,7 +94,6 @@ export function ChangeRole({
     for (const x of next.users.filter(y => !from.users.includes(y))) await giveRole(x, role.name);
     await setPermissions(role.name, from.permissions, next.permissions);
     for (const x of from.users.filter(y => !next.users.includes(y))) await takeRole(x, role.name);
-    again();
   };
   return (
     <Ask
@@ -118,7 +114,7 @@ export function ChangeRole({
   );
 }
 
-export const RemoveRole = ({ role, again }: { role: Role; again: () => void }) => (
+export const RemoveRole = ({ role }: { role: Role }) => (
   <Ask
     title={sentence("Delete role {0}?", role.name)}
     confirm={t("Delete")}
@@ -126,11 +122,9 @@ export const RemoveRole = ({ role, again }: { role: Role; again: () => void }) =
       // Without a user, it is taken from all of them.
       await change("DELETE", "v3/auth/role", { role: role.name });
       await setPermissions(role.name, role.permissions, []);
-      again();
       say(sentence("Deleted {0}", role.name), async () => {
         for (const x of role.users) await giveRole(x, role.name);
         await setPermissions(role.name, [], role.permissions);
-        again();
       });
     }}
   >

@@ -10,12 +10,20 @@ import { namespaceOptions, useNamespaces } from "../../parts/namespace";
 import { NewPassword } from "../../parts/password";
 import { phrase, plural, sentence, t } from "../../words/language";
 import { inWords } from "./in-words";
-import { clearUnusedRole, giveRole, setPermissions, takeRole, type Access } from "./lists";
+import {
+  clearUnusedRole,
+  giveOwnRole,
+  isRoleOfOthers,
+  roleOfOthersText,
+  setPermissions,
+  takeRole,
+  type Access,
+} from "./lists";
 import { PermissionEditor } from "./permission-editor";
 
 type User = Access["users"][number];
 
-export function AddUser({ access, again }: { access: Access; again: () => void }) {
+export function AddUser({ access }: { access: Access }) {
   const [name, setName] = useState("");
   const [password, write] = useState("");
   const isTaken = access.users.some(x => x.name === name);
@@ -24,24 +32,21 @@ export function AddUser({ access, again }: { access: Access; again: () => void }
   const namespaces = useNamespaces() ?? [];
   const { companyLogin } = useMe();
   const needsPassword = !companyLogin || !isOutsider(name);
+  const isRoleTaken = !!namespace && isRoleOfOthers(access, name);
   return (
     <Ask
       title={t("Create user")}
       confirm={t("Create")}
-      isReady={!!name && (!!password || !needsPassword) && !isTaken}
+      isReady={!!name && (!!password || !needsPassword) && !isTaken && !isRoleTaken}
       act={async () => {
         await change("POST", "v3/auth/user", {
           username: name,
           password: needsPassword ? password : "",
         });
-        try {
-          if (namespace) {
-            await clearUnusedRole(name);
-            await giveRole(name, name);
-            await setPermissions(name, [], [{ resource: `${namespace}:*:*`, action }]);
-          }
-        } finally {
-          again();
+        if (namespace) {
+          await clearUnusedRole(name);
+          await giveOwnRole(name);
+          await setPermissions(name, [], [{ resource: `${namespace}:*:*`, action }]);
         }
         say(sentence("Created {0}", name));
       }}
@@ -91,6 +96,7 @@ export function AddUser({ access, again }: { access: Access; again: () => void }
           />
         )}
       </div>
+      {isRoleTaken && <p class="fails">{roleOfOthersText()}</p>}
       <Command text={`nacre users add ${quoted(name || "NAME")}`} />
     </Ask>
   );
@@ -120,35 +126,32 @@ export function ChangeUser({
   user,
   access,
   namespaces,
-  again,
 }: {
   user: User;
   access: Access;
   namespaces: NamespaceRow[];
-  again: () => void;
 }) {
   const own = access.permissions.get(user.name) ?? [];
   const hasOwnRole = user.roles.includes(user.name);
   const before = hasOwnRole ? own : [];
   const [next, set] = useState(before);
   const others = access.users.filter(x => x !== user && x.roles.includes(user.name));
+  const isRoleTaken = isRoleOfOthers(access, user.name);
   const store = async () => {
     // The node refuses permissions of a role that nobody has.
-    if (!hasOwnRole) await giveRole(user.name, user.name);
+    if (!hasOwnRole) await giveOwnRole(user.name);
     await setPermissions(user.name, own, next);
-    again();
   };
   const undo = async () => {
     await setPermissions(user.name, next, own);
     if (!hasOwnRole) await takeRole(user.name, user.name);
-    again();
   };
   const inherited = user.roles.filter(x => x !== user.name);
   return (
     <Ask
       title={sentence("Permissions of {0}", user.name)}
       confirm={t("Save")}
-      isReady={next !== before}
+      isReady={next !== before && !isRoleTaken}
       act={async () => {
         await store();
         say(sentence("{0} has {1}", user.name, plural(next.length, "permission")), undo);
@@ -160,7 +163,8 @@ export function ChangeUser({
           {sentence("Also inherits the permissions of these roles: {0}.", inherited.join(", "))}
         </p>
       )}
-      {others.length > 0 && (
+      {isRoleTaken && <p class="fails">{roleOfOthersText()}</p>}
+      {hasOwnRole && others.length > 0 && (
         <p class="warns">
           {sentence(
             "This also affects users with the same role: {0}.",
@@ -168,7 +172,7 @@ export function ChangeUser({
           )}
         </p>
       )}
-      {next[0] && (
+      {next[0] && !isRoleTaken && (
         <Command
           text={`nacre users allow ${quoted(user.name)} ${quoted(next.at(-1)!.resource)} ${next.at(-1)!.action}`}
         />
@@ -177,15 +181,7 @@ export function ChangeUser({
   );
 }
 
-export function RemoveUser({
-  user,
-  access,
-  again,
-}: {
-  user: User;
-  access: Access;
-  again: () => void;
-}) {
+export function RemoveUser({ user, access }: { user: User; access: Access }) {
   const own = access.permissions.get(user.name) ?? [];
   return (
     <Ask
@@ -195,7 +191,6 @@ export function RemoveUser({
       act={async () => {
         await change("DELETE", "v3/auth/user", { username: user.name });
         await clearUnusedRole(user.name);
-        again();
         say(sentence("Deleted {0}", user.name));
       }}
     >

@@ -65,7 +65,7 @@ function OwnRights() {
   );
 }
 
-function Users({ access, again }: { access: Access; again: () => void }) {
+function Users({ access }: { access: Access }) {
   const me = useMe();
   const spaces = useLive<Namespaces>("nacre/admin/namespaces").answer?.namespaces ?? [];
   const open = (dialog: preact.VNode) => () => openDialog(dialog);
@@ -103,9 +103,7 @@ function Users({ access, again }: { access: Access; again: () => void }) {
                 {!isAdmin(x.roles) && (
                   <Act
                     kind="tiny"
-                    onClick={open(
-                      <ChangeUser user={x} access={access} namespaces={spaces} again={again} />,
-                    )}
+                    onClick={open(<ChangeUser user={x} access={access} namespaces={spaces} />)}
                   >
                     {t("Permissions…")}
                   </Act>
@@ -125,10 +123,7 @@ function Users({ access, again }: { access: Access; again: () => void }) {
                   </Act>
                 )}
                 {!isAdmin(x.roles) && (
-                  <Act
-                    kind="tiny"
-                    onClick={open(<RemoveUser user={x} access={access} again={again} />)}
-                  >
+                  <Act kind="tiny" onClick={open(<RemoveUser user={x} access={access} />)}>
                     {t("Delete…")}
                   </Act>
                 )}
@@ -141,7 +136,7 @@ function Users({ access, again }: { access: Access; again: () => void }) {
   );
 }
 
-function Roles({ access, again }: { access: Access; again: () => void }) {
+function Roles({ access }: { access: Access }) {
   const spaces = useLive<Namespaces>("nacre/admin/namespaces").answer?.namespaces ?? [];
   const names = new Set([...access.permissions.keys(), ...access.users.flatMap(x => x.roles)]);
   const rows = [...names].map(name => ({
@@ -184,17 +179,12 @@ function Roles({ access, again }: { access: Access; again: () => void }) {
                   <Act
                     kind="tiny"
                     onClick={() =>
-                      openDialog(
-                        <ChangeRole role={x} access={access} namespaces={spaces} again={again} />,
-                      )
+                      openDialog(<ChangeRole role={x} access={access} namespaces={spaces} />)
                     }
                   >
                     {t("Edit…")}
                   </Act>
-                  <Act
-                    kind="tiny"
-                    onClick={() => openDialog(<RemoveRole role={x} again={again} />)}
-                  >
+                  <Act kind="tiny" onClick={() => openDialog(<RemoveRole role={x} />)}>
                     {t("Delete…")}
                   </Act>
                 </div>
@@ -245,17 +235,11 @@ const AllUsers: Page = ({ place }) => {
         }
         actions={
           tab === "users" ? (
-            <Act
-              kind="main"
-              onClick={() => openDialog(<AddUser access={access} again={known.again} />)}
-            >
+            <Act kind="main" onClick={() => openDialog(<AddUser access={access} />)}>
               {t("Create user…")}
             </Act>
           ) : (
-            <Act
-              kind="main"
-              onClick={() => openDialog(<AddRole access={access} again={known.again} />)}
-            >
+            <Act kind="main" onClick={() => openDialog(<AddRole access={access} />)}>
               {t("Create role…")}
             </Act>
           )
@@ -269,11 +253,7 @@ const AllUsers: Page = ({ place }) => {
         current={tab}
         href={id => to("users", "", { tab: id })}
       />
-      {tab === "users" ? (
-        <Users access={access} again={known.again} />
-      ) : (
-        <Roles access={access} again={known.again} />
-      )}
+      {tab === "users" ? <Users access={access} /> : <Roles access={access} />}
       <Terminal commands={["nacre users list", "nacre users permissions"]} />
     </>
   );

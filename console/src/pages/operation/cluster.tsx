@@ -25,6 +25,7 @@ interface Store {
 export interface MemberRow extends Member {
   /** Unknown if the node doesn't answer. */
   clients: number | undefined;
+  diskFails: boolean;
   /** The longest time that one of the others has waited for this node's changes. */
   behindMs: number;
 }
@@ -34,6 +35,7 @@ function rowsOf(status: Status, all: AllNodes<Status> | undefined): MemberRow[] 
   return status.members.map(x => ({
     ...x,
     clients: (x.address === status.self ? status : answers.get(x.address))?.grpcConnections,
+    diskFails: !!(x.address === status.self ? status : answers.get(x.address))?.disk.fails,
     behindMs: Math.max(
       0,
       ...[status, ...answers.values()]
@@ -154,7 +156,7 @@ function Members({ rows, self }: { rows: MemberRow[]; self: string }) {
         {
           title: t("Data"),
           cell: x =>
-            !works(x) ? (
+            !works(x) || x.diskFails ? (
               <State kind="gone">{t("unknown")}</State>
             ) : (x.differingForMs ?? 0) > 0 ? (
               <State kind="warns">

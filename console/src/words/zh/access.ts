@@ -55,6 +55,8 @@ export const access: Readonly<Record<string, string>> = {
   "{0} has {1}": "{0} 有 {1}",
   "Also inherits the permissions of these roles: {0}.": "以及这些角色的权限：{0}。",
   "This also affects users with the same role: {0}.": "这些用户拥有相同的角色：{0}。",
+  "Other users have a role with this name. Give this user permissions through a role instead.":
+    "其他用户拥有同名角色。请改用角色为此用户授权。",
   "Delete user {0}?": "删除用户 {0}？",
   "Deleted {0}": "{0} 已删除",
   "People and applications will no longer be able to log in as {0}.":
