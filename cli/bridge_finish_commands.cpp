@@ -60,9 +60,9 @@ void finish_move(call& c) {
   if (!c.has("--yes")) // a comparison can take minutes
     refuse_or_warn(clients_left(c, false));
   auto x = compare_again(c);
-  for (auto& problem : x.problems)
+  for (auto& problem : x.all_problems())
     refuse_or_warn(with_visible_characters(problem));
-  if (x.is_paused || x.problems.empty())
+  if (x.is_paused || x.all_problems().empty())
     refuse_or_warn(x.is_paused ? "the bridge is paused" : x.obstacle());
   refuse_or_warn(clients_left(c, true));
   json_document taken(c.node().send("POST", std::string(bridges_path) + "/instances",
@@ -86,10 +86,13 @@ void finish_move(call& c) {
 void remove_bridge(call& c) {
   auto name = bridge_name(c);
   auto x = state_of_bridge(c, name);
-  if (x.from_nacos > 0 && !c.has("--yes")) {
+  if ((x.from_nacos > 0 || !x.missing_nodes.empty()) && !c.has("--yes")) {
+    auto copies = x.missing_nodes.empty()
+                    ? "nacre has copies of " + counted(x.from_nacos, "instance")
+                    : printable(x.missing_nodes.front())
+                        + " doesn't answer, so nacre may have copies of instances";
     auto effect =
-      std::string(x.is_finished ? "" : "nacre bridge finish has not run. ") + "nacre has copies of "
-      + counted(x.from_nacos, "instance")
+      std::string(x.is_finished ? "" : "nacre bridge finish has not run. ") + copies
       + " of Nacos. Unless they were taken over or have moved, they would disappear from nacre";
     confirm(effect + ".\nContinue?", effect + "; use --yes if you want this");
   }

@@ -47,7 +47,7 @@ void show_bridges(call& c) {
     if (auto age = x.age_ms())
       out << "  both sides were compared " << span_text(*age) << " ago\n";
     out << x.notes_text(notes_shown, "  ");
-    for (auto& problem : x.problems)
+    for (auto& problem : x.all_problems())
       out << "  problem: " << with_visible_characters(problem) << '\n';
     if (!obstacle.empty())
       c.status = exit_status::unhealthy;

@@ -102,6 +102,10 @@ std::map<std::string, bridge_sum> sums_of(const std::vector<node_answer>& nodes)
     if (node.answer["diskFails"].boolean().value_or(false))
       for (auto& [name, sum] : sums)
         sum.problems.push_back(node.node + " can't write to its disk, so its copies may be late");
+  for (auto& node : nodes)
+    if (!node.problem.empty())
+      for (auto& [name, sum] : sums)
+        sum.missing_nodes.push_back(node.node);
   return sums;
 }
 
@@ -118,10 +122,18 @@ std::optional<std::int64_t> bridge_sum::age_ms() const {
   return std::max(*services_age_ms, *configs_age_ms);
 }
 
+std::vector<std::string> bridge_sum::all_problems() const {
+  auto all = problems;
+  if (!is_finished)
+    for (auto& node : missing_nodes)
+      all.push_back(node + " doesn't answer, so the state of its copies is unknown");
+  return all;
+}
+
 std::string bridge_sum::obstacle() const {
   if (is_paused)
     return "paused";
-  if (!problems.empty())
+  if (!all_problems().empty())
     return "needs attention";
   if (held > 0)
     return "waits before it removes " + counted(held, "instance")

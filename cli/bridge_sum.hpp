@@ -41,6 +41,8 @@ struct bridge_sum {
   std::string leader;
   std::string configs;
   std::vector<std::string> problems;
+  /// The nodes that have not answered, so the numbers lack their share.
+  std::vector<std::string> missing_nodes;
   /// The overrides that the bridge has made, and the values that it has dropped.
   std::vector<bridge_note> notes;
   /// Overrides that are too many to be listed.
@@ -50,6 +52,10 @@ struct bridge_sum {
 
   /// That of the older comparison. Nothing if one is missing.
   std::optional<std::int64_t> age_ms() const;
+
+  /// Missing nodes are apart from `problems`, as the others go on copying and comparing. They no
+  /// longer count after the move, because a node may stay down for good.
+  std::vector<std::string> all_problems() const;
 
   /// Why applications shouldn't move now. Empty if they can.
   std::string obstacle() const;

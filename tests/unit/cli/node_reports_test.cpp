@@ -2,6 +2,7 @@
 #include "tests/kit/mock_node.hpp"
 
 #include <doctest/doctest.h>
+#include <unistd.h>
 
 #include "cli/failure.hpp"
 
@@ -123,9 +124,26 @@ TEST_CASE("lists of all nodes name a missing node in every output format") {
       line.insert(line.end(), {"-o", format});
       auto done = run_command(node, line);
       CHECK_MESSAGE(done.errors.starts_with("nacre: c:1 is missing: "), command.front());
-      // The other nodes take over the work of a bridge.
+      // There is no bridge whose state could be in doubt.
       CHECK((done.status == exit_status::success) == (command.front() == "bridge"));
     }
+}
+
+TEST_CASE("a missing node is a problem of a bridge until the move is finished") {
+  for (std::string finished : {"false", "true"}) {
+    auto bridges = R"({"nodes":[{"node":"c:1","error":"not connected"},{"node":"a:1","status":200,
+      "answer":{"bridges":[{"name":"nacos","services":{"comparison":{"ageMs":0}},
+      "configurations":{"ageMs":0},"finished":)"
+                   + finished + "}]}}]}";
+    mock_node node(fixed_answers{{"/nacre/admin/bridges", bridges},
+                                 {"/nacre/admin/bridges/clients", R"({"clients":[]})"}});
+    auto done = run_command(node, {"bridge", "status"});
+    CHECK(has(done.output, "Nacos can be stopped") == (finished == "true"));
+    CHECK(has(done.output, "problem: c:1 doesn't answer") == (finished == "false"));
+    if (isatty(STDIN_FILENO) == 0) // otherwise it asks
+      CHECK_THROWS_AS(run_command(node, {"bridge", "remove"}), failure);
+    CHECK(has(run_command(node, {"bridge", "remove", "--yes"}).output, "removed the bridge"));
+  }
 }
 
 TEST_CASE("a list that lacks rows has a warning") {
