@@ -70,7 +70,8 @@ bool has_type_to_keep(call& c) {
     require_current_config(c);
     return true;
   } catch (const not_permitted&) {
-    return false; // this user may only write
+    // This user may only write. A new configuration still needs the type of its extension.
+    return type_by_name(c["CONFIG"]) == "text";
   } catch (const server_failure& x) {
     throw failure("nothing was published, as the present type can't be read (see --type): "
                   + std::string(x.what()));

@@ -125,6 +125,9 @@ std::string node_client::send(const std::string& method, const std::string& path
     throw failure(reason, exit_status::not_found);
   if (answer.status == 404)
     throw failure(with_status + ". Check the address, and the proxy if there is one");
+  // A proxy may have passed the request on before it gave up.
+  if (method != "GET" && (answer.status == 502 || answer.status == 504))
+    reason += "; a write may still take effect";
   if (answer.status >= 500)
     throw server_failure(reason);
   throw failure(reason);

@@ -133,14 +133,8 @@ void set(call& c, const target& x, const std::string& field, const std::string& 
 
 void take_offline(call& c) { set(c, target_of(c, false), "enabled", "false"); }
 
-std::string how_to_clear(const call& c, const target& x) {
-  auto line = "nacre overrides " + (c.has("--everywhere") ? "" : c["SERVICE"] + ' ') + "--clear "
-              + x.instance;
-  for (const char* option : {"--namespace", "--group"})
-    if (c.has(option))
-      line += std::string(" ") + option + ' ' + c[option];
-  return "To clear it: " + printable(line) + '\n';
-}
+/// Not a whole command: without all options of this call, it would clear another override.
+std::string how_to_clear() { return "To clear it, use the option --clear of nacre overrides.\n"; }
 
 /// Overrides don't record which values an operator has set, so the node can't drop the others.
 void take_online(call& c) {
@@ -148,14 +142,14 @@ void take_online(call& c) {
   set(c, x, "enabled", "true",
       {"keepsOverride",
        "An override remains, so the client can't change its weight or disable itself. "
-         + how_to_clear(c, x)});
+         + how_to_clear()});
 }
 
 void set_weight(call& c) {
   auto x = target_of(c, true);
   set(c, x, "weight", x.value,
       {"staysOffline", "The override keeps the instance offline, even if its client enables it. "
-                         + how_to_clear(c, x)});
+                         + how_to_clear()});
 }
 
 void clear_overrides(call& c) {

@@ -1,5 +1,6 @@
 #include "cli/user_calls.hpp"
 
+#include "cli/confirm.hpp"
 #include "cli/pages.hpp"
 #include "cli/text_table.hpp"
 #include "cli/units.hpp"
@@ -46,6 +47,10 @@ std::vector<std::string> grant(node_client& node, const std::string& user,
   if (std::erase(others, user) == 0) {
     if (others.empty())
       remove_own_permissions(node, user, out);
+    else
+      confirm_on_terminal(
+        "Others have the role " + printable(user) + ": " + name_list(others)
+        + ". The user would get its permissions, and they the new one.\nContinue?");
     node.send("POST", "/v3/auth/role", {{"username", user}, {"role", user}});
   }
   node.send("POST", "/v3/auth/permission",

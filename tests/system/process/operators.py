@@ -46,8 +46,8 @@ def test_online_says_how_to_clear_an_override_that_remains(node):
     run(node, "weight", "shop", "10.0.0.1:80", "5")
     run(node, "offline", "shop", "10.0.0.1:80")
     done = run(node, "online", "shop", "10.0.0.1:80")
-    check("An override remains" in done, done)
-    run(node, *done.split("To clear it: nacre ")[1].split())
+    check("An override remains" in done and "the option --clear" in done, done)
+    run(node, "overrides", "shop", "--clear", "10.0.0.1:80")
     check_equal(len(run(node, "overrides").splitlines()), 1, "lines of an empty list")
 
 
@@ -61,7 +61,8 @@ def test_weight_says_how_to_clear_an_override_that_keeps_an_instance_offline(nod
         return run(node, command, "-g", "G", "shop", "10.0.0.1:80", *more)
 
     def clear_as_in(output):
-        run(node, *output.split("To clear it: nacre ")[1].split(), "--yes")
+        check("the option --clear" in output, output)
+        run(node, "overrides", "-g", "G", "shop", "--clear", "10.0.0.1:80", "--yes")
         check_equal(len(run(node, "overrides").splitlines()), 1, "lines of an empty list")
 
     announce("true")

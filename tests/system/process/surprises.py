@@ -142,6 +142,10 @@ def test_a_publish_behind_a_failing_proxy_reports_what_it_knows(node):
     proxy.refuse(503, "/v3/admin/cs/config")
     check("nothing was published" in publish(status=1), "a failed read stops the command")
     check_equal(stored_type(), "json", "type after a failed read")
+    proxy.refuse(403, "/v3/admin/cs/config")
+    run(node, "configs", "publish", "rules", "--type", "json", text="{}")
+    run(node, "configs", "publish", "rules", "--server", proxy.url, text="[]", server=False)
+    check_equal(run(node, "configs", "list", "rules").splitlines()[1].split()[1], "json", "type without an extension")
     proxy.refuse(200, "/v1/cs/configs")
     check("like a nacre node" in publish(status=1), "an empty answer confirms nothing")
     proxy.freeze()
@@ -193,6 +197,12 @@ def test_a_removed_user_takes_their_permissions_along(node):
     run(node, "users", "remove", "bob")  # a script can run twice
     run(node, "users", "forbid", "ann", *everything)
     check_equal(len(permissions()), 1, "permissions after removing one that doesn't exist")
+
+    add("bob")
+    status, _, question = run_on_terminal(node, "users", "allow", "bob", *everything, answer="n")
+    check(status == 1 and "Others have the role bob: ann" in question, f"joining the role of others: {question}")
+    check_equal(len(permissions()), 1, "permissions after declining")
+    check("too: ann" in run(node, "users", "allow", "bob", *everything), "a script isn't asked")
 
 
 def local_credential(node):

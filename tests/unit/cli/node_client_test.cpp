@@ -77,4 +77,13 @@ TEST_CASE("configs remove only believes current data") {
   CHECK_THROWS_WITH(run_command(node, {"configs", "remove", "a", "--yes"}), "no leader");
 }
 
+TEST_CASE("a write that a proxy has given up on may still take effect") {
+  for (auto& answer : {http_answer{502, "late"}, http_answer{504, "late"}}) {
+    mock_node node([&](std::string_view) { return answer; });
+    CHECK_THROWS_WITH(run_command(node, {"users", "unlink", "a"}),
+                      "late; a write may still take effect");
+    CHECK_THROWS_WITH(run_command(node, {"configs", "get", "a"}), "late");
+  }
+}
+
 TEST_SUITE_END();
