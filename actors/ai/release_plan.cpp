@@ -62,17 +62,18 @@ struct release_run : std::enable_shared_from_this<release_run> {
   void attempt() {
     release_plan plan(*node, by);
     auto refused = fill_and_check(plan);
-    if (!refused && !plan.is_repeated)
+    if (plan.is_repeated)
+      return done(refused, plan.id);
+    if (!refused)
       return send(std::move(plan.change), plan.id);
-    bool depends_on_state = !refused || refused.status == 404 || refused.status == 409;
+    bool depends_on_state = refused.status == 404 || refused.status == 409;
     if (!depends_on_state || !node->cluster || std::exchange(is_confirmed, true))
       return done(refused, plan.id);
     // This node may not have a change yet that another node has acknowledged.
-    auto again = [self = shared_from_this(), refused, id = plan.id,
-                  is_repeated = plan.is_repeated](const outcome& confirmed) {
+    auto again = [self = shared_from_this(), id = plan.id](const outcome& confirmed) {
       if (confirmed.ok())
         return self->attempt();
-      self->done(is_repeated ? refused : error{503, server_error, confirmed.text}, id);
+      self->done(error{503, server_error, confirmed.text}, id);
     };
     caf::anon_send(node->store.raft.get(), confirm_reads{ticket_for(again)});
   }

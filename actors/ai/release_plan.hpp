@@ -29,7 +29,7 @@ public:
   /// The id of the server, for the caller.
   std::string id;
   /// An SDK releases a version that exists, as it does at each start. This changes nothing, and is
-  /// answered without a majority too, so that the application can start.
+  /// answered immediately: without a majority, the SDK would time out before the node does.
   bool is_repeated = false;
 };
 

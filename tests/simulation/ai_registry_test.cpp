@@ -18,10 +18,11 @@ TEST_CASE("an isolated node answers only repeated releases of SDKs from its own 
   REQUIRE(cluster.run_until([&] { return cluster.all_ready(); }, 30s));
   cluster.run(5s);
   auto node = cluster.nodes[2].context;
+  std::chrono::milliseconds wait_max = 10s;
   auto status_of = [&](auto send) {
     auto status = std::make_shared<std::optional<int>>();
     send([status](const ai::error& x, const std::string&) { *status = x.status; });
-    REQUIRE(cluster.run_until([&] { return status->has_value(); }, 10s));
+    REQUIRE(cluster.run_until([&] { return status->has_value(); }, wait_max));
     return **status;
   };
   auto store_server = [&](kind what) {
@@ -55,6 +56,7 @@ TEST_CASE("an isolated node answers only repeated releases of SDKs from its own 
   cluster.isolate(2);
   CHECK(store_server(kind::create) == 503);
   CHECK(remove_unknown() == 503);
+  wait_max = 100ms; // SDKs time out before a wait for the leader does
   CHECK(store_server(kind::release) == 409);
   CHECK(release_agent() == 0);
 }
