@@ -2,6 +2,18 @@
 
 namespace nacre::ai {
 
+namespace {
+
+/// Whether the service has the settings that the registry gives it for a direct address.
+bool is_for_direct_address(const node_context& node, const service_ref& service) {
+  auto settings = node.naming.metadata.metadata(service->view());
+  return settings && !settings->ephemeral
+         && cluster_of(settings, std::string(default_cluster)).checker.type
+              == health_checker::kind::none;
+}
+
+} // namespace
+
 service_ref own_services::of_stored(const json_value& stored, const std::string& version) const {
   auto service = service_named(server_.space, stored["remoteServerConfig"]["serviceRef"]);
   if (!service || service->group != endpoints_group)
@@ -66,7 +78,11 @@ service_ref own_services::next(const std::string& version, const service_ref& be
     make_service_ref({server_.space, endpoints_group, service_name_of(server_.name, version)});
   auto unique =
     make_service_ref({server_.space, endpoints_group, service->name + '#' + server_.id});
-  return before == unique || belongs_to_another_server(service) ? unique : service;
+  // Other versions can still have the address that an earlier version with this number had.
+  // That stays so after a rename.
+  bool is_taken = before ? before->name.ends_with('#' + server_.id)
+                         : is_for_direct_address(plan_.node, service) && is_in_use(service);
+  return is_taken || belongs_to_another_server(service) ? unique : service;
 }
 
 void own_services::put(const service_ref& service, const instance& address) {
@@ -79,10 +95,7 @@ void own_services::remove(const service_ref& service) {
 }
 
 void own_services::remove_leftovers(const service_ref& service) {
-  auto settings = plan_.node.naming.metadata.metadata(service->view());
-  if (settings && !settings->ephemeral
-      && cluster_of(settings, std::string(default_cluster)).checker.type
-           == health_checker::kind::none)
+  if (is_for_direct_address(plan_.node, service))
     remove(service);
 }
 

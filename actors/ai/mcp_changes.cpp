@@ -118,9 +118,14 @@ public:
     auto own = services_.next(version, before);
     auto address = wanted_.direct_address();
     auto service = wanted_.named_service(server_.space);
+    json_value kept;
+    if (!wanted_.is_stdio() && !service && !address) {
+      kept = replaced["remoteServerConfig"]["serviceRef"];
+      service = service_named(server_.space, kept);
+    }
     if (!wanted_.is_stdio() && (!service || service == own))
       service = before && !address ? before : own;
-    auto json = wanted_.server_json(server_, service, now);
+    auto json = wanted_.server_json(server_, service, kept, now);
     json_document made(json, json_numbers::exact);
     auto named = services_in(server_.space, made.root());
     auto had = services_.named_by(replaced, version);

@@ -108,23 +108,27 @@ bool mcp_specification::asks_to_be_latest() const {
     server()["versionDetail"]["is_latest"].boolean().value_or(false));
 }
 
-std::string mcp_specification::remote_json(const service_ref& service) const {
+std::string mcp_specification::remote_json(const service_ref& service,
+                                           const json_value& kept) const {
   auto given = server()["remoteServerConfig"];
   auto ref = text_of(endpoint_type()).empty() ? given["serviceRef"] : json_value();
   auto protocol = text_of((ref ? ref : endpoint_data())["transportProtocol"]);
   if (auto address = direct_address(); address && protocol.empty())
     protocol = usual_protocol(address->port);
+  if (protocol.empty())
+    protocol = text_of(kept["transportProtocol"]);
   return with_members(
     given,
     {{"serviceRef",
-      with_members(ref, {{"namespaceId", json_string(service->namespace_id)},
-                         {"groupName", json_string(service->group)},
-                         {"serviceName", json_string(service->name)},
-                         {"transportProtocol", protocol.empty() ? "" : json_string(protocol)}})}});
+      with_members(kept.is_object() ? kept : ref,
+                   {{"namespaceId", json_string(service->namespace_id)},
+                    {"groupName", json_string(service->group)},
+                    {"serviceName", json_string(service->name)},
+                    {"transportProtocol", protocol.empty() ? "" : json_string(protocol)}})}});
 }
 
 std::string mcp_specification::server_json(const server_record& of, const service_ref& service,
-                                           const std::string& now) const {
+                                           const json_value& kept, const std::string& now) const {
   json_writer out;
   out.begin_object().field("id", of.id).field("name", of.name);
   for (auto field : basic_fields)
@@ -146,7 +150,7 @@ std::string mcp_specification::server_json(const server_record& of, const servic
     .end_object()
     .field("version", version);
   if (service)
-    out.key("remoteServerConfig").raw(remote_json(service));
+    out.key("remoteServerConfig").raw(remote_json(service, kept));
   write_field(out, "localServerConfig", server()["localServerConfig"], false);
   if (!release_.tools.empty())
     out.field("toolsDescriptionRef", tools_key("", of.id, version).data_id);

@@ -24,8 +24,9 @@ public:
   bool asks_to_be_latest() const;
 
   /// @param service that of the addresses. Null for `stdio`
+  /// @param kept the `serviceRef` of the replaced version, if the release names no endpoint
   std::string server_json(const server_record& of, const service_ref& service,
-                          const std::string& now) const;
+                          const json_value& kept, const std::string& now) const;
   /// Empty if the version has no tools.
   std::string tools_json() const;
 
@@ -39,7 +40,7 @@ private:
   json_value endpoint_type() const { return endpoint_.root()["type"]; }
   json_value endpoint_data() const { return endpoint_.root()["data"]; }
   error check_endpoint(const node_context& node) const;
-  std::string remote_json(const service_ref& service) const;
+  std::string remote_json(const service_ref& service, const json_value& kept) const;
 
   const mcp_release& release_;
   const json_document server_;

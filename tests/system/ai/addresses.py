@@ -12,7 +12,7 @@ def check_an_sdk_takes_the_name(node, name):
     release = {"serverSpecification": {"name": name, "protocol": "mcp-sse", "versionDetail": {"version": "1"}}}
     endpoint = {"mcpName": name, "type": "registerEndpoint", "address": "127.0.0.8", "port": 9, "version": "1"}
     *answers, details = as_sdk(node, ("ReleaseMcpServerRequest", release), ("McpServerEndpointRequest", endpoint),
-                               then=lambda: server(node, name))
+                               then=lambda: server(node, name, version="1"))
     check_equal([x["errorCode"] for x in answers], [0, 0], answers)
     check_equal(ports(details), [9], "the addresses of the new server")
 
@@ -190,3 +190,43 @@ def test_a_shared_service_follows_a_rename(run):
     check_equal(ports(server(node, "d"), "frontendEndpoints"), [8001], "the front end")
     data_of(node.request("DELETE", MCP, mcpName="d"))
     check_equal(leftovers(node), (0, 0, 0), "services, instances and configurations")
+
+
+def test_a_put_without_an_endpoint_keeps_the_addresses(run):
+    node = started(run)
+    register(node, "back", 7000)
+    for name, endpoint, port in (("ref", ref("back"), 7000), ("direct", direct(8443), 8443)):
+        endpoint["data"]["transportProtocol"] = "https"
+        server_id = data_of(store_server(node, "POST", name, endpoint=endpoint, tools={"tools": []}))
+        for new_name in (name, f"{name}-renamed"):
+            data_of(store_server(node, "PUT", new_name, id=server_id))
+            details = server(node, new_name)
+            check_equal([(x["protocol"], x["port"]) for x in details["backendEndpoints"]], [("https", port)], new_name)
+            check_equal(details["toolSpec"], None, "the tools, which the request has left out")
+    data_of(store_server(node, "PUT", "direct-renamed", endpoint=direct(8000)))
+    check_equal(server(node, "direct-renamed")["backendEndpoints"][0]["protocol"], "http", "a new endpoint")
+    data_of(store_server(node, "PUT", "direct-renamed", protocol="stdio"))
+    check_equal(leftovers(node)[:2], (1, 1), "services and instances after a change to stdio")
+
+    server_id = with_shared_address(node, "a")
+    data_of(node.request("DELETE", MCP, mcpName="a", version="1"))
+    for name in "ab":
+        data_of(store_server(node, "PUT", name, "2", id=server_id))
+        check_equal(ports(server(node, name)), [8000], f"the shared address of {name}")
+    data_of(node.request("DELETE", MCP, mcpName="b"))
+    check_equal(leftovers(node)[:2], (1, 1), "services and instances after the removal")
+
+
+def test_a_version_that_is_created_again_leaves_a_shared_address_alone(run):
+    node = started(run)
+    server_id = with_shared_address(node, "a")
+    data_of(node.request("DELETE", MCP, mcpName="a", version="1"))
+    for name, port in (("a", 9000), ("a", 9001), ("b", 9002)):
+        data_of(store_server(node, "PUT", name, "1", endpoint=direct(port), id=server_id))
+        check_equal([ports(server(node, name, version=x)) for x in "12"], [[port], [8000]], f"the versions of {name}")
+    data_of(store_server(node, "PUT", "c", "2", id=server_id))
+    check_equal([ports(server(node, "c", version=x)) for x in "12"], [[9002], [8000]], "the versions of c")
+    data_of(node.request("DELETE", MCP, mcpName="c", version="1"))
+    check_equal(leftovers(node)[:2], (1, 1), "services and instances after the removal")
+    check_an_sdk_takes_the_name(node, "c")
+    check_equal(ports(server(node, "c", version="2")), [8000], "the other version")
