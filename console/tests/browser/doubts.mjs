@@ -34,6 +34,24 @@ test("doubt: an empty node that is not ready has no welcome page", async page =>
   await open(page, "", "text=This node is not ready");
 });
 
+test("doubt: the welcome page shows warnings", async page => {
+  const problems = [
+    {
+      name: "no-volume",
+      severity: "warning",
+      node: "",
+      what: "its data folder is not a volume",
+      remedy: "mount one",
+    },
+  ];
+  await rewrite(page, "admin/", x => {
+    if (x?.changes) x.changes = [];
+    if (x?.healthy !== undefined) Object.assign(x, { services: 0, problems });
+  });
+  await open(page, "", "text=Welcome to nacre");
+  await page.getByText("is not a volume").waitFor();
+});
+
 test("doubt: the login page of a proxy confirms no publish", async page => {
   await edit(page, "doubt.txt", "old");
   await append(page, " and new");

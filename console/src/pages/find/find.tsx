@@ -86,7 +86,10 @@ export const FindPage: Page = () => {
   const isNew = now.services === 0 && changes.answer?.changes.length === 0;
   const problems = problemsOf(all.answer, now);
   const doubt = doubtAbout(now, problems);
-  if (isNew && now.ready && !doubt) return <FirstHour status={now} />;
+  if (isNew && now.ready && !doubt)
+    return (
+      <FirstHour status={now}>{problems.length > 0 && <Problems problems={problems} />}</FirstHour>
+    );
   const pending = drafts?.filter(x => x.state === "pending") ?? [];
   const issues = problems.length + (outages?.found ?? 0) + pending.length;
   const nodes = now.mode === "standalone" ? [now] : completeAnswersOf(all.answer);

@@ -40,7 +40,7 @@ const Step = ({
   </li>
 );
 
-export function FirstHour({ status }: { status: Status }) {
+export function FirstHour({ status, children }: { status: Status; children?: ComponentChildren }) {
   const me = useMe();
   const [way, choose] = useState<Way>("curl");
   const commands = examples(status.self);
@@ -53,6 +53,7 @@ export function FirstHour({ status }: { status: Status }) {
           <span class="works">{t("The node is ready")}</span>,
         )}
       />
+      {children}
       <ol class="steps">
         <Step
           isDone
