@@ -23,7 +23,11 @@ static std::string without_context_path(std::string_view server, const std::stri
   auto parsed = parse_server_address(server);
   if (!parsed || parsed->path.empty() || context_path_of(parsed->path) != context_path)
     return std::string(server);
-  return (parsed->scheme == server_address::scheme::https ? "https://" : "") + parsed->text();
+  // The default port depends on the path, so the result names the port.
+  auto scheme = parsed->scheme == server_address::scheme::https  ? "https://"
+                : parsed->scheme == server_address::scheme::http ? "http://"
+                                                                 : "";
+  return scheme + parsed->text();
 }
 
 static connection_options connection_options_of(const option_values& x) {

@@ -67,6 +67,21 @@ TEST_CASE_FIXTURE(noting_server, "addresses and context paths can be written as 
   CHECK(noted() == "POST " + path + "/v3/auth/user/login");
 }
 
+TEST_CASE("an address with the context path keeps its scheme") {
+  std::promise<char> first_byte;
+  std::atomic<bool> is_known = false;
+  loopback_server server([&](served_connection& x) {
+    if (auto first = x.read(); !first.empty() && !is_known.exchange(true))
+      first_byte.set_value(first.front());
+  });
+  auto seen = first_byte.get_future();
+  client registry(client_options("http://" + server.address() + "/nacos")
+                    .set("nacos.remote.client.rpc.tls.enable", "true")
+                    .set("nacre.protocol", "http"));
+  REQUIRE(seen.wait_for(std::chrono::minutes(1)) == std::future_status::ready);
+  CHECK(seen.get() == 'G'); // of GET, and not of a handshake
+}
+
 TEST_CASE("the key of a certificate can have a password") {
   nacre::test::scratch_files files;
   nacre::test::tls_identity authority, identity(&authority);
