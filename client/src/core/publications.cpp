@@ -22,6 +22,10 @@ void publications::add(const service_key& service, std::shared_ptr<registration_
   auto name = text_of(service);
   auto& x = services_.try_emplace(name, publications::service{service, {}, {}, {}}).first->second;
   x.instances.push_back({std::move(owner), std::move(self)});
+  // An assignment removes the earlier registration of this address right after this call, so a
+  // duplicate is only reported after `merge_time`.
+  if (wanted(name, last_local_ip_).back().owner != x.instances.back().owner)
+    x.last_sent = outside_.now();
   on_change(name);
 }
 

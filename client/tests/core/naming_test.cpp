@@ -77,6 +77,20 @@ TEST_CASE("the first registration of an address counts, until it ends") {
   CHECK(!second->last.problem);
 }
 
+TEST_CASE("a registration that replaces another one is no duplicate") {
+  cluster servers;
+  virtual_client client(servers);
+  auto first = client.add("shop", make_instance(""));
+  servers.pass(1s);
+  auto second = client.add("shop", make_instance(""));
+  CHECK(!second->last.problem);
+  client.decide->registered().remove("shop", *first);
+  CHECK(!second->last.problem);
+  servers.pass(1s);
+  CHECK(second->last.is_registered);
+  CHECK(servers.registered("shop") == "127.0.0.1:80");
+}
+
 TEST_CASE("servers without batches get a connection for each port") {
   cluster servers(1);
   servers.nodes.begin()->second.takes_batches = false;
