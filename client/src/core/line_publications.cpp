@@ -67,6 +67,13 @@ void line_publications::send(const service_key& service) {
   found->second.sending->start();
 }
 
+void line_publications::check(const std::string& service) {
+  if (auto found = items_.find(service); found != items_.end()) {
+    found->second.is_doubted = true;
+    found->second.sending->start();
+  }
+}
+
 /// A change that has to wait is replaced by the version that the server has confirmed, if any.
 line_publications::batch line_publications::next_batch(const item& x) const {
   batch next;
@@ -114,7 +121,7 @@ error line_publications::take(item& x, const answer& got) {
   } else if (!got.problem || (is_invalid(got) && has_nothing_to_remove)) {
     x.confirmed = x.sent.all;
     all_.forget_abandoned(name, x.sent.abandoned);
-    x.is_problem_logged = false;
+    x.is_problem_logged = x.is_doubted = false;
     std::erase_if(x.refused, [&](auto& each) { return contains(x.confirmed, each.what); });
   } else {
     if (got.problem.code != error_code::unavailable && !std::exchange(x.is_problem_logged, true))
@@ -124,7 +131,8 @@ error line_publications::take(item& x, const answer& got) {
   }
   if (x.changes_singly) {
     auto next = next_batch(x);
-    x.changes_singly = !next.changed.empty() || next.all.size() != x.confirmed.size();
+    x.changes_singly =
+      !next.changed.empty() || next.all.size() != x.confirmed.size() || x.is_doubted;
     if (x.changes_singly)
       x.sending->start();
   }
@@ -175,7 +183,7 @@ std::uint64_t line_publications::confirmed(const std::string& service,
                                            const registration_events& owner) const {
   auto found = items_.find(service);
   auto x = found == items_.end() ? nullptr : find(found->second.confirmed, owner);
-  return x ? x->version : 0;
+  return x && !found->second.is_doubted ? x->version : 0;
 }
 
 error line_publications::problem(const std::string& service,

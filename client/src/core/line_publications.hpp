@@ -26,6 +26,10 @@ public:
   /// Sends the instances of a service if the server does not have the latest version.
   void send(const service_key& service);
 
+  /// Sends the instances of a service again. They count as unconfirmed until the server accepts
+  /// them.
+  void check(const std::string& service);
+
   bool is_done() const;
 
   const std::string& local_ip() const { return line_.server().local_ip; }
@@ -73,6 +77,8 @@ private:
     bool changes_singly = false;
     retry_delay refused_delay = delay_after_refusal;
     timer try_refused = {};
+    /// The server may have dropped the instances in `confirmed`.
+    bool is_doubted = false;
   };
 
   std::vector<publication> wanted(const std::string& service) const;

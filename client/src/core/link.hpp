@@ -50,11 +50,13 @@ struct server_info {
   bool keeps_instances = false;
 };
 
-// Pushes that only a link over HTTP creates: the server has denied one of its polls.
+// Pushes that only a link over HTTP creates: calls that it repeats by itself have failed.
 
 /// The body is the `text_of` the service.
-inline constexpr const char* subscription_denied = "SubscriptionDenied";
-inline constexpr const char* listening_denied = "ListeningDenied";
+inline constexpr const char* heartbeats_failed = "HeartbeatsFailed";
+/// The body is the `text_of` the service.
+inline constexpr const char* subscription_failed = "SubscriptionFailed";
+inline constexpr const char* listening_failed = "ListeningFailed";
 
 /// Receives what happens on a connection. Nothing is called after its `link` was destroyed.
 class link_events {

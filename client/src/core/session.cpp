@@ -30,9 +30,11 @@ void session::on_push(const std::string& type, const std::string& body) {
     followed_->on_push(body);
   else if (type == "ConfigChangeNotifyRequest" && watched_)
     watched_->on_push(body);
-  else if (type == subscription_denied && followed_)
+  else if (type == heartbeats_failed && registered_)
+    registered_->check(body);
+  else if (type == subscription_failed && followed_)
     followed_->check(body);
-  else if (type == listening_denied && watched_)
+  else if (type == listening_failed && watched_)
     watched_->check_all();
 }
 

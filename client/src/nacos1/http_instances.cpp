@@ -20,6 +20,9 @@ constexpr auto usual_interval = 5000ms;
 constexpr auto shortest_interval = 500ms;
 constexpr auto longest_interval = 60'000ms;
 constexpr auto heartbeat_patience = 3s;
+/// Servers then count an instance as unhealthy. An earlier registration would needlessly undo what
+/// operators have changed.
+constexpr int failed_heartbeats_max = 3;
 
 milliseconds interval_of(std::optional<std::int64_t> ms) {
   return ms ? std::clamp(milliseconds(*ms), shortest_interval, longest_interval) : usual_interval;
@@ -145,13 +148,18 @@ void http_instances::on_heartbeat(const std::string& name, const result<http_res
   auto& x = found->second;
   message_fields fields(is_accepted(got) ? std::string_view(got->body) : std::string_view());
   bool is_unknown = fields.integer("code") == nacos_code::instance_is_unknown;
+  x.failures = is_accepted(got) && !is_unknown ? 0 : x.failures + 1;
   // Otherwise, the caller of `set` tries again.
   if (is_unknown && !x.is_accepted)
     return;
   auto interval = fields.integer("clientBeatInterval");
   plan_heartbeat(name, interval ? interval_of(interval) : interval_of(x.self));
-  if (is_unknown)
+  if (x.failures >= failed_heartbeats_max) {
+    x.is_accepted = false;
+    push_(heartbeats_failed, text_of(x.service.key));
+  } else if (is_unknown) {
     register_again(name);
+  }
 }
 
 void http_instances::register_again(const std::string& name) {

@@ -14,10 +14,12 @@ namespace nacre::sdk {
 class http_instances {
 public:
   using done = std::function<void(answer)>;
+  /// Receives `heartbeats_failed`.
+  using push = std::function<void(const char* type, const std::string& body)>;
 
   /// @param address of the server, for errors
-  http_instances(http_server& server, std::string address)
-    : server_(server), address_(std::move(address)) {}
+  http_instances(http_server& server, std::string address, push push)
+    : server_(server), address_(std::move(address)), push_(std::move(push)) {}
 
   /// Makes these the only instances of the service that this process has registered. Repeat it if
   /// it fails.
@@ -40,6 +42,8 @@ private:
     bool is_leaving = false;
     /// The server has lost the instance, and gets it again at the moment.
     bool is_returning = false;
+    /// Consecutive heartbeats that have not renewed the instance.
+    int failures = 0;
     std::shared_ptr<void> next_heartbeat = {};
   };
   /// By service, address and cluster.
@@ -58,6 +62,7 @@ private:
 
   http_server& server_;
   const std::string address_;
+  const push push_;
   items items_;
 };
 

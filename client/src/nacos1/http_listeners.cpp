@@ -100,8 +100,8 @@ void http_listeners::on_poll(steady_time start, const result<http_response>& got
     restart_later(pause);
     if (is_accepted(got))
       push_(change_notice, got->body);
-    else if (is_denied(got))
-      push_(listening_denied, {});
+    else if (got) // a poll without a response is only repeated
+      push_(listening_failed, {});
     return;
   }
   if (changed->empty())

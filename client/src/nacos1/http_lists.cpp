@@ -70,23 +70,20 @@ std::string http_lists::to_push(const service_key& service, std::int64_t number,
   return out.end_object().take();
 }
 
-/// The server decides how often it is asked. Failures double the time. Servers that send notices
-/// want to be asked less often, but the notices may not arrive.
-milliseconds http_lists::interval_after(const result<http_response>& x, int failures) const {
-  message_fields fields(is_accepted(x) ? std::string_view(x->body) : std::string_view());
+/// The server decides how often it is asked. Servers that send notices want to be asked less often,
+/// but the notices may not arrive.
+milliseconds http_lists::interval_after(const result<http_response>& x) const {
+  message_fields fields(x->body);
   auto interval = milliseconds(fields.integer("cacheMillis").value_or(usual_poll_interval.count()));
   auto longest =
     gets_notices_ || server_.push_port() == 0 ? longest_poll_interval : usual_poll_interval;
-  return std::min(std::clamp(interval, shortest_poll_interval, longest)
-                    * (1 << std::min(failures, 5)),
-                  longest_poll_interval);
+  return std::clamp(interval, shortest_poll_interval, longest);
 }
 
 void http_lists::plan_poll(const std::string& name, const result<http_response>& last) {
   auto& x = items_.at(name);
-  x.failures = is_accepted(last) ? 0 : x.failures + 1;
   // At different times, so that the polls of many clients are spread.
-  auto delay = interval_after(last, x.failures) * (0.9 + 0.1 * server_.random());
+  auto delay = interval_after(last) * (0.9 + 0.1 * server_.random());
   if (x.has_notice)
     delay = notice_interval;
   x.next_poll = server_.at(server_.now() + std::chrono::duration_cast<milliseconds>(delay),
@@ -111,13 +108,12 @@ void http_lists::poll(const std::string& name) {
        [this, name](auto& got, const std::string& list) {
          if (!items_.count(name))
            return;
-         if (is_denied(got)) {
+         if (!is_accepted(got)) {
            items_.erase(name);
-           return push_(subscription_denied, name);
+           return push_(subscription_failed, name);
          }
          plan_poll(name, got);
-         if (is_accepted(got))
-           push_("NotifySubscriberRequest", list);
+         push_("NotifySubscriberRequest", list);
        });
 }
 

@@ -35,8 +35,6 @@ private:
     steady_time last_poll;
     /// Since the last poll has started.
     bool has_notice = false;
-    /// Since the last success.
-    int failures = 0;
     std::shared_ptr<void> next_poll = {};
   };
 
@@ -47,7 +45,7 @@ private:
   std::string to_push(const service_key& service, std::int64_t number,
                       const http_response& x) const;
   void plan_poll(const std::string& name, const result<http_response>& last);
-  milliseconds interval_after(const result<http_response>& x, int failures) const;
+  milliseconds interval_after(const result<http_response>& x) const;
   void poll(const std::string& name);
 
   http_server& server_;

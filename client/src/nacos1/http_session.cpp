@@ -78,7 +78,7 @@ http_session::http_session(http_server& server, std::string address, link_events
     address_(std::move(address)),
     events_(&events),
     heard_(server.now()),
-    instances_(*this, address_),
+    instances_(*this, address_, [this](auto type, auto& body) { push(type, body); }),
     lists_(*this, address_, [this](auto type, auto& body) { push(type, body); }) {}
 
 // --- start and end ---

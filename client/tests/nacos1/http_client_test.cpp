@@ -77,17 +77,39 @@ TEST_CASE("after lost heartbeats, an instance returns") {
   http_world world;
   auto shop = world.add("shop", make_instance("10.0.0.9"));
   world.time.pass(7s);
-  world.a.instead = [](const http_call& x) -> std::optional<http_response> {
-    if (x.path.ends_with("beat"))
-      return http_response{500, "no"};
+  int status = 500;
+  bool takes_heartbeats = false;
+  SUBCASE("the server has a fault") {}
+  SUBCASE("the login is no longer valid") { status = 403; }
+  SUBCASE("the server has restarted, and only refuses registrations") {
+    world.a.restart();
+    takes_heartbeats = true;
+  }
+  world.a.instead = [&](const http_call& x) -> std::optional<http_response> {
+    if (x.path.ends_with("instance") || (x.path.ends_with("beat") && !takes_heartbeats))
+      return http_response{status, "no"};
     return {};
   };
   world.time.pass(40s);
   CHECK(world.a.registered("shop") == "");
+  CHECK(!shop->last.is_registered);
+  CHECK(shop->last.problem);
   world.a.instead = {};
-  world.time.pass(6s);
+  world.time.pass(status == 403 ? 60s : 6s);
   CHECK(world.a.registered("shop") == "10.0.0.9:80");
+  CHECK(shop->last.is_registered);
   CHECK(world.status.is_connected);
+}
+
+TEST_CASE("an instance stays if the server only refuses its heartbeats") {
+  http_world world;
+  auto shop = world.add("shop", make_instance("10.0.0.9"));
+  world.a.instead = [](const http_call& x) {
+    return x.path.ends_with("beat") ? std::optional(http_response{500, "no"}) : std::nullopt;
+  };
+  world.time.pass(40s);
+  CHECK(world.a.registered("shop") == "10.0.0.9:80");
+  CHECK(shop->last.is_registered);
 }
 
 TEST_CASE("a single response of a proxy without its server changes nothing") {
@@ -460,25 +482,38 @@ TEST_CASE("a request goes to the next server if its own one no longer works") {
   CHECK((*found.value)->content == "1");
 }
 
-TEST_CASE("lists and configurations are not current while the server denies their polls") {
+TEST_CASE("lists and configurations are not current while their polls fail") {
   http_world world;
+  http_response refusal{403, "no"};
+  auto expected = error_code::server_error;
+  SUBCASE("denied") { expected = error_code::access_denied; }
+  SUBCASE("a fault") { refusal.status = 500; }
+  SUBCASE("too many requests") { refusal.status = 429; }
+  SUBCASE("starting") {
+    refusal.status = 503;
+    expected = error_code::unavailable;
+  }
+  world.a.add("DEFAULT_GROUP@@stock", "10.0.0.2");
   auto stock = world.follow("stock");
   auto shop = world.watch("shop");
   world.time.pass(1s);
-  world.a.instead = [](const http_call& x) {
-    return x.path.ends_with("metrics") ? std::nullopt : std::optional(http_response{403, "no"});
+  world.a.instead = [&](const http_call& x) {
+    return x.path.ends_with("metrics") ? std::nullopt : std::optional(refusal);
   };
   world.time.pass(50s);
   CHECK(!stock->is_current);
   CHECK(!shop->is_current);
-  CHECK(stock->problem.code == error_code::access_denied);
+  CHECK(stock->problem.code == expected);
+  CHECK(stock->addresses() == "10.0.0.2:80");
+  CHECK(std::count(world.logs.begin(), world.logs.end(), "connected to a:8848") == 1);
+  CHECK(world.status.server == "a:8848");
   world.a.instead = {};
   world.time.pass(2min);
   world.a.add("DEFAULT_GROUP@@stock", "10.0.0.1");
   world.a.set_config("shop", "1");
   world.time.pass(4s);
   CHECK((stock->is_current && shop->is_current));
-  CHECK(stock->addresses() == "10.0.0.1:80");
+  CHECK(stock->addresses() == "10.0.0.1:80 10.0.0.2:80");
   CHECK(shop->contents.back() == "1");
 }
 
