@@ -290,8 +290,8 @@ void node_process::start_actors() {
 bool node_process::wait_for_data() {
   auto is_loading = [&] {
     first_start_->update();
-    update_first_admin();
-    return context_->is_starting || first_start_->is_working();
+    first_admin_.update(); // the node stays unready, because its ports are not open yet
+    return !first_admin_.is_settled() || first_start_->is_working();
   };
   while (!context_->cluster && is_loading()) {
     manager_.report(false, "starting");
