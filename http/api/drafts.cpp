@@ -79,9 +79,7 @@ void write_proposed(json_writer& out, const config_draft& x, const config_entry*
     return;
   }
   auto details = publish->details;
-  // A new gray version is compared with the formal one, but doesn't get its details.
-  auto* current = reviews::compared_version(x.what, entry);
-  if (current && (publish->gray.empty() || entry->gray(publish->gray)))
+  if (auto* current = reviews::compared_version(x.what, entry))
     details.insert(current->details.begin(), current->details.end());
   out.key("proposed").begin_object().field("content", publish->content);
   out.field("clients", publish->clients).field("encryptedDataKey", publish->encrypted_key);

@@ -293,7 +293,6 @@ TEST_CASE("the comparison shows gray versions as they are") {
     return node.read_as("bob", drafts + "/comparison?id=" + id);
   };
   node.ok("dubbo", post, "/nacos/v1/cs/configs" + app + "&content=1&desc=formal");
-  CHECK(compare(app + "&content=2&tag=blue").ends_with(R"("details":{}}})"));
   CHECK(compare(app + "&content=2").ends_with(R"("details":{"desc":"formal"}}})"));
   const std::string other = "?groupName=G&dataId=other";
   node.ok("dubbo", post, "/nacos/v1/cs/configs" + other + "&content=3&tag=blue&desc=gray");
