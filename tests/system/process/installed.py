@@ -113,6 +113,8 @@ def test_the_debian_package_drains_only_a_node_that_it_may_restart(node):
     programs.mkdir(parents=True)
     for name in ("nacre", "systemctl", "systemd-sysusers", "deb-systemd-helper", "dpkg-query"):
         write_program(programs / name, f'#!/bin/sh\necho "{name} $*" >>{calls}\n'.encode())
+    (node.folder / "usr/share/nacre").mkdir(parents=True)
+    write_program(node.folder / "usr/share/nacre/restart-service", (PACKAGING / "restart-service").read_bytes())
     environment = {**os.environ, "PATH": f"{programs}:{os.environ['PATH']}", "DPKG_ROOT": str(node.folder)}
     script = 'mount -t tmpfs none /run && mkdir -p /run/systemd/system && exec sh "$0" configure 0.1.0'
     for verdict, restarts in ((None, True), (0, True), (104, True), (1, True), (101, False)):

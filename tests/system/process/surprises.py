@@ -217,8 +217,8 @@ def test_an_override_says_first_when_it_ends(node):
     done = run(node, "offline", "shop", "10.0.0.1", "--for", "60").splitlines()
     check(done[0].startswith("This override expires in 60 s, at "), done[0])
     check_equal(done[1], "shop: 1 available (before: 2)", "summary")
-    done = run(node, "weight", "shop", "10.0.0.1", "2").splitlines()
-    check("Now it doesn't expire" in done[-1], done[-1])
+    done = run(node, "weight", "shop", "10.0.0.1", "2")
+    check("Now it doesn't expire" in done, done)
 
 
 def test_a_context_is_added_with_a_password_that_works(node):
