@@ -205,11 +205,16 @@ def test_an_old_password_gets_no_lasting_token_from_an_outdated_node(run):
     time.sleep(2)  # tokens are dated in seconds
     start([outdated], True, WITH_ADMIN)
     late = token_of(outdated, "shop", "old")
-    check_equal(register(outdated, "orders", bearer(late)), 200, "the token while the node is alone")
+
+    def use(node):
+        """Needs no permission. A node that starts alone may not know that its last change is committed."""
+        return node.request("GET", "/nacre/admin/namespaces", bearer(late))[0]
+
+    check_equal(use(outdated), 200, "the token while the node is alone")
     start(others, True, WITH_ADMIN)
     for node in nodes:
         token_of(node, "shop", "new")
-        wait_for(lambda x=node: register(x, "orders", bearer(late)) == 403, "the token is refused")
+        wait_for(lambda x=node: use(x) == 403, "the token is refused")
     for node in nodes:
         node.stop()
 
