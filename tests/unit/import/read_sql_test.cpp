@@ -143,8 +143,8 @@ TEST_CASE("updates and deletions change earlier rows") {
                     + "UPDATE config_info SET data_id = 'c', content = 'y' WHERE data_id = 'b';"
                       "DELETE FROM config_info WHERE data_id = 'a';")
         == contents{{"c", "y"}});
-  for (std::string end : {"DELETE FROM config_info;"s, "TRUNCATE TABLE config_info;"s,
-                          "DROP TABLE config_info;" + definition})
+  for (auto& end : {"DELETE FROM config_info;"s, "TRUNCATE TABLE config_info;"s,
+                    "DROP TABLE config_info;" + definition})
     CHECK(contents_of(start + end).empty());
 }
 
