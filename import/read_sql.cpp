@@ -48,7 +48,10 @@ bool is_part_of_nacos(const sql_databases::value_type& x, const sql_neighbours* 
   if (!folder || (folder->database && name.empty()))
     return may_be_part_of_nacos(tables);
   if (folder->database == name)
-    return !tables.empty();
+    return may_be_part_of_nacos(tables) || changes_other_rows(tables)
+           || std::ranges::any_of(tables, [](auto& table) {
+                return table.second.problem && !table.second.has_any_column();
+              });
   // The file for Nacos doesn't name its database, so it may be this one.
   return folder->database == "" && may_be_part_of_nacos(tables) && changes_other_rows(tables);
 }
@@ -69,7 +72,9 @@ sql_databases::value_type* database_of_nacos(sql_databases& all, const sql_neigh
       continue;
     if (found && has_rows(found->second))
       throw import_error("it has rows for Nacos in two databases, " + in_quotes(found->first)
-                         + " and " + in_quotes(x.first) + ". Dump only one of them");
+                         + " and " + in_quotes(x.first)
+                         + ". Dump only one of them, or, if they are the same, start the file with "
+                           "its USE statement");
     found = &x;
   }
   return found;
@@ -116,7 +121,7 @@ std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max,
       throw;
   }
   auto* found = database_of_nacos(all, folder);
-  if (cut_off_at != 0 && (found || all.empty() || !folder))
+  if (cut_off_at != 0)
     throw import_error(cut_off_at, "the dump lacks its end. If you have shortened it on purpose, "
                                    "add the line -- Dump completed");
   if (folder)

@@ -242,11 +242,11 @@ def test_a_wrong_mount_or_a_failed_dump_is_no_empty_import(node):
     node.starts = 1
     for number, files in enumerate(({"nacos.sql": failed_dump}, {"nacos.sql": ""}, {"nacos.sql/.keep": ""},
                                     {"nacos/nacos.sql": whole}, {"nacos.dump": whole}, {"nacos.sql.zip": "PK"},
-                                    {"shop.sql": "CREATE TABLE shop (id int);", "nacos/nacos.sql": whole})):
+                                    {"shop.sql": "CREATE TABLE shop (id int);", "nacos/nacos.sql": whole},
+                                    {"1.sql": whole.split(";")[0] + ";", "2.sql": failed_dump + "CREATE TABLE shop (id int);"})):
         folder = write(node.folder / str(number), files)
         has(fails_to_start(node, f"nacre.import.initial={folder}", same_data=True), "first import has failed")
-    folder = write(node.folder / "right", {"nacos.sql": whole, "nacos.sql.bak": whole, "init.env": "PASSWORD=x",
-                                           "shop.sql": failed_dump + "CREATE TABLE shop (id int);"})
+    folder = write(node.folder / "right", {"nacos.sql": whole, "nacos.sql.bak": whole, "init.env": "PASSWORD=x"})
     node.start(True, [f"nacre.import.initial={folder}"])
     check_equal([content(node, x) for x in ("app.yml", "nacos.sql.bak", "init.env")], ["port: 8080\r\n", 404, 404], "contents")
     node.stop()
@@ -271,6 +271,10 @@ def test_a_later_sql_file_never_loses_its_changes(node):
         "two databases")
     named = {"1.sql": f"USE nacos; {scaffold()}", "2.sql": f"{patch} TRUNCATE his_config_info;"}
     has(nacre(node, "import", write(node.folder / "named", named), status=1), "Join the SQL files")
+    named["2.sql"] = "USE nacos; DELETE FROM users WHERE username IN ('febs');"
+    has(nacre(node, "import", write(node.folder / "named", named), status=1), "2.sql: line 1")
+    named["2.sql"] = "USE nacos;" + insert("users", "username, password, email", [("customer", HASH, "a@b")])
+    has(nacre(node, "import", write(node.folder / "named", named), status=1), "2.sql: it is left out")
     for of_application in (f"USE shop; {ann}", ann.replace("password", "password, email").replace(f"'{HASH}'", f"'{HASH}', 'a@b'"),
                            "INSERT INTO roles VALUES (1, 'admin'); INSERT INTO users VALUES (1, 'bob', 'x', 'y');"):
         has(preview(of_application), "2.sql: it is left out", "8 to add")
