@@ -27,8 +27,7 @@ import_set read_first_data(const options& opts, const std::string& admin_passwor
   import_set set;
   for (auto& x : read_import_paths(opts.initial_import)) {
     auto found = read_path(x.path, x.place);
-    // After a wrong mount or a failed dump, applications would hear that they have no
-    // configurations.
+    // After a wrong mount or a failed dump, applications would get 404 for their configurations.
     if (found.empty() && !found.has_read_tables)
       throw import_error(x.path.string() + " has nothing to import"
                          + (found.notes.empty() ? "" : ". " + found.notes.front()));

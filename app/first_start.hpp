@@ -15,7 +15,7 @@ public:
   /// @param admin_password of the first administrator, or empty
   first_start(node_context_ptr node, bool is_new, const std::string& admin_password);
 
-  /// Call this repeatedly. @throws std::runtime_error if the node must not go on
+  /// Call this repeatedly. @throws std::runtime_error if the import has failed
   void update();
 
   /// Whether this node is about to import, or to find out that it doesn't have to.

@@ -53,8 +53,8 @@ struct bridge_sum {
   /// That of the older comparison. Nothing if one is missing.
   std::optional<std::int64_t> age_ms() const;
 
-  /// Missing nodes are apart from `problems`, as the others go on copying and comparing. They no
-  /// longer count after the move, because a node may stay down for good.
+  /// `problems`, plus one for each missing node. Missing nodes no longer count once the move is
+  /// finished, because a node may stay down permanently.
   std::vector<std::string> all_problems() const;
 
   /// Why applications shouldn't move now. Empty if they can.

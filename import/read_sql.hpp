@@ -9,7 +9,7 @@
 
 namespace nacre {
 
-/// What is known from the earlier SQL files of a folder.
+/// Facts about the earlier SQL files of a folder.
 struct sql_neighbours {
   /// The name of the database of Nacos, which may be empty. Nothing if no file had one.
   std::optional<std::string> database;

@@ -10,7 +10,7 @@ namespace nacre {
 
 namespace {
 
-/// Of columns, conditions, and calls of `REPLACE` in one statement.
+/// Maximum number of columns, conditions, or calls of `REPLACE` in one statement.
 constexpr std::size_t sql_list_max = 200;
 constexpr std::size_t name_bytes_max = 256;
 

@@ -59,7 +59,7 @@ private:
     });
   }
 
-  /// @returns whether the caller may go on with it
+  /// Adds a step. @returns false if it is refused, because the caller is no administrator
   bool begin(std::string_view kind, std::string name, std::string of = {}) {
     steps_.push_back({kind, std::move(name), std::move(of)});
     if (!is_admin_)

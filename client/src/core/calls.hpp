@@ -44,7 +44,7 @@ private:
     bool is_sent = false;
     timer limit = {};
     timer again = {};
-    /// Of the last answer that came too early.
+    /// The error in the last answer that asked to try again later.
     error refusal = {};
   };
   using call_ptr = std::shared_ptr<call>;

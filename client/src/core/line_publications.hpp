@@ -59,7 +59,7 @@ private:
     std::vector<publication> all;
     /// Those that the server doesn't have in this version.
     std::vector<publication> changed;
-    /// Of earlier connections. The request replaces them too.
+    /// Instances that earlier connections have registered. The request replaces them too.
     std::vector<instance> abandoned;
   };
 
