@@ -10,8 +10,9 @@ replaced by the scripts in `commands/`. HTML comments in a page say what to do w
 The node of the first machine has another port than in the pages, so that their commands have to find it. A line for
 cron is run as a command.
 
-Lines after a command are its expected output. `…` stands for any text, and each number for any other.
-With --show, the output is printed, to write it into a page."""
+In a block with output, each command starts with `$ `, and the lines after it are its expected output. `…` stands for
+any text, and each number for any other. A block without prompts has only commands, unless its language is `json` or
+`properties`. With --show, the output is printed, to write it into a page."""
 
 import collections
 import concurrent.futures
@@ -33,8 +34,8 @@ COMMANDS = pathlib.Path(__file__).resolve().with_name("commands")
 DOCUMENTED = "10.0.0."
 PORT, OTHER_PORT = ":8848", ":18848"
 CRON = re.compile(r"^0 3 \* \* \* root ")
-PROGRAMS = ("nacre", "curl", "sudo", "systemctl", "openssl", "cat", "cp", "rm", "mv", "ls", "for", "while", "sleep",
-            "export", "echo", "tar", "cd")
+PROMPT = "$ "
+DATA_LANGUAGES = ("json", "properties")
 # These depend on what a node has learned from the others, so they are repeated until the output is right.
 REPEATABLE = ("nacre status", "nacre why", "nacre instances", "nacre connections", "nacre diff", "nacre drain")
 GUIDES = ("first-cluster.md", "services.md", "backup.md", "upgrading.md", "troubleshooting.md", "security.md")
@@ -94,7 +95,10 @@ def commands_of(block):
     """Splits a block into commands and the output expected from each."""
     commands = []
     end = None  # of a here-document
-    for line in block.splitlines():
+    lines = block.splitlines()
+    has_prompts = any(x.startswith(PROMPT) for x in lines)
+    check(not has_prompts or lines[0].startswith(PROMPT), f"a block with output starts without a prompt: {lines[0]}")
+    for line in lines:
         if CRON.match(line):
             line = CRON.sub("", line).replace(r"\%", "%")
         is_continued = commands and commands[-1][0].endswith("\\\n")
@@ -104,9 +108,9 @@ def commands_of(block):
             continue
         if is_continued:
             commands[-1][0] += line + "\n"
-        elif line.split(" ", 1)[0] in PROGRAMS:
-            commands.append([line + "\n", ""])
-        elif commands:
+        elif line.startswith(PROMPT) or not has_prompts:
+            commands.append([line.removeprefix(PROMPT) + "\n", ""])
+        else:
             commands[-1][1] += line + "\n"
             continue
         here = re.search(r"<<'?(\w+)'?", line)
@@ -126,9 +130,10 @@ def matches(output, expected):
 
 
 def blocks_of(text):
-    """The code blocks of a page, each with the comment before it."""
-    for found in re.finditer(r"(?:<!-- ([^>]*) -->\s*)?^```\w*\n(.*?)^```$", text, re.DOTALL | re.MULTILINE):
-        yield found[1] or "", found[2]
+    """The blocks of a page that have commands, each with the comment before it."""
+    for found in re.finditer(r"(?:<!-- ([^>]*) -->\s*)?^```(\w*)\n(.*?)^```$", text, re.DOTALL | re.MULTILINE):
+        if found[2] not in DATA_LANGUAGES:
+            yield found[1] or "", found[3]
 
 
 class Tester:
