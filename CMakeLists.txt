@@ -192,11 +192,7 @@ nacre_library(net nacre_logging ${NGHTTP2} OpenSSL::SSL ZLIB::ZLIB Boost::header
               Threads::Threads)
 nacre_library(http nacre_actors nacre_import nacre_net Boost::headers ${PROMETHEUS})
 nacre_library(cli nacre_import nacre_net CLI11::CLI11)
-nacre_library(probe nacre_actors nacre_net Boost::headers Threads::Threads)
 nacre_library(dns nacre_actors nacre_net Boost::headers Threads::Threads)
-nacre_library(sites nacre_net Boost::headers Threads::Threads)
-nacre_library(identity nacre_net ${LDAP} ${LBER} Boost::headers Threads::Threads)
-target_include_directories(nacre_identity SYSTEM PRIVATE ${LDAP_INCLUDE})
 
 # Code that protoc generates. It is included as a system header, because it causes warnings.
 set(generated ${CMAKE_BINARY_DIR}/generated)
@@ -222,14 +218,17 @@ target_link_libraries(nacre_session PUBLIC nacre_net)
 include(client/group_by_folder.cmake)
 group_by_folder(nacre_session)
 target_include_directories(nacre_session SYSTEM PUBLIC client/include client/src)
-nacre_library(bridge nacre_actors nacre_net nacre_session Boost::headers)
-# The client has types with the same names as the node.
-set_target_properties(nacre_bridge PROPERTIES UNITY_BUILD OFF)
+
+nacre_library(outbound nacre_actors nacre_net nacre_session ${LDAP} ${LBER} Boost::headers Threads::Threads)
+target_include_directories(nacre_outbound SYSTEM PRIVATE ${LDAP_INCLUDE})
+# These files include the client, which has types with the same names as the node.
+file(GLOB nacos_sources CONFIGURE_DEPENDS outbound/nacos/*.cpp)
+set_source_files_properties(${nacos_sources} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # The libraries of a node. Builds with sanitizers use the sanitizer's allocator instead of jemalloc.
 add_library(nacre_node INTERFACE)
-target_link_libraries(nacre_node INTERFACE nacre_http nacre_probe nacre_grpc nacre_bridge nacre_identity
-                                           nacre_dns nacre_sites protobuf::libprotobuf-lite)
+target_link_libraries(nacre_node INTERFACE nacre_http nacre_grpc nacre_dns nacre_outbound
+                                           protobuf::libprotobuf-lite)
 if(NOT NACRE_SANITIZE)
   if(NACRE_ARCH)
     find_library(JEMALLOC jemalloc_pic REQUIRED)

@@ -12,7 +12,7 @@ set(rare_code
     "actors/(changes/change_series|changes/upload|configs/awaited_configs|connections/(connection_watches|fuzzy_watch))" grpc/link/grpc_peer_network
     "net/tls/(tls_context|watched_tls)" raft/election
     "protocol/(access/(outside_user|public_key)|model/(http_check|override_change)|sites/(config_feed|site_state))"
-    app/ bridge/ cli/ client/ config/ http/api/ http/metrics/ identity/ import/ probe/ sites/
+    app/ cli/ client/ config/ http/api/ http/metrics/ import/ outbound/
     "http/server/(console_port|internal_read|live_reads|multipart|relay|web_pages)"
     "net/(choose_mode|http_client|member_lookup|own_address|stateful_set)"
     "net/tls/(blocking_tls|key_store|pem_file|system_authorities|tls_file|tls_settings|trusting_context)"

@@ -16,7 +16,6 @@
 #include "actors/tables/request_times.hpp"
 #include "app/data_folder.hpp"
 #include "app/random_id.hpp"
-#include "bridge/asio_nacos_network.hpp"
 #include "config/load_options.hpp"
 #include "config/open_console.hpp"
 #include "config/usable_cores.hpp"
@@ -28,13 +27,14 @@
 #include "http/api/store_problems.hpp"
 #include "http/server/api_table.hpp"
 #include "http/server/relay.hpp"
-#include "identity/asio_identity_servers.hpp"
 #include "logging/access_log.hpp"
 #include "logging/logs.hpp"
 #include "net/own_address.hpp"
-#include "probe/asio_prober.hpp"
+#include "outbound/identity/asio_identity_servers.hpp"
+#include "outbound/nacos/asio_nacos_network.hpp"
+#include "outbound/probe/asio_prober.hpp"
+#include "outbound/sites/asio_site_network.hpp"
 #include "protocol/text/text.hpp"
-#include "sites/asio_site_network.hpp"
 
 namespace nacre {
 

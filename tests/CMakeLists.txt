@@ -6,7 +6,7 @@ add_library(nacre_test_kit STATIC main.cpp kit/actor_tree.cpp kit/broken_distro_
                                   kit/repository.cpp kit/simulated_cluster.cpp kit/simulated_network.cpp
                                   kit/simulated_sites.cpp kit/site_judge.cpp kit/site_trust_judge.cpp
                                   kit/store_probes.cpp)
-target_link_libraries(nacre_test_kit PUBLIC nacre_http nacre_probe nacre_grpc nacre_dns nacre_bridge nacre_cli)
+target_link_libraries(nacre_test_kit PUBLIC nacre_http nacre_grpc nacre_dns nacre_outbound nacre_cli)
 if(NACRE_SANITIZE)
   target_compile_definitions(nacre_test_kit PUBLIC NACRE_SANITIZED)
 endif()

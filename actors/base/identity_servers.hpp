@@ -34,8 +34,9 @@ struct provider_answer {
   std::string body{};
 };
 
-/// Asks the configured LDAP servers and OIDC provider. Implemented in `identity/`; tests have their
-/// own. Each request gets one answer within its timeout, on any thread. Thread-safe, never blocks.
+/// Asks the configured LDAP servers and OIDC provider. Implemented in `outbound/identity/`; tests
+/// have their own. Each request gets one answer within its timeout, on any thread. Thread-safe,
+/// never blocks.
 class identity_servers {
 public:
   /// Callers send at most this many requests to LDAP servers at a time.

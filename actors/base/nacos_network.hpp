@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-/// Connections to the servers of a Nacos cluster. Implemented in `bridge/`, and simulated in tests.
-/// All functions may be called on any thread and never wait. All callbacks may come from any
-/// thread, and only after the function that causes them has returned.
+/// Connections to the servers of a Nacos cluster. Implemented in `outbound/nacos/`, and simulated
+/// in tests. All functions may be called on any thread and never wait. All callbacks may come from
+/// any thread, and only after the function that causes them has returned.
 namespace nacre {
 
 struct bridge_link;

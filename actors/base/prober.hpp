@@ -51,7 +51,7 @@ struct probe_answer {
   std::string address{};
 };
 
-/// Checks targets over the network. Implemented in `probe/`; tests have their own.
+/// Checks targets over the network. Implemented in `outbound/probe/`; tests have their own.
 class prober {
 public:
   /// Receives one or more answers. Called on any thread.

@@ -5,8 +5,8 @@
 #include <memory>
 #include <string>
 
-/// HTTP requests to other sites. Implemented in `sites/`, and simulated in tests. Any thread, never
-/// waits.
+/// HTTP requests to other sites. Implemented in `outbound/sites/`, and simulated in tests. Any
+/// thread, never waits.
 namespace nacre {
 
 struct followed_site;

@@ -9,7 +9,7 @@ file(GLOB fuzzers CONFIGURE_DEPENDS *_fuzz.cpp)
 foreach(source ${fuzzers})
   get_filename_component(name ${source} NAME_WE)
   add_executable(${name} EXCLUDE_FROM_ALL ${source})
-  target_link_libraries(${name} PRIVATE nacre_http nacre_probe nacre_grpc nacre_dns
+  target_link_libraries(${name} PRIVATE nacre_http nacre_grpc nacre_dns nacre_outbound
                                         protobuf::libprotobuf-lite)
   target_link_options(${name} PRIVATE -fsanitize=fuzzer)
 endforeach()

@@ -1,7 +1,7 @@
 // What the targets of health checks answer, and what checks are configured to send: answers are
 // judged the same however they are cut, and no configuration smuggles a second request.
 #include "fuzz.hpp"
-#include "probe/mysql_session.hpp"
+#include "outbound/probe/mysql_session.hpp"
 #include "protocol/model/http_check.hpp"
 
 using namespace nacre;

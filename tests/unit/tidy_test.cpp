@@ -70,15 +70,15 @@ const std::vector<std::pair<std::string, names>> layers = {
   {"grpc/link", {"grpc", "actors/distro"}},
   {"grpc/xds", {"grpc", "actors/xds"}},
   {"dns", {"actors/distro", "net"}},
-  {"probe", {"actors/base", "net"}},
-  {"bridge", {"actors/base", "net"}},
-  {"identity", {"actors/base", "net"}},
-  {"sites", {"actors/base", "net"}},
+  {"outbound/probe", {"actors/base", "net"}},
+  {"outbound/nacos", {"actors/base", "net"}},
+  {"outbound/identity", {"actors/base", "net"}},
+  {"outbound/sites", {"actors/base", "net"}},
   {"cli", {"import", "net"}},
   {"tests/kit/hook", {}}, // only in nacre_test_node
   {"app",
-   {"actors/node", "http", "grpc/sdk", "grpc/link", "grpc/xds", "dns", "probe", "bridge",
-    "identity", "sites", "cli", "tests/kit/hook"}},
+   {"actors/node", "http", "grpc/sdk", "grpc/link", "grpc/xds", "dns", "outbound/probe",
+    "outbound/nacos", "outbound/identity", "outbound/sites", "cli", "tests/kit/hook"}},
 };
 
 /// Only these files and folders may contain this code.
@@ -92,7 +92,7 @@ const std::vector<std::pair<std::string, names>> restricted = {
   {"#include <sqlite3.h", {"actors"}},
   {"#include <caf/", {"actors", "http", "grpc", "app"}},
   {"#include <spdlog/", {"logging"}},
-  {"#include <boost/asio", {"net", "http", "grpc", "dns", "probe", "bridge", "identity", "sites"}},
+  {"#include <boost/asio", {"net", "http", "grpc", "dns", "outbound"}},
   {"#include <boost/beast", {"net", "http"}},
   {"#include <nghttp2/", {"net"}},
   {"#include <openssl/", {"protocol/access", "net", "grpc", "cli/read_password.cpp"}},
@@ -100,22 +100,24 @@ const std::vector<std::pair<std::string, names>> restricted = {
   {"#include <google/", {"grpc"}},
   {"#include <grpcpp/", {}},
   {"#include <sodium.h", {"protocol/access"}},
-  {"#include <ldap.h", {"identity"}},
+  {"#include <ldap.h", {"outbound/identity"}},
   {"#include <zip.h", {"import"}},
   {"#include <yaml-cpp/", {"import"}},
   {"#include <prometheus/", {"http/metrics"}},
   // Threads
   {"#include <thread>",
-   {"actors/caf", "net", "http", "grpc", "dns", "probe", "identity", "sites", "cli/progress.cpp"}},
+   {"actors/caf", "net", "http", "grpc", "dns", "outbound/probe", "outbound/identity",
+    "outbound/sites", "cli/progress.cpp"}},
   {"#include <mutex>",
-   {"containers", "protocol/log_limiter.hpp", "logging", "actors", "net", "http", "grpc", "probe",
-    "sites"}},
+   {"containers", "protocol/log_limiter.hpp", "logging", "actors", "net", "http", "grpc",
+    "outbound/probe", "outbound/sites"}},
   {"#include <atomic>",
    {"containers", "protocol/port_counters.hpp", "logging", "actors", "net", "http", "grpc", "dns",
-    "probe", "app"}},
+    "outbound/probe", "app"}},
   // Clocks: all other code uses the clock of its node, so that tests can use virtual time.
   {"_clock::now()",
-   {"actors/base/clocks.hpp", "logging", "net", "http", "grpc", "probe", "bridge", "cli", "app"}},
+   {"actors/base/clocks.hpp", "logging", "net", "http", "grpc", "outbound/probe", "outbound/nacos",
+    "cli", "app"}},
   {"steady_now()", {"actors/base", "http/server", "grpc/link"}},
   {"wall_now()", {"actors/base", "http/server", "grpc/link"}},
   // While they stop, and while commands wait.
@@ -219,7 +221,7 @@ bool is_inside(const std::string& path, const names& places) {
                      [&](auto& place) { return path == place || path.starts_with(place + "/"); });
 }
 
-/// For files of `bridge/`, which include the client's headers like those of a library.
+/// For files of `outbound/nacos/`, which include the client's headers like those of a library.
 findings private_client_includes(const source& x) {
   const names shared = {"messages", "nacos1", "session", "core/link.hpp", "core/alive.hpp"};
   findings found;
@@ -356,9 +358,9 @@ TEST_CASE("the C++ client shares only code that needs few libraries") {
 }
 
 TEST_CASE("bridges include only the shared parts of the client") {
-  check_sources(private_client_includes, read_sources({"bridge"}));
-  CHECK(count(private_client_includes, "bridge/a.cpp", "#include <core/link.hpp>") == 0);
-  CHECK(count(private_client_includes, "bridge/a.cpp", "#include <core/line.hpp>") == 1);
+  check_sources(private_client_includes, read_sources({"outbound/nacos"}));
+  CHECK(count(private_client_includes, "outbound/nacos/a.cpp", "#include <core/link.hpp>") == 0);
+  CHECK(count(private_client_includes, "outbound/nacos/a.cpp", "#include <core/line.hpp>") == 1);
 }
 
 TEST_CASE("libraries, threads and clocks are used only where they belong") {

@@ -1,0 +1,135 @@
+#include "outbound/sites/asio_site_network.hpp"
+
+#include <map>
+#include <mutex>
+#include <thread>
+
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/post.hpp>
+
+#include "net/gzip.hpp"
+#include "net/http_client.hpp"
+#include "protocol/access/crypto.hpp"
+#include "protocol/bridge/server_url.hpp"
+#include "protocol/sites/service_feed.hpp"
+
+namespace nacre {
+
+namespace {
+
+namespace asio = boost::asio;
+
+/// A request fails after this time without a byte.
+constexpr std::chrono::milliseconds silence_max{5'000};
+
+site_response response_of(const std::string& problem, http_answer& x) {
+  site_response result{problem, x.status, {}, x.body.size()};
+  if (!problem.empty())
+    return result;
+  if (!names_encoding(x.encoding, "gzip"))
+    result.body = std::move(x.body);
+  else if (auto plain = gzip_unpacked(x.body, feed_answer_bytes_max))
+    result.body = *std::move(plain);
+  else
+    result.problem = "its answer is too long, or is not gzip";
+  return result;
+}
+
+class asio_site_link final : public site_link, public std::enable_shared_from_this<asio_site_link> {
+public:
+  asio_site_link(asio::io_context& io, followed_site site) : io_(io), site_(std::move(site)) {}
+
+  void get(std::size_t server, std::string target,
+           std::function<void(site_response)> done) override {
+    asio::post(
+      io_, [self = shared_from_this(), server, target = std::move(target), done = std::move(done)] {
+        try {
+          self->send(server, target, done);
+        } catch (const std::runtime_error& failure) { // a file for TLS can't be used
+          done({failure.what()});
+        }
+      });
+  }
+
+private:
+  void send(std::size_t server, const std::string& target,
+            const std::function<void(site_response)>& done) {
+    auto url = parse_server_url(site_.servers.at(server)).value_or(server_url());
+    tls_settings tls;
+    tls.enabled = url.uses_tls;
+    tls.trust = site_.ca_file;
+    tls.certificate = site_.certificate_file;
+    tls.key = site_.key_file;
+    http_query query{.method = "GET",
+                     .target = target,
+                     .headers = {{"Accept-Encoding", "gzip"}},
+                     .text_bytes_max = feed_answer_bytes_max};
+    if (!site_.username.empty())
+      query.authorization = "Basic " + padded_base64(site_.username + ':' + site_.password);
+    if (std::exchange(server_, server) != server)
+      channel_ = nullptr;
+    http_start_kept(io_, {url.host, url.port, tls}, query, silence_max, std::move(channel_),
+                    [self = shared_from_this(), done](const std::string& problem, http_answer x) {
+                      // A load balancer may have a better node for the next connection.
+                      self->channel_ = x.status == 200 ? std::move(x.channel) : nullptr;
+                      done(response_of(problem, x));
+                    });
+  }
+
+  asio::io_context& io_;
+  const followed_site site_;
+  /// The idle connection to `server_`. Null if there is none.
+  std::shared_ptr<http_channel> channel_;
+  std::size_t server_ = 0;
+};
+
+/// A thread for connections. Asio looks up all its host names on one more thread, one at a time.
+class site_loop {
+public:
+  site_loop() = default;
+  site_loop(const site_loop&) = delete;
+  site_loop& operator=(const site_loop&) = delete;
+
+  ~site_loop() {
+    io.stop();
+    thread_.join();
+  }
+
+  asio::io_context io;
+
+private:
+  asio::executor_work_guard<asio::io_context::executor_type> keeps_running_{io.get_executor()};
+  std::thread thread_{[this] { io.run(); }};
+};
+
+/// Each site has its own loop, so that the silent name servers of one don't delay the others.
+class asio_site_network final : public site_network {
+public:
+  asio_site_network() = default;
+  asio_site_network(const asio_site_network&) = delete;
+  asio_site_network& operator=(const asio_site_network&) = delete;
+
+  ~asio_site_network() override {
+    for (auto& [name, x] : loops_)
+      x.io.stop();
+  }
+
+  std::shared_ptr<site_link> open(const followed_site& site) override {
+    std::lock_guard guard(lock_);
+    bool gets_own = loops_.size() < loops_max || loops_.contains(site.name);
+    return std::make_shared<asio_site_link>(loops_[gets_own ? site.name : ""].io, site);
+  }
+
+private:
+  /// Loops stay, because the end of one would wait for its lookup. Further names share one.
+  static constexpr std::size_t loops_max = 64;
+
+  std::mutex lock_;
+  std::map<std::string, site_loop> loops_;
+};
+
+} // namespace
+
+std::shared_ptr<site_network> make_site_network() { return std::make_shared<asio_site_network>(); }
+
+} // namespace nacre
