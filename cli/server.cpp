@@ -74,10 +74,8 @@ server server_of(const context& x, const std::string& other_address) {
   result.password = x.password;
   if (!x.ca_file.empty() || !x.cert_file.empty()) {
     result.address.knows_server = false;
-    result.address.tls = {.enabled = result.address.tls.enabled,
-                          .certificate = x.cert_file,
-                          .key = x.key_file,
-                          .trust = x.ca_file};
+    result.address.tls =
+      client_tls_settings(result.address.tls.enabled, x.ca_file, x.cert_file, x.key_file);
   }
   if (!x.user.empty())
     result.authorization.clear();

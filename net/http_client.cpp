@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include <boost/asio/connect.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
@@ -92,11 +93,11 @@ std::string tunnel_request(const http_address& to) {
 /// can't be cancelled. Then the deadline reports the failure, and the lookup is ignored.
 class exchange : public std::enable_shared_from_this<exchange> {
 public:
-  /// @param kept the connection to use and to keep, which may not be open yet. Null for one of its
-  /// own
+  /// @param channel the connection to use, which may not be open yet
+  /// @param keeps whether it stays open for another request
   exchange(net::io_context& io, const http_address& to, const http_query& query,
-           std::chrono::milliseconds timeout, http_done done,
-           const std::shared_ptr<http_channel>& kept = nullptr)
+           std::chrono::milliseconds timeout, http_done done, std::shared_ptr<http_channel> channel,
+           bool keeps = false)
     : host_(to.host),
       peer_host_(to.proxy.host.empty() ? to.host : to.proxy.host),
       peer_port_(to.proxy.host.empty() ? to.port : to.proxy.port),
@@ -105,8 +106,8 @@ public:
       timeout_(timeout),
       text_bytes_max_(query.text_bytes_max),
       done_(std::move(done)),
-      keeps_(kept != nullptr),
-      channel_(kept ? kept : std::make_shared<http_channel>(io, to)),
+      keeps_(keeps),
+      channel_(std::move(channel)),
       resolver_(io),
       deadline_(io),
       request_(request_of(to, query, keeps_)) {}
@@ -297,7 +298,8 @@ http_answer wait_for_answer(const http_address& to, const http_query& query,
     result = std::move(answer);
     io.stop();
   };
-  auto request = std::make_shared<exchange>(io, to, query, patience.timeout, done);
+  auto request = std::make_shared<exchange>(io, to, query, patience.timeout, done,
+                                            std::make_shared<http_channel>(io, to));
   request->start(file);
   while (io.run_for(notice_interval), !io.stopped())
     if (patience.on_wait)
@@ -309,19 +311,32 @@ http_answer wait_for_answer(const http_address& to, const http_query& query,
   return result;
 }
 
+/// @returns null if a file for TLS can't be used. Then `done` gets the reason
+std::shared_ptr<http_channel> new_channel(net::io_context& io, const http_address& to,
+                                          const http_done& done) {
+  try {
+    return std::make_shared<http_channel>(io, to);
+  } catch (const std::exception& failure) {
+    net::post(io, [done, problem = std::string(failure.what())] { done(problem, {}); });
+    return nullptr;
+  }
+}
+
 } // namespace
 
 void http_start(net::io_context& io, const http_address& to, const http_query& query,
                 std::chrono::milliseconds timeout, http_done done) {
-  std::make_shared<exchange>(io, to, query, timeout, std::move(done))->start();
+  if (auto channel = new_channel(io, to, done))
+    std::make_shared<exchange>(io, to, query, timeout, std::move(done), channel)->start();
 }
 
 void http_start_kept(net::io_context& io, const http_address& to, const http_query& query,
                      std::chrono::milliseconds timeout, std::shared_ptr<http_channel> channel,
                      http_done done) {
   if (!channel)
-    channel = std::make_shared<http_channel>(io, to);
-  std::make_shared<exchange>(io, to, query, timeout, std::move(done), channel)->start();
+    channel = new_channel(io, to, done);
+  if (channel)
+    std::make_shared<exchange>(io, to, query, timeout, std::move(done), channel, true)->start();
 }
 
 http_answer http_send(const http_address& to, const http_query& query,

@@ -73,7 +73,7 @@ struct http_answer {
   std::shared_ptr<http_channel> channel = {};
 };
 
-/// @param problem why there is no response, or empty
+/// @param problem why there is no response, such as an unusable file for TLS. Otherwise empty
 using http_done = std::function<void(const std::string& problem, http_answer)>;
 
 /// Sends a request on a connection of its own, without waiting. Calls `done` once on the thread of

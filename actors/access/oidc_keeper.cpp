@@ -29,11 +29,11 @@ constexpr std::size_t exchanges_per_address_max = 8;
 constexpr auto provider_unusable = "the OIDC provider can't be used, see the node's log";
 
 /// Empty if the request has succeeded.
-std::string provider_problem(const provider_answer& x) {
+std::string provider_problem(const server_response& x) {
   return !x.problem.empty() || x.status == 200 ? x.problem : "status " + std::to_string(x.status);
 }
 
-bool is_outage(const provider_answer& x) { return !x.problem.empty() || x.status >= 500; }
+bool is_outage(const server_response& x) { return !x.problem.empty() || x.status >= 500; }
 
 bool fits_into_header(std::string_view token) {
   return !token.empty() && token.size() <= access_token_bytes_max
@@ -59,7 +59,7 @@ template <class Message>
 void oidc_keeper_state::ask(provider_request request, Message message) {
   context->access.servers->ask_provider(
     std::move(request), [me = caf::actor_cast<oidc_keeper_actor>(self),
-                         message = std::move(message)](provider_answer answer) mutable {
+                         message = std::move(message)](server_response answer) mutable {
       message.answer = std::move(answer);
       caf::anon_send(me, std::move(message));
     });

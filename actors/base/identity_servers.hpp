@@ -5,6 +5,7 @@
 #include <functional>
 #include <string>
 
+#include "actors/base/server_response.hpp"
 #include "protocol/access/outside_user.hpp"
 #include "protocol/identity/code_flow.hpp"
 
@@ -26,14 +27,6 @@ struct ldap_answer {
   outside_user user{};
 };
 
-/// The response of an OIDC provider.
-struct provider_answer {
-  /// Why there is no response, or empty.
-  std::string problem{};
-  unsigned status = 0;
-  std::string body{};
-};
-
 /// Asks the configured LDAP servers and OIDC provider. Implemented in `outbound/identity/`; tests
 /// have their own. Each request gets one answer within its timeout, on any thread. Thread-safe,
 /// never blocks.
@@ -48,7 +41,7 @@ public:
                         std::function<void(ldap_answer)> done) = 0;
   /// Takes the steps of a login that need no user. The answer is `accepted` or `failed`.
   virtual void check_ldap(std::function<void(ldap_answer)> done) = 0;
-  virtual void ask_provider(provider_request x, std::function<void(provider_answer)> done) = 0;
+  virtual void ask_provider(provider_request x, std::function<void(server_response)> done) = 0;
 };
 
 } // namespace nacre

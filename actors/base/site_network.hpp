@@ -5,21 +5,13 @@
 #include <memory>
 #include <string>
 
+#include "actors/base/server_response.hpp"
+
 /// HTTP requests to other sites. Implemented in `outbound/sites/`, and simulated in tests. Any
 /// thread, never waits.
 namespace nacre {
 
 struct followed_site;
-
-struct site_response {
-  /// Why there is no response. Empty if there is one.
-  std::string problem{};
-  unsigned status = 0;
-  /// Not compressed.
-  std::string body{};
-  /// The size of the body as it was sent.
-  std::size_t received_bytes = 0;
-};
 
 /// The servers of one site, with its login. Keeps its connection between requests.
 class site_link {
@@ -29,7 +21,7 @@ public:
   /// Only one request may be under way.
   /// @param done called once on any thread, after this function has returned
   virtual void get(std::size_t server, std::string target,
-                   std::function<void(site_response)> done) = 0;
+                   std::function<void(server_response)> done) = 0;
 };
 
 class site_network {

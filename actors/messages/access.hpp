@@ -68,19 +68,19 @@ struct redeem_code {
 
 /// INTERNAL: the provider has sent its discovery document.
 struct discovery_answered {
-  provider_answer answer{};
+  server_response answer{};
 };
 
 /// INTERNAL: the provider has sent its keys.
 struct keys_answered {
   provider_endpoints endpoints;
-  provider_answer answer{};
+  server_response answer{};
 };
 
 /// INTERNAL: the provider has sent the tokens for a code.
 struct code_answered {
   redeem_code login;
-  provider_answer answer{};
+  server_response answer{};
 };
 
 /// INTERNAL: the provider has sent what it knows about the user of a login in a browser.
@@ -88,7 +88,7 @@ struct userinfo_answered {
   /// Those of the tokens, as JSON.
   std::vector<std::string> claims;
   ticket_ptr login;
-  provider_answer answer{};
+  server_response answer{};
 };
 
 } // namespace nacre

@@ -17,7 +17,7 @@ struct sites_changed {
 /// INTERNAL: the request of a `site_client` has ended.
 struct site_answered {
   std::uint64_t client = 0;
-  site_response response;
+  server_response response;
 };
 
 /// INTERNAL: the changes that a `site_client` has proposed have ended.

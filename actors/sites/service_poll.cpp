@@ -127,7 +127,7 @@ void service_poll::ask_neighbour() {
                    "site=" + url_encoded(status_.name)
                      + "&cursor=" + url_encoded(neighbour_cursor_),
                    {{}, true, node_->own_ip}};
-  auto done = client.expect([this](const site_response& x) { take_from_neighbour(x); });
+  auto done = client.expect([this](const server_response& x) { take_from_neighbour(x); });
   auto pass_on = [done = std::move(done)](std::vector<node_answer> all) {
     done({all.front().missing, all.front().answer.status, std::move(all.front().answer.body)});
   };
@@ -135,7 +135,7 @@ void service_poll::ask_neighbour() {
             std::make_shared<read_survey>(std::move(query), std::move(pass_on)));
 }
 
-void service_poll::take_from_neighbour(const site_response& x) {
+void service_poll::take_from_neighbour(const server_response& x) {
   json_document document(x.body);
   auto answer = document.root();
   if (!x.problem.empty() || answer["loaded"].boolean() != true) {

@@ -42,7 +42,7 @@ private:
   // A node that has never reached the site takes the lists of another node of its own site.
   void choose_neighbours(steady_time now);
   void ask_neighbour();
-  void take_from_neighbour(const site_response& x);
+  void take_from_neighbour(const server_response& x);
 
   const node_context_ptr node_;
   site_status status_;

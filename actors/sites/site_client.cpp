@@ -24,7 +24,7 @@ std::string refusal_of_site(const followed_site& site, const json_value& body) {
 
 /// Why the answer of a site can't be used, for operators. Empty if it can.
 std::string problem_of_answer(const node_context& node, const followed_site& site,
-                              const site_response& x, const json_value& body) {
+                              const server_response& x, const json_value& body) {
   if (site.ca_file.empty() && x.problem.find("certificate verify failed") != std::string::npos)
     return x.problem + ". Name its authority with --ca-file";
   if (!x.problem.empty())
@@ -54,7 +54,7 @@ void ask_servers(const node_context_ptr& node, const followed_site& site, const 
     return done({{ec::unavailable, "this node has no network"}});
   auto tickets = joined_tickets(site.servers.size(), std::move(done));
   for (std::size_t i = 0; i < tickets.size(); ++i)
-    node->sites.network->open(site)->get(i, target, [=, answer = tickets[i]](site_response got) {
+    node->sites.network->open(site)->get(i, target, [=, answer = tickets[i]](server_response got) {
       auto problem = problem_of_answer(*node, site, got, json_document(got.body).root());
       complete(answer, problem.empty()
                          ? outcome{ec::none, std::move(got.body)}
@@ -104,7 +104,7 @@ void site_client::get(std::string target, reader use) {
              expect([this, server, use = std::move(use)](auto& x) { finish(server, x, use); }));
 }
 
-void site_client::finish(std::size_t server, const site_response& x, const reader& use) {
+void site_client::finish(std::size_t server, const server_response& x, const reader& use) {
   received_bytes_ += x.received_bytes;
   json_document body(x.body);
   problem_ = problem_of_answer(*node_, site_, x, body.root());
@@ -121,11 +121,11 @@ void site_client::finish(std::size_t server, const site_response& x, const reade
   due_ = asked_at_ + (x.status == 403 ? pause_after_refusal : node_->options.sites.interval);
 }
 
-std::function<void(site_response)>
-site_client::expect(std::function<void(const site_response&)> use) {
+std::function<void(server_response)>
+site_client::expect(std::function<void(const server_response&)> use) {
   on_response_ = std::move(use);
   asked_at_ = node_->clock.steady();
-  return [to = caf::actor_cast<site_reader_actor>(owner_), number = number_](site_response x) {
+  return [to = caf::actor_cast<site_reader_actor>(owner_), number = number_](server_response x) {
     caf::anon_send(to, site_answered{number, std::move(x)});
   };
 }

@@ -40,7 +40,7 @@ public:
   void propose(std::vector<replicated::command> all, std::function<void(const outcome&)> done);
   /// Starts a request that doesn't go to the site.
   /// @returns the function that gets its response, on any thread
-  std::function<void(site_response)> expect(std::function<void(const site_response&)> use);
+  std::function<void(server_response)> expect(std::function<void(const server_response&)> use);
 
   /// Messages for other clients are ignored.
   void take(const site_answered& msg);
@@ -59,7 +59,7 @@ public:
 
 private:
   std::size_t next_server();
-  void finish(std::size_t server, const site_response& x, const reader& use);
+  void finish(std::size_t server, const server_response& x, const reader& use);
 
   const node_context_ptr node_;
   const followed_site site_;
@@ -67,7 +67,7 @@ private:
   const std::uint64_t number_;
   const std::shared_ptr<site_link> link_;
   // One of these is set while something is under way:
-  std::function<void(const site_response&)> on_response_;
+  std::function<void(const server_response&)> on_response_;
   std::function<void(const outcome&)> on_result_;
   steady_time due_ = never;
   steady_time asked_at_ = never;

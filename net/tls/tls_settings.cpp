@@ -1,6 +1,16 @@
 #include "net/tls/tls_settings.hpp"
 
+#include <utility>
+
 namespace nacre {
+
+tls_settings client_tls_settings(bool enabled, std::string ca_file, std::string certificate_file,
+                                 std::string key_file) {
+  return {.enabled = enabled,
+          .certificate = std::move(certificate_file),
+          .key = std::move(key_file),
+          .trust = std::move(ca_file)};
+}
 
 tls_settings tls_settings_of(const grpc_tls_options& opts) {
   return {.enabled = opts.tls_enabled,

@@ -51,6 +51,11 @@ struct tls_settings {
   }
 };
 
+/// The settings of a client. Each file may be empty.
+/// @param ca_file the CA certificates to trust instead of those of this machine
+tls_settings client_tls_settings(bool enabled, std::string ca_file,
+                                 std::string certificate_file = {}, std::string key_file = {});
+
 /// The settings of a gRPC port.
 tls_settings tls_settings_of(const grpc_tls_options& opts);
 

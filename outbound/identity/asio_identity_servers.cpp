@@ -152,14 +152,8 @@ public:
       std::move(done));
   }
 
-  void ask_provider(provider_request x, std::function<void(provider_answer)> done) override {
-    asio::post(io_, [this, x = std::move(x), done = std::move(done)] {
-      try {
-        send(x, done);
-      } catch (const std::runtime_error& failure) { // the file with certificates has changed
-        done({failure.what()});
-      }
-    });
+  void ask_provider(provider_request x, std::function<void(server_response)> done) override {
+    asio::post(io_, [this, x = std::move(x), done = std::move(done)] { send(x, done); });
   }
 
 private:
@@ -188,11 +182,11 @@ private:
       ->start();
   }
 
-  void send(const provider_request& x, const std::function<void(provider_answer)>& done) {
+  void send(const provider_request& x, const std::function<void(server_response)>& done) {
     auto url = parse_web_url(x.url);
     if (!url)
       return done({"the URL is invalid"});
-    http_address to{url->host, url->port, {.enabled = url->uses_tls, .trust = opts_.trust_file}};
+    http_address to{url->host, url->port, client_tls_settings(url->uses_tls, opts_.trust_file)};
     if (auto proxy = parse_proxy_url(opts_.oidc.proxy))
       to.proxy = {proxy->server.host, proxy->server.port, basic_authorization(proxy->login)};
     http_query query{.method = x.form.empty() ? "GET" : "POST",
@@ -203,7 +197,8 @@ private:
                      .text_bytes_max = provider_answer_bytes_max};
     http_start(io_, to, query, opts_.oidc.timeout,
                [done](const std::string& problem, http_answer answer) {
-                 done({problem, answer.status, std::move(answer.body)});
+                 auto size = answer.body.size();
+                 done({problem, answer.status, std::move(answer.body), size});
                });
   }
 
@@ -223,7 +218,7 @@ std::shared_ptr<identity_servers> start_identity_servers(const access_options& o
   if (!opts.has_company_login())
     return nullptr;
   if (!opts.trust_file.empty()) // a wrong file stops the start, and not the first login
-    trusting_context({}, {.enabled = true, .trust = opts.trust_file}, false);
+    trusting_context({}, client_tls_settings(true, opts.trust_file), false);
   return std::make_shared<asio_identity_servers>(opts);
 }
 

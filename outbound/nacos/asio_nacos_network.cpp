@@ -188,26 +188,18 @@ private:
   }
 
   tls_settings tls_for(const server_url& x) const {
-    tls_settings tls;
-    tls.enabled = x.uses_tls;
-    tls.trust = settings_.ca_file;
-    tls.certificate = settings_.certificate_file;
-    tls.key = settings_.key_file;
-    return tls;
+    return client_tls_settings(x.uses_tls, settings_.ca_file, settings_.certificate_file,
+                               settings_.key_file);
   }
 
   void send(std::size_t server, http_query query, std::chrono::milliseconds patience,
             std::function<void(nacos_page)> done) {
     auto& to = servers_.at(server);
     query.target = to.context_path + query.target;
-    try {
-      http_start(io_, {to.host, to.port, tls_for(to)}, query, patience,
-                 [done](const std::string& problem, http_answer x) {
-                   done({problem, x.status, std::move(x.body)});
-                 });
-    } catch (const std::exception& x) { // a file for TLS can't be used
-      done({x.what(), 0, {}});
-    }
+    http_start(io_, {to.host, to.port, tls_for(to)}, query, patience,
+               [done = std::move(done)](const std::string& problem, http_answer x) {
+                 done({problem, x.status, std::move(x.body)});
+               });
   }
 
   void request(std::size_t server, http_query query, std::chrono::milliseconds patience,

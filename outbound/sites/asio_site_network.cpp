@@ -22,8 +22,8 @@ namespace asio = boost::asio;
 /// A request fails after this time without a byte.
 constexpr std::chrono::milliseconds silence_max{5'000};
 
-site_response response_of(const std::string& problem, http_answer& x) {
-  site_response result{problem, x.status, {}, x.body.size()};
+server_response response_of(const std::string& problem, http_answer& x) {
+  server_response result{problem, x.status, {}, x.body.size()};
   if (!problem.empty())
     return result;
   if (!names_encoding(x.encoding, "gzip"))
@@ -40,26 +40,17 @@ public:
   asio_site_link(asio::io_context& io, followed_site site) : io_(io), site_(std::move(site)) {}
 
   void get(std::size_t server, std::string target,
-           std::function<void(site_response)> done) override {
-    asio::post(
-      io_, [self = shared_from_this(), server, target = std::move(target), done = std::move(done)] {
-        try {
-          self->send(server, target, done);
-        } catch (const std::runtime_error& failure) { // a file for TLS can't be used
-          done({failure.what()});
-        }
-      });
+           std::function<void(server_response)> done) override {
+    asio::post(io_, [self = shared_from_this(), server, target = std::move(target),
+                     done = std::move(done)] { self->send(server, target, done); });
   }
 
 private:
   void send(std::size_t server, const std::string& target,
-            const std::function<void(site_response)>& done) {
+            const std::function<void(server_response)>& done) {
     auto url = parse_server_url(site_.servers.at(server)).value_or(server_url());
-    tls_settings tls;
-    tls.enabled = url.uses_tls;
-    tls.trust = site_.ca_file;
-    tls.certificate = site_.certificate_file;
-    tls.key = site_.key_file;
+    auto tls =
+      client_tls_settings(url.uses_tls, site_.ca_file, site_.certificate_file, site_.key_file);
     http_query query{.method = "GET",
                      .target = target,
                      .headers = {{"Accept-Encoding", "gzip"}},

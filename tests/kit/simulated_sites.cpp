@@ -31,7 +31,7 @@ public:
     : world_(world), from_(from), servers_(std::move(servers)) {}
 
   void get(std::size_t server, std::string target,
-           std::function<void(site_response)> done) override {
+           std::function<void(server_response)> done) override {
     for (std::size_t to = 0; to < world_.nodes.size(); ++to)
       if ("http://" + world_.nodes[to].address == servers_.at(server))
         return world_.send(from_, to, target, done);
@@ -140,8 +140,8 @@ bool simulated_sites::is_down(std::size_t site) {
          && now_ms() % (x->second.first + x->second.second) < x->second.first;
 }
 
-site_response simulated_sites::end_poll(std::size_t from, std::size_t site, std::int64_t asked_ms,
-                                        site_response x) const {
+server_response simulated_sites::end_poll(std::size_t from, std::size_t site, std::int64_t asked_ms,
+                                          server_response x) const {
   if (on_poll)
     on_poll(from, site, asked_ms, x.status == 200);
   if (x.status != 200 && hides_failures)
@@ -150,15 +150,15 @@ site_response simulated_sites::end_poll(std::size_t from, std::size_t site, std:
 }
 
 void simulated_sites::send(std::size_t from, std::size_t to, const std::string& target,
-                           const std::function<void(site_response)>& done) {
+                           const std::function<void(server_response)>& done) {
   constexpr std::int64_t silence_max_ms = 5'000;
   auto site = site_of[to];
   if (line.is_balanced)
     to = members[site][pick(members[site].size())];
   // Empty once the response is on its way, or the time is over.
-  auto waiting = std::make_shared<std::function<void(site_response)>>(done);
+  auto waiting = std::make_shared<std::function<void(server_response)>>(done);
   if (target.find("&match=") != target.npos)
-    *waiting = [=, this, asked_ms = now_ms()](site_response x) {
+    *waiting = [=, this, asked_ms = now_ms()](server_response x) {
       done(end_poll(from, site, asked_ms, std::move(x)));
     };
   auto passes = [=, this] {

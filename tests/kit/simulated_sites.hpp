@@ -94,10 +94,10 @@ private:
 
   void prepare(std::size_t i);
   void send(std::size_t from, std::size_t to, const std::string& target,
-            const std::function<void(site_response)>& done);
+            const std::function<void(server_response)>& done);
   bool is_down(std::size_t site);
-  site_response end_poll(std::size_t from, std::size_t site, std::int64_t asked_ms,
-                         site_response x) const;
+  server_response end_poll(std::size_t from, std::size_t site, std::int64_t asked_ms,
+                           server_response x) const;
   void schedule(std::int64_t after_ms, std::function<void()> what);
   void run_events();
 

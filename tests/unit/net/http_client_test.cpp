@@ -84,6 +84,20 @@ TEST_CASE("a client shows its certificate to a server that demands one") {
   CHECK(http_send({"127.0.0.1", server.port(), own}, {"GET", "/"}).status == 200);
 }
 
+TEST_CASE("a request with an unusable file for TLS fails like any other, after the call") {
+  boost::asio::io_context io;
+  http_address to{"127.0.0.1", 1, client_tls_settings(true, "/nowhere/ca.pem")};
+  std::vector<std::string> problems;
+  auto done = [&](const std::string& problem, const http_answer&) { problems.push_back(problem); };
+  http_start(io, to, {"GET", "/"}, std::chrono::seconds(60), done);
+  http_start_kept(io, to, {"GET", "/"}, std::chrono::seconds(60), nullptr, done);
+  CHECK(problems.empty());
+  io.run();
+  REQUIRE(problems.size() == 2);
+  for (auto& x : problems)
+    CHECK(x.find("/nowhere/ca.pem") != x.npos);
+}
+
 TEST_CASE("only names are sent in SNI, no addresses") {
   strict_server x;
   for (auto& [host, name] : {std::pair("127.0.0.1", "none"), std::pair("localhost", "localhost")}) {

@@ -24,7 +24,7 @@ struct scripted_servers final : identity_servers {
 
   void check_ldap(std::function<void(ldap_answer)> done) override { done(ldap_state); }
 
-  void ask_provider(provider_request x, std::function<void(provider_answer)> done) override {
+  void ask_provider(provider_request x, std::function<void(server_response)> done) override {
     if (x.url != "https://id/keys")
       return done({"", 200, R"({"issuer":"https://id","jwks_uri":"https://id/keys"})"});
     ++key_loads;
