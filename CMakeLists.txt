@@ -15,15 +15,17 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 32)
 
 set(NACRE_SANITIZE "" CACHE STRING "sanitizers to build with, e.g. address,undefined")
+# Off by default, because a newer compiler may have new warnings. scripts/test switches it on.
+option(NACRE_WERROR "treat warnings as errors" OFF)
 option(NACRE_FUZZ "build the coverage-guided fuzzers (clang only)" OFF)
 set(NACRE_ARCH "" CACHE STRING "amd64 or arm64: the static program, with packaging/portable/toolchain.cmake")
 
-# Let all checkouts share what ccache has stored, whatever their path. The last option is necessary
-# for precompiled headers.
+# Let all checkouts share what ccache has stored, whatever their path, and with or without
+# NACRE_WERROR. The last option is necessary for precompiled headers.
 find_program(CCACHE ccache)
 if(CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER
-      ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
+      ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 CCACHE_IGNOREOPTIONS=-Werror
       CCACHE_SLOPPINESS=pch_defines,time_macros,locale ${CCACHE})
 endif()
 
@@ -130,8 +132,8 @@ require_library("nghttp2 1.20 or later" ${NGHTTP2_INCLUDE} ${NGHTTP2} "
 # Compiler options of all targets. Third-party headers are included as system headers, without
 # warnings.
 add_library(nacre_flags INTERFACE)
-target_compile_options(nacre_flags INTERFACE -Wall -Wextra -Wpedantic
-                                           $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local> -Werror)
+target_compile_options(nacre_flags INTERFACE -Wall -Wextra -Wpedantic $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>
+                                           $<$<BOOL:${NACRE_WERROR}>:-Werror>)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # g++ 12 wrongly reports uninitialised shared pointers in aggregates.
   target_compile_options(nacre_flags INTERFACE -Wno-maybe-uninitialized)

@@ -55,8 +55,11 @@ if(NACRE_CLIENT_TLS)
 endif()
 if(NACRE_CLIENT_TESTS)
   # Only the node uses a member in json_reader.hpp, which clang notices.
-  target_compile_options(nacre_client_flags INTERFACE -Wall -Wextra -Wpedantic -Werror
+  target_compile_options(nacre_client_flags INTERFACE -Wall -Wextra -Wpedantic
                                                       $<$<CXX_COMPILER_ID:Clang>:-Wno-unused-private-field>)
+  if(NACRE_WERROR OR NOT DEFINED NACRE_WERROR) # only the build of the node defines it
+    target_compile_options(nacre_client_flags INTERFACE -Werror)
+  endif()
   # RapidJSON adds offsets to null pointers, which clang's UBSan reports.
   target_compile_options(nacre_client_flags INTERFACE $<$<CXX_COMPILER_ID:Clang>:-fno-sanitize=pointer-overflow>)
 endif()
