@@ -49,7 +49,7 @@ def test_the_recipe_for_keycloak(run):
     check(browser.browse(run, ["keycloak"], plan), "tests in the browser")
 
     kit = JavaWithOidc(run.options.downloads / "sdks")
-    kit.properties = guide.blocks("Programs")[1].split()
+    kit.properties = guide.blocks("Programs")[0].split()
     for namespace, is_allowed in (("test", True), ("prod", False)):
         client = Client(run.log("java"))
         client.start(kit, node.address, namespace, run.new_folder("java") / "home")
