@@ -40,7 +40,7 @@ class Site:
         members = ",".join(f"{ip}:{x.port}" for ip, x in zip(consumers.NODES, self.nodes))
         for ip, node in zip(consumers.NODES, self.nodes):
             file = node.folder / "application.properties"
-            file.write_text(examples("Switch them on")[0].replace("0.0.0.0", ip) + f"nacos.remote.grpc.listen.ip={ip}\n")
+            file.write_text(examples("Enable DNS and xDS")[0].replace("0.0.0.0", ip) + f"nacos.remote.grpc.listen.ip={ip}\n")
             node.options = ["--config", file, "--members", members, "--server-ip", ip]
             node.launch()
         for node in self.nodes:
@@ -103,7 +103,8 @@ def steady_calls(callers, during):
 
 def type_first_commands(site):
     node = site.nodes[0]
-    lines = examples("Switch them on")[2].replace("8848", str(node.port)).replace("=shop", "=first").replace(" shop.", " first.")
+    lines = examples("Enable DNS and xDS")[1].replace("$ ", "").replace("8848", str(node.port))
+    lines = lines.replace("=shop", "=first").replace(" shop.", " first.")
     for line, wanted in zip(*[iter(lines.splitlines())] * 2):
         check_equal(subprocess.run(shlex.split(line), capture_output=True, text=True, check=True).stdout.strip(), wanted, line)
     # Otherwise, it would expire later, and change Envoy's clusters while the lists are watched.

@@ -45,7 +45,7 @@ def test(run):
     for number, (ip, node) in enumerate(zip(NODES, nodes)):
         names.give(f"node{number}", ip)
         file = node.folder / "application.properties"
-        file.write_text(examples("Switch them on")[0].replace("0.0.0.0", ip) + examples("Your own domain")[0]
+        file.write_text(examples("Enable DNS and xDS")[0].replace("0.0.0.0", ip) + examples("Your own domain")[0]
                         + f"nacos.remote.grpc.listen.ip={ip}\n")
         node.options = ["--config", file, "--members", members, "--server-ip", f"node{number}"]
     start(nodes)
