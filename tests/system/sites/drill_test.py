@@ -92,7 +92,7 @@ class Drill:
         self.east_apps.point_name_at(self.west)
         renamed = time.monotonic()
         self.take_over(may_lose_since=math.inf)
-        move_s = stated_s("a name leads to another site")
+        move_s = stated_s("the DNS name changes")
         self.report.attempt("the providers of east move to west", self.await_providers, self.west, renamed, move_s)
         self.judge_listeners([self.east_apps], renamed, move_s)
         self.judge_calls("after the loss of the registry")
@@ -114,7 +114,7 @@ class Drill:
         self.judge_calls("while the applications returned")
 
     def take_over(self, may_lose_since):
-        self.world.follow("Losing a site")
+        self.world.follow("Failover")
         self.report.attempt("west has what east had passed on", self.publisher.excuse_what_was_not_passed_on, self.west,
                             may_lose_since)
         self.publisher.await_publishes(self.west, 10)
@@ -126,12 +126,12 @@ class Drill:
         self.east.start(same_data=True)
 
     def check_refusal(self):
-        check(DROP in self.world.follow("The site returns", status=1), f"the refusal doesn't name {DROP}")
+        check(DROP in self.world.follow("When the site returns", status=1), f"the refusal doesn't name {DROP}")
 
     def fail_back(self, option=""):
-        self.world.follow("The site returns", option)
+        self.world.follow("When the site returns", option)
         self.world.follow("Move the home")
-        self.world.follow("Switch back")
+        self.world.follow("Failback")
         self.publisher.await_publishes(self.east, 10)
         self.report.attempt("no publish is lost by the failback", self.publisher.check_nothing_is_lost)
 

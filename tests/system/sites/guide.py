@@ -86,7 +86,7 @@ def test_the_commands_of_the_guide_print_what_it_shows(run):
     for section in ("Share services", "Share configurations", "Mirror a whole namespace", "What callers get", "Dubbo"):
         reader.follow(section)
     east.await_state("west", "current")
-    reader.follow("Planned work")
+    reader.follow("Planned maintenance")
     # Once west lists a newer instance, it also knows that the evacuation has ended.
     east.register("shop", "10.1.4.10")
     eventually(lambda: "10.1.4.10" in west.ips("shop"), RECOVERY_S, "west uses east again")
@@ -96,9 +96,9 @@ def test_the_commands_of_the_guide_print_what_it_shows(run):
     branch.await_ips("shop", "10.1.4.7", "10.1.4.8", "10.1.4.9")
     branch.await_content("shop.yaml", "timeout: 3\n")
     east.kill()
-    reader.follow("Losing a site")
+    reader.follow("Failover")
     west.publish("shop.yaml", "timeout: 9\n")
     east.start(same_data=True)
-    for section in ("The site returns", "Move the home", "Switch back"):
+    for section in ("When the site returns", "Move the home", "Failback"):
         reader.follow(section)
     east.await_content("shop.yaml", "timeout: 9\n")
