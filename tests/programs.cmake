@@ -128,6 +128,10 @@ if(NACRE_CLIENT)
               OPTIONS --scenarios $<TARGET_FILE:nacre_client_scenarios>)
 endif()
 
+# --- soak ---
+
+add_program(soak system.soak.soak_test soak TIMEOUT 10800)
+
 # --- packages ---
 
 add_program(package system.package.package_test packages TIMEOUT 1800 OPTIONS --build ${CMAKE_BINARY_DIR})
