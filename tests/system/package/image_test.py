@@ -1,7 +1,6 @@
-"""Builds the container image for both architectures with Buildah, and starts it in a root of its own.
+"""Loads the container images of scripts/release with Buildah, and starts each in a root of its own.
 
-The files of scripts/portable stand in for the stage that builds them, and a new Debian for the base image.
-Needs root, and a machine that runs programs for ARM64."""
+Needs root, and a machine that runs binaries for ARM64."""
 
 import asyncio
 import json
@@ -13,13 +12,12 @@ from tests.harness import dns_wire, xds_wire
 from tests.harness.checks import Unavailable, check, check_equal
 from tests.harness.linux import has_own_network
 from tests.harness.processes import PROCESSES
-from tests.harness.program import ROOT, isolate, main, require
+from tests.harness.program import ROOT, main, require
 from tests.system.cluster.names import replace_files
 from tests.system.discovery.instances import register
-from tests.system.package.machine import execute, mmdebstrap
+from tests.system.package.machine import DIST, execute
 from tests.system.portable import uses
 
-BASE = "docker.io/library/debian:bookworm-slim"
 TOOLS = ("curl", "wget", "nc", "ping")
 
 
@@ -28,25 +26,16 @@ class Image:
         self.arch = arch
         self.folder = run.new_folder(arch)
         self.storage = ["--root", self.folder / "images", "--runroot", self.folder / "run", "--storage-driver", "vfs"]
-        self.files = ROOT / "build/portable" / arch
-        self.create_base()
-        self.buildah("build", "--pull-never", "--isolation", "chroot", "--platform", f"linux/{arch}", "-t", "nacre",
-                     "--build-context", f"files={self.files}", "-f", "packaging/container/Containerfile", ".")
-        self.settings = json.loads(self.buildah("inspect", "--type", "image", "nacre"))["OCIv1"]["config"]
-        self.root = self.buildah("mount", self.buildah("from", "--pull-never", "--arch", arch, "nacre"))
+        self.deb = next(DIST.glob(f"*_{arch}.deb"))
+        loaded = self.buildah("pull", "-q", f"docker-archive:{next(DIST.glob(f'*-{arch}.image.tar'))}")
+        self.settings = json.loads(self.buildah("inspect", "--type", "image", loaded))["OCIv1"]["config"]
+        self.root = self.buildah("mount", self.buildah("from", "--pull-never", "--arch", arch, loaded))
 
     def buildah(self, *arguments):
         done = subprocess.run(["buildah", *self.storage, *arguments], cwd=ROOT, capture_output=True, text=True,
                               check=False)
         check(done.returncode == 0, f"buildah {arguments} failed:\n{done.stdout[-3000:]}{done.stderr[-3000:]}")
         return done.stdout.strip()
-
-    def create_base(self):
-        container = self.buildah("from", "--arch", self.arch, "scratch")
-        options = ("--variant=apt", f"--arch={self.arch}", "--skip=check/qemu", "--dpkgopt=path-exclude=/usr/share/doc/*")
-        execute(*mmdebstrap("bookworm", *options), self.buildah("mount", container))
-        self.buildah("config", "--arch", self.arch, "--env", "PATH=/usr/local/bin:/usr/sbin:/usr/bin", container)
-        self.buildah("commit", "--rm", container, BASE)
 
 
 async def check_discovery(node):
@@ -59,7 +48,7 @@ async def check_discovery(node):
 
 
 def check_image(run, image):
-    execute("dpkg-deb", "--extract", next(image.files.glob("*.deb")), image.folder / "deb")
+    execute("dpkg-deb", "--extract", image.deb, image.folder / "deb")
     for name in ("usr/bin/nacre", "usr/share/nacre/libraries.txt", "usr/share/nacre/licences.txt"):
         execute("cmp", image.folder / "deb" / name, f"{image.root}/{name}")
     execute("mount", "-t", "proc", "proc", f"{image.root}/proc")
@@ -91,11 +80,9 @@ def check_image(run, image):
 def test(run):
     if os.geteuid() != 0:
         raise Unavailable("needs root")
-    require("buildah", "mmdebstrap")
+    require("buildah")
     replace_files({})  # Buildah's mounts end with this program
-    run.folder.chmod(0o755)  # for apt's own user
     images = [Image(run, x) for x in ("amd64", "arm64")]
-    isolate()  # only the build downloads
     check(has_own_network(), "the node gets a network of its own")
     for image in images:
         check_image(run, image)
@@ -103,4 +90,4 @@ def test(run):
 
 
 if __name__ == "__main__":
-    main(test, __doc__, own_network=False)
+    main(test, __doc__)

@@ -14,8 +14,9 @@ import urllib.request
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
-from tests.harness.program import require
+from tests.harness.program import ROOT, require
 
+DIST = ROOT / "build/dist"  # written by scripts/release
 EXPOSURE_MAX = 20  # in tenths
 PROPERTIES = "etc/nacre/application.properties"
 DATA = "var/lib/nacre"
