@@ -6,6 +6,7 @@
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/api/auth_differences.hpp"
 #include "http/api/cluster_problems.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/server_status.hpp"
@@ -99,6 +100,7 @@ std::string status_figures(const http_call& c) {
     .field("httpConnections", node.connections.http.load());
   write_disk(out, node);
   write_close_limits(out, node);
+  write_auth_settings(out, node);
   out.key("expiringCertificates").begin_array();
   for (auto& x : expiring_certificates(node))
     out.begin_object().field("port", x.port).field("expiresAt", to_ms(x.at)).end_object();
@@ -119,8 +121,14 @@ std::optional<reply> show_status(http_call& c) {
   auto problems = find_problems(c);
   auto figures = status_figures(c);
   bool leads_here = leader_address(c) == c.own_address();
-  return merge_with_peers(c, [problems, figures, leads_here](const peer_answers& peers) {
-    return status_text(with_problems_of_peers(problems, peers, leads_here), figures);
+  return merge_with_peers(c, [problems, figures, leads_here,
+                              self = std::string(c.own_address())](const peer_answers& peers) {
+    json_document own(figures);
+    auto statuses = peers.answered;
+    statuses.push_back({self, own.root()});
+    auto all = with_problems_of_peers(problems, peers, leads_here);
+    std::ranges::move(auth_differences(statuses), std::back_inserter(all));
+    return status_text(all, figures);
   });
 }
 

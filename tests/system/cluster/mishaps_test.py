@@ -1,9 +1,12 @@
 """Trouble around a node must not stop its callers, let anybody in, or pass as health: a log that nobody reads,
-a disk that hangs, too few file descriptors, a failing actor, a wrong name server, and outdated users."""
+a disk that hangs, too few file descriptors, a failing actor, a wrong name server, outdated users, and nodes
+whose options for authentication differ."""
 
+import base64
 import contextlib
 import fcntl
 import http.client
+import json
 import os
 import resource
 import socket
@@ -252,6 +255,32 @@ def test_a_change_that_fails_on_another_node_is_audited_as_failed(run):
 def add_options(parser):
     add_names(parser)
     parser.add_argument("--test-node", type=absolute, metavar="PROGRAM", help="a node whose actors can be killed")
+
+
+def test_nodes_with_other_options_for_authentication_are_reported(run):
+    old, new = (base64.b64encode(x * 32).decode() for x in (b"a", b"b"))
+    key, previous = "nacos.core.auth.plugin.nacos.token.secret.key", "nacre.auth.previous-token-secret-key"
+    *_, odd = nodes = run.cluster()
+    start(nodes, settings=[*WITH_ADMIN, f"{key}={old}", f"{previous}={new}"])
+
+    def reported(node):
+        local = dict([read_secret(node, "local-credential").split(": ")])
+        status = json.loads(node.request("GET", "/nacre/admin/status", local)[1])
+        return {(x["name"], x["node"]) for x in status["problems"] if x["name"] != "link-refused"}
+
+    for settings, expected in (
+        ([f"{key}={old}"], {("auth-differs", odd.address)}),
+        ([*WITH_ADMIN, f"{key}={old}", "nacos.core.auth.console.enabled=false"], {("auth-differs", odd.address)}),
+        (WITH_ADMIN, {("token-keys-differ", x.address) for x in nodes}),
+        ([*WITH_ADMIN, f"{key}={new}"], {("token-keys-differ", odd.address)}),
+        ([*WITH_ADMIN, f"{key}={new}", f"{previous}={old}"], set()),  # a step of the documented rotation
+    ):
+        odd.stop()
+        start([odd], True, settings)
+        for node in nodes:
+            wait_for(lambda x=node, wanted=expected: reported(x) == wanted, f"the problems are {expected}")
+    for node in nodes:
+        node.stop()
 
 
 def test(run):
