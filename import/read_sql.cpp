@@ -10,7 +10,8 @@ namespace nacre {
 
 namespace {
 
-constexpr auto join_the_files = ". Join the SQL files into one, for example with cat";
+constexpr auto join_the_files = ". Join the SQL files into one, with any USE statement first, or "
+                                "remove this file if it is not for Nacos";
 
 bool has_columns(const sql_database& tables, const std::string& table, std::string_view a,
                  std::string_view b) {
@@ -42,6 +43,11 @@ bool changes_other_rows(const sql_database& tables) {
     tables, [](auto& x) { return x.second.outside_update != 0 || x.second.outside_deletion != 0; });
 }
 
+/// Whether it may continue tables for Nacos that don't name their database.
+bool may_be_patch(const sql_database& tables) {
+  return may_be_part_of_nacos(tables) && changes_other_rows(tables);
+}
+
 /// Such a part only counts if the user has named it, or if it continues a file for Nacos.
 bool is_part_of_nacos(const sql_databases::value_type& x, const sql_neighbours* folder) {
   auto& [name, tables] = x;
@@ -52,8 +58,7 @@ bool is_part_of_nacos(const sql_databases::value_type& x, const sql_neighbours* 
            || std::ranges::any_of(tables, [](auto& table) {
                 return table.second.problem && !table.second.has_any_column();
               });
-  // The file for Nacos doesn't name its database, so it may be this one.
-  return folder->database == "" && may_be_part_of_nacos(tables) && changes_other_rows(tables);
+  return folder->database == "" && may_be_patch(tables);
 }
 
 bool has_rows(const sql_database& tables) {
@@ -65,10 +70,12 @@ bool has_rows(const sql_database& tables) {
 /// Null if there is none.
 sql_databases::value_type* database_of_nacos(sql_databases& all, const sql_neighbours* folder) {
   bool has_configs = std::ranges::any_of(all, [](auto& x) { return has_nacos_configs(x.second); });
+  bool are_unnamed = all.contains("") && has_nacos_configs(all.at(""));
   sql_databases::value_type* found = nullptr;
   for (auto& x : all) {
-    if (!(has_configs ? has_nacos_configs(x.second) : is_part_of_nacos(x, folder))
-        || (found && !has_rows(x.second)))
+    bool fits = has_configs ? has_nacos_configs(x.second) || (are_unnamed && may_be_patch(x.second))
+                            : is_part_of_nacos(x, folder);
+    if (!fits || (found && !has_rows(x.second)))
       continue;
     if (found && has_rows(found->second))
       throw import_error("it has rows for Nacos in two databases, " + in_quotes(found->first)
