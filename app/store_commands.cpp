@@ -49,7 +49,7 @@ store_gaps back_up_running_node(const local_settings& node, const std::string& f
       http_download(local_address(opts), {"GET", "/nacre/admin/store/copy"}, to);
     } catch (const std::runtime_error& failed) {
       auto doubt = node.doubt();
-      auto hint = doubt.empty() ? ". Name the node's data folder with --data-dir" : "; " + doubt;
+      auto hint = doubt.empty() ? ". Pass the node's data folder with --data-dir" : "; " + doubt;
       throw store_error(
         (has_store(opts.data_dir) ? "this user can't read " : "there is no store in ")
         + opts.data_dir.string() + ", and " + name + " can't be copied: " + failed.what() + hint);
@@ -116,7 +116,7 @@ void restore(cli::call& c) {
   auto node = c.node_here();
   auto& problem = node.problem.empty() ? node.folder_problem : node.problem;
   if (!problem.empty() && !node.names_folder)
-    throw store_error(problem + ". Name the data folder with --data-dir");
+    throw store_error(problem + ". Pass the data folder with --data-dir");
   auto& folder = node.values.data_dir;
   auto name = shown_folder(folder);
   bool replace = c.has("--replace");

@@ -89,7 +89,7 @@ void add_bridge_setup_commands(command_table& table) {
     {"--user", "NAME", "A user of Nacos. The command asks for the password."},
     {"--name", "NAME", "The name of the bridge. Without it, nacos."},
     {"--ca-file", "FILE",
-     "PEM file on each nacre node: the authority that Nacos' certificates come from."},
+     "PEM file on each nacre node: the CA certificate for Nacos' certificates."},
     {"--cert-file", "FILE", "PEM file on each nacre node, if Nacos demands a certificate."},
     {"--key-file", "FILE", "The key of --cert-file."},
   };

@@ -117,8 +117,8 @@ void add_context_commands(command_table& table) {
                  {"--untested", "",
                   "Store the password without a login, such as for a user who doesn't exist yet."},
                  {"--ca-file", "FILE",
-                  "Certificates of the authorities that the server's certificate may come from, in "
-                  "PEM format. Default: those that this machine trusts."},
+                  "CA certificates to verify the server's certificate with, in PEM format. "
+                  "Default: those that this machine trusts."},
                  {"--cert-file", "FILE",
                   "A certificate in PEM format, for servers that demand one of their clients."},
                  {"--key-file", "FILE", "The key of this certificate, in PEM format."}},

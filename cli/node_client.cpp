@@ -115,7 +115,7 @@ std::string node_client::send(const std::string& method, const std::string& path
               "--help"
         : name_ + " refuses this: " + refusal_in(answer.body));
   if (answer.status == 404 && reason == unknown_path)
-    throw failure(name_ + " doesn't know this command. It may be older than this program");
+    throw failure(name_ + " doesn't know this command. It may be older than this binary");
   if (answer.status == 409 && !reason.empty())
     throw state_conflict(reason);
   auto with_status = name_ + " responds with status " + std::to_string(answer.status);
@@ -190,7 +190,7 @@ http_answer node_client::ask(const std::string& method, const std::string& path,
 
 std::string node_client::hint_for(std::string_view problem) const {
   if (problem.starts_with("certificate verify failed"))
-    return ". If it comes from an authority of your own, see --ca-file in nacre context add --help";
+    return ". If it was issued by a private CA, see --ca-file in nacre context add --help";
   // Alerts with which servers refuse the certificate of a client, or the lack of one.
   if (problem.find(" alert ") != problem.npos
       && (problem.find("certificate") != problem.npos || problem.find("unknown ca") != problem.npos

@@ -74,7 +74,7 @@ private:
         c_.require_namespace();
       if (site_ == this_site)
         throw failure(printable(c_.namespace_id() + '/' + name)
-                        + " has no configurations and is no mirror, see nacre sites",
+                        + " has no configurations and is not a mirror, see nacre sites",
                       exit_status::not_found);
     }
   }

@@ -190,7 +190,7 @@ void add_site_setup_commands(command_table& table) {
         {"--dubbo", "", "Also copy what Dubbo's discovery by application needs."},
         {"--no-dubbo", "", "Stop copying that."},
         {"--ca-file", "FILE",
-         "PEM file on each node of this site: the authority of the other site's certificates."},
+         "PEM file on each node of this site: the CA certificate of the other site."},
         {"--cert-file", "FILE", "PEM file on each node, if the other site demands a certificate."},
         {"--key-file", "FILE", "The key of --cert-file."},
         {"--yes", "", "Don't ask, even if callers lose instances."},

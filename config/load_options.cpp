@@ -624,7 +624,7 @@ void check_token_key(error_list& errors, std::string_view key, std::string_view 
       != std::end(public_token_keys))
     complaint = " is an example that everyone knows";
   else if (!decode_token_key(key))
-    complaint = " is not a text in Base64 of at least 32 bytes";
+    complaint = " is not a Base64 string of at least 32 bytes";
   if (!key.empty() && !complaint.empty())
     errors.push_back(std::string(name) + complaint + ", expected the output of openssl rand "
                      + "-base64 32. Without a key, the cluster creates one");

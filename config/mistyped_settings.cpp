@@ -235,7 +235,7 @@ std::string mistake_in_line(std::string_view key, std::string_view value) {
   if (is_ignored_key(key))
     return mistake_in_ignored_key(name);
   if (is_about_protection(name) && parse_boolean(value) != false && !is_safe_to_ignore(name))
-    return "unknown key " + in_quotes(name) + (value.empty() ? " (this file is no YAML)" : "")
+    return "unknown key " + in_quotes(name) + (value.empty() ? " (this file is not YAML)" : "")
            + ". The line looks like a setting for authentication or TLS, so it is not ignored: "
              "correct or remove it";
   return {};

@@ -377,10 +377,6 @@ std::vector<option_row> node_rows() {
                     "Number of this node in snowflake ids of instances. Each node needs its own. "
                     "-1: derived from the member list and the node's address."},
                  at(&options::snowflake_worker), -1, 1'023),
-    number({.keys = {"nacre.client-shards"},
-            .help = "Number of actors that handle clients with heartbeats. 0: as many as actor "
-                    "threads, at least 2."},
-           at(&options::client_shards), 0, 1'024),
   };
 }
 
@@ -567,32 +563,10 @@ std::vector<option_row> liveness_and_push_rows() {
             .help = "How long a started node withholds empty lists of instances, while its clients "
                     "register again."},
            at(push, &push_options::warm_up), 0, 600'000),
-    number({.keys = {"nacre.push.udp-ack-timeout-ms"},
-            .help = "Time to wait for the acknowledgement of a datagram. After it, the datagram is "
-                    "sent again."},
-           at(push, &push_options::udp_ack_timeout), 1, year_ms),
-    number({.keys = {"nacre.push.udp-retransmits"},
-            .help = "Retries of a datagram that is not acknowledged."},
-           at(push, &push_options::udp_retransmits), 0, 100),
     number({.keys = {"nacre.push.udp-pending-max"},
             .help = "Datagrams that wait for an acknowledgement. Beyond this, the oldest ones "
                     "count as failed."},
            at(push, &push_options::udp_pending_max), 1, 100'000'000),
-    number(
-      {.keys = {"nacre.push.udp-unproved-interval-ms"},
-       .help =
-         "Interval between datagrams to an unproven address. An address is unproven if a query "
-         "named it as clientIP, and it neither sent a query itself nor acknowledged a datagram."},
-      at(push, &push_options::udp_unproved_interval), 0, year_ms),
-    number(
-      {.keys = {"nacre.push.udp-unproved-max"},
-       .help =
-         "Datagrams to an unproven address in total. See nacre.push.udp-unproved-interval-ms."},
-      at(push, &push_options::udp_unproved_max), 0, 1'000'000),
-    number({.keys = {"nacre.push.udp-unproved-bytes-max"},
-            .help = "Bytes of a datagram to an unproven address. Longer lists wait for its first "
-                    "acknowledgement. See nacre.push.udp-unproved-interval-ms."},
-           at(push, &push_options::udp_unproved_bytes_max), 100, 65'507),
     boolean({.keys = {"nacre.push.udp-caller-only"},
              .help = "Push only to the address that sent the query. clientIP is ignored then."},
             at(push, &push_options::udp_caller_only)),
@@ -623,9 +597,6 @@ std::vector<option_row> connection_rows() {
       {.keys = {"nacos.naming.push.pushTaskRetryDelay"},
        .help = "Delay before a failed push over gRPC is repeated. It doubles with each retry."},
       at(x, &connection_options::push_retry_delay), 1, year_ms),
-    number({.keys = {"nacre.grpc.setup-patience-ms"},
-            .help = "Time a gRPC request waits for its connection's setup."},
-           at(x, &connection_options::setup_patience), 0, 60'000),
     number({.keys = {"nacos.remote.server.grpc.sdk.max-inbound-message-size",
                      "nacos.remote.server.grpc.maxinbound.message.size"},
             .help = "Bytes of a gRPC message from a client. Longer ones are refused."},
@@ -934,11 +905,11 @@ std::vector<option_row> access_rows() {
           .help = "Key that signs tokens: at least 32 bytes in Base64, the same on all nodes. If "
                   "not set, the cluster creates one.",
           .secret = true},
-         at(x, &access_options::token_key), "a text in Base64", any_text, without_decoration),
+         at(x, &access_options::token_key), "a Base64 string", any_text, without_decoration),
     text({.keys = {"nacre.auth.previous-token-secret-key"},
           .help = "The previous key while it is being changed. Its tokens remain valid.",
           .secret = true},
-         at(x, &access_options::previous_token_key), "a text in Base64", any_text,
+         at(x, &access_options::previous_token_key), "a Base64 string", any_text,
          without_decoration),
     number({.keys = {"nacos.core.auth.plugin.nacos.token.expire.seconds",
                      "nacos.plugin.auth.nacos.token.expire.seconds",
@@ -958,7 +929,7 @@ std::vector<option_row> access_rows() {
     text({.keys = {"nacre.auth.admin-password-file"}, .help = "File with this password."},
          at(x, &access_options::first_admin_password_file), "the path of a file", check_file),
     text({.keys = {"nacre.auth.trust-file"},
-          .help = "Authorities that sign the certificates of LDAP servers or the OIDC provider. If "
+          .help = "CA certificates for LDAP servers or the OIDC provider. If "
                   "not set, those that the machine trusts."},
          at(x, &access_options::trust_file), "the path of a PEM file", check_file),
     boolean({.keys = {"nacre.auth.filter-prometheus-discovery"},
@@ -990,7 +961,7 @@ std::vector<option_row> ldap_rows() {
     text({.keys = ldap_keys("password", "password"),
           .help = "The password of that account.",
           .secret = true},
-         field(&ldap_options::password), "a text", any_text),
+         field(&ldap_options::password), "a string", any_text),
     text({.keys = ldap_keys("filter-prefix", "filter.prefix"),
           .help = "The attribute with the name of a user."},
          field(&ldap_options::name_attribute), "a name such as uid or sAMAccountName", not_empty),
@@ -1034,11 +1005,11 @@ std::vector<option_row> oidc_rows() {
           .help = "The provider. Its other addresses come from its discovery document."},
          field(&oidc_options::issuer), "a URL", any_text),
     text({.keys = oidc_keys("client-id"), .help = "The name of this cluster at the provider."},
-         field(&oidc_options::client_id), "a text", any_text),
+         field(&oidc_options::client_id), "a string", any_text),
     text({.keys = oidc_keys("client-secret"),
           .help = "The secret of that client, unless it is a public one.",
           .secret = true},
-         field(&oidc_options::client_secret), "a text", any_text),
+         field(&oidc_options::client_secret), "a string", any_text),
     list({.keys = oidc_keys("scope"), .help = "What the web console requests from the provider."},
          field(&oidc_options::scope), "words, separated by spaces", not_empty),
     text({.keys = oidc_keys("username-claim"),
@@ -1111,10 +1082,12 @@ std::vector<option_row> config_rows() {
     number({.keys = {"defaultTenantQuota"},
             .help = "Configurations in one namespace. See isCapacityLimitCheck."},
            at(x, &config_options::namespace_quota), 1, 1'000'000'000),
-    number({.keys = {"defaultMaxSize"},
-            .help = "Bytes of a content, if the limits of its group and namespace count. See "
-                    "isCapacityLimitCheck."},
-           at(x, &config_options::capacity_bytes_max), 1, 1'000'000'000),
+    number(
+      {.keys = {"defaultMaxSize"},
+       .help =
+         "Bytes of a configuration's content, if the limits of its group and namespace count. See "
+         "isCapacityLimitCheck."},
+      at(x, &config_options::capacity_bytes_max), 1, 1'000'000'000),
     number({.keys = {"nacre.configs.listened-per-client-max"},
             .help = "Configurations that one gRPC client listens to."},
            at(x, &config_options::listened_max), 1, 1'000'000),
@@ -1297,10 +1270,6 @@ std::vector<option_row> cluster_time_rows() {
             .help = "Time that instances of a silent node's gRPC clients stay visible. This "
                     "applies if the node did not shut down, but can't be reached."},
            at(x, &cluster_options::silent_clients_after), 10, year_ms),
-    number({.keys = {"nacre.cluster.tombstone-term-ms"},
-            .help = "Time that removals are remembered. Without this, a late message could restore "
-                    "an instance."},
-           at(x, &cluster_options::tombstone_term), 1'000, year_ms),
   };
 }
 
@@ -1315,11 +1284,6 @@ std::vector<option_row> sync_rows() {
     number({.keys = {"nacos.core.protocol.distro.data.sync.timeoutMs"},
             .help = "Time for another node to acknowledge changes. After it, they are sent again."},
            at(x, &cluster_options::sync_timeout), 10, hour_ms),
-    number(
-      {.keys = {"nacre.cluster.sync-tasks-max"},
-       .help =
-         "Changes waiting to be sent to one node. Further ones are found by the next comparison."},
-      at(x, &cluster_options::sync_tasks_max), 1, 100'000'000),
     number({.keys = {"nacos.core.protocol.distro.data.verify.intervalMs",
                      "nacos.core.protocol.distro.data.verify_interval_ms"},
             .help = "Interval at which nodes compare their data."},
@@ -1336,6 +1300,56 @@ std::vector<option_row> sync_rows() {
             .help = "Time for a part of the data to arrive at a starting node. After it, the node "
                     "asks another one."},
            at(x, &cluster_options::load_timeout), 10, hour_ms),
+  };
+}
+
+std::vector<option_row> tuning_rows() {
+  constexpr auto push = &options::push;
+  return {
+    number({.keys = {"nacre.client-shards"},
+            .help = "Number of actors that handle clients with heartbeats. 0: as many as actor "
+                    "threads, at least 2."},
+           at(&options::client_shards), 0, 1'024),
+    number({.keys = {"nacre.push.udp-ack-timeout-ms"},
+            .help = "Time to wait for the acknowledgement of a datagram. After it, the datagram is "
+                    "sent again."},
+           at(push, &push_options::udp_ack_timeout), 1, year_ms),
+    number({.keys = {"nacre.push.udp-retransmits"},
+            .help = "Retries of a datagram that is not acknowledged."},
+           at(push, &push_options::udp_retransmits), 0, 100),
+    number(
+      {.keys = {"nacre.push.udp-unproved-interval-ms"},
+       .help =
+         "Interval between datagrams to an unproven address. An address is unproven if a query "
+         "named it as clientIP, and it neither sent a query itself nor acknowledged a datagram."},
+      at(push, &push_options::udp_unproved_interval), 0, year_ms),
+    number(
+      {.keys = {"nacre.push.udp-unproved-max"},
+       .help =
+         "Datagrams to an unproven address in total. See nacre.push.udp-unproved-interval-ms."},
+      at(push, &push_options::udp_unproved_max), 0, 1'000'000),
+    number({.keys = {"nacre.push.udp-unproved-bytes-max"},
+            .help = "Bytes of a datagram to an unproven address. Longer lists wait for its first "
+                    "acknowledgement. See nacre.push.udp-unproved-interval-ms."},
+           at(push, &push_options::udp_unproved_bytes_max), 100, 65'507),
+    number({.keys = {"nacre.grpc.setup-patience-ms"},
+            .help = "Time a gRPC request waits for its connection's setup."},
+           at(&options::connections, &connection_options::setup_patience), 0, 60'000),
+  };
+}
+
+std::vector<option_row> cluster_tuning_rows() {
+  constexpr auto x = &options::cluster;
+  return {
+    number({.keys = {"nacre.cluster.tombstone-term-ms"},
+            .help = "Time that removals are remembered. Without this, a late message could restore "
+                    "an instance."},
+           at(x, &cluster_options::tombstone_term), 1'000, year_ms),
+    number(
+      {.keys = {"nacre.cluster.sync-tasks-max"},
+       .help =
+         "Changes waiting to be sent to one node. Further ones are found by the next comparison."},
+      at(x, &cluster_options::sync_tasks_max), 1, 100'000'000),
     number(
       {.keys = {"nacre.cluster.chunk-bytes-max"},
        .help = "Approximate size of the parts in which a starting node receives data. In bytes."},
@@ -1361,7 +1375,8 @@ const std::vector<option_row>& option_table() {
     add("HTTP", address_rows());
     add("HTTP", http_rows());
     add("TLS of HTTP", https_rows());
-    add("heartbeats and pushes", liveness_and_push_rows());
+    add("heartbeats, pushes and cleanup", liveness_and_push_rows());
+    add("heartbeats, pushes and cleanup", cleaning_rows());
     add("gRPC connections", connection_rows());
     add("TLS of gRPC", client_tls_rows());
     add("DNS and xDS", discovery_rows(), option_part::dns_and_xds);
@@ -1370,7 +1385,6 @@ const std::vector<option_row>& option_table() {
     add("TLS of xDS", xds_tls_rows(), option_part::xds);
     add("joined sites", site_rows());
     add("health checks", health_rows());
-    add("cleanup", cleaning_rows());
     add("limits", limit_rows());
     add("authentication", access_rows());
     add("authentication: LDAP", ldap_rows(), option_part::ldap);
@@ -1383,6 +1397,8 @@ const std::vector<option_row>& option_table() {
     add("cluster: times and sync", cluster_time_rows(), option_part::cluster);
     add("cluster: times and sync", sync_rows(), option_part::cluster);
     add("cluster: TLS", cluster_tls_rows(), option_part::cluster);
+    add("tuning", tuning_rows());
+    add("tuning", cluster_tuning_rows(), option_part::cluster);
     return result;
   }();
   return table;

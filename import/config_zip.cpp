@@ -158,7 +158,7 @@ complaint read_zip_files(std::string_view bytes, std::vector<packed_file>& files
   auto archive = source ? open_archive(source.get(), ZIP_RDONLY) : nullptr;
   auto count = archive ? zip_get_num_entries(archive.get(), 0) : -1;
   if (count < 0)
-    return "it is no ZIP file, or incomplete";
+    return "it is not a ZIP file, or is incomplete";
   auto bytes_max = unpacked_bytes_max(bytes.size());
   std::size_t unpacked_bytes = 0, unused_bytes = bytes.size();
   std::vector<std::pair<zip_uint64_t, std::size_t>> sizes; // the index and size of each file

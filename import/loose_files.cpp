@@ -97,7 +97,7 @@ import_set read_loose_files(std::vector<packed_file> files, const import_place& 
     auto why = is_exported ? std::string_view() : why_no_config(x.path);
     if (why.empty() && type_by_name(x.path) == "text" && x.content.find('\0') != x.content.npos
         && !file_text(x.content))
-      why = "it is no text";
+      why = "it is not a text file";
     if (why.empty() && is_dump(x.content))
       why = "it is SQL. Import it by itself, or give it the extension .sql";
     if (!why.empty())

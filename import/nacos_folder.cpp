@@ -42,7 +42,8 @@ std::map<config_key, std::filesystem::path> find_copies(const std::filesystem::p
       if (top == public_copies)
         parts.insert(parts.begin(), "");
       if (parts.size() != 3 || !is_valid_utf8(path)) {
-        set.note(std::string(top) + '/' + path + " is left out: it is no copy of a configuration");
+        set.note(std::string(top) + '/' + path
+                 + " is left out: it is not a copy of a configuration");
         continue;
       }
       auto file = folder / top / path;

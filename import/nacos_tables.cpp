@@ -189,7 +189,7 @@ private:
         set_.users[name] = {x.text("password")};
       else
         set_.note("the user " + printable(name)
-                  + " is left out: the password is no usual bcrypt hash");
+                  + " is left out: the password is not a standard bcrypt hash");
     }
   }
 

@@ -127,7 +127,7 @@ void oidc_keeper_state::on(const keys_answered& msg) {
   if (auto why = provider_problem(msg.answer); !why.empty())
     return finish_loading(msg.endpoints.keys_url + ": " + why);
   if (!json_document(msg.answer.body).root()["keys"].is_array())
-    return finish_loading(msg.endpoints.keys_url + ": the answer is no set of keys");
+    return finish_loading(msg.endpoints.keys_url + ": the answer is not a key set");
   // A new view makes all threads verify their tokens again.
   auto& provider = context->access.provider;
   if (msg.answer.body != keys_text || msg.endpoints != provider.get().view->endpoints) {
@@ -230,7 +230,7 @@ void oidc_keeper_state::check_login_tokens(waiting_token x, bool has_new_keys) {
 void oidc_keeper_state::on(userinfo_answered& msg) {
   auto why = provider_problem(msg.answer);
   if (why.empty() && !json_document(msg.answer.body).root().is_object())
-    why = "the answer is no JSON object";
+    why = "the answer is not a JSON object";
   if (why.empty()) {
     msg.claims.push_back(std::move(msg.answer.body));
     return finish_login(msg.claims, msg.login);

@@ -33,7 +33,7 @@ public:
       return {409, exists, "agent `" + name_ + "` has existed"};
     if (!agent_ && plan_.find(place_.list()))
       return {409, exists,
-              "the configuration " + place_.list().text() + " exists, and is no agent"};
+              "the configuration " + place_.list().text() + " exists, and is not an agent"};
     if (!agent_ && x.what == kind::update)
       return no_agent(name_);
     auto next = agent_.value_or(agent_record{version, x.usual_type, {}});

@@ -25,7 +25,7 @@ inline bool is_of_type(const json_value& x, field_type wanted) {
 /// @param path that of `object`, for the error
 inline error check_types(const json_value& object, const std::string& path,
                          std::initializer_list<std::pair<const char*, field_type>> fields) {
-  constexpr const char* words[] = {"a text", "an object", "a list of objects"};
+  constexpr const char* words[] = {"a string", "an object", "a list of objects"};
   for (auto [name, wanted] : fields)
     if (!is_of_type(object[name], wanted))
       return {400, invalid_parameter,

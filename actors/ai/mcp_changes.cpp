@@ -22,7 +22,7 @@ std::variant<server_record, error> new_server(release_plan& plan, const std::str
                                               const std::string& name, const std::string& id) {
   auto is_taken = [&](const std::string& x) { return plan.find(list_key(space, x)); };
   if (!id.empty() && !is_uuid(id))
-    return error{400, invalid_parameter, "`serverSpecification.id` is no UUID"};
+    return error{400, invalid_parameter, "`serverSpecification.id` is not a UUID"};
   if (!id.empty() && is_taken(id))
     return error{409, exists, "mcp server with the id `" + id + "` has existed"};
   server_record x;

@@ -78,7 +78,7 @@ error mcp_specification::check_endpoint(const node_context& node) const {
   if (!is_direct)
     return {};
   if (auto port = parse_int32(text_of(data["port"])); !port || check_port(*port))
-    return {400, invalid_parameter, "`endpointSpecification.data.port` is no port number"};
+    return {400, invalid_parameter, "`endpointSpecification.data.port` is not a port number"};
   auto address = text_of(data["address"]);
   if (auto wrong = node.checks.names({.ip = address}))
     return {400, invalid_parameter, "`endpointSpecification.data.address`: " + *wrong};

@@ -47,8 +47,8 @@ protected:
 
   /// For a member that is not a server of the link.
   static constexpr std::string_view unnamed_text =
-    "it is a member of Nacos, but not a server of the bridge, so its clients are unknown. Name all "
-    "nodes of Nacos, not a load balancer";
+    "it is a member of Nacos, but not a server of the bridge, so its clients are unknown. Specify "
+    "all nodes of Nacos, not a load balancer";
 
   struct sent_changes {
     std::size_t failed = 0;

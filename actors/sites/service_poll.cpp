@@ -57,8 +57,8 @@ void service_poll::step(steady_time now) {
   status_.server = client.server();
   status_.problem = client.problem();
   if (status_.problem.empty() && fresh_answers_ > fresh_answers_max)
-    status_.problem = "each answer starts again, as if it came from another node. Name the nodes "
-                      "instead of a load balancer, or let it balance by connection";
+    status_.problem = "each answer starts again, as if it came from another node. Specify the "
+                      "nodes instead of a load balancer, or let it balance by connection";
   log_state();
   lists.release_waiting();
   if (!client.is_due(now))

@@ -16,7 +16,7 @@ std::string refusal_of_site(const followed_site& site, const json_value& body) {
   if (auto own = body["error"].string(); own && !body["message"])
     return shortened(*own, 300);
   if (site.username.empty())
-    return "it requires a login. Run nacre sites allow there, and name the user with --user";
+    return "it requires a login. Run nacre sites allow there, and pass the user with --user";
   if (body["message"].string() == "authorization failed!")
     return site.username + " has no permission there";
   return "it refuses the name or the password of " + site.username;
@@ -26,7 +26,7 @@ std::string refusal_of_site(const followed_site& site, const json_value& body) {
 std::string problem_of_answer(const node_context& node, const followed_site& site,
                               const server_response& x, const json_value& body) {
   if (site.ca_file.empty() && x.problem.find("certificate verify failed") != std::string::npos)
-    return x.problem + ". Name its authority with --ca-file";
+    return x.problem + ". Pass its CA certificate with --ca-file";
   if (!x.problem.empty())
     return x.problem;
   if (x.status == 401 || x.status == 403)
@@ -34,7 +34,8 @@ std::string problem_of_answer(const node_context& node, const followed_site& sit
   if (x.status == 404)
     return "it is not nacre, or its release has no sites (status 404)";
   if (x.status == 400 && !body.is_object())
-    return "status 400. Name its HTTP port. If it uses TLS, its address must start with https://";
+    return "status 400. Specify its HTTP port. If it uses TLS, its address must start with "
+           "https://";
   if (x.status != 200) {
     auto text = body["message"].string().value_or(body["error"].string().value_or(""));
     return "status " + std::to_string(x.status) + (text.empty() ? "" : ", ")

@@ -28,7 +28,7 @@ std::string ai_json(const http_call& c, std::string_view name) {
   json_document document(text, json_numbers::exact);
   if (!document.root().is_object())
     c.refuse(result_code::parameter_validate_error,
-             "'" + std::string(name) + "' is no JSON object: " + document.error());
+             "'" + std::string(name) + "' is not a JSON object: " + document.error());
   return json_text(document.root());
 }
 

@@ -43,8 +43,8 @@ bridge_link read_link(const http_call& c) {
     x.servers.emplace_back(text);
   }
   if (x.servers.empty() || x.servers.size() > servers_max)
-    refuse_parameter(
-      "servers must name the Nacos nodes, for example http://10.0.0.1:8848,http://10.0.0.2:8848");
+    refuse_parameter("servers must specify the Nacos nodes, for example "
+                     "http://10.0.0.1:8848,http://10.0.0.2:8848");
   x.username = c.optional("username");
   x.password = c.params.find("password").value_or("");
   x.ca_file = c.optional("caFile");

@@ -257,8 +257,7 @@ std::vector<api_call> config_list_calls() {
   constexpr auto known = all_in_namespace;
   return {
     {get, "/nacre/admin/configs/list", main_api, list_with_lines, own,
-     needs_login(reveals::permitted),
-     "Lists configurations, also those with a text in their content",
+     needs_login(reveals::permitted), "Lists configurations, also by a string in their content",
      call_details{.slow = always,
                   .config = known,
                   .parameters =

@@ -190,7 +190,7 @@ private:
           return complete(answer_, {ec::illegal_value,
                                     asked_.home
                                       + " has an older release, which "
-                                        "can't list its groups. Update it, or name each group"});
+                                        "can't list its groups. Update it, or specify each group"});
         is_namespace_move_ = is_namespace_move_ || is_move(group, x);
         has_idle_group_ = has_idle_group_ || (group != whole_ && is_idle(group, x));
         has_configs_there_ = has_configs_there_ || x.configs_there > 0;

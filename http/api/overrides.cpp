@@ -260,7 +260,7 @@ std::optional<reply> change_overrides(http_call& c) {
   override_task x;
   x.service = named_service(c, "service");
   if ((x.service != nullptr) == is_everywhere(c))
-    return report_or_error({ec::illegal_value, "either name a service, or set everywhere=true"});
+    return report_or_error({ec::illegal_value, "either specify a service, or set everywhere=true"});
   if (why_no_requests(c.context()) != obstacle::none)
     return report_or_error({ec::unavailable, "this node is not ready"});
   x.node = c.env.context;

@@ -56,7 +56,7 @@ std::vector<api_call> role_calls() {
   using enum http_method;
   using enum api_style;
   constexpr auto list = "Lists the roles of users";
-  constexpr auto search = "Lists role names that contain a text";
+  constexpr auto search = "Lists role names that contain a string";
   constexpr auto add = "Gives a role to a user";
   constexpr auto remove = "Takes a role from a user, or from all users";
   return {

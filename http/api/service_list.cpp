@@ -231,7 +231,7 @@ std::optional<reply> count_subscribers(http_call& c) {
   auto names = c.params.all("service");
   if (names.size() > names_max)
     return report_or_error(
-      {ec::illegal_value, "name at most " + std::to_string(names_max) + " services"});
+      {ec::illegal_value, "specify at most " + std::to_string(names_max) + " services"});
   auto rights = rights_of(c);
   json_writer out;
   out.begin_object().key("subscribers").begin_array();

@@ -167,7 +167,7 @@ std::optional<reply> show_site_preview(http_call& c) {
 std::optional<reply> remove_site(http_call& c) {
   auto name = known_site(c, "name");
   if (name == this_site)
-    refuse_parameter("name a followed site");
+    refuse_parameter("specify a followed site");
   return change_sites(c, sites::remove_site{std::move(name)});
 }
 
@@ -216,7 +216,7 @@ service_ref service_of_sites(const http_call& c) { return named_service(c, "serv
 std::optional<reply> show_sites_of_service(http_call& c) {
   auto service = service_of_sites(c);
   if (!service)
-    refuse_parameter("name a service, for example service=shop");
+    refuse_parameter("specify a service, for example service=shop");
   auto view = c.context().naming.directory.find(service->view());
   if (!view)
     return json_reply(R"({"sites":null})");
@@ -354,7 +354,7 @@ std::vector<api_call> site_calls() {
      "How groups differ from those of another site, and what a move would drop",
      call_details{.parameters = "home, namespaceId, groupName, waitedMs"}},
     {get, held_lists_path, main_api, show_held_lists, own, needs_admin,
-     "This node's lists of a followed site, for a node that has started during a cut",
+     "This node's lists of a followed site, for a node that has started during a network partition",
      call_details{.slow = always, .parameters = "site, cursor"}},
   };
 }

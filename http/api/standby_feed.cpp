@@ -20,7 +20,7 @@ constexpr std::size_t standby_page_bytes = std::size_t{8} * 1024 * 1024;
 std::vector<std::string> permitted_namespaces(const http_call& c, const read_rights& rights) {
   auto named = c.params.all("namespace");
   if (named.size() > site_patterns_max)
-    refuse_parameter("name at most " + std::to_string(site_patterns_max) + " namespaces");
+    refuse_parameter("specify at most " + std::to_string(site_patterns_max) + " namespaces");
   for (auto x : named) {
     if (auto why = check_names({.namespace_id = x}); why || x.empty())
       refuse_parameter(why.value_or("a namespace needs a name"));

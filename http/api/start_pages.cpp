@@ -70,7 +70,7 @@ reply start_page(http_call& c, std::string_view port) {
   if (state.body != "OK")
     content += ": " + escaped(state.body);
   content +=
-    ".</p>\n<p>This program was built without the web console. To add it, install npm and build "
+    ".</p>\n<p>This binary was built without the web console. To add it, install npm and build "
     "nacre again, as docs/installation.md describes.</p>\n<table>\n";
   struct {
     std::string_view path, about;

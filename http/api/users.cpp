@@ -93,7 +93,7 @@ std::vector<api_call> user_calls() {
   using enum http_method;
   using enum api_style;
   constexpr auto list = "Lists users";
-  constexpr auto search = "Lists user names that contain a text";
+  constexpr auto search = "Lists user names that contain a string";
   constexpr auto create = "Creates a user";
   constexpr auto change = "Changes the password of a user";
   constexpr auto remove = "Deletes a user";

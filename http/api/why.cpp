@@ -200,8 +200,9 @@ std::optional<reply> explain_instances(http_call& c) {
     std::tie(wanted.namespace_id, wanted.group, wanted.service) =
       std::tie(service->namespace_id, service->group, service->name);
   else if (wanted.address.empty())
-    return report_or_error({ec::illegal_value, "name a service, an instance or both, for example "
-                                               "service=shop or instance=10.0.0.1:8080"});
+    return report_or_error({ec::illegal_value,
+                            "specify a service, an instance or both, for example "
+                            "service=shop or instance=10.0.0.1:8080"});
   else if (auto scope = explained_service(c); scope->namespace_id != "*")
     wanted.namespace_id = scope->namespace_id;
   auto now = states_here(c.context(), wanted);

@@ -20,7 +20,7 @@ std::shared_ptr<SSL> new_client_session(const std::string& trust_file) {
   if (trust_file.empty())
     trust_system_authorities(context.get());
   else if (SSL_CTX_load_verify_file(context.get(), trust_file.c_str()) != 1)
-    throw std::runtime_error("can't read certificates of authorities from " + trust_file);
+    throw std::runtime_error("can't read CA certificates from " + trust_file);
   SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
   SSL_CTX_set_verify(context.get(), SSL_VERIFY_PEER, nullptr);
   // Sites also trust an intermediate authority, or the certificate of the server itself.

@@ -38,7 +38,7 @@ void expect_host(net::ssl::context& context, const std::string& host, const tls_
   if (tls.trust.empty()) {
     trust_system_authorities(context.native_handle());
   } else {
-    tls_file file{"certificates of authorities", tls.trust};
+    tls_file file{"CA certificates", tls.trust};
     file.check_readable();
     boost::system::error_code failed;
     context.load_verify_file(tls.trust, failed);

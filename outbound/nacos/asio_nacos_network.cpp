@@ -224,7 +224,7 @@ private:
   /// Why requests have no valid login. Empty if they should have one.
   std::string missing_login() const {
     if (settings_.username.empty())
-      return "Nacos requires a login: name a user with --user";
+      return "Nacos requires a login: pass a user with --user";
     return is_login_refused_ ? "Nacos refuses the name or the password of " + settings_.username
                              : login_problem_;
   }

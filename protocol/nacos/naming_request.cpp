@@ -21,7 +21,7 @@ instance_fields read_instance(json_value object) {
   x.cluster = in.text_or("clusterName", default_cluster);
   x.metadata = in.map("metadata");
   x.id = in.text("instanceId").value_or("");
-  in.text("serviceName"); // unused, but must be a text
+  in.text("serviceName"); // unused, but must be a string
   return x;
 }
 

@@ -93,7 +93,7 @@ def test_a_follower_reads_only_what_its_user_may(run):
         ([*login, "--services", "prod", "--services", "hr"], password, "site-west may not read the services hr"),
         ([*login, "--services", "prod"], "wrong", "refuses the name or the password of site-west"),
         ([*login[2:], "--services", "prod"], "", "it requires a login"),
-        ([*login[:2], "--services", "prod"], password, "Name its authority with --ca-file"),
+        ([*login[:2], "--services", "prod"], password, "Pass its CA certificate with --ca-file"),
         ([*login, "--services", "prod"], "", "the password is empty"),
     ):
         check_text(west.type(*add, *options, typed=typed, status=1), text)

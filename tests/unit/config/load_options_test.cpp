@@ -185,7 +185,7 @@ TEST_CASE_FIXTURE(in_folder, "all problems of a start are reported together, one
                           "nacos.core.auth.plugin.nacos.token.secret.key=c2hvcnQ=",
                           {{"MODE", "cluster"}, {"SERVER_SSL_ENABLE", "true"}});
   CHECK(std::count(error.begin(), error.end(), '\n') == 4);
-  for (auto* part : {"a.properties:1: ", "a.properties:2: ", "is not a text in Base64",
+  for (auto* part : {"a.properties:1: ", "a.properties:2: ", "is not a Base64 string",
                      "cluster mode needs a secret", "so TLS would be off"})
     CHECK_MESSAGE(error.find(part) != error.npos, part);
 }
@@ -282,11 +282,11 @@ TEST_CASE_FIXTURE(in_folder, "settings of authentication are checked only if it 
   CHECK(text_error(on + key + "=" + known)
         == key + " is an example that everyone knows" + expected);
   CHECK(text_error(on + key + "=c2hvcnQ=")
-        == key + " is not a text in Base64 of at least 32 bytes" + expected);
+        == key + " is not a Base64 string of at least 32 bytes" + expected);
   // These have the same length as the best-known example, from which many people made their own.
   const std::string odd(69, 'k');
   CHECK(load_text(on + key + "=" + odd).values.access.token_key == odd);
-  CHECK(text_error(on + key + "=" + odd + "=x").starts_with(key + " is not a text in Base64"));
+  CHECK(text_error(on + key + "=" + odd + "=x").starts_with(key + " is not a Base64 string"));
   CHECK(text_error(on + "nacos.core.auth.system.type=saml")
         == "nacos.core.auth.system.type = 'saml' is not available, expected nacos, ldap or oidc");
   auto access = load_text(on + "nacos.core.auth.admin.enabled=\n").values.access;

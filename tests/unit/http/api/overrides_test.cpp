@@ -134,7 +134,7 @@ TEST_CASE("changes that make no sense are refused with a reason") {
   };
   const std::string shop = "service=shop&instance=10.0.0.1:80";
   CHECK(refusal("instance=10.0.0.1:80&enabled=false")
-        == "400 either name a service, or set everywhere=true");
+        == "400 either specify a service, or set everywhere=true");
   CHECK(refusal(shop) == "400 set enabled, weight or metadata");
   CHECK(refusal(shop + "&enabled=no") == "400 enabled must be true or false");
   CHECK(refusal(shop + "&enabled=false&preview=1") == "400 preview must be true or false");
