@@ -16,6 +16,7 @@ SETTINGS = [
     f"nacre.discovery.namespaces={NAMESPACE}",
     # Data that grows by design reaches its limit before growth is judged.
     "nacre.configs.history-max=2",
+    "nacre.configs.cache-bytes=4194304",
     "nacre.audit.file-bytes-max=16384",
     "nacre.audit.files-max=2",
 ]
