@@ -311,32 +311,33 @@ http_answer wait_for_answer(const http_address& to, const http_query& query,
   return result;
 }
 
-/// @returns null if a file for TLS can't be used. Then `done` gets the reason
-std::shared_ptr<http_channel> new_channel(net::io_context& io, const http_address& to,
-                                          const http_done& done) {
+/// Never throws: a file for TLS may be unusable, and a token from a server too long for a header.
+void start_exchange(net::io_context& io, const http_address& to, const http_query& query,
+                    std::chrono::milliseconds timeout, http_done done,
+                    std::shared_ptr<http_channel> channel, bool keeps) {
+  std::shared_ptr<exchange> request;
   try {
-    return std::make_shared<http_channel>(io, to);
+    if (!channel)
+      channel = std::make_shared<http_channel>(io, to);
+    request = std::make_shared<exchange>(io, to, query, timeout, done, std::move(channel), keeps);
   } catch (const std::exception& failure) {
-    net::post(io, [done, problem = std::string(failure.what())] { done(problem, {}); });
-    return nullptr;
+    return net::post(
+      io, [done = std::move(done), problem = std::string(failure.what())] { done(problem, {}); });
   }
+  request->start();
 }
 
 } // namespace
 
 void http_start(net::io_context& io, const http_address& to, const http_query& query,
                 std::chrono::milliseconds timeout, http_done done) {
-  if (auto channel = new_channel(io, to, done))
-    std::make_shared<exchange>(io, to, query, timeout, std::move(done), channel)->start();
+  start_exchange(io, to, query, timeout, std::move(done), nullptr, false);
 }
 
 void http_start_kept(net::io_context& io, const http_address& to, const http_query& query,
                      std::chrono::milliseconds timeout, std::shared_ptr<http_channel> channel,
                      http_done done) {
-  if (!channel)
-    channel = new_channel(io, to, done);
-  if (channel)
-    std::make_shared<exchange>(io, to, query, timeout, std::move(done), channel, true)->start();
+  start_exchange(io, to, query, timeout, std::move(done), std::move(channel), true);
 }
 
 http_answer http_send(const http_address& to, const http_query& query,

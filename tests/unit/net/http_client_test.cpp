@@ -98,6 +98,15 @@ TEST_CASE("a request with an unusable file for TLS fails like any other, after t
     CHECK(x.find("/nowhere/ca.pem") != x.npos);
 }
 
+TEST_CASE("a token that is too long for a header only fails its request") {
+  boost::asio::io_context io;
+  std::string found;
+  http_start(io, {"127.0.0.1", 1}, {"GET", "/", std::string(70'000, 'a')}, std::chrono::seconds(60),
+             [&](const std::string& problem, const http_answer&) { found = problem; });
+  io.run();
+  CHECK(found.find("too large") != found.npos);
+}
+
 TEST_CASE("only names are sent in SNI, no addresses") {
   strict_server x;
   for (auto& [host, name] : {std::pair("127.0.0.1", "none"), std::pair("localhost", "localhost")}) {
