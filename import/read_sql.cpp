@@ -67,21 +67,26 @@ bool has_rows(const sql_database& tables) {
          });
 }
 
+[[noreturn]] void refuse_two_databases(const std::string& a, const std::string& b) {
+  throw import_error("it has rows for Nacos in two databases, " + in_quotes(a) + " and "
+                     + in_quotes(b)
+                     + ". Dump only one of them, or, if they are the same, start the file with "
+                       "its USE statement");
+}
+
 /// Null if there is none.
 sql_databases::value_type* database_of_nacos(sql_databases& all, const sql_neighbours* folder) {
   bool has_configs = std::ranges::any_of(all, [](auto& x) { return has_nacos_configs(x.second); });
   bool are_unnamed = all.contains("") && has_nacos_configs(all.at(""));
   sql_databases::value_type* found = nullptr;
   for (auto& x : all) {
-    bool fits = has_configs ? has_nacos_configs(x.second) || (are_unnamed && may_be_patch(x.second))
-                            : is_part_of_nacos(x, folder);
-    if (!fits || (found && !has_rows(x.second)))
+    if (are_unnamed && !x.first.empty() && may_be_patch(x.second))
+      refuse_two_databases("", x.first);
+    if (!(has_configs ? has_nacos_configs(x.second) : is_part_of_nacos(x, folder))
+        || (found && !has_rows(x.second)))
       continue;
     if (found && has_rows(found->second))
-      throw import_error("it has rows for Nacos in two databases, " + in_quotes(found->first)
-                         + " and " + in_quotes(x.first)
-                         + ". Dump only one of them, or, if they are the same, start the file with "
-                           "its USE statement");
+      refuse_two_databases(found->first, x.first);
     found = &x;
   }
   return found;

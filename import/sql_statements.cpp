@@ -26,22 +26,9 @@ bool is_imported_table(std::string_view name) { return !nacos_columns(name).empt
 class statement_runner {
 public:
   statement_runner(sql_input& input, std::size_t bytes_max, sql_databases& databases)
-    : input_(input), in_(input, bytes_max), budget_(bytes_max), databases_(databases) {}
+    : in_(input, bytes_max), budget_(bytes_max), databases_(databases) {}
 
   std::size_t run() {
-    try {
-      run_statements();
-    } catch (const import_error&) {
-      // A dump may also end inside a statement.
-      if (!in_.lexer.is_cut_off() || !input_.ahead().empty())
-        throw;
-      return in_.lexer.line();
-    }
-    return in_.lexer.is_cut_off() ? in_.token().line : 0;
-  }
-
-private:
-  void run_statements() {
     for (start(); in_.token().what != sql_token::kind::end_of_file; start()) {
       if (in_.token().what == sql_token::kind::command)
         run_psql_command();
@@ -50,8 +37,10 @@ private:
       else
         run_or_blame();
     }
+    return in_.lexer.is_cut_off() ? in_.token().line : 0;
   }
 
+private:
   void start() {
     in_.lexer.keeps_strings = false;
     in_.start_statement();
@@ -431,7 +420,6 @@ private:
     skip_rest(true);
   }
 
-  sql_input& input_;
   sql_parser in_;
   sql_budget budget_;
   sql_databases& databases_;

@@ -270,9 +270,8 @@ def test_a_later_sql_file_never_loses_its_changes(node):
     for joined in (patch, f"{patch} UPDATE config_info SET content = 'x';"):
         has(nacre(node, "import", "-", stdin=f"{scaffold()} {joined}".encode(), status=1), "two databases")
     has(nacre(node, "import", "-", stdin=f"{scaffold()} USE shop; {ann}".encode(), status=1), "shop is left out", "8 to add")
-    dump = "-- MySQL dump 10.13\n/*!40111 SET @OLD_SQL_NOTES=@@SQL_NOTES, SQL_NOTES=0 */;\nINSERT INTO orders VALUES (2,'ab"
-    has(preview(dump), "2.sql: line 3", "lacks its end")
-    has(preview(dump + "');\n-- Dump completed\n"), "2.sql: it is left out")
+    schema = "CREATE TABLE config_info (data_id text, group_id text, content text);"
+    has(nacre(node, "import", "-", stdin=f"{schema} USE shop; DELETE FROM users; {ann}".encode(), status=1), "two databases")
     named = {"1.sql": f"USE nacos; {scaffold()}", "2.sql": f"{patch} TRUNCATE his_config_info;"}
     has(nacre(node, "import", write(node.folder / "named", named), status=1), "Join the SQL files")
     named["2.sql"] = "USE nacos; DELETE FROM users WHERE username IN ('febs');"
