@@ -30,10 +30,12 @@ const char* switch_off_only_at(const peer_answer& open, const peer_answer& other
   return nullptr;
 }
 
-bool rejects_tokens(const peer_answer& checker, const peer_answer& issuer) {
-  auto accepted = token_keys_of(checker), signing = token_keys_of(issuer);
-  return !accepted.empty() && !signing.empty()
-         && std::ranges::find(accepted, signing.front()) == accepted.end();
+/// A node may have no key yet.
+bool lacks_key_of(const peer_answer& x, const peer_answer& other) {
+  auto own = token_keys_of(x);
+  return !own.empty() && std::ranges::any_of(token_keys_of(other), [&](auto key) {
+    return std::ranges::find(own, key) == own.end();
+  });
 }
 
 } // namespace
@@ -63,12 +65,12 @@ std::vector<problem> auth_differences(const std::vector<peer_answer>& statuses) 
                          + switch_off_only_at(x, *stricter) + " is false, but true on "
                          + stricter->node,
                        "use the same options for authentication on all nodes"});
-    auto issuer =
-      std::ranges::find_if(statuses, [&](auto& other) { return rejects_tokens(x, other); });
-    if (issuer != statuses.end())
+    auto holder =
+      std::ranges::find_if(statuses, [&](auto& other) { return lacks_key_of(x, other); });
+    if (holder != statuses.end())
       found.push_back({"token-keys-differ", false, x.node,
-                       "it rejects tokens that were issued by " + issuer->node,
-                       "use the same nacos.core.auth.plugin.nacos.token.secret.key on all nodes"});
+                       "it rejects tokens that " + holder->node + " accepts",
+                       "use the same token key and previous token key on all nodes"});
   }
   return found;
 }

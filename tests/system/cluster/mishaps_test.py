@@ -269,8 +269,10 @@ def test_nodes_with_other_options_for_authentication_are_reported(run):
         return {(x["name"], x["node"]) for x in status["problems"] if x["name"] != "link-refused"}
 
     for settings, expected in (
+        ([*WITH_ADMIN, f"{key}={old}"], {("token-keys-differ", odd.address)}),
         ([f"{key}={old}"], {("auth-differs", odd.address)}),
-        ([*WITH_ADMIN, f"{key}={old}", "nacos.core.auth.console.enabled=false"], {("auth-differs", odd.address)}),
+        ([*WITH_ADMIN, f"{key}={old}", f"{previous}={new}", "nacos.core.auth.console.enabled=false"],
+         {("auth-differs", odd.address)}),
         (WITH_ADMIN, {("token-keys-differ", x.address) for x in nodes}),
         ([*WITH_ADMIN, f"{key}={new}"], {("token-keys-differ", odd.address)}),
         ([*WITH_ADMIN, f"{key}={new}", f"{previous}={old}"], set()),  # a step of the documented rotation
