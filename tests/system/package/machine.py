@@ -16,7 +16,7 @@ from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT, require
 
-DIST = ROOT / "build/dist"  # written by scripts/release
+DIST = ROOT / "build/snapshot"  # written by scripts/release --snapshot
 EXPOSURE_MAX = 20  # in tenths
 PROPERTIES = "etc/nacre/application.properties"
 DATA = "var/lib/nacre"

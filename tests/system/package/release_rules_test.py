@@ -66,9 +66,10 @@ class Repository:
         done = self.call("scripts/release", *options)
         check_equal(done.returncode, status, f"exit status after {done.stderr!r}")
 
-    def add_release(self):
-        self.write("build/dist/nacre.tar.gz", "old")
-        self.write("build/dist/SHA256SUMS", execute("sha256sum", "nacre.tar.gz", cwd=self.dist))
+    def add_release(self, version=None):
+        version = version or self.call("bash", "-c", "source packaging/version.sh; echo -n $version").stdout
+        self.archive = self.write(f"build/dist/nacre-{version}-amd64.tar.gz", "old")
+        self.write("build/dist/SHA256SUMS", execute("sha256sum", self.archive.name, cwd=self.dist))
 
     def publish(self):
         """@returns the exit status, and the arguments that GitHub's CLI got"""
@@ -98,7 +99,9 @@ def test_a_matching_tag_and_a_snapshot_are_built(run):
     repository.check_builds()
     repository.git("tag", "v9.9.9")
     repository.write("new.cpp", "")
+    release = (repository.dist / "SHA256SUMS").stat()
     repository.check_builds("--snapshot")
+    check_equal((repository.dist / "SHA256SUMS").stat(), release, "the release after a snapshot")
 
 
 def test_a_failure_or_a_change_during_the_build_keeps_the_previous_release(run):
@@ -107,31 +110,35 @@ def test_a_failure_or_a_change_during_the_build_keeps_the_previous_release(run):
         repository.add_release()
         repository.check_builds(status=status)
         check_equal(list(repository.root.glob("build/dist*")), [repository.dist], "folders with a release")
-        check_equal((repository.dist / "nacre.tar.gz").read_text(), "old", "the archive")
+        check_equal(repository.archive.read_text(), "old", "the archive")
 
 
 def test_nothing_is_published_without_a_licence(run):
     repository = Repository(run)
-    repository.add_release()
-    repository.write("licences/of-a-library.txt", "text")
+    for other in ("licences/of-a-library.txt", "LICENSE-THIRD-PARTY.txt", "licence.cmake"):
+        repository.write(other, "text")
     repository.commit()
+    repository.add_release()
     check_equal(repository.publish(), (0, None), "without a licence")
     repository.write("LICENSE", "text")
     check_equal(repository.publish(), (0, None), "with a licence that is not committed")
 
 
-def test_intact_files_are_published_with_a_licence(run):
+def test_intact_files_of_this_commit_are_published_with_a_licence(run):
     for name in ("LICENSE", "LICENCE.md", "COPYING"):
         repository = Repository(run)
         repository.write(name, "text")
         repository.commit()
+        repository.add_release("1.2.3+20000101000000")
+        check_equal(repository.publish(), (1, None), "with the files of another commit")
+        repository.archive.unlink()
         repository.add_release()
-        repository.write("build/dist/nacre.tar.gz", "damaged")
+        repository.archive.write_text("damaged")
         check_equal(repository.publish(), (1, None), "with a wrong checksum")
         repository.add_release()
         status, arguments = repository.publish()
         check_equal((status, arguments[:3]), (0, ["release", "create", "v1.2.3"]), f"with {name}")
-        check_equal(arguments[-2:], ["build/dist/SHA256SUMS", "build/dist/nacre.tar.gz"], "the files")
+        check_equal(arguments[-2:], ["build/dist/SHA256SUMS", f"build/dist/{repository.archive.name}"], "the files")
 
 
 def test_workflows_have_no_other_way_to_publish(_run):

@@ -156,7 +156,7 @@ def test_workflow_passes_actionlint(run):
 
 
 def test(run):
-    check(DIST.exists(), "build/dist is missing: run scripts/release --snapshot")
+    check(DIST.exists(), "build/snapshot is missing: run scripts/release --snapshot")
     run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(run))
 
 
