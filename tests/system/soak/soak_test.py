@@ -77,6 +77,8 @@ class Soak:
 
     def survive(self, kind, duration_s, deployed):
         """One fault, with a deployment while it lasts. @returns a note"""
+        if any(x.is_exhausted() for x in self.verdicts.ledgers):
+            not_judged(f"writes during {kind}, because all keys were used before it")
         for victim, symptoms in getattr(self.faults, kind)():
             note, repair_at = victim, time.monotonic() + duration_s
             for service in deployed:

@@ -26,6 +26,8 @@ class Verdicts:
         self.clock.await_none(lambda: [f"{x.application.name} is stuck" for x in self.writers
                                        if len(x.configurations.unchecked) < PUBLISHES_MIN], START_S)
         try:
+            self.clock.await_none(self.wrong_lists, INSTANCES_S)
+            # Last, so that the writers have keys left for the next fault.
             with contextlib.ExitStack() as pauses:
                 for writer in self.writers:
                     pauses.enter_context(writer.pause)
@@ -35,7 +37,6 @@ class Verdicts:
                 for ledger in self.ledgers:
                     ledger.unchecked.clear()
                 before = {x: x.acknowledged for x in self.ledgers}
-            self.clock.await_none(self.wrong_lists, INSTANCES_S)
         except Failed as failure:
             raise Failed(f"{failure}\n  nacre status: {self.status_problems() or 'healthy'}") from None
         for service in self.services:

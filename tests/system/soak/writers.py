@@ -32,9 +32,13 @@ class Ledger:
         self.unchecked = set()
         self.acknowledged = self.unknown = 0
 
+    def is_exhausted(self):
+        return self.turns[0] in self.unchecked
+
     def write_next(self, application, rng):
-        if (key := self.turns[0]) in self.unchecked:
+        if self.is_exhausted():
             return
+        key = self.turns[0]
         self.turns.rotate(-1)
         self.unchecked.add(key)
         value = None if rng.random() < REMOVED_SHARE else self.new_value(key, rng)
