@@ -13,6 +13,7 @@
 #include "actors/caf/batch_threads.hpp"
 #include "actors/distro/readiness.hpp"
 #include "actors/node/node.hpp"
+#include "actors/sites/feed_page.hpp"
 #include "actors/tables/request_times.hpp"
 #include "app/data_folder.hpp"
 #include "app/random_id.hpp"
@@ -278,7 +279,11 @@ void node_process::start_actors() {
   context_->has_threads_for_disk = true;
   context_->prober = std::make_shared<asio_prober>(context_->options.health.probes_max);
   context_->push.datagrams = udp_;
-  context_->bridges.network = std::make_shared<asio_nacos_network>(io_.front());
+  context_->bridges.network =
+    std::make_shared<asio_nacos_network>(io_.front(), [weak = std::weak_ptr(context_)] {
+      auto node = weak.lock();
+      return node ? store_id(*node) : std::string();
+    });
   context_->sites.network = make_site_network();
   has_actors_ = true;
   spawn_node(system_, context_);

@@ -2,6 +2,7 @@
 // probes of Spring Boot).
 #include "http/api/state.hpp"
 
+#include "actors/sites/feed_page.hpp"
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/store_problems.hpp"
@@ -75,6 +76,7 @@ std::optional<reply> show_state(http_call& c) {
     .null_field("function_mode")
     .field("version", "2.5.1")
     .field("nacre_version", NACRE_VERSION)
+    .field("nacre_store", store_id(c.context()))
     .field("server_port", std::to_string(opts.http.port));
   auto& access = c.context().access.table;
   auto text = [](bool x) { return x ? "true" : "false"; };

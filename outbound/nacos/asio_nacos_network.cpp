@@ -85,7 +85,8 @@ private:
 /// The servers of one link. Its private functions run on the I/O thread.
 class cluster final : public nacos_cluster, public std::enable_shared_from_this<cluster> {
 public:
-  cluster(net::io_context& io, const bridge_link& settings) : io_(io), settings_(settings) {
+  cluster(net::io_context& io, const bridge_link& settings, std::function<std::string()> own_store)
+    : io_(io), settings_(settings), own_store_(std::move(own_store)) {
     for (auto& x : settings.servers)
       servers_.push_back(parse_server_url(x).value_or(server_url()));
   }
@@ -139,8 +140,18 @@ private:
            if (x.problem.empty() && x.status < 500 && version_in(x).empty())
              self->confirm_nacos3(server, done);
            else
-             done(unless_starting(x));
+             done(self->unless_own(unless_starting(x)));
          });
+  }
+
+  /// The addresses of Nacos point at nacre after a migration. Copies would keep themselves alive.
+  nacos_page unless_own(nacos_page x) {
+    auto own = own_store_();
+    if (!own.empty() && json_document(x.body).root()["nacre_store"].string() == own) {
+      x.problem = "it is a node of this cluster. Remove the bridge";
+      api_ = {};
+    }
+    return x;
   }
 
   /// Nacos 3 lacks the call for the version, but so do other servers and some proxies.
@@ -286,6 +297,7 @@ private:
 
   net::io_context& io_;
   const bridge_link settings_;
+  const std::function<std::string()> own_store_;
   std::vector<server_url> servers_;
   /// Nothing until a server has reported its version.
   std::optional<nacos_api> api_;
@@ -302,7 +314,7 @@ private:
 } // namespace
 
 std::shared_ptr<nacos_cluster> asio_nacos_network::open(const bridge_link& settings) {
-  return std::make_shared<cluster>(io_, settings);
+  return std::make_shared<cluster>(io_, settings, own_store_);
 }
 
 } // namespace nacre

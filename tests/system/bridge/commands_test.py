@@ -128,6 +128,15 @@ def finish(site, ip):
                "nacre has the persistent instance instead of its copy")
 
 
+def point_the_bridge_at_its_own_cluster(site):
+    own = f"http://{site.nodes[1].address}"
+    ips = shown(site.nodes[0])
+    expect(site, f"check {own}", "it is a node of this cluster", UNHEALTHY)
+    expect(site, f"add {own}", "is running")
+    site.await_status("it is a node of this cluster")
+    check_equal([shown(x) for x in site.nodes], [ips] * len(site.nodes), "the instances")
+
+
 def test(run):
     site = Site(run)
     site.start()
@@ -136,6 +145,7 @@ def test(run):
     decide_twice_at_the_same_time(site)
     lose_the_only_configuration(site)
     finish(site, ip)
+    point_the_bridge_at_its_own_cluster(site)
 
 
 if __name__ == "__main__":
