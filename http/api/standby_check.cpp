@@ -197,6 +197,7 @@ private:
     if (!site_.patterns.empty())
       check_way_back(theirs["follows"]);
     check_groups(theirs["namespaces"]);
+    check_reviews(theirs["namespaces"]);
   }
 
   void check_logins(const json_value& theirs, const std::vector<outcome>& answers) {
@@ -323,6 +324,17 @@ private:
       text += (text.empty() ? "" : ", ") + name;
     if (!text.empty())
       notes_.string("Each site keeps its own contents in these groups: " + shortened(text, 200));
+  }
+
+  void check_reviews(const json_value& spaces) {
+    auto own = node_->configs.reviews.get();
+    names unreviewed;
+    for (auto& space : spaces.elements())
+      if (auto id = foreign_text(space["id"]);
+          space["needsReview"].boolean() == true && !own->policies.contains(id))
+        unreviewed.insert(id);
+    find_any("reviews", "namespaces require a review at " + name_ + ", but not here",
+             "run nacre review on -n NAMESPACE, with the same exemptions", unreviewed);
   }
 
   const node_context_ptr node_;

@@ -77,6 +77,7 @@ void write_standby_groups(json_writer& out, const node_context& node, const read
   });
   auto mirrors = node.sites.mirrors.get();
   out.begin_object().field("id", space).field("readsAllGroups", rights.may_read_configs_of(space));
+  out.field("needsReview", node.configs.reviews.get()->policies.contains(space));
   out.key("groups").begin_array();
   for (auto& name : groups)
     if (config_group group{space, name};

@@ -110,8 +110,8 @@ def test_a_follower_learns_only_what_the_check_needs(run):
     check(status == 200 and "secret" not in text and "$2" not in text, f"the answer: {text}")
     answer = json.loads(text)
     check_equal([x["name"] for x in answer["users"]], ["nacos", "shop"], "the users")
-    check_equal(answer["namespaces"], [{"id": "prod", "readsAllGroups": False, "groups": [{"name": "G", "isHome": True}]}],
-                "the groups")
+    check_equal(answer["namespaces"], [{"id": "prod", "readsAllGroups": False, "needsReview": False,
+                                        "groups": [{"name": "G", "isHome": True}]}], "the groups")
     status, text = request_as(east, {"accessToken": answer["token"]}, "GET", FEED)
     check(status == 403 and "token expired" in text, f"a login with the sample token: {text}")
     check_equal(request_as(east, follower, "GET", FEED, namespace="secret-space")[0], 403, "another namespace")
@@ -130,6 +130,12 @@ def test_what_cannot_be_checked_is_a_finding(run):
     wait_for(lambda: findings(west) == {"networks": ["10.1.0.0/16"]}, "networks are compared without instances")
     east.type("sites", "add", "west", "--networks", BOTH_NETWORKS)
     check_equal(findings(west), {}, "the findings")
+    for site in (east, west):
+        site.type("namespaces", "add", "prod")
+    east.type("review", "on", "-n", "prod", "--yes")
+    check_equal(findings(west), {"reviews": ["prod"]}, "the findings with a review at the home")
+    west.type("review", "on", "-n", "prod", "--yes")
+    check_equal(findings(west), {}, "the findings with a review at both sites")
     east.type("users", "forbid", "site-west", "prod:*:config/*", "r")
     check_equal(findings(west), {"unchecked": ["prod"]}, "the findings without a permission for configurations")
     east.type("users", "forbid", "site-west", FEED, "r")
