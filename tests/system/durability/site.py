@@ -238,7 +238,15 @@ def is_intact(found):
 
 
 def check_contents(nodes, stock, when):
-    found = outcomes(nodes, stock)
+    """A node whose disk stalls falls behind, and answers 503 until it has caught up. A missing content gives 409."""
+
+    def settled():
+        found = outcomes(nodes, stock)
+        is_delayed = any(set(found[x.name]) - {"intact"} == {503} and x.has_logged("a write has been running")
+                         for x in nodes)
+        return None if is_delayed else found
+
+    found = wait_for(settled, f"the nodes serve configurations {when}")
     check(is_intact(found), f"contents are missing {when}: {found}")
 
 
