@@ -19,7 +19,7 @@ ESTABLISHED = "01"
 # docs/admin-api.md. No option lowers it, so these files are compared with it, and left out of the data folder's size.
 SERVICE_HISTORY_MIB = 4
 
-Sample = collections.namedtuple("Sample", "at pid memory threads descriptors folder service_history")
+Sample = collections.namedtuple("Sample", "at pid memory threads descriptors folder service_history wal")
 # The noise of each figure: how much higher it may be at the end. Sizes are in MiB.
 TOLERANCES = {"memory": 3, "threads": 0, "descriptors": 2, "folder": 1}
 
@@ -73,9 +73,10 @@ class Resources:
         pid = node.process.pid
         sizes = {x: x.stat().st_size / MIB for x in node.folder.rglob("*") if x.is_file()}
         history = sum(size for x, size in sizes.items() if x.name.startswith("service-history"))
+        wal = sum(size for x, size in sizes.items() if x.name == "store.db-wal")
         descriptors = len(os.listdir(f"/proc/{pid}/fd")) - connections_to(node.ip, self.client_pids)
         return Sample(time.monotonic(), pid, memory_kib(pid) / 1024, len(os.listdir(f"/proc/{pid}/task")), descriptors,
-                      sum(sizes.values()) - history, history)
+                      sum(sizes.values()) - history, history, wal)
 
     def print_table(self, spared):
         step = (time.monotonic() - self.began) / TABLE_ROWS
@@ -90,11 +91,11 @@ class Resources:
             print(f"{(row + 1) * step / 60:6.1f}" + "".join(f"{x:>30}" for x in cells))
 
     def judge(self, report, spared, since):
-        """A restart hides no growth of a data folder, so those of all nodes count."""
+        """A restart empties only SQLite's write-ahead log, so the rest of the data folder counts on all nodes."""
         for node, samples in self.samples.items():
             judged = [x for x in samples if x.at >= since]
             for name in TOLERANCES if node is spared else ["folder"]:
-                values = [getattr(x, name) for x in judged]
+                values = [getattr(x, name) if node is spared else x.folder - x.wal for x in judged]
                 report.attempt(f"{node.ip} levels off: {name}", check_levels_off, values, TOLERANCES[name])
             report.attempt(f"{node.ip} limits its history of services", check,
                            max(x.service_history for x in samples) <= SERVICE_HISTORY_MIB, "the files are too large")
