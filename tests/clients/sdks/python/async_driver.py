@@ -7,6 +7,7 @@ import logging
 import os
 import sys
 
+import lasting_redo
 from v2.nacos import (
     BatchRegisterInstanceParam,
     ClientConfigBuilder,
@@ -167,4 +168,5 @@ async def main():
     os._exit(3)  # Whoever gave the commands is gone.
 
 
+lasting_redo.install()
 asyncio.run(main())
