@@ -4,6 +4,7 @@ import json
 import re
 
 from tests.harness.checks import check_equal, wait_for
+from tests.harness.nodes import Node
 from tests.harness.program import ROOT
 
 METRICS = "/nacos/actuator/prometheus"
@@ -19,13 +20,17 @@ def families(node):
 def test_the_dashboard_the_alerts_and_the_documentation_use_series_that_exist(node):
     node.start(settings=["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.port + 1}",
                          "nacos.istio.mcp.server.enabled=true", f"nacos.istio.mcp.server.port={node.port - 1000}"])
-    # Some series only exist with a bridge, or with a site. These lead to the node itself.
-    node.request("POST", "/nacre/admin/bridges", servers=f"http://{node.address}")
+    # Some series only exist with a bridge, or with a site.
+    nacos = Node(node.binary, node.folder / "nacos", node.log)
+    nacos.folder.mkdir()
+    nacos.start()
+    node.request("POST", "/nacre/admin/bridges", servers=f"http://{nacos.address}")
     node.request("POST", "/nacre/admin/sites", name="east", servers=node.address)
     node.request("POST", "/nacre/admin/sites/home", home="east", store="1")
     wait_for(lambda: "nacre_bridge_differences" in families(node), "the bridge compares both sides")
     known = families(node) | {"nacre_certificate_expiry_timestamp_seconds"}  # only with TLS
     node.stop()
+    nacos.stop()
     node.start(settings=["nacos.core.auth.enabled=true", "nacos.core.auth.system.type=ldap",
                          f"nacos.plugin.auth.ldap.url=ldap://{node.address}", "nacos.plugin.auth.ldap.base-dn=dc=test"])
     known |= families(node)
