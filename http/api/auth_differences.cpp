@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* auth_switches[] = {"enabled", "admin.enabled", "console.enabled"};
 
-/// Long enough to tell keys apart, and too short to confirm a guessed one.
+/// The fingerprint is short, because it only has to distinguish the keys of one cluster.
 std::string key_fingerprint(const std::string& key) {
   return to_base64url(hmac("fingerprint", key).substr(0, 3));
 }
