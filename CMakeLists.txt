@@ -18,7 +18,7 @@ set(NACRE_SANITIZE "" CACHE STRING "sanitizers to build with, e.g. address,undef
 # Off by default, because a newer compiler may have new warnings. scripts/test switches it on.
 option(NACRE_WERROR "treat warnings as errors" OFF)
 option(NACRE_FUZZ "build the coverage-guided fuzzers (clang only)" OFF)
-set(NACRE_ARCH "" CACHE STRING "amd64 or arm64: the static program, with packaging/portable/toolchain.cmake")
+set(NACRE_ARCH "" CACHE STRING "amd64 or arm64: the static binary, with packaging/portable/toolchain.cmake")
 
 # Let all checkouts share what ccache has stored, whatever their path, and with or without
 # NACRE_WERROR. The last option is necessary for precompiled headers.

@@ -12,7 +12,7 @@ if(TARGET nacre_wire)
 endif()
 # With ccache, the paths of source files are relative to this folder.
 add_test(NAME client_unit COMMAND nacre_client_tests WORKING_DIRECTORY ${CMAKE_BINARY_DIR})
-set_tests_properties(client_unit PROPERTIES LABELS "client;unit" TIMEOUT 1800)
+set_tests_properties(client_unit PROPERTIES LABELS "client;unit;quick_unit" TIMEOUT 1800)
 
 # Needs a real Nacos, so tests/system/peers/client_test.py runs it.
 add_executable(nacre_client_scenarios core/main.cpp real/configs.cpp real/connections.cpp real/services.cpp)
