@@ -250,15 +250,18 @@ def test_the_check_finds_names_and_metadata_that_nacre_refuses(sides):
 
 def test_the_tenant_public_is_copied_and_names_in_both_tenants_are_found(sides):
     sides.publish_in_nacos("only-public.yaml", "of public", "public")
-    if sides.stored_in_nacos("only-public.yaml"):
-        raise Unavailable("this Nacos joins the tenant public and the empty one")
+    is_one_tenant = sides.stored_in_nacos("only-public.yaml")
     sides.start_bridge()
     wait_for(lambda: content_of(sides.new, "only-public.yaml") == "of public", "nacre has what is only in public")
     sides.check_finds_nothing()
     for tenant in ("", "public"):
         sides.publish_in_nacos("in-both.yaml", f"of '{tenant}'", tenant)
-    problems = problems_in(*sides.check())
-    check("in-both.yaml" in problems and "only-public.yaml" not in problems, problems)
+    if is_one_tenant:
+        wait_for(lambda: content_of(sides.new, "in-both.yaml") == "of 'public'", "nacre has the later content")
+        sides.check_finds_nothing()
+    else:
+        problems = problems_in(*sides.check())
+        check("in-both.yaml" in problems and "only-public.yaml" not in problems, problems)
 
 
 def test_an_encrypted_configuration_reaches_nacos_with_its_new_key(sides):
