@@ -3,7 +3,7 @@
 import concurrent.futures
 import traceback
 
-from tests.harness.checks import Unavailable, check
+from tests.harness.checks import NeedsPlainBuild, Unavailable, check
 from tests.harness.not_judged import record
 
 # Python misses a signal that arrives just before it starts to wait, until that wait ends.
@@ -31,6 +31,8 @@ def run_cases(cases, play, at_a_time=1):
     def outcome(case):
         try:
             play(case)
+        except NeedsPlainBuild as reason:
+            return "not applicable", f": {reason}"
         except Unavailable as reason:
             return "skipped", f": {reason}"
         except Exception:

@@ -14,6 +14,10 @@ class Unavailable(Exception):
     """This machine lacks something that the test needs, so the test is skipped."""
 
 
+class NeedsPlainBuild(Unavailable):
+    """The case can't work with sanitizers or in an emulator. Its verdict comes from the stage `process`."""
+
+
 def check(condition, message):
     if not condition:
         raise Failed(message)

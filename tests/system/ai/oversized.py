@@ -6,7 +6,8 @@ import pathlib
 import re
 import urllib.parse
 
-from tests.harness.checks import Unavailable, check, check_equal
+from tests.harness.checks import NeedsPlainBuild, check, check_equal
+from tests.harness.processes import is_sanitized
 from tests.system.ai.registry import A2A, MCP, as_sdk, card, data_of, ref, register, store_agent, store_server
 
 CONFIGS = "/nacos/v1/cs/configs"
@@ -14,8 +15,8 @@ RESIDENT_BYTES_MAX = 300_000_000
 
 
 def limited_node(run):
-    if b"__asan_init" in pathlib.Path(run.nacre).read_bytes():
-        raise Unavailable("sanitizers need more address space")
+    if is_sanitized(run.nacre):
+        raise NeedsPlainBuild("sanitizers need more address space")
     node = run.node()
     node.runner = ["prlimit", f"--as={4 << 30}"]
     node.start()

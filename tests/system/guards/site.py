@@ -8,7 +8,6 @@ import time
 
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import Node
-from tests.harness.not_judged import not_judged
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.system.guards.requests import CONFIGS, INSTANCE, KIB, MIB, PATIENCE_S, Request, form
 from tests.system.guards.sdk import Sdk
@@ -56,9 +55,7 @@ class GuardedNode(Node):
         pathlib.Path(f"/proc/{self.process.pid}/clear_refs").write_text("5")
 
     def check_peak(self, most, what):
-        if is_sanitized(self.binary):
-            not_judged(f"the memory for {what}, as AddressSanitizer keeps what is freed")
-        else:
+        if not is_sanitized(self.binary):  # AddressSanitizer keeps what is freed
             check(self.peak() < most, f"{self.peak() // MIB} MiB for {what}, and not less than {most // MIB}")
 
     def create_administrator(self):

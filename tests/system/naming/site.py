@@ -7,7 +7,7 @@ import signal
 import subprocess
 import time
 
-from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
+from tests.harness.checks import TIMEOUT_S, NeedsPlainBuild, Unavailable, check, check_equal
 from tests.harness.linux import system_call, write_text
 from tests.harness.nodes import Node
 from tests.harness.processes import is_emulated, is_sanitized
@@ -112,8 +112,10 @@ class NamingSite(Site):
 
     def wall_clock(self, node, ahead_s=0):
         """Gives the node a clock of its own from its next start on."""
-        if not self.clock_library or is_sanitized(node.binary) or is_emulated(node.binary):
-            raise Unavailable("needs cc, and a node that can preload a library")
+        if is_sanitized(node.binary) or is_emulated(node.binary):
+            raise NeedsPlainBuild("this node can't preload a library")
+        if not self.clock_library:
+            raise Unavailable("needs cc")
         environment = node.environment
         clock = Clock(node, self.clock_library)
         node.environment.update(environment)

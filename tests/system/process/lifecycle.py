@@ -16,7 +16,7 @@ import threading
 import time
 import urllib.parse
 
-from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, eventually, wait_for
+from tests.harness.checks import TIMEOUT_S, NeedsPlainBuild, check, check_equal, eventually, wait_for
 from tests.harness.processes import PROCESSES, is_emulated, is_sanitized
 from tests.system.process.programs import write_program
 from tests.system.process.sdk_clients import SdkClients
@@ -167,7 +167,7 @@ def test_a_bad_tls_file_is_one_clear_line(node):
 def test_a_node_that_gets_too_few_threads_ends(node):
     """However few: an orchestrator starts again what ended, not what hangs."""
     if is_sanitized(node.binary):
-        raise Unavailable("a sanitizer needs a thread of its own to end")
+        raise NeedsPlainBuild("a sanitizer needs a thread of its own to end")
     node.folder.chmod(0o777)
     program = write_program(node.folder / "nacre", pathlib.Path(node.binary).read_bytes())  # anybody may run it there
     first = 2 if is_emulated(node.binary) else 1  # QEMU has a thread of its own
