@@ -66,7 +66,7 @@ def test_a_program_that_lacks_something_ends_with_77(run):
 def test_one_failed_case_fails_the_program_after_all_have_run(run):
     sample = Sample(run, "fail_in_a_case")
     sample.ends_with(1)
-    for text in ("failed fail", "skipped skip", "passed succeed"):
+    for text in ("failed fail", "skipped skip", "not applicable need_a_plain_build", "passed succeed"):
         check(text in sample.output, f"'{text}' is missing in {sample.output}")
 
 

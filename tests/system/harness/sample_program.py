@@ -9,7 +9,7 @@ import subprocess
 import sys
 
 from tests.harness.cases import SIGNAL_CHECK_S, run_cases
-from tests.harness.checks import check
+from tests.harness.checks import NeedsPlainBuild, check
 from tests.harness.ports import PORTS
 from tests.harness.program import main, require
 
@@ -45,6 +45,10 @@ def skip(run):
     require("a-program-that-nobody-has")
 
 
+def need_a_plain_build(_):
+    raise NeedsPlainBuild("as requested")
+
+
 def wait(run):
     succeed(run)
     while not select.select([sys.stdin], [], [], SIGNAL_CHECK_S)[0]:
@@ -56,7 +60,7 @@ def wait_in_a_case(run):
 
 
 def fail_in_a_case(run):
-    run_cases([fail, skip, succeed], lambda case: case(run))
+    run_cases([fail, skip, need_a_plain_build, succeed], lambda case: case(run))
 
 
 def show_network(_):
