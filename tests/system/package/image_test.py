@@ -18,6 +18,7 @@ from tests.system.discovery.instances import register
 from tests.system.package.machine import DIST, execute
 from tests.system.portable import uses
 
+DATA = "/home/nacos/data"
 TOOLS = ("curl", "wget", "nc", "ping")
 
 
@@ -52,6 +53,7 @@ def check_image(run, image):
     for name in ("usr/bin/nacre", "usr/share/nacre/libraries.txt", "usr/share/nacre/licences.txt"):
         execute("cmp", image.folder / "deb" / name, f"{image.root}/{name}")
     execute("mount", "-t", "proc", "proc", f"{image.root}/proc")
+    execute("mount", "--bind", "--mkdir", run.new_folder("volume"), f"{image.root}{DATA}")
     node = run.node(image.arch)
     variables = dict(x.split("=", 1) for x in image.settings["Env"])
     variables |= {"SERVER_PORT": str(node.port), "NACRE_HEALTH_DENIED_NETWORKS": "0.0.0.0/0,::/0",
@@ -68,13 +70,14 @@ def check_image(run, image):
             uses.check_things(node)
             asyncio.run(check_discovery(node))
             check_equal(os.stat(f"/proc/{node.process.pid}").st_uid, 1000, "the user of the node")
-            check(execute(*inside, "nacre", "status", env=variables).startswith("The node is healthy."), "a command")
+            status = execute(*inside, "nacre", "status", env=variables)
+            check(status.startswith("The node is healthy."), f"nacre status printed:\n{status}")
             execute(*inside, "curl", "-f", "localhost:8080/v3/console/health/readiness", env=variables)
             check_equal(PROCESSES.end(node.process, signal.SIGTERM), 0, "exit status")
         for tool in TOOLS:
             execute(*inside, "sh", "-c", f"command -v {tool}", env=variables)
     finally:
-        execute("umount", "--lazy", f"{image.root}/proc")
+        execute("umount", "--lazy", f"{image.root}/proc", f"{image.root}{DATA}")
 
 
 def test(run):
