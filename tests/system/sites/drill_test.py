@@ -145,8 +145,7 @@ class Drill:
 
     def start_callers(self, apps):
         site = self.world.sites[apps.site]
-        wait_for(lambda: all(site.ips(x, node) for x in (SHARED, DUBBO, *self.billing()) for node in range(3)),
-                 f"{site.name} lists all services")
+        wait_for(lambda: all(site.lists(x) for x in (SHARED, DUBBO, *self.billing())), f"{site.name} lists all services")
         apps.start_callers()
 
     def billing(self):

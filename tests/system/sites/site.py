@@ -188,6 +188,11 @@ class Site:
     def ips(self, service, node=0, namespace="prod"):
         return sorted(x["ip"] for x in self.hosts(service, node, namespace))
 
+    def lists(self, service):
+        """Whether all nodes have instances of it. During its warm-up, a node answers 503 instead of an empty list."""
+        answers = [x.request("GET", f"{INSTANCE}/list", serviceName=service, namespaceId="prod") for x in self.nodes]
+        return all(status == 200 and json.loads(text)["hosts"] for status, text in answers)
+
     def await_ips(self, service, *ips, namespace="prod"):
         for node in range(len(self.nodes)):
             eventually(lambda node=node: self.ips(service, node, namespace) == sorted(ips), RECOVERY_S,

@@ -7,7 +7,7 @@ import logging
 import os
 import sys
 
-import lasting_redo
+import reconnect_races
 from v2.nacos import (
     BatchRegisterInstanceParam,
     ClientConfigBuilder,
@@ -168,5 +168,5 @@ async def main():
     os._exit(3)  # Whoever gave the commands is gone.
 
 
-lasting_redo.install()
+reconnect_races.remove()
 asyncio.run(main())
