@@ -7,16 +7,26 @@ from v2.nacos.transport.grpc_client import GrpcClient
 
 
 def reconnect_only_once():
-    """A failed request and a broken stream each queue a reconnect. The second one closes the working connection,
-    which removes its instances until the SDK repeats their registration."""
-    connect = GrpcClient.connect_to_server
+    """The health check starts a reconnect beside the one that is running, and failed calls queue further ones. A later
+    one closes the working connection, which removes its instances until the SDK repeats their registration."""
+    reconnect, connect = GrpcClient.reconnect, GrpcClient.connect_to_server
+    reconnecting = set()
+
+    async def reconnect_alone(client, context):
+        if client in reconnecting:
+            return
+        reconnecting.add(client)
+        try:
+            await reconnect(client, context)
+        finally:
+            reconnecting.remove(client)
 
     async def connect_for_all_waiting(client, server):
         while not client.reconnection_chan.empty():
             client.reconnection_chan.get_nowait()
         return await connect(client, server)
 
-    GrpcClient.connect_to_server = connect_for_all_waiting
+    GrpcClient.reconnect, GrpcClient.connect_to_server = reconnect_alone, connect_for_all_waiting
 
 
 def keep_repeating_registrations():
