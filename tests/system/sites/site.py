@@ -191,6 +191,7 @@ class Site:
     def lists(self, service):
         """Whether all nodes have instances of it. During its warm-up, a node answers 503 instead of an empty list."""
         answers = [x.request("GET", f"{INSTANCE}/list", serviceName=service, namespaceId="prod") for x in self.nodes]
+        check(all(status in (200, 503) for status, _ in answers), f"the lists of {service}: {answers}")
         return all(status == 200 and json.loads(text)["hosts"] for status, text in answers)
 
     def await_ips(self, service, *ips, namespace="prod"):
