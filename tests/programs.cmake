@@ -1,9 +1,16 @@
 # Tests that start real processes. README.md describes them.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
+# With sanitizers or in an emulator, nodes are slower, so it takes longer to be sure that one hangs.
+set(slowness 1)
+if(NACRE_SANITIZE OR NACRE_ARCH STREQUAL arm64)
+  set(slowness 5)
+endif()
+
 # add_program(NAME MODULE STAGE [QUICK] [ALONE] [TIMEOUT SECONDS] [OPTIONS OPTION...])
 # Runs a module of this folder in a stage of scripts/test. QUICK: also in the stage `quick`.
 # ALONE: it judges time or memory, so no other test runs at the same time.
+# TIMEOUT only ends a program that hangs.
 function(add_program name module stage)
   cmake_parse_arguments(PARSE_ARGV 3 test "QUICK;ALONE" TIMEOUT OPTIONS)
   add_test(NAME ${name} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
@@ -14,8 +21,9 @@ function(add_program name module stage)
   if(NOT test_TIMEOUT)
     set(test_TIMEOUT 600)
   endif()
+  math(EXPR test_TIMEOUT "${test_TIMEOUT} * ${slowness}")
   set_tests_properties(${name} PROPERTIES LABELS "${stage}" TIMEOUT ${test_TIMEOUT} RUN_SERIAL ${test_ALONE}
-                                          SKIP_RETURN_CODE 77)
+                                          SKIP_RETURN_CODE 77 ENVIRONMENT SLOWNESS=${slowness})
 endfunction()
 
 # --- process ---

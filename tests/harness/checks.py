@@ -1,9 +1,10 @@
 """Verdicts of tests."""
 
+import os
 import time
 
 # For events whose time is not the subject of a test. It only ends a test that would hang.
-TIMEOUT_S = 60
+TIMEOUT_S = 60 * int(os.environ.get("SLOWNESS", "1"))
 
 
 class Failed(Exception):
