@@ -69,7 +69,7 @@ private:
     /// Keeps the thread running while it has nothing to do.
     boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work{
       io.get_executor()};
-    const std::shared_ptr<const read_delay> delay = read_delay::watch(sockets);
+    std::shared_ptr<const read_delay> delay;
     std::thread thread;
   };
 

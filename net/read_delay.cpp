@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <cerrno>
 #include <system_error>
+#include <utility>
 
 #include <sys/timerfd.h>
 #include <unistd.h>
+
+#include <boost/asio/post.hpp>
 
 namespace nacre {
 
@@ -18,11 +21,23 @@ constexpr std::chrono::seconds interval{1};
 } // namespace
 
 std::shared_ptr<read_delay> read_delay::watch(socket_events& sockets) {
+  auto x = add_to(sockets);
+  x->repeats_ = true;
+  x->arm(steady_clock::now());
+  return x;
+}
+
+std::shared_ptr<read_delay> read_delay::watch_next(boost::asio::io_context& io,
+                                                   socket_events& sockets) {
+  next_.push_back({&io, add_to(sockets)});
+  return next_.back().delay;
+}
+
+std::shared_ptr<read_delay> read_delay::add_to(socket_events& sockets) {
   auto x = std::make_shared<read_delay>();
   socket_events::registration entered;
   if (x->timer_ < 0 || !sockets.add(x->timer_, x, entered))
     throw std::system_error(errno, std::generic_category(), "timerfd");
-  x->arm(steady_clock::now());
   return x;
 }
 
@@ -47,10 +62,16 @@ std::size_t read_delay::on_ready(readiness, std::span<char> space) {
 
 void read_delay::on_read(std::string_view) {
   late_from_ = due_ + interval;
-  arm(std::max(due_ + interval, steady_clock::now()));
+  is_armed_ = false;
+  for (auto& x : next_)
+    boost::asio::post(*x.io, [delay = x.delay, due = due_] { delay->arm(due); });
+  if (repeats_)
+    arm(std::max(due_ + interval, steady_clock::now()));
 }
 
 void read_delay::arm(steady_clock::time_point at) {
+  if (std::exchange(is_armed_, true))
+    return;
   due_ = at;
   auto ns = std::chrono::nanoseconds(at.time_since_epoch()).count();
   itimerspec when{.it_interval = {}, .it_value = {ns / 1'000'000'000, ns % 1'000'000'000}};

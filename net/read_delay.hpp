@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <memory>
+#include <vector>
 
 #include "net/socket_events.hpp"
 #include "protocol/time.hpp"
@@ -16,6 +17,11 @@ public:
   /// @throws std::system_error if the system has no timer for it
   static std::shared_ptr<read_delay> watch(socket_events& sockets);
 
+  /// Watches a thread that gets its connections from this one. Their data waits for both threads in
+  /// turn, so its timer is only set after this one was handled. Call it before the threads start.
+  /// @throws std::system_error if the system has no timer for it
+  std::shared_ptr<read_delay> watch_next(boost::asio::io_context& io, socket_events& sockets);
+
   read_delay();
   ~read_delay() override;
   read_delay(const read_delay&) = delete;
@@ -26,11 +32,21 @@ public:
   milliseconds now() const;
 
 private:
+  struct next_thread {
+    boost::asio::io_context* io;
+    std::shared_ptr<read_delay> delay;
+  };
+
+  static std::shared_ptr<read_delay> add_to(socket_events& sockets);
   std::size_t on_ready(readiness what, std::span<char> space) override;
   void on_read(std::string_view) override;
+  /// Leaves a timer alone that is still to be handled.
   void arm(std::chrono::steady_clock::time_point at);
 
   const int timer_;
+  bool repeats_ = false;
+  bool is_armed_ = false;
+  std::vector<next_thread> next_;
   std::chrono::steady_clock::time_point due_;
   /// From then on, the timer after the last handled one is late.
   std::atomic<std::chrono::steady_clock::time_point> late_from_;

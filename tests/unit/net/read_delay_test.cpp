@@ -21,3 +21,23 @@ TEST_CASE("the delay grows while a thread doesn't read, and ends when it has cau
     io.run_one();
   CHECK(delay->now() == milliseconds(0));
 }
+
+TEST_CASE("a thread has caught up only after the one that accepts its connections") {
+  boost::asio::io_context first_io;
+  boost::asio::io_context next_io;
+  socket_events first_sockets(first_io);
+  socket_events next_sockets(next_io);
+  auto first = read_delay::watch(first_sockets);
+  auto next = first->watch_next(next_io, next_sockets);
+  next_io.run_for(milliseconds(1'300));
+  CHECK(next->now() >= milliseconds(1'300));
+  for (int i = 0; i < 10 && first->now() > milliseconds(0); ++i)
+    first_io.run_one();
+  CHECK(first->now() == milliseconds(0));
+  CHECK(next->now() >= milliseconds(1'300));
+  for (int i = 0; i < 1'000 && next->now() > milliseconds(0); ++i) {
+    first_io.poll();
+    next_io.run_for(milliseconds(10));
+  }
+  CHECK(next->now() == milliseconds(0));
+}
