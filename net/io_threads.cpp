@@ -16,7 +16,7 @@ io_threads::io_threads(std::size_t count) {
   for (std::size_t i = 0; i < count; ++i)
     threads_.push_back(std::make_unique<running_thread>());
   // The first thread accepts all connections.
-  auto first = read_delay::watch(at(0).sockets);
+  auto first = read_delay::watch(at(0).io, at(0).sockets);
   for (std::size_t i = 0; i < count; ++i)
     threads_[i]->delay = i == 0 ? first : first->watch_next(at(i).io, at(i).sockets);
 }

@@ -20,8 +20,8 @@ constexpr std::chrono::seconds interval{1};
 
 } // namespace
 
-std::shared_ptr<read_delay> read_delay::watch(socket_events& sockets) {
-  auto x = add_to(sockets);
+std::shared_ptr<read_delay> read_delay::watch(boost::asio::io_context& io, socket_events& sockets) {
+  auto x = add_to(io, sockets);
   x->repeats_ = true;
   x->arm(steady_clock::now());
   return x;
@@ -29,20 +29,21 @@ std::shared_ptr<read_delay> read_delay::watch(socket_events& sockets) {
 
 std::shared_ptr<read_delay> read_delay::watch_next(boost::asio::io_context& io,
                                                    socket_events& sockets) {
-  next_.push_back({&io, add_to(sockets)});
-  return next_.back().delay;
+  return next_.emplace_back(add_to(io, sockets));
 }
 
-std::shared_ptr<read_delay> read_delay::add_to(socket_events& sockets) {
-  auto x = std::make_shared<read_delay>();
+std::shared_ptr<read_delay> read_delay::add_to(boost::asio::io_context& io,
+                                               socket_events& sockets) {
+  auto x = std::make_shared<read_delay>(io);
   socket_events::registration entered;
   if (x->timer_ < 0 || !sockets.add(x->timer_, x, entered))
     throw std::system_error(errno, std::generic_category(), "timerfd");
   return x;
 }
 
-read_delay::read_delay()
-  : timer_(timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC | TFD_NONBLOCK)),
+read_delay::read_delay(boost::asio::io_context& io)
+  : io_(io),
+    timer_(timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC | TFD_NONBLOCK)),
     late_from_(steady_clock::now()) {}
 
 read_delay::~read_delay() {
@@ -61,10 +62,15 @@ std::size_t read_delay::on_ready(readiness, std::span<char> space) {
 }
 
 void read_delay::on_read(std::string_view) {
+  // Ports wait in Asio's queue, and must accept their connections first.
+  boost::asio::post(io_, [this] { on_caught_up(); });
+}
+
+void read_delay::on_caught_up() {
   late_from_ = due_ + interval;
   is_armed_ = false;
   for (auto& x : next_)
-    boost::asio::post(*x.io, [delay = x.delay, due = due_] { delay->arm(due); });
+    boost::asio::post(x->io_, [x, due = due_] { x->arm(due); });
   if (repeats_)
     arm(std::max(due_ + interval, steady_clock::now()));
 }

@@ -15,14 +15,14 @@ namespace nacre {
 class read_delay final : public socket_user {
 public:
   /// @throws std::system_error if the system has no timer for it
-  static std::shared_ptr<read_delay> watch(socket_events& sockets);
+  static std::shared_ptr<read_delay> watch(boost::asio::io_context& io, socket_events& sockets);
 
   /// Watches a thread that gets its connections from this one. Their data waits for both threads in
   /// turn, so its timer is only set after this one was handled. Call it before the threads start.
   /// @throws std::system_error if the system has no timer for it
   std::shared_ptr<read_delay> watch_next(boost::asio::io_context& io, socket_events& sockets);
 
-  read_delay();
+  explicit read_delay(boost::asio::io_context& io);
   ~read_delay() override;
   read_delay(const read_delay&) = delete;
   read_delay& operator=(const read_delay&) = delete;
@@ -32,21 +32,18 @@ public:
   milliseconds now() const;
 
 private:
-  struct next_thread {
-    boost::asio::io_context* io;
-    std::shared_ptr<read_delay> delay;
-  };
-
-  static std::shared_ptr<read_delay> add_to(socket_events& sockets);
+  static std::shared_ptr<read_delay> add_to(boost::asio::io_context& io, socket_events& sockets);
   std::size_t on_ready(readiness what, std::span<char> space) override;
   void on_read(std::string_view) override;
+  void on_caught_up();
   /// Leaves a timer alone that is still to be handled.
   void arm(std::chrono::steady_clock::time_point at);
 
+  boost::asio::io_context& io_;
   const int timer_;
   bool repeats_ = false;
   bool is_armed_ = false;
-  std::vector<next_thread> next_;
+  std::vector<std::shared_ptr<read_delay>> next_;
   std::chrono::steady_clock::time_point due_;
   /// From then on, the timer after the last handled one is late.
   std::atomic<std::chrono::steady_clock::time_point> late_from_;
