@@ -3,7 +3,7 @@
 import contextlib
 import time
 
-from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
+from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.grpc_wire import registration, subscription
 from tests.system.guards.requests import CONFIGS, KIB, MIB, Request, answer_on, has_answer, long_poll
 from tests.system.guards.sdk import RESOURCE_EXHAUSTED, Sdk, envelope, message, on_loop, outcome_of
@@ -14,6 +14,7 @@ PATIENT = "nacre.http.read-timeout-ms=600000"
 NO_ROOM = [("http", 503), ("status", RESOURCE_EXHAUSTED)]
 # For a busy machine, on top of a promised time.
 MARGIN_S = 5
+DEFAULT_READ_TIMEOUT_S = 60
 CROWD = 3000
 
 
@@ -146,7 +147,7 @@ def test_incomplete_calls_end_after_the_read_timeout(site):
         for name in [name for name, x in waiting.items() if x.done()]:
             check(time.monotonic() - began > timeout_s - 0.1, f"{name} has ended too early")
             del waiting[name]
-        check(time.monotonic() - began < TIMEOUT_S / 2, f"still open: {list(waiting)}")
+        check(time.monotonic() - began < DEFAULT_READ_TIMEOUT_S / 2, f"still open: {list(waiting)}")
         for sdk in (caller, streamer):  # their connections are not silent
             sdk.begin(message(envelope("HealthCheckRequest", {})))
         time.sleep(0.2)
