@@ -95,6 +95,7 @@ class Trial:
         self.run = run
         self.target = Target(run)
         self.judges_memory = not is_sanitized(run.nacre)  # AddressSanitizer keeps what is freed
+        self.sources = SOURCES if self.judges_memory else SOURCES[:2]
         self.pool = concurrent.futures.ThreadPoolExecutor(len(SOURCES))
         self.peaks = {}
         self.faults = []
@@ -136,7 +137,7 @@ class Trial:
             except (OSError, http.client.HTTPException, Failed) as error:
                 return "no answer", type(error).__name__
 
-        outcomes = collections.Counter(self.pool.map(outcome, SOURCES))
+        outcomes = collections.Counter(self.pool.map(outcome, self.sources))
         if set(outcomes) <= NO_ROOM:  # none may have reached the parser
             outcomes[outcome(SOURCES[0])] += 1
         return outcomes
