@@ -3,8 +3,10 @@
 import os
 import time
 
+# Above 1 for nodes with sanitizers or in an emulator.
+SLOWNESS = int(os.environ.get("SLOWNESS", "1"))
 # For events whose time is not the subject of a test. It only ends a test that would hang.
-TIMEOUT_S = 60 * int(os.environ.get("SLOWNESS", "1"))
+TIMEOUT_S = 60 * SLOWNESS
 
 
 class Failed(Exception):

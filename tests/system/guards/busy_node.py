@@ -4,14 +4,15 @@ import contextlib
 import signal
 import time
 
-from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.system.guards.bystanders import Bystanders
 from tests.system.guards.inputs import MESSAGE, VALUES, numbers
 from tests.system.guards.sdk import PlainConnection, Sdk, connect, envelope, message, on_loop, outcome_of
 
 SILENCE_S = 5
 LOAD_S = 2.5 * SILENCE_S
-CONNECTIONS = 24
+# Enough to keep a thread busy for longer than clients may be silent.
+CROWD = 24 // SLOWNESS
 
 
 @contextlib.contextmanager
@@ -30,7 +31,7 @@ def check_load(site, threads, has_login):
     body = b'{"serverSpecification":{"x":' + numbers(VALUES if has_login else MESSAGE // 3) + b"}}"
     data = message(envelope("ReleaseMcpServerRequest", body, {"accessToken": node.token} if has_login else {}), True)
     # A writer has many connections with two calls each. A stranger has one for each thread, with many calls.
-    count, calls_each = (CONNECTIONS * threads, 2) if has_login else (threads, 24)
+    count, calls_each = (CROWD * threads, 2) if has_login else (threads, CROWD)
     calls = {site.closing(Sdk(node)): [] for _ in range(count)}
     node.register("dead", "10.4.0.1", SILENCE_S * 1000)
     end = time.monotonic() + LOAD_S
