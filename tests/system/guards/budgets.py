@@ -79,7 +79,7 @@ class Hoard:
             if refusals and publishes(self.node, self.source, 4 * MIB) == NO_ROOM:
                 return count
             tries -= bool(refusals)
-            if not tries or self.node.resident() > 6 * SHARE:
+            if not tries or (self.node.judges_memory and self.node.resident() > 6 * SHARE):
                 break
             self.node.is_ready()  # keeps pace with a slow node
         return check(False, f"{add.__name__}: after {count} pieces and {self.node.resident() // MIB} MiB, the "

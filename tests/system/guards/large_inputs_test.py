@@ -10,7 +10,6 @@ import time
 
 from tests.harness import xds_wire
 from tests.harness.checks import Failed, check
-from tests.harness.processes import is_sanitized
 from tests.harness.program import main
 from tests.system.guards import inputs
 from tests.system.guards.bystanders import Bystanders
@@ -52,7 +51,7 @@ class Target:
         self.site = Site(run, "node")
         self.node = node = self.site.node()
         self.xds_port = node.port - 1000
-        node.killed_at = 2 * PEAK_MAX if not is_sanitized(run.nacre) else node.killed_at
+        node.killed_at = 2 * PEAK_MAX if node.judges_memory else node.killed_at
         node.start(settings=["nacos.core.auth.enabled=true", f"nacre.http.io-threads={run.options.io_threads}",
                              "nacos.istio.mcp.server.enabled=true", f"nacos.istio.mcp.server.port={self.xds_port}",
                              "nacre.discovery.namespaces=*"])
@@ -94,7 +93,7 @@ class Trial:
     def __init__(self, run):
         self.run = run
         self.target = Target(run)
-        self.judges_memory = not is_sanitized(run.nacre)  # AddressSanitizer keeps what is freed
+        self.judges_memory = self.target.node.judges_memory
         self.sources = SOURCES if self.judges_memory else SOURCES[:2]
         self.pool = concurrent.futures.ThreadPoolExecutor(len(SOURCES))
         self.peaks = {}

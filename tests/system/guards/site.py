@@ -1,6 +1,7 @@
 """Nodes with logins and a console port, and their users."""
 
 import contextlib
+import functools
 import json
 import pathlib
 import threading
@@ -54,8 +55,12 @@ class GuardedNode(Node):
     def forget_peak(self):
         pathlib.Path(f"/proc/{self.process.pid}/clear_refs").write_text("5")
 
+    @functools.cached_property
+    def judges_memory(self):
+        return not is_sanitized(self.binary)  # AddressSanitizer keeps what is freed
+
     def check_peak(self, most, what):
-        if not is_sanitized(self.binary):  # AddressSanitizer keeps what is freed
+        if self.judges_memory:
             check(self.peak() < most, f"{self.peak() // MIB} MiB for {what}, and not less than {most // MIB}")
 
     def create_administrator(self):
