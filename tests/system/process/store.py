@@ -350,11 +350,13 @@ def test_a_copy_is_of_the_folder_that_was_named(node):
     written = Node(node.binary, node.folder / "written", node.log)
     written.start()
     data, stop, acknowledged = written.folder / f"node-data-{written.starts}", [], [0] * WRITERS
+    addresses = 600  # of each writer. Otherwise, a slow copy lets the store grow, and the next one is slower
 
     def write(place):
         while not stop:
-            ip = f"10.{place}.{acknowledged[place] >> 8}.{acknowledged[place] & 255}"
-            ask(written, "POST", INSTANCE, **persistent("kept", ip))
+            laps, number = divmod(acknowledged[place], addresses)
+            ip = f"10.{place}.{number >> 8}.{number & 255}"
+            ask(written, "POST", INSTANCE, **persistent("kept", ip, weight=1 + laps))
             acknowledged[place] += 1
 
     writers = [threading.Thread(target=write, args=(place,)) for place in range(WRITERS)]
@@ -362,13 +364,13 @@ def test_a_copy_is_of_the_folder_that_was_named(node):
         writer.start()
     try:
         for number in range(5):
-            before = sum(acknowledged)
+            before, registered = sum(acknowledged), sum(min(x, addresses) for x in acknowledged)
             copy = written.folder / f"copy-{number}"
             code, said = run_task(node, "backup", str(copy), "--data-dir", str(data), "--port",
                                   str(node.port))
             check_equal((code, said), (0, f"written: {copy}\n"), "backup")
             instances = int(re.search(r"(\d+) instances", sound(node, copy))[1])
-            check(instances >= before, f"{instances} of {before} instances are in the copy")
+            check(instances >= registered, f"{instances} of {registered} instances are in the copy")
             wait_for(lambda: sum(acknowledged) > before + 300, "many writes between copies")
     finally:
         stop.append(True)
