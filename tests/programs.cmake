@@ -1,7 +1,7 @@
 # Tests that start real processes. README.md describes them.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
-# With sanitizers or in an emulator, nodes are slower, so it takes longer to be sure that one hangs.
+# Nodes with sanitizers or in an emulator get more time before they count as hanging.
 set(slowness 1)
 if(NACRE_SANITIZE OR NACRE_ARCH STREQUAL arm64)
   set(slowness 5)
