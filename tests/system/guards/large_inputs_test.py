@@ -93,8 +93,7 @@ class Trial:
     def __init__(self, run):
         self.run = run
         self.target = Target(run)
-        self.judges_memory = self.target.node.judges_memory
-        self.sources = SOURCES if self.judges_memory else SOURCES[:2]
+        self.sources = SOURCES if self.target.node.judges_memory else SOURCES[:2]
         self.pool = concurrent.futures.ThreadPoolExecutor(len(SOURCES))
         self.peaks = {}
         self.faults = []
@@ -153,7 +152,7 @@ class Trial:
         except (OSError, TypeError):
             peak = node.killed_at if node.is_too_large else 0
             faults = ["the node was killed for its size" if node.is_too_large else "the node has ended"]
-        if self.judges_memory and peak >= PEAK_MAX:
+        if node.judges_memory and peak >= PEAK_MAX:
             faults.append(f"{peak // MB} MB")
         self.peaks[name] = peak
         summary = ", ".join(f"{count} x {kind} {code}" for (kind, code), count in outcomes.most_common())

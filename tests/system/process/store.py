@@ -11,7 +11,7 @@ import subprocess
 import threading
 import time
 
-from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.checks import SLOWNESS, TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import Node
 from tests.system.process.lifecycle import log_of, start_and_fail
 from tests.system.process.programs import write_program
@@ -350,7 +350,8 @@ def test_a_copy_is_of_the_folder_that_was_named(node):
     written = Node(node.binary, node.folder / "written", node.log)
     written.start()
     data, stop, acknowledged = written.folder / f"node-data-{written.starts}", [], [0] * WRITERS
-    addresses = 600  # of each writer. Otherwise, a slow copy lets the store grow, and the next one is slower
+    # Of each writer. In a slow build, the store would grow during a copy, and make the next one slower still.
+    addresses = 600 if SLOWNESS > 1 else 256 * 256
 
     def write(place):
         while not stop:
