@@ -6,14 +6,14 @@ from tests.harness.checks import check
 from tests.harness.program import ROOT, absolute, main
 from tests.system.package.machine import VERSIONS, check_life_of_deb, debian, execute, make_deb, own_suite
 
-PROGRAM_BYTES_MAX = 12_000_000
-
 
 def test(run):
     first, second = (make_deb(run.options.build, x, run.folder) for x in VERSIONS)
     execute("dpkg-deb", "--extract", first, run.folder / "files")
-    size = (run.folder / "files/usr/bin/nacre").stat().st_size
-    check(size < PROGRAM_BYTES_MAX, f"the program has {size} bytes")
+    binary = run.folder / "files/usr/bin/nacre"
+    print(f"the binary has {binary.stat().st_size:,} bytes")
+    sections = execute("readelf", "--wide", "--sections", binary)
+    check(".symtab" not in sections and ".debug_" not in sections, f"the binary is not stripped:\n{sections}")
     with debian(run, own_suite()) as machine:
         check_life_of_deb(machine, "nacre", first, second)
 

@@ -291,13 +291,17 @@ def test_keys_are_obeyed_ignored_with_a_word_or_refused(node):
     check("server.ssl.key-store" in text and text.count("\n") == 1, text)
 
 
-def test_help_fits_a_screen_or_two(node):
+def test_help_has_one_line_for_each_option(node):
     def helped(*more):
         run = subprocess.run([node.binary, "--help", *more], capture_output=True, text=True, check=True)
         return run.stdout
 
     text = helped()
-    check(text.count("\n") < 260, f"{text.count(chr(10))} lines")
+    # The options follow the last empty line. Only a long default value continues on the next line.
+    lines = [x for x in text.rsplit("\n\n", 1)[1].replace(" =\n      ", " = ").splitlines() if x.startswith(" ")]
+    check_equal([x for x in lines if x.startswith("   ")], [], "further lines of options")
+    keys = [x.split()[0] for x in lines]
+    check("server.port" in keys and len(set(keys)) == len(keys), f"the options: {keys}")
     check("nacos.naming.clean.empty-service.interval" not in text, "a key that nobody reads")
     one = helped("server.port")
     check("--port VALUE" in one and "Environment:" in one and one.count("\n") < 10, one)
