@@ -4,13 +4,27 @@ import asyncio
 import collections
 import struct
 
-from tests.harness.grpc_wire import DATA, END_HEADERS, HEADERS, LIMIT_S, Connection, field, frame, request_headers
+from tests.harness.grpc_wire import (
+    DATA,
+    END_HEADERS,
+    HEADERS,
+    LIMIT_S,
+    RST_STREAM,
+    SETTINGS,
+    WINDOW_UPDATE,
+    CallFailed,
+    Connection,
+    field,
+    frame,
+    request_headers,
+)
 
 AGGREGATED = b"/envoy.service.discovery.v3.AggregatedDiscoveryService/StreamAggregatedResources"
 ENDPOINTS = "type.googleapis.com/envoy.config.endpoint.v3.ClusterLoadAssignment"
 CLUSTERS = "type.googleapis.com/envoy.config.cluster.v3.Cluster"
 LISTENERS = "type.googleapis.com/envoy.config.listener.v3.Listener"
 FRAME_BYTES = 16_384
+INITIAL_WINDOW, WINDOW_SETTING = 65_535, 4
 
 
 def decoded(message):
@@ -61,18 +75,38 @@ class Stream(Connection):
     def __init__(self):
         super().__init__()
         self.responses = asyncio.Queue()
+        self.stream_end.add_done_callback(lambda _: self.responses.put_nowait(None))
+        self.reset_code = None
+        self.unsent = bytearray()
+        # Flow control, by stream. A node resets the stream of a client that sends more.
+        self.windows = {0: INITIAL_WINDOW, self.next_stream: INITIAL_WINDOW}
 
     def begin(self, path):
         self.stream, self.next_stream = self.next_stream, self.next_stream + 2
         self.transport.write(frame(HEADERS, END_HEADERS, self.stream, request_headers(path)))
 
+    def on_frame(self, kind, flags, stream, data):
+        super().on_frame(kind, flags, stream, data)
+        if kind == RST_STREAM:
+            self.reset_code = int.from_bytes(data, "big")
+        elif kind == WINDOW_UPDATE:
+            self.windows[stream] += int.from_bytes(data, "big")
+        elif kind == SETTINGS:  # a node sends them once
+            self.windows[1] += dict(struct.iter_unpack(">HI", data)).get(WINDOW_SETTING, INITIAL_WINDOW) - INITIAL_WINDOW
+        self.flush()
+
     def on_message(self, stream, message):
         self.responses.put_nowait(message)
 
     def send(self, message):
-        data = b"\0" + struct.pack(">I", len(message)) + message
-        for at in range(0, len(data), FRAME_BYTES):
-            self.transport.write(frame(DATA, 0, self.stream, data[at:at + FRAME_BYTES]))
+        self.unsent += b"\0" + struct.pack(">I", len(message)) + message
+        self.flush()
+
+    def flush(self):
+        while size := min(len(self.unsent), FRAME_BYTES, *self.windows.values()):
+            self.transport.write(frame(DATA, 0, self.stream, self.unsent[:size]))
+            del self.unsent[:size]
+            self.windows = {stream: x - size for stream, x in self.windows.items()}
 
     def request(self, kind, *names, nonce="", error=None):
         node = field(1, b"test-node") + field(6, b"wire")
@@ -80,7 +114,11 @@ class Stream(Connection):
                   + field(5, nonce.encode()) + (field(6, field(2, error.encode())) if error else b""))
 
     async def response(self):
-        return await asyncio.wait_for(self.responses.get(), LIMIT_S)
+        message = await asyncio.wait_for(self.responses.get(), LIMIT_S)
+        if message is None:
+            raise CallFailed(self.stream_end.result(), f"instead of a response. Error code of the reset: {self.reset_code}. "
+                                                       f"The connection is closed: {self.lost.done()}")
+        return message
 
     async def status(self):
         """None if the stream was reset, or the connection closed."""
