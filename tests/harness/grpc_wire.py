@@ -312,12 +312,12 @@ async def connect(port, host="127.0.0.1", **options):
     return (await asyncio.wait_for(made, LIMIT_S))[1]
 
 
-async def connect_sdk(port, **options):
+async def connect_sdk(port, version=SETUP["clientVersion"], **options):
     """A connection with check and setup behind it, as SDKs make it."""
     x = await connect(port, **options)
     await x.call("ServerCheckRequest", {})
     x.open_stream()
-    x.write("ConnectionSetupRequest", SETUP)
+    x.write("ConnectionSetupRequest", {**SETUP, "clientVersion": version})
     return x
 
 

@@ -1,6 +1,7 @@
 """The first import of three nodes, which are killed at random moments. No client may see a part of
 it, and it must never undo a later change."""
 
+import asyncio
 import contextlib
 import http.client
 import random
@@ -10,9 +11,11 @@ import time
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
+from tests.harness.grpc_wire import connect, connect_sdk
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
-from tests.system.imports.sql_files import configs_sql, content, scaffold, write
+from tests.system.imports.sql_files import AUTH_ON, configs_sql, content, scaffold, write
+from tests.system.process.access import log_in
 
 COUNT = 3000
 LONG = "long: " + "x" * 600_000
@@ -112,6 +115,29 @@ def test_a_first_pod_is_ready_and_serves_no_configurations(run):
     wait_for(lambda: content(nodes[0], "zz.yml") == LONG, "the import")
     nodes[2].start(settings=[f"nacre.import.initial={write(run.new_folder('other'), {'other.yml': 'a'})}"])
     check_equal((count_of(nodes[2]), content(nodes[2], "other.yml")), (COUNT + 2, 404), "on the last node")
+
+
+def test_a_first_pod_refuses_grpc_clients_until_it_has_its_users(run):
+    """The Go SDK repeats a refused registration only on a new connection."""
+
+    async def is_accepted():
+        client = await connect(nodes[0].port + 1000)
+        kind, _ = await client.call("ServerCheckRequest", {})
+        client.close()
+        return kind == "ServerCheckResponse"
+
+    async def await_refused_setup():
+        client = await connect_sdk(nodes[0].port + 1000)
+        await asyncio.wait_for(client.stream_end, TIMEOUT_S)
+
+    nodes = run.cluster()
+    settings = [AUTH_ON, setting_for(run)]
+    nodes[0].start(settings=settings)
+    check(not asyncio.run(is_accepted()), "a node without users accepts a client")
+    asyncio.run(await_refused_setup())
+    nodes[1].launch(settings=settings)
+    wait_for(lambda: asyncio.run(is_accepted()), "the node accepts a client")
+    check(isinstance(token := log_in(nodes[0], "febs", "nacos"), str), f"the login of an imported user: {token}")
 
 
 def test_a_node_that_joins_an_empty_cluster_never_imports(run):

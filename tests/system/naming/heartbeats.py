@@ -4,8 +4,9 @@ import itertools
 import json
 import time
 
-from tests.harness.checks import check
-from tests.system.naming.site import MARGIN_S, POLL_S, await_none, await_state, check_none_for, other_lists
+from tests.harness.checks import check, wait_for
+from tests.system.naming.clients import INSTANCE
+from tests.system.naming.site import MARGIN_S, POLL_S, await_none, await_state, check_none_for, other_lists, start_together
 
 SERVICE = "shop"
 UNHEALTHY_AFTER_S, GONE_AFTER_S = 15, 30
@@ -155,6 +156,44 @@ def test_silent_member_stays_down_when_another_restarts(site):
 
 def test_silent_member_stays_down_when_another_pauses(site):
     play_silent_member(site, lambda node: [(node.pause, 2.5), (node.resume, 0)])
+
+
+def test_a_minority_keeps_serving_after_its_only_grpc_client_fell_silent(site):
+    a, b = site.cluster(2)
+    start_together(a, b)
+    living = [f"10.0.1.{i}" for i in range(1, 5)]
+    site.heartbeats(SERVICE, dict.fromkeys(living, a))
+    sdk = site.sdk(a)
+    sdk.register("other", "10.0.2.1")
+    sdk.connection.acknowledges = False
+    b.pause()
+    wait_for(sdk.connection.stream_end.done, "A closes the silent connection")
+    check_none_for(SPREAD_S, lambda: refuses(a) or other_lists([a], [SERVICE], dict.fromkeys(living, True)), "A serves")
+
+
+# --- a node that refuses heartbeats ---
+
+
+def refuses(node):
+    return node.request("GET", f"{INSTANCE}/list", serviceName=SERVICE)[0] == 503
+
+
+def test_heartbeat_timeouts_restart_when_a_node_serves_again(site):
+    nodes = a, b, c = site.running_cluster()
+    a.stop()
+    # After its pause, A looks for members until the timeouts would be over.
+    a.start(settings=[f"nacre.cluster.load-patience-ms={UNHEALTHY_AFTER_S * 1000}"])
+    await_state(nodes, a, "UP")
+    b.stop()
+    c.stop()
+    a.register(SERVICE, "10.0.1.1")
+    a.pause()
+    time.sleep(6)  # longer than a node may pause without loading the data again
+    a.resume()
+    wait_for(lambda: refuses(a), "A refuses requests")
+    wait_for(lambda: not refuses(a), "A serves again")
+    check_none_for(UNHEALTHY_AFTER_S - 2 * MARGIN_S, lambda: other_lists([a], [SERVICE], {"10.0.1.1": True}),
+                   "the instance stays healthy")
 
 
 # --- a broken link ---

@@ -32,12 +32,13 @@ from tests.system.process import (
     transfers,
     udp_push,
     wall_clock,
+    warm_up,
 )
 from tests.system.process.timed import is_timed
 
 MODULES = (lifecycle, udp_push, reports, store, old_data, demo_cluster, documentation, health, installed, access,
            commands, console, surprises, operators, metrics, service_manager, logs, heal, earlier_uses, large_answers,
-           transfers, network_backup, wall_clock, settings)
+           transfers, network_backup, wall_clock, settings, warm_up)
 AT_A_TIME = 8
 
 
