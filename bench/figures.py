@@ -114,7 +114,7 @@ def push(program: str, services: int) -> None:
                 client.socket.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMPNS, 1)
                 client.send(subscriptions)
                 acknowledge(client, client.finish())
-            time.sleep(6)  # a new node pushes empty lists only after 5 s
+            time.sleep(6)  # until the pushes that follow the subscriptions are over
             waits_ms, cpu_us = [], []
             for i in range(changes):
                 time.sleep(0.05)

@@ -11,9 +11,11 @@ from typing import Any
 from bench.server import ROOT, Server, running
 from tests.harness import program
 from tests.harness.checks import eventually
+from tests.harness.nodes import SHORT_WARM_UP
 from tests.harness.sample.frameworks import LASTING
 
-SETTINGS = ["nacre.push.warm-up-ms=0", "nacre.limits.services=1000000"]
+# Followers wait for the end of the warm-up.
+SETTINGS = [SHORT_WARM_UP, "nacre.limits.services=1000000"]
 CHANGES_PER_S = 100
 LOAD_S = 600
 

@@ -15,7 +15,8 @@ from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 
-WARM_UP = "nacre.push.warm-up-ms"
+# For tests of DNS, xDS and sites that wait for the end of the warm-up: see `Node.await_warm_up`.
+SHORT_WARM_UP = "nacre.push.warm-up-ms=500"
 
 
 def text_of(body):
@@ -46,8 +47,6 @@ class Node:
         self.options = []
         # Addresses in most tests are made up: whether anybody listens there is no matter of theirs.
         self.unprobed = "0.0.0.0/0, ::/0"
-        # Most tests ask for empty lists right after the start, when no client has to return.
-        self.warms_up = False
         self.environment = {}
         # Sent with each request if the node has authentication.
         self.token = ""
@@ -63,8 +62,6 @@ class Node:
         data = self.folder / f"node-data-{self.starts}"
         command = [*self.runner, self.binary, "--port", str(self.port), "--data-dir", str(data), *self.options]
         command += ["--set", f"nacre.health.denied-networks={self.unprobed}"]
-        if not self.warms_up and not any(x.startswith(WARM_UP) for x in settings):
-            command += ["--set", f"{WARM_UP}=0"]
         for setting in settings:
             command += ["--set", setting]
         self.process = PROCESSES.start(
@@ -79,6 +76,9 @@ class Node:
 
     def await_ready(self):
         eventually(self.is_ready, self.patience_s, "the node is ready")
+
+    def await_warm_up(self):
+        eventually(lambda: "warmUp" not in self.get("/nacre/admin/status"), self.patience_s, "the warm-up ends")
 
     def is_ready(self):
         check(self.process.poll() is None, f"the node ended with status {self.process.returncode}")
@@ -150,7 +150,6 @@ def cluster(binary, folder, logs):
     secret = secrets.token_hex(16)
     for node in nodes:
         node.options = ["--mode", "cluster", "--members", members, "--server-ip", "127.0.0.1"]
-        node.options += ["--set", "nacre.cluster.dead-clients-after-ms=15000"]  # tests wait for it
         node.environment = {
             "NACOS_AUTH_IDENTITY_KEY": "nacre-peer",
             "NACOS_AUTH_IDENTITY_VALUE": secret,

@@ -16,7 +16,7 @@ CHANGES = 30
 
 def start(nodes, same_data=True):
     for x in nodes:
-        x.launch(same_data, ["nacre.cluster.rejoin-patience-ms=0"])
+        x.launch(same_data, ["nacre.cluster.rejoin-patience-ms=1000"])  # nodes wait this long for absent ones
     for x in nodes:
         x.await_ready()
 

@@ -18,14 +18,15 @@ from tests.system.console.names import names_of
 from tests.system.console.sdks import connect_sdks
 
 SERVICES = 100_000
-SDKS = 30
+# The page offers to rebalance so many clients of one node, but nodes don't do that by themselves.
+SDKS = 24
 SHORT = ("page ", "an instance is taken offline", "a change is published to all clients")
 CHANGES = ("instances", "services", "configurations", "cluster", "bridges")
 DAILY_USE = ("conflicts", "rivals", "ai", "review", "access", "rights", "doubts")
 
 
 def start_site(nodes, has_logins, more_services=0, settings=()):
-    site = Site(nodes, has_logins, ["nacre.grpc.rebalance=false", *settings])
+    site = Site(nodes, has_logins, settings)
     site.start()
     own_features.add_override(site)
     if has_logins:

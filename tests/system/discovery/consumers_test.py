@@ -160,7 +160,6 @@ def lose_all_nodes(site, followers):
                     client.sendto(dns.query("shop.nacos"), (x.ip, x.port))
             time.sleep(1)
     for node in site.nodes:
-        node.warms_up = True
         node.launch(same_data=True)
     for node in site.nodes:
         node.await_ready()

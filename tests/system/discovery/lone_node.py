@@ -3,14 +3,18 @@
 import asyncio
 
 from tests.harness.cases import cases_of, run_cases
+from tests.harness.nodes import SHORT_WARM_UP
+from tests.system.process.access import AUTH_ON
 
 
 def start(node, *settings):
-    """DNS and xDS use ports that are reserved with the main one."""
+    """DNS and xDS use ports that are reserved with the main one. Their answers are incomplete until the warm-up ends."""
     node.dns, node.xds = ("127.0.0.1", node.port + 1), node.port - 1000
     node.start(settings=["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.dns[1]}",
                          "nacos.istio.mcp.server.enabled=true", f"nacos.istio.mcp.server.port={node.xds}",
-                         "nacre.push.warm-up-ms=0", *settings])
+                         SHORT_WARM_UP, *settings])
+    if AUTH_ON not in settings:  # the status needs a login
+        node.await_warm_up()
 
 
 def run_module(run, module):

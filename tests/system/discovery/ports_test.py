@@ -125,6 +125,7 @@ async def test_authentication_hides_all_namespaces_except_listed_ones(node):
     start(node, AUTH_ON, "nacre.discovery.namespaces=prod")
     set_password(node, "nacos", "administrator")
     node.token = log_in(node, "nacos", "administrator")
+    node.await_warm_up()
     for namespace in ("public", "prod"):
         register(node, "shop", "10.0.0.1", namespaceId=namespace)
     check_equal(dns.ask(node.dns, "shop.default-group.prod.nacos").addresses(), ["10.0.0.1"], "a listed namespace")

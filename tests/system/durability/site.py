@@ -46,7 +46,6 @@ class Machine(Node):
         self.name, self.host = name[-1], host
         self.address = f"{host.address}:{self.port}"
         self.starts = 1
-        self.warms_up = True
 
     @property
     def data(self):

@@ -10,6 +10,7 @@ from tests.system.guards.sdk import RESOURCE_EXHAUSTED, Sdk, envelope, message, 
 
 SHARE = 64 * MIB
 GREEDY, OTHER = "127.0.2.1", "127.0.2.100"
+# Unfinished requests must keep their memory until the case ends them.
 PATIENT = "nacre.http.read-timeout-ms=600000"
 NO_ROOM = [("http", 503), ("status", RESOURCE_EXHAUSTED)]
 # For a busy machine, on top of a promised time.

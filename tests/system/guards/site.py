@@ -128,7 +128,7 @@ class Site:
         nodes = [self.node() for _ in range(count)]
         for node in nodes:
             node.options = ["--mode", "cluster", "--server-ip", "127.0.0.1", "--members",
-                            ",".join(x.address for x in nodes), "--set", "nacre.grpc.rebalance=false"]
+                            ",".join(x.address for x in nodes)]
             node.environment = {"NACOS_AUTH_IDENTITY_KEY": "peer", "NACOS_AUTH_IDENTITY_VALUE": "guards-" * 5}
             node.launch(settings=[AUTH_ON])
         for node in nodes:

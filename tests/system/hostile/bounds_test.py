@@ -120,7 +120,7 @@ def test(run):
     failed = []
     for attack in attacks:
         files_max = 1024 if attack is idle_connections else None
-        node = Node(run, ["nacre.push.warm-up-ms=0", *SETTINGS.get(attack, [])], files_max, attack.__name__)
+        node = Node(run, SETTINGS.get(attack, []), files_max, attack.__name__)
         asyncio.run(ask(node.port, "POST", f"{NS}/instance?serviceName=bystander&ip=10.0.0.1&port=80"))
         fill(node, "big", BIG)
         fill(node, "middle", MIDDLE)

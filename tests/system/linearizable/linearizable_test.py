@@ -38,8 +38,6 @@ NODES = 5
 DISK_BYTES = 256 * MIB
 # The history reaches this limit in a long run, and leaves room on the disk.
 SETTINGS = [f"nacre.configs.history-total-bytes={32 * MIB}"]
-# No instance is ephemeral here. After a restart of all nodes, the warm-up would withhold reads of deleted keys.
-SETTINGS += ["nacre.push.warm-up-ms=0"]
 # A run of this length fails unless each kind of fault has occurred.
 LONG_RUN_S = 900
 FILL_S = 120.0

@@ -42,7 +42,7 @@ class Site:
         self.stop()
         self.nodes = self.run.cluster(count, "node") if count > 1 else [self.run.node("node")]
         self.settings = [access.AUTH_ON, f"nacre.auth.trust-file={self.authority.file}", "nacre.log.level=debug",
-                         "nacre.grpc.rebalance=false", *settings]
+                         *settings]
         for node in self.nodes:
             node.patience_s = TIMEOUT_S
             node.launch(settings=self.settings)

@@ -14,6 +14,7 @@ from tests.system.naming.site import (
 )
 
 IP, WITNESS = "10.0.0.1", "10.0.0.2"
+# The default of `nacre.cluster.dead-clients-after-ms`.
 DEAD_CLIENTS_AFTER_S = 45
 RESTART_AFTER_S = 35
 # What the restarted node itself may add.
@@ -40,8 +41,7 @@ def cluster_with_client(site, services, *settings):
 
 
 def test_instances_of_a_crashed_node_go_in_time_although_it_restarts(site):
-    (a, b, c), client = cluster_with_client(site, ["shop"],
-                                            f"nacre.cluster.dead-clients-after-ms={DEAD_CLIENTS_AFTER_S * 1000}")
+    (a, b, c), client = cluster_with_client(site, ["shop"])
     crashed = time.monotonic()
     a.kill()
     client.close()

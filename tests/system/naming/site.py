@@ -26,7 +26,6 @@ POLL_S = 0.5
 class Member(Machine):
     def __init__(self, run, name, host):
         super().__init__(run, name, host)
-        self.warms_up = False
         # For each of its starts.
         self.settings = []
         # How far its monotonic clock is ahead of that of the machine.

@@ -12,7 +12,8 @@ from tests.harness.ports import PORTS
 from tests.harness.program import ROOT, main
 
 RESTARTED, KEPT = "the command has run", "NOT restarted"
-SETTINGS = ["nacre.drain.notice-ms=0"]
+# Each drain waits this long.
+SETTINGS = ["nacre.drain.notice-ms=500"]
 
 
 def upgrade(run, port, command=("echo", RESTARTED), properties=""):

@@ -19,7 +19,7 @@ from tests.harness.processes import PROCESSES, is_sanitized, memory_kib
 from tests.harness.program import ROOT, SKIPPED
 from tests.system.process.sdk_clients import SdkClients
 from tests.system.process.timed import timed
-from tests.system.process.udp_push import ALL_BACK, Subscriber
+from tests.system.process.udp_push import Subscriber
 
 INSTANCE = "/nacos/v1/ns/instance"
 CLUSTER = "/nacos/v1/ns/cluster"
@@ -137,11 +137,11 @@ def test_a_tcp_target_goes_down_and_comes_back(node):
     wait_for(lambda: [x["what"] for x in node.get(history)["events"]][-1:] == ["healthy"], "the history ends with it")
 
 
-def start_cluster(node, settings=()):
+def start_cluster(node):
     nodes = cluster(node.binary, node.folder, [node.log] * 3)
     for x in nodes:
         x.unprobed = ""
-        x.launch(settings=("nacre.health.allowed-networks=127.0.0.0/8", *settings))
+        x.launch(settings=["nacre.health.allowed-networks=127.0.0.0/8"])
     for x in nodes:
         x.await_ready()
     return nodes
@@ -163,7 +163,7 @@ def owner_of(nodes, service):
 
 @timed
 def test_all_hear_of_it_within_two_intervals(node):
-    nodes = start_cluster(node, (ALL_BACK,))
+    nodes = start_cluster(node)
     once = {"entry": "healthCheckTimes", "value": "1"}
     answer = nodes[0].request("PUT", "/nacos/v1/ns/operator/switches", **once)
     check_equal(answer, (200, "ok"), "one answer is enough")

@@ -158,6 +158,7 @@ def test_a_push_without_room_is_sent_as_soon_as_there_is_some(node):
         await until(lambda: len(waiting.requests) == 2)
         check_equal(len(waiting.requests[1][1]["serviceInfo"]["hosts"]), 100, "instances in the push")
 
+    # With these times, only the freed room can cause the push.
     node.start(settings=["nacre.limits.answer-bytes-per-address=150000", "nacre.grpc.detect-after-ms=600000",
                          "nacos.naming.push.pushTaskRetryDelay=600000", "nacos.naming.push.pushTaskTimeout=600000"])
     asyncio.run(play())

@@ -1,4 +1,4 @@
-"""Plays the recorded UDP sessions: the same datagrams in content, sooner in time."""
+"""Plays the recorded UDP sessions: the same datagrams in content, and those of changes sooner."""
 
 import gzip
 import json
@@ -11,9 +11,6 @@ from tests.system.process.timed import timed
 
 VECTORS = pathlib.Path(__file__).resolve().parents[1] / "recorded" / "nacos-2.5.1" / "udp"
 AGENT = {"User-Agent": "Nacos-Java-Client:v1.4.2"}
-
-# The recorded servers had run for a while: nobody was on his way back after a restart.
-ALL_BACK = "nacre.push.warm-up-ms=0"
 
 
 class Subscriber:
@@ -68,25 +65,20 @@ def register(node, service, ip, metadata):
 
 
 def play(node, name):
-    """@returns how many milliseconds the first push took, the recorded pushes, and the subscriber"""
+    """@returns the recorded pushes, and the subscriber"""
     recorded = json.loads((VECTORS / f"{name}.json").read_text())
-    node.start(settings=[ALL_BACK])
-    # Nothing beats here: an instance that turned unhealthy would be one more push.
-    answer = node.request("PUT", "/nacos/v1/ns/operator/switches", entry="check", value="false")
-    check_equal(answer, (200, "ok"), "switching the checks off")
+    node.start()
     pushes = [row for row in recorded["log"] if "datagram" in row]
     last_hosts = json.loads(pushes[-1]["datagram"]["data"])["hosts"]
     metadata = {host["ip"]: host["metadata"] for host in last_hosts}
     subscriber = Subscriber(node, name, recorded["acked"])
-    began = time.monotonic()
     first = subscriber.receive(TIMEOUT_S)
-    took_ms = (time.monotonic() - began) * 1000
     check(first is not None, "no push after subscribing")
     check_equal(ordered(first[2]), ordered(pushes[0]["datagram"]), "first push")
     for row in recorded["log"]:
         if "register" in row:
             register(node, name, row["register"], metadata.get(row["register"]))
-    return took_ms, pushes, subscriber
+    return pushes, subscriber
 
 
 def last_push(subscriber, pushes, within_s=TIMEOUT_S):
@@ -104,31 +96,38 @@ def last_push(subscriber, pushes, within_s=TIMEOUT_S):
             return got
 
 
+def check_not_repeated(subscriber):
+    """Without heartbeats, the instance would become unhealthy, which causes a push."""
+    for _ in range(11):
+        subscriber.node.request("PUT", "/nacos/v1/ns/instance/beat", serviceName=subscriber.service, ip="10.2.0.1", port=80)
+        check(subscriber.receive(1) is None, "the push was repeated")
+
+
 @timed
 def test_udp_pushes_come_sooner_than_recorded(node):
-    for name in ("udp-acked", "udp-burst", "udp-large", "udp-unacked"):
-        took_ms, pushes, subscriber = play(node, name)
-        check(took_ms < 500, f"{name}: the first push came after {took_ms:.0f} ms")  # Nacos' delay
-        last_push(subscriber, pushes, within_s=2)
+    """Nacos delays each change by half a second. A node only delays those that follow another change."""
+    for name, within_s in {"udp-acked": 0.4, "udp-burst": 2, "udp-large": 2, "udp-unacked": 0.4}.items():
+        pushes, subscriber = play(node, name)
+        last_push(subscriber, pushes, within_s)
         node.stop()
 
 
 def test_udp_acked(node):
-    _, pushes, subscriber = play(node, "udp-acked")
+    pushes, subscriber = play(node, "udp-acked")
     last_push(subscriber, pushes)
-    check(subscriber.receive(11) is None, "an acknowledged push was repeated")
+    check_not_repeated(subscriber)
     state = node.get("/nacos/v1/ns/operator/push/state")
     check_equal((state["succeed"], state["total"]), (2, 2), "push state")
 
 
 def test_udp_burst(node):
-    _, pushes, subscriber = play(node, "udp-burst")
+    pushes, subscriber = play(node, "udp-burst")
     raw, packed, _ = last_push(subscriber, pushes)
     check(packed, "a list over 1 kB is compressed")
 
 
 def test_udp_large(node):
-    _, pushes, subscriber = play(node, "udp-large")
+    pushes, subscriber = play(node, "udp-large")
     raw, packed, datagram = last_push(subscriber, pushes)
     check(packed and len(raw) < len(datagram["data"]), "a list over 1 kB is compressed")
 
@@ -136,19 +135,19 @@ def test_udp_large(node):
 @timed
 def test_udp_unacked(node):
     """Sent again after 10 s, once; of two lists only the newer one."""
-    _, pushes, subscriber = play(node, "udp-unacked")
+    pushes, subscriber = play(node, "udp-unacked")
     raw, _, datagram = last_push(subscriber, pushes)
     began = time.monotonic()
     again = subscriber.receive(12)
     check(again is not None and again[0] == raw, "the newest push is sent again as it was")
     check(9.5 < time.monotonic() - began < 11, "sent again after 10 s")
-    check(subscriber.receive(11) is None, "no third time")
+    check_not_repeated(subscriber)
     state = node.get("/nacos/v1/ns/operator/push/state")
     check_equal(state["succeed"], 0, "push state")
 
 
 def test_agents_that_do_not_qualify_get_no_push(node):
-    node.start(settings=[ALL_BACK])
+    node.start()
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as idle:
         idle.bind(("127.0.0.1", 0))
         idle.settimeout(1)

@@ -28,8 +28,7 @@ class World:
     def new_site(self, name, settings):
         hosts = [self.network.add_host(f"{NETWORKS[name]}.0.{x}") for x in (1, 2, 3)]
         site = Site(self.run, name, hosts, settings=settings, port=PORT)
-        for node in site.nodes:
-            node.warms_up = True
+        site.use_default_warm_up()
         return site
 
     def start(self):

@@ -9,6 +9,7 @@ from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import check, check_equal, eventually
 from tests.harness.program import main
 from tests.system.cluster.names import replace_files
+from tests.system.process.warm_up import await_remembered
 from tests.system.sites.services import FOLLOW_PROD, check_text, joined
 from tests.system.sites.site import INSTANCE
 
@@ -53,7 +54,7 @@ def test_callers_avoid_instances_that_died_with_their_site(run):
     east, west = standby_of(run)
     east.kill()
     west.await_ips("shop", *OWN)
-    east.settings, east.nodes[0].warms_up = [], True
+    east.use_default_warm_up()
     east.start(same_data=True)
     check_calls_stay(west, 15)
     east.kill()
@@ -66,9 +67,10 @@ def test_a_caller_over_http_gets_no_empty_list_after_a_restart_of_all_nodes(run)
     east, west = joined(run, hosts=[None] * 3)
     west.follow(east, *FOLLOW_PROD)
     west.register("shop", *OWN)
-    west.kill()
     for node in west.nodes:
-        node.warms_up = True
+        await_remembered(node, "shop")
+    west.kill()
+    west.use_default_warm_up()
     west.start(same_data=True)
     for node in west.nodes:
         status, text = node.request("GET", f"{INSTANCE}/list", {"User-Agent": "Nacos-Java-Client:v1.4.6"},

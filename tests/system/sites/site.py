@@ -10,6 +10,7 @@ import urllib.parse
 
 from tests.harness import nodes as plain_nodes
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
+from tests.harness.nodes import SHORT_WARM_UP
 from tests.harness.sample.frameworks import LASTING
 
 PASSWORD = "a-long-password"
@@ -60,7 +61,8 @@ class Site:
         self.urls = [f"http{'s' * is_secure}://{x.address}" for x in self.nodes]
         self.servers = ",".join(self.urls)
         self.environment = {**os.environ, "XDG_CONFIG_HOME": str(self.folder)}
-        self.settings = ["nacre.push.warm-up-ms=0", *settings] if len(self.nodes) == 1 else [*settings]
+        # A site reports no removals during its warm-up, so `start` waits for the end of a short one.
+        self.settings = [SHORT_WARM_UP, *settings]
         if is_secure:
             self.make_secure()
         if len(self.nodes) > 1:
@@ -96,7 +98,13 @@ class Site:
             eventually(x.is_ready, RECOVERY_S, f"{x.address} is ready")
         if self.is_secure and not same_data:
             self.add_admin()
+        if SHORT_WARM_UP in self.settings:
+            for x in self.nodes:
+                x.await_warm_up()
         self.use_node(0)
+
+    def use_default_warm_up(self):
+        self.settings.remove(SHORT_WARM_UP)
 
     def kill(self):
         for x in self.nodes:
@@ -189,7 +197,7 @@ class Site:
         return sorted(x["ip"] for x in self.hosts(service, node, namespace))
 
     def lists(self, service):
-        """Whether all nodes have instances of it. During its warm-up, a node answers 503 instead of an empty list."""
+        """Whether all nodes have instances of it. A node with incomplete data answers 503."""
         answers = [x.request("GET", f"{INSTANCE}/list", serviceName=service, namespaceId="prod") for x in self.nodes]
         check(all(status in (200, 503) for status, _ in answers), f"the lists of {service}: {answers}")
         return all(status == 200 and json.loads(text)["hosts"] for status, text in answers)

@@ -41,8 +41,7 @@ class World:
                           f"{peer}.trustCollectionCertFile={east.certificate}"]
         subprocess.run(["keytool", "-importcert", "-noprompt", "-file", east.certificate, "-keystore", self.trust_store,
                         "-storepass", TRUST_STORE_PASSWORD], check=True, capture_output=True)
-        for node in self.nodes:
-            node.warms_up = True
+        east.use_default_warm_up()
         for site in (east, self.west):
             site.start()
             site.type("namespaces", "add", NAMESPACE)
