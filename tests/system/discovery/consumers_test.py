@@ -12,6 +12,7 @@ import time
 from tests.harness import dns_wire as dns
 from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.linux import leave_the_machines_network
+from tests.harness.nodes import SHORT_WARM_UP
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main, require
 from tests.system.discovery import consumers, tools
@@ -42,9 +43,10 @@ class Site:
             file = node.folder / "application.properties"
             file.write_text(examples("Enable DNS and xDS")[0].replace("0.0.0.0", ip) + f"nacos.remote.grpc.listen.ip={ip}\n")
             node.options = ["--config", file, "--members", members, "--server-ip", ip]
-            node.launch()
+            node.launch(settings=[SHORT_WARM_UP])  # the test waits for its end. Restarts have the default
         for node in self.nodes:
             node.await_ready()
+            node.await_warm_up()
         self.providers = {}
         self.instances = set()
         self.registered = {}

@@ -99,7 +99,8 @@ async def read_all(node, takes_gzip):
     content = (await client.call(*CONFIG_QUERY))[1]["content"]
     await until(lambda: client.requests)
     client.close()
-    return [x["serviceInfo"] for _, x in (*answers, client.requests[0])], content, client.received_bytes
+    # Each subscription gets new times.
+    return [x["serviceInfo"] | {"lastRefTime": 0} for _, x in (*answers, client.requests[0])], content, client.received_bytes
 
 
 def test_long_answers_and_pushes_over_grpc_are_compressed(node):
