@@ -1,24 +1,13 @@
 # Spends the compiler's time on the code that frequent requests run. docs/architecture.md has the
 # reasons, and bench/instructions.py shows the effect of a change.
 
-# These folders and files are compiled for size and build time, because no frequent request runs them...
+# These folders are compiled for size and build time, because no frequent request runs them...
 set(rare_code
     actors/access/ actors/ai/ actors/bridge/ actors/health/ actors/import/ actors/node/ actors/review/
     actors/sites/ actors/store/ actors/xds/
-    "actors/(configs/client_metrics|limit_figures|naming/override_keeper|tables/history_file)"
-    "actors/connections/(client_shares|connection_balancer|connection_metrics|connection_moves|draining)"
-    "actors/distro/([a-z]+_survey|cluster_report|client_loads|distro_load|member_clocks|member_table|membership)"
-    "actors/(distro/(bucket_choice|cluster_context|distro_verify|shown_state)|naming/client_shard_losses)"
-    "actors/(changes/change_series|changes/upload|configs/awaited_configs|connections/(connection_watches|fuzzy_watch))" grpc/link/grpc_peer_network
-    "net/tls/(tls_context|watched_tls)" raft/election
-    "protocol/(access/(outside_user|public_key)|model/(http_check|override_change)|sites/(config_feed|site_state))"
     app/ cli/ client/ config/ http/api/ http/metrics/ import/ outbound/
-    "http/server/(console_port|internal_read|live_reads|multipart|relay|web_pages)"
-    "net/(choose_mode|http_client|member_lookup|own_address|stateful_set)"
-    "net/tls/(blocking_tls|key_store|pem_file|system_authorities|tls_file|tls_settings|trusting_context)"
-    "protocol/(access/(access_change|mysql_login)|model/(member_list|switch_domain)|sites/site_change)"
-    "protocol/(bridge/|configs/missing_config|identity/|import/|review/|wire/store_codec)")
-# ...except for these, which get -O2 like all unlisted code.
+    protocol/bridge/ protocol/identity/ protocol/import/ protocol/review/)
+# ...except for these files, which get -O2 like all unlisted code.
 set(frequent_code
     "actors/access/(audit_log|authenticate)" "actors/ai/(ai_store|mcp_queries)"
     "http/api/(beat|config_call|config_query|configs|instance_form|instances|service_lookup|spring_parameters)"
@@ -57,19 +46,14 @@ endfunction()
 
 # Divides these sources into the variables `rare` and `frequent`.
 function(split_by_use)
+  list(JOIN rare_code | rare_expression)
   list(JOIN frequent_code | frequent_expression)
   set(rare)
   set(frequent)
   foreach(source ${ARGN})
     cmake_path(ABSOLUTE_PATH source)
     cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${CMAKE_SOURCE_DIR} OUTPUT_VARIABLE path)
-    set(is_rare OFF)
-    foreach(expression ${rare_code}) # one by one, because CMake allows only few groups
-      if(path MATCHES "^${expression}")
-        set(is_rare ON)
-      endif()
-    endforeach()
-    if(is_rare AND NOT path MATCHES "^(${frequent_expression})\\.cpp")
+    if(path MATCHES "^(${rare_expression})" AND NOT path MATCHES "^(${frequent_expression})\\.cpp")
       list(APPEND rare ${source})
     else()
       list(APPEND frequent ${source})

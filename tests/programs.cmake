@@ -1,9 +1,9 @@
 # Tests that start real processes. README.md describes them.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
-# Nodes with sanitizers or in an emulator get more time before they count as hanging.
+# Nodes without optimisation or in an emulator get more time before they count as hanging.
 set(slowness 1)
-if(NACRE_SANITIZE OR NACRE_ARCH STREQUAL arm64)
+if(NACRE_SANITIZE OR CMAKE_BUILD_TYPE STREQUAL Debug OR NACRE_ARCH STREQUAL arm64)
   set(slowness 5)
 endif()
 
