@@ -27,10 +27,10 @@ class Client:
         self.ended = False
         self.news = threading.Condition()
 
-    def start(self, kit, address, namespace, folder, user=None, within_s=TIMEOUT_S):
-        """`user` is a name with a password, or nothing."""
+    def start(self, kit, address, namespace, folder, user=None, within_s=TIMEOUT_S, variables=None):
+        """`user` is a name with a password, or nothing. `variables` are added to the environment."""
         self.folder = folder
-        os.makedirs(folder)
+        os.makedirs(folder, exist_ok=True)
         command, environment = kit.command(folder, address, namespace)
         if user:
             environment = environment | {"DRIVER_USER": user[0], "DRIVER_PASSWORD": user[1]}
@@ -38,7 +38,7 @@ class Client:
             self.process = PROCESSES.start(
                 command,
                 cwd=folder,
-                env={**os.environ, "HOME": str(folder), **environment},
+                env={**os.environ, "HOME": str(folder), **environment, **(variables or {})},
                 stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,
                 stderr=self.log,

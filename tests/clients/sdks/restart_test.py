@@ -1,13 +1,17 @@
 """Kills all three nodes of a cluster and starts them again, while real SDKs and a DNS client use it.
-No caller may get an empty list of a running provider, and no SDK may lose its copy of a configuration."""
+SDKs and DNS must keep the lists of running providers, and SDKs their copies of a configuration.
+Callers that start before their providers must find them."""
 
 import collections
+import concurrent.futures
 import http.client
 import json
 import threading
 import time
 
+from tests.clients.sdks import kits
 from tests.clients.sdks.clients import Client
+from tests.clients.sdks.scenarios import PATIENT, Instance, seen
 from tests.clients.sdks.upgrade_test import GROUP, install, make_members, words
 from tests.harness import dns_wire
 from tests.harness.checks import Failed, check, check_equal, wait_for
@@ -21,15 +25,33 @@ BACK_WITHIN_S = 120
 # For each scenario: how long all nodes are down, and the seconds between the starts of the nodes.
 # The long outage lets SDKs reach their longest pause between two attempts.
 SCENARIOS = {"together": (70, [0, 0, 0]), "one-by-one": (8, [0, 20, 10]), "only-two": (8, [0, 0])}
-
-
-def service_of(kit):
-    return f"of-{kit.folder.name.replace('.', '-')}"
+# The test itself provides these services. The first one returns when SDKs have subscribed to it again.
+SLOW = Instance("slow", GROUP, "10.1.2.1", metadata=PATIENT)
+SLOW_RETURNS_AFTER_S = 50
+# This one returns when the UDP subscription of a caller that only asks once has expired.
+LATE = Instance("late", GROUP, "10.1.2.2", metadata=PATIENT)
+LATE_RETURNS_AFTER_S = 35
+DUBBO = Instance("providers:com.example.Late::", GROUP, "10.1.2.3", metadata=PATIENT)
+# Nodes save the names of their services about once per second.
+SAVED_WITHIN_S = 3
 
 
 def place(service, ip="10.0.0.0"):
-    return {"service": service, "group": GROUP, "ip": ip, "port": 8080, "cluster": "DEFAULT", "weight": 1.0,
-            "healthy": True, "metadata": {}}
+    return Instance(service, GROUP, ip, weight=1.0, metadata={}).command()
+
+
+class Sdk:
+    """A kit with the settings of its driver."""
+
+    def __init__(self, kit, variables=None):
+        self.kit, self.variables = kit, variables
+        self.name = kit.folder.name + ("-accepting-empty" if variables else "")
+        self.service = f"of-{self.name.replace('.', '-')}"
+
+    def start(self, run, members, role):
+        client, addresses = Client(run.log(f"{self.name}-{role}")), ",".join(x.address for x in members)
+        client.start(self.kit, addresses, "public", run.new_folder(self.name), variables=self.variables)
+        return client
 
 
 class Repeated(threading.Thread):
@@ -39,7 +61,7 @@ class Repeated(threading.Thread):
 
     def run(self):
         try:
-            while not self.ended.wait(0.25):
+            while not self.ended.wait(1):
                 self.look()
         except Failed as failure:
             self.complain(failure)
@@ -51,22 +73,18 @@ class Repeated(threading.Thread):
 class Application(Repeated):
     """Provides one service, calls those of all SDKs, and listens to a configuration."""
 
-    def __init__(self, run, kit, members, services):
+    def __init__(self, run, sdk, members, services):
         super().__init__()
-        self.kit, self.services, self.empty = kit, services, collections.Counter()
-        self.client = Client(run.log(kit.folder.name))
-        self.client.start(kit, ",".join(x.address for x in members), "public", run.folder / kit.folder.name)
+        self.sdk, self.kit, self.services, self.empty = sdk, sdk.kit, services, collections.Counter()
+        self.client = sdk.start(run, members, "application")
 
     def provide(self, number):
-        check_equal(self.client.call("register", **place(service_of(self.kit), f"10.1.1.{number}")), "ok", "register")
-
-    def subscribe(self, service):
-        check_equal(self.client.call("subscribe", **place(service), poll_every_s=1), "ok", f"subscription to {service}")
+        check_equal(self.client.call("register", **place(self.sdk.service, f"10.1.1.{number}")), "ok", "register")
 
     def follow(self):
         for service in self.services:
-            self.subscribe(service)
-        wait_for(lambda: all(self.instances(x) for x in self.services), f"{self.kit.name} has all lists")
+            self.client.call("subscribe", **place(service), poll_every_s=1)
+        wait_for(lambda: all(self.instances(x) for x in self.services), f"{self.sdk.name} has all lists")
         self.copies = []
         if self.kit.is_tested_with_configs:
             check_equal(self.client.call("get", **CONFIG), CONTENT, "the configuration")
@@ -86,7 +104,7 @@ class Application(Repeated):
         self.empty.update(x for x in self.services if self.instances(x) == [])
         # SDKs write their copies again, so one may be incomplete for a moment.
         for path in self.copies:
-            wait_for(lambda: self.is_copy(path), f"{self.kit.name} has its copy {path.name}")
+            wait_for(lambda: self.is_copy(path), f"{self.sdk.name} has its copy {path.name}")
 
     def complaints(self):
         """Those since the last call."""
@@ -98,7 +116,33 @@ class Application(Repeated):
             wrong += [f"its listener got {x}" for x in events if x.get("hosts") == []]
             wrong += [f"{count} empty lists of {service}" for service, count in empty.items()
                       if count > self.kit.empty_lists_after_restart]
-        return [f"{self.kit.name}: {x}" for x in wrong]
+        return [f"{self.sdk.name}: {x}" for x in wrong]
+
+
+class EarlyCaller:
+    """Starts before its providers. It then relies on its listeners, because a query could hide a lost subscription."""
+
+    def __init__(self, run, sdk, members, providers):
+        self.sdk, self.wrong = sdk, []
+        self.client = sdk.start(run, members, "early")
+        for x in providers:
+            self.expect("ok", "subscribe", x.service, poll_every_s=1)
+            self.expect([], "list", x.service, subscribed=True)
+        if sdk.kit.language == "java":  # Dubbo doesn't start if one of these queries fails
+            for name in ["Dubbo-Nacos-Test"] + [DUBBO.service] * (sdk.kit.protocol == "grpc"):
+                self.expect([], "list", name, subscribed=False)
+
+    def expect(self, answer, do, service, **more):
+        if (line := self.client.ask(do, **place(service), **more)) != {"answer": answer}:
+            self.wrong.append(f"{do} {service} before its provider: {line}")
+
+    def seconds_to_find(self, x, since):
+        try:
+            event = self.client.hears("changed", lambda e: seen(e, x), since, BACK_WITHIN_S, f"the provider {x.service}")
+            return f"{event['at'] - since:.1f}"
+        except Failed as failure:
+            self.wrong.append(str(failure))
+            return "never"
 
 
 class PlainCaller(Repeated):
@@ -107,9 +151,6 @@ class PlainCaller(Repeated):
     def __init__(self, members, services):
         super().__init__()
         self.members, self.services = members, services
-        self.begin()
-
-    def begin(self):
         self.serving_since, self.back_at = None, {}
 
     def look(self):
@@ -127,82 +168,104 @@ class PlainCaller(Repeated):
             status, text = node.request("GET", "/nacos/v1/ns/instance/list", serviceName=service)
             if status == 200 and json.loads(text)["hosts"]:
                 self.back_at.setdefault(service, time.monotonic())
-            elif status != 503:
+            elif status not in (200, 503):
                 self.complain(f"HTTP, {node.address}: {status} {text}")
             answer = dns_wire.ask((node.ip, node.port + 1), f"{service}.nacos")
             if not answer.records and answer.code != SERVFAIL:
                 self.complain(f"DNS, {node.address}: code {answer.code} without addresses for {service}")
 
 
-def launch(node, *settings):
-    node.launch(same_data=True, settings=[*settings, "nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.port + 1}",
-                                          f"nacos.naming.dns.bind-address={node.ip}"])
+def launch(run, node):
+    settings = ["nacos.naming.dns.enabled=true", f"nacos.naming.dns.port={node.port + 1}",
+                f"nacos.naming.dns.bind-address={node.ip}"]
+    node.launch(same_data=True, settings=settings + ["nacre.push.warm-up-ms=0"] * run.options.without_warm_up)
 
 
-def restart(name, members, applications, caller):
+def wrong_answers(node, new, is_restarted):
+    """Only a remembered service is withheld, and not from plain HTTP. Also shows that the warm-up has lasted."""
+    java = "Nacos-Java-Client:v1.4.8"
+    for x, agent, wanted in ((LATE, java, 503 if is_restarted else 200), (LATE, "curl", 200), (new, java, 200)):
+        status, text = node.request("GET", "/nacos/v1/ns/instance/list", {"User-Agent": agent}, serviceName=x.service)
+        if status != wanted:
+            yield f"{node.address} answers {agent} with {status} for {x.service}: {text}"
+
+
+def start_before_providers(run, name, members, sdks):
+    """After a restart, the nodes remember one of the two services. @returns complaints"""
+    new = LATE.with_(service=f"new-{name}", ip="10.1.2.4")
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        callers = list(pool.map(lambda x: EarlyCaller(run, x, members, (LATE, new)), sdks))
+    wrong = [text for node in members for text in wrong_answers(node, new, name in SCENARIOS)]
+    time.sleep(LATE_RETURNS_AFTER_S)
+    since = time.monotonic()
+    for x in (LATE, new, DUBBO):
+        members[0].write("POST", x)
+    times = ", ".join(f"{x.sdk.name} {x.seconds_to_find(LATE, since)}/{x.seconds_to_find(new, since)}" for x in callers)
+    print(f"{name}: seconds until early callers find the provider of {LATE.service}/{new.service}: {times}")
+    for x in callers:
+        x.client.kill()
+    return [f"{name}: {text}" for text in wrong + [f"{x.sdk.name}: {y}" for x in callers for y in x.wrong]]
+
+
+def restart(run, name, members, applications, services):
     """@returns complaints"""
     down_s, pauses = SCENARIOS[name]
+    time.sleep(SAVED_WITHIN_S)
     for node in members:
         if node.runs():
             node.kill()
     time.sleep(down_s)
-    caller.begin()
-    for node, pause_s in zip(members, pauses):
+    caller = PlainCaller(members, services)
+    caller.start()
+    running = members[:len(pauses)]
+    for node, pause_s in zip(running, pauses):
         time.sleep(pause_s)
-        launch(node)
-    deadline = time.monotonic() + BACK_WITHIN_S
-    while missing := set(caller.services) - set(caller.back_at):
-        check(time.monotonic() < deadline, f"{name}: these providers have not returned: {missing}")
+        launch(run, node)
+    for node in running:
+        node.await_ready()
+    since = wait_for(lambda: caller.serving_since, "a node answers")
+    threading.Timer(since + SLOW_RETURNS_AFTER_S - time.monotonic(), running[0].write, ("POST", SLOW)).start()
+    early = start_before_providers(run, name, running, [x.sdk for x in applications])
+    while missing := set(services) - set(caller.back_at):
+        check(time.monotonic() < since + BACK_WITHIN_S, f"{name}: these providers have not returned: {missing}")
         time.sleep(0.5)
-    times = ", ".join(f"{x.kit.name} {caller.back_at[service_of(x.kit)] - caller.serving_since:.0f}"
-                      for x in applications)
-    print(f"{name}: seconds from the first answer of a node to the return of each provider: {times}", flush=True)
-    print(f"{name}: empty lists: { {x.kit.name: x.empty.total() for x in applications if x.empty} }", flush=True)
-    wrong, caller.wrong = caller.wrong, []
-    return [f"{name}: {text}" for text in wrong[:10] + [y for x in applications for y in x.complaints()]]
-
-
-def check_queries_of_dubbo(application):
-    """It doesn't start if one of them fails."""
-    for name in ["Dubbo-Nacos-Test"] + ["providers:com.example.Absent::"] * (application.kit.protocol == "grpc"):
-        check_equal(application.client.call("list", **place(name), subscribed=False), [], f"the query for {name}")
-
-
-def check_subscriptions_to_absent_service(node, applications):
-    for x in applications:
-        x.subscribe("absent")
-        check_equal(x.instances("absent"), [], f"what {x.kit.name} gets for an absent service")
-        if x.kit.language == "java":
-            check_queries_of_dubbo(x)
-    check_equal(node.request("GET", "/nacos/v1/ns/instance/list", serviceName="absent")[0], 503, "the warm-up lasts")
+    times = ", ".join(f"{x.sdk.name} {caller.back_at[x.sdk.service] - since:.0f}" for x in applications)
+    print(f"{name}: seconds from the first answer of a node to the return of each provider: {times}")
+    print(f"{name}: empty lists: { {x.sdk.name: x.empty.total() for x in applications if x.empty} }")
+    caller.ended.set()
+    wrong = caller.wrong[:3] + [text for x in applications for text in x.complaints()[:3]]
+    return early + [f"{name}: {text}" for text in wrong]
 
 
 def test(run):
     become_a_host()
     members = make_members(run, run.nacre)
-    services = [service_of(x) for x in run.options.kits]
+    sdks = [Sdk(x) for x in run.options.kits]
+    sdks += [Sdk(x, x.accepts_empty_lists_with) for x in run.options.kits if x.accepts_empty_lists_with]
+    services = [x.service for x in (*sdks, SLOW)]
     for node in members:
-        launch(node, "nacre.push.warm-up-ms=600000")  # however long the SDKs take to start
+        launch(run, node)
     for node in members:
         node.await_ready()
-    applications = [Application(run, x, members, services) for x in run.options.kits]
-    check_subscriptions_to_absent_service(members[0], applications)
+    wrong = start_before_providers(run, "first-start", members, sdks)
+    applications = [Application(run, x, members, services) for x in sdks]
     members[0].request("POST", "/nacos/v1/cs/configs", **CONFIG, content=CONTENT)
+    members[0].write("POST", SLOW)
     for number, x in enumerate(applications, 1):
         x.provide(number)
     for x in applications:
         x.follow()
-    caller = PlainCaller(members, services)
-    for x in (*applications, caller):
+    for x in applications:
         x.start()
-    wrong = [text for name in run.options.scenarios for text in restart(name, members, applications, caller)]
-    check(not wrong, "\n  ".join([f"{len(wrong)} complaints", *(x[:500] for x in wrong[:60])]))
+    wrong += [text for name in run.options.scenarios for text in restart(run, name, members, applications, services)]
+    check(not wrong, "\n  ".join([f"{len(wrong)} complaints", *(x[:500] for x in wrong)]))
 
 
 def add_options(parser):
     parser.add_argument("--only", type=words, metavar="LANGUAGE,...", help="the SDKs of these languages")
     parser.add_argument("--scenarios", type=words, default=",".join(SCENARIOS), help=", ".join(SCENARIOS))
+    parser.add_argument("--without-warm-up", action="store_true", help="fails, and shows what the warm-up prevents")
 
 
 if __name__ == "__main__":
-    main(test, __doc__, add_options, install, own_network=False)
+    main(test, __doc__, add_options, lambda options: install(options, (kits.Go11, *kits.ALL)), own_network=False)

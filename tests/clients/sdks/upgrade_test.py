@@ -7,6 +7,7 @@ import json
 import secrets
 import threading
 import time
+import urllib.parse
 
 from tests.clients.sdks import kits
 from tests.clients.sdks.clients import Client
@@ -34,12 +35,11 @@ class Member(Node):
         super().__init__(program, run.new_folder(f"node-{number}"), run.log(f"node-{number}"))
         self.ip, self.port = f"127.0.1.{number}", port
         self.address = f"{self.ip}:{port}"
-        self.warms_up = True
 
     def request(self, method, path, headers=None, **parameters):
         connection = http.client.HTTPConnection(self.ip, self.port, timeout=self.patience_s)
         try:
-            target = f"{path}?{'&'.join(f'{key}={value}' for key, value in parameters.items())}"
+            target = f"{path}?{urllib.parse.urlencode(parameters)}"
             connection.request(method, target, headers=headers or {})
             answer = connection.getresponse()
             return answer.status, answer.read().decode()
@@ -264,8 +264,8 @@ def add_options(parser):
     parser.add_argument("--steps", type=words, default="upgrade,drain", help="upgrade, drain, or both")
 
 
-def install(options):
-    chosen = [x for x in kits.ALL if not options.only or {x.language, x.protocol, x.name} & set(options.only)]
+def install(options, kinds=kits.ALL):
+    chosen = [x for x in kinds if not options.only or {x.language, x.protocol, x.name} & set(options.only)]
     options.kits = kits.install_usable(chosen, options)
     if not options.kits:
         raise Unavailable("no SDK can run here")

@@ -139,12 +139,13 @@ func main() {
 		must(err)
 		servers = append(servers, constant.ServerConfig{IpAddr: host, Port: port})
 	}
+	_, acceptsEmptyLists := os.LookupEnv("DRIVER_ACCEPTS_EMPTY_LISTS")
 	// The client's log goes to what it takes for stdout.
 	os.Stdout = os.Stderr
 	param := vo.NacosClientParam{
 		ClientConfig: &constant.ClientConfig{
 			NamespaceId: os.Args[2], TimeoutMs: 5000, AppendToStdout: true,
-			LogDir: "log", CacheDir: "cache", NotLoadCacheAtStart: true,
+			LogDir: "log", CacheDir: "cache", UpdateCacheWhenEmpty: acceptsEmptyLists,
 			Username: os.Getenv("DRIVER_USER"), Password: os.Getenv("DRIVER_PASSWORD"),
 		},
 		ServerConfigs: servers,

@@ -145,7 +145,7 @@ async def main():
     if user := os.environ.get("DRIVER_USER"):
         builder.username(user).password(os.environ["DRIVER_PASSWORD"])
     config = builder.build()
-    config.load_cache_at_start = False
+    config.set_update_cache_when_empty("DRIVER_ACCEPTS_EMPTY_LISTS" in os.environ)
     naming = await NacosNamingService.create_naming_service(config)
     # It keeps its log in a file of its own only.
     naming.logger.propagate = True
