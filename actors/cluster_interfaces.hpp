@@ -21,7 +21,6 @@ using membership_actor = caf::typed_actor<
   caf::reacts_to<peer_introduced>,
   caf::reacts_to<removals_reported>,
   caf::reacts_to<outbid_incarnation>,
-  caf::reacts_to<node_isolated>,
   caf::reacts_to<load_ended>,
   caf::replies_to<leave_cluster>::with<left_cluster>,
   // INTERNAL

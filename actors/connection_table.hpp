@@ -1,6 +1,5 @@
 #pragma once
 
-#include <algorithm>
 #include <atomic>
 #include <cstdint>
 #include <functional>
@@ -100,6 +99,8 @@ struct connection {
   connection(connection_info x, std::shared_ptr<connection_link> connected, steady_time now)
     : info(std::move(x)), link(std::move(connected)), active(now) {}
 
+  list_caller as_caller() const { return {true, info.client_version}; }
+
   const connection_info info;
   const std::shared_ptr<connection_link> link;
   /// When the client last sent something. Set from any thread.
@@ -169,14 +170,6 @@ public:
   void for_each(F f) const {
     for (auto& x : all())
       f(x);
-  }
-
-  /// Whether `holds` returns true for any connection. Runs under the lock.
-  template <class Predicate>
-  bool any_of(Predicate holds) const {
-    std::lock_guard guard(lock_);
-    return std::any_of(by_id_.begin(), by_id_.end(),
-                       [&](auto& x) { return !x.second->moved && holds(*x.second); });
   }
 
   std::size_t size() const;

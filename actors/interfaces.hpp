@@ -46,6 +46,7 @@ using service_actor = caf::typed_actor<
   caf::reacts_to<shard_gives_rows>,
   // INTERNAL
   caf::reacts_to<release_first_lists>,
+  caf::reacts_to<first_push_due>,
   // INTERNAL: stop if the service is no longer used; ask shards again that have not answered.
   caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
 
@@ -88,7 +89,6 @@ using connection_client_actor = caf::typed_actor<
   caf::reacts_to<unsubscribe_service>,
   caf::reacts_to<publish_refused>,
   caf::reacts_to<confirm_connection>,
-  caf::reacts_to<list_answered>,
   caf::reacts_to<view_push>,
   caf::reacts_to<request_answered>,
   caf::reacts_to<link_drained>,

@@ -16,6 +16,7 @@
 #include "actors/parts/push_part.hpp"
 #include "actors/parts/site_part.hpp"
 #include "actors/parts/store_part.hpp"
+#include "actors/parts/warm_up_part.hpp"
 #include "actors/parts/work_part.hpp"
 #include "config/options.hpp"
 #include "protocol/model/ignored_members.hpp"
@@ -50,14 +51,6 @@ struct node_context {
   /// The process has not opened all its ports and files yet.
   std::atomic<bool> is_starting{false};
 
-  /// The time in which clients return after a start. Only the root actor writes it.
-  struct {
-    /// Since when the node accepts registrations.
-    std::atomic<steady_time> began{never};
-    /// The node has had the instances of all clients at least once.
-    std::atomic<bool> is_over{false};
-  } warm_up;
-
   /// The node is shutting down. From now on, closed connections and missing heartbeats remove no
   /// instances, because the clients are alive and move to other nodes.
   std::atomic<bool> stopping{false};
@@ -83,6 +76,7 @@ struct node_context {
   bridge_part bridges;
   discovery_part discovery;
   site_part sites;
+  warm_up_part warm_up;
 
   /// This node's own address; empty in tests.
   std::string own_ip;

@@ -249,6 +249,7 @@ bool node_process::start() {
   first_start_.emplace(context_, !context_->store.read_from_disk, first_admin_.password());
   history_.emplace(context_->naming.history, opts.data_dir);
   time_.emplace(context_);
+  services_.emplace(context_);
   create_local_credential(*context_); // not before, as another node may use the folder
   start_actors();
   if (!wait_for_data())
@@ -331,17 +332,18 @@ void node_process::tend_disk() {
   });
 }
 
-void node_process::save_time() {
+void node_process::save_for_restart() {
   auto now = std::chrono::steady_clock::now();
-  if (now - time_saved_ < 1s || saves_time_.exchange(true))
+  if (now - restart_files_saved_ < 1s || saves_restart_files_.exchange(true))
     return;
-  time_saved_ = now;
+  restart_files_saved_ = now;
   auto save = [this] {
     time_->save();
-    saves_time_ = false;
+    services_->save_if_due();
+    saves_restart_files_ = false;
   };
   if (!file_writes_.post({}, save).ok())
-    saves_time_ = false;
+    saves_restart_files_ = false;
 }
 
 void node_process::serve() {
@@ -360,7 +362,7 @@ void node_process::serve() {
     context_->discovery.xds.update_port();
     report_readiness();
     tend_disk();
-    save_time();
+    save_for_restart();
     if (manager_.expects_heartbeat() && actors_respond(self, context_->work.root.get()))
       manager_.send_heartbeat();
     if (root_end.wait_for(0s) == std::future_status::ready) {

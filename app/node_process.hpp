@@ -16,6 +16,7 @@
 #include "app/first_start.hpp"
 #include "app/member_check.hpp"
 #include "app/service_manager.hpp"
+#include "app/services_file.hpp"
 #include "app/signal_wait.hpp"
 #include "app/time_file.hpp"
 #include "grpc/sdk/sdk_server.hpp"
@@ -59,7 +60,7 @@ private:
   void update_first_admin();
   void report_readiness();
   void tend_disk();
-  void save_time();
+  void save_for_restart();
   void start_actors();
   void stop_actors();
 
@@ -70,10 +71,11 @@ private:
   const node_context_ptr context_;
   std::optional<history_file> history_;
   std::optional<time_file> time_;
+  std::optional<services_file> services_;
   std::chrono::steady_clock::time_point disk_tended_{};
-  std::chrono::steady_clock::time_point time_saved_{};
+  std::chrono::steady_clock::time_point restart_files_saved_{};
   /// A disk that hangs must not fill the queue of `file_writes_`.
-  std::atomic<bool> saves_time_{false};
+  std::atomic<bool> saves_restart_files_{false};
   actor_config config_;
   caf::actor_system system_;
   first_admin first_admin_;

@@ -65,6 +65,9 @@ void show_status(call& c) {
         << counted(integer(x["instances"]), "instance") << ", "
         << counted(integer(x["grpcConnections"]), "gRPC connection") << ", "
         << bytes_text(integer(x["disk"]["freeBytes"])) << " free on the disk\n";
+  if (auto warm_up = x["warmUp"])
+    c.out << "Warming up for " << span_text(integer(warm_up["remainingMs"]))
+          << " more, in case clients have to register again.\n";
 }
 
 } // namespace

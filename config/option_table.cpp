@@ -557,11 +557,12 @@ std::vector<option_row> liveness_and_push_rows() {
            at(liveness, &liveness_options::subscriber_timeout), 1, year_ms),
     number({.keys = {"nacos.naming.push.pushTaskDelay"},
             .help = "Time in which changes of a service are merged. The first change is pushed "
-                    "immediately, all others within this time as one push."},
+                    "immediately, all others within this time as one push. A new subscriber gets "
+                    "its first push after this time."},
            at(push, &push_options::merge_window), 0, year_ms),
     number({.keys = {"nacre.push.warm-up-ms"},
-            .help = "How long a started node withholds empty lists of instances, while its clients "
-                    "register again."},
+            .help = "How long a restarted node waits for ephemeral instances to register again, "
+                    "before SDKs get the empty lists of their services."},
            at(push, &push_options::warm_up), 0, 600'000),
     number({.keys = {"nacre.push.udp-pending-max"},
             .help = "Datagrams that wait for an acknowledgement. Beyond this, the oldest ones "

@@ -83,7 +83,7 @@ struct liveness_options {
 /// Pushes to subscribers.
 struct push_options {
   milliseconds merge_window{500};
-  /// For this long after a start, queries for empty lists are answered with a delay.
+  /// How long after its start a node waits for its clients to register again.
   milliseconds warm_up{75'000};
   milliseconds udp_ack_timeout{10'000};
   unsigned udp_retransmits = 1;

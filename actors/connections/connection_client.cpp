@@ -21,9 +21,6 @@ namespace {
 /// Timers may fire this much later, so that several tasks share one.
 constexpr milliseconds tick_grain{200};
 
-/// A node that receives nothing for this long may be isolated. SDKs send a message every 5 s.
-constexpr milliseconds isolated_after{10'000};
-
 /// Maximum number of instances that the log lists when their connection ends.
 constexpr std::size_t instances_logged = 5;
 
@@ -198,11 +195,6 @@ void connection_client_state::send_all_rows() {
 
 // --- pushes ---
 
-void connection_client_state::on(const list_answered& msg) {
-  if (connection->rows.subscriptions.contains(msg.service))
-    pushes->known({msg.service, msg.clusters}, msg.ref_time);
-}
-
 void connection_client_state::on(const view_push& msg) {
   auto i = connection->rows.subscriptions.find(msg.view->key);
   if (i == connection->rows.subscriptions.end())
@@ -301,8 +293,6 @@ void connection_client_state::on(const client_disconnected& msg) {
                        connection->info.client_version);
     return self->quit();
   }
-  if (!rows.publications.empty() && is_isolated())
-    self->send(context->cluster->membership.get(), node_isolated{});
   auto instances = instances_text(rows);
   for (auto& [service, x] : rows.publications) {
     send_to_service(self, context, service,
@@ -321,19 +311,6 @@ void connection_client_state::on(const client_disconnected& msg) {
                      connection->info.id, connection->info.client_version, to_string(msg.why),
                      instances, subscriptions);
   self->quit();
-}
-
-/// Whether this node has received nothing for a while, neither from clients nor from most other
-/// nodes.
-bool connection_client_state::is_isolated() const {
-  if (!context->cluster)
-    return false;
-  auto view = context->cluster->now();
-  if (view->own().rejoining || view->has_quorum_contact())
-    return false;
-  auto limit = context->clock.steady() - isolated_after;
-  auto is_heard = [limit](const nacre::connection& x) { return x.active.load() > limit; };
-  return !is_heard(*connection) && !context->connections.table.any_of(is_heard);
 }
 
 void connection_client_state::close(change_reason why, std::string_view text) {

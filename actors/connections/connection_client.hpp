@@ -26,7 +26,6 @@ struct connection_client_state : actor_state, numerous_tag {
   void on(const unsubscribe_service& msg);
   void on(const publish_refused& msg);
   void on(const confirm_connection& msg);
-  void on(const list_answered& msg);
   void on(const view_push& msg);
   void on(const request_answered& msg);
   void on(const link_drained& msg);
@@ -83,7 +82,6 @@ private:
   /// Checks a silent client, and closes its connection if it doesn't respond.
   /// @returns false if the connection was closed
   bool check_liveness(steady_time now);
-  bool is_isolated() const;
   /// Whether the client's connection has closed because it moves to another node: it was asked to,
   /// or this node was paused.
   bool has_moved(change_reason why) const;

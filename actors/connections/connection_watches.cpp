@@ -116,10 +116,13 @@ void connection_client_state::sync_watch(const start_watch& msg,
     if (!received.contains(key))
       changes.push_back({key, true});
   // The SDK repeats this comparison every few minutes.
-  bool may_return =
-    msg.kind == watch_kind::services && why_withheld(*context, nullptr) != obstacle::none;
+  auto may_return = [&](const std::string& key) {
+    return msg.kind == watch_kind::services
+           && why_withheld(*context, connection->as_caller(), parse_watched_service(key), nullptr)
+                != obstacle::none;
+  };
   for (auto& key : received)
-    if (!matched.contains(key) && !may_return)
+    if (!matched.contains(key) && !may_return(key))
       changes.push_back({key, false});
   auto now = context->clock.steady();
   for (auto& x : sync_messages({msg.kind, msg.pattern}, msg.initializing, std::move(changes)))

@@ -40,12 +40,6 @@ public:
     return i == channels_.end() || ref_time > i->second.ref_time;
   }
 
-  /// Records that the client has a list without a push.
-  void known(const channel_key& key, wall_time ref_time) {
-    auto& x = channels_[key];
-    x.ref_time = std::max(x.ref_time, ref_time);
-  }
-
   /// Records that a list was sent as request `id`. Acknowledgements of older pushes of this channel
   /// are now ignored.
   void sent(const channel_key& key, wall_time ref_time, std::uint64_t id, steady_time changed_at,

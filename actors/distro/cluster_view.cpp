@@ -170,7 +170,7 @@ std::string cluster_view::problem() const {
   if (serves())
     return {};
   if (own_.loaded && own_.rejoining)
-    return "it was isolated from the cluster and is loading the data again";
+    return "it was paused or refused, and is loading the cluster's data again";
   for (auto& x : members_)
     if (x.refuses_us())
       return "refused by " + x.address + ": " + x.link_failure;

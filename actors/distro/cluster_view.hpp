@@ -131,7 +131,7 @@ struct own_state {
   std::int64_t incarnation = 0;
   /// It has loaded the cluster's data since it started, or was the first node.
   bool loaded = false;
-  /// The process was paused, or the node was isolated. Its gRPC clients have moved to other nodes,
+  /// The process was paused, or the others refused it. Its gRPC clients have moved to other nodes,
   /// and it has to load the cluster's data again.
   bool rejoining = false;
   /// The node is shutting down. Peers don't learn that its connections close, because the clients

@@ -236,11 +236,7 @@ void membership_state::on(const caf::tick_atom&) {
   update_peers(); // a node that joined without being listed may have stopped
   follow_clocks();
   check_refusals();
-  auto& own = table->own;
-  if (own.loaded && own.rejoining && !cluster.now()->has_quorum_contact())
-    rejoin(); // starts again until the node is no longer isolated
-  else
-    load_if_needed();
+  load_if_needed();
   cluster.replicas.sweep(now - context->options.cluster.tombstone_term, swept_at_once);
   if (cluster.serves())
     records.step(*context, review_interval);
@@ -291,15 +287,6 @@ void membership_state::notify_others(const cluster_changed& what) {
 
 // --- loading ---
 
-void membership_state::on(const node_isolated&) {
-  auto& own = table->own;
-  if (own.rejoining || context->cluster->now()->has_quorum_contact())
-    return;
-  logs::cluster.warn("node-isolated: no messages from clients or other nodes, closing connections");
-  own.rejoining = true;
-  review();
-}
-
 void membership_state::rejoin() {
   if (context->cluster->peers.all().empty())
     return;
@@ -337,15 +324,15 @@ void membership_state::load_if_needed() {
     logs::cluster.error("node-not-ready: {}", view->problem());
 }
 
-/// How long to look for a member with data before starting alone. Longer if this node had members
-/// before, because after a complete shutdown they may start one after the other.
+/// How long to look for a member with data before starting alone. Longer at the start of a node
+/// that had members, because after a complete shutdown they may start one after the other.
 milliseconds membership_state::load_patience() const {
   auto& opts = context->options.cluster;
   auto view = context->cluster->now();
   auto& members = view->members();
   bool all_answer = std::all_of(members.begin(), members.end(),
                                 [](const member& x) { return x.state == member_state::up; });
-  return context->cluster->had_members && !all_answer
+  return !table->own.loaded && context->cluster->had_members && !all_answer
            ? std::max(opts.load_patience, opts.rejoin_patience)
            : opts.load_patience;
 }
@@ -386,7 +373,6 @@ void membership_state::become_loaded(std::string_view how) {
   awaited.clear();
   follow_clocks();
   review();
-  // Makes the shards give a full term to all clients that this node is responsible for.
   notify_others({true, true, true});
 }
 

@@ -31,7 +31,6 @@ struct membership_state : supervising_state<std::string> {
   void on(const peer_introduced& msg);
   void on(const removals_reported& msg);
   void on(const outbid_incarnation& msg);
-  void on(const node_isolated& msg);
   void on(const load_ended& msg);
   caf::result<left_cluster> on(const leave_cluster& msg);
   void on(const caf::tick_atom& msg);

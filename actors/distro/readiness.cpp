@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/warm_up.hpp"
 
 namespace nacre {
 
@@ -34,27 +35,6 @@ bool can_finish_import(const node_context& node) {
 bool is_just_reunited(const node_context& node, const cluster_view& view) {
   return !view.is_cut_off()
          && node.clock.steady() < view.cut_ended() + node.options.cluster.verify_interval;
-}
-
-/// A member without doubts has the instances of all clients, and this node has loaded them.
-bool is_warming_up(const node_context& node) {
-  if (node.warm_up.is_over)
-    return false;
-  if (auto since = node.warm_up.began.load();
-      since != never && node.clock.steady() - since >= node.options.push.warm_up)
-    return false;
-  auto peers = node.cluster ? node.cluster->peers.all() : std::vector<cluster_peer_ptr>();
-  return std::none_of(peers.begin(), peers.end(), [](auto& x) {
-    auto report = x->report.get();
-    return x->open() && report && report->is_sure;
-  });
-}
-
-obstacle why_incomplete_since_start(const node_context& node, const service_view* service) {
-  if (auto why = why_no_configs(node); why != obstacle::none)
-    return why; // it may lack persistent instances
-  bool is_persistent = service && service->kind == service_kind::persistent;
-  return only_if(!is_persistent && is_warming_up(node), obstacle::warming_up);
 }
 
 std::string store_text(const node_context& node) {
@@ -176,6 +156,14 @@ obstacle why_unready(const node_context& node) {
                                                                : obstacle::overridden;
 }
 
+obstacle why_no_connections(const node_context& node) {
+  auto why = why_no_configs(node);
+  // A node that is only behind knows nearly all users.
+  bool needs_users =
+    why != obstacle::store_behind && node.access.table.protects(access_scope::client);
+  return first_of(why_not_serving(node), only_if(needs_users, why));
+}
+
 obstacle why_no_clients(const node_context& node) {
   return first_of(why_unready(node), why_no_configs(node));
 }
@@ -204,18 +192,14 @@ obstacle why_in_doubt(const node_context& node, const service_view* service) {
   if (auto view = node.cluster ? node.cluster->now() : nullptr;
       view && (view->is_cut_off() || is_just_reunited(node, *view)))
     return obstacle::cut_off;
-  bool has_returned = service && (service->has_instances() || service->has_removals);
-  return has_returned ? obstacle::none : why_incomplete_since_start(node, service);
+  if (service && (service->has_instances() || service->has_removals))
+    return obstacle::none;
+  bool is_persistent = service && service->kind == service_kind::persistent;
+  return first_of(why_no_configs(node), // it may lack persistent instances
+                  only_if(!is_persistent && is_warming_up(node), obstacle::warming_up));
 }
 
-obstacle why_withheld(const node_context& node, const service_view* service,
-                      std::string_view clusters) {
-  if (service && service->has_instances()) {
-    bool may_be_awaited = !clusters.empty() && !service->has_removals && !node.warm_up.is_over;
-    return only_if(may_be_awaited && service->kind != service_kind::persistent
-                     && is_warming_up(node) && !service->has_instances_in(clusters),
-                   obstacle::warming_up);
-  }
+obstacle why_no_empty_list(const node_context& node, const service_view* service) {
   if (auto why = why_not_serving(node); why != obstacle::none)
     return why;
   if (service && service->was_deregistered)
@@ -223,8 +207,17 @@ obstacle why_withheld(const node_context& node, const service_view* service,
   if (auto view = node.cluster ? node.cluster->now() : nullptr;
       view && (!view->has_quorum_contact() || is_just_reunited(node, *view)))
     return obstacle::cut_off;
-  return service && service->has_removals ? obstacle::none
-                                          : why_incomplete_since_start(node, service);
+  return service && service->has_removals ? obstacle::none : why_no_configs(node);
+}
+
+obstacle why_withheld(const node_context& node, const list_caller& caller,
+                      const service_key_view& key, const service_view* service,
+                      std::string_view clusters) {
+  if (!service || !service->has_instances())
+    if (auto why = why_no_empty_list(node, service); why != obstacle::none)
+      return why;
+  return only_if(is_awaited(node, key, service, clusters) && find_warm_up_caller(caller),
+                 obstacle::warming_up);
 }
 
 std::string withheld_list_text(obstacle x, const node_context& node) {

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "actors/node_context.hpp"
+#include "protocol/nacos/warm_up_callers.hpp"
 
 /// The state of this node, as every way out of it sees it. Three questions build on each other:
 /// does it serve, should clients come here, and can an empty list be believed? Any thread.
@@ -57,6 +58,10 @@ obstacle why_out_of_service(const node_context& node);
 /// send it any: an ordered start of the cluster waits for each node.
 obstacle why_unready(const node_context& node);
 
+/// New gRPC connections. Without its users, the node would refuse all their calls, and some SDKs
+/// repeat a registration only on a new connection.
+obstacle why_no_connections(const node_context& node);
+
 /// Drains and rebalancing on other nodes.
 obstacle why_no_clients(const node_context& node);
 
@@ -69,17 +74,18 @@ obstacle why_no_feed(const node_context& node);
 
 // --- Can an empty list be believed? ---
 
-// If instances of a service have left since the start, its callers have already replaced their
-// earlier lists, and would keep removed instances. So the warm-up doesn't apply to it.
-
 /// DNS, xDS and other sites: why a service may only seem to be missing or empty.
 /// @param service null if it doesn't exist, or for all services
 obstacle why_in_doubt(const node_context& node, const service_view* service = nullptr);
 
-/// SDKs: why they don't get the list for these clusters. One with instances is never withheld.
-/// They don't try another node by themselves, so a partition only counts until the instances of the
-/// other side would have expired, and hides no deregistration.
-obstacle why_withheld(const node_context& node, const service_view* service,
+/// HTTP and gRPC, apart from the warm-up. SDKs don't try another node by themselves, so a partition
+/// only counts until the instances of the other side would have expired, and hides no
+/// deregistration.
+obstacle why_no_empty_list(const node_context& node, const service_view* service = nullptr);
+
+/// Why this caller doesn't get the list for these clusters. One with instances is never withheld.
+obstacle why_withheld(const node_context& node, const list_caller& caller,
+                      const service_key_view& key, const service_view* service,
                       std::string_view clusters = {});
 
 /// The error that callers get instead.

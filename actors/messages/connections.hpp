@@ -116,13 +116,6 @@ struct client_disconnected {
 
 // --- to a connection client: other actors ---
 
-/// The answer to a subscription has this list, and the client would drop a push with the same time.
-struct list_answered {
-  service_ref service;
-  std::string clusters;
-  wall_time ref_time{};
-};
-
 /// The `push_engine` has a new view of a subscribed service.
 struct view_push {
   service_view_ptr view;

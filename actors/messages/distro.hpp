@@ -122,10 +122,6 @@ struct outbid_incarnation {
   std::int64_t known = 0;
 };
 
-/// Neither clients nor most nodes have sent anything for a while. So this node is isolated, and its
-/// clients have moved to other nodes. Sent by a connection client.
-struct node_isolated {};
-
 /// A `distro_load` has loaded everything, or can't continue.
 struct load_ended {
   std::string peer;

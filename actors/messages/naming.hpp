@@ -70,8 +70,15 @@ struct instance_metadata_changed {
 /// last list, so they get it again with a later `lastRefTime`.
 struct time_jumped {};
 
-/// INTERNAL: while the node warms up, subscribers without any publisher get their first list late.
+/// INTERNAL: a response to a subscription has waited long enough for the first publisher.
 struct release_first_lists {};
+
+/// INTERNAL: the push that follows each subscription is due.
+struct first_push_due {
+  lease_ptr lease;
+  /// The subscriber would drop a list with the `lastRefTime` of its last one.
+  bool needs_new_time = false;
+};
 
 /// The service was removed, with its settings. Instances that were registered since then stay, and
 /// create it again.

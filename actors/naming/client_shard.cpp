@@ -1,6 +1,7 @@
 #include "actors/naming/client_shard.hpp"
 
 #include "actors/distro/distro_rules.hpp"
+#include "actors/distro/readiness.hpp"
 #include "actors/naming/admission.hpp"
 #include "actors/naming/service.hpp"
 #include "logging/logs.hpp"
@@ -37,13 +38,12 @@ void client_shard_state::start(node_context_ptr ctx, std::size_t shard_index) {
   context = std::move(ctx);
   index = shard_index;
   records.emplace(self, *context);
-  last_tick = listens_since = context->clock.steady();
+  last_tick = renewed_at_least = listens_since = context->clock.steady();
   auto& bounds = context->options.health;
   suspicion.emplace(bounds.suspicious_targets_min, bounds.suspicious_percent);
   if (context->cluster)
     assigned_by = context->cluster->now();
   if (is_restart(origin)) {
-    renewed_at_least = last_tick;
     recovery = std::make_unique<recovering>();
     ask_registry();
   }
@@ -303,28 +303,30 @@ void client_shard_state::on(const caf::tick_atom&) {
   self->delayed_send(self, tick_interval, caf::tick_atom_v);
 }
 
+bool client_shard_state::restart_terms_if_interrupted(steady_time now) {
+  auto gap = now - std::exchange(last_tick, now);
+  if (gap > tick_gap_max)
+    logs::clients.warn("process-paused for {} ms: renewing all leases of shard {}", to_ms(gap),
+                       index);
+  bool is_interrupted = gap > tick_gap_max || why_no_requests(*context) != obstacle::none;
+  if (is_interrupted)
+    renewed_at_least = now;
+  auto& cluster = context->cluster;
+  bool misses_rounds = cluster
+                       && (!cluster->now()->may_judge_clients()
+                           || cluster->common_level() < wire_level::node_conditions);
+  if (is_interrupted || misses_rounds)
+    listens_since = now;
+  return is_interrupted;
+}
+
 bool client_shard_state::check_leases() {
   auto now = context->clock.steady();
-  if (now - last_tick > tick_gap_max) {
-    logs::clients.warn("process-paused for {} ms: renewing all leases of shard {}",
-                       to_ms(now - last_tick), index);
-    renewed_at_least = listens_since = now;
-  }
-  last_tick = now;
-  if (auto& cluster = context->cluster;
-      cluster
-      && !(cluster->serves() && cluster->now()->may_judge_clients()
-           && cluster->common_level() >= wire_level::node_conditions))
-    listens_since = now;
-  if (recovery) {
-    if (now - recovery->asked >= recovery_retry)
-      ask_registry();
+  bool is_interrupted = restart_terms_if_interrupted(now);
+  if (recovery && now - recovery->asked >= recovery_retry)
+    ask_registry();
+  if (recovery || is_interrupted)
     return false;
-  }
-  if (context->stopping)
-    return false; // clients send their heartbeats to other nodes now
-  if (context->cluster && !context->cluster->serves())
-    return false; // heartbeats that other nodes received may not be known yet
   auto r = rules();
   auto read_until = now - context->work.read_delay();
   auto lapses = table.due(read_until, r);

@@ -97,6 +97,9 @@ private:
   /// The lease of `known`, or a new one if that is null. Renewed, with the health of `what`.
   lease_ptr renewed_lease(const publication_ptr& known, const client_id& client,
                           const service_ref& service, const instance& what);
+  /// Heartbeats that this node could not take don't count as missed: all leases start again after
+  /// a pause, and whenever the node refuses requests. @returns whether that is the case now
+  bool restart_terms_if_interrupted(steady_time now);
   /// @returns whether more leases are due
   bool check_leases();
   void lapse_unhealthy(const lease_ptr& lease, const lapse_rules& rules);
@@ -173,7 +176,7 @@ private:
   std::optional<loss_walk> dropping;
   /// The message that continues either of them has been sent.
   bool walks_on = false;
-  /// Older renewals count as if they were from this time.
+  /// Since when this shard has been taking heartbeats.
   steady_time renewed_at_least{};
   /// Since when this node has been receiving the heartbeats of all rounds.
   steady_time listens_since{};

@@ -34,7 +34,7 @@ struct lapse_rules {
   /// `nacos.naming.expireInstance`
   bool expire_instance = true;
   milliseconds subscriber_timeout{30'000};
-  /// All leases count as renewed at this time. Set after the process was paused.
+  /// All leases count as renewed at this time. Before it, the node could not take heartbeats.
   steady_time renewed_at_least{};
   /// When the connection to another node was restored. Clients may have sent their heartbeats to
   /// that node, so each gets another heartbeat interval from here.
@@ -42,7 +42,7 @@ struct lapse_rules {
   /// No lease with heartbeats lapses before this time, because this node suspected a local fault.
   steady_time lapsed_at_least = never;
 
-  /// The time from which the timeouts of `x` are counted.
+  /// When the lease starts: all timeouts of `x` count from this time.
   steady_time term_starts(const lease& x) const {
     constexpr milliseconds relay{2'000};
     auto next_beat = reunited + x.beat_interval.load() + relay;

@@ -5,6 +5,7 @@
 
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/distro_rules.hpp"
+#include "actors/distro/warm_up.hpp"
 #include "actors/naming/history_entries.hpp"
 #include "logging/logs.hpp"
 
@@ -142,14 +143,14 @@ void service_state::complete_when_rebuilt(const ticket_ptr& answer) {
     complete(answer);
 }
 
-void service_state::complete_when_listed(const ticket_ptr& answer) {
+bool service_state::waits_for_first_list(const subscriber& who) const {
+  auto key = table->key()->view();
+  if (rebuild || present || !is_awaited(*context, key, context->naming.directory.find(key).get()))
+    return false;
+  auto* caller = find_warm_up_caller(who.as_caller());
   auto began = context->warm_up.began.load();
-  bool expects_providers =
-    !context->warm_up.is_over && (began == never || context->clock.steady() - began < quick_return);
-  if (!answer || rebuild || present || !expects_providers)
-    return complete_when_rebuilt(answer);
-  self->delayed_send(self, first_list_patience, release_first_lists{});
-  first_lists.emplace_back(context->clock.steady() + first_list_patience, answer);
+  return caller && caller->waits_for_first_list
+         && (began == never || context->clock.steady() - began < quick_return);
 }
 
 void service_state::on(const release_first_lists&) {
@@ -317,21 +318,39 @@ void service_state::on(const client_deregister_service& msg) {
   note_use();
 }
 
+/// A subscriber gets the list in the response, and again in a push after the merge window. The
+/// second list corrects an SDK that stored the response after a newer push.
 void service_state::on(const client_subscribe_service& msg) {
-  bool known = table->subscribers().find(msg.who->lease->client) != nullptr;
-  bool changed = table->subscribe(msg.who);
-  // The client may have received a list with a later time from another node. It would ignore this
-  // one.
-  if (!known && context->cluster && msg.who->lease->client.kind == client_kind::connection)
+  auto& lease = msg.who->lease;
+  bool is_new = !table->subscribers().find(lease->client);
+  // SDKs for gRPC drop a list that is not newer than theirs, which may be from another server.
+  bool needs_new_time = is_new && lease->client.kind == client_kind::connection;
+  if (table->subscribe(msg.who)) {
+    if (needs_new_time)
+      table->show_as_of(context->next_ref_time());
+    if (is_new)
+      remember(change_kind::subscribed, {}, lease);
+    if (!rebuild)
+      publish_view();
+    self->delayed_send(self, context->options.push.merge_window,
+                       first_push_due{lease, needs_new_time});
+  }
+  if (!msg.answer || !waits_for_first_list(*msg.who))
+    return complete_when_rebuilt(msg.answer);
+  self->delayed_send(self, first_list_patience, release_first_lists{});
+  first_lists.emplace_back(context->clock.steady() + first_list_patience, msg.answer);
+}
+
+void service_state::on(const first_push_due& msg) {
+  auto known = table->subscribers().find(msg.lease->client);
+  if (!known || (*known)->lease != msg.lease || rebuild) // a rebuilt service pushes to all
+    return;
+  auto who = *known;
+  if (msg.needs_new_time) {
     table->show_as_of(context->next_ref_time());
-  if (changed && !known)
-    remember(change_kind::subscribed, {}, msg.who->lease);
-  bool needs_push = changed && !rebuild;
-  if (needs_push)
     publish_view();
-  complete_when_listed(msg.answer); // first, so that `list_answered` arrives before the push
-  if (needs_push)
-    self->send(context->push.engine.get(), service_subscribed{msg.who});
+  }
+  self->send(context->push.engine.get(), service_subscribed{std::move(who)});
 }
 
 void service_state::on(const client_unsubscribe_service& msg) {

@@ -29,6 +29,7 @@ struct service_state : actor_state, numerous_tag {
   void on(const foreign_lists_changed& msg);
   void on(const time_jumped& msg);
   void on(const release_first_lists& msg);
+  void on(const first_push_due& msg);
   void on(const shard_asks_rows& msg);
   void on(const verify_connection& msg);
   void on(const shard_gives_rows& msg);
@@ -65,9 +66,8 @@ private:
   void finish_change(bool visible, const ticket_ptr& answer);
   /// Completes `answer`. While the service is being rebuilt, waits until queries return the change.
   void complete_when_rebuilt(const ticket_ptr& answer);
-  /// Completes the answer to a subscriber. While the node warms up, first waits for a publisher,
-  /// because clients believe an empty list.
-  void complete_when_listed(const ticket_ptr& answer);
+  /// Whether the answer to this subscriber waits for a publisher, see `warm_up_caller`.
+  bool waits_for_first_list(const subscriber& who) const;
   /// After a restart: takes over the data of connections from the last view.
   /// `reconcile_connections` corrects it.
   void take_connection_rows(const service_view& last);

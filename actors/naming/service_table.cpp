@@ -75,7 +75,7 @@ void service_table::renew(service_view& x, wall_time now) {
   ++x.revision;
   // Later than the time of any earlier list, even within one millisecond. Lists of a service that
   // does not exist have the time of the wall clock.
-  x.ref_time = std::max(x.ref_time, now) + milliseconds(1);
+  x.changed_at = x.ref_time = std::max(x.ref_time, now) + milliseconds(1);
   x.lists.reset();
 }
 

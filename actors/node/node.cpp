@@ -14,6 +14,7 @@
 #include "actors/distro/beat_relay.hpp"
 #include "actors/distro/membership.hpp"
 #include "actors/distro/readiness.hpp"
+#include "actors/distro/warm_up.hpp"
 #include "actors/health/health_check.hpp"
 #include "actors/naming/client_shard.hpp"
 #include "actors/naming/override_keeper.hpp"
@@ -116,12 +117,12 @@ void node_state::on(const caf::tick_atom&) {
   constexpr milliseconds interval{100};
   auto& warm_up = context->warm_up;
   if (warm_up.is_over)
-    return;
+    return warm_up.remembered.set(nullptr);
   if (why_not_serving(*context) != obstacle::none)
     warm_up.began = never;
   else if (warm_up.began.load() == never)
     warm_up.began = context->clock.steady();
-  warm_up.is_over = why_withheld(*context, nullptr) == obstacle::none;
+  warm_up.is_over = !is_warming_up(*context) && why_no_empty_list(*context) == obstacle::none;
   self->delayed_send(self, interval, caf::tick_atom_v);
 }
 

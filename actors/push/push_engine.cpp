@@ -54,26 +54,9 @@ void push_engine_state::on(const service_changed& msg) {
 void push_engine_state::on(const service_subscribed& msg) {
   // Push only to the new subscriber. The service has not changed, so this starts no merge window.
   auto& service = msg.who->lease->service;
-  auto now = context->clock.steady();
-  push_delay_task task{false, {msg.who->lease->client}, now};
-  auto view = context->naming.directory.find(service->view());
-  if (!view || hold_back(*view, task))
-    return;
   packets.clear();
-  push_to(*view, msg.who, task);
-}
-
-bool push_engine_state::hold_back(const service_view& view, const push_delay_task& task) {
-  if (why_withheld(*context, &view) == obstacle::none)
-    return false;
-  postpone(view, task);
-  return true;
-}
-
-void push_engine_state::postpone(const service_view& view, const push_delay_task& task) {
-  auto now = context->clock.steady();
-  tasks->submit_later(view.key, task, now, doubt_check);
-  timer.set(self, now + doubt_check, now);
+  if (auto view = context->naming.directory.find(service->view()))
+    push_to(*view, msg.who, context->clock.steady());
 }
 
 void push_engine_state::on(const timer_fired& msg) {
@@ -94,33 +77,38 @@ void push_engine_state::run() {
 
 void push_engine_state::push(const service_ref& service, const push_delay_task& task) {
   auto view = context->naming.directory.find(service->view());
-  if (!view || hold_back(*view, task))
+  if (!view)
     return;
   packets.clear();
   if (task.to_all)
-    view->subscribers.for_each([&](const subscriber_ptr& who) { push_to(*view, who, task); });
+    view->subscribers.for_each([&](const subscriber_ptr& who) { push_to(*view, who, task.since); });
   else
     for (auto& target : task.targets)
       if (auto who = view->subscribers.find(target))
-        push_to(*view, *who, task);
+        push_to(*view, *who, task.since);
   packets.clear();
 }
 
 void push_engine_state::push_to(const service_view& view, const subscriber_ptr& who,
-                                const push_delay_task& task) {
+                                steady_time changed_at) {
   auto& client = who->lease->client;
-  auto is_withheld = [&](auto& x) { return why_withheld(*context, &view, x) != obstacle::none; };
-  if (!context->warm_up.is_over && std::ranges::all_of(who->clusters, is_withheld))
-    return postpone(view, {false, {client}, task.since});
+  auto is_withheld = [&](auto& x) {
+    return why_withheld(*context, who->as_caller(), view.key->view(), &view, x) != obstacle::none;
+  };
+  if (std::ranges::all_of(who->clusters, is_withheld)) {
+    auto now = context->clock.steady();
+    tasks->submit_later(view.key, {false, {client}, changed_at}, now, doubt_check);
+    return timer.set(self, now + doubt_check, now);
+  }
   if (client.kind == client_kind::connection) {
     if (auto x = context->connections.table.find(client.ip))
-      self->send(x->actor.get(), view_push{service_view_ptr(&view), task.since});
+      self->send(x->actor.get(), view_push{service_view_ptr(&view), changed_at});
     return;
   }
   for (auto& clusters : who->clusters) {
     auto message = packet(view, clusters);
     message.who = who;
-    message.changed_at = task.since;
+    message.changed_at = changed_at;
     self->send(context->push.udp.get(), std::move(message));
   }
 }

@@ -50,12 +50,9 @@ private:
 
   /// Sends the pushes that are due, and sets the timer for the next ones.
   void run();
-  /// Postpones the push of an empty list until it can be believed.
-  /// @returns whether the push was postponed
-  bool hold_back(const service_view& view, const push_delay_task& task);
-  void postpone(const service_view& view, const push_delay_task& task);
   void push(const service_ref& service, const push_delay_task& task);
-  void push_to(const service_view& view, const subscriber_ptr& who, const push_delay_task& task);
+  /// Postpones the push while the list is withheld from this subscriber.
+  void push_to(const service_view& view, const subscriber_ptr& who, steady_time changed_at);
   /// The datagram for one selection of clusters, created once per push. Its `packet` is null if the
   /// list is too long.
   const udp_push_task& packet(const service_view& view, const std::string& clusters);

@@ -12,6 +12,7 @@
 #include "actors/tables/lease.hpp"
 #include "containers/persistent_set.hpp"
 #include "protocol/model/instance.hpp"
+#include "protocol/nacos/warm_up_callers.hpp"
 
 namespace nacre {
 
@@ -76,6 +77,8 @@ struct subscriber : boost::intrusive_ref_counter<subscriber, boost::thread_safe_
   bool wants(std::string_view wanted) const {
     return std::find(clusters.begin(), clusters.end(), wanted) != clusters.end();
   }
+
+  list_caller as_caller() const { return {is_connection(lease->client.kind), agent}; }
 
   /// The client's address, for operators.
   std::string ip() const { return (client_ip.empty() ? lease->client.ip : client_ip).str(); }

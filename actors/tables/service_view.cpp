@@ -294,8 +294,10 @@ rendered_hosts_ptr render_hosts(const service_key_view& key, const selection_res
 }
 
 rendered_list render_list(const service_key_view& key, std::string_view clusters,
-                          rendered_hosts_ptr hosts, std::int64_t cache_millis, wall_time ref_time) {
+                          rendered_hosts_ptr hosts, std::int64_t cache_millis, wall_time ref_time,
+                          bool is_valid) {
   rendered_list list;
+  list.ref_time = ref_time;
   json_writer out;
   out.begin_object()
     .field("name", key.grouped_name())
@@ -309,7 +311,7 @@ rendered_list render_list(const service_key_view& key, std::string_view clusters
     .field("checksum", "")
     .field("allIPs", false)
     .field("reachProtectionThreshold", hosts->reaches_protection)
-    .field("valid", true)
+    .field("valid", is_valid)
     .end_object();
   list.head = out.take();
   list.tail = list.head.substr(head_size);
@@ -320,6 +322,7 @@ rendered_list render_list(const service_key_view& key, std::string_view clusters
 
 rendered_list with_ref_time(const rendered_list& list, wall_time ref_time) {
   auto copy = list;
+  copy.ref_time = ref_time;
   auto begin = copy.tail.find(':') + 1; // it is the first field
   copy.tail.replace(begin, copy.tail.find(',', begin) - begin, std::to_string(to_ms(ref_time)));
   return copy;

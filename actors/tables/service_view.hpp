@@ -59,6 +59,8 @@ struct rendered_list {
   std::string head;
   rendered_hosts_ptr array;
   std::string tail;
+  /// `lastRefTime` in `tail`. A cached list may be from an earlier view of the same revision.
+  wall_time ref_time{};
 
   std::string_view hosts() const { return array->json.text; }
   /// The parts in order.
@@ -212,7 +214,8 @@ struct service_facts {
   service_ref key;
   /// Increases by one with each change that queries can see.
   std::uint64_t revision = 0;
-  /// Time of the change, `lastRefTime` in lists. Later than that of all earlier revisions.
+  wall_time changed_at{};
+  /// `lastRefTime` in lists. Later than that of all earlier revisions, and renewed for subscribers.
   wall_time ref_time{};
   service_kind kind = service_kind::undecided;
   /// Whether lists of services contain it. True after an instance was registered or the service was
@@ -336,7 +339,8 @@ rendered_hosts_ptr render_hosts(const service_key_view& key, const selection_res
 
 /// The list response of a service with these hosts.
 rendered_list render_list(const service_key_view& key, std::string_view clusters,
-                          rendered_hosts_ptr hosts, std::int64_t cache_millis, wall_time ref_time);
+                          rendered_hosts_ptr hosts, std::int64_t cache_millis, wall_time ref_time,
+                          bool is_valid = true);
 
 /// The same list with another `lastRefTime`.
 rendered_list with_ref_time(const rendered_list& list, wall_time ref_time);

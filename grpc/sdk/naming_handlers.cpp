@@ -201,23 +201,20 @@ message_body current_list(const node_context& context, const connection& client,
                  least_time_for(client, view.get(), least_time));
 }
 
-/// Stands for a withheld list where an error would stop the start of an application. Java's SDK
-/// keeps its list if the new one has no name. The other SDKs need a name, but ignore empty or
-/// invalid lists.
+/// Stands for a withheld list where an error would stop the start of an application.
 message_body placeholder_list(const node_context& node, const service_key_view& key,
                               std::string_view clusters, const connection& client) {
   node.bridges.missing.note(key);
-  if (client.info.client_version.starts_with("Nacos-Java-Client"))
+  if (auto* row = find_warm_up_caller(client.as_caller());
+      row && row->gets == substitute::unnamed_list)
     return message_body(R"("serviceInfo":{"hosts":[]})");
-  auto view = node.naming.directory.find(key);
-  return service_info_field({key, clusters,
-                             node.naming.metadata.switches()->default_push_cache_millis, nullptr,
-                             to_ms(view ? view->ref_time : node.next_ref_time()), false, false});
+  auto cache_millis = node.naming.metadata.switches()->default_push_cache_millis;
+  return service_info_field({key, clusters, cache_millis, nullptr, 0, false, false});
 }
 
 void withhold_list(const rpc_call& call, const list_request& request, obstacle why) {
   auto& node = call.context();
-  if (is_query_of_starting_dubbo(request.service_name))
+  if (why == obstacle::warming_up || is_query_of_starting_dubbo(request.service_name))
     return call.reply(query_response, success_body(placeholder_list(
                                         node, request.key(), request.clusters, *call.client)));
   node.bridges.missing.note(request.key());
@@ -229,7 +226,9 @@ void query_service(const rpc_call& call, const list_request& request) {
   auto& node = call.context();
   auto least_time = node.least_ref_time();
   auto view = node.naming.directory.find(request.key());
-  if (auto why = why_withheld(node, view.get(), request.clusters); why != obstacle::none)
+  if (auto why =
+        why_withheld(node, call.client->as_caller(), request.key(), view.get(), request.clusters);
+      why != obstacle::none)
     return withhold_list(call, request, why);
   auto cache_millis = node.naming.metadata.switches()->default_push_cache_millis;
   instance_selection wanted{request.clusters, request.healthy_only, true};
@@ -248,12 +247,6 @@ void query_service(const rpc_call& call, const list_request& request) {
   call.complete_in(call.env.api.render_list, answer);
 }
 
-/// These SDKs drop a push that is not newer than their list, and log that it is out of date.
-bool warns_of_equal_times(const connection& client) {
-  auto& version = client.info.client_version;
-  return version.starts_with("Nacos-Go-Client") || version.starts_with("Nacos-Python-Client");
-}
-
 void subscribe_to_service(const rpc_call& call, list_request& request) {
   check_names_of(call, subscribe_response, request, request.clusters);
   require_service(call, request);
@@ -263,10 +256,8 @@ void subscribe_to_service(const rpc_call& call, list_request& request) {
     if (!done.ok())
       return failure(subscribe_response, rpc_error::over_threshold, done.text);
     auto view = context->naming.directory.find(service->view());
-    bool is_withheld = why_withheld(*context, view.get(), clusters) != obstacle::none;
-    if (view && !is_withheld && warns_of_equal_times(*client))
-      caf::anon_send(client->actor.get(), list_answered{service, clusters, view->ref_time});
-    auto list = is_withheld
+    auto why = why_withheld(*context, client->as_caller(), service->view(), view.get(), clusters);
+    auto list = why != obstacle::none
                   ? placeholder_list(*context, service->view(), clusters, *client)
                   : list_of(*context, service->view(), view.get(), {clusters, false, true},
                             context->naming.metadata.switches()->default_push_cache_millis);

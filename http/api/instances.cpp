@@ -122,6 +122,23 @@ std::optional<reply> show_instance_v2(http_call& c) {
 
 // --- lists for consumers. They share the text of the instances, which is rendered once. ---
 
+/// The response instead of a withheld list. Null if the caller gets the list after all.
+rendered_list_ptr substitute_list(const http_call& c, const service_key_view& key,
+                                  std::string_view clusters, obstacle why) {
+  if (why == obstacle::warming_up) {
+    if (find_warm_up_caller({.agent = c.agent()})->gets == substitute::outdated_list)
+      return std::make_shared<const rendered_list>(
+        render_list(key, clusters, std::make_shared<const rendered_hosts>(),
+                    c.switches()->default_push_cache_millis, wall_time(), false));
+    if (c.optional("udpPort") == "0")
+      return nullptr;
+  }
+  // Python's SDK would raise the error in `subscribe`, and never ask again.
+  if (c.agent().starts_with("Nacos-Python-Client") || is_connection_test_of_dubbo(key.name))
+    return nullptr;
+  c.refuse(result_code::server_error, withheld_list_text(why, c.context()), 503);
+}
+
 /// The response to a query for instances, also for a service that doesn't exist.
 rendered_list_ptr list_of(const http_call& c, const service_key_view& key,
                           const instance_selection& wanted) {
@@ -130,18 +147,19 @@ rendered_list_ptr list_of(const http_call& c, const service_key_view& key,
   auto view = c.context().naming.directory.find(key);
   if (!view || view->instances == 0)
     c.context().bridges.missing.note(key);
-  // Python's SDK would raise the error in `subscribe`, and never ask again.
-  if (auto why = why_withheld(c.context(), view.get(), wanted.clusters);
-      why != obstacle::none && !c.agent().starts_with("Nacos-Python-Client")
-      && !is_connection_test_of_dubbo(key.name))
-    c.refuse(result_code::server_error, withheld_list_text(why, c.context()), 503);
+  list_caller caller{.agent = c.agent()};
+  if (auto why = why_withheld(c.context(), caller, key, view.get(), wanted.clusters);
+      why != obstacle::none)
+    if (auto list = substitute_list(c, key, wanted.clusters, why))
+      return list;
   if (view && view->is_slow_to_render(wanted, cache_millis))
     c.continue_in(c.env.render_list);
-  if (view && least_time > view->ref_time)
-    return std::make_shared<const rendered_list>(
-      with_ref_time(*view->rendered(wanted, cache_millis), least_time));
-  if (view)
-    return view->rendered(wanted, cache_millis);
+  if (view) {
+    auto list = view->rendered(wanted, cache_millis);
+    if (auto time = std::max(least_time, view->ref_time); time > list->ref_time)
+      return std::make_shared<const rendered_list>(with_ref_time(*list, time));
+    return list;
+  }
   return std::make_shared<const rendered_list>(
     render_list(key, wanted.clusters, std::make_shared<const rendered_hosts>(), cache_millis,
                 c.context().next_ref_time()));

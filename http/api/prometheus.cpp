@@ -4,6 +4,7 @@
 #include <map>
 
 #include "actors/distro/readiness.hpp"
+#include "actors/distro/warm_up.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
 #include "http/metrics/metric_families.hpp"
@@ -70,8 +71,18 @@ void write_targets(json_writer& out, const http_call& c, const read_rights& righ
   });
 }
 
-std::optional<reply> targets(const http_call& c, const std::vector<std::string>& namespaces,
+/// Prometheus keeps its targets after an error.
+obstacle why_no_empty_targets(const node_context& node, std::string_view namespace_id,
+                              std::string_view name) {
+  auto why = why_no_empty_list(node);
+  return why == obstacle::none && awaits_any(node, namespace_id, name) ? obstacle::warming_up : why;
+}
+
+/// @param namespace_id nothing for all namespaces
+std::optional<reply> targets(const http_call& c, const std::optional<std::string>& namespace_id,
                              std::string_view name) {
+  auto namespaces =
+    namespace_id ? std::vector{*namespace_id} : c.context().naming.directory.namespaces();
   auto rights =
     c.context().options.access.filters_discovery ? rights_of(c) : read_rights::unlimited();
   json_writer out;
@@ -79,16 +90,16 @@ std::optional<reply> targets(const http_call& c, const std::vector<std::string>&
   for (auto& x : namespaces)
     write_targets(out, c, rights, x, name);
   out.end_array();
-  if (auto why = why_withheld(c.context(), nullptr); why != obstacle::none && out.view() == "[]")
-    return container_error(503, withheld_list_text(why, c.context()), c.request.uri);
+  if (out.view() == "[]")
+    if (auto why = why_no_empty_targets(c.context(), namespace_id.value_or(""), name);
+        why != obstacle::none)
+      return container_error(503, withheld_list_text(why, c.context()), c.request.uri);
   auto x = json_reply(out.take());
   x.content_type = "application/json;charset=UTF-8";
   return x;
 }
 
-std::optional<reply> all_targets(http_call& c) {
-  return targets(c, c.context().naming.directory.namespaces(), "");
-}
+std::optional<reply> all_targets(http_call& c) { return targets(c, std::nullopt, ""); }
 
 /// `/prometheus/namespaceId/{namespace}` and `…/service/{name}`.
 std::optional<reply> some_targets(http_call& c) {
@@ -100,7 +111,7 @@ std::optional<reply> some_targets(http_call& c) {
   auto namespace_id = url_decoded(rest.substr(0, end));
   if (!name || !namespace_id)
     return container_error(400, "the path is not valid UTF-8", c.request.uri);
-  return targets(c, {*namespace_id}, *name);
+  return targets(c, namespace_id, *name);
 }
 
 } // namespace

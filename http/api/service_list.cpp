@@ -74,7 +74,7 @@ column_order order_by(std::string_view column) {
   if (column == "instances")
     return [](row a, row b) { return compared(a.view->instances, b.view->instances); };
   if (column == "changed")
-    return [](row a, row b) { return compared(a.view->ref_time, b.view->ref_time); };
+    return [](row a, row b) { return compared(a.view->changed_at, b.view->changed_at); };
   return nullptr;
 }
 
@@ -146,7 +146,7 @@ void write(json_writer& out, const node_context& node, const listed_service& x) 
     .field("clusters", cluster_names(view).size())
     .field("protected", is_protected)
     .field("subscribers", subscribers_count(node, view))
-    .field("changedAt", to_ms(view.ref_time))
+    .field("changedAt", to_ms(view.changed_at))
     .end_object();
 }
 
@@ -198,7 +198,7 @@ bool is_outage(const listed_service& x, wall_time now) {
   constexpr auto recently = std::chrono::hours(1);
   auto& view = *x.view;
   if (x.is_empty())
-    return !view.subscribers.empty() || now - view.ref_time < recently;
+    return !view.subscribers.empty() || now - view.changed_at < recently;
   return x.absent.unhealthy + x.absent.offline == view.instances && view.foreign_instances() == 0;
 }
 

@@ -3,6 +3,7 @@
 
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/shown_state.hpp"
+#include "actors/distro/warm_up.hpp"
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
@@ -98,6 +99,8 @@ std::string status_figures(const http_call& c) {
     .field("unhealthyPersistentInstances", node.naming.unhealthy_persistent.load())
     .field("grpcConnections", node.connections.table.size())
     .field("httpConnections", node.connections.http.load());
+  if (auto left = warm_up_left(node); left > milliseconds(0))
+    out.key("warmUp").begin_object().field("remainingMs", to_ms(left)).end_object();
   write_disk(out, node);
   write_close_limits(out, node);
   write_auth_settings(out, node);

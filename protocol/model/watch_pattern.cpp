@@ -1,5 +1,7 @@
 #include "protocol/model/watch_pattern.hpp"
 
+#include <algorithm>
+
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
 
@@ -39,6 +41,15 @@ std::string watch_pattern::text_of(const service_key_view& key) const {
   if (kind == watch_kind::configs)
     return group_key(key.name, key.group, tenant);
   return std::string(key.namespace_id).append("@@").append(key.grouped_name());
+}
+
+service_key_view parse_watched_service(std::string_view text) {
+  auto take_part = [&] {
+    auto part = text.substr(0, text.find("@@"));
+    text.remove_prefix(std::min(part.size() + 2, text.size()));
+    return part;
+  };
+  return {take_part(), take_part(), text};
 }
 
 std::optional<watch_pattern> parse_watch_pattern(std::string_view text, watch_kind kind) {

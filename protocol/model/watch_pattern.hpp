@@ -44,6 +44,9 @@ struct watch_pattern {
   std::string text_of(const service_key_view& key) const;
 };
 
+/// The reverse of `watch_pattern::text_of` for a service. Missing parts are empty.
+service_key_view parse_watched_service(std::string_view text);
+
 /// Returns the prefix of all texts that match `item`, the group or name of a pattern.
 std::string_view fixed_begin(std::string_view item);
 

@@ -13,11 +13,11 @@ node_context& node_with_service() {
   static auto& host = *new fuzz::virtual_system;
   options opts;
   opts.dns.enabled = true;
-  opts.push.warm_up = milliseconds(0);
   static auto context = std::make_shared<node_context>(opts, 1);
   context->store.disk = std::make_shared<test::memory_disk>();
   spawn_node(host.system, context);
   host.settle();
+  context->warm_up.is_over = true; // virtual time stands still here
   auto service = make_service_ref({default_namespace, default_group, "shop"});
   for (int i = 0; i < 200; ++i) {
     instance x;

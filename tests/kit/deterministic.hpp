@@ -149,16 +149,10 @@ struct recording_sink final : datagram_sink {
   std::vector<datagram> sent;
 };
 
-/// Options of a node that doesn't wait for its clients to reconnect.
-inline options warm(options opts = {}) {
-  opts.push.warm_up = 0ms;
-  return opts;
-}
-
 /// A whole node in virtual time.
 class node_fixture : public deterministic {
 public:
-  explicit node_fixture(std::uint64_t seed = 1, options opts = warm(), std::size_t shards = 3,
+  explicit node_fixture(std::uint64_t seed = 1, options opts = {}, std::size_t shards = 3,
                         std::shared_ptr<memory_disk> kept = std::make_shared<memory_disk>())
     : deterministic(seed),
       disk(std::move(kept)),
@@ -232,6 +226,21 @@ public:
 
   static service_ref key(const std::string& name) {
     return make_service_ref({default_namespace, default_group, name});
+  }
+
+  /// As if these services had had instances before the start of the node.
+  void remember(const auto&... services) {
+    context->warm_up.remembered.set(
+      std::make_shared<const service_set>(service_set{key(services)...}));
+  }
+
+  /// Lets the time of the warm-up pass.
+  void warm_up() { advance(context->options.push.warm_up + 1s, 500ms); }
+
+  /// Lets the time pass after which new subscribers get their first push.
+  void await_first_pushes() {
+    settle();
+    advance(context->options.push.merge_window);
   }
 
   service_view_ptr find(const std::string& service) const {

@@ -1,12 +1,13 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 #include "tests/kit/http_api.hpp"
 
 namespace nacre::test {
 
-inline options with_discovery(options opts = warm()) {
+inline options with_discovery(options opts = {}) {
   opts.dns.enabled = opts.xds.enabled = true;
   opts.liveness.expire_instance = false;
   return opts;
@@ -15,7 +16,13 @@ inline options with_discovery(options opts = warm()) {
 /// A node with DNS and xDS, without sockets.
 class discovery_node : public http_node {
 public:
-  explicit discovery_node(options opts = with_discovery()) : http_node(std::move(opts)) {}
+  enum class age : std::uint8_t { warming_up, warm };
+
+  explicit discovery_node(options opts = with_discovery(), age is = age::warm)
+    : http_node(std::move(opts)) {
+    if (is == age::warm)
+      warm_up();
+  }
 
   /// @param more further parameters of the registration
   void add(const std::string& service, const std::string& ip, const std::string& more = "port=80") {

@@ -28,7 +28,6 @@ public:
       std::move(opts), 1, clock_source{[] { return wall_at(1'795'219'402'626); }, steady_now})),
       routes({context, "10.1.1.1"}, add_more) {
     context->store.is_shown = true;
-    context->warm_up.is_over = true;
   }
 
   reply ask(const http_request& request) {
@@ -70,7 +69,7 @@ public:
 /// The HTTP API of a node with its actors, without sockets.
 class http_node : public node_fixture {
 public:
-  explicit http_node(options opts = warm()) : node_fixture(1, std::move(opts)) {}
+  explicit http_node(options opts = {}) : node_fixture(1, std::move(opts)) {}
 
   reply ask(http_method method, std::string_view target, std::string_view agent = "") {
     auto request = request_of(method, "M", target);

@@ -9,7 +9,7 @@ namespace nacre::test {
 
 /// The HTTP API of a node that requires logins.
 struct node_with_users : http_node {
-  explicit node_with_users(const users& all) : http_node(with_access(warm())) {
+  explicit node_with_users(const users& all) : http_node(with_access({})) {
     set_users(context->access.table, all);
   }
 

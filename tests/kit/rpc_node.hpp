@@ -24,7 +24,7 @@ public:
   using headers = std::map<std::string, std::string>;
 
   /// @param info what the client has reported besides its address
-  explicit rpc_node(options opts = warm(), connection_info info = {})
+  explicit rpc_node(options opts = {}, connection_info info = {})
     : node_fixture(1, std::move(opts)) {
     env_.api = {context, "10.1.1.1"};
     env_.system = &sys;

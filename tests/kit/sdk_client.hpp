@@ -27,7 +27,7 @@ using namespace std::chrono_literals;
 /// A node with real threads and the SDK port on loopback.
 class live_node {
 public:
-  explicit live_node(options opts = warm())
+  explicit live_node(options opts = {})
     : context(std::make_shared<node_context>(
       std::move(opts), 2, clock_source{[this] { return wall_now() + ahead.load(); }})),
       system(config()) {

@@ -45,11 +45,13 @@ steady_time simulated_cluster::steady_of(std::size_t i) {
   return at(ms + (nodes[i].steady_offset_us + ms * nodes[i].steady_rate_ppm / 1'000) / 1'000);
 }
 
-void simulated_cluster::save_times() {
+void simulated_cluster::save_for_restarts() {
   for (auto& x : nodes)
-    if (x.context && x.stalled.empty())
+    if (x.context && x.stalled.empty()) {
       if (auto time = x.context->clock.common.saved(x.context->clock.steady()))
         x.time = time;
+      x.services.update(*x.context);
+    }
 }
 
 void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& listed) {
@@ -60,6 +62,7 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
   x.context = std::make_shared<node_context>(node_options, 2, std::move(clocks));
   if (x.time)
     x.context->clock.common.restore(*x.time, steady_of(i));
+  x.services.restore(*x.context, x.services.to_bytes());
   auto incarnation = to_ms(x.context->clock.wall()) * 1'000 + ++x.starts;
   x.context->cluster = std::make_shared<cluster_context>(x.address, incarnation, members);
   x.context->cluster->network = net->of(x.address);
@@ -129,7 +132,7 @@ void simulated_cluster::run(std::chrono::milliseconds span) {
       nacos->run(now_ms());
     settle();
     if (now_ms() % 1'000 < to_ms(step_length))
-      save_times();
+      save_for_restarts();
     if (after_step)
       after_step();
   }
@@ -233,13 +236,14 @@ bool simulated_cluster::test_link::send(server_request request) {
   return true;
 }
 
-simulated_cluster::client simulated_cluster::connect(std::size_t i) {
+simulated_cluster::client simulated_cluster::connect(std::size_t i, std::string version) {
   client x;
   x.at = i;
   x.link = std::make_shared<test_link>(*this);
   connection_info info;
   info.id = std::to_string(now_ms()) + "_10.9.9.9_" + std::to_string(++connections_);
   info.client_ip = info.remote_ip = "10.9.9.9";
+  info.client_version = std::move(version);
   info.connected_at = nodes[i].context->clock.wall();
   x.connection = std::make_shared<connection>(std::move(info), x.link, steady_of(i));
   x.link->at = i;

@@ -13,6 +13,7 @@
 #include "actors/connections/connection_client.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/readiness.hpp"
+#include "actors/node/remembered_services.hpp"
 #include "tests/kit/deterministic.hpp"
 #include "tests/kit/nacos_model.hpp"
 #include "tests/kit/scripted_prober.hpp"
@@ -35,6 +36,8 @@ public:
     std::shared_ptr<memory_disk> disk = std::make_shared<memory_disk>();
     /// Survives a crash.
     std::optional<saved_time> time = {};
+    /// Survives a crash.
+    remembered_services services = {};
     /// How its steady clock differs from the true time.
     std::int64_t steady_offset_us = 0;
     std::int64_t steady_rate_ppm = 0;
@@ -135,7 +138,7 @@ public:
     std::shared_ptr<test_link> link;
   };
 
-  client connect(std::size_t i);
+  client connect(std::size_t i, std::string version = "Nacos-Go-Client:v2.3.5");
   void disconnect(client& x) { end_connection(x.connection, change_reason::connection_closed); }
   pending_write publish(client& x, const std::string& service, const std::string& ip);
   pending_write publish(client& x, const std::string& service, instance_list what);
@@ -146,7 +149,7 @@ public:
   /// A Nacos cluster that all nodes can reach. Null if there is none.
   std::shared_ptr<nacos_model> nacos;
   std::shared_ptr<simulated_network> net;
-  options node_options = warm();
+  options node_options;
   /// How the first node's member list spells the address of the second one. By default, as that
   /// node spells it itself.
   std::map<std::pair<std::size_t, std::size_t>, std::string> spelled;
@@ -177,7 +180,7 @@ private:
   std::vector<std::string> addresses(std::size_t by, const std::vector<std::size_t>& members) const;
 
   steady_time steady_of(std::size_t i);
-  void save_times();
+  void save_for_restarts();
 
   std::uint64_t connections_ = 0;
   const bool trace_ = std::getenv("TRACE") != nullptr;

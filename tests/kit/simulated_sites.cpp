@@ -66,6 +66,7 @@ simulated_sites::simulated_sites(std::uint64_t seed, const std::vector<std::size
       members[site].push_back(site_of.size());
       site_of.push_back(site);
     }
+  node_options.push.warm_up = 1s; // `start_sites` waits for its end
   prepare_node = [this](std::size_t i) { prepare(i); };
   after_step = [this] { run_events(); };
 }

@@ -500,21 +500,67 @@ TEST_CASE("a node that was paused keeps the instances of clients that have left 
   CHECK(cluster.all_show("moves", ""));
 }
 
-TEST_CASE("a node that was isolated from everything is not ready before it has loaded again") {
+TEST_CASE("a node in a minority keeps serving when its only gRPC client falls silent") {
   running_cluster cluster;
   auto a = cluster.connect(1);
   cluster.publish(a, "s", "2.2.2.2");
+  cluster.register_instance(1, "beats", "3.3.3.3");
   cluster.run(2s);
   cluster.isolate(1);
   a.link->of.reset();
-  cluster.run(40s); // the client's connection has ended
-  CHECK_FALSE(cluster.ready(1));
+  for (int i = 0; i < 8; ++i) {
+    CHECK(cluster.beat(1, "beats", "3.3.3.3"));
+    cluster.run(5s);
+    CHECK(cluster.ready(1));
+    CHECK(cluster.shown(1, "beats") == "3.3.3.3+");
+  }
+  CHECK(why_no_empty_list(*cluster.nodes[1].context) == obstacle::cut_off);
   auto b = cluster.connect(0);
   cluster.publish(b, "s", "2.2.2.2");
   cluster.run(2s);
   cluster.net->heal();
-  REQUIRE(cluster.run_until([&] { return cluster.ready(1); }, 4s));
+  REQUIRE(cluster.run_until(
+    [&] { return why_no_empty_list(*cluster.nodes[1].context) == obstacle::none; }, 30s));
   CHECK(cluster.shown(1, "s") == "2.2.2.2+");
+}
+
+TEST_CASE("heartbeats that a node has refused don't count as missed") {
+  running_cluster cluster;
+  cluster.crash(1);
+  cluster.crash(2);
+  cluster.run(5s);
+  cluster.register_instance(0, "s", "3.3.3.3");
+  cluster.run(1s);
+  cluster.nodes[0].context->sites.is_loading = true;
+  cluster.run(40s);
+  cluster.nodes[0].context->sites.is_loading = false;
+  cluster.run(14s);
+  CHECK(cluster.shown(0, "s") == "3.3.3.3+");
+  cluster.run(3s);
+  CHECK(cluster.shown(0, "s") == "3.3.3.3-");
+}
+
+TEST_CASE("a paused node that finds no other member soon serves again, with full leases") {
+  running_cluster cluster;
+  cluster.crash(0);
+  cluster.start(0);
+  cluster.run(5s);
+  cluster.register_instance(0, "s", "3.3.3.3");
+  cluster.run(1s);
+  SUBCASE("they have stopped") {
+    cluster.crash(1);
+    cluster.crash(2);
+  }
+  SUBCASE("they are silent") { cluster.isolate(0); }
+  cluster.run(2s);
+  cluster.stall(0);
+  cluster.run(6s);
+  cluster.resume(0);
+  cluster.run(1s);
+  CHECK_FALSE(cluster.ready(0));
+  REQUIRE(cluster.run_until([&] { return cluster.ready(0); }, 3s));
+  cluster.run(14s);
+  CHECK(cluster.shown(0, "s") == "3.3.3.3+");
 }
 
 TEST_CASE("a node that is isolated from the others stays ready for its clients") {

@@ -20,12 +20,14 @@ using namespace std::chrono_literals;
 
 namespace {
 
+constexpr auto java_1 = "Nacos-Java-Client:v1.4.8";
+
 /// Three nodes with one configuration, after their warm-up. Callers ask the first node.
 class asked_cluster : public content_cluster {
 public:
   asked_cluster() : content_cluster(1) {
     node_options.dns.enabled = true;
-    node_options.push.warm_up = 20s;
+    node_options.push.warm_up = 20s; // tests wait for its end
     prepare_node = [this](std::size_t i) {
       auto& context = nodes[i].context;
       routes_[i] = &all_routes_.emplace_back(api_environment{context, "10.1.1.1"}, nullptr);
@@ -63,14 +65,30 @@ public:
       crash(i);
   }
 
-  std::pair<unsigned, std::string> get(std::size_t i, std::string_view target) {
+  std::pair<unsigned, std::string> get(std::size_t i, std::string_view target,
+                                       std::string_view agent = "") {
     auto sink = std::make_shared<keeping_sink>();
-    auto answer = routes_[i]->handle(request_of(http_method::get, "GET", target), sink);
+    auto request = request_of(http_method::get, "GET", target);
+    request.user_agent = agent;
+    auto answer = routes_[i]->handle(request, sink);
     if (!answer) {
       REQUIRE(run_until([&] { return !sink->kept.empty(); }, 10s));
       answer = std::move(sink->kept.front());
     }
     return {answer->status, body_of(*answer)};
+  }
+
+  /// The status of a query of Java's SDK 1.x for the service `shop`.
+  unsigned shop_status(std::size_t i, const std::string& more = "") {
+    return get(i, "/nacos/v1/ns/instance/list?serviceName=shop" + more, java_1).first;
+  }
+
+  /// The service `shop` had an instance, which has not returned yet.
+  void restart_all_without_shop() {
+    register_instance(1, "shop", "10.9.9.9");
+    run(2s);
+    crash_all();
+    start_all();
   }
 
   /// The callers that the first node turns away.
@@ -156,7 +174,7 @@ const state_row all_states[] = {
      x.start_all();
      x.run(15s);
    },
-   "empty-list nxdomain"},
+   "nxdomain"},
   {"restarted alone, and waiting for the others for longer than the warm-up",
    [](asked_cluster& x) {
      x.crash_all();
@@ -164,7 +182,7 @@ const state_row all_states[] = {
      x.start(0);
      x.run(45s);
    },
-   "empty-list nxdomain"},
+   "nxdomain"},
   {"the last one",
    [](asked_cluster& x) {
      x.crash(1);
@@ -296,9 +314,8 @@ TEST_CASE("each caller gets the answer that belongs to the state of the node") {
 
 TEST_CASE("the warm-up withholds no registration, no list with instances, and no removal") {
   asked_cluster cluster;
-  cluster.crash_all();
-  cluster.start_all();
-  auto list = [&] { return cluster.get(0, "/nacos/v1/ns/instance/list?serviceName=shop").first; };
+  cluster.restart_all_without_shop();
+  auto list = [&] { return cluster.shop_status(0); };
   auto caller = cluster.connect(0);
   auto subscribed = cluster.subscribe(caller, "shop");
   cluster.run(3s);
@@ -311,7 +328,7 @@ TEST_CASE("the warm-up withholds no registration, no list with instances, and no
   CHECK(caller.link->pushed.begin()->second.second == "10.9.9.9");
   cluster.register_instance(1, "shop", "10.9.9.9", {{"a", "b"}});
   cluster.run(1s);
-  CHECK(cluster.get(0, "/nacos/v1/ns/instance/list?serviceName=shop&clusters=B").first == 503);
+  CHECK(cluster.shop_status(0, "&clusters=B") == 503);
   CHECK(cluster.get(0, "/nacos/v3/client/ns/instance/list?serviceName=shop").first == 200);
   cluster.deregister(1, "shop", "10.9.9.9");
   cluster.run(1s);
@@ -320,11 +337,67 @@ TEST_CASE("the warm-up withholds no registration, no list with instances, and no
   CHECK(why_in_doubt(cluster.first()) == obstacle::warming_up);
 }
 
-TEST_CASE("each subscription waits its full time for the first provider") {
+TEST_CASE("a node without remembered services doesn't end the warm-up of the others") {
   asked_cluster cluster;
+  cluster.register_instance(1, "shop", "10.9.9.9");
+  cluster.run(2s);
   cluster.crash_all();
+  cluster.nodes[0].services = {};
   cluster.start_all();
-  auto caller = cluster.connect(0);
+  cluster.run(10s);
+  CHECK(cluster.shop_status(0) == 200);
+  CHECK(cluster.shop_status(1) == 503);
+  cluster.run(10s);
+  CHECK(cluster.shop_status(1) == 200);
+}
+
+TEST_CASE("a node remembers a service that has lost its instances in a partition") {
+  asked_cluster cluster;
+  auto provider = cluster.connect(0);
+  cluster.simulated_cluster::publish(provider, "shop", "10.9.9.9");
+  cluster.isolate(0);
+  cluster.run(12s);
+  cluster.disconnect(provider);
+  cluster.run(90s);
+  cluster.crash_all();
+  cluster.net->heal();
+  cluster.start_all();
+  CHECK(cluster.shop_status(0) == 503);
+}
+
+TEST_CASE("a node that needs its users takes no gRPC clients until it has them") {
+  asked_cluster cluster;
+  bool needs_logins = false;
+  SUBCASE("with authentication") { needs_logins = true; }
+  SUBCASE("without it") {}
+  cluster.node_options.access.enabled = needs_logins;
+  cluster.isolate(0);
+  cluster.crash(0);
+  cluster.lose_disk(0);
+  cluster.start(0);
+  cluster.run(30s);
+  REQUIRE(why_not_serving(cluster.first()) == obstacle::none);
+  CHECK((why_no_connections(cluster.first()) != obstacle::none) == needs_logins);
+  cluster.net->heal();
+  cluster.run(30s);
+  CHECK(why_no_connections(cluster.first()) == obstacle::none);
+  cluster.fill_disk(0);
+  cluster.publish(1, "2");
+  cluster.run(1s);
+  REQUIRE(why_no_configs(cluster.first()) == obstacle::store_behind);
+  CHECK(why_no_connections(cluster.first()) == obstacle::none);
+}
+
+TEST_CASE("each subscription of Java's SDK waits its full time for the first provider") {
+  asked_cluster cluster;
+  cluster.restart_all_without_shop();
+  auto caller = cluster.connect(0, "Nacos-Java-Client:v2.5.1");
+  auto other_sdk = cluster.connect(0);
+  auto of_other_sdk = cluster.subscribe(other_sdk, "shop");
+  auto of_other_service = cluster.subscribe(caller, "new");
+  cluster.settle();
+  CHECK(of_other_sdk.done());
+  CHECK(of_other_service.done());
   auto first = cluster.subscribe(caller, "shop");
   cluster.run(1500ms);
   auto second = cluster.subscribe(caller, "shop");

@@ -236,7 +236,7 @@ TEST_CASE("store of a cluster: a node that lost its disk returns under another n
 TEST_CASE("store of a cluster: a single node can become the first member, and keeps its data") {
   auto disk = std::make_shared<memory_disk>();
   {
-    node_fixture lone(1, warm(), 2, disk);
+    node_fixture lone(1, {}, 2, disk);
     lone.register_instance("p", "10.0.0.1", {}, false);
     lone.settle();
     REQUIRE(lone.shown("p") == "10.0.0.1+");

@@ -203,7 +203,7 @@ TEST_CASE("the protection threshold applies to DNS") {
 }
 
 TEST_CASE("a node that has just started never says that a service is missing") {
-  name_server node(with_discovery({}));
+  name_server node(with_discovery(), name_server::age::warming_up);
   node.advance(71s);
   node.add("shop", "10.0.0.1");
   node.add("idle", "10.0.0.1", "port=80&weight=0");
@@ -219,6 +219,7 @@ TEST_CASE("a node that has just started never says that a service is missing") {
 TEST_CASE("a node that is cut off never says that a service is missing, unlike the last one") {
   simulated_cluster cluster(1);
   cluster.node_options.dns.enabled = true;
+  cluster.node_options.push.warm_up = 1s; // `start_all` waits for its end
   cluster.start_all();
   auto code_of = [&](std::size_t i) {
     std::string response;

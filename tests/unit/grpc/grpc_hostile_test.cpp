@@ -84,8 +84,7 @@ const std::vector<std::string> handled{
 /// A node with a client whose instance in `mine` must survive the test.
 class attacked_node : public live_node {
 public:
-  explicit attacked_node(options opts = {})
-    : live_node(warm(std::move(opts))), bystander(address()) {
+  explicit attacked_node(options opts = {}) : live_node(std::move(opts)), bystander(address()) {
     connect_fully(bystander);
     check_success(bystander.call("InstanceRequest", instance_body("mine", "10.0.0.1")),
                   "InstanceResponse");

@@ -273,7 +273,7 @@ TEST_CASE("responses equal those in recorded gRPC sessions about configurations"
 
 TEST_CASE("with authentication, responses equal those in recorded gRPC sessions of Nacos") {
   auto files = for_each_recording("grpc-auth", [](const json_value& recording) {
-    live_node node(with_access(warm()));
+    live_node node(with_access({}));
     set_users(node.context->access.table, recorded_users(recording));
     play(node, recording, recorded_tokens(recording, node.context->clock.wall()));
   });

@@ -9,14 +9,14 @@ using namespace nacre;
 using namespace nacre::test;
 
 options with_access(std::string token_key = {}) {
-  auto opts = warm();
+  options opts;
   opts.access.enabled = true;
   opts.access.token_key = std::move(token_key);
   return opts;
 }
 
 struct keeper_fixture : node_fixture {
-  explicit keeper_fixture(options opts = warm()) : node_fixture(1, std::move(opts)) { advance(2s); }
+  explicit keeper_fixture(options opts = {}) : node_fixture(1, std::move(opts)) { advance(2s); }
 
   pending_write set(set_password::kind what, const std::string& user, const std::string& password) {
     pending_write write;

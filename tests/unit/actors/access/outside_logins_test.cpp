@@ -48,7 +48,7 @@ struct company_node : http_node {
   ~company_node() { servers->ldap_requests.clear(); }
 
   static options options_for(const std::string& type) {
-    auto opts = with_access(warm());
+    auto opts = with_access({});
     opts.access.type = type;
     opts.access.oidc.issuer = "https://id";
     opts.access.oidc.client_id = "nacre";

@@ -10,15 +10,7 @@ TEST_SUITE_BEGIN("releases in steps");
 using namespace nacre;
 using namespace nacre::test;
 
-namespace {
-
-struct warm_node : node_fixture {
-  warm_node() : node_fixture(1, warm()) {}
-};
-
-} // namespace
-
-TEST_CASE_FIXTURE(warm_node, "the commands of older members store, move and remove a release") {
+TEST_CASE_FIXTURE(node_fixture, "the commands of older members store, move and remove a release") {
   const config_key list{"public", "G", "list"};
   const replicated::service_name first{"public", "mcp-endpoints", "a::1"};
   const replicated::service_name second{"public", "mcp-endpoints", "b::1"};

@@ -13,7 +13,7 @@ using namespace nacre::test;
 namespace {
 
 struct moving_clients : simulated_cluster {
-  explicit moving_clients(options opts = warm()) : simulated_cluster(1) {
+  explicit moving_clients(options opts = {}) : simulated_cluster(1) {
     node_options = std::move(opts);
     start_all();
     auto knows_all = [](node& x) { return nodes_for_clients(*x.context).size() == 2; };
@@ -81,7 +81,7 @@ TEST_CASE("small differences and an option keep clients where they are") {
   few.live(150s);
   CHECK(few.moves == 0);
 
-  auto opts = warm();
+  options opts;
   opts.connections.rebalance = false;
   moving_clients off(opts);
   off.add(0, 120);
@@ -133,7 +133,7 @@ TEST_CASE("clients leave a drained node even if its clock was set back") {
 }
 
 TEST_CASE("nodes with rare heartbeats can take clients all the time") {
-  auto opts = warm();
+  options opts;
   opts.cluster.heartbeat_interval = 7s;
   opts.cluster.suspicious_after = 20s;
   opts.cluster.down_after = 30s;

@@ -56,7 +56,7 @@ public:
     connection_info info;
     info.id = id;
     info.client_ip = info.remote_ip = "10.9.9.9";
-    info.client_version = "Nacos-Test:v1";
+    info.client_version = "Nacos-Java-Client:v2.5.1";
     x.connection = std::make_shared<nacre::connection>(std::move(info), x.link, now());
     x.link->connection = x.connection;
     CHECK(open_connection(sys, context, x.connection) == wanted);
@@ -235,17 +235,19 @@ TEST_CASE("the log names the instances that are removed with a connection") {
   std::sort(lines.begin(), lines.end());
   REQUIRE(lines.size() == 2);
   CHECK(lines[0]
-        == "info connection-closed 1_a_1 (Nacos-Test:v1): connection closed, removes 1.1.1.1:80 of "
+        == "info connection-closed 1_a_1 (Nacos-Java-Client:v2.5.1): connection closed, removes "
+           "1.1.1.1:80 of "
            "public@@DEFAULT_GROUP@@s, 1.1.1.2:80 of public@@DEFAULT_GROUP@@s, 1.1.1.3:80 of "
            "public@@DEFAULT_GROUP@@s, 1.1.1.4:80 of public@@DEFAULT_GROUP@@s, 1.1.1.5:80 of "
            "public@@DEFAULT_GROUP@@s and 1 more; 0 subscriptions");
   CHECK(lines[1]
-        == "info connection-closed 2_b_2 (Nacos-Test:v1): connection closed, removes no instances; "
+        == "info connection-closed 2_b_2 (Nacos-Java-Client:v2.5.1): connection closed, removes no "
+           "instances; "
            "1 subscriptions");
 }
 
 TEST_CASE("refusals at each limit are counted, and logged once per minute") {
-  auto opts = warm();
+  options opts;
   opts.limits.instances_max = 2;
   opts.limits.services_max = 2;
   opts.connections.connections_max = 2;
@@ -302,23 +304,6 @@ TEST_CASE("at the memory limit, new instances and new connections are refused") 
   node.connect("2_b_2", connection_table::admission::no_memory);
 }
 
-TEST_CASE("a search through the connections stops at the first match") {
-  connection_fixture node;
-  for (auto id : {"1_a_1", "2_b_2", "3_c_3"})
-    node.connect(id);
-  std::string asked;
-  auto find = [&](const std::string& id) {
-    asked.clear();
-    return node.context->connections.table.any_of([&](const nacre::connection& x) {
-      asked += x.info.id + ' ';
-      return x.info.id == id;
-    });
-  };
-  CHECK(find("2_b_2"));
-  CHECK(asked == "1_a_1 2_b_2 ");
-  CHECK_FALSE(find("4_d_4"));
-}
-
 TEST_CASE("a subscriber gets the current list, then changes: the first at once, others merged") {
   connection_fixture node;
   auto a = node.connect("1_a_1");
@@ -326,6 +311,8 @@ TEST_CASE("a subscriber gets the current list, then changes: the first at once, 
   auto subscribed = node.subscribe(b, "s");
   node.settle();
   CHECK(subscribed.code() == ec::none);
+  CHECK(node.pushes(b) == 0);
+  node.await_first_pushes();
   REQUIRE(node.pushes(b) == 1);
   CHECK(node.push(b.link->sent.back()).second.empty());
   node.acknowledge(b);
@@ -345,11 +332,49 @@ TEST_CASE("a subscriber gets the current list, then changes: the first at once, 
   CHECK(node.pushes(b) == 3);
 }
 
+TEST_CASE("a change right after a subscription is pushed at once, and again with a later time") {
+  connection_fixture node;
+  auto a = node.connect("1_a_1");
+  auto b = node.connect("2_b_2");
+  node.subscribe(b, "s");
+  node.settle();
+  node.publish(a, "s", {"1.1.1.1"});
+  node.settle();
+  REQUIRE(node.pushes(b) == 1);
+  node.acknowledge(b);
+  node.advance(3s);
+  REQUIRE(node.pushes(b) == 2);
+  auto first = node.push(b.link->sent[0]), second = node.push(b.link->sent[1]);
+  CHECK(second.second == "1.1.1.1");
+  CHECK(second.first > first.first);
+}
+
+TEST_CASE("each subscription causes one push, and only to its subscriber") {
+  connection_fixture node;
+  auto a = node.connect("1_a_1");
+  auto b = node.connect("2_b_2");
+  auto subscribe = [&](auto& client, const std::string& clusters) {
+    node.subscribe(client, "s", clusters);
+    node.await_first_pushes();
+    node.acknowledge(client);
+  };
+  subscribe(a, "");
+  subscribe(a, ""); // no new subscription
+  subscribe(a, "X");
+  subscribe(a, "Y");
+  CHECK(node.pushes(a) == 3);
+  node.subscribe(b, "s");
+  node.unsubscribe(b, "s");
+  subscribe(b, "");
+  CHECK(node.pushes(b) == 1);
+  CHECK(node.pushes(a) == 3);
+}
+
 TEST_CASE("an unacknowledged push is repeated a limited number of times, with growing delays") {
   connection_fixture node;
   auto b = node.connect("2_b_2");
   node.subscribe(b, "s");
-  node.settle();
+  node.await_first_pushes();
   CHECK(node.pushes(b) == 1);
   auto keep_alive = [&](std::chrono::milliseconds span) {
     for (; span > 0ms; span -= 1s) {
@@ -387,7 +412,7 @@ TEST_CASE("a refused push is repeated, and invented responses have no effect") {
   connection_fixture node;
   auto b = node.connect("2_b_2");
   node.subscribe(b, "s");
-  node.settle();
+  node.await_first_pushes();
   CHECK(node.pushes(b) == 1);
   node.acknowledge(b, false);
   for (std::uint64_t i = 0; i < 1'000; ++i)
@@ -537,20 +562,22 @@ TEST_CASE("a fuzzy watch reports existing, new and removed services") {
 
 TEST_CASE("a fuzzy watch reports no service as removed while its providers may return") {
   options opts;
-  opts.push.warm_up = 4s;
+  opts.push.warm_up = 4s; // the test waits for its end
   connection_fixture node(1, opts);
-  auto b = node.connect("2_b_2");
-  auto reports_removal = [&] {
-    caf::anon_send(
-      b.connection->actor.get(),
-      start_watch{"public>>DEFAULT_GROUP>>s*", false, {"public@@DEFAULT_GROUP@@s1"}, nullptr});
+  node.remember("s1");
+  auto reports_removal = [&, number = 0](const std::string& key) mutable {
+    auto b = node.connect(std::to_string(++number) + "_b_2");
+    caf::anon_send(b.connection->actor.get(),
+                   start_watch{"public>>DEFAULT_GROUP>>s*", false, {key}, nullptr});
     node.settle();
     return std::ranges::any_of(
       b.link->sent, [](auto& x) { return x.body.find("DELETE_SERVICE") != x.body.npos; });
   };
-  CHECK_FALSE(reports_removal());
-  node.advance(5s);
-  CHECK(reports_removal());
+  CHECK_FALSE(reports_removal("public@@DEFAULT_GROUP@@s1"));
+  CHECK(reports_removal("public@@DEFAULT_GROUP@@s2"));
+  CHECK(reports_removal("s1"));
+  node.warm_up();
+  CHECK(reports_removal("public@@DEFAULT_GROUP@@s1"));
 }
 
 TEST_CASE("a fuzzy watch with too many keys is refused and leaves nothing behind") {
@@ -658,8 +685,9 @@ TEST_CASE("a fuzzy watch reports a limited number of services, and others when s
 
 TEST_CASE("after a restart, empty lists are held back while publishers reconnect") {
   options opts;
-  opts.push.warm_up = 4s;
+  opts.push.warm_up = 4s; // the test waits for its end
   connection_fixture node(1, opts);
+  node.remember("s", "gone");
   auto b = node.connect("2_b_2");
   auto c = node.connect("3_c_3");
   auto early = node.subscribe(b, "s");

@@ -16,7 +16,7 @@ namespace {
 class probing_node : public node_fixture {
 public:
   explicit probing_node(std::shared_ptr<memory_disk> kept = std::make_shared<memory_disk>(),
-                        const options& opts = warm())
+                        const options& opts = {})
     : node_fixture(1, opts, 3, std::move(kept)) {
     context->prober = prober;
     if (shown("p").empty())
@@ -78,6 +78,7 @@ TEST_CASE("a dead target is unhealthy after three probes, and recovers later") {
   node.put("10.0.0.1");
   node.put("10.0.0.2");
   node.subscribe("p", "10.1.1.1");
+  node.await_first_pushes();
   node.advance(10s);
   CHECK(node.shown("p") == "10.0.0.1+ 10.0.0.2+");
   auto pushes = node.sink->sent.size();
@@ -179,7 +180,7 @@ TEST_CASE("targets that may not be probed are skipped, and operators see the rea
 }
 
 TEST_CASE("a host name is resolved once, and the policy applies to its address") {
-  auto opts = warm();
+  options opts;
   opts.health.resolve_names = true;
   probing_node node(std::make_shared<memory_disk>(), opts);
   auto& prober = *node.prober;

@@ -85,6 +85,7 @@ TEST_CASE("the inspector shows every actor with its parent, restarts and last fa
 
 TEST_CASE("overrides survive new registrations, and end 60 s after their instance") {
   node_fixture node;
+  node.warm_up();
   node.register_instance("s", "10.0.0.1");
   node.settle();
   auto write =

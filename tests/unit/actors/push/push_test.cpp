@@ -59,12 +59,14 @@ void acknowledge(node_fixture& node, const recording_sink::datagram& x) {
 
 } // namespace
 
-TEST_CASE("a new subscriber gets the current list immediately") {
+TEST_CASE("a new subscriber gets the current list after the merge window") {
   node_fixture node;
   node.register_instance("s", "10.0.0.1");
   node.settle();
   node.subscribe("s", "10.9.9.9");
-  node.settle();
+  node.advance(400ms);
+  CHECK(node.sink->sent.empty());
+  node.advance(100ms);
   REQUIRE(node.sink->sent.size() == 1);
   CHECK(node.sink->sent[0].ip == "10.9.9.9");
   CHECK(node.sink->sent[0].port == 5000);
@@ -105,7 +107,7 @@ TEST_CASE("an empty list is pushed too") {
 TEST_CASE("a push without acknowledgement is repeated once after 10 s, then counts as failed") {
   node_fixture node;
   node.subscribe("s", "10.9.9.9");
-  node.settle();
+  node.await_first_pushes();
   CHECK(node.sink->sent.size() == 1);
   node.advance(9'900ms);
   CHECK(node.sink->sent.size() == 1);
@@ -121,7 +123,7 @@ TEST_CASE("a push without acknowledgement is repeated once after 10 s, then coun
 TEST_CASE("an acknowledged push is not repeated") {
   node_fixture node;
   node.subscribe("s", "10.9.9.9");
-  node.settle();
+  node.await_first_pushes();
   acknowledge(node, node.sink->sent.at(0));
   node.advance(25s, 1s);
   CHECK(node.sink->sent.size() == 1);
@@ -205,7 +207,7 @@ TEST_CASE("an unproven address gets only few datagrams until it acknowledges one
   node.register_instance("s", "10.0.0.1");
   node.settle();
   node.subscribe_unproved("s", "10.9.9.9");
-  node.settle();
+  node.await_first_pushes();
   REQUIRE(node.sink->sent.size() == 1);
   // More changes don't cause more datagrams.
   for (int i = 2; i < 12; ++i) {
@@ -231,7 +233,7 @@ TEST_CASE("after an acknowledgement, waiting lists are sent to all ports of its 
   node.settle();
   node.subscribe_unproved("s", "10.9.9.8");
   node.subscribe_unproved("s", "10.9.9.9");
-  node.settle();
+  node.await_first_pushes();
   REQUIRE(node.sink->sent.size() == 2);
   auto first = node.sink->sent[0].ip == "10.9.9.8" ? node.sink->sent[0] : node.sink->sent[1];
   node.subscribe_unproved("s", "10.9.9.8", 5001);
@@ -252,14 +254,13 @@ TEST_CASE("after an acknowledgement, waiting lists are sent to all ports of its 
 
 TEST_CASE("a list that is too long for an unproven address is sent after a successful probe") {
   options opts;
-  opts.push.warm_up = 0ms;
   opts.push.udp_unproved_bytes_max = 300;
   node_fixture node(1, opts);
   for (int i = 0; i < 100; ++i)
     node.register_instance("s", "10.0." + std::to_string(i * 7) + "." + std::to_string(i));
   node.settle();
   node.subscribe_unproved("s", "10.9.9.9");
-  node.settle();
+  node.await_first_pushes();
   REQUIRE(node.sink->sent.size() == 1);
   auto& probe = *node.sink->sent[0].bytes;
   CHECK(probe.starts_with(R"({"type":"probe")"));
@@ -284,7 +285,7 @@ TEST_CASE("a client gets no list that it can't read, and no older one instead") 
   node.context->push.targets.prove("10.9.9.9", node.context->clock.steady());
   naming::subscribe(*node.context, node_fixture::key("s")->view(), {"10.9.9.9", 5000}, "",
                     {"", "Nacos-Go-Client:v1.1.4"});
-  node.settle();
+  node.await_first_pushes();
   CHECK(node.sink->sent.size() == 2);
   node.sink->sent.clear();
   std::string noise;
@@ -314,7 +315,7 @@ TEST_CASE("a list that fits no datagram is not sent, which is logged once per mi
   node.settle();
   for (auto who : {"10.9.9.8", "10.9.9.9"})
     node.subscribe("s", who);
-  node.settle();
+  node.await_first_pushes();
   CHECK(node.context->push.failed == 2);
   node.register_instance("s", ip(200));
   node.advance(1s);
@@ -326,7 +327,7 @@ TEST_CASE("a list that fits no datagram is not sent, which is logged once per mi
       node.beat("s", ip(i));
   }
   node.subscribe("s", "10.9.9.7");
-  node.settle();
+  node.await_first_pushes();
   CHECK(log.count("push-too-large") == 2);
   CHECK(node.sink->sent.empty());
   CHECK(node.context->push.sent == 0);

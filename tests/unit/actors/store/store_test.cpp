@@ -43,7 +43,7 @@ std::string report_of(node_fixture& node) {
 TEST_CASE("a restarted node shows everything that was committed") {
   auto disk = std::make_shared<memory_disk>();
   {
-    node_fixture node(1, warm(), 3, disk);
+    node_fixture node(1, {}, 3, disk);
     CHECK(node.context->store.is_shown);
     auto registered = node.register_instance("kept", "10.0.0.1", {{"k", "v"}}, false);
     node.register_instance("kept", "10.0.0.2", {}, false);
@@ -64,7 +64,7 @@ TEST_CASE("a restarted node shows everything that was committed") {
     CHECK(local.code() == ec::none);
     CHECK(weight_of(node, "kept", "10.0.0.1") == 7.0);
   }
-  node_fixture node(2, warm(), 2, disk);
+  node_fixture node(2, {}, 2, disk);
   CHECK(node.context->store.is_shown);
   CHECK(node.shown("kept") == "10.0.0.1+");
   auto view = node.find("kept");
@@ -187,7 +187,7 @@ TEST_CASE("if both types of instances register at once, only the committed type 
       auto disk = std::make_shared<memory_disk>();
       std::string shown;
       {
-        node_fixture node(seed, warm(), 3, disk);
+        node_fixture node(seed, {}, 3, disk);
         auto persistent = node.register_instance("s", "10.0.0.1", {}, false);
         auto ephemeral = node.register_instance("s", "10.0.0.2");
         node.advance(1s);
@@ -205,7 +205,7 @@ TEST_CASE("if both types of instances register at once, only the committed type 
         CHECK(node.shown("s") == (agreed ? "10.0.0.1+" : "10.0.0.2+"));
         shown = agreed ? "10.0.0.1+" : "";
       }
-      node_fixture node(seed, warm(), 3, disk);
+      node_fixture node(seed, {}, 3, disk);
       CHECK(node.shown("s") == shown);
     },
     200);
@@ -228,7 +228,7 @@ TEST_CASE("if any actor is killed, acknowledged data remains, also after a resta
       };
       std::string shown;
       {
-        node_fixture node(seed, warm(), 2, disk);
+        node_fixture node(seed, {}, 2, disk);
         auto& store = node.context->store;
         for (std::size_t i = 0; i < 30; ++i) {
           writes.push_back(node.register_instance("s", ip_of(i), {}, false));
@@ -263,7 +263,7 @@ TEST_CASE("if any actor is killed, acknowledged data remains, also after a resta
         check_all(node);
         shown = node.shown("s");
       }
-      node_fixture node(seed, warm(), 2, disk);
+      node_fixture node(seed, {}, 2, disk);
       check_all(node);
       CHECK(node.shown("s") == shown);
     },
@@ -296,7 +296,7 @@ TEST_CASE("while the disk fails, writes are refused and reads continue, until it
 TEST_CASE("a node that starts with a full disk serves the data that it has read") {
   auto disk = std::make_shared<memory_disk>();
   {
-    node_fixture node(1, warm(), 3, disk);
+    node_fixture node(1, {}, 3, disk);
     node.register_instance("p", "10.0.0.1", {}, false);
     node.settle();
   }
@@ -308,7 +308,7 @@ TEST_CASE("a node that starts with a full disk serves the data that it has read"
       disk->is_full = true;
     }
     disk->fails = "no space left";
-    node_fixture node(2, warm(), 3, disk);
+    node_fixture node(2, {}, 3, disk);
     CHECK(node.context->store.is_shown);
     CHECK(node.shown("p") == (is_new ? "" : "10.0.0.1+"));
     auto ephemeral = node.register_instance("e", "10.0.0.1");
@@ -330,7 +330,7 @@ TEST_CASE("a long log is replaced by a state without losing data") {
   auto disk = std::make_shared<memory_disk>();
   std::string shown;
   {
-    node_fixture node(1, warm(), 2, disk);
+    node_fixture node(1, {}, 2, disk);
     std::string text(1'000, 'x');
     for (int i = 0; i < 20'000 && disk->states < 2; ++i) {
       node.register_instance("s", "10.0.0." + std::to_string(i % 50),
@@ -342,7 +342,7 @@ TEST_CASE("a long log is replaced by a state without losing data") {
     shown = node.shown("s");
   }
   CHECK(disk->load()->member.entries.size() < 10'000);
-  node_fixture node(1, warm(), 2, disk);
+  node_fixture node(1, {}, 2, disk);
   CHECK(node.shown("s") == shown);
 }
 

@@ -301,7 +301,7 @@ TEST_CASE("operators are named in the history, with what they changed") {
 TEST_CASE("after a restart the history names who set the overrides that still apply") {
   auto disk = std::make_shared<test::memory_disk>();
   {
-    test::node_fixture node(1, test::warm(), 3, disk);
+    test::node_fixture node(1, {}, 3, disk);
     node.register_instance("s", "10.0.0.1");
     node.settle();
     test::request_change(
@@ -310,7 +310,7 @@ TEST_CASE("after a restart the history names who set the overrides that still ap
       "10.9.9.9");
     node.advance(std::chrono::seconds(2));
   }
-  test::node_fixture node(1, test::warm(), 3, disk);
+  test::node_fixture node(1, {}, 3, disk);
   node.advance(std::chrono::seconds(2));
   CHECK(told(*node.context, "s") == list{"offline (request) 10.0.0.1:80 by 10.9.9.9"});
 }

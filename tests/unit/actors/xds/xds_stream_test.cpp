@@ -31,7 +31,8 @@ struct fake_call final : xds_link {
 };
 
 struct xds_fixture : discovery_node {
-  explicit xds_fixture(options opts = with_discovery()) : discovery_node(std::move(opts)) {
+  explicit xds_fixture(options opts = with_discovery(), age is = age::warm)
+    : discovery_node(std::move(opts), is) {
     REQUIRE(open_xds_stream(sys, context, client).empty());
   }
 
@@ -113,7 +114,7 @@ TEST_CASE("a client that reads slowly gets the newest state") {
 }
 
 TEST_CASE("the warm-up withholds empty lists, and all services from clients that may know more") {
-  xds_fixture node(with_discovery({}));
+  xds_fixture node(with_discovery(), xds_fixture::age::warming_up);
   node.add(
     "shop", "10.0.0.1",
     "port=80&metadata=preserved.heart.beat.timeout%3D90000,preserved.ip.delete.timeout%3D90000");
@@ -201,6 +202,7 @@ TEST_CASE("a node that is cut off sends its clients away, and refuses them part 
 TEST_CASE("a node that is cut off sends all services that it knows, and removes none") {
   simulated_cluster cluster(1);
   cluster.node_options.xds.enabled = true;
+  cluster.node_options.push.warm_up = 1s; // `start_all` waits for its end
   cluster.start_all();
   auto provider = cluster.connect(0);
   cluster.publish(provider, "shop", "10.0.0.1");

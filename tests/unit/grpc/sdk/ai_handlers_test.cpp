@@ -136,7 +136,7 @@ TEST_CASE("versions that are released at the same time are all stored") {
 }
 
 TEST_CASE("an address is only registered with a valid port, and where its user may register") {
-  rpc_node node(with_access(warm()));
+  rpc_node node(with_access({}));
   set_users(node.context->access.table,
             {{"tools", {{"public:*:ai/*", "rw"}, {"public:G:naming/payments", "r"}}}});
   auto error_of = [&](std::string_view type, const std::string& body) {

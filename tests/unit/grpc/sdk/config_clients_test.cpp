@@ -26,7 +26,7 @@ connection_info java_client() {
 std::string text_in(const json_value& x) { return std::string(x.string().value_or("")); }
 
 struct config_client : rpc_node {
-  explicit config_client(options opts = warm(), connection_info info = java_client())
+  explicit config_client(options opts = {}, connection_info info = java_client())
     : rpc_node(std::move(opts), std::move(info)) {}
 
   void change(configs::change x) {
@@ -211,7 +211,7 @@ TEST_CASE("a fuzzy watch that has grown beyond its limit continues on a new conn
 }
 
 TEST_CASE("a fuzzy watch of configurations needs a permission for all that it could show") {
-  config_client node(with_access(warm()));
+  config_client node(with_access({}));
   const users allowed{
     {"ann", {{"public:G:config/app*", "r"}, {"null:*:*", "r"}, {"*:*:naming/*", "r"}}}};
   set_users(node.context->access.table, allowed);
@@ -281,7 +281,7 @@ TEST_CASE("only Java clients for configurations at the named address are asked f
   SUBCASE("another address") { ip = "10.0.0.2"; }
   SUBCASE("another SDK") { info.client_version = "Nacos-Go-Client:v2.3.5"; }
   SUBCASE("services") { info.labels = {{"module", "naming"}}; }
-  config_client node(warm(), info);
+  config_client node({}, info);
   CHECK(node.ask_for_metrics({"public", "G", "a"}, ip).results->at(0).text == "{}");
   CHECK(node.last_push().empty());
 }

@@ -39,7 +39,7 @@ TEST_CASE("a publish over gRPC passes the same checks as one over HTTP") {
 }
 
 TEST_CASE("without the check of names, gRPC clients can use letters of all scripts") {
-  auto opts = warm();
+  options opts;
   opts.limits.param_check_enabled = false;
   rpc_node node(opts);
   CHECK(publish(node, "订单", R"("content":"1")") == "");

@@ -25,7 +25,7 @@ std::string ask(sdk_client& client, const std::string& user, const std::string& 
 TEST_CASE("a gRPC request with a password is answered when the password is checked") {
   const std::string refused =
     R"({"resultCode":500,"errorCode":403,"message":"user not found!","success":false})";
-  live_node node(with_access(warm()));
+  live_node node(with_access({}));
   auto users = std::make_shared<access_state>();
   users->users["alice"] = {hash_password("right")};
   users->roles["alice"] = {"readers"};

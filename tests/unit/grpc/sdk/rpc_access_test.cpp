@@ -25,7 +25,7 @@ struct answer {
 /// A node whose users are set by the test.
 class guarded_node : public rpc_node {
 public:
-  guarded_node() : rpc_node(with_access(warm())) {}
+  guarded_node() : rpc_node(with_access({})) {}
 
   void set_users(const users& all) { test::set_users(context->access.table, all); }
 

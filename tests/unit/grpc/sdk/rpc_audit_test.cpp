@@ -52,7 +52,7 @@ TEST_CASE("of ephemeral instances, only refused registrations are recorded, and 
 }
 
 TEST_CASE("a registration without a login is recorded once") {
-  auto opts = warm();
+  options opts;
   opts.access.enabled = true;
   rpc_node node(opts);
   node_audit audit(node.context);

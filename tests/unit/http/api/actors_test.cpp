@@ -84,7 +84,7 @@ TEST_CASE("the tree lists the services that changed last, and first those that f
 }
 
 TEST_CASE("the tree shows services and connections only to users who may list them") {
-  http_node node(with_access(warm()));
+  http_node node(with_access({}));
   set_users(node.context->access.table,
             {{"nacos", {}}, {"ann", {{"public:DEFAULT_GROUP:naming/s3", "r"}}}});
   register_services(node, "s", 5);

@@ -19,7 +19,7 @@ constexpr auto del = http_method::del;
 
 /// A node whose configuration `G@@app` has a history.
 struct node_with_history : http_node {
-  explicit node_with_history(options opts = warm()) : http_node(std::move(opts)) {}
+  explicit node_with_history(options opts = {}) : http_node(std::move(opts)) {}
 
   void change(http_method method, const std::string& more = "") {
     done(method, "/nacos/v1/cs/configs?dataId=app&group=G" + more);
@@ -120,7 +120,7 @@ TEST_CASE("the beta version of certain clients needs them again after it was rem
 }
 
 TEST_CASE("the context path doesn't decide in which form the history is shown") {
-  auto opts = warm();
+  options opts;
   opts.http.context_path = "/v3/nacos";
   http_node node(opts);
   node.done(post, "/v3/nacos/v1/cs/configs?dataId=app&group=G&content=one");

@@ -19,7 +19,7 @@ const std::string base = "/nacre/admin/configs/";
 const std::string admin(admin_name);
 
 struct node_with_configs : http_node {
-  explicit node_with_configs(options opts = warm()) : http_node(std::move(opts)) {}
+  explicit node_with_configs(options opts = {}) : http_node(std::move(opts)) {}
 
   /// @param user empty if the node has no authentication
   reply ask_as(const std::string& user, http_method method, const std::string& target) {
@@ -79,7 +79,7 @@ struct node_with_configs : http_node {
 
 /// `ann` may read the group `G` of two namespaces, and the group `H` of only one.
 struct node_with_users : node_with_configs {
-  node_with_users() : node_with_configs(with_access(warm())) {
+  node_with_users() : node_with_configs(with_access({})) {
     set_users(context->access.table,
               {{admin, {}}, {"ann", {{"public:G:*", "r"}, {"test:G:*", "r"}, {"test:H:*", "r"}}}});
     for (std::string name : {"group=G&dataId=a", "group=H&dataId=b"})

@@ -18,7 +18,7 @@ constexpr auto del = http_method::del;
 
 /// `ann` may only use the namespace `mine`. The namespace `other` has a configuration.
 struct two_namespaces : http_node {
-  two_namespaces() : http_node(with_access(warm())) {
+  two_namespaces() : http_node(with_access({})) {
     set_users(context->access.table,
               {{"ann", {{"mine:*:*", "rw"}}}, {"bob", {{"other:*:*", "rw"}}}});
     REQUIRE(ask_as("bob", post, "?tenant=other&group=g&dataId=secret&content=x").status == 200);

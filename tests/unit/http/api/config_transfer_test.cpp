@@ -24,7 +24,7 @@ constexpr auto post = http_method::post;
 using entries = std::vector<std::pair<std::string, std::string>>;
 
 struct transfer_node : http_node {
-  explicit transfer_node(options opts = warm()) : http_node(std::move(opts)) {}
+  explicit transfer_node(options opts = {}) : http_node(std::move(opts)) {}
 
   /// Imports an archive, which replaces what exists. @returns the answer
   std::string import_zip(const std::string& archive, const std::string& more = "",
@@ -261,7 +261,7 @@ TEST_CASE("an import stores nothing that a publish refuses") {
 }
 
 TEST_CASE("without the check of names, archives can contain any letters") {
-  auto opts = warm();
+  options opts;
   opts.limits.param_check_enabled = false;
   transfer_node node(opts);
   node.import_files({{"G/订单.yml", "1"}});

@@ -36,7 +36,7 @@ TEST_CASE("a published file in another encoding is converted or refused") {
 }
 
 TEST_CASE("without the check of names, a configuration can have a Chinese name") {
-  auto opts = warm();
+  options opts;
   opts.limits.param_check_enabled = false;
   http_node node(opts);
   const std::string name = "%E8%AE%A2%E5%8D%95.yml";

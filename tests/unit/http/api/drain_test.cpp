@@ -29,7 +29,7 @@ TEST_CASE("a node that no other can replace is only drained if that is forced") 
 TEST_CASE("a drained node waits as long as load balancers need to notice it") {
   constexpr auto path = "/nacre/admin/drain";
   constexpr auto reason = "load balancers to notice that this node is not ready";
-  options opts = warm();
+  options opts;
   opts.connections.drain_notice = std::chrono::seconds(20);
   http_node x(opts);
   x.done(http_method::post, "/nacre/admin/drain?force=true");

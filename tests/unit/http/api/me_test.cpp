@@ -43,7 +43,7 @@ TEST_CASE("a missing, invalid or expired login is no error, but shows no user") 
 }
 
 TEST_CASE("a password is checked before the answer") {
-  http_node node(with_access(warm()));
+  http_node node(with_access({}));
   node.context->access.first_admin_code.set("code");
   node.advance(1s); // until then, the node doesn't know its users
   CHECK(has(node.done(http_method::get, path), R"("hasAdmin":false})"));

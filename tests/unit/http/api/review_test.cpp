@@ -118,7 +118,7 @@ TEST_CASE("every HTTP call that changes a configuration is refused with the reas
 }
 
 TEST_CASE("gRPC clients are refused with the reason, unless they are exempt") {
-  rpc_node node(with_access(warm()));
+  rpc_node node(with_access({}));
   set_users(node.context->access.table, team);
   request_change(*node.context,
                  replicated::change_review{reviews::put_policy{"public", {{"dubbo"}, {}}}});

@@ -15,7 +15,7 @@ using namespace nacre::test;
 TEST_CASE("without the web console, the start page shows how to add it, and if the node is ready") {
   for (std::string context_path : {"/nacos", "/registry", ""}) {
     CAPTURE(context_path);
-    auto opts = warm();
+    options opts;
     opts.http.context_path = context_path;
     http_node node(opts);
     for (std::string path : {"", "/", "/index.html"}) {
@@ -36,7 +36,7 @@ TEST_CASE("without the web console, the start page shows how to add it, and if t
 }
 
 TEST_CASE("the start page shows that the node is not ready, and escapes HTML") {
-  auto opts = warm();
+  options opts;
   opts.http.context_path = "/<script>\"&";
   node_fixture node(1, opts);
   node.context->is_starting = true;

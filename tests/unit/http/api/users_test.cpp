@@ -18,7 +18,7 @@ constexpr auto put = http_method::put;
 constexpr auto del = http_method::del;
 
 options with_logins() {
-  auto opts = warm();
+  options opts;
   opts.access.enabled = true;
   return opts;
 }

@@ -19,7 +19,7 @@ using namespace nacre::test;
 namespace {
 
 options with_access() {
-  auto opts = warm();
+  options opts;
   opts.access.enabled = true;
   opts.access.token_key = "dG9rZW4ga2V5IGZvciB0ZXN0cywgMzIgYnl0ZXMgb3IgbW9yZQ==";
   return opts;
@@ -29,7 +29,7 @@ struct fixture {
   http_node node;
   node_audit audit{node.context};
 
-  explicit fixture(options opts = warm()) : node(std::move(opts)) {}
+  explicit fixture(options opts = {}) : node(std::move(opts)) {}
 
   /// Creates the administrator `nacos`, and `ann` without permissions.
   void add_users() const {

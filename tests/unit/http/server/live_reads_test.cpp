@@ -99,7 +99,7 @@ using page = std::shared_ptr<page_sink>;
 
 class live_node : public node_fixture {
 public:
-  explicit live_node(options opts = warm()) : node_fixture(1, std::move(opts)) {}
+  explicit live_node(options opts = {}) : node_fixture(1, std::move(opts)) {}
 
   /// @param parts `part=…&…`
   page ask(const std::string& parts, const std::string& revision = {}, const std::string& user = {},
@@ -230,7 +230,7 @@ TEST_CASE("a part that waits for other nodes is not taken for expensive") {
 }
 
 TEST_CASE("each caller gets what its own permissions allow") {
-  live_node node(with_access(warm()));
+  live_node node(with_access({}));
   set_users(node.context->access.table, {{"nacos", {}}, {"ann", {}}, {"ben", {}}});
   const std::string parts = "part=nacre/admin/secret?name%3Da&part=nacre/admin/caller";
   CHECK(node.ask(parts, "", "nacos")->parts()
@@ -253,7 +253,7 @@ TEST_CASE("a call that is always protected needs a login, even if the others don
 }
 
 TEST_CASE("the audit log contains no reads of pages, and a refusal once") {
-  live_node node(with_access(warm()));
+  live_node node(with_access({}));
   set_users(node.context->access.table, {{"nacos", {}}, {"ann", {}}});
   node_audit audit(node.context);
   const std::string parts = "part=nacre/admin/secret?name%3Da";

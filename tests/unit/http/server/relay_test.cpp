@@ -67,7 +67,7 @@ struct three_nodes {
   simulated_cluster cluster{1};
   std::vector<std::unique_ptr<router>> routers;
 
-  explicit three_nodes(options opts = warm()) {
+  explicit three_nodes(options opts = {}) {
     cluster.node_options = std::move(opts);
     cluster.node_options.cluster.dead_clients_after = 15s;
   }
@@ -174,7 +174,7 @@ TEST_CASE("a standalone node answers for all nodes") {
 }
 
 TEST_CASE("the other node answers with the permissions of the caller") {
-  three_nodes x(with_access(warm()));
+  three_nodes x(with_access({}));
   x.start();
   for (auto& node : x.cluster.nodes)
     set_users(node.context->access.table, {{"nacos", {}}, {"ann", {}}});

@@ -12,7 +12,7 @@ namespace {
 
 /// Options of a node that uses the certificate of `node`.
 options options_for(const tls_identity& node, const scratch_files& files) {
-  auto opts = warm();
+  options opts;
   opts.connections.tls_enabled = true;
   opts.connections.tls_key_file = files.write("key.pem", node.key());
   opts.connections.tls_certificate_file = files.write("certificate.pem", node.certificate());

@@ -1,0 +1,23 @@
+#pragma once
+
+#include <string_view>
+
+#include "actors/node_context.hpp"
+
+/// Whether this node still waits for clients to register again after its start. Any thread.
+namespace nacre {
+
+/// The longest time that the node may still wait. 0 if it no longer does.
+milliseconds warm_up_left(const node_context& node);
+
+inline bool is_warming_up(const node_context& node) { return warm_up_left(node) > milliseconds(0); }
+
+/// Whether the node remembers this service, and waits for its instances in these clusters.
+/// @param service null if it doesn't exist
+bool is_awaited(const node_context& node, const service_key_view& key, const service_view* service,
+                std::string_view clusters = {});
+
+/// The same for any service of a namespace, or with a name. Empty texts match all.
+bool awaits_any(const node_context& node, std::string_view namespace_id, std::string_view name);
+
+} // namespace nacre

@@ -1,0 +1,32 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "actors/node_context.hpp"
+
+namespace nacre {
+
+/// The services that the next warm-up of this node waits for. Uses no disk. One thread at a time.
+class remembered_services {
+public:
+  /// `to_bytes` is never longer. Services that don't fit are not remembered.
+  static constexpr std::size_t bytes_max = std::size_t{64} * 1024 * 1024;
+
+  /// Continues with the `to_bytes` of the last run, and makes the warm-up wait for those services.
+  /// Call it before the actors start. @throws store_error if the bytes are damaged
+  void restore(node_context& node, std::string bytes);
+
+  /// Adds the services that have ephemeral instances, and forgets those whose callers have heard
+  /// that there are none. @returns whether anything has changed
+  bool update(const node_context& node);
+
+  std::string to_bytes() const;
+  std::size_t size() const { return services_.size(); }
+
+private:
+  service_set services_;
+  bool is_full_ = false;
+};
+
+} // namespace nacre

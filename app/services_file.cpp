@@ -1,0 +1,72 @@
+#include "app/services_file.hpp"
+
+#include <cerrno>
+#include <fstream>
+#include <string>
+#include <system_error>
+#include <utility>
+
+#include "actors/store/durable_files.hpp"
+#include "logging/logs.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// Each save visits all services, so many of them are saved less often.
+constexpr std::size_t services_per_ms_of_pause = 10;
+
+std::string read_services(const std::filesystem::path& file) {
+  auto size = std::filesystem::file_size(file);
+  if (size > remembered_services::bytes_max)
+    throw std::system_error(std::make_error_code(std::errc::file_too_large));
+  std::string bytes(size, '\0');
+  if (!std::ifstream(file, std::ios::binary).read(bytes.data(), std::ssize(bytes)))
+    throw std::system_error(errno, std::generic_category());
+  return bytes;
+}
+
+void write_services(const std::filesystem::path& file, const std::string& bytes) {
+  auto next = file.string() + ".new";
+  if (!(std::ofstream(next, std::ios::binary) << bytes << std::flush))
+    throw std::system_error(errno, std::generic_category());
+  sync_to_disk(next);
+  rename_durably(next, file);
+}
+
+} // namespace
+
+services_file::services_file(node_context_ptr node)
+  : node_(std::move(node)), file_(node_->options.data_dir / "services") {
+  try {
+    if (std::filesystem::exists(file_))
+      services_.restore(*node_, read_services(file_));
+  } catch (const std::exception& error) {
+    logs::node.warn("services-unreadable {}: {}; SDKs may get empty lists until their providers "
+                    "have registered again",
+                    file_.string(), error.what());
+    is_outdated_ = true;
+  }
+}
+
+void services_file::save_if_due() {
+  if (node_->clock.steady() < due_)
+    return;
+  save();
+  due_ = node_->clock.steady() + milliseconds(services_.size() / services_per_ms_of_pause);
+}
+
+void services_file::save() {
+  is_outdated_ = services_.update(*node_) || is_outdated_;
+  if (!is_outdated_)
+    return;
+  try {
+    write_services(file_, services_.to_bytes());
+    is_outdated_ = fails_ = false;
+  } catch (const std::exception& error) {
+    if (!std::exchange(fails_, true))
+      logs::node.warn("services-not-saved {}: {}", file_.string(), error.what());
+  }
+}
+
+} // namespace nacre
