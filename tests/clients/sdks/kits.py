@@ -75,8 +75,8 @@ class Kit:
     # How many of its calls for one service may return no instances when all nodes have restarted.
     # None: any number. docs/cluster.md has the reasons.
     empty_lists_after_restart = 0
-    # The environment that makes it accept empty lists, if it ignores them by default.
-    accepts_empty_lists_with = None
+    # The environment variables of each further run in the restart test, by its name.
+    variants = {}
 
     def __init__(self, build):
         self.folder = pathlib.Path(build) / self.name.replace(" ", "-")
@@ -253,7 +253,7 @@ class Python32(Python):
     missing_config = ""
     # It looks every 30 s for what is to be done again.
     is_back_within_s = 40
-    accepts_empty_lists_with = {"DRIVER_ACCEPTS_EMPTY_LISTS": "1"}
+    variants = {"accepting-empty": {"DRIVER_ACCEPTS_EMPTY_LISTS": "1"}}
     repeats_calls = False
 
 
@@ -281,7 +281,7 @@ class Go(Kit):
     compares_and_sets = True
     missing_config = ""
     is_back_within_s = 10
-    accepts_empty_lists_with = {"DRIVER_ACCEPTS_EMPTY_LISTS": "1"}
+    variants = {"accepting-empty": {"DRIVER_ACCEPTS_EMPTY_LISTS": "1"}}
 
     def install_commands(self):
         for path in self.inputs:
@@ -300,7 +300,7 @@ class Go11(Go):
     inputs = (HERE / "go1/go.mod", HERE / "go1/driver.go")
     protocol = "http"
     is_tested_with_configs = False
-    accepts_empty_lists_with = None
+    variants = {}
 
 
 class Rust(Kit):
@@ -320,7 +320,7 @@ class Rust(Kit):
     starts_to_listen_within_s = 1
     # It only asks for changes every 60 s.
     catches_up_within_s = 70
-    accepts_empty_lists_with = {"NACOS_CLIENT_NAMING_PUSH_EMPTY_PROTECTION": "false"}
+    variants = {"accepting-empty": {"NACOS_CLIENT_NAMING_PUSH_EMPTY_PROTECTION": "false"}}
     repeats_calls = False
 
     def is_missing_config(self, line):
@@ -350,6 +350,7 @@ class Cpp(Kit):
     compares_and_sets = True
     reports_current_config = True
     is_back_within_s = 10
+    variants = {"over-http": {"DRIVER_PROTOCOL": "http"}}
 
     def is_missing_config(self, line):
         return line.get("error", "").startswith("not found")

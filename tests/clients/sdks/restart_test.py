@@ -41,11 +41,11 @@ def place(service, ip="10.0.0.0"):
 
 
 class Sdk:
-    """A kit with the settings of its driver."""
+    """A kit, or one of its variants."""
 
-    def __init__(self, kit, variables=None):
-        self.kit, self.variables = kit, variables
-        self.name = kit.folder.name + ("-accepting-empty" if variables else "")
+    def __init__(self, kit, variant):
+        self.kit, self.variables = kit, kit.variants.get(variant)
+        self.name = f"{kit.folder.name}-{variant}" if variant else kit.folder.name
         self.service = f"of-{self.name.replace('.', '-')}"
 
     def start(self, run, members, role):
@@ -185,7 +185,8 @@ def wrong_answers(node, new, is_restarted):
     """Only a remembered service is withheld, and not from plain HTTP. Also shows that the warm-up has lasted."""
     java = "Nacos-Java-Client:v1.4.8"
     for x, agent, wanted in ((LATE, java, 503 if is_restarted else 200), (LATE, "curl", 200), (new, java, 200)):
-        status, text = node.request("GET", "/nacos/v1/ns/instance/list", {"User-Agent": agent}, serviceName=x.service)
+        status, text = node.request("GET", "/nacos/v1/ns/instance/list", {"User-Agent": agent},
+                                    serviceName=x.service, udpPort=9, clientIP="127.0.0.1")
         if status != wanted:
             yield f"{node.address} answers {agent} with {status} for {x.service}: {text}"
 
@@ -240,8 +241,7 @@ def restart(run, name, members, applications, services):
 def test(run):
     become_a_host()
     members = make_members(run, run.nacre)
-    sdks = [Sdk(x) for x in run.options.kits]
-    sdks += [Sdk(x, x.accepts_empty_lists_with) for x in run.options.kits if x.accepts_empty_lists_with]
+    sdks = [Sdk(kit, variant) for kit in run.options.kits for variant in (None, *kit.variants)]
     services = [x.service for x in (*sdks, SLOW)]
     for node in members:
         launch(run, node)

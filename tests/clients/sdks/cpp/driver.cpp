@@ -19,6 +19,8 @@ nacre::client_options options_of(char** arguments) {
   options.namespace_id(arguments[2]);
   if (auto user = std::getenv("DRIVER_USER"))
     options.login(user, std::getenv("DRIVER_PASSWORD"));
+  if (auto protocol = std::getenv("DRIVER_PROTOCOL"))
+    options.set("nacre.protocol", protocol);
   options.log_to(
     [](nacre::log_level, std::string_view message) { std::cerr << std::string(message) + "\n"; });
   return options;
