@@ -682,6 +682,51 @@ def goes_with_its_connection(case):
     return f"gone after {1000 * gone_s:.0f} ms, heard after {1000 * (event['at'] - since):.0f} ms"
 
 
+def registers_again_without_delay(case):
+    """Go repeats its subscriptions one after the other, and only then its registrations."""
+    node, client = case.node, case.client("client")
+    client.do("register", SHOP)
+    for x in (NEIGHBOUR.with_(service=f"absent-{n}") for n in range(5)):
+        node.write("POST", x)
+        client.do("subscribe", x)
+    node.stop()
+    node.start(same_data=True)
+    since = time.monotonic()
+    eventually(lambda: node.hosts(SHOP), 5, "the instance is back")
+    return f"back after {time.monotonic() - since:.1f} s"
+
+
+def replaces_its_cached_list(case):
+    """The list on its disk is from another server, and newer than the last change on this node."""
+    other = case.run.node(f"{case.label}-other")
+    case.nodes.append(other)
+    other.start()
+    elsewhere = NEIGHBOUR.with_(port=1)
+    case.node.write("POST", NEIGHBOUR)
+    other.write("POST", elsewhere)
+    for node, x in ((other, elsewhere), (case.node, NEIGHBOUR)):
+        client, since = case.client("client", servers=[node]), time.monotonic()
+        client.do("subscribe", x)
+        client.hears("changed", lambda e: seen(e, x), since, TIMEOUT_S, f"the list of {node.address}")
+        client.quit()
+
+
+def follows_a_change_during_its_subscription(case):
+    """Java stores a response and a push in different threads, so the older list may win until the next push."""
+    node, client = case.node, case.client("client")
+    leaving = [NEIGHBOUR.with_(service=f"service-{n}") for n in range(300)]
+    for n, x in enumerate(leaving):
+        node.write("POST", x)
+        node.write("POST", x.with_(port=1))
+        client.send("list", x, subscribed=True)
+        time.sleep(n % 20 / 5000)
+        node.write("DELETE", x)
+        client.answer(TIMEOUT_S)
+    time.sleep(PUSH_WITHIN_S)
+    outdated = [x.service for x in leaving if len(client.call("list", x, subscribed=True)) != 1]
+    check_equal(outdated, [], "outdated lists")
+
+
 # Changes of one client are told to other nodes once per second at most.
 SPREAD_WITHIN_S = 2.0
 # A 1.x client, which thereby subscribes.
@@ -882,12 +927,16 @@ ALL = (
         publishes_and_queries,
         "grpc",
     ),
+    ("a change during a subscription isn't lost", follows_a_change_during_its_subscription, "java 2.5.1"),
+    ("subscriptions to absent providers don't delay a provider's return", registers_again_without_delay, "go 2.3.5"),
+    ("a node's list replaces one that was cached from another server", replaces_its_cached_list, "go 2.3.5"),
+    ("a node's list replaces one that was cached from another server", replaces_its_cached_list, "python 3.2.0"),
 )
 
 
 def of(kit):
     """The tests for a kit: name, function, number of nodes."""
-    whose_it_takes = {"all", kit.protocol}
+    whose_it_takes = {"all", kit.protocol, kit.name}
     if kit.protocol == "http":
         whose_it_takes.add("pushed" if kit.is_pushed_to else "polling")
     if kit.meets_clusters:
