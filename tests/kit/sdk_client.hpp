@@ -130,22 +130,26 @@ public:
     return {out.metadata().type(), out.body().value()};
   }
 
-  /// Sends a request without waiting for the response.
+  /// Sends a request without waiting for the response. It uses no callback, because that would
+  /// release the channel on a thread of grpc++, possibly after the test has ended.
   std::future<remote_message> start_call(const std::string& type, const std::string& body) {
     struct running_call {
+      grpc::CompletionQueue queue;
       grpc::ClientContext context;
-      wire::Payload in;
+      std::unique_ptr<grpc::ClientAsyncResponseReader<wire::Payload>> reader;
       wire::Payload out;
-      std::promise<remote_message> response;
+      grpc::Status status;
     };
     auto x = std::make_shared<running_call>();
     x->context.set_deadline(std::chrono::system_clock::now() + patience);
-    x->in = payload(type, body);
-    auto response = x->response.get_future();
-    requests_->async()->request(&x->context, &x->in, &x->out, [x](const grpc::Status&) {
-      x->response.set_value({x->out.metadata().type(), x->out.body().value()});
+    x->reader = requests_->Asyncrequest(&x->context, payload(type, body), &x->queue);
+    x->reader->Finish(&x->out, &x->status, x.get());
+    return std::async(std::launch::deferred, [x] {
+      void* tag = nullptr;
+      bool is_done = false;
+      x->queue.Next(&tag, &is_done);
+      return remote_message{x->out.metadata().type(), x->out.body().value()};
     });
-    return response;
   }
 
   void open_stream() {
