@@ -30,7 +30,7 @@ bool must_stay(const node_context& node, const service_key_view& key) {
   auto view = node.naming.directory.find(key);
   // A proxy that stops just before the node ends the connections of providers and callers alike.
   bool has_just_lost_contact =
-    view && view->has_removals && !view->was_deregistered && view->kind != service_kind::persistent
+    view && view->has_removals && !view->was_deregistered && view->kind == service_kind::ephemeral
     && node.next_ref_time() - view->changed_at < node.options.cleaning.empty_service_expired;
   return (view && has_ephemeral_instances(*view)) || has_just_lost_contact
          || why_no_empty_list(node, view.get()) != obstacle::none

@@ -684,6 +684,7 @@ TEST_CASE("the Raft leader is shown in Nacos' format, and can be changed") {
 
 TEST_CASE("overrides are listed with their author, time and expiry") {
   cluster_api cluster;
+  cluster.node_options.push.warm_up = 1s; // `run_all` waits for its end
   cluster.run_all().register_instance(0, "s", "1.1.1.1");
   cluster.run(1s);
   cluster.ask(1, http_method::put,

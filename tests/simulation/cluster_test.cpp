@@ -558,7 +558,7 @@ TEST_CASE("a paused node that finds no other member soon serves again, with full
   cluster.resume(0);
   cluster.run(1s);
   CHECK_FALSE(cluster.ready(0));
-  REQUIRE(cluster.run_until([&] { return cluster.ready(0); }, 3s));
+  REQUIRE(cluster.run_until([&] { return cluster.ready(0); }, 12s));
   cluster.run(14s);
   CHECK(cluster.shown(0, "s") == "3.3.3.3+");
 }

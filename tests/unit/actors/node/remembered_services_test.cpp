@@ -90,15 +90,18 @@ TEST_CASE(
   "a service whose last instance left without a deregistration is remembered for a minute") {
   node_run node;
   node.register_instance("shop", "1.1.1.1");
-  node.subscribe("shop", "10.9.9.9");
-  node.save();
-  node.advance(35s);
+  auto pass = [&](std::chrono::seconds span) {
+    for (; span > 0s; span -= 5s) {
+      node.subscribe("shop", "10.9.9.9"); // keeps the service's actor alive
+      node.advance(5s);
+      node.save();
+    }
+  };
+  pass(35s);
   REQUIRE(node.shown("shop").empty());
-  node.advance(50s);
-  node.save();
+  pass(50s);
   CHECK(node.services.size() == 1);
-  node.advance(10s);
-  node.save();
+  pass(10s);
   CHECK(node.services.size() == 0);
 }
 
