@@ -46,25 +46,33 @@ void remembered_services::restore(node_context& node, std::string bytes) {
 }
 
 bool remembered_services::update(const node_context& node) {
-  auto forgotten =
-    std::erase_if(services_, [&](const service_ref& x) { return !must_stay(node, x->view()); });
-  auto kept = services_.size();
+  std::vector<service_ref> unknown;
+  std::size_t present = 0;
+  for (auto& view : node.naming.directory.listed_views()) {
+    if (!has_ephemeral_instances(*view))
+      continue;
+    if (services_.contains(view->key))
+      ++present;
+    else
+      unknown.push_back(view->key);
+  }
+  auto may_go = [&](const service_ref& x) { return !must_stay(node, x->view()); };
+  bool has_forgotten = present < services_.size() && std::erase_if(services_, may_go) > 0;
+  bool has_added = !unknown.empty() && add(unknown);
+  return has_forgotten || has_added;
+}
+
+bool remembered_services::add(const std::vector<service_ref>& more) {
+  auto before = services_.size();
   std::size_t bytes = 0;
   for (auto& x : services_)
     bytes += saved_bytes(*x);
-  auto was_full = std::exchange(is_full_, false);
-  for (auto& view : node.naming.directory.listed_views()) {
-    if (!has_ephemeral_instances(*view) || services_.contains(view->key))
-      continue;
-    bytes += saved_bytes(*view->key);
-    is_full_ = bytes > bytes_max;
-    if (is_full_)
-      break;
-    services_.insert(view->key);
-  }
-  if (is_full_ && !was_full)
+  for (auto& x : more)
+    if (bytes += saved_bytes(*x); bytes <= bytes_max)
+      services_.insert(x);
+  if (!std::exchange(is_full_, bytes > bytes_max) && is_full_)
     logs::node.warn("services-not-saved: only the names of {} services fit", services_.size());
-  return forgotten > 0 || services_.size() > kept;
+  return services_.size() > before;
 }
 
 std::string remembered_services::to_bytes() const {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <string>
+#include <vector>
 
 #include "actors/node_context.hpp"
 
@@ -25,6 +26,9 @@ public:
   std::size_t size() const { return services_.size(); }
 
 private:
+  /// Adds as many as fit. @returns whether any did
+  bool add(const std::vector<service_ref>& more);
+
   service_set services_;
   bool is_full_ = false;
 };
