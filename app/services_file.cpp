@@ -13,7 +13,7 @@ namespace nacre {
 
 namespace {
 
-/// Each save visits all services, so many of them are saved less often.
+/// Each save visits all services, so the pause between saves grows with their number.
 constexpr std::size_t services_per_ms_of_pause = 10;
 
 std::string read_services(const std::filesystem::path& file) {

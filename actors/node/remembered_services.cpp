@@ -28,7 +28,8 @@ bool has_ephemeral_instances(const service_view& x) {
 /// Whether callers may still hold the last instances of a service.
 bool must_stay(const node_context& node, const service_key_view& key) {
   auto view = node.naming.directory.find(key);
-  // A proxy that stops just before the node ends the connections of providers and callers alike.
+  // If a proxy stops just before the node, it disconnects the callers as well as the providers, so
+  // the callers never receive the empty list.
   bool has_just_lost_contact =
     view && view->has_removals && !view->was_deregistered && view->kind == service_kind::ephemeral
     && node.next_ref_time() - view->changed_at < node.options.cleaning.empty_service_expired;

@@ -18,8 +18,8 @@ public:
   /// Call it before the actors start. @throws store_error if the bytes are damaged
   void restore(node_context& node, std::string bytes);
 
-  /// Adds the services that have ephemeral instances, and forgets those whose callers have heard
-  /// that there are none. @returns whether anything has changed
+  /// Adds the services that have ephemeral instances. Removes a service without instances once its
+  /// callers can be expected to have received the empty list. @returns whether anything changed
   bool update(const node_context& node);
 
   std::string to_bytes() const;
