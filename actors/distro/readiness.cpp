@@ -4,6 +4,7 @@
 
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/warm_up.hpp"
+#include "actors/store/store_standing.hpp"
 
 namespace nacre {
 
@@ -50,7 +51,7 @@ std::string store_text(const node_context& node) {
 std::string standing_text(const node_context& node) {
   auto group = node.store.view.get();
   auto newer = group ? group->newer_member : "";
-  if (node.store.standing == store_standing::behind && !newer.empty())
+  if (row_of(node.store.standing).serves == served_data::users && !newer.empty())
     return "its replicated data is older than that of " + newer
            + (node.store.fails ? ", and it can't write to its disk" : "");
   return "it has not received the replicated data from a Raft leader yet";
@@ -125,11 +126,11 @@ obstacle why_no_requests(const node_context& node) {
 }
 
 obstacle why_no_configs(const node_context& node) {
-  auto standing = node.store.standing.load();
-  return standing == store_standing::incomplete ? obstacle::store_incomplete
-         : node.store.awaits_import()           ? obstacle::importing
-         : standing == store_standing::behind   ? obstacle::store_behind
-                                                : obstacle::none;
+  auto serves = row_of(node.store.standing).serves;
+  return serves == served_data::none    ? obstacle::store_incomplete
+         : node.store.awaits_import()   ? obstacle::importing
+         : serves == served_data::users ? obstacle::store_behind
+                                        : obstacle::none;
 }
 
 obstacle why_no_bridges(const node_context& node) {

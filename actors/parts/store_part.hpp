@@ -32,16 +32,6 @@ struct store_sizes {
   milliseconds check_pause{600'000};
 };
 
-/// How the replicated state of this node compares with that of the others.
-enum class store_standing : std::uint8_t {
-  /// As far as this node knows.
-  current,
-  /// It has never had the whole state of its group.
-  incomplete,
-  /// It can't keep up, and reaches a node with a newer state.
-  behind,
-};
-
 /// Replicated data: the Raft group that agrees on changes, and its disk.
 struct store_part {
   cell<change_keeper_actor> change_keeper;
@@ -58,7 +48,7 @@ struct store_part {
   std::atomic<bool> is_shown{false};
   /// The log index of the state that was last sent to the `state_publisher`.
   std::atomic<std::uint64_t> published_index{0};
-  std::atomic<store_standing> standing{store_standing::current};
+  std::atomic<store_standing> standing{};
 
   /// The store was created by a start that had something to import. Set before the actors start.
   /// The `store` resets it if this node has joined a group that was founded without an import.

@@ -41,8 +41,7 @@ void store_state::start(node_context_ptr ctx) {
   writes = pending_writes(session);
   reads = pending_reads(random());
   began = without_leader_since = leader_heard = context->clock.steady();
-  if (auto before = context->store.view.get())
-    has_joined = ready = before->ready; // a restarted actor must not make the node unready
+  facts.has_joined = standing().is_ready; // a restarted actor must not make the node unready
   reset_configs();
   if (context->cluster) {
     if (!context->store.is_shown)

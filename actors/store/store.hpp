@@ -19,6 +19,7 @@
 #include "actors/store/replicated_state.hpp"
 #include "actors/store/store_disk.hpp"
 #include "actors/store/store_members.hpp"
+#include "actors/store/store_standing.hpp"
 #include "raft/core.hpp"
 
 namespace nacre {
@@ -199,11 +200,12 @@ private:
   void note_participation(steady_time now, const std::string& conflict);
   /// Whether the disk fails, and this node can serve what it has meanwhile.
   bool does_without_disk(steady_time now) const;
-  bool is_incomplete(steady_time now) const;
-  /// Updates `lag`, and publishes this node's `store_standing`.
-  void note_standing(steady_time now);
-  /// Whether another node has data that this one should get before the next one is restarted.
-  bool awaits_data(steady_time now) const;
+  void note_facts(steady_time now);
+  /// Publishes the `store_standing` that follows from the facts.
+  void note_standing();
+  bool has_whole_state() const;
+  void note_lag(steady_time now);
+  const standing_row& standing() const { return row_of(context->store.standing); }
   void publish_view(const std::string& conflict);
   void add_contents(store_view& x) const;
   void log_leader(steady_time now);
@@ -306,10 +308,8 @@ private:
     steady_time since = never;
     bool is_behind = false;
   } lag;
-  /// Whether this node votes, or has found out that it can't at present.
-  bool has_joined = false;
-  /// Whether a rolling restart may continue with the next node, see `store_view`.
-  bool ready = false;
+  /// As of the last tick.
+  store_facts facts;
 
   steady_time hello_said = never;
   /// Content of the last hello. A change is sent immediately.

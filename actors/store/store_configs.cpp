@@ -74,7 +74,8 @@ void store_state::set_loading(bool is_loading) {
   if (std::exchange(configs.is_loading, is_loading) == is_loading)
     return;
   if (is_loading && shown) { // before queries see a new state
-    ready = false;
+    facts.loads_contents = true;
+    note_standing();
     publish_view(conflict(context->clock.steady()));
   }
   work_later();

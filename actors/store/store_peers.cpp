@@ -181,7 +181,7 @@ void store_state::join_anew() {
   auto now = context->clock.steady();
   if (!members->any_keeps_something(now))
     return;
-  has_joined = ready = false;
+  facts.has_joined = false;
   leader_heard = now;
 }
 

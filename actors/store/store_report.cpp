@@ -96,7 +96,7 @@ std::string store_state::conflict(steady_time now) const {
 void store_state::note_participation(steady_time now, const std::string& conflict) {
   caught_up = caught_up || (leader() != raft::nobody && has_caught_up_at(seen_index()));
   if (!members) {
-    ready = true;
+    context->store.standing = store_standing::current;
     return;
   }
   if (!conflict.empty() && complained_of.insert(conflict).second) {
@@ -109,32 +109,53 @@ void store_state::note_participation(steady_time now, const std::string& conflic
     logs::store.error("store-diverged: {}", hindrance());
   if (leader() != raft::nobody || members->any_has_leader(now))
     leader_heard = now;
+  if (identity.self == raft::nobody)
+    return;
+  note_lag(now);
+  note_facts(now);
+  note_standing();
+}
+
+void store_state::note_facts(steady_time now) {
   auto patience = members->hears_majority(now) ? beginning_patience : lonely_patience;
-  has_joined = has_joined || votes_here() || does_without_disk(now) || !conflict.empty()
-               || now - leader_heard >= patience;
-  note_standing(now);
+  auto& x = facts;
+  x.has_data = !has_no_data();
+  x.has_whole_state = has_whole_state() || !holds(store_rule::refuse_when_incomplete);
+  x.is_behind = lag.is_behind && holds(store_rule::refuse_when_behind);
+  x.has_joined =
+    x.has_joined || votes_here() || does_without_disk(now) || now - leader_heard >= patience;
   // A restarted actor has not published the state whose contents it loads.
-  ready = has_joined && (!configs.is_loading || (ready && !shown)) && !awaits_data(now);
+  x.loads_contents = configs.is_loading && (shown || !standing().is_ready);
+  x.is_leaderless = now - without_leader_since >= leader_patience;
+  x.lacks_voters = core && members->lacks_majority(core->entries().members(), identity.self, now);
+  x.reaches_all = members->hears_all(now);
+  x.reaches_leader = members->any_has_leader(now);
+  x.reaches_data = members->any_keeps_something(now);
+  x.reaches_rival = !members->rival(identity.group, now).empty();
+}
+
+void store_state::note_standing() {
+  context->store.standing = standing_of(facts);
+  facts.has_joined = facts.has_joined || standing().is_ready;
+  context->access.table.set_complete(context->store.is_shown
+                                     && standing().serves == served_data::all
+                                     && !context->store.awaits_import());
 }
 
 /// A state in which this node is a member includes all that was committed before it joined.
-bool store_state::is_incomplete(steady_time now) const {
-  if (!members->rival(identity.group, now).empty() && has_no_data())
-    return true;
+bool store_state::has_whole_state() const {
   if (caught_up || !core || state_at == 0)
-    return !caught_up;
-  bool was_incomplete = context->store.standing == store_standing::incomplete;
+    return caught_up;
+  bool had_it = standing().serves != served_data::none;
   if (!core->entries().knows(state_at)) // a snapshot is on its way to the disk
-    return was_incomplete;
-  if (was_incomplete && context->store.is_shown && seen_index() < state_at)
-    return true; // queries still return the earlier state
+    return had_it;
+  if (!had_it && context->store.is_shown && seen_index() < state_at)
+    return false; // queries still return the earlier state
   auto& group = core->entries().members_at(state_at);
-  return !group.has_voter(identity.self) && !group.has_learner(identity.self);
+  return group.has_voter(identity.self) || group.has_learner(identity.self);
 }
 
-void store_state::note_standing(steady_time now) {
-  if (identity.self == raft::nobody)
-    return;
+void store_state::note_lag(steady_time now) {
   auto own = shown ? seen_index() : state_at;
   auto newest = members->newest_state(identity.group, now);
   if (leader() != raft::nobody && members->stays(leader(), now)
@@ -147,23 +168,6 @@ void store_state::note_standing(steady_time now) {
     lag = {std::move(newest), now, lag.is_behind && is_late};
   else if (is_late || !caught_up || !hindrance().empty())
     lag.is_behind = true;
-  using enum store_standing;
-  context->store.standing = is_incomplete(now) && holds(store_rule::refuse_when_incomplete)
-                              ? incomplete
-                            : lag.is_behind && holds(store_rule::refuse_when_behind) ? behind
-                                                                                     : current;
-  context->access.table.set_complete(context->store.is_shown && context->store.standing == current
-                                     && !context->store.awaits_import());
-}
-
-/// A node can't catch up without a leader, so it must not block the start of the next member. An
-/// empty node stays unready once all members run, because another restart could erase the data.
-bool store_state::awaits_data(steady_time now) const {
-  auto standing = context->store.standing.load();
-  if (standing == store_standing::incomplete)
-    return members->any_keeps_something(now)
-           && (members->any_has_leader(now) || members->hears_all(now));
-  return standing == store_standing::behind && members->any_has_leader(now);
 }
 
 /// A node gets its vote only when it has all data.
@@ -184,7 +188,7 @@ void store_state::publish_view(const std::string& conflict) {
   x.votes_here = votes_here();
   x.can_write = x.votes_here && now >= disk.failed_at + disk_probation;
   x.newer_member = lag.is_behind ? lag.wanted.address : "";
-  x.ready = ready;
+  x.ready = standing().is_ready;
   x.problem = hindrance();
   if (x.problem.empty())
     x.problem = conflict;

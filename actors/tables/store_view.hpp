@@ -8,6 +8,8 @@
 
 namespace nacre {
 
+enum class store_standing : std::uint8_t;
+
 /// The state of the Raft group as this node knows it. Immutable, published by the `store` actor for
 /// all threads.
 struct store_view {
