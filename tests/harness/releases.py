@@ -9,7 +9,7 @@ from tests.harness.checks import Unavailable, check
 from tests.harness.downloads import installed
 from tests.harness.program import ROOT, absolute
 
-PREVIOUS = "8bfcd704"
+PREVIOUS = "868c8a72"
 
 
 def built(downloads, commit, command, product):
