@@ -1,5 +1,6 @@
 """System calls that Python doesn't offer."""
 
+import contextlib
 import ctypes
 import fcntl
 import os
@@ -11,6 +12,7 @@ from tests.harness.checks import Unavailable
 CLONE_NEWUSER, CLONE_NEWNET, CLONE_NEWUTS = 0x10000000, 0x40000000, 0x04000000
 PR_SET_PDEATHSIG, PR_SET_CHILD_SUBREAPER = 1, 36
 SIOCSIFFLAGS, IFF_UP = 0x8914, 0x1
+PTRACE_DETACH, PTRACE_SEIZE, PTRACE_INTERRUPT, WAIT_FOR_THREADS = 17, 0x4206, 0x4207, 0x40000000
 
 libc = ctypes.CDLL(None, use_errno=True)
 MACHINES_NETWORK = os.readlink("/proc/self/ns/net")
@@ -20,6 +22,18 @@ def system_call(name, *arguments):
     if getattr(libc, name)(*arguments) != 0:
         number = ctypes.get_errno()
         raise Unavailable(f"{name}: {os.strerror(number)}")
+
+
+@contextlib.contextmanager
+def held_thread(thread_id):
+    """One thread of a child process doesn't run inside this block. SIGSTOP would pause all of them."""
+    system_call("ptrace", PTRACE_SEIZE, thread_id, None, None)
+    system_call("ptrace", PTRACE_INTERRUPT, thread_id, None, None)
+    os.waitpid(thread_id, WAIT_FOR_THREADS)
+    try:
+        yield
+    finally:
+        system_call("ptrace", PTRACE_DETACH, thread_id, None, None)
 
 
 def write_text(path, text):

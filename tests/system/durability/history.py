@@ -1,6 +1,9 @@
-"""The history of configurations leaves room on a small disk."""
+"""The history of configurations leaves room on a small disk, and fits on it again in a restore."""
 
-from tests.harness.checks import check
+import re
+import shutil
+
+from tests.harness.checks import check, check_equal
 from tests.harness.disks import MIB
 from tests.system.durability.site import CONFIGS, GROUP, await_answer, check_contents, content_of
 
@@ -44,3 +47,32 @@ def test_node_recovers_from_a_disk_that_is_full_of_history(site):
     refusal = publish_and_remove(a, 5)
     check(not refusal, f"the disk is full again: {refusal}")
     check_contents([a], {"app": "1", "later": "2"}, "after the history was dropped")
+
+
+def files_in(folder):
+    return {x: x.is_file() and x.read_bytes() for x in folder.rglob("*")}
+
+
+def test_restore_of_a_full_history_names_its_space_and_fits_on_the_emptied_disk(site):
+    a, backup = site.node(), site.folder / "backup"
+    site.add_disk(a, 100 * MIB)
+    a.start()
+    for number in range(70):  # the history may take half of the disk
+        content = content_of(f"version-{number}", 1_000_000)
+        a.publish(f"app-{number % 10}", content)
+    a.stop()
+    a.succeed("backup", backup, "--data-dir", a.data)
+    check(backup.stat().st_size > shutil.disk_usage(a.data).total / 2, f"the backup is too small: {backup.stat()}")
+    before = files_in(a.data)
+    status, text = a.command("restore", backup, "--replace", "--data-dir", a.data)
+    is_unchanged = files_in(a.data) == before
+
+    shutil.rmtree(a.data)
+    a.succeed("restore", backup, "--data-dir", a.data)
+    a.start()
+    check_contents([a], {"app-9": content}, "after the restore")
+
+    check_equal(status, 1, f"exit status of a restore next to the old store: {text}")
+    named = re.search(rf"needs (\d+) MiB of free space in {re.escape(str(a.data))}, which has (\d+) MiB", text)
+    check(named and int(named[1]) >= backup.stat().st_size / MIB > int(named[2]), f"it names the space: {text}")
+    check(is_unchanged, "the refused restore has changed the data folder")

@@ -7,13 +7,17 @@ import random
 import re
 import secrets
 import subprocess
+import threading
 import time
 import urllib.parse
 
 from tests.harness.bit_rot import flip_bits
+from tests.harness.cases import run_cases
 from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal, wait_for
-from tests.harness.disks import MIB
+from tests.harness.disks import MIB, Disks
+from tests.harness.network import Network
 from tests.harness.nodes import Node, text_of
+from tests.harness.program import require
 
 CONFIGS = "/nacos/v1/cs/configs"
 GROUP = "DEFAULT_GROUP"
@@ -23,6 +27,8 @@ SMALLEST_STOCK = 120
 # The answers of a node that lacks a content.
 REFUSALS = (409, 503)
 UNHEALTHY = 10
+# Empty nodes that may found a group need less, after their last contact with any other member.
+FOUNDING_S = 15
 # `nacre drain --wait` gives up before this.
 COMMAND_PATIENCE_S = 200
 
@@ -72,6 +78,26 @@ class Machine(Node):
 
     def store(self):
         return self.get("/nacre/admin/store")
+
+    def await_problem(self, name, about=None, containing=""):
+        """@returns this problem of the node `about` (default: this one), as the status of this node has it"""
+
+        def fitting(problems):
+            return [x for x in problems
+                    if x["name"] == name and x["node"] == (about or self).address and containing in x["what"]]
+
+        self.await_port()
+        return fitting(await_answer(lambda: self.get("/nacre/admin/status")["problems"], fitting,
+                                    f"the status of {self.name} has {name} {containing}", pause_s=0.5))[0]
+
+    def await_port(self):
+        wait_for(lambda: self.request("GET", "/nacre/admin/store")[0] == 200, f"{self.name} answers")
+
+    def write_member_file(self, nodes):
+        """The node reads it again while it runs."""
+        draft = self.folder / "cluster.conf.new"
+        draft.write_text("".join(f"{x.address}\n" for x in nodes))
+        draft.rename(self.folder / "cluster.conf")
 
     def metric(self, name):
         text = self.request("GET", "/nacos/actuator/prometheus")[1]
@@ -143,6 +169,18 @@ class Machine(Node):
         self.shape("delete", "dev", "eth0", "root")
 
 
+class SharedNetwork(Network):
+    """Cases add their hosts from several threads."""
+
+    def __init__(self):
+        self.lock = threading.Lock()
+        super().__init__(0)
+
+    def add_host(self):
+        with self.lock:
+            return super().add_host()
+
+
 class Site:
     """What a case gets."""
 
@@ -162,6 +200,15 @@ class Site:
         """Nodes that aren't started yet."""
         return list_together(*(self.node() for _ in range(count)))
 
+    def cluster_with_files(self, count=3):
+        """The same, but each node has its member list in a file."""
+        nodes = self.cluster(count)
+        for node in nodes:
+            node.options = ["--mode", "cluster", "--server-ip", node.host.address,
+                            "--set", f"nacre.cluster.file={node.folder / 'cluster.conf'}"]
+            node.write_member_file(nodes)
+        return nodes
+
     def add_disk(self, node, size_bytes=128 * MIB):
         """An empty one. The node must not run."""
         self.disks.append(self.all_disks.add(node.folder, size_bytes))
@@ -169,6 +216,11 @@ class Site:
 
     def cut(self, sender, receiver):
         self.network.cut(*(self.network.hosts.index(x.host) for x in (sender, receiver)))
+
+    def isolate(self, node, others):
+        for x in others:
+            self.cut(node, x)
+            self.cut(x, node)
 
     def heal(self):
         """Other cases have cuts in the same network."""
@@ -180,6 +232,23 @@ class Site:
         for node in self.nodes:
             if node.process:
                 node.kill()
+
+
+def run_on_sites(run, cases, at_a_time):
+    """Gives each case a site of its own. `main` needs `own_network=False`."""
+    require("ip")
+    network = SharedNetwork()
+
+    def play(case):
+        site = Site(run, network, disks, case.__name__.removeprefix("test_"))
+        try:
+            case(site)
+        finally:
+            site.close()
+        run.close_logs(x.log for x in site.nodes)
+
+    with Disks(run.folder) as disks:
+        run_cases(cases, play, at_a_time)
 
 
 def list_together(*nodes):
@@ -210,6 +279,17 @@ def await_leader(*nodes):
         return next((node for node, x in stores.items() if x["self"] in ids), None)
 
     return wait_for(leader, "the nodes vote and have one leader")
+
+
+def publish_everywhere(nodes, name, content):
+    nodes[0].publish(name, content)
+    for node in nodes:
+        wait_for(lambda: node.read(name) == (200, content), f"{node.name} has {name}")
+
+
+def check_no_configurations(*nodes):
+    for node in nodes:
+        check_equal(node.read("app")[0], 503, f"the answer of {node.name} about a configuration")
 
 
 def add_stock(*nodes, count=SMALLEST_STOCK, first=0):

@@ -7,7 +7,16 @@ import time
 from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.grpc_wire import connect_sdk
 from tests.system.durability.callers import wrong_answers_about
-from tests.system.durability.site import CONFIGS, GROUP, UNHEALTHY, await_answer, await_leader, content_of, start
+from tests.system.durability.site import (
+    CONFIGS,
+    GROUP,
+    UNHEALTHY,
+    await_answer,
+    await_leader,
+    content_of,
+    publish_everywhere,
+    start,
+)
 
 # Less than `preStop` allows, and far less than the limit of `nacre drain --wait`.
 GIVES_UP_WITHIN_S = 60
@@ -16,16 +25,8 @@ GIVES_UP_WITHIN_S = 60
 def cluster_with_app(site):
     a, b, c = site.cluster()
     start(a, b, c)
-    a.publish("app", "v1")
-    for x in (a, b, c):
-        wait_for(lambda: x.read("app") == (200, "v1"), f"{x.name} has the configuration")
+    publish_everywhere([a, b, c], "app", "v1")
     return a, b, c
-
-
-def isolate(site, node, others):
-    for x in others:
-        site.cut(node, x)
-        site.cut(x, node)
 
 
 def check_serves_only_instances(node):
@@ -42,7 +43,7 @@ def check_serves_only_instances(node):
 def test_empty_node_that_reaches_nobody_serves_no_configurations(site):
     a, b, c = cluster_with_app(site)
     a.kill()
-    isolate(site, a, (b, c))
+    site.isolate(a, (b, c))
     a.start(same_data=False)
     check_serves_only_instances(a)
     status, text = a.command("backup", "file", "--server", a.address)
@@ -125,8 +126,18 @@ def check_verdicts(node, problem, reason):
 
 def test_status_and_drain_see_a_broken_link_between_two_other_nodes(site):
     a, b, c = cluster_with_app(site)
-    isolate(site, a, [b])
+    site.isolate(a, [b])
     check_verdicts(c, "(reported by ", "can't reach each other")
+
+
+def test_drain_sees_a_link_that_broke_just_before_it(site):
+    a, b, c = site.cluster()
+    start(a, b, c, settings=["nacre.drain.notice-ms=0"])  # the usual wait for load balancers outlasts old reports
+    a.drain()  # so it has reports that allow its stop
+    a.succeed("drain", "--undo", "--server", a.address)
+    site.isolate(b, [c])
+    status, text = a.command("drain", "--wait", "--server", a.address)
+    check(status != 0 and "can't reach each other" in text, f"the drain is refused: {status} {text}")
 
 
 def test_status_and_drain_see_the_full_disk_of_another_node(site):

@@ -1,0 +1,64 @@
+"""Operators remove nodes and move the leadership, with commands that any node accepts."""
+
+from tests.harness.checks import check, check_equal, wait_for
+from tests.system.durability.site import await_contents, await_leader, publish_everywhere, start
+
+
+def follower_of(nodes):
+    """The leader if there is no other node."""
+    leader = await_leader(*nodes)
+    return next((x for x in nodes if x is not leader), leader)
+
+
+def test_one_order_of_steps_shrinks_three_nodes_to_one(site):
+    nodes = list(site.cluster_with_files())
+    start(*nodes)
+    written = {}
+
+    def write(step):
+        name = f"after-{step}-with-{len(nodes)}"
+        written[name] = step
+        publish_everywhere(nodes, name, step)
+
+    while len(nodes) > 1:
+        leaving = await_leader(*nodes)
+        nodes.remove(leaving)
+        status, text = nodes[0].command("store", "remove", leaving.address, "--yes", "--server", nodes[0].address)
+        check(status != 0, f"a running member was removed: {text}")
+        leaving.drain()
+        write("drain")
+        leaving.stop()
+        write("stop")
+        asked = follower_of(nodes)
+        asked.succeed("store", "remove", leaving.address, "--yes", "--server", asked.address)
+        write("removal")
+        for node in nodes:
+            node.write_member_file(nodes)
+        for node in nodes:
+            node.await_healthy()
+            check_equal(len(node.store()["members"]), len(nodes), f"members of the group of {node.name}")
+        write("edit")
+    [last] = nodes
+    last.stop()
+    last.start()
+    write("restart")
+    await_contents(nodes, written)
+
+
+def test_follower_accepts_a_transfer_of_the_leadership(site):
+    nodes = site.cluster()
+    start(*nodes)
+    leader = await_leader(*nodes)
+    asked, wanted = (x for x in nodes if x is not leader)
+    asked.succeed("store", "transfer", wanted.address, "--server", asked.address)
+    wait_for(lambda: await_leader(*nodes) is wanted, "the specified node leads")
+
+
+def test_status_advises_to_stop_a_removed_node(site):
+    a, b, removed = site.cluster_with_files()
+    start(a, b, removed)
+    await_leader(a, b, removed)
+    for node in (a, b):
+        node.write_member_file([a, b])
+    for problem in (a.await_problem("link-refused", removed), removed.await_problem("member-refuses", a)):
+        check_equal(problem["remedy"], "stop the removed node, or add it to the member lists again", problem["name"])

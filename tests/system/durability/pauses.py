@@ -1,0 +1,139 @@
+"""A write that has waited in a paused node never reverts a later one. A busy node doesn't count as paused."""
+
+import asyncio
+import concurrent.futures
+import contextlib
+import http.client
+import os
+import pathlib
+import signal
+import time
+import urllib.parse
+
+from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.grpc_wire import CallFailed, connect_sdk
+from tests.harness.linux import held_thread
+from tests.system.durability.callers import SUCCESS
+from tests.system.durability.site import CONFIGS, GROUP, await_leader, publish_everywhere, start
+
+PAUSE_S = 7
+# Longer than the gap that a node takes for a pause, and shorter than the time after which it reloads its data.
+BUSY_S = 3
+# The node's threads race when it resumes, so each kind of request gets several chances.
+CONNECTIONS = 4
+
+
+def send_over_http(connection, method, name):
+    connection.request(method, f"{CONFIGS}?{urllib.parse.urlencode({'dataId': name, 'group': GROUP, 'content': 'v1'})}")
+
+
+@contextlib.contextmanager
+def paused(node):
+    node.process.send_signal(signal.SIGSTOP)
+    os.waitid(os.P_PID, node.process.pid, os.WSTOPPED)
+    try:
+        yield
+        time.sleep(PAUSE_S)
+    finally:
+        node.process.send_signal(signal.SIGCONT)
+
+
+def overwrite(others, names):
+    await_leader(*others)
+    for name in names:
+        publish_everywhere(others, name, "v2")
+
+
+def pause_with_http_requests(node, others):
+    """@returns the data IDs, and the number of acknowledged requests"""
+    kept = {(method, f"{method}-{i}"): http.client.HTTPConnection(node.address, timeout=node.patience_s)
+            for method in ("POST", "DELETE") for i in range(CONNECTIONS)}
+    for connection in kept.values():
+        connection.request("GET", "/nacre/admin/store")
+        connection.getresponse().read()
+    names = ["abandoned", *(name for _, name in kept)]
+    with paused(node):
+        with contextlib.closing(http.client.HTTPConnection(node.address)) as abandoned:
+            send_over_http(abandoned, "POST", "abandoned")
+        for (method, name), connection in kept.items():
+            send_over_http(connection, method, name)
+        overwrite(others, names)
+    acknowledged = 0
+    for connection in kept.values():
+        with contextlib.closing(connection), contextlib.suppress(ConnectionError):
+            acknowledged += connection.getresponse().status == 200
+    return names, acknowledged
+
+
+async def pause_with_grpc_requests(node, others):
+    """@returns the same"""
+    sdks = {f"grpc-{i}": await connect_sdk(node.port + 1000, host=node.host.address) for i in range(CONNECTIONS)}
+    for sdk in sdks.values():
+        while (await sdk.call("HealthCheckRequest", {}))[1]["resultCode"] != SUCCESS:
+            await asyncio.sleep(0.1)
+    with paused(node):
+        calls = [sdk.begin_call("ConfigPublishRequest", {"dataId": name, "group": GROUP, "tenant": "", "content": "v1"})
+                 for name, sdk in sdks.items()]
+        overwrite(others, sdks)
+    acknowledged = 0
+    for call in calls:
+        with contextlib.suppress(CallFailed):
+            acknowledged += (await asyncio.wait_for(call, node.patience_s))[1]["resultCode"] == SUCCESS
+    for sdk in sdks.values():
+        sdk.close()
+    return list(sdks), acknowledged
+
+
+def check_pause(site, at_leader, over_grpc):
+    nodes = site.cluster()
+    start(*nodes)
+    leader = await_leader(*nodes)
+    node = next(x for x in nodes if (x is leader) == at_leader)
+    others = [x for x in nodes if x is not node]
+    names, acknowledged = (asyncio.run(pause_with_grpc_requests(node, others)) if over_grpc
+                           else pause_with_http_requests(node, others))
+    publish_everywhere([node, *others], "later", "1")  # it follows all that the node has proposed
+    for x in nodes:
+        check_equal([name for name in names if x.read(name) != (200, "v2")], [], f"reverted writes at {x.name}")
+    check_equal(acknowledged, 0, "acknowledged requests from the pause")
+
+
+def test_paused_follower_refuses_old_writes_over_http(site):
+    check_pause(site, at_leader=False, over_grpc=False)
+
+
+def test_paused_leader_refuses_old_writes_over_http(site):
+    check_pause(site, at_leader=True, over_grpc=False)
+
+
+def test_paused_follower_refuses_old_writes_over_grpc(site):
+    check_pause(site, at_leader=False, over_grpc=True)
+
+
+def test_paused_leader_refuses_old_writes_over_grpc(site):
+    check_pause(site, at_leader=True, over_grpc=True)
+
+
+def actor_thread_of(node):
+    """It has no name, but the node starts it just before the thread for delayed messages."""
+    threads = list(pathlib.Path(f"/proc/{node.process.pid}/task").iterdir())
+    names = [(x / "comm").read_text().strip() for x in threads]
+    return int(threads[names.index("nacre-delayed") - 1].name)
+
+
+def test_node_whose_actors_are_busy_takes_writes(site):
+    nodes = site.cluster()
+    start(*nodes, settings=["nacre.actor-threads=1"])
+    leader = await_leader(*nodes)
+    node = next(x for x in nodes if x is not leader)
+    publish_everywhere([node], "app", "v1")
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        with held_thread(actor_thread_of(node)):  # as a long task would
+            early = pool.submit(node.try_to_publish, "early", "1")
+            time.sleep(BUSY_S)
+            late = pool.submit(node.try_to_publish, "late", "1")
+            check(not early.done(), "the held thread doesn't run the actors")
+        answers = [early.result(), late.result(), node.try_to_publish("afterwards", "1")]
+    check(not any("may be outdated" in text for _, text in answers), f"the node takes itself for paused: {answers}")
+    check_equal(answers[0], (200, "true"), "the answer to a write that has waited for the actors")
+    wait_for(lambda: leader.read("early") == (200, "1"), "the leader has the write")
