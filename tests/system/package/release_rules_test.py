@@ -92,6 +92,12 @@ def test_a_tag_must_match_the_version(run):
         repository.check_refused(tag, "config/version.hpp")
 
 
+def test_a_release_candidate_is_refused(run):
+    repository = Repository(run, "1.2.3-rc1")
+    repository.git("tag", "v1.2.3-rc1")
+    repository.check_refused("v1.2.3-rc1", "suffix")
+
+
 def test_a_matching_tag_and_a_snapshot_are_built(run):
     repository = Repository(run)
     repository.git("tag", "v1.2.3")
