@@ -9,6 +9,7 @@ import yaml
 from tests.harness.program import ROOT
 
 MANIFESTS = ROOT / "deploy/kubernetes/nacre.yaml"
+RESTORE = ROOT / "deploy/kubernetes/restore.yaml"
 CHART = ROOT / "deploy/helm/nacre"
 KUBERNETES = ("1.25", "1.37")
 OTHER_VALUES = (
@@ -35,6 +36,22 @@ def probe_schemes(objects):
     return {container[x]["httpGet"]["scheme"] for x in ("readinessProbe", "livenessProbe")}
 
 
+def check_restore_pod(pod, statefulset):
+    """The node must find and own what this pod restores."""
+    ours, nodes = pod["spec"], statefulset["spec"]["template"]["spec"]
+    container, node = ours["containers"][0], nodes["containers"][0]
+    claim = f"{statefulset['spec']['volumeClaimTemplates'][0]['metadata']['name']}-{statefulset['metadata']['name']}-0"
+    pairs = [
+        (ours["securityContext"], nodes["securityContext"]),
+        (ours["volumes"], [{"name": "data", "persistentVolumeClaim": {"claimName": claim}}, *nodes["volumes"]]),
+        (container["env"], [x for x in node["env"] if x["name"] == "NACRE_DATA_DIR"]),
+        *((container[x], node[x]) for x in ("securityContext", "volumeMounts", "resources")),
+    ]
+    for seen, wanted in pairs:
+        if seen != wanted:
+            sys.exit(f"the pod for a restore has {seen} instead of {wanted}")
+
+
 def check(helm):
     def objects(text):
         return {(x["kind"], x["metadata"]["name"]): x for x in yaml.safe_load_all(text) if x}
@@ -46,7 +63,9 @@ def check(helm):
     run(helm, "lint", "--strict", CHART)
     plain, chart = objects(MANIFESTS.read_text(encoding="utf-8")), render()
     other = render(*OTHER_VALUES)
-    for x in [*plain.values(), *chart.values(), *other.values()]:
+    restore = yaml.safe_load(RESTORE.read_text(encoding="utf-8"))
+    check_restore_pod(restore, chart["StatefulSet", "nacre"])
+    for x in [*plain.values(), *chart.values(), *other.values(), restore]:
         for version in KUBERNETES:
             kubernetes_validate.validate(x, version, strict=True)
     if render("tls=null", "discovery=null") != chart:

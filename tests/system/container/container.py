@@ -39,6 +39,7 @@ class Container:
         self.user = None
         self.read_only = False
         self.volumes = []
+        self.tmp = None  # a folder that becomes /tmp
         self.process = None
         (self.home / "bin").mkdir(parents=True)
         shutil.copy(startup, self.home / START)
@@ -83,6 +84,9 @@ class Container:
             bind(self.home / path, f"/home/nacos/{path}")
         if self.read_only:
             make_read_only("/home")
+        if self.tmp:
+            bind(self.tmp, "/tmp")
+        elif self.read_only:
             bind(self.folder / "etc", "/tmp")
             make_read_only("/tmp")
         self.become_user()

@@ -101,7 +101,7 @@ def commands_of(block):
     for line in lines:
         if CRON.match(line):
             line = CRON.sub("", line).replace(r"\%", "%")
-        is_continued = commands and commands[-1][0].endswith("\\\n")
+        is_continued = commands and commands[-1][0].endswith(("\\\n", "&&\n"))
         if end:
             commands[-1][0] += line + "\n"
             end = None if line == end else end
@@ -134,6 +134,13 @@ def blocks_of(text):
     for found in re.finditer(r"(?:<!-- ([^>]*) -->\s*)?^```(\w*)\n(.*?)^```$", text, re.DOTALL | re.MULTILINE):
         if found[2] not in DATA_LANGUAGES:
             yield found[1] or "", found[3]
+
+
+def blocks_in(page, heading):
+    """The blocks with commands in one section of a page, for the tests that have its tools."""
+    section = re.search(rf"^#+ {heading}\n(.*?)(?=^##|\Z)", (ROOT / "docs" / page).read_text(), re.S | re.M)
+    check(section, f"{page} has no section {heading}")
+    return [block for _, block in blocks_of(section[1])]
 
 
 class Tester:
@@ -169,7 +176,7 @@ class Tester:
             status, output = machine.run(script)
             output = output.replace(network, DOCUMENTED)
             is_right = status in (0, 10) and (not expected or matches(output, expected))
-            if is_right or not command.startswith(REPEATABLE) or time.monotonic() > end:
+            if is_right or not command.removeprefix("sudo ").startswith(REPEATABLE) or time.monotonic() > end:
                 break
             time.sleep(0.5)
         if self.shows:
