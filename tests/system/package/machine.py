@@ -1,6 +1,7 @@
 """A new Debian system in a folder, and the checks of an installed nacre that all packages share."""
 
 import contextlib
+import http.client
 import os
 import platform
 import shlex
@@ -9,7 +10,6 @@ import signal
 import socket
 import subprocess
 import urllib.parse
-import urllib.request
 
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
 from tests.harness.ports import PORTS
@@ -59,11 +59,13 @@ def debian(run, suite, *options):
 
 
 class Machine:
-    """The system with the package. systemd doesn't run in it, so this class starts the service."""
+    """The system with the package. systemd doesn't run in it, so this class starts the service.
+    `booted.py` has the real one, for the release of Debian that this machine runs."""
 
     def __init__(self, root, log):
         self.log = log
         self.root = root
+        self.address = "127.0.0.1"
         self.port = PORTS.take()
         self.node = None
         self.prefix = "usr"
@@ -72,13 +74,13 @@ class Machine:
         environment = {**os.environ, "DEBIAN_FRONTEND": "noninteractive"}
         return execute("chroot", self.root, *command, env=environment)
 
-    def install(self, package):
+    def install(self, package, *options):
         shutil.copy(package, self.root / "tmp")
-        return self.run("apt-get", "install", "-y", "--no-install-recommends", f"/tmp/{package.name}")
+        return self.run("apt-get", "install", "-y", "--no-install-recommends", *options, f"/tmp/{package.name}")
 
     def configure(self):
         with (self.root / PROPERTIES).open("a") as file:
-            file.write(f"server.port={self.port}\nnacre.http.address=127.0.0.1\n")
+            file.write(f"server.port={self.port}\nnacre.http.address={self.address}\n")
             file.write("nacre.health.denied-networks=0.0.0.0/0,::/0\n")
 
     def start(self):
@@ -119,9 +121,16 @@ class Machine:
         self.stop()
 
     def ask(self, method, path, **parameters):
-        url = f"http://127.0.0.1:{self.port}/nacos/v1/ns/{path}?{urllib.parse.urlencode(parameters)}"
-        with urllib.request.urlopen(urllib.request.Request(url, method=method), timeout=TIMEOUT_S) as answer:
-            return answer.read().decode()
+        status, text = self.request(method, f"/nacos/v1/ns/{path}", **parameters)
+        check_equal(status, 200, f"status of {path}, with {text}")
+        return text
+
+    def request(self, method, path, **parameters):
+        """@returns status and text"""
+        with contextlib.closing(http.client.HTTPConnection(self.address, self.port, timeout=TIMEOUT_S)) as connection:
+            connection.request(method, f"{path}?{urllib.parse.urlencode(parameters)}")
+            answer = connection.getresponse()
+            return answer.status, answer.read().decode()
 
 
 def check_unit(machine):
