@@ -12,6 +12,7 @@
 #include "actors/store/file_owner.hpp"
 #include "actors/store/replicated_state.hpp"
 #include "actors/store/replicated_state_json.hpp"
+#include "actors/store/restore_space.hpp"
 #include "actors/store/scratch_folder.hpp"
 #include "actors/store/sqlite_disk.hpp"
 #include "actors/store/sqlite_statement.hpp"
@@ -179,6 +180,17 @@ sound_store read_store(const fs::path& source, const scratch_folder& scratch) {
   return read_copy(scratch.path(), source.string());
 }
 
+/// The bytes that `read_store` copies.
+std::uintmax_t size_of_store(const fs::path& source) {
+  std::error_code failed;
+  auto size_of = [&](const fs::path& file) {
+    auto size = fs::file_size(file, failed);
+    return failed ? 0 : size;
+  };
+  auto database = fs::is_directory(source, failed) ? source / store_name : source;
+  return size_of(database) + size_of(database.string() + "-wal");
+}
+
 /// Commands that only read put their copy here.
 fs::path reading_place() { return fs::temp_directory_path() / "nacre-store"; }
 
@@ -298,7 +310,8 @@ store_gaps write_backup(const sound_store& from, const scratch_folder& scratch,
 
 store_gaps restore_into(const fs::path& folder, const fs::path& file,
                         const store_identity& identity, if_incomplete how) {
-  scratch_folder copy(folder / "store.restoring");
+  bool fits = require_space_to_restore(size_of_store(file), folder);
+  scratch_folder copy(fits ? folder / "store.restoring" : reading_place());
   scratch_folder fresh(folder / "store.restoring");
   auto backup = read_store(file, copy);
   auto gaps = gaps_of(backup);
