@@ -36,6 +36,16 @@ bool is_dispensable(const node_context& context, const store_view& group,
   return report && !report->can_write && std::ranges::count(group.voters, address) > 0;
 }
 
+/// A report may name a link that broke up to `heartbeat_patience` before it was made. It comes with
+/// the heartbeat that says when the member last heard from this node.
+void add_missing_reports(drain_progress& progress, const node_context& context, steady_time since) {
+  if (auto view = context.cluster ? context.cluster->now() : nullptr)
+    for (auto& x : view->members())
+      if (x.address != view->self() && x.is_connected()
+          && x.last_heard_us.value_or(never) < since + heartbeat_patience)
+        progress.awaited.push_back("a new report of " + x.address);
+}
+
 void add_needs_of_group(drain_progress& progress, const node_context& context) {
   auto why = why_others_cant_write(context);
   if (auto group = context.store.view.get())
@@ -86,8 +96,10 @@ drain_progress progress_of_drain(const node_context& context) {
   auto lasted = now - since;
   if (lasted < context.options.connections.drain_notice)
     awaited.push_back("load balancers to notice that this node is not ready");
-  if (!context.draining_is_forced)
+  if (!context.draining_is_forced) {
+    add_missing_reports(progress, context, since);
     add_needs_of_group(progress, context);
+  }
   if (nodes_for_clients(context).empty()) {
     if (!context.draining_is_forced)
       awaited.push_back("another node that is ready to take clients");

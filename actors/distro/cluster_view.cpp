@@ -61,10 +61,6 @@ const member* find_in(const std::vector<member>& members, std::string_view addre
   return i == members.end() ? nullptr : &*i;
 }
 
-/// A connection counts as broken if no heartbeat has arrived for this long. Must be several times
-/// the interval between heartbeats.
-constexpr milliseconds heartbeat_patience{3'000};
-
 /// Whether a member that all nodes or this one had lost contact with sends messages again.
 bool is_back(const member& before, const member& now) {
   if (before.dead || before.incarnation == 0 || now.state != member_state::up)

@@ -28,6 +28,10 @@ enum class member_state : std::uint8_t {
 
 std::string_view to_string(member_state x);
 
+/// A connection counts as broken if no heartbeat has arrived for this long. Must be several times
+/// the interval between heartbeats.
+inline constexpr milliseconds heartbeat_patience{3'000};
+
 /// A node of the cluster, which may be this one.
 struct member {
   /// `host:port`, as the member's own member list spells it. All nodes use this name. Until it is

@@ -491,6 +491,20 @@ TEST_CASE("a drain says why the other nodes can't write, and force overrides tha
   CHECK(progress_of_drain(node).awaited.empty());
 }
 
+TEST_CASE("a drain allows no stop on reports from before a link broke") {
+  content_cluster cluster(1);
+  cluster.node_options.connections.drain_notice = 0s;
+  cluster.start_all();
+  std::size_t drained = cluster.view_of(0).leads_here ? 1 : 0;
+  auto& node = *cluster.nodes[drained].context;
+  cluster.cut(1 - drained, 2);
+  REQUIRE(start_draining(node, false).empty());
+  auto can_stop = [&] { return progress_of_drain(node).awaited.empty(); };
+  CHECK_FALSE(cluster.run_until(can_stop, 15s));
+  cluster.net->heal();
+  CHECK(cluster.run_until(can_stop, 30s));
+}
+
 TEST_CASE("a group that may shrink still needs a majority for a drain") {
   content_cluster cluster(1, 5);
   cluster.node_options.cluster.shrinks_on_stop = true;
