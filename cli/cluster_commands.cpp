@@ -159,12 +159,12 @@ void add_cluster_commands(command_table& table) {
                    .run = show_store});
   table.push_back({.subject = subject,
                    .name = "store transfer",
-                   .help = "Makes another node the leader. Send this to the leader.",
+                   .help = "Makes another node the leader.",
                    .arguments = {{"NODE", "Its address. Default: the most up-to-date one.", true}},
                    .run = transfer_leadership});
   table.push_back({.subject = subject,
                    .name = "store remove",
-                   .help = "Removes a member that will never return. Send this to the leader.",
+                   .help = "Removes a stopped member that will never return.",
                    .arguments = {{"MEMBER", "Its number or address in nacre store."}},
                    .options = {{"--yes", "", "Don't ask."}},
                    .run = remove_member});

@@ -287,10 +287,9 @@ void store_state::on(remove_member& msg) {
   if (who == raft::nobody || who == identity.self)
     return complete(msg.answer,
                     {ec::illegal_value, "there is no other member with this address or id"});
-  if (auto address = members->home_of(who); !address.empty())
-    return complete(msg.answer,
-                    {ec::illegal_value,
-                     "it is at " + address + ". Remove that address from the member lists first"});
+  if (members->stays(who, context->clock.steady())) // it would join again
+    return complete(msg.answer, {ec::illegal_value,
+                                 "it is running at " + members->home_of(who) + ". Stop it first"});
   auto next = core->entries().members();
   std::erase(next.voters, who);
   std::erase(next.learners, who);

@@ -4,6 +4,7 @@
 #include "actors/store/store_disk.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/server/relay.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/json_reader.hpp"
 
@@ -81,15 +82,25 @@ reply done_or_error(const outcome& result) {
   return report_or_error(result.ok() ? outcome{ec::none, R"({"done":true})"} : result);
 }
 
+/// Relays the call if another node leads.
+template <class Message>
+std::optional<reply> ask_leader(http_call& c, std::string_view member) {
+  auto group = c.context().store.view.get();
+  bool was_relayed = c.internal() && c.internal()->is_relayed;
+  if (group && !group->leads_here && !group->leader.empty() && !was_relayed)
+    return relay(c, group->leader);
+  return ask_store(c, Message{std::string(member), c.later(done_or_error)});
+}
+
 /// `to` is the address or identity of a voter. Without it, the most up-to-date voter becomes
 /// leader.
 std::optional<reply> transfer(http_call& c) {
-  return ask_store(c, transfer_leadership{std::string(c.optional("to")), c.later(done_or_error)});
+  return ask_leader<transfer_leadership>(c, c.optional("to"));
 }
 
-/// `member` is the identity of a node that will not return.
+/// `member` is the address or identity of a node that will not return.
 std::optional<reply> remove_dead_member(http_call& c) {
-  return ask_store(c, remove_member{std::string(c.required("member")), c.later(done_or_error)});
+  return ask_leader<remove_member>(c, c.required("member"));
 }
 
 /// As in Nacos 1.x, `leader` is JSON in a string.

@@ -78,11 +78,12 @@ bool names_other_node(const http_call& c) {
   return !node.empty() && !same_address(node, c.own_address());
 }
 
-std::optional<reply> relay(http_call& c) {
+std::optional<reply> relay(http_call& c) { return relay(c, c.optional("node")); }
+
+std::optional<reply> relay(http_call& c, std::string_view node) {
   // The calls that matter for the audit log are changes, and files, which are not relayed.
   if (is_read(c.request.method))
     c.audit = audited::refusals;
-  auto node = c.optional("node");
   bool wants_all = node == "all";
   auto& cluster = c.context().cluster;
   auto peers = cluster ? cluster->peers.all() : std::vector<cluster_peer_ptr>();

@@ -13,6 +13,9 @@ bool names_other_node(const http_call& c);
 /// Asks these nodes. The caller must have passed the access check.
 std::optional<reply> relay(http_call& c);
 
+/// The same for a node that the handler chooses.
+std::optional<reply> relay(http_call& c, std::string_view node);
+
 /// Lets a node answer the calls that others relay to it. `routes` must exist until the node's
 /// actors have stopped.
 void answer_other_nodes(node_context& node, const router& routes);

@@ -1,4 +1,7 @@
 // The HTTP API of nodes in a simulated cluster.
+#include <list>
+
+#include "http/server/relay.hpp"
 #include "http/server/router.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "tests/kit/request_of.hpp"
@@ -657,14 +660,15 @@ TEST_CASE("the Raft leader is shown in Nacos' format, and can be changed") {
   };
   auto at = place_of(first);
   auto other = (at + 1) % 3;
-  auto refused = cluster.ask(other, http_method::post, "/nacre/admin/store/transfer");
-  CHECK(refused.status == 400);
-  CHECK(refused.has("send the request to " + first));
-  CHECK(
-    cluster
-      .ask(at, http_method::post, "/nacre/admin/store/transfer?to=" + cluster.nodes[other].address)
-      .status
-    == 200);
+  std::list<router> routes; // followers relay these calls to the leader
+  for (auto& x : cluster.nodes)
+    answer_other_nodes(*x.context,
+                       routes.emplace_back(api_environment{x.context, "10.1.1.1"}, nullptr));
+  CHECK(cluster
+          .ask(other, http_method::post,
+               "/nacre/admin/store/transfer?to=" + cluster.nodes[other].address)
+          .status
+        == 200);
   cluster.run(500ms);
   CHECK(leader_of(at) == cluster.nodes[other].address);
   parsed self(cluster.get(at, "/nacos/v1/core/cluster/self"));
@@ -677,9 +681,13 @@ TEST_CASE("the Raft leader is shown in Nacos' format, and can be changed") {
       == cluster.nodes[other].address);
   CHECK(group["naming_persistent_service_v2"]["raftGroupMember"].elements().size() == 3);
   CHECK(cluster.ask(other, http_method::post, "/nacre/admin/store/remove?member=1").status == 400);
-  auto listed = cluster.ask(other, http_method::post,
-                            "/nacre/admin/store/remove?member=" + cluster.nodes[at].address);
-  CHECK(listed.has("Remove that address from the member list"));
+  auto third = (at + 2) % 3;
+  auto remove = "/nacre/admin/store/remove?member=" + cluster.nodes[third].address;
+  CHECK(cluster.ask(at, http_method::post, remove).has("Stop it first"));
+  cluster.crash(third);
+  cluster.run(2s);
+  CHECK(cluster.ask(at, http_method::post, remove).status == 200);
+  CHECK(cluster.nodes[at].context->store.view.get()->voter_count == 2);
 }
 
 TEST_CASE("overrides are listed with their author, time and expiry") {
