@@ -187,6 +187,7 @@ node_process::node_process(const options& opts, bool mode_is_set,
     udp_(std::make_shared<udp_socket>(io_.front(), context_)) {
   context_->is_starting = true;
   context_->work.read_delay = [this] { return io_.longest_read_delay(); };
+  context_->work.was_paused = [this] { return pauses_.was_paused(); };
   context_->run_id = random_id();
   context_->own_ip = environment_.own_ip;
   context_->ignores_members.set(std::move(ignored));

@@ -15,6 +15,7 @@
 #include "app/discovery_ports.hpp"
 #include "app/first_start.hpp"
 #include "app/member_check.hpp"
+#include "app/pause_watch.hpp"
 #include "app/service_manager.hpp"
 #include "app/services_file.hpp"
 #include "app/signal_wait.hpp"
@@ -66,6 +67,7 @@ private:
 
   // Members are destroyed in reverse order, and each may use those above it.
   const signal_wait signals_;
+  pause_watch pauses_;
   service_manager manager_;
   const std::size_t thread_count_;
   const node_context_ptr context_;

@@ -32,6 +32,9 @@ struct work_part {
   /// How long data of clients may have waited unread in the node. They are not silent during this
   /// time. Set before the actors start.
   std::function<milliseconds()> read_delay = [] { return milliseconds(0); };
+  /// Whether a request may have waited while the whole process was paused. Set before the actors
+  /// start.
+  std::function<bool()> was_paused = [] { return false; };
 
   stall_log stalls;
   actor_loads loads;

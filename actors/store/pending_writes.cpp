@@ -34,6 +34,8 @@ std::vector<std::string> pending_writes::take_new(steady_time now, std::uint64_t
   std::vector<std::string> requests;
   for (auto next = writes_.upper_bound(last_sent_); next != writes_.end(); ++next) {
     auto& x = next->second;
+    if (x.until <= now) // after a pause, it may not have expired yet
+      continue;
     requests.push_back(x.request);
     x.sent = now;
     x.sent_in_term = term;

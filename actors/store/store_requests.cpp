@@ -51,6 +51,10 @@ void store_state::on(propose& msg) {
     return;
   if (auto why = hindrance(); !why.empty())
     return complete(msg.answer, {ec::unavailable, std::move(why)});
+  if (context->work.was_paused()) // its caller may have given up, and written again elsewhere
+    return complete(
+      msg.answer,
+      {ec::unavailable, "this node was paused, so the request may be outdated; try again"});
   if (writes.is_full())
     return complete(msg.answer, {ec::unavailable, "too many writes are waiting for the cluster"});
   auto x = writes.next_request();

@@ -45,6 +45,15 @@ TEST_CASE("a request is sent once, and again if the leader may not have it") {
   CHECK(writes.take_unconfirmed(at(501), term + 1).size() == 2); // a new leader has neither of them
 }
 
+TEST_CASE("a request is not sent after its time, even if it has not expired yet") {
+  pending_writes writes(session);
+  pending_write late, in_time;
+  add(writes, late);
+  add(writes, in_time, 10'000);
+  CHECK(writes.take_new(at(10'000), term).size() == 1);
+  CHECK_FALSE(writes.take_expired(at(10'000)).at(0).was_sent);
+}
+
 TEST_CASE("a committed write returns the ticket of its caller, once") {
   pending_writes writes(session);
   pending_write caller;
