@@ -66,14 +66,14 @@ void open_store(node_context& context) {
   auto found = disk->load();
   if (found)
     check_contents(*found);
-  auto voters = found ? found->member.group().voters.size() : 0;
-  if (opts.mode != node_mode::cluster && voters > 1)
-    throw store_error(
-      opts.data_dir.string() + " belongs to a cluster of " + std::to_string(voters)
-      + " nodes, and one of them can't form a majority. Start it with --members, or "
-        "take a backup and restore it into an empty folder");
+  if (found && opts.mode != node_mode::cluster
+      && found->member.group().voters != std::vector{found->identity.self})
+    throw store_error(opts.data_dir.string()
+                      + " belongs to a cluster, and this node alone can't form its majority. Start "
+                        "it with --members, or "
+                        "take a backup and restore it into an empty folder");
   if (context.cluster)
-    context.cluster->had_members = voters > 1;
+    context.cluster->had_members = found && found->member.group().voters.size() > 1;
   context.store.disk = std::move(disk);
   if (found)
     context.store.read_from_disk = std::make_shared<stored_contents>(std::move(*found));
