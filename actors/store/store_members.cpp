@@ -297,10 +297,13 @@ std::optional<raft::membership> store_members::next_members(const raft::core& le
   auto gone = next_gone(leader, now);
   if (gone != raft::nobody && may_remove(gone, members))
     return without(members, gone);
-  // A lost voter is removed first, unless the others would be too few without its successor.
-  bool has_room = members.voters.size() < listed_.size() || gone != raft::nobody;
   auto next = next_voter(leader, now);
-  if (next == raft::nobody || !has_room)
+  if (next == raft::nobody)
+    return std::nullopt;
+  // The learner's list counts too, because this node may still know it under two names.
+  auto places = std::min(listed_.size(), stores_.at(home_of(next)).said.members.size());
+  // A lost voter is removed first, unless the others would be too few without its successor.
+  if (members.voters.size() >= places && gone == raft::nobody)
     return std::nullopt;
   if (gone != raft::nobody)
     note_path(store_path::successor_promoted_first);
