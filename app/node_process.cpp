@@ -14,6 +14,7 @@
 #include "actors/distro/readiness.hpp"
 #include "actors/node/node.hpp"
 #include "actors/sites/feed_page.hpp"
+#include "actors/store/store_tasks.hpp"
 #include "actors/tables/request_times.hpp"
 #include "app/data_folder.hpp"
 #include "app/random_id.hpp"
@@ -49,7 +50,7 @@ constexpr std::uint16_t sdk_port_offset = 1000;
 /// Time limit for each of the two steps that stop the actors.
 constexpr milliseconds stop_patience = 10s;
 
-/// How often the history of services is saved and the free space is checked.
+/// How often the history of services is saved and the data folder is checked.
 constexpr auto disk_interval = 5s;
 
 std::size_t actor_thread_count(const options& opts) {
@@ -251,6 +252,7 @@ bool node_process::start() {
   history_.emplace(context_->naming.history, opts.data_dir);
   time_.emplace(context_);
   services_.emplace(context_);
+  awaited_.emplace(context_);
   create_local_credential(*context_); // not before, as another node may use the folder
   start_actors();
   if (!wait_for_data())
@@ -330,6 +332,10 @@ void node_process::tend_disk() {
   file_writes_.post({}, [this] {
     history_->save();
     context_->store.is_full = is_full(context_->options.data_dir);
+    bool is_deleted = !has_store(context_->options.data_dir);
+    if (!context_->store.is_deleted.exchange(is_deleted) && is_deleted)
+      logs::store.error(
+        "store-damaged: store.db is missing; see nacre status before you stop this node");
   });
 }
 
@@ -339,6 +345,7 @@ void node_process::save_for_restart() {
     return;
   restart_files_saved_ = now;
   auto save = [this] {
+    awaited_->save();
     time_->save();
     services_->save_if_due();
     saves_restart_files_ = false;

@@ -26,14 +26,6 @@ std::string read_services(const std::filesystem::path& file) {
   return bytes;
 }
 
-void write_services(const std::filesystem::path& file, const std::string& bytes) {
-  auto next = file.string() + ".new";
-  if (!(std::ofstream(next, std::ios::binary) << bytes << std::flush))
-    throw std::system_error(errno, std::generic_category());
-  sync_to_disk(next);
-  rename_durably(next, file);
-}
-
 } // namespace
 
 services_file::services_file(node_context_ptr node)
@@ -61,7 +53,7 @@ void services_file::save() {
   if (!is_outdated_)
     return;
   try {
-    write_services(file_, services_.to_bytes());
+    replace_durably(file_, services_.to_bytes());
     is_outdated_ = fails_ = false;
   } catch (const std::exception& error) {
     if (!std::exchange(fails_, true))

@@ -50,11 +50,8 @@ std::string store_text(const node_context& node) {
 
 std::string standing_text(const node_context& node) {
   auto group = node.store.view.get();
-  auto newer = group ? group->newer_member : "";
-  if (row_of(node.store.standing).serves == served_data::users && !newer.empty())
-    return "its replicated data is older than that of " + newer
-           + (node.store.fails ? ", and it can't write to its disk" : "");
-  return "it has not received the replicated data from a Raft leader yet";
+  return (group ? group->standing_text : "")
+         + (node.store.fails ? ", and it can't write to its disk" : "");
 }
 
 std::string joining_text(const node_context& node) {
@@ -67,8 +64,7 @@ std::string joining_text(const node_context& node) {
   if (auto* x = view->unreached())
     return "it can't reach " + x->address + " yet"
            + (x->link_failure.empty() ? std::string() : ": " + x->link_failure);
-  return why_no_configs(node) != obstacle::none ? standing_text(node)
-                                                : "it has no vote in the Raft group yet";
+  return standing_text(node);
 }
 
 std::string or_starting(std::string text) { return text.empty() ? "it is starting" : text; }
@@ -91,6 +87,7 @@ std::string describe(obstacle x, const node_context& node) {
       return "it is stopping";
     case obstacle::store_incomplete:
     case obstacle::store_behind:
+    case obstacle::store_outnumbered:
       return standing_text(node);
     case obstacle::importing:
       return "the import of the first start (nacre.import.initial) is not complete";
@@ -99,7 +96,7 @@ std::string describe(obstacle x, const node_context& node) {
     case obstacle::drained:
       return "it is being drained";
     case obstacle::joining:
-      return joining_text(node);
+      return or_starting(joining_text(node));
     case obstacle::overridden:
       return "an operator set the status "
              + std::string(override_of(*node.naming.metadata.switches()));
@@ -166,7 +163,9 @@ obstacle why_no_connections(const node_context& node) {
 }
 
 obstacle why_no_clients(const node_context& node) {
-  return first_of(why_unready(node), why_no_configs(node));
+  auto why = first_of(why_unready(node), why_no_configs(node));
+  return first_of(why, only_if(node.cluster && !row_of(node.store.standing).takes_clients,
+                               obstacle::store_outnumbered));
 }
 
 obstacle why_no_xds_clients(const node_context& node) {

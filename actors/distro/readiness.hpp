@@ -21,6 +21,7 @@ enum class obstacle : std::uint8_t {
   /// See `store_standing`.
   store_incomplete,
   store_behind,
+  store_outnumbered,
   importing,
   no_descriptors,
   drained,

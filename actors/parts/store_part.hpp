@@ -48,7 +48,10 @@ struct store_part {
   std::atomic<bool> is_shown{false};
   /// The log index of the state that was last sent to the `state_publisher`.
   std::atomic<std::uint64_t> published_index{0};
+  /// As in the view, for each request.
   std::atomic<store_standing> standing{};
+  /// `store_view::awaited` of the last run. Set before the actors start.
+  data_holders awaited_before;
 
   /// The store was created by a start that had something to import. Set before the actors start.
   /// The `store` resets it if this node has joined a group that was founded without an import.
@@ -81,6 +84,8 @@ struct store_part {
   std::atomic<bool> is_full{false};
   /// A write has found damaged pages in the database.
   std::atomic<bool> is_damaged{false};
+  /// The database is no longer in the data folder, although writes still succeed.
+  std::atomic<bool> is_deleted{false};
 };
 
 } // namespace nacre

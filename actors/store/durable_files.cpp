@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <fstream>
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -43,6 +44,14 @@ void rename_durably(const fs::path& from, const fs::path& to) {
   if (failed)
     fail(to, failed.value());
   sync_to_disk(folder_of(to));
+}
+
+void replace_durably(const fs::path& file, std::string_view bytes) {
+  auto next = file.string() + ".new";
+  if (!(std::ofstream(next, std::ios::binary) << bytes << std::flush))
+    fail(next, errno);
+  sync_to_disk(next);
+  rename_durably(next, file);
 }
 
 std::vector<fs::path> create_folders(const fs::path& folder) {

@@ -46,7 +46,9 @@ void store_state::start(node_context_ptr ctx) {
   if (context->cluster) {
     if (!context->store.is_shown)
       context->access.table.set_complete(false);
-    members.emplace(context->cluster->self, context->options.cluster);
+    auto before = context->store.view.get();
+    members.emplace(context->cluster->self, context->options.cluster,
+                    before ? before->awaited : context->store.awaited_before);
     list_members(); // a hello without a list would say that this node stops
   }
   send_to_writer(load_store{});
@@ -81,13 +83,19 @@ void store_state::on(const store_loaded& msg) {
   look_for_missing_contents();
   disk.snapshot_bytes = found.state.size();
   // A node that runs alone can commit its whole log: no other node could replace entries.
-  if (!context->cluster && !found.member.entries.empty())
+  bool was_alone = found.member.group() == raft::membership{{identity.self}, {}};
+  if ((!context->cluster || was_alone) && !found.member.entries.empty())
     found.member.commit = found.member.entries.back().at.index;
   raft::settings how;
   how.self = identity.self;
   how.seed = random();
   how.chunk_bytes = context->store.sizes.snapshot_chunk_bytes;
   core.emplace(how, std::move(found.member), context->clock.steady());
+  if (was_alone && members && members->listed().size() > 1) {
+    apply_committed();
+    if (has_no_data())
+      return leave_group("it has no data, and this node is no longer alone");
+  }
   core->tick(context->clock.steady());
   work();
   repair_contents(context->clock.steady());
@@ -126,7 +134,7 @@ void store_state::work() {
   shorten_log();
   context->store.pending_writes = static_cast<std::int64_t>(writes.size());
   if (published.term != core->term() || published.leads_here != core->leads())
-    publish_view(conflict(context->clock.steady()));
+    publish_view();
 }
 
 void store_state::apply_committed() {
@@ -384,9 +392,8 @@ void store_state::on(const caf::tick_atom&) {
     log_leader(now);
     store_level();
   }
-  auto problem = conflict(now);
-  note_participation(now, problem);
-  publish_view(problem);
+  note_participation(now);
+  publish_view();
   if (!core)
     return;
   if (disk.hangs(now))

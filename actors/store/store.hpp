@@ -138,6 +138,8 @@ private:
   void join_anew();
   /// Makes this node a member of a group, which is new or has invited it.
   void found(std::uint64_t group, raft::membership group_members);
+  /// Whether this node has no data, and knows a member with the data of another group than that.
+  bool awaits_other_than(std::uint64_t group) const;
   /// Leaves a group that has no data.
   void leave_group(std::string_view why);
   void begin_a_group();
@@ -151,6 +153,7 @@ private:
   bool is_blank() const { return !core || core->entries().last_index() == 0; }
   /// Whether nothing would be lost if this node deleted its state and its log.
   bool has_no_data() const;
+  bool has_diverged() const { return core && core->has_diverged(); }
   bool never_voted() const { return !core || core->term() == 0; }
   raft::member_id leader() const { return core ? core->leader() : raft::nobody; }
   std::uint64_t random_id() { return random() | 1; }
@@ -190,14 +193,10 @@ private:
   // --- store_report.cpp: what operators and other actors see ---
   /// Why this node can't take part in the group at present; empty if it can.
   std::string hindrance() const;
-  /// A problem that only an operator can solve: two groups have data, or too many voters are lost.
-  std::string conflict(steady_time now) const;
-  /// Whether too many voters have lost their data to elect a leader.
-  bool has_lost_majority(steady_time now) const;
   std::string address_of(raft::member_id x) const;
   /// Whether this node votes and has applied what was committed when it joined.
   bool votes_here() const;
-  void note_participation(steady_time now, const std::string& conflict);
+  void note_participation(steady_time now);
   /// Whether the disk fails, and this node can serve what it has meanwhile.
   bool does_without_disk(steady_time now) const;
   void note_facts(steady_time now);
@@ -206,7 +205,11 @@ private:
   bool has_whole_state() const;
   void note_lag(steady_time now);
   const standing_row& standing() const { return row_of(context->store.standing); }
-  void publish_view(const std::string& conflict);
+  /// The members that the text of the standing is about.
+  std::string members_concerned(steady_time now) const;
+  void log_conflict(steady_time now);
+  void publish_view();
+  void add_problem(store_view& x) const;
   void add_contents(store_view& x) const;
   void log_leader(steady_time now);
   void write_members(json_writer& out) const;

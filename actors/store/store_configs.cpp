@@ -76,7 +76,7 @@ void store_state::set_loading(bool is_loading) {
   if (is_loading && shown) { // before queries see a new state
     facts.loads_contents = true;
     note_standing();
-    publish_view(conflict(context->clock.steady()));
+    publish_view();
   }
   work_later();
 }
@@ -143,7 +143,9 @@ void store_state::log_missing_contents(bool is_settled) {
 }
 
 content_report store_state::own_contents() const {
-  return {configs.is_loading, state_at, configs.missing.size(), !history.gap.empty()};
+  // Other nodes don't compare themselves with a node that loads.
+  return {configs.is_loading || has_diverged(), state_at, configs.missing.size(),
+          !history.gap.empty()};
 }
 
 // --- fetching ---

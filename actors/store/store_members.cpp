@@ -58,6 +58,7 @@ void store_members::list(std::vector<std::string> addresses, std::set<std::strin
   gone_ = std::move(gone);
   std::erase_if(stores_, is_unlisted);
   std::erase_if(senders_, is_unlisted);
+  std::erase_if(holders_, is_unlisted);
 }
 
 bool store_members::shrinks_on_stop() const {
@@ -76,10 +77,17 @@ void store_members::hear(const std::string& address, std::uint64_t group, raft::
     note_replaced(known.id, id);
   replaced_.erase(id);
   bool is_idle = group != 0 && x.is_blank && x.leader == raft::nobody;
-  bool was_idle = known.id == id && known.group == group && known.idle_since != never;
+  bool is_same = known.id == id && known.group == group;
+  bool was_idle = is_same && known.idle_since != never;
+  bool had_leader = x.leader != raft::nobody || (is_same && known.had_leader);
   auto stop_heard = x.members.empty() ? now : known.id == id ? known.stop_heard : never;
   known = {id, group, x, now, !is_idle ? never : was_idle ? known.idle_since : now, stop_heard};
   known.contents = contents;
+  known.had_leader = had_leader;
+  if (x.is_blank)
+    holders_.erase(address);
+  else
+    holders_[address] = group;
   note_address(address, id);
 }
 
@@ -145,12 +153,12 @@ std::size_t store_members::staying(const raft::membership& group, raft::member_i
   return static_cast<std::size_t>(count);
 }
 
-store_members::applied_state store_members::newest_state(std::uint64_t group,
+store_members::applied_state store_members::newest_state(std::uint64_t group, raft::member_id only,
                                                          steady_time now) const {
   applied_state newest;
   for (auto& [address, x] : stores_)
-    if (x.group == group && x.contents && !x.contents->is_loading
-        && x.contents->state_at > newest.index && stays(x.id, now))
+    if (x.group == group && (only == raft::nobody || x.id == only) && x.contents
+        && !x.contents->is_loading && x.contents->state_at > newest.index && stays(x.id, now))
       newest = {x.contents->state_at, address};
   return newest;
 }
@@ -198,15 +206,15 @@ bool store_members::all_lack_history(steady_time now) const {
 
 std::optional<raft::membership> store_members::founding(raft::member_id own, steady_time now,
                                                         std::uint64_t seed) {
+  if (!holders_.empty() || any_has_leader(now)) {
+    agree_since_ = never;
+    return std::nullopt; // a group exists already
+  }
   std::map<std::string, raft::member_id> agreeing{{self_, own}};
   bool any_has_group = false;
   for (auto& [address, x] : stores_) {
     if (!is_fresh(x, now))
       continue;
-    if (!x.said.is_blank || x.said.leader != raft::nobody) {
-      agree_since_ = never;
-      return std::nullopt; // a group exists already
-    }
     // A store that has voted in a group can't join until there is a leader, so don't wait for it.
     bool is_stuck = x.idle_since != never && now - x.idle_since >= blank_group_patience;
     // Compare only the sizes, as nodes may list the same members by different names.
@@ -236,25 +244,30 @@ std::optional<raft::membership> store_members::founding(raft::member_id own, ste
 // --- several groups ---
 
 std::string store_members::group_to_join(std::uint64_t own_group, steady_time now) const {
+  if (!holders_.empty())
+    return data_elsewhere(own_group, now);
   auto size_of = [&](std::uint64_t group) {
     return std::count_if(stores_.begin(), stores_.end(), [&](auto& x) {
       return is_fresh(x.second, now) && x.second.group == group;
     });
   };
-  bool has_data = std::any_of(stores_.begin(), stores_.end(), [&](auto& x) {
-    return is_fresh(x.second, now) && x.second.group == own_group && !x.second.said.is_blank;
-  });
-  if (has_data)
-    return {}; // this node's own group has data, which this node will receive
   auto own_size = 1 + size_of(own_group);
   for (auto& [address, x] : stores_) {
     if (!is_fresh(x, now) || x.group == 0 || x.group == own_group || x.said.leader == raft::nobody)
       continue;
     auto size = size_of(x.group);
-    if (!x.said.is_blank || size > own_size || (size == own_size && x.group < own_group))
+    if (size > own_size || (size == own_size && x.group < own_group))
       return address;
   }
   return {};
+}
+
+std::string store_members::data_elsewhere(std::uint64_t group, steady_time now) const {
+  bool has_source = std::ranges::any_of(stores_, [&](auto& x) {
+    return is_fresh(x.second, now) && x.second.group == group && !x.second.said.is_blank;
+  });
+  auto found = std::ranges::find_if(holders_, [&](auto& x) { return x.second != group; });
+  return has_source || found == holders_.end() ? std::string() : found->first;
 }
 
 std::string store_members::rival(std::uint64_t own_group, steady_time now) const {
@@ -263,6 +276,19 @@ std::string store_members::rival(std::uint64_t own_group, steady_time now) const
            && !x.second.said.is_blank;
   });
   return found == stores_.end() ? std::string() : found->first;
+}
+
+std::string store_members::working_rival(std::uint64_t own_group) const {
+  auto found = std::ranges::find_if(stores_, [&](auto& x) {
+    return x.second.had_leader && x.second.group != own_group && !x.second.said.is_blank;
+  });
+  return found == stores_.end() ? std::string() : found->first;
+}
+
+bool store_members::is_in_majority(std::uint64_t own_group) const {
+  auto others =
+    std::ranges::count_if(stores_, [&](auto& x) { return x.second.group == own_group; });
+  return static_cast<std::size_t>(others) + 1 > listed_.size() / 2;
 }
 
 bool store_members::lacks_majority(const raft::membership& group, raft::member_id self,

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/tables/store_view.hpp"
 #include "config/options.hpp"
 #include "protocol/time.hpp"
 #include "protocol/wire/store_message.hpp"
@@ -56,11 +57,13 @@ public:
     bool was_gone = false;
     /// Nothing if it has an earlier release.
     std::optional<content_report> contents = {};
+    /// Any of its hellos in this group has named a leader.
+    bool had_leader = false;
   };
 
   /// @param terms must outlive this object
-  store_members(std::string self, const cluster_options& terms)
-    : self_(std::move(self)), terms_(terms) {}
+  store_members(std::string self, const cluster_options& terms, data_holders holders = {})
+    : self_(std::move(self)), terms_(terms), holders_(std::move(holders)) {}
 
   /// @param addresses `host:port`, sorted, including this node
   /// @param gone the addresses of nodes that have stopped
@@ -84,6 +87,7 @@ public:
   /// sent another message, or at which it was until that was removed from the member list.
   std::string address_of(raft::member_id id) const;
   const std::map<std::string, known>& stores() const { return stores_; }
+  const data_holders& holders() const { return holders_; }
 
   // A store is reachable if a hello arrived recently.
 
@@ -105,7 +109,8 @@ public:
     std::string address;
   };
   /// The newest state among the reachable stores of this group that have its contents.
-  applied_state newest_state(std::uint64_t group, steady_time now) const;
+  /// @param only the store to look at, or `nobody` for all
+  applied_state newest_state(std::uint64_t group, raft::member_id only, steady_time now) const;
 
   /// Call this regularly with the number of contents that this node lacks.
   void note_own_missing(std::uint64_t count) { own_missing_ = count; }
@@ -119,8 +124,9 @@ public:
   bool all_lack_history(steady_time now) const;
 
   /// Returns the group that this node should offer, if it is the one to do so. Unreachable members
-  /// are represented by placeholder ids, so that a majority is always a majority of the list. Call
-  /// this regularly while this node belongs to no group.
+  /// are represented by placeholder ids, so that a majority is always a majority of the list. There
+  /// is none while a member is known to have data. Call this regularly while this node belongs to
+  /// no group.
   /// @param seed the placeholder ids are derived from it
   std::optional<raft::membership> founding(raft::member_id own, steady_time now,
                                            std::uint64_t seed);
@@ -129,8 +135,15 @@ public:
   /// data. A group with data wins, then the one with more members, then the lower number. Empty if
   /// this node should stay in its group.
   std::string group_to_join(std::uint64_t own_group, steady_time now) const;
-  /// The address of a store that has data of another group. Empty if there is none.
+  /// The address of a store with the data of another group, reachable or not. Empty if there is
+  /// none, or if a reachable store has data of this group.
+  std::string data_elsewhere(std::uint64_t group, steady_time now) const;
+  /// The address of a reachable store with the data of another group. Empty if there is none.
   std::string rival(std::uint64_t own_group, steady_time now) const;
+  /// The same for a store that has had a leader, reachable or not.
+  std::string working_rival(std::uint64_t own_group) const;
+  /// Whether more than half of the listed nodes are in this node's group, by their last hellos.
+  bool is_in_majority(std::uint64_t own_group) const;
 
   /// Whether too many voters are at no listed address, so that no leader can be elected.
   bool lacks_majority(const raft::membership& group, raft::member_id self, steady_time now) const;
@@ -180,6 +193,8 @@ private:
   std::set<std::string> gone_;
   /// Other nodes, by address.
   std::map<std::string, known> stores_;
+  /// Also those that an earlier run of this node has known.
+  data_holders holders_;
   /// The store that last sent a message from an address.
   std::map<std::string, raft::member_id> senders_;
   /// Stores whose address was taken over, and by which store. The value is `nobody` if the node was

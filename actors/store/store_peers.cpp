@@ -59,7 +59,7 @@ void store_state::meet_twin(const std::string& address) {
   twin = address;
   twin_heard = context->clock.steady();
   if (complained_of.insert(address).second)
-    logs::store.error("duplicate-node-identity: {}", hindrance());
+    logs::store.error("duplicate-node-identity: {}; {}", hindrance(), twin_remedy);
   if (core)
     core->step_down();
 }
@@ -83,7 +83,9 @@ void store_state::list_members() {
 }
 
 void store_state::greet(const std::string& address) {
-  auto listed = leaving.is_announced ? std::vector<std::string>() : members->listed();
+  auto listed = leaving.is_announced                ? std::vector<std::string>()
+                : awaits_other_than(identity.group) ? std::vector{context->cluster->self}
+                                                    : members->listed();
   store_hello hello{std::move(listed), has_no_data(), leader()};
   if (reports_contents(address)
         ? send(address, store_hello_with_report{std::move(hello), own_contents()})
@@ -153,6 +155,10 @@ bool store_state::has_no_data() const {
     if (log.at(index).kind == raft::entry_kind::command)
       return false;
   return true;
+}
+
+bool store_state::awaits_other_than(std::uint64_t group) const {
+  return has_no_data() && !members->data_elsewhere(group, context->clock.steady()).empty();
 }
 
 void store_state::leave_group(std::string_view why) {
@@ -225,7 +231,8 @@ void store_state::begin_a_group() {
 void store_state::on_peer(const store_heard& from, const store_offer& x) {
   auto group = from.what.group;
   bool is_lower = group != 0 && (identity.group == 0 || group < identity.group);
-  if (is_lower && is_blank() && never_voted() && x.members.has_voter(identity.self))
+  if (is_lower && is_blank() && never_voted() && x.members.has_voter(identity.self)
+      && !awaits_other_than(group))
     found(group, x.members);
 }
 
@@ -237,7 +244,7 @@ bool store_state::is_of_group(const store_heard& from) {
 }
 
 void store_state::on_peer(const store_heard& from, store_raft& x) {
-  if (x.to != identity.self)
+  if (x.to != identity.self || (!core && awaits_other_than(from.what.group)))
     return;
   if (!core && from.what.group != 0) { // an invitation; the leader repeats the message later
     join_anew();
@@ -293,7 +300,7 @@ void store_state::join_other_group() {
   bool is_stuck =
     leader() == raft::nobody && now - without_leader_since >= store_members::blank_group_patience;
   if (!others_count_on_it || is_stuck)
-    leave_group("it has no data, and this node joins the group of " + other);
+    leave_group("it has no data, and gives way to the group of " + other);
 }
 
 void store_state::tend_group() {

@@ -30,6 +30,15 @@ constexpr milliseconds lag_patience{3'000};
 /// On a full disk, some writes succeed between those that fail.
 constexpr milliseconds disk_probation{5'000};
 
+/// After a restart, a node knows silent members only by the spelling on its own list.
+data_holders as_listed(const data_holders& holders, const cluster_view& view) {
+  data_holders result;
+  for (auto& [address, group] : holders)
+    if (auto* x = view.find(address))
+      result[x->listed_as.empty() ? address : x->listed_as] = group;
+  return result;
+}
+
 } // namespace
 
 void store_state::on(const describe_store& msg) {
@@ -42,14 +51,9 @@ void store_state::on(const describe_store& msg) {
 
 std::string store_state::hindrance() const {
   if (has_twin())
-    return twin
-           + " has a copy of this node's data folder, so both nodes are inactive. Stop one of "
-             "them, "
-             "and start it again with an empty data folder";
-  if (core && core->has_diverged())
-    return "the leader lacks changes that this node has confirmed, because another node started on "
-           "an old copy of its data folder. Stop this node, save its data with \"nacre backup "
-           "FILE\" and its --data-dir, and start it with an empty data folder";
+    return twin + " has a copy of this node's data folder, so both nodes are inactive";
+  if (has_diverged())
+    return what_of(store_standing::diverged, {});
   return disk.failure.empty() ? std::string()
                               : "this node can't write to its disk: " + disk.failure;
 }
@@ -71,42 +75,12 @@ std::string store_state::address_of(raft::member_id x) const {
   return x == identity.self ? context->cluster->self : members->address_of(x);
 }
 
-bool store_state::has_lost_majority(steady_time now) const {
-  return now - without_leader_since >= leader_patience
-         && members->lacks_majority(core->entries().members(), identity.self, now);
-}
-
-std::string store_state::conflict(steady_time now) const {
-  if (!core || !members || has_no_data())
-    return {};
-  if (has_lost_majority(now))
-    return "more than half of the voters have lost their disks or are not listed, so no "
-           "leader can be elected. If they have their data, list and start them again. To continue "
-           "with the data of this node, stop it, run "
-           "\"nacre backup FILE\" and \"nacre restore FILE --replace\" with its --data-dir, and "
-           "start it again. Start the others with empty data folders";
-  auto other = members->rival(identity.group, now);
-  return other.empty() ? other
-                       : other
-                           + " belongs to another cluster, and both have data. They stay "
-                             "separate. To unite them, stop the nodes whose data is not needed, "
-                             "delete their data folders and start them again";
-}
-
-void store_state::note_participation(steady_time now, const std::string& conflict) {
+void store_state::note_participation(steady_time now) {
   caught_up = caught_up || (leader() != raft::nobody && has_caught_up_at(seen_index()));
   if (!members) {
     context->store.standing = store_standing::current;
     return;
   }
-  if (!conflict.empty() && complained_of.insert(conflict).second) {
-    if (has_lost_majority(now))
-      logs::store.error("majority-lost: {}", conflict);
-    else
-      logs::store.error("data-from-another-cluster: {}", conflict);
-  }
-  if (core && core->has_diverged() && complained_of.insert(hindrance()).second)
-    logs::store.error("store-diverged: {}", hindrance());
   if (leader() != raft::nobody || members->any_has_leader(now))
     leader_heard = now;
   if (identity.self == raft::nobody)
@@ -114,6 +88,7 @@ void store_state::note_participation(steady_time now, const std::string& conflic
   note_lag(now);
   note_facts(now);
   note_standing();
+  log_conflict(now);
 }
 
 void store_state::note_facts(steady_time now) {
@@ -122,6 +97,7 @@ void store_state::note_facts(steady_time now) {
   x.has_data = !has_no_data();
   x.has_whole_state = has_whole_state() || !holds(store_rule::refuse_when_incomplete);
   x.is_behind = lag.is_behind && holds(store_rule::refuse_when_behind);
+  x.has_diverged = has_diverged();
   x.has_joined =
     x.has_joined || votes_here() || does_without_disk(now) || now - leader_heard >= patience;
   // A restarted actor has not published the state whose contents it loads.
@@ -132,6 +108,10 @@ void store_state::note_facts(steady_time now) {
   x.reaches_leader = members->any_has_leader(now);
   x.reaches_data = members->any_keeps_something(now);
   x.reaches_rival = !members->rival(identity.group, now).empty();
+  x.knows_data = !members->holders().empty();
+  x.knows_data_elsewhere = !members->data_elsewhere(identity.group, now).empty();
+  x.knows_working_rival = !members->working_rival(identity.group).empty();
+  x.is_in_majority = members->is_in_majority(identity.group);
 }
 
 void store_state::note_standing() {
@@ -157,9 +137,10 @@ bool store_state::has_whole_state() const {
 
 void store_state::note_lag(steady_time now) {
   auto own = shown ? seen_index() : state_at;
-  auto newest = members->newest_state(identity.group, now);
-  if (leader() != raft::nobody && members->stays(leader(), now)
-      && core->group_commit() > newest.index)
+  // A member with a higher index than the leader's may have diverged.
+  bool has_leader = core && (core->leads() || members->stays(leader(), now));
+  auto newest = members->newest_state(identity.group, has_leader ? leader() : raft::nobody, now);
+  if (has_leader && !core->leads() && core->group_commit() > newest.index)
     newest = {core->group_commit(), address_of(leader())};
   bool is_late = now - lag.since >= lag_patience;
   if (newest.index <= own)
@@ -181,17 +162,63 @@ bool store_state::votes_here() const {
          && core->entries().members_at(core->commit()).has_voter(identity.self);
 }
 
-void store_state::publish_view(const std::string& conflict) {
+std::string store_state::members_concerned(steady_time now) const {
+  std::string text;
+  switch (context->store.standing) {
+    using enum store_standing;
+    case separate:
+    case outnumbered:
+      return members->rival(identity.group, now);
+    case outdated:
+      return members->working_rival(identity.group);
+    case waiting:
+    case starting_to_wait:
+      for (auto& [address, group] : members->holders())
+        text += (text.empty() ? "" : ", ") + address;
+      return text;
+    default:
+      return lag.wanted.address;
+  }
+}
+
+void store_state::log_conflict(steady_time now) {
+  if (!standing().is_conflict)
+    return;
+  auto x = context->store.standing.load();
+  auto text = what_of(x, members_concerned(now)) + "; " + std::string(standing().remedy);
+  if (!complained_of.insert(text).second)
+    return;
+  if (x == store_standing::majority_lost)
+    logs::store.error("majority-lost: {}", text);
+  else if (x == store_standing::diverged)
+    logs::store.error("store-diverged: {}", text);
+  else
+    logs::store.error("data-from-another-cluster: {}", text);
+}
+
+/// A twin or a failing disk can come with any standing.
+void store_state::add_problem(store_view& x) const {
+  if (has_twin() || !disk.failure.empty()) {
+    x.problem = hindrance();
+    x.remedy = has_twin() ? twin_remedy : disk_remedy;
+  } else if (standing().is_conflict) {
+    x.problem = x.standing_text;
+    x.remedy = standing().remedy;
+  }
+}
+
+void store_state::publish_view() {
   auto now = context->clock.steady();
   store_view x;
   x.leader = address_of(leader());
   x.votes_here = votes_here();
   x.can_write = x.votes_here && now >= disk.failed_at + disk_probation;
-  x.newer_member = lag.is_behind ? lag.wanted.address : "";
+  x.standing = context->store.standing;
   x.ready = standing().is_ready;
-  x.problem = hindrance();
-  if (x.problem.empty())
-    x.problem = conflict;
+  x.standing_text = what_of(x.standing, members_concerned(now));
+  add_problem(x);
+  if (members && has_no_data())
+    x.awaited = as_listed(members->holders(), *context->cluster->now());
   if (core) {
     x.group = identity.group;
     x.term = core->term();
@@ -276,6 +303,7 @@ void store_state::write_members(json_writer& out) const {
 
 void store_state::details(json_writer& out) const {
   out.field("self", text_of(identity.self)).field("group", text_of(identity.group));
+  out.field("state", row_of(published.standing).name);
   out.field("votesHere", published.votes_here).field("ready", published.ready);
   if (!published.problem.empty())
     out.field("problem", published.problem);

@@ -7,7 +7,8 @@
 /// Which group is this node's, and may it serve the data of that group? Pure, any thread.
 namespace nacre {
 
-/// What a node knows about its own store, and about those of the listed nodes.
+/// What a node knows about its own store, and about those of the listed nodes. A rival is a member
+/// with the data of another group.
 struct store_facts {
   /// Something would be lost with its disk.
   bool has_data = false;
@@ -15,6 +16,8 @@ struct store_facts {
   bool has_whole_state = false;
   /// It can't keep up with its group.
   bool is_behind = false;
+  /// Its leader lacks entries that it knows to be committed.
+  bool has_diverged = false;
   /// It votes, or has found out that it can't at present.
   bool has_joined = false;
   /// It fetches the contents of a snapshot.
@@ -29,20 +32,34 @@ struct store_facts {
   bool reaches_leader = false;
   /// It reaches a member that has data, of any group.
   bool reaches_data = false;
-  /// It reaches a member that has data of another group.
   bool reaches_rival = false;
+
+  // These follow from the last hello of each member, so they hold while the member is silent.
+
+  bool knows_data = false;
+  /// It knows a rival, and reaches no member with the data of its own group.
+  bool knows_data_elsewhere = false;
+  /// It knows a rival that has had a leader.
+  bool knows_working_rival = false;
+  /// More than half of the listed nodes are in its group.
+  bool is_in_majority = false;
 };
 
-/// A node starts with the first one.
+/// A node starts with the first one. `docs/cluster.md` describes them for operators.
 enum class store_standing : std::uint8_t {
   joining,
   current,
   separate,
+  outnumbered,
   majority_lost,
   behind,
   catching_up,
   empty,
   receiving,
+  waiting,
+  starting_to_wait,
+  outdated,
+  diverged,
 };
 
 store_standing standing_of(const store_facts& x);
@@ -61,8 +78,29 @@ struct standing_row {
   served_data serves;
   /// Whether a start or a rolling restart may continue with the next node.
   bool is_ready;
+  /// Whether drains and rebalancing may send clients to it.
+  bool takes_clients;
+  /// The data of the members don't fit together, which only an operator can solve.
+  bool is_conflict;
+  /// For operators. `{}` stands for the members that it is about.
+  std::string_view what;
+  std::string_view remedy;
 };
 
 const standing_row& row_of(store_standing x);
+
+std::string what_of(store_standing x, std::string_view members);
+
+// Remedies for problems that can come with any standing.
+
+/// How to start a new group from the data of one node.
+inline constexpr std::string_view recovery_steps =
+  "stop all nodes. On the node with the newest data, run \"nacre backup FILE\" and \"nacre restore "
+  "FILE --replace\" with its --data-dir, and start it. When it is ready, start the others with "
+  "empty data folders. Changes that only the lost nodes had are lost";
+inline constexpr std::string_view disk_remedy =
+  "free space, or stop it, move its data folder to a working disk, and start it again";
+inline constexpr std::string_view twin_remedy =
+  "stop the node that got the copy, and start it with an empty data folder";
 
 } // namespace nacre

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -9,6 +10,9 @@
 namespace nacre {
 
 enum class store_standing : std::uint8_t;
+
+/// Members that had data in their last hello: their groups by their addresses.
+using data_holders = std::map<std::string, std::uint64_t>;
 
 /// The state of the Raft group as this node knows it. Immutable, published by the `store` actor for
 /// all threads.
@@ -25,11 +29,15 @@ struct store_view {
   bool votes_here = false;
   /// The same, and its disk has not failed lately.
   bool can_write = false;
-  /// A rolling restart may continue with the next node: this node votes, or has found out that it
-  /// can't at present, and it has all data that it can get.
+  store_standing standing{};
+  /// From its row: whether the node is ready, and the text for operators.
   bool ready = false;
-  /// Tells operators why this node is not part of the group. Empty if it is.
+  std::string standing_text = {};
+  /// What keeps this node from working with its group until an operator acts. Empty if nothing.
   std::string problem = {};
+  std::string remedy = {};
+  /// Empty if this node has data itself. The addresses are spelled as on its member list.
+  data_holders awaited = {};
 
   /// All voters, and how many the member list promises. Both 0 until this node knows its group.
   std::size_t voter_count = 0;
@@ -38,8 +46,6 @@ struct store_view {
   std::vector<std::string> staying_voters = {};
   /// Whether a stopping voter gives up its vote.
   bool shrinks_on_stop = false;
-  /// While this node is behind: the member with the newest state.
-  std::string newer_member = {};
 
   /// The current contents of configurations that this node lacks, and the names of the first ones.
   std::size_t missing_contents = 0;

@@ -9,7 +9,8 @@ namespace {
 /// Each node reports these under its own address, but they have one cause.
 bool is_shared(const problem& x) {
   return x.name == "no-leader" || x.name == "too-few-voters" || x.name == "unhealthy-instances"
-         || x.name == "mixed-releases" || x.name == "time-ahead" || x.name == "instances-hidden";
+         || x.name == "mixed-releases" || x.name == "time-ahead" || x.name == "instances-hidden"
+         || x.name == "admin-missing";
 }
 
 /// Whether `a` makes `b` redundant. A warning never hides an error.

@@ -5,6 +5,7 @@
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/member_clocks.hpp"
 #include "actors/limit_figures.hpp"
+#include "actors/store/store_standing.hpp"
 #include "config/open_console.hpp"
 #include "config/version.hpp"
 #include "http/api/data_folder_problems.hpp"
@@ -45,11 +46,14 @@ milliseconds time_since(steady_time then, steady_time now) {
 
 std::string in_seconds(milliseconds x) { return std::to_string(to_ms(x) / 1'000) + " s"; }
 
+constexpr auto remedy_for_removal = "stop the removed node, or add it to the member lists again";
+constexpr auto remedy_for_settings = "use the same cluster secret and member list on all nodes";
+
 /// Connections also pile up and time out while a node is paused, whatever its settings are.
 std::string remedy_for_refusal(std::string_view why) {
-  return why.ends_with("in time") || why.starts_with("too many")
-           ? "check the load of both nodes and the network if this repeats"
-           : "use the same cluster secret and member list on all nodes";
+  if (why.ends_with("in time") || why.starts_with("too many"))
+    return "check the load of both nodes and the network if this repeats";
+  return why.starts_with("it was removed") ? remedy_for_removal : remedy_for_settings;
 }
 
 class problem_list {
@@ -101,15 +105,17 @@ private:
 
   void check_readiness() {
     auto status = server_status(call_);
+    auto& standing = row_of(node_.store.standing); // `store-problem` reports a conflict
     if (auto why = why_no_requests(node_); why != obstacle::none)
       error("not-ready", self_, "it does not serve clients: " + describe(why, node_),
             "wait if it has just started, otherwise see its log");
-    else if (auto lack = why_no_configs(node_); lack != obstacle::none)
+    else if (auto lack = why_no_configs(node_);
+             lack == obstacle::importing || (lack != obstacle::none && !standing.is_conflict))
       error("configs-unavailable", self_, "it serves no configurations: " + describe(lack, node_),
             lack == obstacle::importing
               ? "wait, or start a majority of the nodes with the files of the import, and see "
                 "their logs"
-              : "it catches up when it reaches a Raft leader, and can write to its disk");
+              : std::string(standing.remedy));
     else if (status.overridden && !status.up())
       warning("status-overridden", self_,
               "an operator has set the status " + std::string(status.name),
@@ -147,8 +153,7 @@ private:
 
   void check_disk() {
     if (node_.store.fails)
-      error("disk-fails", self_, "it can't write to its data folder",
-            "free space, or replace the disk");
+      error("disk-fails", self_, "it can't write to its data folder", std::string(disk_remedy));
     else if (node_.store.is_full)
       error("disk-full", self_, "its data folder has no space left", "free space");
     auto space = disk_space(node_.options.data_dir);
@@ -173,7 +178,7 @@ private:
   void check_member(const cluster_context& cluster, const member& x) {
     if (x.refuses_us())
       return error("member-refuses", x.address, "it refuses this node: " + x.link_failure,
-                   "use the same cluster secret and member list on all nodes");
+                   x.dial_end == link_end::not_a_member ? remedy_for_removal : remedy_for_settings);
     if (x.state == member_state::down || x.seems_stopped())
       return error("member-down", x.address,
                    x.left ? "it was stopped"
@@ -238,10 +243,10 @@ private:
     bool is_locked = access.protects(access_scope::client)
                      && access.now().view.state().users.empty()
                      && !node_.options.access.has_company_login();
-    all_.push_back({"admin-missing", is_locked, "",
+    all_.push_back({"admin-missing", is_locked, self_,
                     is_locked ? "authentication is on, but there is no user, so nobody can log in"
                               : "authentication is on, but there is no local administrator",
-                    "run nacre password nacos on a node, or open the console"});
+                    "run nacre password nacos on that node, or open its console"});
   }
 
   /// Only administrators learn which users these are.

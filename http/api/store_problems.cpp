@@ -1,5 +1,7 @@
 #include "http/api/store_problems.hpp"
 
+#include "actors/store/store_standing.hpp"
+
 namespace nacre {
 
 namespace {
@@ -18,14 +20,31 @@ std::string comma_separated(const std::vector<std::string>& names) {
 
 problem missing_leader(const store_view& group, const std::string& self) {
   auto voters = group.voters.empty() ? "" : " (known: " + comma_separated(group.voters) + ')';
-  return {
-    "no-leader", true, self,
-    "the Raft group has no leader, so changes of persistent instances, settings and "
-    "configurations fail",
-    "start more than half of the voters" + voters
-      + ", and check that they reach each other. If their disks are lost, stop the node with the "
-        "newest data, run \"nacre backup FILE\" and \"nacre restore FILE --replace\" there, and "
-        "start the others with empty data folders"};
+  return {"no-leader", true, self,
+          "the Raft group has no leader, so changes of persistent instances, settings and "
+          "configurations fail",
+          "start more than half of the voters" + voters
+            + ", and check that they list and reach each other. If their disks are lost, "
+            + std::string(recovery_steps)};
+}
+
+constexpr auto copy_from_others = "drain and stop it, and start it with an empty data folder";
+
+problem damaged_store(const std::string& self, bool is_alone) {
+  return {"store-damaged", true, self,
+          "its file store.db is damaged, so old history is no longer removed",
+          is_alone ? "stop it, run \"nacre backup FILE --incomplete\" and \"nacre restore FILE "
+                     "--incomplete --replace\" with its --data-dir, and start it again"
+                   : copy_from_others};
+}
+
+problem deleted_store(const std::string& self, bool is_alone) {
+  return {"store-damaged", true, self,
+          "its file store.db is missing, so a restart would lose its data",
+          is_alone ? "run \"nacre backup FILE --server HOST:PORT\" now. Then stop it, run \"nacre "
+                     "restore FILE --replace\" with its --data-dir, and start it again. Changes "
+                     "after the backup are lost"
+                   : copy_from_others};
 }
 
 problem too_few_voters(const store_view& group, const std::string& self) {
@@ -50,8 +69,10 @@ problem missing_here(const store_view& group, const std::string& self, bool is_a
     what + (is_alone ? ": " : ", and so do all nodes that it reaches: ")
       + comma_separated(group.missing_names)
       + (more == 0 ? "" : " and " + std::to_string(more) + " more, which nacre store check lists"),
-    std::string(is_alone ? "restore a backup" : "start the nodes that are down")
-      + ", or publish these configurations again"};
+    is_alone
+      ? "publish these configurations again, or stop it, run \"nacre restore FILE --replace\" with "
+        "a backup and its --data-dir, and start it again. Changes after the backup are lost"
+      : "start the nodes that are down, or publish these configurations again"};
 }
 
 } // namespace
@@ -71,15 +92,13 @@ void add_store_problems(std::vector<problem>& all, const node_context& node,
   auto view = node.store.view.get();
   auto group = view ? *view : store_view{};
   if (!group.problem.empty())
-    all.push_back({"store-problem", true, self, group.problem, "nacre store shows who takes part"});
+    all.push_back({"store-problem", true, self, group.problem, group.remedy});
   else if (!group.leads_here && group.leader.empty())
     all.push_back(missing_leader(group, self));
-  if (node.store.is_damaged)
-    all.push_back({"store-damaged", true, self,
-                   "its file store.db is damaged, so old history is no longer removed",
-                   node.cluster ? "drain and stop it, and start it with an empty data folder"
-                                : "stop it, and run \"nacre backup FILE --incomplete\" and \"nacre "
-                                  "restore FILE --incomplete --replace\""});
+  if (node.store.is_deleted)
+    all.push_back(deleted_store(self, !node.cluster));
+  else if (node.store.is_damaged)
+    all.push_back(damaged_store(self, !node.cluster));
   if (group.has_too_few_voters())
     all.push_back(too_few_voters(group, self));
   if (group.missing_contents > 0)

@@ -14,7 +14,8 @@ namespace nacre {
 
 /// The state of a store, sent at a fixed interval.
 struct store_hello {
-  /// `host:port` of all members as the sender lists them, sorted.
+  /// `host:port` of all members as the sender lists them, sorted. None if it is about to stop. Only
+  /// itself if it waits for a member with data, so that no founder counts it.
   std::vector<std::string> members;
   /// Whether its log is empty. Its group, if it has one, may not have started yet.
   bool is_blank = false;
