@@ -241,6 +241,26 @@ def test_a_node_without_data_does_not_deny_users(run):
         node.stop()
 
 
+def test_the_status_names_the_only_node_without_an_administrator(run):
+    *others, odd = run.cluster()
+    as_member, odd.options = odd.options, []
+    odd.start()
+    check_equal(odd.request("POST", "/nacos/v1/cs/configs", dataId="a", group="G", content="1")[0], 200, "a publish")
+    odd.stop()
+    asked = others[0]
+    start(others, settings=WITH_ADMIN)
+    asked.token = token_of(asked, "nacos", "admin password")
+    odd.options = as_member
+    odd.launch(True, [AUTH_ON])  # its data keeps it in a cluster of its own
+
+    def missing():
+        return [x["node"] for x in asked.get("/nacre/admin/status")["problems"] if x["name"] == "admin-missing"]
+
+    check_equal(wait_for(missing, "the status reports it"), [odd.address], "the nodes without an administrator")
+    for node in (*others, odd):
+        node.stop()
+
+
 def test_a_change_that_fails_on_another_node_is_audited_as_failed(run):
     asked, other, dead = nodes = run.cluster()
     admin, _ = start_with_user(nodes)
