@@ -5,18 +5,19 @@ import pathlib
 import subprocess
 
 from tests.harness.checks import Unavailable, check, wait_for
+from tests.harness.linux import PR_SET_CHILD_SUBREAPER, system_call
 from tests.harness.processes import PROCESSES
 from tests.harness.program import require
 from tests.system.package.machine import Machine, execute, mmdebstrap, own_suite
 
-# The container gets a control group and a /run of its own, so it needs no systemd on this machine and leaves nothing.
+# The container gets a control group and a /run of its own, so it needs no systemd on this machine.
 BOOT = """echo $$ >"$0/cgroup.procs" && exec unshare --cgroup --pid --mount-proc --kill-child sh -ec '
   mount -t tmpfs tmpfs /run
   mount -t tmpfs tmpfs /sys/fs/cgroup
   mount -t cgroup2 cgroup2 /sys/fs/cgroup
   export SYSTEMD_NSPAWN_TMPFS_TMP=0
   exec systemd-nspawn --boot --quiet --register=no --keep-unit --console=pipe --link-journal=no --resolv-conf=off \\
-    --timezone=off --hostname=localhost --directory="$0"' "$1"
+    --timezone=off --directory="$0"' "$1"
 """
 ENVIRONMENT = {"PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME": "/root"}
 
@@ -36,8 +37,9 @@ def new_system(run, packages):
     require("mmdebstrap", "systemd-nspawn")
     root = run.new_folder("system")
     execute(*mmdebstrap(own_suite(), "--variant=apt", f"--include=systemd-sysv,sudo,{','.join(packages)}"), root)
-    (root / "etc/hosts").write_text("127.0.0.1 localhost\n")  # for sudo
-    (root / "etc/resolv.conf").write_text("")
+    # sudo waits until it has resolved the host name.
+    for name, text in (("hostname", "localhost\n"), ("hosts", "127.0.0.1 localhost\n"), ("resolv.conf", "")):
+        (root / "etc" / name).write_text(text)
     return root
 
 
@@ -75,6 +77,8 @@ class BootedMachine(Machine):
 
     def boot(self):
         """The machine ends with the thread that calls this."""
+        # An adopted process of the machine would block its exit, and so the end of an interrupted test.
+        system_call("prctl", PR_SET_CHILD_SUBREAPER, 0)
         self.group.mkdir()
         self.container = PROCESSES.start(["sh", "-c", BOOT, self.group, self.root], preexec_fn=self.host.enter,
                                          stdin=subprocess.DEVNULL, stdout=self.log, stderr=self.log)
