@@ -344,8 +344,8 @@ checked_store check_store(const fs::path& source) {
   return {"member " + std::to_string(found.identity.self) + " of group "
             + std::to_string(found.identity.group) + ", " + std::to_string(group.voters.size())
             + " voters, log " + std::to_string(found.member.base.index + 1) + " to "
-            + std::to_string(end.index) + " of term " + std::to_string(found.member.vote.term)
-            + ": " + std::to_string(state.instances()) + " instances, "
+            + std::to_string(end.index) + " of term " + std::to_string(end.term) + ": "
+            + std::to_string(state.instances()) + " instances, "
             + std::to_string(state.services().size()) + " services, "
             + std::to_string(state.namespaces().size()) + " namespaces, "
             + std::to_string(state.configs().entries.size()) + " configurations; the store is "

@@ -342,6 +342,17 @@ TEST_CASE("reading a store changes no file") {
   CHECK(names_in(empty.name).empty());
 }
 
+TEST_CASE("`store check` names the term of the last entry, by which operators choose a node") {
+  temporary_folder folder;
+  sqlite_disk disk(folder.name);
+  disk.load();
+  found_with(disk, {replicated::create_service{{"public", "G", "s"}, {}}});
+  disk_round election;
+  election.vote = vote_state{5, 7};
+  disk.write(election);
+  CHECK(check_store(folder.name).summary.find("log 1 to 1 of term 1:") != std::string::npos);
+}
+
 TEST_CASE("`store show` prints everything that is stored, also of a store in use") {
   temporary_folder folder;
   sqlite_disk disk(folder.name);
