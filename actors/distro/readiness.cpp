@@ -4,7 +4,7 @@
 
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/warm_up.hpp"
-#include "actors/store/store_standing.hpp"
+#include "actors/tables/store_standing.hpp"
 
 namespace nacre {
 

@@ -19,7 +19,7 @@
 #include "actors/store/replicated_state.hpp"
 #include "actors/store/store_disk.hpp"
 #include "actors/store/store_members.hpp"
-#include "actors/store/store_standing.hpp"
+#include "actors/tables/store_standing.hpp"
 #include "raft/core.hpp"
 
 namespace nacre {

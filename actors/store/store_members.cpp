@@ -77,13 +77,10 @@ void store_members::hear(const std::string& address, std::uint64_t group, raft::
     note_replaced(known.id, id);
   replaced_.erase(id);
   bool is_idle = group != 0 && x.is_blank && x.leader == raft::nobody;
-  bool is_same = known.id == id && known.group == group;
-  bool was_idle = is_same && known.idle_since != never;
-  bool had_leader = x.leader != raft::nobody || (is_same && known.had_leader);
+  bool was_idle = known.id == id && known.group == group && known.idle_since != never;
   auto stop_heard = x.members.empty() ? now : known.id == id ? known.stop_heard : never;
   known = {id, group, x, now, !is_idle ? never : was_idle ? known.idle_since : now, stop_heard};
   known.contents = contents;
-  known.had_leader = had_leader;
   if (x.is_blank)
     holders_.erase(address);
   else
@@ -278,17 +275,20 @@ std::string store_members::rival(std::uint64_t own_group, steady_time now) const
   return found == stores_.end() ? std::string() : found->first;
 }
 
-std::string store_members::working_rival(std::uint64_t own_group) const {
-  auto found = std::ranges::find_if(stores_, [&](auto& x) {
-    return x.second.had_leader && x.second.group != own_group && !x.second.said.is_blank;
-  });
-  return found == stores_.end() ? std::string() : found->first;
+std::size_t store_members::others_in(std::uint64_t group) const {
+  return static_cast<std::size_t>(
+    std::ranges::count_if(stores_, [&](auto& x) { return x.second.group == group; }));
 }
 
 bool store_members::is_in_majority(std::uint64_t own_group) const {
-  auto others =
-    std::ranges::count_if(stores_, [&](auto& x) { return x.second.group == own_group; });
-  return static_cast<std::size_t>(others) + 1 > listed_.size() / 2;
+  return others_in(own_group) + 1 > listed_.size() / 2;
+}
+
+std::string store_members::rival_with_majority(std::uint64_t own_group) const {
+  for (auto& [address, group] : holders_)
+    if (group != own_group && others_in(group) > listed_.size() / 2)
+      return address;
+  return {};
 }
 
 bool store_members::lacks_majority(const raft::membership& group, raft::member_id self,

@@ -57,8 +57,6 @@ public:
     bool was_gone = false;
     /// Nothing if it has an earlier release.
     std::optional<content_report> contents = {};
-    /// Any of its hellos in this group has named a leader.
-    bool had_leader = false;
   };
 
   /// @param terms must outlive this object
@@ -140,10 +138,10 @@ public:
   std::string data_elsewhere(std::uint64_t group, steady_time now) const;
   /// The address of a reachable store with the data of another group. Empty if there is none.
   std::string rival(std::uint64_t own_group, steady_time now) const;
-  /// The same for a store that has had a leader, reachable or not.
-  std::string working_rival(std::uint64_t own_group) const;
   /// Whether more than half of the listed nodes are in this node's group, by their last hellos.
   bool is_in_majority(std::uint64_t own_group) const;
+  /// The address of a store with the data of another group, if more than half are in that one.
+  std::string rival_with_majority(std::uint64_t own_group) const;
 
   /// Whether too many voters are at no listed address, so that no leader can be elected.
   bool lacks_majority(const raft::membership& group, raft::member_id self, steady_time now) const;
@@ -161,6 +159,8 @@ public:
 private:
   bool is_fresh(const known& x, steady_time now) const { return now - x.heard < hello_term; }
   std::size_t reachable(steady_time now) const;
+  /// The number of other nodes whose last hello named this group.
+  std::size_t others_in(std::uint64_t group) const;
   bool will_stop(const known& x, steady_time now) const {
     return x.said.members.empty() || now - x.stop_heard < stop_term;
   }

@@ -110,8 +110,8 @@ void store_state::note_facts(steady_time now) {
   x.reaches_rival = !members->rival(identity.group, now).empty();
   x.knows_data = !members->holders().empty();
   x.knows_data_elsewhere = !members->data_elsewhere(identity.group, now).empty();
-  x.knows_working_rival = !members->working_rival(identity.group).empty();
   x.is_in_majority = members->is_in_majority(identity.group);
+  x.rival_has_majority = !members->rival_with_majority(identity.group).empty();
 }
 
 void store_state::note_standing() {
@@ -170,7 +170,7 @@ std::string store_state::members_concerned(steady_time now) const {
     case outnumbered:
       return members->rival(identity.group, now);
     case outdated:
-      return members->working_rival(identity.group);
+      return members->rival_with_majority(identity.group);
     case waiting:
     case starting_to_wait:
       for (auto& [address, group] : members->holders())

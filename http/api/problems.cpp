@@ -5,7 +5,7 @@
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/member_clocks.hpp"
 #include "actors/limit_figures.hpp"
-#include "actors/store/store_standing.hpp"
+#include "actors/tables/store_standing.hpp"
 #include "config/open_console.hpp"
 #include "config/version.hpp"
 #include "http/api/data_folder_problems.hpp"

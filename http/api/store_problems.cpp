@@ -1,6 +1,6 @@
 #include "http/api/store_problems.hpp"
 
-#include "actors/store/store_standing.hpp"
+#include "actors/tables/store_standing.hpp"
 
 namespace nacre {
 
@@ -95,14 +95,15 @@ void add_store_problems(std::vector<problem>& all, const node_context& node,
     all.push_back({"store-problem", true, self, group.problem, group.remedy});
   else if (!group.leads_here && group.leader.empty())
     all.push_back(missing_leader(group, self));
+  bool is_alone = !node.cluster || (group.leads_here && group.voter_count == 1);
   if (node.store.is_deleted)
-    all.push_back(deleted_store(self, !node.cluster));
+    all.push_back(deleted_store(self, is_alone));
   else if (node.store.is_damaged)
-    all.push_back(damaged_store(self, !node.cluster));
+    all.push_back(damaged_store(self, is_alone));
   if (group.has_too_few_voters())
     all.push_back(too_few_voters(group, self));
   if (group.missing_contents > 0)
-    all.push_back(missing_here(group, self, !node.cluster));
+    all.push_back(missing_here(group, self, is_alone));
   for (auto& x : group.incomplete_members)
     if (x.missing_contents > 0)
       all.push_back({"contents-missing", true, x.address,

@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "actors/distro/client_loads.hpp"
-#include "actors/store/store_standing.hpp"
+#include "actors/tables/store_standing.hpp"
 #include "tests/kit/captured_log.hpp"
 #include "tests/kit/content_cluster.hpp"
 
@@ -26,17 +26,13 @@ public:
     return run_until([&] { return is_reliable(i) && state_of(i) == state; }, 60s);
   }
 
-  ec change(std::size_t i, replicated::command what) {
-    auto write = request_change(*nodes[i].context, std::move(what));
-    REQUIRE(run_until([&] { return write.done(); }, 5s));
-    return write.code();
-  }
-
   ec publish(std::size_t i, std::string content) {
     configs::publish x;
     x.key = key_of(0);
     x.content = std::move(content);
-    return change(i, replicated::change_config{std::move(x)});
+    auto write = request_change(*nodes[i].context, replicated::change_config{std::move(x)});
+    REQUIRE(run_until([&] { return write.done(); }, 5s));
+    return write.code();
   }
 
   void start_with_data() {
@@ -177,15 +173,6 @@ TEST_CASE("a node that starts with other members keeps its group of one only if 
   group_cluster cluster;
   bool keeps_data = false;
   SUBCASE("nothing was written") { cluster.run_alone(0, false); }
-  SUBCASE("all was deleted") {
-    cluster.run_alone(0, true);
-    cluster.start(0, {0});
-    REQUIRE(cluster.becomes(0, "current"));
-    configs::remove x;
-    x.key = cluster.key_of(0);
-    REQUIRE(cluster.change(0, replicated::change_config{std::move(x)}) == ec::none);
-    cluster.crash(0);
-  }
   SUBCASE("it has data") { cluster.run_alone(0, keeps_data = true); }
   cluster.start(0);
   if (!keeps_data)
@@ -203,11 +190,8 @@ TEST_CASE("a node whose cluster has continued without it serves nothing, and get
   cluster.wipe({0, 1});
   cluster.run_alone(0, true); // like a restore
   cluster.start(0);
-  SUBCASE("the new cluster is a majority") {
-    cluster.start(1);
-    REQUIRE(cluster.becomes(1, "current"));
-  }
-  SUBCASE("it has only one node yet") {}
+  cluster.start(1);
+  REQUIRE(cluster.becomes(1, "current"));
   cluster.start(2);
   cluster.run_without_serving({2}, 40s);
   CHECK(cluster.state_of(2) == "outdated");
@@ -232,6 +216,10 @@ TEST_CASE("a stray node gets no clients, and takes no other node out of service"
   CHECK_FALSE(cluster.sends_clients_to(0, 2));
   cluster.crash(1);
   CHECK_FALSE(cluster.run_until([&] { return !cluster.serves_configs(0); }, 40s));
+  cluster.restart(0); // as in an ordered start, it knows only the stray node
+  CHECK(cluster.becomes(0, "outnumbered"));
+  cluster.run(10s);
+  CHECK(cluster.serves_configs(0));
 }
 
 TEST_CASE("a node with more changes than its leader takes only itself out of service") {

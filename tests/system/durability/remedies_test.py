@@ -29,7 +29,7 @@ from tests.system.durability.site import (
 AT_A_TIME = 3
 MAJORITY_LOST = "more than half of the voters have lost their disks or are not listed"
 SEPARATE = "belongs to another cluster, and both clusters have data"
-OUTDATED = "while the cluster of this node has none"
+OUTDATED = "which has most nodes, and the cluster of this node has no leader"
 # A node needs less to take itself for behind.
 LAG_S = 8
 
@@ -195,17 +195,20 @@ def test_outdated_node_returns_after_a_recovery(site):
                         "the answer of the node with old data, its readiness, and whether it gets clients")
 
         throughout(check_out_of_service, LAG_S)
-        operator.follow(a, "store-problem", OUTDATED, about=c, way="Otherwise")
+        operator.follow(a, "store-problem", OUTDATED, about=c)
 
 
-def test_outdated_node_belongs_to_the_stopped_majority(site):
+def test_stray_node_leaves_an_ordered_start_in_service(site):
     a, b, c = nodes = started(*site.cluster_with_files())
     with operator_of(site, nodes) as operator:
         kill(a, b, c)
         restore_in_place(c)
         for node in (a, c):
             node.launch()
-        operator.follow(a, "store-problem", OUTDATED, them=[b])
+        a.await_ready()
+        throughout(lambda: check_equal((a.is_ready(), a.read("app")[0]), (True, 200), "the node without a leader"),
+                   LAG_S)
+        b.start()
         operator.follow(a, "store-problem", SEPARATE, them=[c])
 
 

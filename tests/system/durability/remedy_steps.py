@@ -11,7 +11,6 @@ from tests.system.durability.site import FOUNDING_S, await_contents, start
 # Each starts another way through a remedy, as does ", or".
 CONDITIONS = (
     "if they have their data",
-    "if more than half of the nodes have the data of this one",
     "If their disks are lost",
     "Otherwise",
     "To start anew without their data",
@@ -116,7 +115,7 @@ class Operator:
 
     # --- starting and listing nodes ---
 
-    @step("start them", "start the nodes that it waits for", "start the nodes that are down", "start the other nodes")
+    @step("start the nodes that it waits for", "start the nodes that are down", "start the other nodes")
     def start_them(self):
         start(*self.them)
 
@@ -189,6 +188,10 @@ class Operator:
     @step("Their changes are then only in the backup", "Changes that only this node has are then only in the backup")
     def accept_changes_in_backups(self):
         self.saved_in = self.backups
+
+    @step("If the others lack your data, recover the whole cluster from that backup")
+    def check_data_of_others(self):
+        await_contents(self.others(), self.data)
 
     @step("stop the node that got the copy, and start it with an empty data folder")
     def empty_them(self):

@@ -1,4 +1,4 @@
-#include "actors/store/store_standing.hpp"
+#include "actors/tables/store_standing.hpp"
 
 #include <array>
 
@@ -12,8 +12,8 @@ const std::string restart_or_recover =
 const std::string empty_it =
   "stop it, save its data with \"nacre backup FILE\" and its --data-dir, and start it with an "
   "empty data folder. Changes that only this node has are then only in the backup";
-const std::string restart_or_empty =
-  "if more than half of the nodes have the data of this one, start them. Otherwise, " + empty_it;
+const std::string empty_or_recover =
+  empty_it + ". If the others lack your data, recover the whole cluster from that backup";
 constexpr auto choose_data =
   "stop the nodes whose data is not needed, save it with \"nacre backup FILE\" and their "
   "--data-dir, and start them with empty data folders. Their changes are then only in the backup";
@@ -31,7 +31,7 @@ constexpr auto is_older = "its replicated data is older than that of {}";
 constexpr auto has_nothing = "it has not received the replicated data from a Raft leader yet";
 constexpr auto has_seen_data = "it has no data, and waits for {}, where it has seen data";
 constexpr auto left_behind =
-  "{} belongs to another cluster, which has a leader, while the cluster of this node has none";
+  "{} belongs to another cluster, which has most nodes, and the cluster of this node has no leader";
 constexpr auto leader_lacks = "the leader lacks changes that this node has confirmed, because "
                               "another node started on an old copy of its data folder";
 
@@ -52,7 +52,7 @@ const auto standings = [] {
     {"receiving",        none,  false, false,  false,  has_nothing, await_leader},
     {"waiting",          none,  true,  false,  false,  has_seen_data, start_them},
     {"starting-to-wait", none,  false, false,  false,  has_seen_data, start_them},
-    {"outdated",         none,  false, false,  true,   left_behind, restart_or_empty},
+    {"outdated",         none,  false, false,  true,   left_behind, empty_or_recover},
     {"diverged",         none,  false, false,  true,   leader_lacks, empty_it},
   });
   // clang-format on
@@ -65,8 +65,8 @@ store_standing standing_of(const store_facts& x) {
   using enum store_standing;
   if (x.has_diverged)
     return diverged;
-  // A node in the majority may only be waiting for an election, next to a stray node.
-  if (x.has_data && x.is_leaderless && x.knows_working_rival && !x.is_in_majority)
+  // That a rival has a leader would prove nothing: a stray node leads its group of one.
+  if (x.has_data && x.is_leaderless && x.rival_has_majority)
     return outdated;
   bool has_rival = x.has_data && x.reaches_rival;
   bool has_lost_majority = x.has_data && x.is_leaderless && x.lacks_voters;

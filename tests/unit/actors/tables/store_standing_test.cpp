@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "actors/store/store_standing.hpp"
+#include "actors/tables/store_standing.hpp"
 
 TEST_SUITE_BEGIN("store standing");
 
@@ -13,22 +13,14 @@ using namespace nacre;
 namespace {
 
 constexpr bool store_facts::*all_facts[] = {
-  &store_facts::has_data,
-  &store_facts::has_whole_state,
-  &store_facts::is_behind,
-  &store_facts::has_joined,
-  &store_facts::loads_contents,
-  &store_facts::is_leaderless,
-  &store_facts::lacks_voters,
-  &store_facts::reaches_all,
-  &store_facts::reaches_leader,
-  &store_facts::reaches_data,
-  &store_facts::reaches_rival,
-  &store_facts::has_diverged,
-  &store_facts::knows_data,
-  &store_facts::knows_data_elsewhere,
-  &store_facts::knows_working_rival,
-  &store_facts::is_in_majority,
+  &store_facts::has_data,           &store_facts::has_whole_state,
+  &store_facts::is_behind,          &store_facts::has_joined,
+  &store_facts::loads_contents,     &store_facts::is_leaderless,
+  &store_facts::lacks_voters,       &store_facts::reaches_all,
+  &store_facts::reaches_leader,     &store_facts::reaches_data,
+  &store_facts::reaches_rival,      &store_facts::has_diverged,
+  &store_facts::knows_data,         &store_facts::knows_data_elsewhere,
+  &store_facts::rival_has_majority, &store_facts::is_in_majority,
 };
 static_assert(std::size(all_facts) == sizeof(store_facts), "the test must know each fact");
 
@@ -50,8 +42,7 @@ bool lacks_state(const store_facts& x) {
 
 /// The cluster has continued without its data.
 bool is_left_behind(const store_facts& x) {
-  return x.has_diverged
-         || (x.has_data && x.is_leaderless && x.knows_working_rival && !x.is_in_majority);
+  return x.has_diverged || (x.has_data && x.is_leaderless && x.rival_has_majority);
 }
 
 bool has_conflict(const store_facts& x) {

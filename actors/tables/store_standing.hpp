@@ -39,10 +39,10 @@ struct store_facts {
   bool knows_data = false;
   /// It knows a rival, and reaches no member with the data of its own group.
   bool knows_data_elsewhere = false;
-  /// It knows a rival that has had a leader.
-  bool knows_working_rival = false;
   /// More than half of the listed nodes are in its group.
   bool is_in_majority = false;
+  /// More than half of them are in the group of a rival.
+  bool rival_has_majority = false;
 };
 
 /// A node starts with the first one. `docs/cluster.md` describes them for operators.
