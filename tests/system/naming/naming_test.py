@@ -5,7 +5,7 @@ from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.disks import Disks
 from tests.harness.program import main, require
 from tests.harness.releases import add_previous, install_previous
-from tests.system.durability.durability_test import SharedNetwork
+from tests.system.durability.site import SharedNetwork
 from tests.system.linearizable.clock import built_library
 from tests.system.naming import checkers, clocks, connections, heartbeats, records, upgrade
 from tests.system.naming.site import NamingSite

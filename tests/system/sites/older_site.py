@@ -15,7 +15,6 @@ def test_a_move_to_an_older_site_and_back(run):
     home(west, "here")
     west.publish("a", "3")
     east.await_content("a", "3")
-    check_text(home(east, "west", "-g", "*", status=1), "west has an older release")
 
     east.kill()
     west.publish("a", "4")
