@@ -83,16 +83,19 @@ void store_state::on(const store_loaded& msg) {
   look_for_missing_contents();
   disk.snapshot_bytes = found.state.size();
   // A node that runs alone can commit its whole log: no other node could replace entries.
-  if (!context->cluster && !found.member.entries.empty())
+  bool was_alone = found.member.group() == raft::membership{{identity.self}, {}};
+  if ((!context->cluster || was_alone) && !found.member.entries.empty())
     found.member.commit = found.member.entries.back().at.index;
   raft::settings how;
   how.self = identity.self;
   how.seed = random();
   how.chunk_bytes = context->store.sizes.snapshot_chunk_bytes;
   core.emplace(how, std::move(found.member), context->clock.steady());
-  bool was_alone = core->entries().members() == raft::membership{{identity.self}, {}};
-  if (was_alone && members && members->listed().size() > 1 && has_no_data())
-    return leave_group("it has no data, and this node is no longer alone");
+  if (was_alone && members && members->listed().size() > 1) {
+    apply_committed();
+    if (has_no_data() && state.configs().last_number == 0) // a history is worth keeping
+      return leave_group("it has no data, and this node is no longer alone");
+  }
   core->tick(context->clock.steady());
   work();
   repair_contents(context->clock.steady());

@@ -28,7 +28,8 @@ problem missing_leader(const store_view& group, const std::string& self) {
             + std::string(recovery_steps)};
 }
 
-constexpr auto copy_from_others = "drain and stop it, and start it with an empty data folder";
+constexpr auto copy_from_others = "start any nodes that are down. Then drain and stop this one, "
+                                  "and start it with an empty data folder";
 
 problem damaged_store(const std::string& self, bool is_alone) {
   return {"store-damaged", true, self,
@@ -95,7 +96,7 @@ void add_store_problems(std::vector<problem>& all, const node_context& node,
     all.push_back({"store-problem", true, self, group.problem, group.remedy});
   else if (!group.leads_here && group.leader.empty())
     all.push_back(missing_leader(group, self));
-  bool is_alone = !node.cluster || (group.leads_here && group.voter_count == 1);
+  bool is_alone = !node.cluster || group.expected_voters == 1;
   if (node.store.is_deleted)
     all.push_back(deleted_store(self, is_alone));
   else if (node.store.is_damaged)

@@ -64,6 +64,17 @@ public:
     crash(i);
   }
 
+  /// The same, to remove the configuration.
+  void remove_alone(std::size_t i) {
+    start(i, {i});
+    REQUIRE(becomes(i, "current"));
+    configs::remove x;
+    x.key = key_of(0);
+    auto write = request_change(*nodes[i].context, replicated::change_config{std::move(x)});
+    REQUIRE(run_until([&] { return write.done(); }, 5s));
+    crash(i);
+  }
+
   /// Fails as soon as one of these nodes serves configurations.
   void run_without_serving(std::initializer_list<std::size_t> all, milliseconds span) {
     auto serves = [&](std::size_t i) { return serves_configs(i); };
@@ -174,6 +185,10 @@ TEST_CASE("a node that starts with other members keeps its group of one only if 
   bool keeps_data = false;
   SUBCASE("nothing was written") { cluster.run_alone(0, false); }
   SUBCASE("it has data") { cluster.run_alone(0, keeps_data = true); }
+  SUBCASE("a removal has found nothing") {
+    cluster.run_alone(0, false);
+    cluster.remove_alone(0);
+  }
   cluster.start(0);
   if (!keeps_data)
     cluster.run_without_serving({0}, 20s);
@@ -181,6 +196,14 @@ TEST_CASE("a node that starts with other members keeps its group of one only if 
   cluster.start(1);
   REQUIRE(cluster.becomes(1, "current"));
   CHECK(cluster.named_at(1).empty() != keeps_data);
+}
+
+TEST_CASE("a node that starts with other members keeps the history of removed configurations") {
+  group_cluster cluster;
+  cluster.run_alone(0, true);
+  cluster.remove_alone(0);
+  cluster.start(0);
+  CHECK(cluster.becomes(0, "current"));
 }
 
 TEST_CASE("a node whose cluster has continued without it serves nothing, and gets no clients") {

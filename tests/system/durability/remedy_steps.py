@@ -115,7 +115,8 @@ class Operator:
 
     # --- starting and listing nodes ---
 
-    @step("start the nodes that it waits for", "start the nodes that are down", "start the other nodes")
+    @step("start the nodes that it waits for", "start the nodes that are down", "start any nodes that are down",
+          "start the other nodes")
     def start_them(self):
         start(*self.them)
 
@@ -198,7 +199,7 @@ class Operator:
         self.stop(*self.them)
         self.start_them_empty()
 
-    @step("drain and stop it, and start it with an empty data folder")
+    @step("Then drain and stop this one, and start it with an empty data folder")
     def drain_and_empty_it(self):
         self.it.drain()
         self.stop(self.it)

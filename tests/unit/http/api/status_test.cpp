@@ -88,14 +88,15 @@ TEST_CASE("the status also answers while the node starts, and says so") {
   CHECK(x.problems() == names{"not-ready of 10.1.1.1:8848", "no-leader of 10.1.1.1:8848"});
 }
 
-TEST_CASE("the only voter is told to save its deleted store, and other nodes to copy theirs") {
+TEST_CASE("the only member is told to save its deleted store, and other nodes to copy theirs") {
   test::http_api api;
   set_members(api, {});
   api.context->store.is_deleted = true;
   for (std::size_t voters : {1, 3}) {
     store_view group;
     group.leads_here = true;
-    group.voter_count = voters;
+    group.voter_count = 1;
+    group.expected_voters = voters;
     api.context->store.view.set(std::make_shared<const store_view>(group));
     CHECK((api.get(own_status).body.find("empty data folder") == std::string::npos)
           == (voters == 1));
