@@ -272,8 +272,8 @@ TEST_CASE("a node with more changes than its leader takes only itself out of ser
 }
 
 TEST_CASE("a node refuses a write that may have waited while it was paused") {
-  group_cluster cluster;
   bool was_paused = false;
+  group_cluster cluster;
   cluster.prepare_node = [&](std::size_t i) {
     cluster.nodes[i].context->work.was_paused = [&] { return was_paused; };
   };

@@ -15,9 +15,8 @@ import time
 import urllib.parse
 
 from tests.harness.cases import add_names, cases_of, run_cases
-from tests.harness.checks import Unavailable, check, check_equal, eventually, throughout, wait_for
+from tests.harness.checks import Failed, Unavailable, check, check_equal, eventually, throughout, wait_for
 from tests.harness.disks import MIB, Disks
-from tests.harness.grpc_wire import registration
 from tests.harness.program import absolute, main
 from tests.system.cluster.names import Names
 from tests.system.guards.sdk import Sdk, start_loop
@@ -231,9 +230,12 @@ def test_a_node_without_data_does_not_deny_users(run):
     empty.launch(False, WITH_ADMIN)
     eventually(empty.is_ready, 120, "the node is ready without a leader")
     check_equal(register(empty, "orders", bearer(user)), 503, "a registration over HTTP")
-    with contextlib.closing(Sdk(empty, user)) as sdk:
-        answer = sdk.try_to_call("InstanceRequest", registration("orders", "10.0.0.2"))
-        check_equal(answer["errorCode"], 500, "a registration over gRPC")
+    try:
+        Sdk(empty, user).close()
+        refusal = ""
+    except Failed as failed:
+        refusal = str(failed)
+    check("Server is starting" in refusal, f"a gRPC client is sent to another node: {refusal}")
     local = dict([read_secret(empty, "local-credential").split(": ")])
     users = empty.request("GET", "/nacos/v3/auth/user/list", local, pageNo=1, pageSize=9)
     check_equal(users[0], 503, "the list of users")
