@@ -19,13 +19,14 @@ struct keeping_sink final : reply_sink {
 };
 
 /// The HTTP API of a node without sockets and actors. Only for requests that are answered
-/// immediately.
+/// immediately. Both clocks stand still, because the time of a list depends on both.
 class http_api {
 public:
   /// @param add_more adds calls that only the test needs
   explicit http_api(options opts = {}, void (*add_more)(api_table&) = nullptr)
-    : context(std::make_shared<node_context>(
-      std::move(opts), 1, clock_source{[] { return wall_at(1'795'219'402'626); }, steady_now})),
+    : context(std::make_shared<node_context>(std::move(opts), 1,
+                                             clock_source{[] { return wall_at(1'795'219'402'626); },
+                                                          [now = steady_now()] { return now; }})),
       routes({context, "10.1.1.1"}, add_more) {
     context->store.is_shown = true;
   }
