@@ -70,8 +70,7 @@ void open_store(node_context& context) {
       && found->member.group().voters != std::vector{found->identity.self})
     throw store_error(opts.data_dir.string()
                       + " belongs to a cluster, and this node alone can't form its majority. Start "
-                        "it with --members, or "
-                        "take a backup and restore it into an empty folder");
+                        "it with --members, or take a backup and restore it into an empty folder");
   if (context.cluster)
     context.cluster->had_members = found && found->member.group().voters.size() > 1;
   context.store.disk = std::move(disk);

@@ -36,8 +36,8 @@ bool is_dispensable(const node_context& context, const store_view& group,
   return report && !report->can_write && std::ranges::count(group.voters, address) > 0;
 }
 
-/// A report may name a link that broke up to `heartbeat_patience` before it was made. It comes with
-/// the heartbeat that says when the member last heard from this node.
+/// A report can list a link as working for `heartbeat_patience` after it has broken, so only later
+/// reports count. Each report follows a heartbeat, whose `last_heard_us` shows how recent it is.
 void add_missing_reports(drain_progress& progress, const node_context& context, steady_time since) {
   if (auto view = context.cluster ? context.cluster->now() : nullptr)
     for (auto& x : view->members())

@@ -48,7 +48,7 @@ struct store_part {
   std::atomic<bool> is_shown{false};
   /// The log index of the state that was last sent to the `state_publisher`.
   std::atomic<std::uint64_t> published_index{0};
-  /// As in the view, for each request.
+  /// A copy of `store_view::standing` that requests can read without a lock.
   std::atomic<store_standing> standing{};
   /// `store_view::awaited` of the last run. Set before the actors start.
   data_holders awaited_before;

@@ -138,7 +138,7 @@ private:
   void join_anew();
   /// Makes this node a member of a group, which is new or has invited it.
   void found(std::uint64_t group, raft::membership group_members);
-  /// Whether this node has no data, and knows a member with the data of another group than that.
+  /// Whether this node has no data, and waits for a member whose data is not that of `group`.
   bool awaits_other_than(std::uint64_t group) const;
   /// Leaves a group that has no data.
   void leave_group(std::string_view why);
@@ -205,7 +205,7 @@ private:
   bool has_whole_state() const;
   void note_lag(steady_time now);
   const standing_row& standing() const { return row_of(context->store.standing); }
-  /// The members that the text of the standing is about.
+  /// The addresses for `standing_row::what`.
   std::string members_concerned(steady_time now) const;
   void log_conflict(steady_time now);
   void publish_view();

@@ -143,7 +143,7 @@ void store_state::log_missing_contents(bool is_settled) {
 }
 
 content_report store_state::own_contents() const {
-  // Other nodes don't compare themselves with a node that loads.
+  // A diverged node reports that it is loading, so that other nodes ignore its log index.
   return {configs.is_loading || has_diverged(), state_at, configs.missing.size(),
           !history.gap.empty()};
 }

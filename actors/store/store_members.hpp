@@ -193,7 +193,7 @@ private:
   std::set<std::string> gone_;
   /// Other nodes, by address.
   std::map<std::string, known> stores_;
-  /// Also those that an earlier run of this node has known.
+  /// Unlike `stores_`, this includes members from before a restart.
   data_holders holders_;
   /// The store that last sent a message from an address.
   std::map<std::string, raft::member_id> senders_;

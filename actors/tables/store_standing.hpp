@@ -4,13 +4,14 @@
 #include <string>
 #include <string_view>
 
-/// Which group is this node's, and may it serve the data of that group? Pure, any thread.
+/// Decides whether a node serves its replicated data, is ready, and takes clients. Pure, any
+/// thread.
 namespace nacre {
 
-/// What a node knows about its own store, and about those of the listed nodes. A rival is a member
-/// with the data of another group.
+/// A node's knowledge of its own store and of the other members' stores. A rival is a member with
+/// the data of another group.
 struct store_facts {
-  /// Something would be lost with its disk.
+  /// Its state or its log contains data.
   bool has_data = false;
   /// It has had the whole state of its group, which may be an empty one.
   bool has_whole_state = false;
@@ -24,7 +25,7 @@ struct store_facts {
   bool loads_contents = false;
   /// It has had no leader for longer than an election takes.
   bool is_leaderless = false;
-  /// Too many voters of its group are at no listed address to elect a leader.
+  /// Its group can't elect a leader, because too many voters are not at any listed address.
   bool lacks_voters = false;
 
   bool reaches_all = false;
@@ -45,7 +46,7 @@ struct store_facts {
   bool rival_has_majority = false;
 };
 
-/// A node starts with the first one. `docs/cluster.md` describes them for operators.
+/// The state of a store. The first value is the initial one. `docs/cluster.md` describes them all.
 enum class store_standing : std::uint8_t {
   joining,
   current,
@@ -72,7 +73,7 @@ enum class served_data : std::uint8_t {
   none,
 };
 
-/// What follows from a `store_standing`.
+/// How a node behaves in one `store_standing`, and the texts for its status.
 struct standing_row {
   std::string_view name;
   served_data serves;
@@ -80,9 +81,9 @@ struct standing_row {
   bool is_ready;
   /// Whether drains and rebalancing may send clients to it.
   bool takes_clients;
-  /// The data of the members don't fit together, which only an operator can solve.
+  /// The members have conflicting data, or too few have any. An operator has to resolve this.
   bool is_conflict;
-  /// For operators. `{}` stands for the members that it is about.
+  /// For operators. `{}` is replaced by the addresses of the members concerned.
   std::string_view what;
   std::string_view remedy;
 };

@@ -11,7 +11,7 @@ namespace nacre {
 
 enum class store_standing : std::uint8_t;
 
-/// Members that had data in their last hello: their groups by their addresses.
+/// Maps the address of each member whose last hello reported data to the group of that member.
 using data_holders = std::map<std::string, std::uint64_t>;
 
 /// The state of the Raft group as this node knows it. Immutable, published by the `store` actor for
@@ -30,13 +30,13 @@ struct store_view {
   /// The same, and its disk has not failed lately.
   bool can_write = false;
   store_standing standing{};
-  /// From its row: whether the node is ready, and the text for operators.
+  /// These two come from the `standing_row`.
   bool ready = false;
   std::string standing_text = {};
-  /// What keeps this node from working with its group until an operator acts. Empty if nothing.
+  /// Why this node can't work with its group, and how an operator can fix it. Empty if it can.
   std::string problem = {};
   std::string remedy = {};
-  /// Empty if this node has data itself. The addresses are spelled as on its member list.
+  /// The members with data, as the member list spells them. Empty if this node has data itself.
   data_holders awaited = {};
 
   /// All voters, and how many the member list promises. Both 0 until this node knows its group.
