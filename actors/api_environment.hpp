@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/node_context.hpp"
+#include "protocol/call_cost.hpp"
 
 namespace nacre {
 
@@ -13,12 +14,19 @@ class access_log;
 struct console_file;
 struct request_times;
 
-/// Runs a task for a client address on another thread. Returns an error if too many tasks are
-/// waiting. Without a queue, the caller runs the task itself.
-using background_queue = std::function<outcome(const std::string& address, std::function<void()>)>;
+/// A request holds its slot until it is answered, which limits the requests that actors and other
+/// nodes work on. Null if the queue has no such limit.
+using work_slot = std::shared_ptr<const void>;
+using queued_job = std::function<void(const work_slot&)>;
 
 /// Gives the handlers of the APIs access to the actors.
 struct api_environment {
+  /// Runs a job for a client address on the thread of a queue, or at once without `queues`.
+  /// @param bytes the memory that the job holds while it waits
+  /// @returns an error if too much is waiting
+  outcome enqueue(queue_kind kind, const std::string& address, std::size_t bytes,
+                  queued_job job) const;
+
   node_context_ptr context;
   /// The address at which other nodes reach this one.
   std::string own_ip;
@@ -26,14 +34,8 @@ struct api_environment {
   wall_time started{};
   /// Creates random numbers for ids that nobody may guess. Tests replace it.
   std::function<std::uint32_t()> random = [] { return std::uint32_t(std::random_device()()); };
-  /// For slow reads, which mostly come from operators.
-  background_queue run_in_background = nullptr;
-  /// For the queries of clients, which must neither wait for slow reads nor for each other: long
-  /// lists that are not rendered yet, and configurations that are not ready in memory.
-  background_queue render_list = nullptr;
-  background_queue load_config = nullptr;
-  /// For the requests of other sites.
-  background_queue answer_site = nullptr;
+  /// Null in tests without threads.
+  std::function<outcome(queue_kind, const std::string& address, queued_job)> queues = nullptr;
   /// How long requests take. Null in tests without a server.
   std::shared_ptr<request_times> times = nullptr;
   /// Null if requests are not logged.

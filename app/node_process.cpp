@@ -204,10 +204,7 @@ api_environment node_process::make_environment() {
   auto& ip = context_->options.server_ip;
   result.own_ip = ip.empty() ? first_own_ip() : ip;
   result.started = context_->clock.wall();
-  result.run_in_background = std::bind_front(&slow_reads::post, &slow_reads_);
-  result.render_list = std::bind_front(&slow_reads::post, &list_queries_);
-  result.load_config = std::bind_front(&slow_reads::post, &config_queries_);
-  result.answer_site = std::bind_front(&slow_reads::post, &site_queries_);
+  result.queues = std::bind_front(&request_queues::post, &queues_);
   result.requests = access_log::open(context_->options.log);
   result.console = embedded_console();
   result.times = std::make_shared<request_times>(counted_paths(), rpc_request_types());
@@ -215,6 +212,7 @@ api_environment node_process::make_environment() {
 }
 
 node_process::~node_process() {
+  queues_.stop(); // their jobs use the servers
   discovery_.reset();
   sdk_.reset();
   if (has_actors_)
@@ -229,9 +227,7 @@ node_process::~node_process() {
   cluster_.reset();
   udp_.reset();
   context_->work.reads_for_nodes.set(nullptr);
-  for (auto* reads :
-       {&slow_reads_, &file_writes_, &list_queries_, &config_queries_, &site_queries_})
-    reads->stop(); // they use the calls of `http_`
+  file_writes_.stop();
 }
 
 bool node_process::start() {
@@ -329,7 +325,7 @@ void node_process::tend_disk() {
   if (now - disk_tended_ < disk_interval)
     return;
   disk_tended_ = now;
-  file_writes_.post({}, [this] {
+  file_writes_.post({}, [this](const work_slot&) {
     history_->save();
     context_->store.is_full = is_full(context_->options.data_dir);
     bool is_deleted = !has_store(context_->options.data_dir);
@@ -344,7 +340,7 @@ void node_process::save_for_restart() {
   if (now - restart_files_saved_ < 1s || saves_restart_files_.exchange(true))
     return;
   restart_files_saved_ = now;
-  auto save = [this] {
+  auto save = [this](const work_slot&) {
     awaited_->save();
     time_->save();
     services_->save_if_due();

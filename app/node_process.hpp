@@ -24,8 +24,8 @@
 #include "http/metrics/chart_sampler.hpp"
 #include "http/server/console_port.hpp"
 #include "http/server/pause_watch.hpp"
+#include "http/server/request_queues.hpp"
 #include "http/server/server.hpp"
-#include "http/server/slow_reads.hpp"
 #include "http/server/udp_socket.hpp"
 #include "net/io_threads.hpp"
 
@@ -85,14 +85,9 @@ private:
   first_admin first_admin_;
   std::optional<first_start> first_start_;
   member_check members_;
-  slow_reads slow_reads_;
+  request_queues queues_;
   /// No request waits behind these if the disk hangs.
-  slow_reads file_writes_;
-  /// All clients behind a proxy may query at the same moment.
-  static constexpr std::size_t waiting_queries_max = 40'000;
-  slow_reads list_queries_{waiting_queries_max};
-  slow_reads config_queries_{waiting_queries_max};
-  slow_reads site_queries_{waiting_queries_max};
+  work_queue file_writes_{work_queue::bounds()};
   const api_environment environment_;
   chart_sampler charts_;
   io_threads io_;

@@ -48,32 +48,22 @@ ai::author author_of(const rpc_call& call) {
   return {call.user, ip, asked_by(call.user, ip), is_unlimited ? "" : call.identity()};
 }
 
-/// Answers a query from memory, or on another thread if something must be read from the disk.
+/// Answers a query from memory, or in the row's queue if a content is long or on the disk.
 /// @param describe returns JSON or an error, and may throw `not_in_memory`
 template <class Describe>
 void answer_query(const rpc_call& call, std::string_view response, std::string_view field,
                   Describe describe) {
-  auto render = [response, field, describe](node_context& node, ai::patience waits) -> rpc_reply {
-    std::variant<std::string, ai::error> x;
-    try {
-      x = describe(node, waits);
-    } catch (const missing_content& lacking) {
-      return failure(response, rpc_error::server_error, lacking.what());
-    }
-    if (auto* failed = std::get_if<ai::error>(&x))
-      return refusal_of(response, *failed);
-    return {response, success_body('"' + std::string(field) + "\":" + std::get<std::string>(x))};
-  };
-  auto& aside = call.env.api.load_config;
+  std::variant<std::string, ai::error> x;
   try {
-    return call.reply(render(call.context(), aside ? ai::patience::none : ai::patience::disk));
+    x = describe(call.context(), call.may_defer() ? ai::patience::none : ai::patience::disk);
   } catch (const ai::not_in_memory&) {
+    return call.defer(rpc_error::server_error);
+  } catch (const missing_content& lacking) {
+    return call.reply(failure(response, rpc_error::server_error, lacking.what()));
   }
-  auto answer = call.later([=, context = call.env.api.context](const outcome& done) -> rpc_reply {
-    return done.ok() ? render(*context, ai::patience::disk)
-                     : failure(response, rpc_error::server_error, done.text);
-  });
-  call.complete_in(aside, answer);
+  if (auto* failed = std::get_if<ai::error>(&x))
+    return call.reply(refusal_of(response, *failed));
+  call.reply(response, success_body('"' + std::string(field) + "\":" + std::get<std::string>(x)));
 }
 
 /// A ticket that answers with `type`, as the response of these requests needs it.
@@ -258,20 +248,22 @@ void refuse_prompt(const rpc_call& call, const ai_request&) {
 void add_ai_handlers(rpc_handlers& table) {
   constexpr auto read = access_action::read;
   constexpr auto write = access_action::write;
-  table.try_emplace("QueryMcpServerRequest", needs_ai, read, mcp_query_response,
-                    rpc_steps<parse_mcp_query_request, query_mcp_server>{});
-  table.try_emplace("ReleaseMcpServerRequest", needs_ai, write, mcp_release_response,
+  table.try_emplace("QueryMcpServerRequest", needs_ai, read, cost::if_slow(cost::content),
+                    mcp_query_response, rpc_steps<parse_mcp_query_request, query_mcp_server>{});
+  table.try_emplace("ReleaseMcpServerRequest", needs_ai, write, cost::content, mcp_release_response,
                     rpc_steps<parse_mcp_release_request, release_mcp_server>{});
-  table.try_emplace("McpServerEndpointRequest", needs_ai, write, mcp_endpoint_response,
+  table.try_emplace("McpServerEndpointRequest", needs_ai, write, cost::content,
+                    mcp_endpoint_response,
                     rpc_steps<parse_mcp_endpoint_request, change_mcp_endpoint>{});
-  table.try_emplace("QueryAgentCardRequest", needs_ai, read, agent_query_response,
-                    rpc_steps<parse_agent_query_request, query_agent>{});
-  table.try_emplace("ReleaseAgentCardRequest", needs_ai, write, agent_release_response,
+  table.try_emplace("QueryAgentCardRequest", needs_ai, read, cost::if_slow(cost::content),
+                    agent_query_response, rpc_steps<parse_agent_query_request, query_agent>{});
+  table.try_emplace("ReleaseAgentCardRequest", needs_ai, write, cost::content,
+                    agent_release_response,
                     rpc_steps<parse_agent_release_request, release_agent>{});
   for (auto type : {"AgentEndpointRequest", "BatchAgentEndpointRequest"})
-    table.try_emplace(type, needs_ai, write, agent_endpoint_response,
+    table.try_emplace(type, needs_ai, write, cost::small, agent_endpoint_response,
                       rpc_steps<parse_agent_endpoint_request, change_agent_endpoints>{});
-  table.try_emplace("QueryPromptRequest", needs_ai, read, prompt_response,
+  table.try_emplace("QueryPromptRequest", needs_ai, read, cost::small, prompt_response,
                     rpc_steps<parse_prompt_request, refuse_prompt>{});
 }
 

@@ -81,14 +81,6 @@ rpc_reply found(const config_entry& entry, const visible_config& visible,
   return {config_query_response, success_body(std::move(*content))};
 }
 
-rpc_reply query(node_context& node, const config_request& x, const config_reader& who) {
-  auto entry = node.configs.table.find(x.key());
-  auto visible = visible_to(who, entry.get());
-  return visible.version
-           ? found(*entry, visible, prepare_content(node, *visible.version, content_form::json))
-           : not_found(x);
-}
-
 void query_config(const rpc_call& call, const config_request& request) {
   if (!request.has_data_id)
     refuse(call, config_query_response, rpc_error::server_error, "dataId is missing",
@@ -109,17 +101,9 @@ void query_config(const rpc_call& call, const config_request& request) {
     return call.reply(not_modified(*entry, *visible.version));
   if (auto content = ready_content(node, *visible.version, content_form::json))
     return call.reply(found(*entry, visible, std::move(content)));
-  auto answer = call.later([context = call.env.api.context, request, client = call.client,
-                            tag = std::string(who.tag)](const outcome& done) -> rpc_reply {
-    if (!done.ok())
-      return failure(config_query_response, 400, done.text, config_query_defaults);
-    return query(*context, request,
-                 {.ip = client->info.client_ip,
-                  .tag = tag,
-                  .wanted_tag = request.tag ? std::string_view(*request.tag) : "",
-                  .labels = &client->info.labels});
-  });
-  call.complete_in(call.env.api.load_config, answer);
+  if (call.may_defer())
+    return call.defer(400);
+  call.reply(found(*entry, visible, prepare_content(node, *visible.version, content_form::json)));
 }
 
 // --- changes ---
@@ -217,14 +201,16 @@ void listen_to_configs_of(const rpc_call& call, config_listen_request& request) 
 void add_config_handlers(rpc_handlers& table) {
   constexpr auto read = access_action::read;
   constexpr auto write = access_action::write;
-  table.try_emplace("ConfigQueryRequest", needs_config, read, config_query_response,
-                    rpc_steps<parse_config_request, query_config>{}, config_query_defaults);
-  table.try_emplace("ConfigBatchListenRequest", needs_config, read, config_listen_response,
-                    rpc_steps<parse_config_listen_request, listen_to_configs_of>{},
-                    config_listen_defaults);
-  table.try_emplace("ConfigPublishRequest", needs_config, write, config_publish_response,
+  table.try_emplace("ConfigQueryRequest", needs_config, read, cost::if_slow(cost::content),
+                    config_query_response, rpc_steps<parse_config_request, query_config>{},
+                    config_query_defaults);
+  table.try_emplace(
+    "ConfigBatchListenRequest", needs_config, read, cost::small, config_listen_response,
+    rpc_steps<parse_config_listen_request, listen_to_configs_of>{}, config_listen_defaults);
+  table.try_emplace("ConfigPublishRequest", needs_config, write, cost::small,
+                    config_publish_response,
                     rpc_steps<parse_config_publish_request, publish_config>{});
-  table.try_emplace("ConfigRemoveRequest", needs_config, write, config_remove_response,
+  table.try_emplace("ConfigRemoveRequest", needs_config, write, cost::small, config_remove_response,
                     rpc_steps<parse_config_request, remove_config>{});
 }
 

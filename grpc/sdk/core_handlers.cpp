@@ -15,8 +15,8 @@ void check_health(const rpc_call& call, const empty_request&) {
 } // namespace
 
 void add_core_handlers(rpc_handlers& table) {
-  table.try_emplace("HealthCheckRequest", open_to_all, access_action::read, health_response,
-                    rpc_steps<parse_empty_request, check_health>{});
+  table.try_emplace("HealthCheckRequest", open_to_all, access_action::read, cost::small,
+                    health_response, rpc_steps<parse_empty_request, check_health>{});
 }
 
 } // namespace nacre

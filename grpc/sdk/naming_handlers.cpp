@@ -192,15 +192,6 @@ wall_time least_time_for(const connection& client, const service_view* view, wal
   return is_subscribed ? wall_time() : of_others;
 }
 
-message_body current_list(const node_context& context, const connection& client,
-                          const service_key_view& key, const instance_selection& wanted) {
-  auto least_time = context.least_ref_time();
-  auto view = context.naming.directory.find(key);
-  return list_of(context, key, view.get(), wanted,
-                 context.naming.metadata.switches()->default_push_cache_millis,
-                 least_time_for(client, view.get(), least_time));
-}
-
 /// Stands for a withheld list where an error would stop the start of an application.
 message_body placeholder_list(const node_context& node, const service_key_view& key,
                               std::string_view clusters, const connection& client) {
@@ -232,19 +223,11 @@ void query_service(const rpc_call& call, const list_request& request) {
     return withhold_list(call, request, why);
   auto cache_millis = node.naming.metadata.switches()->default_push_cache_millis;
   instance_selection wanted{request.clusters, request.healthy_only, true};
-  if (!view || !view->is_slow_to_render(wanted, cache_millis))
-    return call.reply(query_response,
-                      success_body(list_of(node, request.key(), view.get(), wanted, cache_millis,
-                                           least_time_for(*call.client, view.get(), least_time))));
-  auto answer = call.later([context = call.env.api.context, service = view->key,
-                            client = call.client, clusters = request.clusters,
-                            healthy_only = request.healthy_only](const outcome& done) -> rpc_reply {
-    if (!done.ok())
-      return failure(query_response, rpc_error::over_threshold, done.text);
-    return {query_response, success_body(current_list(*context, *client, service->view(),
-                                                      {clusters, healthy_only, true}))};
-  });
-  call.complete_in(call.env.api.render_list, answer);
+  if (view && view->is_slow_to_render(wanted, cache_millis) && call.may_defer())
+    return call.defer(rpc_error::over_threshold);
+  call.reply(query_response,
+             success_body(list_of(node, request.key(), view.get(), wanted, cache_millis,
+                                  least_time_for(*call.client, view.get(), least_time))));
 }
 
 void subscribe_to_service(const rpc_call& call, list_request& request) {
@@ -295,18 +278,11 @@ void list_services(const rpc_call& call, const service_list_request& request) {
   check_names_of(call, list_response, request);
   if (request.page_size < 0)
     call.refuse(500, "pageSize must not be negative");
-  auto& aside = call.env.api.run_in_background;
   auto page = directory::page::of(request.page_no, request.page_size);
-  if (!aside
-      || !call.context().naming.directory.is_long_page(request.namespace_id, request.group, page))
-    return call.reply(names_reply(call.context(), request));
-  auto answer =
-    call.later([context = call.env.api.context, request](const outcome& done) -> rpc_reply {
-      if (!done.ok())
-        return failure(list_response, rpc_error::server_error, done.text);
-      return names_reply(*context, request);
-    });
-  call.complete_in(aside, answer);
+  if (call.may_defer()
+      && call.context().naming.directory.is_long_page(request.namespace_id, request.group, page))
+    return call.defer(rpc_error::server_error);
+  call.reply(names_reply(call.context(), request));
 }
 
 } // namespace
@@ -314,18 +290,19 @@ void list_services(const rpc_call& call, const service_list_request& request) {
 void add_naming_handlers(rpc_handlers& table) {
   constexpr auto read = access_action::read;
   constexpr auto write = access_action::write;
-  table.try_emplace("InstanceRequest", needs_naming, write, instance_response,
+  table.try_emplace("InstanceRequest", needs_naming, write, cost::small, instance_response,
                     rpc_steps<parse_instance_request, instance_of_connection>{});
-  table.try_emplace("BatchInstanceRequest", needs_naming, write, batch_response,
+  table.try_emplace("BatchInstanceRequest", needs_naming, write, cost::small, batch_response,
                     rpc_steps<parse_instance_request, batch_of_connection>{});
-  table.try_emplace("PersistentInstanceRequest", needs_naming, write, instance_response,
-                    rpc_steps<parse_instance_request, persistent_instance>{});
-  table.try_emplace("ServiceQueryRequest", needs_naming, read, query_response,
-                    rpc_steps<parse_list_request, query_service>{});
-  table.try_emplace("SubscribeServiceRequest", needs_naming, read, subscribe_response,
+  table.try_emplace("PersistentInstanceRequest", needs_naming, write, cost::small,
+                    instance_response, rpc_steps<parse_instance_request, persistent_instance>{});
+  table.try_emplace("ServiceQueryRequest", needs_naming, read, cost::if_slow(cost::list),
+                    query_response, rpc_steps<parse_list_request, query_service>{});
+  table.try_emplace("SubscribeServiceRequest", needs_naming, read, cost::small, subscribe_response,
                     rpc_steps<parse_list_request, subscribe_to_service>{});
-  table.try_emplace("ServiceListRequest", needs_naming, read, list_response,
-                    rpc_steps<parse_service_list_request, list_services>{}, "\"count\":0");
+  table.try_emplace("ServiceListRequest", needs_naming, read, cost::if_slow(cost::scan),
+                    list_response, rpc_steps<parse_service_list_request, list_services>{},
+                    "\"count\":0");
 }
 
 } // namespace nacre

@@ -1,5 +1,6 @@
 #include "grpc/sdk/rpc_call.hpp"
 
+#include "grpc/sdk/rpc_handler.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {
@@ -10,8 +11,11 @@ namespace {
 class rpc_ticket final : public ticket {
 public:
   rpc_ticket(unary_answer_ptr answer, std::function<rpc_reply(const outcome&)> render,
-             audited_call audit)
-    : answer_(std::move(answer)), render_(std::move(render)), audit_(std::move(audit)) {}
+             audited_call audit, const work_slot* slot)
+    : answer_(std::move(answer)),
+      render_(std::move(render)),
+      audit_(std::move(audit)),
+      slot_(slot ? *slot : nullptr) {}
 
   ~rpc_ticket() override { complete_if_dropped(); }
 
@@ -30,6 +34,7 @@ private:
   unary_answer_ptr answer_;
   std::function<rpc_reply(const outcome&)> render_;
   audited_call audit_;
+  const work_slot slot_;
 };
 
 } // namespace
@@ -40,22 +45,14 @@ void rpc_call::refuse(rpc_reply error, std::string_view why) const {
 }
 
 ticket_ptr rpc_call::later(std::function<rpc_reply(const outcome&)> render) const {
-  return std::make_shared<rpc_ticket>(answer_, std::move(render), audit);
+  return std::make_shared<rpc_ticket>(answer_, std::move(render), audit, slot_);
 }
 
-void rpc_call::complete_in(const background_queue& queue, const ticket_ptr& answer) const {
-  if (!queue)
-    return complete(answer);
-  auto bytes = body.size();
-  for (auto& [key, value] : headers)
-    bytes += value.size();
-  auto memory = context().memory.hold_request(client->info.remote_ip, bytes);
-  if (!memory)
-    return complete(answer, {ec::unavailable, "too many requests are waiting, try again later"});
-  if (auto taken = queue(client->info.remote_ip, [answer, memory] { complete(answer); });
-      !taken.ok())
-    complete(answer, taken);
+bool rpc_call::may_defer() const {
+  return !slot_ && env.api.queues && row_->costs().queue != queue_kind::none;
 }
+
+void rpc_call::defer(int error_code) const { row_->enqueue(*this, error_code); }
 
 std::string_view rpc_call::header(const std::string& key) const {
   auto i = headers.find(key);

@@ -23,6 +23,8 @@ public:
   std::string_view request_type;
   /// The user who sent the request, for the access log. Empty if that is off.
   std::string user;
+  /// The call is over, for example because the client has cancelled it.
+  std::atomic<bool> has_ended{false};
 
   void send(rpc_reply reply) {
     if (!sent_.exchange(true))
@@ -49,6 +51,8 @@ struct refused_call {
   std::string why;
 };
 
+class rpc_handler;
+
 /// A request of a registered connection, as its handler sees it.
 class rpc_call {
 public:
@@ -59,6 +63,7 @@ public:
       type(type_of(payload)),
       body(body_of(payload)),
       headers(payload.metadata().headers()),
+      payload_(payload),
       answer_(std::move(answer)) {}
 
   node_context& context() const { return *env.api.context; }
@@ -78,8 +83,11 @@ public:
   /// Returns a ticket for an actor. `render` makes the response from its outcome.
   ticket_ptr later(std::function<rpc_reply(const outcome&)> render) const;
 
-  /// Completes a ticket of `later` on the thread of this queue, or with an error if that is full.
-  void complete_in(const background_queue& queue, const ticket_ptr& answer) const;
+  /// Whether the row has a queue, and the request has not waited in it.
+  bool may_defer() const;
+  /// Has the request handled again in that queue. The handler must then return.
+  /// @param error_code of the response if the queue is full
+  void defer(int error_code) const;
 
   /// The header `key` of the payload, or empty.
   std::string_view header(const std::string& key) const;
@@ -107,7 +115,13 @@ public:
   audited_call audit;
 
 private:
+  friend class rpc_handler;
+
+  const wire::Payload& payload_;
   unary_answer_ptr answer_;
+  const rpc_handler* row_ = nullptr;
+  /// Set while the request is handled on the thread of a queue. Tickets keep a copy.
+  const work_slot* slot_ = nullptr;
 };
 
 } // namespace nacre

@@ -1,25 +1,61 @@
 #include "grpc/sdk/rpc_handler.hpp"
 
 #include "actors/distro/readiness.hpp"
+#include "logging/logs.hpp"
 #include "protocol/nacos/naming_response.hpp"
-#include "protocol/text/json_outline.hpp"
 
 namespace nacre {
+
+namespace {
+
+std::string_view why_forbidden(const authenticated& who) {
+  return who.user ? "authorization failed!" : who.error;
+}
+
+} // namespace
 
 void rpc_handler::handle_long(rpc_call& call) const {
   if (is_protected(call)) {
     require_data(call);
-    if (auto who = sender_of_long(call); !who.user) {
-      audit_unread_refusal(call, rule_, who.error);
+    if (auto who = sender_of_long(call); !may_be_allowed(who.user, rule_.needed, rule_.action)) {
+      if (who.user)
+        note_sender(call, *who.user, false);
+      audit_unread_refusal(call, rule_, why_forbidden(who));
       refuse(call, who);
     }
   } else if (call.context().access.table.protects(access_scope::client)) {
     throw unreadable_request{"the body is too long for this request"};
   }
   auto turn = call.context().memory.turn_for(call.body.size());
-  if (count_json_values(call.body) > request_values_max)
-    throw unreadable_request{too_many_values};
   run_(*this, call);
+}
+
+void rpc_handler::enqueue(const rpc_call& call, int error_code) const {
+  auto job = [this, &env = call.env, client = call.client, answer = call.answer_,
+              payload = std::make_shared<const wire::Payload>(call.payload_), user = call.user,
+              identity = call.outside_identity, audit = call.audit](const work_slot& slot) {
+    if (rule_.action == access_action::read && answer->has_ended)
+      return;
+    rpc_call again(env, client, *payload, answer);
+    again.user = user;
+    again.outside_identity = identity;
+    again.audit = audit;
+    again.row_ = this;
+    again.slot_ = &slot;
+    try {
+      run_(*this, again);
+    } catch (const refused_call&) { // already answered
+    } catch (const std::exception& failed) {
+      logs::api.error("request-failed {}: {}", again.type, failed.what());
+      again.reply(error_response(500, rpc_error::server_error, "server error"));
+    }
+  };
+  auto taken = call.env.api.enqueue(costs_.queue, call.client->info.remote_ip,
+                                    call.payload_.ByteSizeLong(), std::move(job));
+  if (!taken.ok()) {
+    call.audit.finish(taken);
+    call.reply(failure(response_, error_code, taken.text, defaults_));
+  }
 }
 
 void rpc_handler::require_configs(const rpc_call& call) const {
@@ -42,7 +78,7 @@ void rpc_handler::refuse(const rpc_call& call, const authenticated& who) const {
   if (!knows_users(call.context()))
     call.refuse(failure(response_, rpc_error::server_error, users_unknown, defaults_),
                 users_unknown);
-  auto why = who.user ? "authorization failed!" : who.error;
+  auto why = why_forbidden(who);
   call.refuse(failure(response_, rpc_error::forbidden, why, defaults_), why);
 }
 

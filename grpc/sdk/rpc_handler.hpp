@@ -16,16 +16,17 @@ namespace nacre {
 template <auto Parse, auto Answer>
 struct rpc_steps {};
 
-/// How requests of one type are checked and answered. Parses the body once. A handler can neither
-/// be added without saying what its sender needs, nor run without the check.
+/// How requests of one type are checked and answered. A handler can neither be added without
+/// saying what its sender needs and what it costs, nor run without these checks.
 class rpc_handler {
 public:
   /// @param response type of the response
   /// @param defaults JSON fields without braces that a refusal contains too, since SDKs expect them
   template <auto Parse, auto Answer>
-  rpc_handler(protection needed, access_action action, std::string_view response,
+  rpc_handler(protection needed, access_action action, call_cost costs, std::string_view response,
               rpc_steps<Parse, Answer>, std::string_view defaults = {})
     : rule_{needed, action},
+      costs_(costs),
       response_(response),
       defaults_(defaults),
       run_([](const rpc_handler& self, rpc_call& call) {
@@ -34,7 +35,10 @@ public:
         try {
           auto request = Parse(body);
           self.require_data(call);
-          self.check(call, body, request);
+          if (!call.slot_) // otherwise it was checked before it waited
+            self.check(call, body, request);
+          if (self.costs_.always_waits && call.may_defer())
+            return call.defer(rpc_error::server_error);
           Answer(call, request);
         } catch (const refused_call& refused) {
           // The handler may have moved from its request.
@@ -45,13 +49,18 @@ public:
 
   /// May throw `unreadable_request`, `refused_call` and `unchecked_login`.
   void handle(rpc_call& call) const {
+    call.row_ = this;
     call.body.size() <= short_body_bytes ? run_(*this, call) : handle_long(call);
   }
 
   const access_rule& rule() const { return rule_; }
+  call_cost costs() const { return costs_; }
+
+  /// See `rpc_call::defer`.
+  void enqueue(const rpc_call& call, int error_code) const;
 
 private:
-  /// Parses the body only if its sender is known, and if it doesn't have too many values.
+  /// Parses the body only after all checks that don't need it.
   void handle_long(rpc_call& call) const;
 
   /// Answers the request and leaves if its sender may not send it.
@@ -87,6 +96,7 @@ private:
   [[noreturn]] void refuse(const rpc_call& call, const authenticated& who) const;
 
   access_rule rule_;
+  call_cost costs_;
   std::string_view response_;
   std::string_view defaults_;
   void (*run_)(const rpc_handler&, rpc_call&);

@@ -20,7 +20,10 @@ private:
   bool is_unary() const override { return true; }
   void on_message(std::string_view bytes) override;
   void on_half_close() override;
-  void on_end(const call_status&) override { --calls(); }
+  void on_end(const call_status&) override {
+    --calls();
+    has_ended.store(true, std::memory_order_relaxed);
+  }
   void deliver(rpc_reply reply) override;
   void deliver_failure(call_status status) override;
   void on_posted() override;

@@ -82,28 +82,29 @@ std::optional<reply> show_capabilities(http_call& c) {
 std::vector<api_call> agent_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr call_details all{.slow = always, .ai = protected_agent_list};
-  constexpr call_details read{.slow = always, .ai = protected_agent};
+  constexpr call_details all{.ai = protected_agent_list};
+  constexpr call_details one{.ai = protected_agent};
   constexpr call_details change{.ai = agent_of_card};
-  constexpr call_details removal{.ai = protected_agent};
   std::vector<api_call> calls = {{get, "/v3/client/ai/capabilities", main_api, show_capabilities,
-                                  result, open_to_all,
+                                  result, open_to_all, cost::small,
                                   "Which AI resources clients can use over HTTP"}};
   for (auto [api, path, list, versions] :
        {std::tuple(admin_api, "/v3/admin/ai/a2a", "/v3/admin/ai/a2a/list",
                    "/v3/admin/ai/a2a/version/list"),
         std::tuple(console_api, "/v3/console/ai/a2a", "/v3/console/ai/a2a/list",
                    "/v3/console/ai/a2a/version/list")}) {
-    calls.push_back({get, list, api, list_a2a, result, needs_ai, "Lists A2A agents", all});
-    calls.push_back({get, versions, api, list_a2a_versions, result, needs_ai,
-                     "Lists the versions of an agent", read});
     calls.push_back(
-      {get, path, api, show_a2a, result, needs_ai, "Shows the card of an agent", read});
-    calls.push_back({post, path, api, store_a2a, result, needs_ai, "Creates an agent", change});
-    calls.push_back({put, path, api, store_a2a, result, needs_ai,
+      {get, list, api, list_a2a, result, needs_ai, cost::scan, "Lists A2A agents", all});
+    calls.push_back({get, versions, api, list_a2a_versions, result, needs_ai, cost::scan,
+                     "Lists the versions of an agent", one});
+    calls.push_back(
+      {get, path, api, show_a2a, result, needs_ai, cost::scan, "Shows the card of an agent", one});
+    calls.push_back(
+      {post, path, api, store_a2a, result, needs_ai, cost::content, "Creates an agent", change});
+    calls.push_back({put, path, api, store_a2a, result, needs_ai, cost::content,
                      "Replaces or adds a version of an agent", change});
-    calls.push_back(
-      {del, path, api, remove_a2a, result, needs_ai, "Deletes an agent, or one version", removal});
+    calls.push_back({del, path, api, remove_a2a, result, needs_ai, cost::content,
+                     "Deletes an agent, or one version", one});
   }
   return calls;
 }

@@ -44,10 +44,9 @@ std::optional<reply> show_audit(http_call& c) {
 } // namespace
 
 std::vector<api_call> audit_calls() {
-  return {
-    {http_method::get, "/nacre/admin/audit", main_api, show_audit, api_style::own, needs_admin,
-     "Who changed what on this node",
-     call_details{.slow = always, .parameters = "user, address, action, result, from, to, limit"}}};
+  return {{http_method::get, "/nacre/admin/audit", main_api, show_audit, api_style::own,
+           needs_admin, cost::scan, "Who changed what on this node",
+           call_details{.parameters = "user, address, action, result, from, to, limit"}}};
 }
 
 } // namespace nacre

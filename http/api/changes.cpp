@@ -186,9 +186,9 @@ std::optional<reply> list_changes(http_call& c) {
 std::vector<api_call> change_calls() {
   return {
     {http_method::get, "/nacre/admin/changes", main_api, list_changes, api_style::own,
-     needs_login(reveals::permitted),
+     needs_login(reveals::permitted), cost::scan,
      "The latest changes that people have made, in all services and configurations",
-     call_details{.slow = always, .parameters = "limit, address, namespaceId"}},
+     call_details{.parameters = "limit, address, namespaceId"}},
   };
 }
 

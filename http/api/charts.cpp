@@ -58,7 +58,8 @@ std::optional<reply> show_charts(http_call& c) {
 
 std::vector<api_call> chart_calls() {
   return {{http_method::get, "/nacre/admin/charts", main_api, show_charts, api_style::own,
-           needs_login(reveals::nothing), "The load of this node in the last ten minutes"}};
+           needs_login(reveals::nothing), cost::small,
+           "The load of this node in the last ten minutes"}};
 }
 
 } // namespace nacre

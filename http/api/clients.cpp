@@ -272,8 +272,6 @@ std::vector<api_call> client_calls() {
   // Clients can use services in any namespace, so a permission for one namespace is not enough.
   constexpr auto admin_v2 = needs_resource("nacos/admin");
   constexpr auto admin_v3 = needs_resource("/v3/admin/ns/client");
-  constexpr call_details is_long{.slow = always};
-  constexpr call_details can_be_long{.slow = names_large_service};
   constexpr auto list = "Lists clients";
   constexpr auto show = "Shows a client";
   constexpr auto published = "Lists the instances that a client has registered";
@@ -281,31 +279,31 @@ std::vector<api_call> client_calls() {
   constexpr auto publishers = "Lists the clients that have registered instances of a service";
   constexpr auto subscribers = "Lists the clients that have subscribed to a service";
   return {
-    {get, "/v2/ns/client/list", main_api, list_clients, naming, admin_v2, list, is_long},
-    {get, "/v3/admin/ns/client/list", admin_api, list_clients, naming, admin_v3, list, is_long},
+    {get, "/v2/ns/client/list", main_api, list_clients, naming, admin_v2, cost::scan, list},
+    {get, "/v3/admin/ns/client/list", admin_api, list_clients, naming, admin_v3, cost::scan, list},
 
-    {get, "/v2/ns/client", main_api, show_client, naming, admin_v2, show, is_long},
-    {get, "/v3/admin/ns/client", admin_api, show_client, naming, admin_v3, show, is_long},
+    {get, "/v2/ns/client", main_api, show_client, naming, admin_v2, cost::scan, show},
+    {get, "/v3/admin/ns/client", admin_api, show_client, naming, admin_v3, cost::scan, show},
 
-    {get, "/v2/ns/client/publish/list", main_api, list_published, naming, admin_v2, published,
-     is_long},
+    {get, "/v2/ns/client/publish/list", main_api, list_published, naming, admin_v2, cost::scan,
+     published},
     {get, "/v3/admin/ns/client/publish/list", admin_api, list_published, naming, admin_v3,
-     published, is_long},
+     cost::scan, published},
 
-    {get, "/v2/ns/client/subscribe/list", main_api, list_subscribed, naming, admin_v2, subscribed,
-     is_long},
+    {get, "/v2/ns/client/subscribe/list", main_api, list_subscribed, naming, admin_v2, cost::scan,
+     subscribed},
     {get, "/v3/admin/ns/client/subscribe/list", admin_api, list_subscribed, naming, admin_v3,
-     subscribed, is_long},
+     cost::scan, subscribed},
 
     {get, "/v2/ns/client/service/publisher/list", main_api, list_publishers_of, naming, admin_v2,
-     publishers, can_be_long},
+     cost::scan_if<names_large_service>, publishers},
     {get, "/v3/admin/ns/client/service/publisher/list", admin_api, list_publishers_of, naming,
-     needs_naming, publishers, can_be_long},
+     needs_naming, cost::scan_if<names_large_service>, publishers},
 
     {get, "/v2/ns/client/service/subscriber/list", main_api, list_subscribers_of, naming, admin_v2,
-     subscribers, can_be_long},
+     cost::scan_if<names_large_service>, subscribers},
     {get, "/v3/admin/ns/client/service/subscriber/list", admin_api, list_subscribers_of, naming,
-     needs_naming, subscribers, can_be_long},
+     needs_naming, cost::scan_if<names_large_service>, subscribers},
   };
 }
 

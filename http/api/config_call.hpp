@@ -63,9 +63,8 @@ inline constexpr std::string_view never_cached =
 
 /// The details of a call whose callers need a permission for the configuration that `of` returns.
 /// Its answers are `never_cached`.
-constexpr call_details uncached(config_key (*of)(const http_call&),
-                                bool (*slow)(const http_call&) = nullptr) {
-  return {.slow = slow, .config = of, .headers = never_cached};
+constexpr call_details uncached(config_key (*of)(const http_call&)) {
+  return {.config = of, .headers = never_cached};
 }
 
 // --- answers ---

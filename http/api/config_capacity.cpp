@@ -109,18 +109,23 @@ std::vector<api_call> config_capacity_calls() {
   constexpr auto change = "Sets the limits of a group or a namespace";
   constexpr auto nothing = "Does nothing, because only Nacos needs this call";
   return {
-    {get, "/v1/cs/capacity", main_api, get_capacity, rest_result, needs_admin, show},
-    {get, "/v3/admin/cs/capacity", admin_api, get_capacity, result, needs_admin, show, fresh},
-    {post, "/v1/cs/capacity", main_api, set_capacity, rest_result, needs_admin, change},
-    {post, "/v3/admin/cs/capacity", admin_api, set_capacity, result, needs_admin, change, fresh},
+    {get, "/v1/cs/capacity", main_api, get_capacity, rest_result, needs_admin, cost::small, show},
+    {get, "/v3/admin/cs/capacity", admin_api, get_capacity, result, needs_admin, cost::small, show,
+     fresh},
+    {post, "/v1/cs/capacity", main_api, set_capacity, rest_result, needs_admin, cost::small,
+     change},
+    {post, "/v3/admin/cs/capacity", admin_api, set_capacity, result, needs_admin, cost::small,
+     change, fresh},
 
-    {post, "/v1/cs/ops/localCache", main_api, nothing_to_do, v1, needs_admin, nothing},
-    {post, "/v3/admin/cs/ops/localCache", admin_api, nothing_to_do, result, needs_admin, nothing},
-    {put, "/v1/cs/ops/log", main_api, nothing_to_do, v1, needs_admin, nothing},
-    {put, "/v3/admin/cs/ops/log", admin_api, nothing_to_do, result, needs_admin, nothing},
-    {get, "/v3/admin/cs/ops/derby", admin_api, refuse_sql, result, needs_admin,
+    {post, "/v1/cs/ops/localCache", main_api, nothing_to_do, v1, needs_admin, cost::small, nothing},
+    {post, "/v3/admin/cs/ops/localCache", admin_api, nothing_to_do, result, needs_admin,
+     cost::small, nothing},
+    {put, "/v1/cs/ops/log", main_api, nothing_to_do, v1, needs_admin, cost::small, nothing},
+    {put, "/v3/admin/cs/ops/log", admin_api, nothing_to_do, result, needs_admin, cost::small,
+     nothing},
+    {get, "/v3/admin/cs/ops/derby", admin_api, refuse_sql, result, needs_admin, cost::small,
      "Refuses to run SQL"},
-    {get, "/v1/cs/health", main_api, config_health, v1, open_to_all,
+    {get, "/v1/cs/health", main_api, config_health, v1, open_to_all, cost::small,
      "Says whether the store can write to its disk"},
   };
 }

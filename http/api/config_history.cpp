@@ -266,8 +266,8 @@ std::optional<reply> list_names(http_call& c) {
 std::vector<api_call> config_history_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr auto one = uncached(named_config, always);
-  constexpr auto all = uncached(all_in_namespace, always);
+  constexpr auto one = uncached(named_config);
+  constexpr auto all = uncached(all_in_namespace);
   constexpr call_details change{.config = named_config,
                                 .parameters = "dataId, group, namespaceId, nid, message"};
   constexpr auto list = "Lists changes of a configuration";
@@ -276,39 +276,48 @@ std::vector<api_call> config_history_calls() {
   constexpr auto last = "Shows the last change of a configuration";
   constexpr auto names = "Lists the configurations of a namespace without their contents";
   return {
-    {get, "/v1/cs/history", main_api, get_history_v1, v1, needs_config,
+    {get, "/v1/cs/history", main_api, get_history_v1, v1, needs_config, cost::scan,
      "Lists changes of a configuration, or shows the one with the id `nid`", one},
-    {get, "/v2/cs/history/list", main_api, list_history, result, needs_config, list, one},
-    {get, "/v3/admin/cs/history/list", admin_api, list_history, result, needs_config, list, one},
-    {get, "/v3/console/cs/history/list", console_api, list_history, result, needs_config, list,
+    {get, "/v2/cs/history/list", main_api, list_history, result, needs_config, cost::scan, list,
+     one},
+    {get, "/v3/admin/cs/history/list", admin_api, list_history, result, needs_config, cost::scan,
+     list, one},
+    {get, "/v3/console/cs/history/list", console_api, list_history, result, needs_config,
+     cost::scan, list, one},
+
+    {get, "/v2/cs/history", main_api, get_event, result, needs_config, cost::scan, show, one},
+    {get, "/v3/admin/cs/history", admin_api, get_event, result, needs_config, cost::scan, show,
+     one},
+    {get, "/v3/console/cs/history", console_api, get_event, result, needs_config, cost::scan, show,
      one},
 
-    {get, "/v2/cs/history", main_api, get_event, result, needs_config, show, one},
-    {get, "/v3/admin/cs/history", admin_api, get_event, result, needs_config, show, one},
-    {get, "/v3/console/cs/history", console_api, get_event, result, needs_config, show, one},
-
-    {get, "/v2/cs/history/detail", main_api, compare_versions, result, needs_config, compare, one},
-    {get, "/v3/admin/cs/history/detail", admin_api, compare_versions, result, needs_config, compare,
-     one},
-    {get, "/v3/console/cs/history/diff", console_api, compare_versions, result, needs_config,
+    {get, "/v2/cs/history/detail", main_api, compare_versions, result, needs_config, cost::scan,
      compare, one},
+    {get, "/v3/admin/cs/history/detail", admin_api, compare_versions, result, needs_config,
+     cost::scan, compare, one},
+    {get, "/v3/console/cs/history/diff", console_api, compare_versions, result, needs_config,
+     cost::scan, compare, one},
 
-    {get, "/v1/cs/history/previous", main_api, get_previous, v1, needs_config, last, one},
-    {get, "/v2/cs/history/previous", main_api, get_previous, result, needs_config, last, one},
-    {get, "/v3/admin/cs/history/previous", admin_api, get_previous, result, needs_config, last,
+    {get, "/v1/cs/history/previous", main_api, get_previous, v1, needs_config, cost::scan, last,
      one},
-    {get, "/v3/console/cs/history/previous", console_api, get_previous, result, needs_config, last,
+    {get, "/v2/cs/history/previous", main_api, get_previous, result, needs_config, cost::scan, last,
      one},
+    {get, "/v3/admin/cs/history/previous", admin_api, get_previous, result, needs_config,
+     cost::scan, last, one},
+    {get, "/v3/console/cs/history/previous", console_api, get_previous, result, needs_config,
+     cost::scan, last, one},
 
-    {get, "/v1/cs/history/configs", main_api, list_names, v1, needs_config, names, all},
-    {get, "/v2/cs/history/configs", main_api, list_names, result, needs_config, names, all},
-    {get, "/v3/admin/cs/history/configs", admin_api, list_names, result, needs_config, names, all},
-    {get, "/v3/console/cs/history/configs", console_api, list_names, result, needs_config, names,
+    {get, "/v1/cs/history/configs", main_api, list_names, v1, needs_config, cost::scan, names, all},
+    {get, "/v2/cs/history/configs", main_api, list_names, result, needs_config, cost::scan, names,
      all},
+    {get, "/v3/admin/cs/history/configs", admin_api, list_names, result, needs_config, cost::scan,
+     names, all},
+    {get, "/v3/console/cs/history/configs", console_api, list_names, result, needs_config,
+     cost::scan, names, all},
 
-    {post, "/nacre/admin/configs/restore", main_api, restore, own, needs_config,
+    {post, "/nacre/admin/configs/restore", main_api, restore, own, needs_config, cost::content,
      "Restores the content and the details that a change stored", change},
-    {post, "/nacre/admin/configs/rollback", main_api, roll_back, own, needs_config,
+    {post, "/nacre/admin/configs/rollback", main_api, roll_back, own, needs_config, cost::content,
      "Restores the content from before a change", change},
   };
 }

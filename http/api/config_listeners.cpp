@@ -164,24 +164,27 @@ std::vector<api_call> config_listener_calls() {
   return {
     // `poll_call` checks the permission for each configuration.
     {post, "/v1/cs/configs/listener", main_api, poll_call, v1, needs_login(reveals::permitted),
-     "Waits until one of the listed configurations changes", cached},
+     cost::small, "Waits until one of the listed configurations changes", cached},
 
-    {get, "/v1/cs/configs/listener", main_api, list_listeners, v1, needs_config, listeners, cached},
+    {get, "/v1/cs/configs/listener", main_api, list_listeners, v1, needs_config, cost::report,
+     listeners, cached},
     {get, "/v1/cs/communication/configWatchers", main_api, list_watchers, v1, needs_config,
-     listeners, one},
+     cost::report, listeners, one},
     {get, "/v3/admin/cs/config/listener", admin_api, list_listeners, result, needs_config,
-     listeners, one},
+     cost::report, listeners, one},
     {get, "/v3/console/cs/config/listener", console_api, list_listeners, result, needs_config,
-     listeners, one},
-    {get, "/nacre/admin/configs", main_api, describe_config_call, own, needs_config,
+     cost::report, listeners, one},
+    {get, "/nacre/admin/configs", main_api, describe_config_call, own, needs_config, cost::report,
      "Who listens to a configuration, and which version each client has", by_key},
 
-    {get, "/v1/cs/listener", main_api, list_listened, v1, needs_config, listened, all},
+    {get, "/v1/cs/listener", main_api, list_listened, v1, needs_config, cost::report, listened,
+     all},
     {get, "/v1/cs/communication/watcherConfigs", main_api, list_listened, v1, needs_config,
+     cost::report, listened, all},
+    {get, "/v3/admin/cs/listener", admin_api, list_listened, result, needs_config, cost::report,
      listened, all},
-    {get, "/v3/admin/cs/listener", admin_api, list_listened, result, needs_config, listened, all},
     {get, "/v3/console/cs/config/listener/ip", console_api, list_listened, result, needs_config,
-     listened, all},
+     cost::report, listened, all},
   };
 }
 

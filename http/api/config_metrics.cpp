@@ -85,13 +85,14 @@ std::vector<api_call> config_metric_calls() {
   constexpr auto cluster = "Asks the clients of all nodes at the address `ip` what they have of a "
                            "configuration";
   return {
-    {get, node_metrics_path, main_api, client_metrics_of_node, v1, needs_config, node, one},
-    {get, "/v3/admin/cs/metrics/ip", admin_api, client_metrics_of_node, result, needs_config, node,
+    {get, node_metrics_path, main_api, client_metrics_of_node, v1, needs_config, cost::scan, node,
      one},
-    {get, "/v1/cs/metrics/cluster", main_api, client_metrics_of_cluster, v1, needs_config, cluster,
-     one},
+    {get, "/v3/admin/cs/metrics/ip", admin_api, client_metrics_of_node, result, needs_config,
+     cost::scan, node, one},
+    {get, "/v1/cs/metrics/cluster", main_api, client_metrics_of_cluster, v1, needs_config,
+     cost::survey, cluster, one},
     {get, "/v3/admin/cs/metrics/cluster", admin_api, client_metrics_of_cluster, result,
-     needs_config, cluster, one},
+     needs_config, cost::survey, cluster, one},
   };
 }
 

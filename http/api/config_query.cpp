@@ -81,7 +81,7 @@ message_body answered_content(const http_call& c, const config_version& version)
   auto form = c.speaks == dialect::result ? content_form::json : content_form::plain;
   auto content = ready_content(c.context(), version, form);
   if (!content) {
-    c.continue_in(c.env.load_config);
+    c.defer();
     content = prepare_content(c.context(), version, form);
   }
   if (!content)

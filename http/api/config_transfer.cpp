@@ -388,7 +388,6 @@ std::optional<reply> import_configs(http_call& c) {
   auto to = all_in_target(c).namespace_id;
   if (!has_namespace(c, to))
     return refuse_transfer(no_such_namespace, "the namespace does not exist");
-  c.continue_in(c.env.run_in_background);
   auto file = uploaded_file(c);
   if (!file)
     return refuse_transfer(unreadable_archive, "the request contains no file");
@@ -427,7 +426,6 @@ std::optional<reply> clone_configs(http_call& c) {
   auto to = all_in_target(c).namespace_id;
   if (!has_namespace(c, to))
     return refuse_transfer(no_such_namespace, "the namespace does not exist");
-  c.continue_in(c.env.run_in_background);
   auto selection = read_clone_selection(c);
   auto memory = reserve_transfer(c, selection.copies.size(), selection.bytes);
   std::vector<configs::publish> all;
@@ -449,24 +447,26 @@ std::optional<reply> clone_configs(http_call& c) {
 std::vector<api_call> config_transfer_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr auto from = uncached(all_in_namespace, always);
+  constexpr auto from = uncached(all_in_namespace);
   constexpr auto to = uncached(all_in_target);
   constexpr auto save = "Exports configurations as an archive";
   constexpr auto load = "Imports an archive of configurations";
   constexpr auto copy = "Copies configurations to another namespace or to other names";
   return {
-    {get, "/v3/admin/cs/config/export", admin_api, export_configs, result, needs_config, save,
-     from},
-    {get, "/v3/console/cs/config/export2", console_api, export_configs, result, needs_config, save,
-     from},
+    {get, "/v3/admin/cs/config/export", admin_api, export_configs, result, needs_config,
+     cost::transfer, save, from},
+    {get, "/v3/console/cs/config/export2", console_api, export_configs, result, needs_config,
+     cost::transfer, save, from},
 
-    {post, "/v3/admin/cs/config/import", admin_api, import_configs, result, needs_config, load, to},
-    {post, "/v3/console/cs/config/import", console_api, import_configs, result, needs_config, load,
-     to},
+    {post, "/v3/admin/cs/config/import", admin_api, import_configs, result, needs_config,
+     cost::transfer, load, to},
+    {post, "/v3/console/cs/config/import", console_api, import_configs, result, needs_config,
+     cost::transfer, load, to},
 
-    {post, "/v3/admin/cs/config/clone", admin_api, clone_configs, result, needs_config, copy, to},
-    {post, "/v3/console/cs/config/clone", console_api, clone_configs, result, needs_config, copy,
-     to},
+    {post, "/v3/admin/cs/config/clone", admin_api, clone_configs, result, needs_config,
+     cost::transfer, copy, to},
+    {post, "/v3/console/cs/config/clone", console_api, clone_configs, result, needs_config,
+     cost::transfer, copy, to},
   };
 }
 

@@ -294,11 +294,19 @@ std::optional<reply> get_v1(http_call& c) {
   return selects(c, "show", "all") ? show_config(c) : query_config(c);
 }
 
-/// Searches and exports look at all configurations. Queries of clients have their own thread.
-bool is_slow_v1(const http_call& c) {
-  return c.params.find("search") || c.params.find("export") || c.params.find("exportV2")
-         || c.params.find("beta") || (c.params.find("show") && needs_disk(c));
+call_cost cost_of_get_v1(const http_call& c) {
+  if (selects(c, "export") || selects(c, "exportV2"))
+    return cost::transfer;
+  bool is_scan =
+    c.params.find("search") || c.params.find("beta") || (c.params.find("show") && needs_disk(c));
+  return is_scan ? cost::scan : cost::if_slow(cost::content);
 }
+
+call_cost cost_of_post_v1(const http_call& c) {
+  return selects(c, "import") || selects(c, "clone") ? cost::transfer : cost::small;
+}
+
+bool selects_ids(const http_call& c) { return selects(c, "delType", "ids"); }
 
 std::optional<reply> post_v1(http_call& c) {
   if (selects(c, "import"))
@@ -307,7 +315,7 @@ std::optional<reply> post_v1(http_call& c) {
 }
 
 std::optional<reply> delete_v1(http_call& c) {
-  if (selects(c, "delType", "ids")) {
+  if (selects_ids(c)) {
     c.speaks = dialect::rest_result;
     return remove_by_ids(c);
   }
@@ -328,30 +336,33 @@ std::vector<api_call> gray_version_calls() {
   using enum http_method;
   using enum api_style;
   constexpr auto one = uncached(named_config);
-  constexpr auto read_gray = uncached(named_config, always);
   constexpr auto beta = "Shows the beta version of a configuration";
   constexpr auto stop_beta = "Deletes the beta version of a configuration";
   constexpr auto gray = "Shows the gray version `grayName` of a configuration";
   constexpr auto start_gray = "Publishes a gray version for clients with certain labels";
   constexpr auto stop_gray = "Deletes the gray version `grayName` of a configuration";
   return {
-    {get, "/v3/admin/cs/config/beta", admin_api, show_beta, result, needs_config, beta, read_gray},
-    {get, "/v3/console/cs/config/beta", console_api, show_beta, result, needs_config, beta,
-     read_gray},
-    {del, "/v3/admin/cs/config/beta", admin_api, remove_beta, result, needs_config, stop_beta, one},
-    {del, "/v3/console/cs/config/beta", console_api, remove_beta, result, needs_config, stop_beta,
+    {get, "/v3/admin/cs/config/beta", admin_api, show_beta, result, needs_config, cost::scan, beta,
      one},
+    {get, "/v3/console/cs/config/beta", console_api, show_beta, result, needs_config, cost::scan,
+     beta, one},
+    {del, "/v3/admin/cs/config/beta", admin_api, remove_beta, result, needs_config, cost::small,
+     stop_beta, one},
+    {del, "/v3/console/cs/config/beta", console_api, remove_beta, result, needs_config, cost::small,
+     stop_beta, one},
 
-    {get, "/v3/admin/cs/config/gray", admin_api, show_gray, result, needs_config, gray, read_gray},
-    {get, "/v3/console/cs/config/gray", console_api, show_gray, result, needs_config, gray,
-     read_gray},
-    {post, "/v3/admin/cs/config/gray", admin_api, publish_gray, result, needs_config, start_gray,
+    {get, "/v3/admin/cs/config/gray", admin_api, show_gray, result, needs_config, cost::scan, gray,
      one},
-    {post, "/v3/console/cs/config/gray", console_api, publish_gray, result, needs_config,
+    {get, "/v3/console/cs/config/gray", console_api, show_gray, result, needs_config, cost::scan,
+     gray, one},
+    {post, "/v3/admin/cs/config/gray", admin_api, publish_gray, result, needs_config, cost::small,
      start_gray, one},
-    {del, "/v3/admin/cs/config/gray", admin_api, remove_gray, result, needs_config, stop_gray, one},
-    {del, "/v3/console/cs/config/gray", console_api, remove_gray, result, needs_config, stop_gray,
-     one},
+    {post, "/v3/console/cs/config/gray", console_api, publish_gray, result, needs_config,
+     cost::small, start_gray, one},
+    {del, "/v3/admin/cs/config/gray", admin_api, remove_gray, result, needs_config, cost::small,
+     stop_gray, one},
+    {del, "/v3/console/cs/config/gray", console_api, remove_gray, result, needs_config, cost::small,
+     stop_gray, one},
   };
 }
 
@@ -361,11 +372,9 @@ std::vector<api_call> config_calls() {
   using enum http_method;
   using enum api_style;
   constexpr auto one = uncached(named_config);
-  constexpr auto read_one = uncached(named_config, needs_disk);
   constexpr auto all = uncached(all_in_namespace);
-  constexpr auto read_all = uncached(all_in_namespace, always);
   constexpr call_details cached{.config = named_config};
-  constexpr call_details cached_search{.slow = always, .config = all_in_namespace};
+  constexpr call_details cached_search{.config = all_in_namespace};
   constexpr auto query = "Returns the version of a configuration that the client sees";
   constexpr auto show = "Shows a configuration";
   constexpr auto list = "Lists configurations";
@@ -373,46 +382,55 @@ std::vector<api_call> config_calls() {
   constexpr auto remove = "Deletes a configuration";
   constexpr auto remove_ids = "Deletes several configurations";
   std::vector<api_call> calls{
-    {get, "/v1/cs/configs", main_api, get_v1, v1, needs_config,
+    {get, "/v1/cs/configs", main_api, get_v1, v1, needs_config, cost_of_get_v1,
      "Returns the version of a configuration that the client sees. `search`, `export`, `beta` and "
      "`show` select other calls",
-     uncached(protected_v1, is_slow_v1)},
-    {get, "/v2/cs/config", main_api, query_config, result, needs_config, query, cached},
-    {get, "/v3/client/cs/config", main_api, query_config, result, needs_config, query, one},
+     uncached(protected_v1)},
+    {get, "/v2/cs/config", main_api, query_config, result, needs_config,
+     cost::if_slow(cost::content), query, cached},
+    {get, "/v3/client/cs/config", main_api, query_config, result, needs_config,
+     cost::if_slow(cost::content), query, one},
 
-    {get, "/v1/cs/configs/catalog", main_api, show_details, rest_result, needs_config,
+    {get, "/v1/cs/configs/catalog", main_api, show_details, rest_result, needs_config, cost::small,
      "Shows a configuration without its content", cached},
-    {get, "/v3/admin/cs/config", admin_api, show_config, result, needs_config, show, read_one},
-    {get, "/v3/console/cs/config", console_api, show_config, result, needs_config, show, read_one},
+    {get, "/v3/admin/cs/config", admin_api, show_config, result, needs_config,
+     cost::scan_if<needs_disk>, show, one},
+    {get, "/v3/console/cs/config", console_api, show_config, result, needs_config,
+     cost::scan_if<needs_disk>, show, one},
 
-    {get, "/v2/cs/config/searchDetail", main_api, search_contents, result, needs_config,
+    {get, "/v2/cs/config/searchDetail", main_api, search_contents, result, needs_config, cost::scan,
      "Lists configurations with their contents", cached_search},
-    {get, "/v3/admin/cs/config/list", admin_api, list_configs, result, needs_config, list,
-     read_all},
-    {get, "/v3/console/cs/config/list", console_api, list_configs, result, needs_config, list,
-     read_all},
+    {get, "/v3/admin/cs/config/list", admin_api, list_configs, result, needs_config, cost::scan,
+     list, all},
+    {get, "/v3/console/cs/config/list", console_api, list_configs, result, needs_config, cost::scan,
+     list, all},
     {get, "/v3/console/cs/config/searchDetail", console_api, list_configs, result, needs_config,
-     list, cached_search},
+     cost::scan, list, cached_search},
 
-    {post, "/v1/cs/configs", main_api, post_v1, v1, needs_config,
+    {post, "/v1/cs/configs", main_api, post_v1, v1, needs_config, cost_of_post_v1,
      "Publishes a configuration. `import` and `clone` select other calls", uncached(protected_v1)},
-    {post, "/v2/cs/config", main_api, publish_config, result, needs_config, publish, cached},
-    {post, "/v3/admin/cs/config", admin_api, publish_config, result, needs_config, publish, one},
-    {post, "/v3/console/cs/config", console_api, publish_config, result, needs_config, publish,
-     one},
+    {post, "/v2/cs/config", main_api, publish_config, result, needs_config, cost::small, publish,
+     cached},
+    {post, "/v3/admin/cs/config", admin_api, publish_config, result, needs_config, cost::small,
+     publish, one},
+    {post, "/v3/console/cs/config", console_api, publish_config, result, needs_config, cost::small,
+     publish, one},
     {put, "/v3/admin/cs/config/metadata", admin_api, change_details, result, needs_config,
-     "Changes `desc` and `configTags` of a configuration without a publish", one},
+     cost::small, "Changes `desc` and `configTags` of a configuration without a publish", one},
 
-    {del, "/v1/cs/configs", main_api, delete_v1, v1, needs_config,
+    {del, "/v1/cs/configs", main_api, delete_v1, v1, needs_config, cost::scan_if<selects_ids>,
      "Deletes a configuration. `delType` and `beta` select other calls", uncached(protected_v1)},
-    {del, "/v2/cs/config", main_api, remove_config, result, needs_config, remove, cached},
-    {del, "/v3/admin/cs/config", admin_api, remove_config, result, needs_config, remove, one},
-    {del, "/v3/console/cs/config", console_api, remove_config, result, needs_config, remove, one},
+    {del, "/v2/cs/config", main_api, remove_config, result, needs_config, cost::small, remove,
+     cached},
+    {del, "/v3/admin/cs/config", admin_api, remove_config, result, needs_config, cost::small,
+     remove, one},
+    {del, "/v3/console/cs/config", console_api, remove_config, result, needs_config, cost::small,
+     remove, one},
 
-    {del, "/v3/admin/cs/config/batch", admin_api, remove_by_ids, result, needs_config, remove_ids,
-     all},
-    {del, "/v3/console/cs/config/batchDelete", console_api, remove_by_ids, result, needs_config,
+    {del, "/v3/admin/cs/config/batch", admin_api, remove_by_ids, result, needs_config, cost::scan,
      remove_ids, all},
+    {del, "/v3/console/cs/config/batchDelete", console_api, remove_by_ids, result, needs_config,
+     cost::scan, remove_ids, all},
   };
   auto grays = gray_version_calls();
   calls.insert(calls.end(), grays.begin(), grays.end());

@@ -186,7 +186,6 @@ std::vector<api_call> connection_calls() {
   using enum api_style;
   constexpr auto loader_v2 = needs_resource("/v2/core/loader");
   constexpr auto loader_v3 = needs_resource("/v3/admin/core/loader");
-  constexpr call_details long_list{.slow = always};
   constexpr call_details changes{.direct = true};
   constexpr auto list = "Lists the gRPC clients of this node";
   constexpr auto loads = "Shows how many gRPC clients each node has";
@@ -194,34 +193,36 @@ std::vector<api_call> connection_calls() {
   constexpr auto keep = "Keeps some clients, and makes the others reconnect";
   constexpr auto spread = "Moves clients from nodes that have more than their share";
   return {
-    {get, "/nacre/admin/connections", main_api, show_connections, own, needs_admin,
+    {get, "/nacre/admin/connections", main_api, show_connections, own, needs_admin, cost::report,
      "The gRPC clients of this node, and how many each node has. With ip, also their services",
      call_details{.parameters = "ip, offset, limit"}},
     {get, "/nacre/admin/connections/groups", main_api, show_connection_groups, own, needs_admin,
-     "The gRPC clients of this node by application and version", long_list},
+     cost::scan, "The gRPC clients of this node by application and version"},
     {post, "/nacre/admin/connections/move", main_api, move_connection, own, needs_admin,
-     "Moves one client to another node", call_details{.parameters = "id, to"}},
-    {post, "/nacre/admin/connections/rebalance", main_api, rebalance, own, needs_admin,
+     cost::small, "Moves one client to another node", call_details{.parameters = "id, to"}},
+    {post, "/nacre/admin/connections/rebalance", main_api, rebalance, own, needs_admin, cost::small,
      "Spreads the clients evenly over the nodes"},
 
     // `v1`, because v2 returns these values without a result object.
-    {get, "/v2/core/loader/current", main_api, list_connections, v1, loader_v2, list, long_list},
-    {get, "/v3/admin/core/loader/current", admin_api, list_connections, result, loader_v3, list,
-     long_list},
-    {get, "/v2/core/loader/cluster", main_api, show_loads, v1, loader_v2, loads},
-    {get, "/v3/admin/core/loader/cluster", admin_api, show_loads, result, loader_v3, loads},
+    {get, "/v2/core/loader/current", main_api, list_connections, v1, loader_v2, cost::scan, list},
+    {get, "/v3/admin/core/loader/current", admin_api, list_connections, result, loader_v3,
+     cost::scan, list},
+    {get, "/v2/core/loader/cluster", main_api, show_loads, v1, loader_v2, cost::small, loads},
+    {get, "/v3/admin/core/loader/cluster", admin_api, show_loads, result, loader_v3, cost::small,
+     loads},
 
-    {get, "/v2/core/loader/reloadClient", main_api, reload_client, result, needs_admin, move,
-     changes},
-    {post, "/v3/admin/core/loader/reloadClient", admin_api, reload_client, result, loader_v3, move},
-    {get, "/v2/core/loader/reloadCurrent", main_api, reload_current, result, needs_admin, keep,
-     changes},
+    {get, "/v2/core/loader/reloadClient", main_api, reload_client, result, needs_admin, cost::small,
+     move, changes},
+    {post, "/v3/admin/core/loader/reloadClient", admin_api, reload_client, result, loader_v3,
+     cost::small, move},
+    {get, "/v2/core/loader/reloadCurrent", main_api, reload_current, result, needs_admin,
+     cost::small, keep, changes},
     {post, "/v3/admin/core/loader/reloadCurrent", admin_api, reload_current, result, loader_v3,
-     keep},
-    {get, "/v2/core/loader/smartReloadCluster", main_api, smart_reload, result, needs_admin, spread,
-     changes},
+     cost::small, keep},
+    {get, "/v2/core/loader/smartReloadCluster", main_api, smart_reload, result, needs_admin,
+     cost::small, spread, changes},
     {post, "/v3/admin/core/loader/smartReloadCluster", admin_api, smart_reload, result, loader_v3,
-     spread},
+     cost::small, spread},
   };
 }
 

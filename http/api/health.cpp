@@ -111,21 +111,23 @@ std::vector<api_call> health_calls() {
   constexpr auto checkers = "Lists the types of health checks";
   constexpr auto results = "Results of the health checks of persistent instances";
   return {
-    {put, "/v1/ns/health", main_api, set_health, naming_v1, needs_naming, set},
-    {put, "/v1/ns/health/instance", main_api, set_health, naming_v1, needs_naming, set},
-    {put, "/v2/ns/health", main_api, set_health, naming, needs_naming, set},
-    {put, "/v2/ns/health/instance", main_api, set_health, naming, needs_naming, set},
-    {put, "/v3/admin/ns/health/instance", admin_api, set_health, naming, needs_naming, set},
+    {put, "/v1/ns/health", main_api, set_health, naming_v1, needs_naming, cost::small, set},
+    {put, "/v1/ns/health/instance", main_api, set_health, naming_v1, needs_naming, cost::small,
+     set},
+    {put, "/v2/ns/health", main_api, set_health, naming, needs_naming, cost::small, set},
+    {put, "/v2/ns/health/instance", main_api, set_health, naming, needs_naming, cost::small, set},
+    {put, "/v3/admin/ns/health/instance", admin_api, set_health, naming, needs_naming, cost::small,
+     set},
 
     {get, "/v1/ns/health/server", main_api, show_server_health, naming_v1,
-     needs_login(reveals::nothing), server},
+     needs_login(reveals::nothing), cost::small, server},
     {get, "/v1/ns/health/checkers", main_api, list_checkers, naming_v1,
-     needs_login(reveals::nothing), checkers},
+     needs_login(reveals::nothing), cost::small, checkers},
     {get, "/v3/admin/ns/health/checkers", admin_api, list_checkers, naming,
-     needs_login(reveals::nothing), checkers},
+     needs_login(reveals::nothing), cost::small, checkers},
 
     {get, "/nacre/admin/health", main_api, show_check_results, own, needs_login(reveals::permitted),
-     results, call_details{.parameters = "service, dead_for, offset, limit"}},
+     cost::report, results, call_details{.parameters = "service, dead_for, offset, limit"}},
   };
 }
 

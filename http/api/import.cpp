@@ -131,7 +131,6 @@ void carry_out(http_call& c, import_report report, transfer_memory memory) {
 std::optional<reply> import_call(http_call& c) {
   bool is_preview = strict_flag(c, "preview");
   auto terms = terms_of(c);
-  c.continue_in(c.env.run_in_background);
   auto set = read_import(c);
   std::size_t bytes = 0;
   for (auto& [key, x] : set.configs)
@@ -158,7 +157,8 @@ std::vector<api_call> import_calls() {
                               .parameters = "preview, overwrite, digest"};
   // `plan_import` checks the permission for each step.
   return {{http_method::post, "/nacre/admin/import", main_api, import_call, api_style::own,
-           needs_login(reveals::permitted), "Imports namespaces, configurations and users", more}};
+           needs_login(reveals::permitted), cost::transfer,
+           "Imports namespaces, configurations and users", more}};
 }
 
 } // namespace nacre

@@ -153,7 +153,7 @@ rendered_list_ptr list_of(const http_call& c, const service_key_view& key,
     if (auto list = substitute_list(c, key, wanted.clusters, why))
       return list;
   if (view && view->is_slow_to_render(wanted, cache_millis))
-    c.continue_in(c.env.render_list);
+    c.defer();
   if (view) {
     auto list = view->rendered(wanted, cache_millis);
     if (auto time = std::max(least_time, view->ref_time); time > list->ref_time)
@@ -261,28 +261,30 @@ std::vector<api_call> instance_queries() {
   // The key can name a service in any namespace.
   constexpr auto any_service = needs_resource("nacos/admin");
   constexpr call_details v2{.service = required_service};
-  constexpr call_details can_be_long{.slow = names_large_service};
-  constexpr call_details is_long{.slow = always};
   constexpr auto show = "Shows an instance";
   constexpr auto list = "Lists the instances that consumers of a service get";
   constexpr auto list_all = "Lists all instances of a service";
   constexpr auto states = "Lists which instances of a service are healthy";
   return {
-    {get, "/v1/ns/instance", main_api, show_instance, naming_v1, needs_naming, show},
-    {get, "/v2/ns/instance", main_api, show_instance_v2, naming, needs_naming, show, v2},
-    {get, "/v3/admin/ns/instance", admin_api, show_instance, naming, needs_naming, show},
+    {get, "/v1/ns/instance", main_api, show_instance, naming_v1, needs_naming, cost::small, show},
+    {get, "/v2/ns/instance", main_api, show_instance_v2, naming, needs_naming, cost::small, show,
+     v2},
+    {get, "/v3/admin/ns/instance", admin_api, show_instance, naming, needs_naming, cost::small,
+     show},
 
-    {get, "/v1/ns/instance/list", main_api, list_for_consumers_v1, naming_v1, needs_naming, list},
-    {get, "/v2/ns/instance/list", main_api, list_for_consumers_v2, naming, needs_naming, list},
+    {get, "/v1/ns/instance/list", main_api, list_for_consumers_v1, naming_v1, needs_naming,
+     cost::if_slow(cost::list), list},
+    {get, "/v2/ns/instance/list", main_api, list_for_consumers_v2, naming, needs_naming,
+     cost::if_slow(cost::list), list},
     {get, "/v3/client/ns/instance/list", main_api, list_for_consumers_v3, naming, needs_naming,
-     list},
+     cost::if_slow(cost::list), list},
     {get, "/v3/admin/ns/instance/list", admin_api, list_instances_v3, naming, needs_naming,
-     list_all, can_be_long},
+     cost::scan_if<names_large_service>, list_all},
 
-    {get, "/v1/ns/instance/statuses", main_api, list_states, naming_v1, any_service, states,
-     is_long},
-    {get, "/v2/ns/instance/statuses/*", main_api, list_states, naming, any_service, states,
-     is_long},
+    {get, "/v1/ns/instance/statuses", main_api, list_states, naming_v1, any_service, cost::scan,
+     states},
+    {get, "/v2/ns/instance/statuses/*", main_api, list_states, naming, any_service, cost::scan,
+     states},
   };
 }
 
@@ -305,45 +307,55 @@ std::vector<api_call> instance_calls() {
   constexpr auto tag = "Adds metadata to several instances of a service";
   constexpr auto untag = "Removes metadata from several instances of a service";
   std::vector<api_call> calls{
-    {post, "/v1/ns/instance", main_api, register_instance_call, naming_v1, needs_naming, add,
-     registers},
-    {post, "/v2/ns/instance", main_api, register_instance_call, naming, needs_naming, add,
-     registers_v2},
-    {post, "/v3/admin/ns/instance", admin_api, register_instance_call, naming, needs_naming, add,
-     registers},
-    {post, "/v3/client/ns/instance", main_api, register_or_renew, naming, needs_naming,
+    {post, "/v1/ns/instance", main_api, register_instance_call, naming_v1, needs_naming,
+     cost::small, add, registers},
+    {post, "/v2/ns/instance", main_api, register_instance_call, naming, needs_naming, cost::small,
+     add, registers_v2},
+    {post, "/v3/admin/ns/instance", admin_api, register_instance_call, naming, needs_naming,
+     cost::small, add, registers},
+    {post, "/v3/client/ns/instance", main_api, register_or_renew, naming, needs_naming, cost::small,
      add_or_renew, registers},
 
-    {put, "/v1/ns/instance/beat", main_api, heartbeat, naming_v1, needs_naming, renew, registers},
-    {put, "/v2/ns/instance/beat", main_api, heartbeat, naming, needs_naming, renew, beats_v2},
+    {put, "/v1/ns/instance/beat", main_api, heartbeat, naming_v1, needs_naming, cost::small, renew,
+     registers},
+    {put, "/v2/ns/instance/beat", main_api, heartbeat, naming, needs_naming, cost::small, renew,
+     beats_v2},
 
-    {put, "/v1/ns/instance", main_api, update_instance_call, naming_v1, needs_naming, replace},
-    {put, "/v2/ns/instance", main_api, update_instance_call, naming, needs_naming, replace, v2},
-    {put, "/v3/admin/ns/instance", admin_api, update_instance_call, naming, needs_naming, replace},
+    {put, "/v1/ns/instance", main_api, update_instance_call, naming_v1, needs_naming, cost::small,
+     replace},
+    {put, "/v2/ns/instance", main_api, update_instance_call, naming, needs_naming, cost::small,
+     replace, v2},
+    {put, "/v3/admin/ns/instance", admin_api, update_instance_call, naming, needs_naming,
+     cost::small, replace},
 
-    {patch, "/v1/ns/instance", main_api, patch_instance_v1, naming_v1, needs_naming, change},
-    {patch, "/v2/ns/instance", main_api, patch_instance_v2, naming, needs_naming, change,
-     with_group},
-    {put, "/v3/admin/ns/instance/partial", admin_api, patch_instance_v3, naming, needs_naming,
+    {patch, "/v1/ns/instance", main_api, patch_instance_v1, naming_v1, needs_naming, cost::small,
      change},
+    {patch, "/v2/ns/instance", main_api, patch_instance_v2, naming, needs_naming, cost::small,
+     change, with_group},
+    {put, "/v3/admin/ns/instance/partial", admin_api, patch_instance_v3, naming, needs_naming,
+     cost::small, change},
 
-    {del, "/v1/ns/instance", main_api, deregister_instance_call, naming_v1, needs_naming, remove},
-    {del, "/v2/ns/instance", main_api, deregister_instance_call, naming, needs_naming, remove, v2},
+    {del, "/v1/ns/instance", main_api, deregister_instance_call, naming_v1, needs_naming,
+     cost::small, remove},
+    {del, "/v2/ns/instance", main_api, deregister_instance_call, naming, needs_naming, cost::small,
+     remove, v2},
     {del, "/v3/admin/ns/instance", admin_api, deregister_instance_call, naming, needs_naming,
-     remove},
+     cost::small, remove},
     {del, "/v3/client/ns/instance", main_api, deregister_instance_call, naming, needs_naming,
-     remove},
+     cost::small, remove},
 
     {put, "/v1/ns/instance/metadata/batch", main_api, change_metadata, naming_v1, needs_naming,
-     tag},
-    {put, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming, tag},
+     cost::small, tag},
+    {put, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming,
+     cost::small, tag},
     {put, "/v3/admin/ns/instance/metadata/batch", admin_api, change_metadata, naming, needs_naming,
-     tag},
+     cost::small, tag},
     {del, "/v1/ns/instance/metadata/batch", main_api, change_metadata, naming_v1, needs_naming,
-     untag},
-    {del, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming, untag},
+     cost::small, untag},
+    {del, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming,
+     cost::small, untag},
     {del, "/v3/admin/ns/instance/metadata/batch", admin_api, change_metadata, naming, needs_naming,
-     untag},
+     cost::small, untag},
   };
   auto queries = instance_queries();
   calls.insert(calls.end(), queries.begin(), queries.end());

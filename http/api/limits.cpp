@@ -132,8 +132,7 @@ std::optional<reply> show_limits(http_call& c) {
 
 std::vector<api_call> limit_calls() {
   return {{http_method::get, "/nacre/admin/limits", main_api, show_limits, api_style::own,
-           needs_login(reveals::permitted), "Each limit, its use and its peak",
-           call_details{.slow = always}}};
+           needs_login(reveals::permitted), cost::scan, "Each limit, its use and its peak"}};
 }
 
 } // namespace nacre

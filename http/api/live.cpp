@@ -66,7 +66,7 @@ std::optional<reply> follow(http_call& c) {
 
 std::vector<api_call> live_calls() {
   return {{http_method::get, "/nacre/admin/live", main_api, follow, api_style::own,
-           needs_login(reveals::permitted),
+           needs_login(reveals::permitted), cost::small,
            "Several reads in one request, which waits until one of them changes",
            call_details{.direct = true, .headers = never_cached, .parameters = "part, revision"}}};
 }

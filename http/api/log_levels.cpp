@@ -90,17 +90,17 @@ std::vector<api_call> log_calls() {
   constexpr auto set = "Sets the level of a logger";
   return {
     {get, "/nacre/admin/log", main_api, show_levels, own, needs_login(reveals::nothing),
-     "The level of each subject in the log"},
-    {put, "/nacre/admin/log", main_api, set_levels, own, needs_admin,
+     cost::small, "The level of each subject in the log"},
+    {put, "/nacre/admin/log", main_api, set_levels, own, needs_admin, cost::small,
      "Sets the level of a subject, or of all", call_details{.parameters = "subject, level"}},
 
-    {put, "/v1/ns/operator/log", main_api, set_logger_by_form, naming_v1, admin, set},
-    {put, "/v1/ns/ops/log", main_api, set_logger_by_form, naming_v1, admin, set},
+    {put, "/v1/ns/operator/log", main_api, set_logger_by_form, naming_v1, admin, cost::small, set},
+    {put, "/v1/ns/ops/log", main_api, set_logger_by_form, naming_v1, admin, cost::small, set},
     {put, "/v3/admin/ns/ops/log", admin_api, set_logger_by_form, result,
-     needs_resource("/v3/admin/ns/ops"), set},
-    {put, "/v2/core/ops/log", main_api, set_logger_by_json, result, admin, set},
+     needs_resource("/v3/admin/ns/ops"), cost::small, set},
+    {put, "/v2/core/ops/log", main_api, set_logger_by_json, result, admin, cost::small, set},
     {put, "/v3/admin/core/ops/log", admin_api, set_logger_by_json, result,
-     needs_resource("/v3/admin/core/ops"), set},
+     needs_resource("/v3/admin/core/ops"), cost::small, set},
   };
 }
 

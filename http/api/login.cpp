@@ -142,13 +142,15 @@ std::vector<api_call> login_calls() {
   constexpr auto log_in = "Returns a token for the name and the password of a user";
   constexpr auto create = "Creates the first administrator";
   return {
-    {post, "/v1/auth/login", user_api, login, v1, open_to_all, log_in},
-    {post, "/v1/auth/users/login", user_api, login, v1, open_to_all, log_in},
-    {post, "/v3/auth/user/login", user_api, login, result, open_to_all, log_in},
+    {post, "/v1/auth/login", user_api, login, v1, open_to_all, cost::small, log_in},
+    {post, "/v1/auth/users/login", user_api, login, v1, open_to_all, cost::small, log_in},
+    {post, "/v3/auth/user/login", user_api, login, result, open_to_all, cost::small, log_in},
 
-    {post, "/v1/auth/admin", user_api, create_first_admin, v1, open_to_all, create},
-    {post, "/v1/auth/users/admin", user_api, create_first_admin, v1, open_to_all, create},
-    {post, "/v3/auth/user/admin", user_api, create_first_admin, result, open_to_all, create},
+    {post, "/v1/auth/admin", user_api, create_first_admin, v1, open_to_all, cost::small, create},
+    {post, "/v1/auth/users/admin", user_api, create_first_admin, v1, open_to_all, cost::small,
+     create},
+    {post, "/v3/auth/user/admin", user_api, create_first_admin, result, open_to_all, cost::small,
+     create},
   };
 }
 

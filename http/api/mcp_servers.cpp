@@ -92,22 +92,23 @@ ai_request protected_mcp_list(const http_call& c) {
 std::vector<api_call> mcp_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr call_details all{.slow = always, .ai = protected_mcp_list};
-  constexpr call_details one{.slow = always, .ai = protected_mcp};
+  constexpr call_details all{.ai = protected_mcp_list};
+  constexpr call_details one{.ai = protected_mcp};
   constexpr call_details change{.ai = specified_mcp};
-  constexpr call_details removal{.ai = protected_mcp};
   std::vector<api_call> calls;
   for (auto [api, path, list] :
        {std::tuple(admin_api, "/v3/admin/ai/mcp", "/v3/admin/ai/mcp/list"),
         std::tuple(console_api, "/v3/console/ai/mcp", "/v3/console/ai/mcp/list")}) {
-    calls.push_back({get, list, api, list_mcp, result, needs_ai, "Lists MCP servers", all});
-    calls.push_back({get, path, api, show_mcp, result, needs_ai, "Shows an MCP server", one});
     calls.push_back(
-      {post, path, api, store_mcp, result, needs_ai, "Creates an MCP server", change});
-    calls.push_back({put, path, api, store_mcp, result, needs_ai,
+      {get, list, api, list_mcp, result, needs_ai, cost::scan, "Lists MCP servers", all});
+    calls.push_back(
+      {get, path, api, show_mcp, result, needs_ai, cost::scan, "Shows an MCP server", one});
+    calls.push_back({post, path, api, store_mcp, result, needs_ai, cost::content,
+                     "Creates an MCP server", change});
+    calls.push_back({put, path, api, store_mcp, result, needs_ai, cost::content,
                      "Replaces or adds a version of an MCP server", change});
-    calls.push_back({del, path, api, remove_mcp, result, needs_ai,
-                     "Deletes an MCP server, or one version", removal});
+    calls.push_back({del, path, api, remove_mcp, result, needs_ai, cost::content,
+                     "Deletes an MCP server, or one version", one});
   }
   return calls;
 }

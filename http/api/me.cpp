@@ -76,6 +76,7 @@ std::optional<reply> show_caller(http_call& c) {
 std::vector<api_call> me_calls() {
   return {
     {http_method::get, "/nacre/admin/me", main_api, show_caller, api_style::own, open_to_all,
+     cost::small,
      "The user who sends the request, their permissions, and whether logins are needed"},
   };
 }

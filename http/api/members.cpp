@@ -163,33 +163,37 @@ std::vector<api_call> member_calls() {
   constexpr auto status = "Shows the status of this node";
   constexpr auto ids = "Shows the generator of instance ids";
   return {
-    {get, "/v1/core/cluster/nodes", main_api, list_nodes_v1, rest_result, cluster_v1, list},
-    {get, "/v2/core/cluster/node/list", main_api, list_nodes, result, admin_v2, list},
-    {get, "/v3/admin/core/cluster/node/list", admin_api, list_nodes, result, cluster_v3, list},
-    {get, "/v1/ns/operator/servers", main_api, list_servers, naming_v1,
-     needs_login(reveals::nothing), list},
-    {get, "/v1/ns/ops/servers", main_api, list_servers, naming_v1, needs_login(reveals::nothing),
+    {get, "/v1/core/cluster/nodes", main_api, list_nodes_v1, rest_result, cluster_v1, cost::small,
      list},
+    {get, "/v2/core/cluster/node/list", main_api, list_nodes, result, admin_v2, cost::small, list},
+    {get, "/v3/admin/core/cluster/node/list", admin_api, list_nodes, result, cluster_v3,
+     cost::small, list},
+    {get, "/v1/ns/operator/servers", main_api, list_servers, naming_v1,
+     needs_login(reveals::nothing), cost::small, list},
+    {get, "/v1/ns/ops/servers", main_api, list_servers, naming_v1, needs_login(reveals::nothing),
+     cost::small, list},
     {get, "/v1/core/cluster/simple/nodes", main_api, list_addresses, rest_result, cluster_v1,
-     "Lists the addresses of the members"},
+     cost::small, "Lists the addresses of the members"},
 
-    {get, "/v1/core/cluster/self", main_api, show_self, rest_result, cluster_v1, self},
-    {get, "/v2/core/cluster/node/self", main_api, show_self, result, admin_v2, self},
-    {get, "/v3/admin/core/cluster/node/self", admin_api, show_self, result, cluster_v3, self},
+    {get, "/v1/core/cluster/self", main_api, show_self, rest_result, cluster_v1, cost::small, self},
+    {get, "/v2/core/cluster/node/self", main_api, show_self, result, admin_v2, cost::small, self},
+    {get, "/v3/admin/core/cluster/node/self", admin_api, show_self, result, cluster_v3, cost::small,
+     self},
 
-    {get, "/v1/core/cluster/health", main_api, show_node_status, rest_result, cluster_v1, status},
+    {get, "/v1/core/cluster/health", main_api, show_node_status, rest_result, cluster_v1,
+     cost::small, status},
     {get, "/v2/core/cluster/node/self/health", main_api, show_node_status, result, admin_v2,
-     status},
+     cost::small, status},
     {get, "/v3/admin/core/cluster/node/self/health", admin_api, show_node_status, result,
-     cluster_v3, status},
+     cluster_v3, cost::small, status},
 
     {put, "/v3/admin/core/cluster/lookup", admin_api, refuse_lookup, result, cluster_v3,
-     "Refuses to change the source of the member list, which an option chooses"},
+     cost::small, "Refuses to change the source of the member list, which an option chooses"},
 
     // Nacos answers with a `RestResult` in v2.
-    {get, "/v2/core/ops/ids", main_api, show_ids, rest_result, admin_v2, ids},
+    {get, "/v2/core/ops/ids", main_api, show_ids, rest_result, admin_v2, cost::small, ids},
     {get, "/v3/admin/core/ops/ids", admin_api, show_ids, result,
-     needs_resource("/v3/admin/core/ops"), ids},
+     needs_resource("/v3/admin/core/ops"), cost::small, ids},
   };
 }
 

@@ -70,12 +70,11 @@ std::optional<reply> list_missing(http_call& c) {
   missing_query query{c.env.context, read_permission(c), named ? normal_namespace(*named) : ""};
   auto answer = c.later(report_or_error);
   // The comparison with all configurations must not delay notifications.
-  auto at_end = [query, answer, queue = c.env.run_in_background,
+  auto at_end = [query, answer, env = c.env,
                  ip = std::string(c.request.remote_ip)](const outcome& listed) {
-    auto finish = [query, answer] { complete(answer, {ec::none, missing_json(query)}); };
-    if (listed.ok() && !queue)
-      return finish();
-    if (auto taken = listed.ok() ? queue(ip, finish) : listed; !taken.ok())
+    auto finish = [query, answer](auto&) { complete(answer, {ec::none, missing_json(query)}); };
+    if (auto taken = listed.ok() ? env.enqueue(queue_kind::scan, ip, 0, finish) : listed;
+        !taken.ok())
       complete(answer, std::move(taken));
   };
   caf::anon_send(c.context().configs.listeners.get(),
@@ -88,7 +87,7 @@ std::optional<reply> list_missing(http_call& c) {
 std::vector<api_call> missing_config_calls() {
   constexpr call_details more{.config = all_in_namespace, .parameters = "namespaceId"};
   return {{http_method::get, "/nacre/admin/configs/missing", main_api, list_missing, api_style::own,
-           needs_login(reveals::permitted),
+           needs_login(reveals::permitted), cost::report,
            "Configurations that clients wait for, but that don't exist", more}};
 }
 

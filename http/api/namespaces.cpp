@@ -181,7 +181,6 @@ std::vector<api_call> namespace_calls() {
   using enum api_style;
   constexpr auto console = needs_resource("console/namespaces");
   constexpr auto admin = needs_resource("/v3/admin/core/namespace");
-  constexpr call_details can_be_long{.slow = has_many_namespaces};
   constexpr auto list = "Lists namespaces";
   constexpr auto show = "Shows a namespace";
   constexpr auto create = "Creates a namespace";
@@ -189,42 +188,53 @@ std::vector<api_call> namespace_calls() {
   constexpr auto remove = "Deletes a namespace";
   return {
     {get, "/v1/console/namespaces", main_api, get_namespaces_v1, rest_result,
-     needs_login(reveals::all_names), list, can_be_long},
+     needs_login(reveals::all_names), cost::scan_if<has_many_namespaces>, list},
     {get, "/v2/console/namespace/list", main_api, list_namespaces, result,
-     needs_login(reveals::all_names), list, can_be_long},
-    {get, "/v3/admin/core/namespace/list", admin_api, list_namespaces, result, admin, list,
-     can_be_long},
+     needs_login(reveals::all_names), cost::scan_if<has_many_namespaces>, list},
+    {get, "/v3/admin/core/namespace/list", admin_api, list_namespaces, result, admin,
+     cost::scan_if<has_many_namespaces>, list},
     {get, "/v3/console/core/namespace/list", console_api, list_namespaces, result,
-     needs_login(reveals::all_names), list, can_be_long},
+     needs_login(reveals::all_names), cost::scan_if<has_many_namespaces>, list},
 
-    {get, "/v2/console/namespace", main_api, get_namespace, result, console, show},
-    {get, "/v3/admin/core/namespace", admin_api, get_namespace, result, admin, show},
-    {get, "/v3/console/core/namespace", console_api, get_namespace, result, console, show},
+    {get, "/v2/console/namespace", main_api, get_namespace, result, console, cost::small, show},
+    {get, "/v3/admin/core/namespace", admin_api, get_namespace, result, admin, cost::small, show},
+    {get, "/v3/console/core/namespace", console_api, get_namespace, result, console, cost::small,
+     show},
 
-    {post, "/v1/console/namespaces", main_api, create_namespace_v1, rest_result, console, create},
-    {post, "/v2/console/namespace", main_api, create_namespace, result, console, create},
-    {post, "/v3/admin/core/namespace", admin_api, create_namespace, result, admin, create},
-    {post, "/v3/console/core/namespace", console_api, create_namespace, result, console, create},
+    {post, "/v1/console/namespaces", main_api, create_namespace_v1, rest_result, console,
+     cost::small, create},
+    {post, "/v2/console/namespace", main_api, create_namespace, result, console, cost::small,
+     create},
+    {post, "/v3/admin/core/namespace", admin_api, create_namespace, result, admin, cost::small,
+     create},
+    {post, "/v3/console/core/namespace", console_api, create_namespace, result, console,
+     cost::small, create},
 
-    {put, "/v1/console/namespaces", main_api, update_namespace_v1, rest_result, console, change},
-    {put, "/v2/console/namespace", main_api, update_namespace, result, console, change},
-    {put, "/v3/admin/core/namespace", admin_api, update_namespace, result, admin, change},
-    {put, "/v3/console/core/namespace", console_api, update_namespace, result, console, change},
+    {put, "/v1/console/namespaces", main_api, update_namespace_v1, rest_result, console,
+     cost::small, change},
+    {put, "/v2/console/namespace", main_api, update_namespace, result, console, cost::small,
+     change},
+    {put, "/v3/admin/core/namespace", admin_api, update_namespace, result, admin, cost::small,
+     change},
+    {put, "/v3/console/core/namespace", console_api, update_namespace, result, console, cost::small,
+     change},
 
-    {del, "/v1/console/namespaces", main_api, delete_namespace_v1, rest_result, console, remove},
-    {del, "/v2/console/namespace", main_api, delete_namespace_call, result, console, remove},
-    {del, "/v3/admin/core/namespace", admin_api, delete_namespace_call, result, admin, remove},
-    {del, "/v3/console/core/namespace", console_api, delete_namespace_call, result, console,
+    {del, "/v1/console/namespaces", main_api, delete_namespace_v1, rest_result, console,
+     cost::small, remove},
+    {del, "/v2/console/namespace", main_api, delete_namespace_call, result, console, cost::small,
      remove},
+    {del, "/v3/admin/core/namespace", admin_api, delete_namespace_call, result, admin, cost::small,
+     remove},
+    {del, "/v3/console/core/namespace", console_api, delete_namespace_call, result, console,
+     cost::small, remove},
 
-    {get, "/v3/admin/core/namespace/check", admin_api, check_id, result, admin,
+    {get, "/v3/admin/core/namespace/check", admin_api, check_id, result, admin, cost::small,
      "Says whether an id is taken"},
 
     {get, "/nacre/admin/namespaces", main_api, list_visible_namespaces, own,
-     needs_login(reveals::permitted),
+     needs_login(reveals::permitted), cost::scan,
      "The namespaces in which the caller may read something, with the number of their services and "
-     "configurations",
-     call_details{.slow = always}},
+     "configurations"},
   };
 }
 

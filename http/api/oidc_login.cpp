@@ -110,15 +110,15 @@ std::vector<api_call> oidc_calls() {
   using enum http_method;
   using enum api_style;
   return {
-    {get, "/v1/auth/oidc/config", user_api, show_oidc_config, v1, open_to_all,
+    {get, "/v1/auth/oidc/config", user_api, show_oidc_config, v1, open_to_all, cost::small,
      "Says whether an OIDC provider is configured"},
-    {get, "/v1/auth/oidc/login", user_api, open_oidc_login, v1, open_to_all,
+    {get, "/v1/auth/oidc/login", user_api, open_oidc_login, v1, open_to_all, cost::small,
      "Opens the web console, which starts the login at the provider"},
-    {post, "/v1/auth/oidc/login", user_api, start_oidc_login, v1, open_to_all,
+    {post, "/v1/auth/oidc/login", user_api, start_oidc_login, v1, open_to_all, cost::small,
      "Starts a login, and returns the page of the provider"},
-    {get, oidc_callback_path, user_api, return_from_provider, v1, open_to_all,
+    {get, oidc_callback_path, user_api, return_from_provider, v1, open_to_all, cost::small,
      "Passes the answer of the provider on to the web console"},
-    {post, oidc_callback_path, user_api, finish_oidc_login, v1, open_to_all,
+    {post, oidc_callback_path, user_api, finish_oidc_login, v1, open_to_all, cost::small,
      "Returns a token for the code of the provider"},
   };
 }

@@ -271,10 +271,10 @@ std::optional<reply> change_overrides(http_call& c) {
   if (x.is_preview)
     c.audit = audited::refusals;
   x.answer = c.later(report_or_error);
-  auto start = [x, queue = c.env.run_in_background, ip = std::string(c.request.remote_ip)] {
-    if (x.service || !queue)
+  auto start = [x, env = c.env, ip = std::string(c.request.remote_ip)] {
+    if (x.service)
       run(x);
-    else if (auto taken = queue(ip, [x] { run(x); }); !taken.ok())
+    else if (auto taken = env.enqueue(queue_kind::scan, ip, 0, [x](auto&) { run(x); }); !taken.ok())
       complete(x.answer, std::move(taken));
   };
   if (x.is_preview)
@@ -291,15 +291,15 @@ std::vector<api_call> override_calls() {
   using enum api_style;
   constexpr auto path = "/nacre/admin/overrides";
   return {
-    {get, path, main_api, show_overrides, own, needs_login(reveals::permitted),
+    {get, path, main_api, show_overrides, own, needs_login(reveals::permitted), cost::report,
      "Weights, metadata and states that operators set for instances",
      call_details{.parameters = "service, offset, limit"}},
-    {put, path, main_api, change_overrides, own, needs_naming,
+    {put, path, main_api, change_overrides, own, needs_naming, cost::if_slow(cost::scan),
      "Takes instances offline, or changes their weight or metadata",
      call_details{.service = changed_service,
                   .parameters = "service or everywhere, namespaceId, instance, cluster, enabled, "
                                 "weight, metadata, reason, for, preview"}},
-    {del, path, main_api, change_overrides, own, needs_naming,
+    {del, path, main_api, change_overrides, own, needs_naming, cost::if_slow(cost::scan),
      "Gives instances back what their clients registered",
      call_details{.service = changed_service,
                   .parameters = "service or everywhere, namespaceId, instance, cluster, preview"}},

@@ -79,18 +79,21 @@ std::vector<api_call> permission_calls() {
   constexpr auto add = "Gives a permission to a role";
   constexpr auto remove = "Takes a permission from a role";
   return {
-    {get, "/v1/auth/permissions", user_api, get_permissions_v1, v1, needs_admin,
+    {get, "/v1/auth/permissions", user_api, get_permissions_v1, v1, needs_admin, cost::scan,
      "Lists the permissions of roles, or says whether a role has a permission"},
-    {get, "/v3/auth/permission/list", user_api, list_permissions, result, needs_admin,
+    {get, "/v3/auth/permission/list", user_api, list_permissions, result, needs_admin, cost::scan,
      "Lists the permissions of roles"},
-    {get, "/v3/auth/permission", user_api, has_permission, result, needs_admin,
+    {get, "/v3/auth/permission", user_api, has_permission, result, needs_admin, cost::small,
      "Says whether a role has a permission"},
 
-    {post, "/v1/auth/permissions", user_api, add_permission, rest_result, needs_admin, add},
-    {post, "/v3/auth/permission", user_api, add_permission, result, needs_admin, add},
+    {post, "/v1/auth/permissions", user_api, add_permission, rest_result, needs_admin, cost::small,
+     add},
+    {post, "/v3/auth/permission", user_api, add_permission, result, needs_admin, cost::small, add},
 
-    {del, "/v1/auth/permissions", user_api, delete_permission, rest_result, needs_admin, remove},
-    {del, "/v3/auth/permission", user_api, delete_permission, result, needs_admin, remove},
+    {del, "/v1/auth/permissions", user_api, delete_permission, rest_result, needs_admin,
+     cost::small, remove},
+    {del, "/v3/auth/permission", user_api, delete_permission, result, needs_admin, cost::small,
+     remove},
   };
 }
 

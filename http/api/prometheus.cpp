@@ -119,17 +119,17 @@ std::optional<reply> some_targets(http_call& c) {
 std::vector<api_call> metric_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr call_details discovery{.slow = always, .basic_login = true};
+  constexpr call_details discovery{.basic_login = true};
   constexpr auto list = "Lists instances for the service discovery of Prometheus";
   return {
-    {get, "/actuator/prometheus", main_api, show_metrics, v1, open_with_all_names,
+    {get, "/actuator/prometheus", main_api, show_metrics, v1, open_with_all_names, cost::small,
      "Returns the metrics of this node"},
-    {get, "/prometheus", main_api, all_targets, v1, needs_login(reveals::permitted), list,
-     discovery},
-    {get, "/prometheus/namespaceId/*", main_api, some_targets, v1, needs_login(reveals::permitted),
+    {get, "/prometheus", main_api, all_targets, v1, needs_login(reveals::permitted), cost::scan,
      list, discovery},
+    {get, "/prometheus/namespaceId/*", main_api, some_targets, v1, needs_login(reveals::permitted),
+     cost::scan, list, discovery},
     {get, "/prometheus/namespaceId/*/service/*", main_api, some_targets, v1,
-     needs_login(reveals::permitted), list, discovery},
+     needs_login(reveals::permitted), cost::scan, list, discovery},
   };
 }
 

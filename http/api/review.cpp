@@ -109,11 +109,11 @@ std::vector<api_call> review_calls() {
   using enum api_style;
   return {
     {get, "/nacre/admin/review", main_api, list_reviews, own, needs_login(reveals::personal),
-     "The namespaces that require a review, with their exemptions"},
-    {put, "/nacre/admin/review", main_api, switch_review_on, own, needs_admin,
+     cost::scan, "The namespaces that require a review, with their exemptions"},
+    {put, "/nacre/admin/review", main_api, switch_review_on, own, needs_admin, cost::small,
      "Requires a review in a namespace, or replaces its exemptions",
      call_details{.parameters = "namespaceId, exemptUsers, exemptGroups"}},
-    {del, "/nacre/admin/review", main_api, switch_review_off, own, needs_admin,
+    {del, "/nacre/admin/review", main_api, switch_review_off, own, needs_admin, cost::small,
      "Switches the review of a namespace off", call_details{.parameters = "namespaceId"}},
   };
 }

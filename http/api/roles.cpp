@@ -60,17 +60,17 @@ std::vector<api_call> role_calls() {
   constexpr auto add = "Gives a role to a user";
   constexpr auto remove = "Takes a role from a user, or from all users";
   return {
-    {get, "/v1/auth/roles", user_api, list_roles, v1, needs_admin, list},
-    {get, "/v3/auth/role/list", user_api, list_roles, result, needs_admin, list},
+    {get, "/v1/auth/roles", user_api, list_roles, v1, needs_admin, cost::scan, list},
+    {get, "/v3/auth/role/list", user_api, list_roles, result, needs_admin, cost::scan, list},
 
-    {get, "/v1/auth/roles/search", user_api, search_roles, v1, needs_admin, search},
-    {get, "/v3/auth/role/search", user_api, search_roles, result, needs_admin, search},
+    {get, "/v1/auth/roles/search", user_api, search_roles, v1, needs_admin, cost::scan, search},
+    {get, "/v3/auth/role/search", user_api, search_roles, result, needs_admin, cost::scan, search},
 
-    {post, "/v1/auth/roles", user_api, add_role, rest_result, needs_admin, add},
-    {post, "/v3/auth/role", user_api, add_role, result, needs_admin, add},
+    {post, "/v1/auth/roles", user_api, add_role, rest_result, needs_admin, cost::small, add},
+    {post, "/v3/auth/role", user_api, add_role, result, needs_admin, cost::small, add},
 
-    {del, "/v1/auth/roles", user_api, delete_role, rest_result, needs_admin, remove},
-    {del, "/v3/auth/role", user_api, delete_role, result, needs_admin, remove},
+    {del, "/v1/auth/roles", user_api, delete_role, rest_result, needs_admin, cost::small, remove},
+    {del, "/v3/auth/role", user_api, delete_role, result, needs_admin, cost::small, remove},
   };
 }
 

@@ -224,9 +224,9 @@ std::optional<reply> search_names(http_call& c) {
 std::vector<api_call> search_calls() {
   return {
     {http_method::get, "/nacre/admin/search", main_api, search_names, api_style::own,
-     needs_login(reveals::permitted),
+     needs_login(reveals::permitted), cost::scan,
      "Services, configurations, IP addresses and namespaces whose name contains a string",
-     call_details{.slow = always, .parameters = "text, namespaceId, limit"}},
+     call_details{.parameters = "text, namespaceId, limit"}},
   };
 }
 

@@ -256,15 +256,15 @@ std::vector<api_call> service_list_calls() {
   using enum api_style;
   return {
     {get, "/nacre/admin/services", main_api, list_with_problems, own,
-     needs_login(reveals::permitted), "The services of a namespace, those with problems first",
-     call_details{.slow = always,
-                  .parameters = "namespaceId, text, only, sort, descending, offset, limit"}},
+     needs_login(reveals::permitted), cost::scan,
+     "The services of a namespace, those with problems first",
+     call_details{.parameters = "namespaceId, text, only, sort, descending, offset, limit"}},
     {get, "/nacre/admin/services/unavailable", main_api, list_outages, own,
-     needs_login(reveals::permitted),
+     needs_login(reveals::permitted), cost::scan,
      "The services of all namespaces that have no healthy instance online",
-     call_details{.slow = always, .parameters = "limit"}},
+     call_details{.parameters = "limit"}},
     {get, "/nacre/admin/services/subscribers", main_api, count_subscribers, own,
-     needs_login(reveals::permitted),
+     needs_login(reveals::permitted), cost::small,
      "How many clients of this node have subscribed to each of these services",
      call_details{.parameters = "namespaceId, service (up to 100 times)"}},
   };

@@ -247,12 +247,10 @@ std::optional<reply> list_subscribers(http_call& c) {
 std::vector<api_call> service_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr call_details can_be_long{.slow = names_large_service};
-  constexpr call_details page{.slow = is_long_page, .service = in_group};
-  constexpr call_details everywhere{.slow = always, .service = in_any_namespace};
-  constexpr call_details details{.slow = always, .service = in_namespace};
-  constexpr call_details is_long{.slow = always};
-  constexpr call_details with_group{.slow = names_large_service, .service = service_with_group};
+  constexpr call_details page{.service = in_group};
+  constexpr call_details everywhere{.service = in_any_namespace};
+  constexpr call_details details{.service = in_namespace};
+  constexpr call_details with_group{.service = service_with_group};
   constexpr auto create = "Creates a service";
   constexpr auto change = "Changes threshold, selector and metadata of a service";
   constexpr auto remove = "Deletes a service";
@@ -266,52 +264,67 @@ std::vector<api_call> service_calls() {
   constexpr auto subscribers = "Lists the subscribers of a service";
   constexpr auto selectors = "Lists the types of selectors";
   return {
-    {post, "/v1/ns/service", main_api, create_service_call, naming_v1, needs_naming, create},
-    {post, "/v2/ns/service", main_api, create_service_call, naming, needs_naming, create},
-    {post, "/v3/admin/ns/service", admin_api, create_service_call, naming, needs_naming, create},
+    {post, "/v1/ns/service", main_api, create_service_call, naming_v1, needs_naming, cost::small,
+     create},
+    {post, "/v2/ns/service", main_api, create_service_call, naming, needs_naming, cost::small,
+     create},
+    {post, "/v3/admin/ns/service", admin_api, create_service_call, naming, needs_naming,
+     cost::small, create},
 
-    {put, "/v1/ns/service", main_api, update_service_call, naming_v1, needs_naming, change},
-    {put, "/v2/ns/service", main_api, update_service_call, naming, needs_naming, change},
-    {put, "/v3/admin/ns/service", admin_api, update_service_call, naming, needs_naming, change},
+    {put, "/v1/ns/service", main_api, update_service_call, naming_v1, needs_naming, cost::small,
+     change},
+    {put, "/v2/ns/service", main_api, update_service_call, naming, needs_naming, cost::small,
+     change},
+    {put, "/v3/admin/ns/service", admin_api, update_service_call, naming, needs_naming, cost::small,
+     change},
 
-    {del, "/v1/ns/service", main_api, delete_service_call, naming_v1, needs_naming, remove},
-    {del, "/v2/ns/service", main_api, delete_service_call, naming, needs_naming, remove},
-    {del, "/v3/admin/ns/service", admin_api, delete_service_call, naming, needs_naming, remove},
+    {del, "/v1/ns/service", main_api, delete_service_call, naming_v1, needs_naming, cost::small,
+     remove},
+    {del, "/v2/ns/service", main_api, delete_service_call, naming, needs_naming, cost::small,
+     remove},
+    {del, "/v3/admin/ns/service", admin_api, delete_service_call, naming, needs_naming, cost::small,
+     remove},
 
-    {put, "/v1/ns/cluster", main_api, update_cluster, naming_v1, needs_naming, change_cluster},
-    {put, "/v3/admin/ns/cluster", admin_api, update_cluster, naming, needs_naming, change_cluster},
+    {put, "/v1/ns/cluster", main_api, update_cluster, naming_v1, needs_naming, cost::small,
+     change_cluster},
+    {put, "/v3/admin/ns/cluster", admin_api, update_cluster, naming, needs_naming, cost::small,
+     change_cluster},
 
-    {get, "/v1/ns/service", main_api, show_service, naming_v1, needs_naming, show, can_be_long},
-    {get, "/v1/ns/catalog/service", main_api, show_in_catalog, naming_v1, needs_naming, show,
-     can_be_long},
-    {get, "/v2/ns/service", main_api, show_service, naming, needs_naming, show, can_be_long},
-    {get, "/v3/admin/ns/service", admin_api, show_service, naming, needs_naming, show, can_be_long},
+    {get, "/v1/ns/service", main_api, show_service, naming_v1, needs_naming,
+     cost::scan_if<names_large_service>, show},
+    {get, "/v1/ns/catalog/service", main_api, show_in_catalog, naming_v1, needs_naming,
+     cost::scan_if<names_large_service>, show},
+    {get, "/v2/ns/service", main_api, show_service, naming, needs_naming,
+     cost::scan_if<names_large_service>, show},
+    {get, "/v3/admin/ns/service", admin_api, show_service, naming, needs_naming,
+     cost::scan_if<names_large_service>, show},
 
-    {get, "/v1/ns/service/list", main_api, list_service_names, naming_v1, needs_naming, names,
-     page},
-    {get, "/v2/ns/service/list", main_api, list_service_names, naming, needs_naming, names, page},
-    {get, "/v1/ns/service/names", main_api, search_service_names, naming_v1, needs_naming, search,
-     everywhere},
+    {get, "/v1/ns/service/list", main_api, list_service_names, naming_v1, needs_naming,
+     cost::scan_if<is_long_page>, names, page},
+    {get, "/v2/ns/service/list", main_api, list_service_names, naming, needs_naming,
+     cost::scan_if<is_long_page>, names, page},
+    {get, "/v1/ns/service/names", main_api, search_service_names, naming_v1, needs_naming,
+     cost::scan, search, everywhere},
 
-    {get, "/v1/ns/catalog/services", main_api, list_services_v1, naming_v1, needs_naming, list,
-     details},
-    {get, "/v3/admin/ns/service/list", admin_api, list_services_v3, naming, needs_naming, list,
-     details},
+    {get, "/v1/ns/catalog/services", main_api, list_services_v1, naming_v1, needs_naming,
+     cost::scan, list, details},
+    {get, "/v3/admin/ns/service/list", admin_api, list_services_v3, naming, needs_naming,
+     cost::scan, list, details},
 
     {get, "/v1/ns/catalog/instances", main_api, list_instances_v1, naming_v1, needs_naming,
-     of_cluster, can_be_long},
-    {get, "/v2/ns/catalog/instances", main_api, list_instances_v2, naming, needs_naming, instances,
-     with_group},
+     cost::scan_if<names_large_service>, of_cluster},
+    {get, "/v2/ns/catalog/instances", main_api, list_instances_v2, naming, needs_naming,
+     cost::scan_if<names_large_service>, instances, with_group},
 
     {get, "/v1/ns/service/subscribers", main_api, list_subscribers, naming_v1, needs_naming,
-     subscribers, is_long},
+     cost::report, subscribers},
     {get, "/v3/admin/ns/service/subscribers", admin_api, list_subscribers, naming, needs_naming,
-     subscribers, can_be_long},
+     cost::report, subscribers},
 
     {get, "/v1/ns/service/selector/types", main_api, list_selector_types, naming_v1,
-     needs_login(reveals::nothing), selectors},
+     needs_login(reveals::nothing), cost::small, selectors},
     {get, "/v3/admin/ns/service/selector/types", admin_api, list_selector_types, naming,
-     needs_login(reveals::nothing), selectors},
+     needs_login(reveals::nothing), cost::small, selectors},
   };
 }
 

@@ -67,13 +67,12 @@ std::optional<reply> feed_services(http_call& c) {
   require_complete_node(c);
   auto cursor = feed_cursor::parse(c.optional("cursor"));
   if (!is_up_to_date(node, cursor))
-    c.continue_in(c.env.answer_site);
+    c.defer();
   return feed_reply(c, feed_page(node, patterns, cursor));
 }
 
 std::optional<reply> feed_standby(http_call& c) {
   require_complete_node(c);
-  c.continue_in(c.env.answer_site);
   return feed_reply(c, standby_page(c));
 }
 
@@ -134,7 +133,6 @@ void write_group(json_writer& out, const http_call& c, const read_rights& rights
 std::optional<reply> feed_listings(http_call& c) {
   auto wanted = repeated_values(c, "group", config_feed_names_max);
   require_complete_node(c);
-  c.continue_in(c.env.answer_site);
   auto rights = rights_of(c);
   json_writer out;
   out.begin_object()
@@ -156,7 +154,6 @@ std::optional<reply> feed_versions(http_call& c) {
   auto& node = c.context();
   auto wanted = repeated_values(c, "dataId", config_feed_names_max);
   require_complete_node(c);
-  c.continue_in(c.env.answer_site);
   auto named = whole_group(c);
   config_group group{named.namespace_id, named.group};
   bool was_home = is_home_of(node, group);
@@ -190,16 +187,16 @@ std::vector<api_call> site_feed_calls() {
   using enum api_style;
   constexpr auto permitted = needs_login(reveals::permitted);
   return {
-    {get, service_feed_path, main_api, feed_services, own, permitted,
+    {get, service_feed_path, main_api, feed_services, own, permitted, cost::if_slow(cost::feed),
      "The lists of usable instances that have changed since the cursor",
      call_details{.basic_login = true, .parameters = "match, cursor"}},
     {get, standby_feed_path, main_api, feed_standby, own, needs_resource(standby_feed_path),
-     "The users and groups of namespaces, for the check of a standby",
+     cost::feed, "The users and groups of namespaces, for the check of a standby",
      call_details{.basic_login = true, .parameters = "namespace, store"}},
-    {get, config_feed_path, main_api, feed_listings, own, permitted,
+    {get, config_feed_path, main_api, feed_listings, own, permitted, cost::feed,
      "The data ids of groups, each with a hash of its version",
      call_details{.basic_login = true, .parameters = "group, consistency"}},
-    {get, content_feed_path, main_api, feed_versions, own, needs_config,
+    {get, content_feed_path, main_api, feed_versions, own, needs_config, cost::feed,
      "The current versions of configurations in one group",
      call_details{.config = whole_group,
                   .basic_login = true,

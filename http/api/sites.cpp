@@ -221,7 +221,7 @@ std::optional<reply> show_sites_of_service(http_call& c) {
   if (!view)
     return json_reply(R"({"sites":null})");
   if (view->foreign)
-    c.continue_in(c.env.run_in_background);
+    c.defer();
   json_writer out;
   write_sites(out.begin_object(), c.context(), *view);
   return json_reply(out.end_object().take());
@@ -317,45 +317,46 @@ std::vector<api_call> site_calls() {
                                     "username, password, caFile, certificateFile, keyFile"};
   constexpr call_details only_name{.parameters = "name"};
   return {
-    {get, "/nacre/admin/sites", main_api, list_sites, own, needs_admin,
+    {get, "/nacre/admin/sites", main_api, list_sites, own, needs_admin, cost::survey,
      "The followed sites and the mirrors, with their age on the worst node"},
-    {post, "/nacre/admin/sites", main_api, add_site, own, needs_admin,
+    {post, "/nacre/admin/sites", main_api, add_site, own, needs_admin, cost::small,
      "Follows a site, or changes the given settings", settings},
-    {del, "/nacre/admin/sites", main_api, remove_site, own, needs_admin,
+    {del, "/nacre/admin/sites", main_api, remove_site, own, needs_admin, cost::small,
      "Stops following a site, and drops its lists", only_name},
     {post, "/nacre/admin/sites/preview", main_api, show_site_preview, own, needs_admin,
-     "What this site would get of another one. Changes nothing", settings},
-    {get, standby_check_path, main_api, check_standby, own, needs_admin,
+     cost::survey, "What this site would get of another one. Changes nothing", settings},
+    {get, standby_check_path, main_api, check_standby, own, needs_admin, cost::survey,
      "What would go wrong if this site took over from a followed one", only_name},
-    {post, "/nacre/admin/sites/min", main_api, set_min, own, needs_admin,
+    {post, "/nacre/admin/sites/min", main_api, set_min, own, needs_admin, cost::small,
      "Sets below how many instances callers also get other sites",
      call_details{.parameters = "min, namespaceId, service, groupName"}},
-    {del, "/nacre/admin/sites/min", main_api, remove_min, own, needs_admin, "Removes such a rule",
-     call_details{.parameters = "namespaceId, service, groupName"}},
-    {post, "/nacre/admin/sites/evacuation", main_api, evacuate_site, own, needs_admin,
+    {del, "/nacre/admin/sites/min", main_api, remove_min, own, needs_admin, cost::small,
+     "Removes such a rule", call_details{.parameters = "namespaceId, service, groupName"}},
+    {post, "/nacre/admin/sites/evacuation", main_api, evacuate_site, own, needs_admin, cost::small,
      "Makes callers avoid this site, or a followed one",
      call_details{.parameters = "name, reason"}},
     {del, "/nacre/admin/sites/evacuation", main_api, end_site_evacuation, own, needs_admin,
-     "Ends an evacuation", only_name},
+     cost::small, "Ends an evacuation", only_name},
     {get, "/nacre/admin/sites/evacuation/preview", main_api, show_evacuation_preview, own,
-     needs_admin, "Which services an evacuation would move",
-     call_details{.slow = always, .parameters = "name"}},
+     needs_admin, cost::scan, "Which services an evacuation would move",
+     call_details{.parameters = "name"}},
     {get, "/nacre/admin/sites/service", main_api, show_sites_of_service, own, needs_naming,
+     cost::if_slow(cost::scan),
      "The instances that other sites have of a service, and which of them callers get",
      call_details{.service = service_of_sites, .parameters = "service, groupName, namespaceId"}},
-    {get, "/nacre/admin/sites/home", main_api, show_home, own, needs_config,
+    {get, "/nacre/admin/sites/home", main_api, show_home, own, needs_config, cost::small,
      "The site at which a group is changed",
      call_details{.config = group_with_home, .parameters = "namespaceId, groupName, dataId"}},
-    {post, "/nacre/admin/sites/home", main_api, move_home, own, needs_admin,
+    {post, "/nacre/admin/sites/home", main_api, move_home, own, needs_admin, cost::survey,
      "Sets the home of a group, or with * of a whole namespace",
      call_details{.parameters =
                     "home, store, digest, keepsChanges, seenAt, namespaceId, groupName"}},
     {get, "/nacre/admin/sites/home/preview", main_api, show_home_preview, own, needs_admin,
-     "How groups differ from those of another site, and what a move would drop",
+     cost::survey, "How groups differ from those of another site, and what a move would drop",
      call_details{.parameters = "home, namespaceId, groupName, waitedMs"}},
-    {get, held_lists_path, main_api, show_held_lists, own, needs_admin,
+    {get, held_lists_path, main_api, show_held_lists, own, needs_admin, cost::scan,
      "This node's lists of a followed site, for a node that has started during a network partition",
-     call_details{.slow = always, .parameters = "site, cursor"}},
+     call_details{.parameters = "site, cursor"}},
   };
 }
 

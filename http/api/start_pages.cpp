@@ -172,7 +172,8 @@ std::vector<api_call> pages_at(std::initializer_list<std::string_view> paths, ha
   std::vector<api_call> calls;
   for (auto path : paths)
     calls.push_back({http_method::get, path, main_api, show, api_style::v1, open_to_all,
-                     "Shows the web console, or without it the state of the node", more});
+                     cost::small, "Shows the web console, or without it the state of the node",
+                     more});
   return calls;
 }
 
@@ -182,7 +183,7 @@ std::vector<api_call> start_pages() {
   // The context path without and with a final slash. The second also serves `/` of the port.
   auto calls = pages_at({"", "/", "/index.html"}, main_start_page);
   calls.push_back({http_method::get, "/nacre/admin", main_api, list_admin_calls, api_style::own,
-                   needs_login(reveals::nothing), "Lists the calls of the admin API"});
+                   needs_login(reveals::nothing), cost::small, "Lists the calls of the admin API"});
   return calls;
 }
 

@@ -123,29 +123,38 @@ std::vector<api_call> state_calls() {
   constexpr auto ready = "Says whether the node is ready for requests";
   constexpr auto state = "Shows the version, the mode and settings of the node";
   return {
-    {get, "/v1/console/health/liveness", main_api, liveness, v1, open_to_all, alive},
-    {get, "/v2/console/health/liveness", main_api, liveness, result, open_to_all, alive},
-    {get, "/v3/admin/core/state/liveness", admin_api, liveness, result, open_to_all, alive},
-    {get, "/v3/console/health/liveness", console_api, liveness, result, open_to_all, alive},
-    {get, "/actuator/health/liveness", main_api, spring_liveness, v1, open_to_all, alive},
+    {get, "/v1/console/health/liveness", main_api, liveness, v1, open_to_all, cost::small, alive},
+    {get, "/v2/console/health/liveness", main_api, liveness, result, open_to_all, cost::small,
+     alive},
+    {get, "/v3/admin/core/state/liveness", admin_api, liveness, result, open_to_all, cost::small,
+     alive},
+    {get, "/v3/console/health/liveness", console_api, liveness, result, open_to_all, cost::small,
+     alive},
+    {get, "/actuator/health/liveness", main_api, spring_liveness, v1, open_to_all, cost::small,
+     alive},
 
-    {get, "/v1/console/health/readiness", main_api, show_readiness, v1, open_to_all, ready},
-    {get, "/v2/console/health/readiness", main_api, show_readiness, result, open_to_all, ready},
-    {get, "/v3/admin/core/state/readiness", admin_api, show_readiness, result, open_to_all, ready},
-    {get, "/v3/console/health/readiness", console_api, show_readiness, result, open_to_all, ready},
-    {get, "/actuator/health/readiness", main_api, spring_readiness, v1, open_to_all, ready},
-    {get, "/actuator/health", main_api, spring_health, v1, open_to_all,
+    {get, "/v1/console/health/readiness", main_api, show_readiness, v1, open_to_all, cost::small,
+     ready},
+    {get, "/v2/console/health/readiness", main_api, show_readiness, result, open_to_all,
+     cost::small, ready},
+    {get, "/v3/admin/core/state/readiness", admin_api, show_readiness, result, open_to_all,
+     cost::small, ready},
+    {get, "/v3/console/health/readiness", console_api, show_readiness, result, open_to_all,
+     cost::small, ready},
+    {get, "/actuator/health/readiness", main_api, spring_readiness, v1, open_to_all, cost::small,
+     ready},
+    {get, "/actuator/health", main_api, spring_health, v1, open_to_all, cost::small,
      "Says whether the node serves clients"},
 
-    {get, "/v1/console/server/state", main_api, show_state, v1, open_to_all, state},
+    {get, "/v1/console/server/state", main_api, show_state, v1, open_to_all, cost::small, state},
     // The console expects this value without a result object.
-    {get, "/v3/console/server/state", console_api, show_state, v1, open_to_all, state},
-    {get, "/v3/admin/core/state", admin_api, show_state, result, open_to_all, state},
+    {get, "/v3/console/server/state", console_api, show_state, v1, open_to_all, cost::small, state},
+    {get, "/v3/admin/core/state", admin_api, show_state, result, open_to_all, cost::small, state},
 
     {get, "/v1/console/server/announcement", main_api, no_announcement, rest_result, open_to_all,
-     "Returns the announcement of the console, which is always empty"},
+     cost::small, "Returns the announcement of the console, which is always empty"},
     {get, "/v1/console/server/guide", main_api, no_announcement, rest_result, open_to_all,
-     "Returns the guide of the console, which is always empty"},
+     cost::small, "Returns the guide of the console, which is always empty"},
   };
 }
 

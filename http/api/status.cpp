@@ -142,7 +142,7 @@ std::vector<api_call> status_calls() {
   using enum api_style;
   return {
     {get, "/nacre/admin/status", main_api, show_status, own, needs_login(reveals::nothing),
-     "The health of the cluster, and what to do about problems"},
+     cost::survey, "The health of the cluster, and what to do about problems"},
   };
 }
 

@@ -22,23 +22,21 @@ std::optional<reply> show_store(http_call& c) {
   return ask_store(c, describe_store{c.later(report_or_error)});
 }
 
-/// Reads a copy of the store on the thread for slow reads, where other requests get their turns.
+/// Reads a copy of the store in the queue of scans, where other requests get their turns.
 class store_download final : public streamed_body,
                              public std::enable_shared_from_this<store_download> {
 public:
   explicit store_download(const http_call& c)
     : disk_(c.context().store.disk),
       copy_(disk_->copy()),
-      queue_(c.env.run_in_background),
+      env_(c.env),
       address_(c.request.remote_ip) {}
 
   std::uint64_t size() const override { return copy_->size(); }
 
   void read(std::function<void(std::string)> done) override {
-    auto task = [self = shared_from_this(), done] { done(self->next_part()); };
-    if (!queue_)
-      task();
-    else if (auto taken = queue_(address_, task); !taken.ok())
+    auto task = [self = shared_from_this(), done](auto&) { done(self->next_part()); };
+    if (auto taken = env_.enqueue(queue_kind::scan, address_, 0, task); !taken.ok())
       done(fail(taken.text));
   }
 
@@ -58,7 +56,7 @@ private:
 
   const std::shared_ptr<store_disk> disk_;
   const std::shared_ptr<disk_copy> copy_;
-  const background_queue queue_;
+  const api_environment env_;
   const std::string address_;
 };
 
@@ -168,21 +166,22 @@ std::vector<api_call> store_calls() {
   constexpr auto command = "Makes another member the leader, or removes a member";
   return {
     {get, "/nacre/admin/store", main_api, show_store, own, needs_login(reveals::nothing),
-     "The leader, the progress of each member, and the disk"},
-    {get, "/nacre/admin/store/copy", main_api, copy_store, own, needs_admin,
-     "A copy of the store, for nacre restore", call_details{.slow = always, .direct = true}},
-    {post, "/nacre/admin/store/remove", main_api, remove_dead_member, own, needs_admin,
+     cost::small, "The leader, the progress of each member, and the disk"},
+    {get, "/nacre/admin/store/copy", main_api, copy_store, own, needs_admin, cost::scan,
+     "A copy of the store, for nacre restore", call_details{.direct = true}},
+    {post, "/nacre/admin/store/remove", main_api, remove_dead_member, own, needs_admin, cost::small,
      "Removes a member that will not return", call_details{.parameters = "member"}},
-    {post, "/nacre/admin/store/transfer", main_api, transfer, own, needs_admin,
+    {post, "/nacre/admin/store/transfer", main_api, transfer, own, needs_admin, cost::small,
      "Makes another node the leader", call_details{.parameters = "to"}},
 
     {get, "/v1/ns/raft/leader", main_api, show_leader, naming_v1, needs_login(reveals::nothing),
-     "Shows the leader"},
+     cost::small, "Shows the leader"},
 
-    {post, "/v1/core/ops/raft", main_api, run_command, rest_result, admin, command},
+    {post, "/v1/core/ops/raft", main_api, run_command, rest_result, admin, cost::small, command},
     // Nacos answers with a `RestResult` in v2.
-    {post, "/v2/core/ops/raft", main_api, run_command, rest_result, admin, command},
-    {post, "/v3/admin/core/ops/raft", admin_api, run_command, result, admin_v3, command},
+    {post, "/v2/core/ops/raft", main_api, run_command, rest_result, admin, cost::small, command},
+    {post, "/v3/admin/core/ops/raft", admin_api, run_command, result, admin_v3, cost::small,
+     command},
   };
 }
 

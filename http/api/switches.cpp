@@ -55,6 +55,7 @@ void write_counts(json_writer& out, const http_call& c) {
 
 /// Clients that ask whether the node is healthy want only its status. In v1, Nacos takes every
 /// value but `true` for false.
+/// Counting clients takes long, because it includes those of other nodes.
 bool counts_clients(const http_call& c) {
   return c.speaks == dialect::result
            ? parse_boolean(c.optional("onlyStatus")) == false
@@ -145,8 +146,6 @@ std::vector<api_call> switch_calls() {
   constexpr auto switches = needs_resource("naming/switches");
   constexpr auto admin = needs_resource("/v3/admin/ns/ops");
   constexpr auto clients = needs_resource("/v3/admin/ns/client");
-  // Counting clients takes long, because it includes those of other nodes.
-  constexpr call_details can_be_long{.slow = counts_clients};
   constexpr auto show = "Shows the switches";
   constexpr auto change = "Changes a switch";
   constexpr auto metrics = "Shows the status of the node, and the numbers of services and clients";
@@ -156,42 +155,46 @@ std::vector<api_call> switch_calls() {
   // checks of containers use the metrics, so they need no login.
   return {
     {get, "/v1/ns/operator/switches", main_api, show_switches, naming_v1,
-     needs_login(reveals::nothing), show},
+     needs_login(reveals::nothing), cost::small, show},
     {get, "/v1/ns/ops/switches", main_api, show_switches, naming_v1, needs_login(reveals::nothing),
-     show},
+     cost::small, show},
     {get, "/v2/ns/operator/switches", main_api, show_switches, result,
-     needs_login(reveals::nothing), show},
+     needs_login(reveals::nothing), cost::small, show},
     {get, "/v2/ns/ops/switches", main_api, show_switches, result, needs_login(reveals::nothing),
-     show},
-    {get, "/v3/admin/ns/ops/switches", admin_api, show_switches, result, admin, show},
+     cost::small, show},
+    {get, "/v3/admin/ns/ops/switches", admin_api, show_switches, result, admin, cost::small, show},
 
-    {put, "/v1/ns/operator/switches", main_api, change_switch, naming_v1, switches, change},
-    {put, "/v1/ns/ops/switches", main_api, change_switch, naming_v1, switches, change},
-    {put, "/v2/ns/operator/switches", main_api, change_switch, result, switches, change},
-    {put, "/v2/ns/ops/switches", main_api, change_switch, result, switches, change},
-    {put, "/v3/admin/ns/ops/switches", admin_api, change_switch, result, admin, change},
+    {put, "/v1/ns/operator/switches", main_api, change_switch, naming_v1, switches, cost::small,
+     change},
+    {put, "/v1/ns/ops/switches", main_api, change_switch, naming_v1, switches, cost::small, change},
+    {put, "/v2/ns/operator/switches", main_api, change_switch, result, switches, cost::small,
+     change},
+    {put, "/v2/ns/ops/switches", main_api, change_switch, result, switches, cost::small, change},
+    {put, "/v3/admin/ns/ops/switches", admin_api, change_switch, result, admin, cost::small,
+     change},
 
-    {get, "/v1/ns/operator/metrics", main_api, show_naming_metrics, naming_v1, open_to_all, metrics,
-     can_be_long},
-    {get, "/v1/ns/ops/metrics", main_api, show_naming_metrics, naming_v1, open_to_all, metrics,
-     can_be_long},
-    {get, "/v2/ns/operator/metrics", main_api, show_naming_metrics, result, open_to_all, metrics,
-     can_be_long},
-    {get, "/v2/ns/ops/metrics", main_api, show_naming_metrics, result, open_to_all, metrics,
-     can_be_long},
-    {get, "/v3/admin/ns/ops/metrics", admin_api, show_naming_metrics, result, admin, metrics,
-     can_be_long},
+    {get, "/v1/ns/operator/metrics", main_api, show_naming_metrics, naming_v1, open_to_all,
+     cost::scan_if<counts_clients>, metrics},
+    {get, "/v1/ns/ops/metrics", main_api, show_naming_metrics, naming_v1, open_to_all,
+     cost::scan_if<counts_clients>, metrics},
+    {get, "/v2/ns/operator/metrics", main_api, show_naming_metrics, result, open_to_all,
+     cost::scan_if<counts_clients>, metrics},
+    {get, "/v2/ns/ops/metrics", main_api, show_naming_metrics, result, open_to_all,
+     cost::scan_if<counts_clients>, metrics},
+    {get, "/v3/admin/ns/ops/metrics", admin_api, show_naming_metrics, result, admin,
+     cost::scan_if<counts_clients>, metrics},
 
     {get, "/v1/ns/operator/push/state", main_api, show_pushes, naming_v1,
-     needs_login(reveals::nothing), pushes},
+     needs_login(reveals::nothing), cost::small, pushes},
     {get, "/v1/ns/ops/push/state", main_api, show_pushes, naming_v1, needs_login(reveals::nothing),
-     pushes},
+     cost::small, pushes},
 
     {get, "/v1/ns/operator/distro/client", main_api, show_responsible, naming_v1,
-     needs_login(reveals::nothing), responsible},
+     needs_login(reveals::nothing), cost::small, responsible},
     {get, "/v1/ns/ops/distro/client", main_api, show_responsible, naming_v1,
-     needs_login(reveals::nothing), responsible},
-    {get, "/v3/admin/ns/client/distro", admin_api, show_responsible, result, clients, responsible},
+     needs_login(reveals::nothing), cost::small, responsible},
+    {get, "/v3/admin/ns/client/distro", admin_api, show_responsible, result, clients, cost::small,
+     responsible},
   };
 }
 

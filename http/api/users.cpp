@@ -98,30 +98,30 @@ std::vector<api_call> user_calls() {
   constexpr auto change = "Changes the password of a user";
   constexpr auto remove = "Deletes a user";
   return {
-    {get, "/v1/auth", user_api, list_users, v1, needs_admin, list},
-    {get, "/v1/auth/users", user_api, list_users, v1, needs_admin, list},
-    {get, "/v3/auth/user/list", user_api, list_users, result, needs_admin, list},
+    {get, "/v1/auth", user_api, list_users, v1, needs_admin, cost::scan, list},
+    {get, "/v1/auth/users", user_api, list_users, v1, needs_admin, cost::scan, list},
+    {get, "/v3/auth/user/list", user_api, list_users, result, needs_admin, cost::scan, list},
 
-    {get, "/v1/auth/search", user_api, search_users, v1, needs_admin, search},
-    {get, "/v1/auth/users/search", user_api, search_users, v1, needs_admin, search},
-    {get, "/v3/auth/user/search", user_api, search_users, result, needs_admin, search},
+    {get, "/v1/auth/search", user_api, search_users, v1, needs_admin, cost::scan, search},
+    {get, "/v1/auth/users/search", user_api, search_users, v1, needs_admin, cost::scan, search},
+    {get, "/v3/auth/user/search", user_api, search_users, result, needs_admin, cost::scan, search},
 
-    {post, "/v1/auth", user_api, create_user, rest_result, needs_admin, create},
-    {post, "/v1/auth/users", user_api, create_user, rest_result, needs_admin, create},
-    {post, "/v3/auth/user", user_api, create_user, result, needs_admin, create},
+    {post, "/v1/auth", user_api, create_user, rest_result, needs_admin, cost::small, create},
+    {post, "/v1/auth/users", user_api, create_user, rest_result, needs_admin, cost::small, create},
+    {post, "/v3/auth/user", user_api, create_user, result, needs_admin, cost::small, create},
 
     {put, "/v1/auth", user_api, change_password, rest_result, needs_login(reveals::nothing),
-     change},
+     cost::small, change},
     {put, "/v1/auth/users", user_api, change_password, rest_result, needs_login(reveals::nothing),
-     change},
+     cost::small, change},
     {put, "/v3/auth/user", user_api, change_password, result, needs_login(reveals::nothing),
-     change},
+     cost::small, change},
 
-    {del, "/v1/auth", user_api, delete_user, rest_result, needs_admin, remove},
-    {del, "/v1/auth/users", user_api, delete_user, rest_result, needs_admin, remove},
-    {del, "/v3/auth/user", user_api, delete_user, result, needs_admin, remove},
+    {del, "/v1/auth", user_api, delete_user, rest_result, needs_admin, cost::small, remove},
+    {del, "/v1/auth/users", user_api, delete_user, rest_result, needs_admin, cost::small, remove},
+    {del, "/v3/auth/user", user_api, delete_user, result, needs_admin, cost::small, remove},
 
-    {del, "/nacre/admin/account-links", user_api, unlink_account, own, needs_admin,
+    {del, "/nacre/admin/account-links", user_api, unlink_account, own, needs_admin, cost::small,
      "Lets another account of LDAP or OIDC take over a name",
      call_details{.parameters = "username"}},
   };

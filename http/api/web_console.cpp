@@ -120,8 +120,9 @@ std::vector<api_call> console_file_calls(const api_environment& environment) {
                        send_file,
                        api_style::own,
                        open_to_all,
+                       cost::scan_if<needs_unpacking>,
                        "A file of the web console",
-                       {.slow = needs_unpacking, .counted_as = "/"}});
+                       {.counted_as = "/"}});
   return calls;
 }
 

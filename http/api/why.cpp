@@ -218,9 +218,9 @@ std::optional<reply> explain_instances(http_call& c) {
 std::vector<api_call> why_calls() {
   return {
     {http_method::get, "/nacre/admin/why", main_api, explain_instances, api_style::own,
-     needs_naming, "Where an instance is, why consumers see it as they do, and what happened to it",
-     call_details{.slow = always,
-                  .service = explained_service,
+     needs_naming, cost::report,
+     "Where an instance is, why consumers see it as they do, and what happened to it",
+     call_details{.service = explained_service,
                   .parameters = "service, instance, groupName, namespaceId"}},
   };
 }

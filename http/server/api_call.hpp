@@ -29,9 +29,6 @@ enum class api_style : std::uint8_t {
 
 /// Details that most calls leave at their defaults.
 struct call_details {
-  /// Returns true if the read is slow, because it visits all services or clients, or a large
-  /// service. Null: the read is never slow.
-  bool (*slow)(const http_call&) = nullptr;
   /// The service that callers need a permission for, as the handler reads it from the request. An
   /// empty group or name stands for all of them, and `*` for all namespaces. Null: the service that
   /// `http_call::service` returns.
@@ -60,8 +57,27 @@ struct call_details {
   std::string_view counted_as{};
 };
 
-/// For reads that are always slow.
-inline bool always(const http_call&) { return true; }
+/// The cost of a row, or a function that finds it for each request.
+class http_cost {
+public:
+  constexpr http_cost(call_cost x) : fixed_(x) {}
+  constexpr http_cost(call_cost (*choose)(const http_call&)) : choose_(choose) {}
+
+  call_cost of(const http_call& c) const { return choose_ ? choose_(c) : fixed_; }
+  /// What is known before the parameters are read.
+  call_cost fixed() const { return fixed_; }
+
+private:
+  call_cost fixed_ = cost::small;
+  call_cost (*choose_)(const http_call&) = nullptr;
+};
+
+namespace cost {
+
+template <bool (*IsLarge)(const http_call&)>
+inline constexpr http_cost scan_if = +[](const http_call& c) { return IsLarge(c) ? scan : small; };
+
+} // namespace cost
 
 // The APIs, as rows name them.
 inline constexpr auto main_api = access_scope::client;
@@ -81,6 +97,8 @@ struct api_call {
   api_style style;
   /// The login or permission that authentication requires. A row without it doesn't compile.
   protection needs;
+  /// How its work is bounded. A row without it doesn't compile either.
+  http_cost costs;
   /// One line for the reference.
   std::string_view about;
   call_details more{};

@@ -90,6 +90,14 @@ credentials basic_login(http_call& c) {
   return {.user = text.substr(0, colon), .password = text.substr(colon + 1)};
 }
 
+void set_caller(http_call& c, const access_view::user* x) {
+  if (!x)
+    return;
+  c.caller = {x->name, x->is_admin, x == &local_administrator(), x->outside_identity};
+  if (c.sink() && c.sink()->logged)
+    c.sink()->logged->user = x->name;
+}
+
 } // namespace
 
 bool is_protected(const http_call& c, const api_call& row) {
@@ -145,14 +153,14 @@ read_caller reader_of(http_call& c) {
 }
 
 std::optional<reply> check_access(http_call& c, const api_call& found, const authenticated& who) {
-  if (who.user) {
-    c.caller = {who.user->name, who.user->is_admin, who.user == &local_administrator(),
-                who.user->outside_identity};
-    if (c.sink() && c.sink()->logged)
-      c.sink()->logged->user = who.user->name;
-  }
+  set_caller(c, who.user);
   if (may_send(c, found, who.user))
     return std::nullopt;
+  return refuse_access(c, found, who);
+}
+
+reply refuse_access(http_call& c, const api_call& found, const authenticated& who) {
+  set_caller(c, who.user);
   if (!knows_users(c.context()))
     return container_error(503, users_unknown, c.request.uri);
   log_if_hidden(c, found, who);

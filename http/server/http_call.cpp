@@ -37,11 +37,12 @@ std::string_view told_source(const http_request& x) {
 class later_reply final : public ticket {
 public:
   later_reply(std::shared_ptr<reply_sink> sink, std::function<reply(const outcome&)> render,
-              audited_call audit, std::string_view more_headers)
+              audited_call audit, std::string_view more_headers, const work_slot* slot)
     : sink_(std::move(sink)),
       render_(std::move(render)),
       audit_(std::move(audit)),
-      more_headers_(more_headers) {}
+      more_headers_(more_headers),
+      slot_(slot ? *slot : nullptr) {}
 
   ~later_reply() override {
     auto expected = later_stage::handling;
@@ -78,6 +79,7 @@ private:
   audited_call audit_;
   /// A constant of the route, so the view stays valid.
   const std::string_view more_headers_;
+  const work_slot slot_;
 };
 
 void http_call::refuse(result_code code, std::string_view text, unsigned status) const {
@@ -298,8 +300,9 @@ ticket_ptr http_call::later(std::function<reply(const outcome&)> render) const {
   // Describing the call would take longer than registering an ephemeral instance.
   bool is_login = audit == audited::refusals && row && row->needs.what == protection::kind::open;
   bool is_recorded = audit == audited::everything || is_login;
-  return std::make_shared<later_reply>(
-    sink_, std::move(render), is_recorded ? audited_request(*this) : audited_call(), more_headers);
+  return std::make_shared<later_reply>(sink_, std::move(render),
+                                       is_recorded ? audited_request(*this) : audited_call(),
+                                       more_headers, slot);
 }
 
 std::optional<reply> http_call::change(replicated::command x, ticket_ptr answer) const {

@@ -33,10 +33,8 @@ struct known_caller {
   const std::string& identity() const { return outside_identity.empty() ? name : outside_identity; }
 };
 
-/// Thrown by `http_call::continue_in`.
-struct needs_background {
-  const background_queue* queue;
-};
+/// Thrown by `http_call::defer`.
+struct deferred_call {};
 
 /// A request, as filters and handlers see it. Reads parameters as Nacos does: if a value is
 /// invalid, the functions throw a `refusal` with Nacos' error text.
@@ -148,11 +146,11 @@ public:
   /// A ticket that answers with `json`, or the error.
   ticket_ptr later_json(std::string json) const;
 
-  /// Leaves the handler, and has the request handled again on the thread of this queue. Returns if
-  /// the request is already handled in the background.
-  void continue_in(const background_queue& queue) const {
-    if (queue && !is_in_background)
-      throw needs_background{&queue};
+  /// For rows with `cost::if_slow`: leaves the handler, and has the request handled again in the
+  /// row's queue. Returns if it is already there.
+  void defer() const {
+    if (may_defer)
+      throw deferred_call{};
   }
 
   /// Call this after a handler has returned no answer.
@@ -192,8 +190,10 @@ public:
   audited audit = audited::nothing;
   /// Set for a large request, until its entry in the audit log is written too.
   memory_part::turn turn;
-  /// No other connection waits for this thread.
-  bool is_in_background = false;
+  /// The row has a queue, and the request has not waited in it.
+  bool may_defer = false;
+  /// Set while the request is handled on the thread of a queue. Tickets keep a copy.
+  const work_slot* slot = nullptr;
 
 private:
   service_ref read_service() const;

@@ -37,7 +37,8 @@ public:
   /// answer.
   virtual bool client_has_left() const { return false; }
 
-  /// A thread has worked on the answer during this time. Only called for slow and internal reads.
+  /// A thread has worked on the answer during this time. Only called for queued and internal
+  /// requests.
   virtual void note_work(steady_time /*from*/, steady_time /*to*/) {}
 
   /// The request, if the node itself has sent it. Otherwise null.

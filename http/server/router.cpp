@@ -62,6 +62,33 @@ bool wants_confirmation(const http_call& c) {
   return is_read(c.request.method) && c.optional("consistency") == "linearizable";
 }
 
+call_cost cost_of(const http_call& c, bool is_for_other_node) {
+  if (is_for_other_node)
+    return cost::survey; // the nodes that answer apply the row's cost
+  auto x = c.row->costs.of(c);
+  // The asking node holds a slot for this request. If it needed another one here, two nodes could
+  // wait for each other.
+  bool has_slot = x.queue == queue_kind::survey && c.internal() && c.internal()->is_relayed;
+  return has_slot ? cost::small : x;
+}
+
+/// Clients such as `nc` close their side after the request and still wait. They look like clients
+/// that have left, so a read is only dropped from a backlog.
+bool is_abandoned(const http_request& x, const reply_sink& sink, milliseconds waited) {
+  constexpr milliseconds backlog{1'000};
+  return is_read(x.method) && waited > backlog && sink.client_has_left();
+}
+
+/// Each user can read this, and the request's own path can contain anything.
+std::string name_for_stall(const http_call& c) {
+  if (!c.row)
+    return "an unknown call";
+  auto path = c.row->shown_path();
+  return std::string(name_of(c.row->method)) + ' '
+         + (path.starts_with("/nacre/") ? "" : c.context().options.http.context_path)
+         + std::string(path);
+}
+
 } // namespace
 
 /// A request that an actor has to prepare. Afterwards, it is handled like any other.
@@ -126,18 +153,15 @@ router router::for_console(api_environment environment) {
   return {environment, api_table(console_calls()), std::move(paths), console_api};
 }
 
-std::optional<reply> router::read_aside(const http_call& c, detours made,
-                                        const background_queue& queue) const {
-  auto memory = c.context().memory.hold_request(c.request.remote_ip, c.request.size());
-  if (!memory)
-    return done_reply(c.speaks,
-                      {ec::unavailable, "too many requests are waiting, try again later"});
-  made.aside = true;
-  auto read = [this, made, memory, sink = c.sink(),
-               kept = std::make_shared<kept_request>(c.request)] {
-    resume(kept->get(), sink, made);
+std::optional<reply> router::enqueue(const http_call& c, detours made, queue_kind queue) const {
+  auto job = [this, made, sink = c.sink(), speaks = c.speaks, since = c.context().clock.steady(),
+              kept = std::make_shared<kept_request>(c.request)](const work_slot& slot) {
+    if (is_abandoned(kept->get(), *sink, env_.context->clock.steady() - since))
+      sink->post(done_reply(speaks, {ec::unavailable, "the client has closed its connection"}));
+    else
+      resume(kept->get(), sink, made, &slot);
   };
-  if (auto taken = queue(c.request.remote_ip, std::move(read)); !taken.ok())
+  if (auto taken = env_.enqueue(queue, c.request.remote_ip, c.request.size(), job); !taken.ok())
     return done_reply(c.speaks, taken);
   return std::nullopt;
 }
@@ -147,7 +171,7 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
   if (found.more.direct && (is_relayed || c.internal()))
     return own_error(400, "this call only answers requests that are sent to the node itself");
   if (is_relayed)
-    made.confirmed = made.aside = true; // the nodes that answer take these steps
+    made.confirmed = true; // the nodes that answer take this step
   if (!made.confirmed && (found.is_naming() || found.more.config) && wants_confirmation(c)) {
     auto memory = bodies().take(c.request.remote_ip, c.request.size());
     if (!memory)
@@ -158,18 +182,18 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
                                                      *this, c, made, std::move(memory))});
     return std::nullopt;
   }
-  if (!made.aside && env_.run_in_background && is_read(c.request.method) && found.more.slow
-      && found.more.slow(c))
-    return read_aside(c, made, env_.run_in_background);
+  auto costs = c.slot || !env_.queues ? cost::small : cost_of(c, is_relayed);
+  if (costs.always_waits)
+    return enqueue(c, made, costs.queue);
+  c.may_defer = costs.queue != queue_kind::none;
   // Strangers must not add entries that count as changes.
   if (c.audit != audited::nothing && !c.internal() && found.needs.what != protection::kind::open)
     c.audit = audited::everything;
-  c.is_in_background = made.aside;
   try {
     auto answer = is_relayed ? relay(c) : found.handle(c);
     return answer ? std::move(answer) : c.end();
-  } catch (const needs_background& slow) {
-    return read_aside(c, made, *slow.queue);
+  } catch (const deferred_call&) {
+    return enqueue(c, made, costs.queue);
   } catch (const missing_content& lacking) {
     c.refuse(result_code::resource_conflict, lacking.what(), 409);
   }
@@ -215,7 +239,7 @@ std::optional<reply> router::filter_and_call(http_call& c, std::string_view path
     if (auto refused = read_service_name(c))
       return refused;
   }
-  if (auto refused = find_row(c, path, made))
+  if (auto refused = find_row(c, path))
     return refused;
   // "There is no such configuration" would make clients delete their own copy.
   if (auto refused = refuse_unready(c))
@@ -223,10 +247,10 @@ std::optional<reply> router::filter_and_call(http_call& c, std::string_view path
   return check_and_call(c, *c.row, made);
 }
 
-std::optional<reply> router::find_row(http_call& c, std::string_view path, detours made) const {
+std::optional<reply> router::find_row(http_call& c, std::string_view path) const {
   bool naming_v1 = is_naming_v1(path);
   auto calls = calls_.find(path);
-  if (!made.aside && c.sink())
+  if (!c.slot && c.sink())
     c.sink()->route_path = calls ? calls->counted_path() : std::string_view();
   // Nacos supports no HEAD requests under /v1/ns.
   bool has_method = !(naming_v1 && c.request.method == http_method::head);
@@ -244,7 +268,7 @@ std::optional<reply> router::find_row(http_call& c, std::string_view path, detou
 }
 
 std::optional<reply> router::answer_long(http_call& c, std::string_view path, detours made) const {
-  if (auto refused = find_row(c, path, made))
+  if (auto refused = find_row(c, path))
     return refused;
   auto& row = *c.row;
   c.more_headers = row.more.headers;
@@ -259,12 +283,17 @@ std::optional<reply> router::answer_long(http_call& c, std::string_view path, de
     auto who = sender_of(c, login, made.login);
     if (who.what == authenticated::state::unchecked)
       return check_password(c, login, made);
-    if (!who.user)
-      return check_access(c, row, who);
+    if (!may_be_allowed(who.user, row.needs, access_action::write))
+      return refuse_access(c, row, who);
     checked.emplace(login);
     c.params = {};
   }
-  c.turn = c.context().memory.turn_for(c.request.body.size());
+  if (auto refused = refuse_unready(c))
+    return refused;
+  if (auto costs = row.costs.fixed(); costs.always_waits && !c.slot && env_.queues)
+    return enqueue(c, made, costs.queue);
+  if (!c.slot) // a queue handles one request at a time, and must not keep I/O threads waiting
+    c.turn = c.context().memory.turn_for(c.request.body.size());
   if (auto refused = read_parameters(c))
     return refused;
   // `made.login` is the result for the login above, and must not count for another one.
@@ -300,8 +329,9 @@ std::optional<reply> router::answer(http_call& c, detours made) const {
 }
 
 std::optional<reply> router::handle(const http_request& request, std::shared_ptr<reply_sink> sink,
-                                    detours made) const {
+                                    detours made, const work_slot* slot) const {
   http_call c(env_, request, std::move(sink));
+  c.slot = slot;
   c.routes = this;
   if (env_.requests && c.sink() && !c.sink()->logged && !c.internal())
     c.sink()->logged = std::make_unique<logged_request>(logged_request{
@@ -325,24 +355,22 @@ std::optional<reply> router::handle(const http_request& request, std::shared_ptr
       compress_for(request, *result);
     delay_error_of_poll(c, result);
   }
-  // Slow reads run on a thread of their own, where they delay no other connection.
-  if (timer.is_stall() && !made.aside)
-    c.context().work.stalls.note(std::string(request.method_name) + ' '
-                                   + printable(shortened(request.uri, 200)),
-                                 timer.elapsed(), c.context().clock.wall());
+  // The thread of a queue delays no other connection.
+  if (timer.is_stall() && !slot)
+    c.context().work.stalls.note(name_for_stall(c), timer.elapsed(), c.context().clock.wall());
   return result;
 }
 
 std::optional<reply> router::handle(const http_request& request,
                                     std::shared_ptr<reply_sink> sink) const {
-  return handle(request, std::move(sink), {});
+  return handle(request, std::move(sink), {}, nullptr);
 }
 
 void router::resume(const http_request& request, const std::shared_ptr<reply_sink>& sink,
-                    detours made) const {
+                    detours made, const work_slot* slot) const {
   auto& clock = env_.context->clock;
   auto began = clock.steady();
-  auto answer = handle(request, sink, made);
+  auto answer = handle(request, sink, made, slot);
   sink->note_work(began, clock.steady());
   if (answer)
     sink->post(std::move(*answer));

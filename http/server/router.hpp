@@ -67,34 +67,32 @@ private:
     login_result login = login_result::none;
     /// A linearizable read has waited for earlier changes.
     bool confirmed = false;
-    /// A slow read runs on the thread for slow reads.
-    bool aside = false;
   };
 
+  /// @param slot null unless this is the thread of a queue
   std::optional<reply> handle(const http_request& request, std::shared_ptr<reply_sink> sink,
-                              detours made) const;
+                              detours made, const work_slot* slot) const;
   /// Handles a request that has waited, and passes the answer to `sink`.
-  void resume(const http_request& request, const std::shared_ptr<reply_sink>& sink,
-              detours made) const;
+  void resume(const http_request& request, const std::shared_ptr<reply_sink>& sink, detours made,
+              const work_slot* slot = nullptr) const;
   std::optional<reply> answer(http_call& c, detours made) const;
   /// The first context path that `path` is below.
   std::optional<std::string_view> context_of(std::string_view path) const;
   // In these three, `path` is without the context path.
-  /// Reads a long body only if its sender is known.
+  /// Reads a long body only after all checks that don't need it.
   std::optional<reply> answer_long(http_call& c, std::string_view path, detours made) const;
   std::optional<reply> filter_and_call(http_call& c, std::string_view path, detours made) const;
   /// Sets `c.row`. @returns the error if there is none
-  std::optional<reply> find_row(http_call& c, std::string_view path, detours made) const;
+  std::optional<reply> find_row(http_call& c, std::string_view path) const;
   /// Refuses the request if its sender may not send it. Otherwise passes it to `call`.
   std::optional<reply> check_and_call(http_call& c, const api_call& found, detours made) const;
   /// Handles the request again once its password has been checked.
   std::optional<reply> check_password(const http_call& c, const credentials& login,
                                       detours made) const;
-  /// Calls the handler. Linearizable and slow reads are handled later.
+  /// Calls the handler. Linearizable reads, and calls with a queue, are handled later.
   std::optional<reply> call(http_call& c, const api_call& found, detours made) const;
-  /// Has a slow read handled on the thread of this queue.
-  std::optional<reply> read_aside(const http_call& c, detours made,
-                                  const background_queue& queue) const;
+  /// Handles the request again on the thread of this queue.
+  std::optional<reply> enqueue(const http_call& c, detours made, queue_kind queue) const;
 
   api_environment env_;
   access_scope port_;

@@ -145,4 +145,17 @@ bool is_allowed(const access_view::user* caller, const access_request& x) {
                      [&](auto& role) { return std::any_of(role->begin(), role->end(), allows); });
 }
 
+bool may_be_allowed(const access_view::user* caller, const protection& needed,
+                    access_action action) {
+  using enum protection::kind;
+  bool needs_name = needed.what == naming || needed.what == config || needed.what == ai;
+  if (!needs_name || !caller || caller->is_admin)
+    return is_allowed(caller, {needed, action});
+  auto allows = [&](const access_view::grant& one) {
+    return action == access_action::read ? one.can_read : one.can_write;
+  };
+  return std::ranges::any_of(caller->grants,
+                             [&](auto& x) { return std::ranges::any_of(*x, allows); });
+}
+
 } // namespace nacre

@@ -92,4 +92,8 @@ using access_view_ptr = std::shared_ptr<const access_view>;
 /// @param caller null without a valid login
 bool is_allowed(const access_view::user* caller, const access_request& x);
 
+/// False if `is_allowed` refuses this caller whatever the request names.
+bool may_be_allowed(const access_view::user* caller, const protection& needed,
+                    access_action action);
+
 } // namespace nacre

@@ -35,15 +35,12 @@ public:
     spawn_node(system, context);
     REQUIRE(eventually([this] { return context->store.is_shown.load(); }, 30s));
     api_environment api{context, "127.0.0.1"};
-    api.run_in_background = [this](const std::string&, const std::function<void()>& read) {
-      ++reads_aside;
-      if (has_room_aside)
-        read();
-      return has_room_aside ? outcome{} : outcome{ec::unavailable, "no room aside"};
-    };
-    api.load_config = [](const std::string&, const std::function<void()>& read) {
-      read();
-      return outcome{};
+    api.queues = [this](queue_kind kind, const std::string&, const queued_job& job) -> outcome {
+      reads_aside += kind == queue_kind::scan ? 1 : 0;
+      if (!has_room_aside)
+        return {ec::unavailable, "no room aside"};
+      job(nullptr);
+      return {};
     };
     io.start();
     server = std::make_unique<sdk_server>(io, system, api, "127.0.0.1", 0);
@@ -75,7 +72,7 @@ public:
   /// How far the node's wall clock is ahead of the machine's.
   std::atomic<milliseconds> ahead{milliseconds(0)};
   node_context_ptr context;
-  /// Number of slow reads.
+  /// Number of queued scans.
   std::atomic<int> reads_aside{0};
   std::atomic<bool> has_room_aside{true};
   caf::actor_system_config cfg;

@@ -614,8 +614,8 @@ TEST_CASE("a linearizable read is handled on its connection's thread or in the b
   cluster.run(1s);
   std::vector<std::function<void()>> aside;
   api_environment environment{cluster.nodes[0].context, "10.1.1.1"};
-  environment.run_in_background = [&](const std::string&, std::function<void()> read) {
-    aside.push_back(std::move(read));
+  environment.queues = [&](queue_kind, const std::string&, const queued_job& read) {
+    aside.emplace_back([read] { read(nullptr); });
     return outcome{};
   };
   router routes(environment);

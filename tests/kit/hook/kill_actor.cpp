@@ -26,7 +26,7 @@ std::optional<reply> kill_actor(http_call& c) {
 
 void add_kill_call(api_table& table) {
   table.add({http_method::post, "/nacre/test/actors/*/kill", main_api, kill_actor, api_style::own,
-             open_to_all, "Kills an actor"});
+             open_to_all, cost::small, "Kills an actor"});
 }
 
 } // namespace nacre

@@ -42,7 +42,7 @@ TEST_CASE("reads of one service run in the background if it is large") {
   node_fixture node;
   int aside = 0;
   api_environment environment{node.context, "10.1.1.1"};
-  environment.run_in_background = [&](const std::string&, std::function<void()>) {
+  environment.queues = [&](queue_kind, const std::string&, const queued_job&) {
     ++aside;
     return outcome{};
   };

@@ -34,9 +34,9 @@ TEST_CASE("long pages of service names are read in the background") {
   node_fixture node;
   int aside = 0;
   api_environment environment{node.context, "10.1.1.1"};
-  environment.run_in_background = [&](const std::string&, std::function<void()> read) {
+  environment.queues = [&](queue_kind, const std::string&, const queued_job& read) {
     ++aside;
-    read();
+    read(nullptr);
     return outcome{};
   };
   router routes(environment);

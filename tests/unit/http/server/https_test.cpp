@@ -38,7 +38,7 @@ std::optional<reply> long_text(http_call&) { return text_reply(std::string(long_
 
 void add_test_calls(api_table& table) {
   auto add = [&](http_method method, std::string_view path, handler handle) {
-    table.add({method, path, main_api, handle, api_style::naming_v1, open_to_all, ""});
+    table.add({method, path, main_api, handle, api_style::naming_v1, open_to_all, cost::small, ""});
   };
   add(http_method::get, "/v1/ns/echo", echo_body);
   add(http_method::post, "/v1/ns/echo", echo_body);

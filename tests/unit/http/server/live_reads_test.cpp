@@ -60,11 +60,11 @@ std::optional<reply> show_caller(http_call& c) {
 
 void add_calls(api_table& table) {
   auto add = [&](std::string_view path, handler handle, const protection& needs,
-                 const call_details& more = {}) {
-    table.add({http_method::get, path, main_api, handle, api_style::own, needs, "", more});
+                 call_cost costs = cost::small) {
+    table.add({http_method::get, path, main_api, handle, api_style::own, needs, costs, ""});
   };
   add("/nacre/admin/value", show_value, needs_login(reveals::nothing));
-  add("/nacre/admin/slow", show_value, needs_login(reveals::nothing), {.slow = always});
+  add("/nacre/admin/slow", show_value, needs_login(reveals::nothing), cost::scan);
   add("/nacre/admin/secret", show_value, needs_admin);
   add("/nacre/admin/later", show_later, needs_login(reveals::nothing));
   add("/nacre/admin/caller", show_caller, open_to_all);
@@ -312,16 +312,16 @@ TEST_CASE("if the actor that keeps the time fails, pages get an error instead of
   CHECK(next->answer->status == 503);
 }
 
-TEST_CASE("slow parts are read on the thread for slow reads") {
+TEST_CASE("slow parts are read in their queue") {
   live_node node;
   std::vector<std::function<void()>> posted;
   bool is_full = false;
   auto env = node.env;
-  env.run_in_background = [&](const std::string& address, std::function<void()> read) {
+  env.queues = [&](queue_kind, const std::string& address, const queued_job& read) {
     CHECK(address == "10.9.9.9");
     if (is_full)
       return outcome{ec::unavailable, "too many"};
-    posted.push_back(std::move(read));
+    posted.emplace_back([read] { read(nullptr); });
     return outcome{};
   };
   node.routes = router(env, add_calls);

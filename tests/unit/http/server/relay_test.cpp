@@ -50,10 +50,11 @@ std::optional<reply> start_long_change(http_call& c) {
 
 void add_calls(api_table& table) {
   table.add({http_method::post, "/nacre/admin/long", main_api, start_long_change, api_style::own,
-             needs_admin, "", call_details{.for_any_node = true}});
+             needs_admin, cost::small, "", call_details{.for_any_node = true}});
   auto add = [&](std::string_view path, handler handle, const protection& needs,
                  const call_details& more = {}) {
-    table.add({http_method::get, path, main_api, handle, api_style::own, needs, "", more});
+    table.add(
+      {http_method::get, path, main_api, handle, api_style::own, needs, cost::small, "", more});
   };
   add("/nacre/admin/tell", tell, needs_login(reveals::nothing));
   add("/nacre/admin/secret", tell, needs_admin);

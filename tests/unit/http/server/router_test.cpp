@@ -36,7 +36,7 @@ std::optional<reply> fail_later(http_call& c) {
 void add_calls(api_table& table) {
   add_echo_calls(table);
   auto add = [&](std::string_view path, handler handle, api_style style) {
-    table.add({http_method::get, path, main_api, handle, style, open_to_all, ""});
+    table.add({http_method::get, path, main_api, handle, style, open_to_all, cost::small, ""});
   };
   add("/v1/ns/get-only", echo, api_style::naming_v1);
   add("/v1/core/get-only", echo, api_style::v1);
@@ -273,9 +273,9 @@ TEST_CASE("slow reads run in the background, and are refused if too many are wai
   auto context = std::make_shared<node_context>(options(), 1, clock_source{});
   context->store.is_shown = true;
   api_environment environment{context, "10.1.1.1"};
-  environment.run_in_background = [&](const std::string&, std::function<void()> read) {
+  environment.queues = [&](queue_kind, const std::string&, const queued_job& read) {
     if (has_room)
-      aside.push_back(std::move(read));
+      aside.emplace_back([read] { read(nullptr); });
     return has_room ? outcome{} : outcome{ec::unavailable, "no room"};
   };
   router routes(environment);

@@ -1,6 +1,5 @@
 #include "http/server/http_date.hpp"
 #include "http/server/server.hpp"
-#include "http/server/slow_reads.hpp"
 #include "tests/kit/captured_log.hpp"
 
 #include <doctest/doctest.h>
@@ -71,7 +70,7 @@ std::optional<reply> wait(http_call& c) {
 
 void add_test_calls(api_table& table) {
   auto add = [&](http_method method, std::string_view path, handler handle) {
-    table.add({method, path, main_api, handle, api_style::naming_v1, open_to_all, ""});
+    table.add({method, path, main_api, handle, api_style::naming_v1, open_to_all, cost::small, ""});
   };
   add(http_method::post, "/v1/ns/hold", held_thread::hold);
   add(http_method::get, "/v1/ns/unchanged", tell_that_nothing_changed);
@@ -399,8 +398,8 @@ TEST_CASE("IPv4 and IPv6 clients are served, each with its own address") {
     auto answer = [](http_call& c) -> std::optional<reply> {
       return text_reply('[' + c.source_ip() + ']');
     };
-    table.add(
-      {http_method::get, "/v1/ns/echo", main_api, +answer, api_style::naming_v1, open_to_all, ""});
+    table.add({http_method::get, "/v1/ns/echo", main_api, +answer, api_style::naming_v1,
+               open_to_all, cost::small, ""});
   };
   io_threads threads(1);
   threads.start();
@@ -624,46 +623,6 @@ TEST_CASE("a request that waits can notice that its client has left") {
   while (!sink->client_has_left())
     std::this_thread::yield();
   sink->post(text_reply("late"));
-}
-
-TEST_CASE("slow reads of different addresses take turns") {
-  std::promise<void> may_begin, ended;
-  std::string order;
-  slow_reads reads;
-  reads.post("z", [begins = may_begin.get_future().share()] { begins.wait(); });
-  for (std::string name : {"a1", "a2", "a3", "b1", "b2", "c1"})
-    reads.post(name.substr(0, 1), [&order, name] { order += name + ' '; });
-  reads.post("d", [] {});
-  reads.post("a", [&] { ended.set_value(); });
-  may_begin.set_value();
-  ended.get_future().wait();
-  CHECK(order == "a1 b1 c1 a2 b2 a3 ");
-  reads.stop();
-}
-
-TEST_CASE("one address can't fill the queue of slow reads") {
-  std::promise<void> begun, may_end, last;
-  auto end = may_end.get_future();
-  slow_reads reads(100);
-  reads.post("a", [&] {
-    begun.set_value();
-    end.wait();
-  });
-  begun.get_future().wait(); // it is running, so it no longer waits
-  for (int i = 0; i < 25; ++i)
-    CHECK(reads.post("a", [] {}).ok());
-  CHECK_FALSE(reads.post("a", [] {}).ok());
-  for (int i = 0; i < 75; ++i)
-    CHECK(reads.post(i < 25 ? "b" : i < 50 ? "c" : "d", [] {}).ok());
-  CHECK_FALSE(reads.post("e", [] {}).ok()); // 100 in total
-  may_end.set_value();
-  auto posts_last = [&] { return reads.post("e", [&] { last.set_value(); }).ok(); };
-  while (!posts_last())
-    std::this_thread::yield();
-  last.get_future().wait();
-  CHECK(reads.post("a", [] {}).ok());
-  reads.stop();
-  CHECK_FALSE(reads.post("a", [] {}).ok());
 }
 
 TEST_SUITE_END();

@@ -1,0 +1,29 @@
+#include "http/server/request_queues.hpp"
+
+#include <utility>
+
+namespace nacre {
+
+request_queues::request_queues() {
+  auto add = [this](queue_kind kind, work_queue::bounds x) { queues_.try_emplace(kind, x); };
+  // All clients behind a proxy may query at the same moment.
+  for (auto kind : {queue_kind::list, queue_kind::content, queue_kind::feed})
+    add(kind, {.waiting_max = 40'000});
+  add(queue_kind::scan, {});
+  add(queue_kind::transfer, {});
+  // The actors also deliver notifications and heartbeats, which wait behind these reports.
+  add(queue_kind::report, {.slots = 2});
+  // Fewer than the questions that a `distro_peer` keeps open, or a healthy node would seem silent.
+  add(queue_kind::survey, {.slots = 32});
+}
+
+outcome request_queues::post(queue_kind kind, const std::string& address, queued_job job) {
+  return queues_.at(kind).post(address, std::move(job));
+}
+
+void request_queues::stop() {
+  for (auto& [kind, queue] : queues_)
+    queue.stop();
+}
+
+} // namespace nacre

@@ -1,0 +1,21 @@
+#pragma once
+
+#include <map>
+
+#include "http/server/work_queue.hpp"
+
+namespace nacre {
+
+/// The queue for each kind of cost, with its limits. HTTP and gRPC share them.
+class request_queues {
+public:
+  request_queues();
+
+  outcome post(queue_kind kind, const std::string& address, queued_job job);
+  void stop();
+
+private:
+  std::map<queue_kind, work_queue> queues_;
+};
+
+} // namespace nacre

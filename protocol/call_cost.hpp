@@ -1,0 +1,45 @@
+#pragma once
+
+#include <cstdint>
+
+namespace nacre {
+
+/// The queues in which requests wait. Each has its own thread, so that no kind delays another.
+enum class queue_kind : std::uint8_t { none, list, content, feed, scan, report, survey, transfer };
+
+/// How the work of an HTTP or gRPC call is bounded. There is no default, so a row without a cost
+/// doesn't compile.
+struct call_cost {
+  constexpr explicit call_cost(queue_kind x, bool only_if_slow = false)
+    : queue(x), always_waits(x != queue_kind::none && !only_if_slow) {}
+
+  queue_kind queue;
+  /// Otherwise the handler runs at once, and calls `defer` if the data turns out to be slow.
+  bool always_waits;
+};
+
+namespace cost {
+
+/// Look-ups, and changes of what the request names. Runs at once, on the connection's thread.
+inline constexpr call_cost small{queue_kind::none};
+/// Renders the instances of a service for a client.
+inline constexpr call_cost list{queue_kind::list};
+/// Reads the contents of named configurations, maybe from the disk.
+inline constexpr call_cost content{queue_kind::content};
+/// Answers another site.
+inline constexpr call_cost feed{queue_kind::feed};
+/// Visits many services, clients, configurations or users.
+inline constexpr call_cost scan{queue_kind::scan};
+/// Makes actors visit their data, on this node or on others.
+inline constexpr call_cost report{queue_kind::report};
+/// Sends requests to the HTTP API of other nodes, sites or Nacos, and waits for them.
+inline constexpr call_cost survey{queue_kind::survey};
+/// Imports, exports or clones configurations.
+inline constexpr call_cost transfer{queue_kind::transfer};
+
+/// For calls whose answer is usually ready in memory.
+constexpr call_cost if_slow(call_cost x) { return call_cost(x.queue, true); }
+
+} // namespace cost
+
+} // namespace nacre
