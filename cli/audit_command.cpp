@@ -62,7 +62,7 @@ std::size_t limit_in(const std::string& text) {
 /// @param search the filters, and the node. @returns an answer like `first`, with all entries
 std::string continued_search(node_client& node, const fields& search, std::size_t limit,
                              const json_value& first) {
-  std::deque<json_document> pages;
+  std::deque<json_answer> pages;
   auto entries = first["entries"].elements();
   auto next = first["continueTo"];
   while (next.number() && entries.size() < limit) {
@@ -93,7 +93,7 @@ std::string search_all_logs(node_client& node, const fields& filters, std::size_
   fields parameters{{"node", "all"}, {"limit", std::to_string(limit)}};
   parameters.insert(parameters.end(), filters.begin(), filters.end());
   auto json = node.get(audit_path, parameters);
-  json_document response(json);
+  json_answer response(json);
   auto nodes = response.root()["nodes"];
   if (!nodes.is_array()) // an older release only answers for itself
     return continued_search(node, filters, limit, response.root());
@@ -125,7 +125,7 @@ void show_audit(call& c) {
     if (auto& value = c[std::string("--") + name]; !value.empty())
       filters.emplace_back(name, value);
   auto json = search_all_logs(c.node(), filters, limit);
-  json_document response(json);
+  json_answer response(json);
   auto nodes = answers_of_nodes(response.root(), c.node().name());
   text_table rows({"TIME", "WHO", "WHAT", "PARAMETERS", "RESULT", "NODE"});
   for (auto& [node, x] : merged_entries(nodes, limit))

@@ -15,7 +15,7 @@ std::vector<node_answer> ask_all_nodes(call& c, const json_value& root) {
 }
 
 bridge_sum state_of_bridge(call& c, const std::string& name) {
-  json_document document(c.node().get(bridges_path, {{"node", "all"}}));
+  json_answer document(c.node().get(bridges_path, {{"node", "all"}}));
   return sums_of(ask_all_nodes(c, document.root()))[name];
 }
 
@@ -32,7 +32,7 @@ std::pair<bridge_sum, bool> await_state(call& c, const std::string& name, const 
 }
 
 void post_to_each_node(call& c, const std::string& action, const fields& more) {
-  json_document document(c.node().get(bridges_path, {{"node", "all"}}));
+  json_answer document(c.node().get(bridges_path, {{"node", "all"}}));
   auto nodes = ask_all_nodes(c, document.root());
   name_missing_nodes(nodes);
   for (auto& x : nodes) {

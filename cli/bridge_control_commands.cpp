@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 /// Empty if nacre doesn't have the configuration.
 std::string md5_in_nacre(call& c, const call::group_and_name& key) {
   try {
-    json_document document(c.node().get(
+    json_answer document(c.node().get(
       "/v3/admin/cs/config",
       {{"namespaceId", c.namespace_id()}, {"groupName", key.group}, {"dataId", key.name}}));
     return std::string(document.root()["data"]["md5"].string().value_or(""));
@@ -53,7 +53,7 @@ void resolve_conflict(call& c) {
     throw failure("specify the version to keep: --keep nacre or --keep nacos",
                   exit_status::wrong_usage);
   auto json = c.node().get(bridges_path, {{"node", "all"}});
-  json_document document(json);
+  json_answer document(json);
   for (auto& node : ask_all_nodes(c, document.root()))
     for (auto& x : node.answer["bridges"].elements())
       for (auto& one : x["configurations"]["conflicts"].elements()) {

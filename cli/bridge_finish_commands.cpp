@@ -19,7 +19,7 @@ using namespace std::chrono_literals;
 /// @param is_compared whether the copies are current. If not, only connections are a reason to
 ///   refuse, because a client that has just left may still have a copy
 std::string clients_left(call& c, bool is_compared) {
-  json_document document(
+  json_answer document(
     c.node().get(std::string(bridges_path) + "/clients", {{"name", bridge_name(c)}}));
   if (auto missing = document.root()["missing"].elements(); !missing.empty())
     return printable(cell(missing.front()["server"]))
@@ -65,10 +65,10 @@ void finish_move(call& c) {
   if (x.is_paused || x.all_problems().empty())
     refuse_or_warn(x.is_paused ? "the bridge is paused" : x.obstacle());
   refuse_or_warn(clients_left(c, true));
-  json_document taken(c.node().send("POST", std::string(bridges_path) + "/instances",
-                                    {{"name", bridge_name(c)},
-                                     {"complete", c.has("--yes") ? "false" : "true"},
-                                     {"node", x.leader}}));
+  json_answer taken(c.node().send("POST", std::string(bridges_path) + "/instances",
+                                  {{"name", bridge_name(c)},
+                                   {"complete", c.has("--yes") ? "false" : "true"},
+                                   {"node", x.leader}}));
   if (integer(taken.root()["failed"]) > 0)
     throw failure("not finished: " + cell(taken.root()["problem"]), exit_status::unhealthy);
   c.out << "nacre has taken over "

@@ -32,7 +32,7 @@ fields link_fields(const call& c) {
 
 void check_bridge(call& c) {
   auto json = c.node().send("POST", std::string(bridges_path) + "/check", link_fields(c));
-  json_document document(json);
+  json_answer document(json);
   auto x = document.root();
   std::ostringstream out;
   // After a problem, the numbers are incomplete.
@@ -58,7 +58,7 @@ void check_bridge(call& c) {
 }
 
 void warn_about_unnamed_members(call& c) {
-  json_document clients(
+  json_answer clients(
     c.node().get(std::string(bridges_path) + "/clients", {{"name", bridge_name(c)}}));
   if (auto unnamed = clients.root()["unnamedMembers"]; unnamed.size() > 0)
     std::cerr << "warning: Nacos also has the members " << text_list(unnamed)

@@ -18,7 +18,7 @@ std::string stop_verdict_of(call& c, const std::string& name, const bridge_sum& 
   std::string not_yet = "Nacos can't be stopped yet";
   if (!x.obstacle().empty())
     return not_yet;
-  json_document document(c.node().get(std::string(bridges_path) + "/clients", {{"name", name}}));
+  json_answer document(c.node().get(std::string(bridges_path) + "/clients", {{"name", name}}));
   if (auto count = std::ssize(document.root()["clients"].elements()); count > 0)
     return not_yet + ": it has " + counted(count, "client") + ", see nacre bridge clients";
   if (auto missing = document.root()["missing"].elements(); !missing.empty())
@@ -29,7 +29,7 @@ std::string stop_verdict_of(call& c, const std::string& name, const bridge_sum& 
 
 void show_bridges(call& c) {
   auto json = c.node().get(bridges_path, {{"node", "all"}});
-  json_document document(json);
+  json_answer document(json);
   auto nodes = ask_all_nodes(c, document.root());
   std::ostringstream out;
   auto sums = sums_of(nodes);
@@ -58,7 +58,7 @@ void show_bridges(call& c) {
 
 void list_differences(call& c) {
   auto json = c.node().get(bridges_path, {{"node", "all"}});
-  json_document document(json);
+  json_answer document(json);
   text_table rows({"NAME", "INSTANCE", "DIFFERENCE", "NAMESPACE"});
   auto add_config = [&](const json_value& x, const std::string& what) {
     rows.add({grouped_name(x["groupName"], x["dataId"]), "", what, cell(x["namespaceId"])});
@@ -96,7 +96,7 @@ void list_differences(call& c) {
 
 void list_nacos_clients(call& c) {
   auto json = c.node().get(std::string(bridges_path) + "/clients", {{"name", bridge_name(c)}});
-  json_document document(json);
+  json_answer document(json);
   text_table rows({"ADDRESS", "APPLICATION", "VERSION", "USES", "SERVER"});
   for (auto& x : document.root()["clients"].elements())
     rows.add(

@@ -44,10 +44,10 @@ void copy_nacos_users(call& c) {
     all.emplace_back(name, value);
     return c.node().send("POST", std::string(bridges_path) + "/users", all);
   };
-  json_document preview(send("dryRun", "true"));
+  json_answer preview(send("dryRun", "true"));
   auto json =
     send("removalsId", may_remove(c, preview.root()) ? cell(preview.root()["removalsId"]) : "");
-  json_document document(json);
+  json_answer document(json);
   auto x = document.root();
   bool are_removals_left = x["removals"].size() > 0 && !x["removed"].boolean().value_or(false);
   std::ostringstream out;

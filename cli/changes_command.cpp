@@ -32,7 +32,7 @@ void list_latest_changes(call& c) {
   if (c.has("--namespace"))
     parameters.emplace_back("namespaceId", c.namespace_id());
   auto json = c.node().get("/nacre/admin/changes", parameters);
-  json_document answer(json);
+  json_answer answer(json);
   text_table rows({"TIME", "BY", "WHAT", "NAME", "INSTANCE", "REASON"});
   text_table names({"NAME"});
   for (auto& x : answer.root()["changes"].elements()) {

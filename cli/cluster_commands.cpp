@@ -25,7 +25,7 @@ void require_cluster(call& c, const json_value& answer) {
 
 void show_cluster(call& c) {
   auto json = c.node().get("/nacre/admin/cluster");
-  json_document answer(json);
+  json_answer answer(json);
   auto x = answer.root();
   require_cluster(c, x);
   text_table rows({"NODE", "STATE", "LAST MESSAGE", "BEHIND", "DIFFERS", "PROBLEM"});
@@ -47,7 +47,7 @@ void show_cluster(call& c) {
 /// Lists all services whose instances differ.
 void list_differing(call& c) {
   auto json = c.node().get("/nacre/admin/cluster/differing");
-  json_document answer(json);
+  json_answer answer(json);
   auto x = answer.root();
   require_cluster(c, x);
   if (!x["equal"].boolean().value_or(false))
@@ -79,7 +79,7 @@ void compare_nodes(call& c) {
   if (c["SERVICE"].empty())
     return list_differing(c);
   auto json = c.node().get("/nacre/admin/cluster/diff", c.admin_service());
-  json_document answer(json);
+  json_answer answer(json);
   require_cluster(c, answer.root());
   text_table rows({"NODE", "SAME INSTANCES", "CLIENTS", "DIFFERENT CLIENTS"});
   bool is_known = false;
@@ -105,7 +105,7 @@ void compare_nodes(call& c) {
 
 void show_store(call& c) {
   auto json = c.node().get("/nacre/admin/store");
-  json_document answer(json);
+  json_answer answer(json);
   auto x = answer.root();
   text_table rows({"MEMBER", "ADDRESS", "ROLE", "BEHIND"});
   for (auto& one : x["members"].elements()) {

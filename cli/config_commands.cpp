@@ -61,7 +61,7 @@ void list_configs(call& c) {
 /// Prints the content without any change, so that it can be written to a file.
 void get_config(call& c) {
   auto json = find_config(c);
-  json_document answer(json);
+  json_answer answer(json);
   c.show(json, answer.root()["data"]["content"].string().value_or(""));
 }
 

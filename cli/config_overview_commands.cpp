@@ -21,7 +21,7 @@ void compare_configs(call& c) {
   auto& to = c["TO"];
   auto json =
     c.node().get("/nacre/admin/configs/compare", {{"from", from}, {"to", to}, {"limit", "10000"}});
-  json_document answer(json);
+  json_answer answer(json);
   text_table rows({"CONFIG", "DIFFERENCE", "CHANGED IN FROM", "CHANGED IN TO"});
   bool from_has_any = false;
   bool to_has_any = false;
@@ -93,7 +93,7 @@ void list_config_clients(call& c) {
   auto json = c.node().get(
     "/nacre/admin/configs",
     {{"key", group + "@@" + name}, {"namespaceId", c.namespace_id()}, {"node", "all"}});
-  json_document answer(json);
+  json_answer answer(json);
   client_rows clients;
   auto nodes = answers_of_nodes(answer.root(), c.node().name());
   for (auto& x : nodes)

@@ -30,7 +30,7 @@ constexpr std::chrono::milliseconds drain_interval{500};
 /// The reasons why a drained node can't be stopped yet, as in `3 clients to move to other nodes`.
 /// Empty if there are none.
 std::string awaited_in(const std::string& json) {
-  json_document answer(json);
+  json_answer answer(json);
   std::string text;
   for (auto& x : answer.root()["waitsFor"].elements())
     text += (text.empty() ? "" : ", ") + cell(x);
@@ -39,7 +39,7 @@ std::string awaited_in(const std::string& json) {
 
 /// A field that each answer of a node about its drain has.
 bool drain_flag(call& c, const std::string& json, std::string_view name) {
-  json_document answer(json);
+  json_answer answer(json);
   auto value = answer.root()[name].boolean();
   if (!value)
     throw c.node().foreign_answer();
@@ -55,7 +55,7 @@ bool can_stop(call& c, const std::string& json) {
 
 /// Whether everything is done, except that the other nodes can't write without this one.
 bool is_only_blocked(const std::string& json) {
-  json_document answer(json);
+  json_answer answer(json);
   return answer.root()["blockedBy"].string() == awaited_in(json);
 }
 
@@ -104,7 +104,7 @@ void drain(call& c) {
   auto json = start_drain(c);
   if (c.has("--wait"))
     json = wait_until_drained(c, std::move(json));
-  json_document answer(json);
+  json_answer answer(json);
   for (auto& x : answer.root()["silentNodes"].elements())
     std::cerr << "nacre: warning: " << printable(cell(x)) << " doesn't answer\n";
   auto state = can_stop(c, json) ? " can be stopped"
@@ -131,7 +131,7 @@ std::string some_of(const std::set<std::string>& addresses) {
 
 void list_applications(call& c) {
   auto json = c.node().get("/nacre/admin/connections/groups", {{"node", "all"}});
-  json_document response(json);
+  json_answer response(json);
   auto nodes = answers_of_nodes(response.root(), c.node().name());
   std::map<std::pair<std::string, std::string>, application> all;
   for (auto& node : nodes)
@@ -158,7 +158,7 @@ void list_connections(call& c) {
   if (c.has("--apps"))
     return list_applications(c);
   auto json = c.node().get("/nacre/admin/connections", {{"limit", "10000"}});
-  json_document answer(json);
+  json_answer answer(json);
   if (c.has("--nodes")) {
     text_table rows({"NODE", "CLIENTS", "TAKES MORE"});
     for (auto& x : answer.root()["nodes"].elements())

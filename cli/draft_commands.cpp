@@ -98,7 +98,7 @@ std::string comparison_of_draft(const json_value& x) {
 void list_open_drafts(call& c) {
   auto json = c.node().get(
     drafts_path, {{"namespaceId", c["--namespace"]}, {"state", c.has("--all") ? "all" : "open"}});
-  json_document answer(json);
+  json_answer answer(json);
   text_table rows(
     {"DRAFT", "STATE", "NAMESPACE", "CONFIG", "ACTION", "AUTHOR", "PUBLISH AT", "MESSAGE"});
   for (auto& x : answer.root()["drafts"].elements()) {
@@ -119,7 +119,7 @@ std::string read_draft(call& c) {
 
 void show_draft(call& c) {
   auto json = read_draft(c);
-  json_document answer(json);
+  json_answer answer(json);
   c.show(json, comparison_of_draft(answer.root()));
 }
 
@@ -146,7 +146,7 @@ void send_draft(call& c, fields parameters) {
   if (c.has("--at"))
     parameters.emplace_back("publishAt", std::to_string(time_to_publish(c)));
   auto json = c.node().send("POST", drafts_path, parameters);
-  json_document answer(json);
+  json_answer answer(json);
   auto id = cell(answer.root()["id"]);
   c.show(json, "submitted: draft " + id + ", to " + effect_of_draft(answer.root())
                  + ". Another user must approve it: nacre drafts approve " + id + '\n');
@@ -171,7 +171,7 @@ void submit_removal(call& c) {
 
 /// Shows the draft and asks. @returns the digest of what the user has seen
 std::string confirm_draft(call& c) {
-  json_document answer(read_draft(c));
+  json_answer answer(read_draft(c));
   auto x = answer.root();
   auto digest = cell(x["digest"]);
   if (x["outdated"].boolean().value_or(false))
@@ -193,7 +193,7 @@ void approve_shown_draft(call& c) {
   if (c.has("--at"))
     parameters.emplace_back("publishAt", std::to_string(time_to_publish(c)));
   auto json = c.node().send("POST", drafts_path + "/approve", parameters);
-  json_document answer(json);
+  json_answer answer(json);
   auto x = answer.root();
   c.show(json, cell(x["state"]) == "scheduled" ? "scheduled: " + effect_of_draft(x) + " at "
                                                    + time_text(integer(x["publishAt"])) + '\n'
@@ -206,7 +206,7 @@ void close_draft(call& c, const std::string& how, const std::string& question) {
                         + "? It will not be published.");
   auto json =
     c.node().send("POST", drafts_path + how, {{"id", c["DRAFT"]}, {"reason", c["--reason"]}});
-  json_document answer(json);
+  json_answer answer(json);
   auto x = answer.root();
   c.show(json, cell(x["state"]) + ": draft " + cell(x["id"]) + ", to " + effect_of_draft(x) + '\n');
 }

@@ -38,7 +38,7 @@ void find_anything(call& c) {
   if (c.has("--namespace"))
     parameters.emplace_back("namespaceId", c.namespace_id());
   auto json = c.node().get("/nacre/admin/search", parameters);
-  json_document answer(json);
+  json_answer answer(json);
   text_table rows({"NAME", "KIND", "NAMESPACE", "NEXT"});
   for (auto& x : answer.root()["found"].elements())
     add_match(rows, x);

@@ -58,7 +58,7 @@ std::string ask_for_missing(call& c, bool of_all_namespaces) {
 
 void list_missing_configs(call& c) {
   auto json = ask_for_missing(c, !c.has("--namespace"));
-  json_document response(json);
+  json_answer response(json);
   auto answers = answers_of_nodes(response.root(), c.node().name());
   text_table rows({"CONFIG", "NAMESPACE", "CLIENTS", "SUCH AS", "LIKELY CAUSE"});
   for (auto& [key, x] : sum_of(answers))
@@ -81,7 +81,7 @@ void warn_of_missing_configs(call& c, bool is_empty) {
   constexpr std::size_t warnings_max = 3;
   try {
     auto json = ask_for_missing(c, false);
-    json_document response(json);
+    json_answer response(json);
     std::size_t count = 0;
     for (auto& [key, x] : sum_of(answers_of_nodes(response.root(), c.node().name())))
       if ((is_empty || !x.cause.empty()) && ++count <= warnings_max)

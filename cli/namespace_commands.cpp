@@ -17,7 +17,7 @@ constexpr auto change_path = "/v3/admin/core/namespace";
 
 void list_namespaces(call& c) {
   auto json = c.node().get(list_path);
-  json_document answer(json);
+  json_answer answer(json);
   text_table rows({"NAMESPACE", "NAME", "CONFIGS", "DESCRIPTION"});
   for (auto& x : answer.root()["data"].elements()) {
     auto id = cell(x["namespace"]);

@@ -16,7 +16,7 @@ namespace {
 std::int64_t count(node_client& node, const std::string& path, fields filter) {
   filter.insert(filter.end(), {{"pageNo", "1"}, {"pageSize", "1"}});
   auto json = node.get(path, filter);
-  json_document answer(json);
+  json_answer answer(json);
   return integer(answer.root()["data"]["totalCount"]);
 }
 
@@ -24,7 +24,7 @@ std::int64_t count(node_client& node, const std::string& path, fields filter) {
 
 std::vector<created_namespace> namespaces_in(const std::string& json) {
   std::vector<created_namespace> result;
-  json_document answer(json);
+  json_answer answer(json);
   for (auto& x : answer.root()["data"].elements()) {
     auto id = cell(x["namespace"]);
     result.push_back({id.empty() ? "public" : id, cell(x["namespaceShowName"])});

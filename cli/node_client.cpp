@@ -34,7 +34,7 @@ std::string reason_in(const std::string& body) {
   auto shown = [](std::string_view words) {
     return with_visible_characters(shortened(trimmed(with_plain_spaces(words)), bytes_max));
   };
-  json_document text(body);
+  json_answer text(body);
   for (auto* key : {"data", "message", "error"})
     if (auto x = text.root()[key].string(); x && !x->empty() && *x != "null")
       return shown(*x);
@@ -53,7 +53,7 @@ bool is_about_login(std::string_view reason) { return reason.find(mirror_refusal
 
 /// The code of an error in a result object, or 0.
 double error_code(const std::string& body) {
-  json_document text(body);
+  json_answer text(body);
   auto code = text.root()["code"].number().value_or(0);
   return code == 200 ? 0 : code;
 }
@@ -64,7 +64,7 @@ bool reports_missing(std::string_view path, const http_answer& answer) {
   if (std::find(std::begin(codes_of_missing), std::end(codes_of_missing), code)
       != std::end(codes_of_missing))
     return true;
-  json_document text(answer.body);
+  json_answer text(answer.body);
   bool is_own_error = text.root().size() == 1 && text.root()["error"].string();
   return answer.status == 404
          && (path.starts_with("/nacre/") ? is_own_error : code == code_of_server_error);
@@ -72,7 +72,7 @@ bool reports_missing(std::string_view path, const http_answer& answer) {
 
 /// A proxy may answer with the status 200 although the node never got the request.
 bool confirms_change(std::string_view path, const std::string& body) {
-  json_document text(body);
+  json_answer text(body);
   if (path.starts_with("/v3/"))
     return text.root()["code"].number().has_value();
   return body == "true" || (path != "/v1/cs/configs" && text.root().size() > 0);
@@ -87,7 +87,7 @@ node_client::node_client(server node, std::chrono::milliseconds timeout)
 
 std::string node_client::get(const std::string& path, const fields& parameters) {
   auto body = send("GET", path, parameters);
-  if (json_document text(body); !text.root())
+  if (json_answer text(body); !text.root())
     throw foreign_answer();
   return body;
 }
@@ -148,7 +148,7 @@ void node_client::log_in() {
   if (node_.user.empty() || !node_.authorization.empty())
     return;
   auto answer = ask("POST", login_path, {{"username", node_.user}, {"password", node_.password}});
-  json_document text(answer.body);
+  json_answer text(answer.body);
   auto token = text.root()["accessToken"].string();
   if (answer.status != 200 || !token) {
     auto why =

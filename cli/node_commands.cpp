@@ -10,7 +10,7 @@ namespace {
 
 void list_limits(call& c) {
   auto json = c.node().get("/nacre/admin/limits");
-  json_document answer(json);
+  json_answer answer(json);
   text_table rows({"LIMIT", "USE", "MAX", "PEAK", "REFUSED", "LARGEST USER", "OPTION"});
   for (auto& x : answer.root()["limits"].elements()) {
     bool is_bytes = cell(x["name"]).starts_with("bytes");
@@ -41,12 +41,12 @@ text_table fields_table(const json_value& object) {
 void list_actors(call& c) {
   if (!c["ID"].empty()) {
     auto json = c.node().get("/nacre/admin/actors/" + c["ID"]);
-    json_document answer(json);
+    json_answer answer(json);
     c.show(json, fields_table(answer.root()));
     return;
   }
   auto json = c.node().get("/nacre/admin/actors", {{"kind", c["--kind"]}, {"limit", "10000"}});
-  json_document answer(json);
+  json_answer answer(json);
   text_table rows({"ID", "KIND", "NAME", "WAITING", "HANDLED", "RESTARTS", "SUMMARY"});
   for (auto& x : answer.root()["actors"].elements())
     rows.add({cell(x["id"]), cell(x["kind"]), cell(x["key"]), cell(x["mailboxLength"]),

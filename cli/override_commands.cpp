@@ -105,7 +105,7 @@ void change(call& c, const std::string& method, fields parameters, const remark&
     auto preview = parameters;
     preview.emplace_back("preview", "true");
     auto json = c.node().send(method, path, preview);
-    json_document answer(json);
+    json_answer answer(json);
     if (auto names = emptied_services(answer.root()); !names.empty())
       confirm(names + " would have no available instance.\nContinue?",
               names + " would have no available instance; use --yes if you want this");
@@ -114,7 +114,7 @@ void change(call& c, const std::string& method, fields parameters, const remark&
                           + ". Without --for, it will not expire.\nContinue?");
   }
   auto json = c.node().send(method, path, parameters);
-  json_document answer(json);
+  json_answer answer(json);
   if (answer.root()["services"].size() == 0)
     c.require_namespace();
   c.show(json, summary_of(answer.root()) + more.about(answer.root()));
@@ -164,7 +164,7 @@ void list_overrides(call& c) {
   auto parameters = c.has("SERVICE") ? c.admin_service() : fields();
   parameters.emplace_back("limit", "10000");
   auto json = c.node().get(path, parameters);
-  json_document answer(json);
+  json_answer answer(json);
   text_table rows({"INSTANCE", "SERVICE", "STATE", "WEIGHT", "UNTIL", "BY", "REASON"});
   for (auto& x : answer.root()["overrides"].elements()) {
     if (c.has("--namespace") && cell(x["namespaceId"]) != c.namespace_id())

@@ -15,7 +15,7 @@ std::string read_pages(node_client& node, const std::string& path, fields parame
   for (int page = 1;; ++page) {
     parameters.back().second = std::to_string(page);
     auto json = node.get(path, parameters);
-    json_document answer(json);
+    json_answer answer(json);
     auto data = answer.root()["data"];
     for (auto& x : data["pageItems"].elements())
       add(x);

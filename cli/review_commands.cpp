@@ -21,7 +21,7 @@ std::string exempt_list(const json_value& names) {
 
 void list_reviewed_namespaces(call& c) {
   auto json = c.node().get(review_path);
-  json_document answer(json);
+  json_answer answer(json);
   text_table rows({"NAMESPACE", "EXEMPT USERS", "EXEMPT GROUPS"});
   auto shown = [](const std::string& text) { return text.empty() ? "-" : text; };
   for (auto& x : answer.root()["namespaces"].elements())
@@ -34,7 +34,7 @@ void list_reviewed_namespaces(call& c) {
 void require_review(call& c) {
   auto users = c["--exempt-users"];
   auto groups = c["--exempt-groups"];
-  json_document known(c.node().get(review_path));
+  json_answer known(c.node().get(review_path));
   for (auto& x : known.root()["namespaces"].elements()) {
     if (cell(x["namespaceId"]) != c.namespace_id())
       continue;
@@ -50,7 +50,7 @@ void require_review(call& c) {
                         + " will only change by approved drafts. Applications that publish there "
                           "will be refused.\n"
                         + exempt + "\nContinue?");
-  json_document answer(c.node().send(
+  json_answer answer(c.node().send(
     "PUT", review_path,
     {{"namespaceId", c.namespace_id()}, {"exemptUsers", users}, {"exemptGroups", groups}}));
   for (auto& x : answer.root()["warnings"].elements())

@@ -66,8 +66,8 @@ std::string foreign_instances(call& c) {
 
 void list_instances(call& c) {
   auto json = c.node().get(instances_path, c.service());
-  json_document answer(json);
-  json_document foreign(foreign_instances(c));
+  json_answer answer(json);
+  json_answer foreign(foreign_instances(c));
   auto sites = foreign.root()["sites"];
   text_table::cells header = {"INSTANCE", "STATE", "WEIGHT", "CLUSTER", "KIND", "METADATA"};
   if (sites.is_object())
@@ -103,7 +103,7 @@ std::vector<node_answer> incomplete_nodes(const std::string& pages) {
   std::vector<node_answer> nodes;
   std::istringstream lines(pages);
   for (std::string line; std::getline(lines, line);) {
-    json_document page(line);
+    json_answer page(line);
     for (auto& x : page.root()["data"]["incomplete"].elements())
       if (names.insert(cell(x)).second)
         nodes.push_back({cell(x), {}, "it has not reported all of its subscribers"});

@@ -25,7 +25,7 @@ void print_standby_finding(std::ostream& out, const json_value& x) {
 
 void check_standby_site(call& c) {
   auto json = c.node().get(std::string(sites_path) + "/check", {{"name", c["SITE"]}});
-  json_document document(json);
+  json_answer document(json);
   if (document.root()["ready"].boolean() != true)
     c.status = exit_status::unhealthy;
   auto sites = document.root()["sites"].elements();

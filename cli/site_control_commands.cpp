@@ -38,7 +38,7 @@ void set_min(call& c) {
   auto json = c.node().send("POST", site_path("/min"), scope);
   if (!c.has("SERVICE"))
     warn_of_unknown_namespace(c.node(), c.namespace_id());
-  else if (!json_document(c.node().get(site_path("/service"), c.admin_service()))
+  else if (!json_answer(c.node().get(site_path("/service"), c.admin_service()))
               .root()["sites"]
               .is_object())
     std::cerr << "warning: no followed site has " << what << " at present" << std::endl;
@@ -83,7 +83,7 @@ void evacuate(call& c) {
   if (c.has("--undo"))
     return c.show(c.node().send("DELETE", site_path("/evacuation"), parameters),
                   "the evacuation of " + name + " has ended\n");
-  json_document preview(c.node().get(site_path("/evacuation/preview"), parameters));
+  json_answer preview(c.node().get(site_path("/evacuation/preview"), parameters));
   confirm_effect(c, evacuation_effect(site, preview.root()));
   parameters.emplace_back("reason", c["--reason"]);
   c.show(c.node().send("POST", site_path("/evacuation"), parameters),

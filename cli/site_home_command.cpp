@@ -172,7 +172,7 @@ private:
     };
     constexpr std::chrono::seconds patience{5};
     for (auto end = clock::now() + patience; clock::now() < end; pause(poll_pause))
-      if (json_document all(c_.node().get(sites_path));
+      if (json_answer all(c_.node().get(sites_path));
           std::ranges::none_of(all.root()["mirrors"].elements(), is_behind))
         return;
   }
@@ -238,7 +238,7 @@ private:
   std::string reason_of_delay(const std::string& problem) {
     if (!problem.empty())
       return ": " + problem;
-    json_document all(c_.node().get(sites_path));
+    json_answer all(c_.node().get(sites_path));
     for (auto& x : all.root()["mirrors"].elements())
       if (is_mine(x) && !cell(x["problem"]).empty())
         return ": " + with_visible_characters(cell(x["name"]) + ": " + cell(x["problem"]));

@@ -26,7 +26,7 @@ public:
   std::string refusal() const;
 
   const std::string json;
-  const json_document document;
+  const json_answer document;
   /// A node of an earlier release reports only one.
   std::vector<json_value> groups;
 

@@ -78,7 +78,7 @@ void print_evacuation(std::ostream& out, const std::string& site, const json_val
 
 void list_sites(call& c) {
   auto json = c.node().get(sites_path);
-  json_document document(json);
+  json_answer document(json);
   auto x = document.root();
   auto rows = followed_table(x["sites"]);
   if (c["--output"] == "name")

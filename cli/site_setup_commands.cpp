@@ -133,7 +133,7 @@ void add_site(call& c) {
     }
   std::ostringstream text;
   if (!c.has("--force")) {
-    json_document preview(c.node().send("POST", std::string(sites_path) + "/preview", parameters));
+    json_answer preview(c.node().send("POST", std::string(sites_path) + "/preview", parameters));
     describe_site(text, site, preview.root());
     confirm_loss(c, integer(preview.root()["servicesLosingInstances"]));
   }
@@ -142,7 +142,7 @@ void add_site(call& c) {
 }
 
 void remove_site(call& c) {
-  json_document document(c.node().get(sites_path));
+  json_answer document(c.node().get(sites_path));
   for (auto& x : document.root()["sites"].elements())
     if (cell(x["name"]) == c["SITE"])
       confirm_loss(c, integer(x["usedBy"]));

@@ -45,7 +45,7 @@ text_table members_table(const json_value& members) {
 
 void show_status(call& c) {
   auto json = c.node().get("/nacre/admin/status");
-  json_document answer(json);
+  json_answer answer(json);
   auto x = answer.root();
   bool is_healthy = x["healthy"].boolean().value_or(false);
   if (!is_healthy)

@@ -60,7 +60,7 @@ counters read_requests(const std::string& metrics) {
 
 counters read_messages(const std::string& actors) {
   counters result;
-  json_document answer(actors);
+  json_answer answer(actors);
   for (auto& x : answer.root()["actors"].elements())
     result[cell(x["kind"]) + ' ' + cell(x["key"])] += x["messagesHandled"].number().value_or(0);
   return result;
@@ -98,7 +98,7 @@ std::string rounded(double x) {
 /// The last value of each chart that is known.
 counters last_values(const std::string& charts) {
   counters result;
-  json_document answer(charts);
+  json_answer answer(charts);
   for (auto& x : answer.root()["series"].elements()) {
     auto values = x["values"].elements();
     if (auto last = values.empty() ? std::nullopt : values.back().number())

@@ -32,7 +32,7 @@ std::string user_text(const json_value& me) {
 
 void show_user(call& c) {
   auto json = c.node().get("/nacre/admin/me");
-  json_document answer(json);
+  json_answer answer(json);
   auto me = answer.root();
   if (c["--output"] == "name") {
     c.out << printable(me["user"].string().value_or("")) << '\n';

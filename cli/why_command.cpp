@@ -135,7 +135,7 @@ void explain(call& c) {
     parameters = c.admin_service("TARGET");
   }
   auto json = c.node().get("/nacre/admin/why", parameters);
-  json_document answer(json);
+  json_answer answer(json);
   auto x = answer.root();
   auto rows = instances_table(x);
   if (c["--output"] == "name")

@@ -352,7 +352,7 @@ void http_download(const http_address& from, const http_query& query,
   auto& body = response.body;
   if (status == 200)
     return;
-  json_document answer(body);
+  json_answer answer(body);
   auto text = with_plain_spaces(answer.root()["message"].string().value_or(body).substr(0, 200));
   throw std::runtime_error("status " + std::to_string(status) + ' ' + std::string(trimmed(text)));
 }

@@ -1,17 +1,12 @@
 #pragma once
 
 #include <cstddef>
-#include <string_view>
 
 /// Size limits for HTTP and gRPC requests, before and after their caller is authenticated.
 namespace nacre {
 
 /// A longer body is only parsed once its caller is known.
 inline constexpr std::size_t short_body_bytes = 64 * 1024;
-
-/// Each JSON value needs much more memory than its text. The largest batches of SDKs still fit.
-inline constexpr std::size_t request_values_max = 600'000;
-inline constexpr std::string_view too_many_values = "the request has more than 600000 JSON values";
 
 /// A connection or a long poll may hold this much without a share of the budget for requests, so
 /// that a crowd behind one address needs none.

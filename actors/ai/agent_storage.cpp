@@ -61,7 +61,7 @@ std::optional<agent_record> agent_in(const stored_object_ptr& stored) {
     return std::nullopt;
   auto root = stored->root();
   agent_record x{text_of(root["latestPublishedVersion"]), text_of(root["registrationType"]), {}};
-  for (auto& one : root["versionDetails"].elements())
+  for (auto& one : listed_versions(root))
     x.versions.push_back(
       {text_of(one["version"]), text_of(one["createdAt"]), text_of(one["updatedAt"])});
   return x;

@@ -4,6 +4,7 @@
 #include <array>
 #include <compare>
 #include <ctime>
+#include <set>
 #include <tuple>
 
 #include "actors/configs/read_config.hpp"
@@ -52,13 +53,23 @@ stored_object_ptr read_object(node_context& node, const config_key& key, patienc
   if (!entry || !entry->formal)
     return nullptr;
   auto text = recent_content(node, entry->formal);
-  if (!text && how == patience::none)
+  constexpr std::size_t quickly_parsed_bytes = 256 * 1024;
+  if (how == patience::none && (!text || text->size() > quickly_parsed_bytes))
     throw not_in_memory();
   if (!text)
     text = required_content(node, entry->formal);
   auto stored = std::make_unique<const stored_object>(std::move(text));
   // Answers contain these texts as they are.
   return stored->root().is_object() ? std::move(stored) : nullptr;
+}
+
+std::vector<json_value> listed_versions(const json_value& list) {
+  std::set<std::string> seen;
+  std::vector<json_value> all;
+  for (auto& x : list["versionDetails"].elements())
+    if (seen.insert(text_of(x["version"])).second)
+      all.push_back(x);
+  return all;
 }
 
 error check_permission(const node_context& node, const author& by, const access_request& x) {

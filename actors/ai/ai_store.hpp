@@ -57,7 +57,8 @@ error too_large_error(std::string_view what, std::string_view remedy);
 /// A scalar as text. Empty if there is none.
 inline std::string text_of(const json_value& x) { return x.scalar_text().value_or(""); }
 
-/// Whether a read may wait for the disk. Otherwise it throws `not_in_memory`.
+/// Whether a read may wait for the disk, or parse a long content. Otherwise it throws
+/// `not_in_memory`.
 enum class patience : std::uint8_t { none, disk };
 struct not_in_memory {};
 
@@ -76,6 +77,10 @@ using stored_object_ptr = std::unique_ptr<const stored_object>;
 /// Null if the configuration doesn't exist, or is no JSON object. @throws missing_content
 stored_object_ptr read_object(node_context& node, const config_key& key,
                               patience how = patience::disk);
+
+/// The entries of a list of versions. Each version counts once, because each costs a read, and any
+/// writer can publish such a list.
+std::vector<json_value> listed_versions(const json_value& list);
 
 /// The configurations of one group.
 std::vector<config_entry_ptr> entries_of(const node_context& node, const std::string& namespace_id,

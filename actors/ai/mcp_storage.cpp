@@ -18,7 +18,7 @@ std::variant<server_record, error> server_in(const stored_object_ptr& stored,
   x.id = text_of(root["id"]);
   x.name = text_of(root["name"]);
   x.latest = text_of(root["latestPublishedVersion"]);
-  for (auto& one : root["versionDetails"].elements())
+  for (auto& one : listed_versions(root))
     x.versions.push_back({text_of(one["version"]), text_of(one["release_date"])});
   return x;
 }

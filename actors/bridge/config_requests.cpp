@@ -78,7 +78,7 @@ std::string listen_body(const std::vector<known_config>& all) {
 }
 
 std::vector<config_key> read_changed(std::string_view body) {
-  json_document document(body);
+  json_answer document(body);
   std::vector<config_key> keys;
   for (auto& x : document.root()["changedConfigs"].elements())
     if (auto key = read_key(x))
@@ -87,7 +87,7 @@ std::vector<config_key> read_changed(std::string_view body) {
 }
 
 std::optional<config_key> read_notice(std::string_view body) {
-  json_document document(body);
+  json_answer document(body);
   return read_key(document.root());
 }
 
@@ -123,7 +123,7 @@ nacos_query names_query(nacos_api api, const std::string& namespace_id, std::siz
 
 page_end read_names(const nacos_page& page, const std::string& namespace_id,
                     std::vector<config_key>& found) {
-  json_document document(page.body);
+  json_answer document(page.body);
   auto root = document.root();
   bool has_pages = page.api < nacos_api::v2;
   auto items = has_pages ? root["pageItems"] : root.is_array() ? root : root["data"];
@@ -145,7 +145,7 @@ nacos_query tenant_public_query(std::size_t page) {
 }
 
 page_end read_tenant_public(const nacos_page& page, std::vector<config_key>& found) {
-  json_document document(page.body);
+  json_answer document(page.body);
   auto items = document.root()["pageItems"];
   for (auto& x : items.elements()) {
     if (text_of(x["tenant"]) != default_namespace)
@@ -166,7 +166,7 @@ nacos_query beta_query(nacos_api api, const config_key& key, default_tenant tena
 }
 
 std::optional<bool> has_beta(const nacos_page& page) {
-  json_document document(page.body);
+  json_answer document(page.body);
   auto root = document.root();
   if (page.status == 200 && root["data"].is_object())
     return true;
@@ -196,7 +196,7 @@ nacos_query config_query(nacos_api api, const config_key& key, default_tenant te
 }
 
 config_page read_config(const nacos_page& page, const config_key& key) {
-  json_document document(page.body);
+  json_answer document(page.body);
   if (says_missing(page, document.root()))
     return {};
   auto x = result_in(document.root());
@@ -224,7 +224,7 @@ config_page read_config(const nacos_page& page, const config_key& key) {
 }
 
 void read_stored_content(const nacos_answer& answer, config_page& x) {
-  json_document document(answer.body);
+  json_answer document(answer.body);
   auto content = text_of(document.root()["content"]);
   auto md5 = *std::exchange(x.encrypted_md5, std::nullopt);
   if (!answer.ok())

@@ -49,7 +49,7 @@ void missing_lookup::look_for(const service_ref& service) {
        {"serviceName", api == nacos_api::v3 ? service->name : service->grouped_name()}}};
   };
   requests_.get(copies_.working_server(), query, [this, service](const nacos_page& x) {
-    json_document document(x.body);
+    json_answer document(x.body);
     auto hosts = document.root()[x.api == nacos_api::v3 ? "data" : "hosts"];
     if (hosts.is_array() && hosts.size() > 0)
       copies_.borrow(service, node_.clock.steady());

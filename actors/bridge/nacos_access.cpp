@@ -34,7 +34,7 @@ void add_nacos_user(nacos_access& found, const json_value& x) {
 }
 
 page_end take_access(nacos_access& found, const nacos_page& page, const std::string& kind) {
-  json_document document(page.body);
+  json_answer document(page.body);
   auto result = result_in(document.root());
   auto items = result["pageItems"];
   for (auto& x : items.elements()) {

@@ -34,7 +34,7 @@ struct catalog_run {
   std::set<std::string> seen;
 
   page_end take(const nacos_page& x, const std::string& space) {
-    json_document document(x.body);
+    json_answer document(x.body);
     auto items = x.api == nacos_api::v3 ? document.root()["data"]["pageItems"] : document.root();
     if (!items.is_array())
       return page_end::unreadable;

@@ -22,7 +22,7 @@ nacos_query namespaces_query(nacos_api api, const std::string&, std::size_t) {
 }
 
 page_end take_namespaces(nacos_inventory& found, const nacos_page& x) {
-  json_document document(x.body);
+  json_answer document(x.body);
   auto all = document.root()["data"];
   found.api = x.api;
   for (auto& one : all.elements()) {
@@ -64,7 +64,7 @@ void add_service_name(nacos_inventory& found, std::string_view space, const grou
 }
 
 page_end take_all_service_names(nacos_inventory& found, const nacos_page& x) {
-  json_document document(x.body);
+  json_answer document(x.body);
   auto all = document.root()["META-INF/services"];
   if (!all)
     all = document.root()["services"];
@@ -92,7 +92,7 @@ nacos_query service_names_query(nacos_api api, const std::string& space, std::si
 }
 
 page_end take_service_names(nacos_inventory& found, const nacos_page& x, const std::string& space) {
-  json_document document(x.body);
+  json_answer document(x.body);
   bool is_v3 = x.api == nacos_api::v3;
   auto items = is_v3 ? document.root()["data"]["pageItems"] : document.root()["doms"];
   for (auto& one : items.elements())

@@ -114,7 +114,7 @@ std::string query_body(const service_key& service) {
 
 std::optional<service_list> read_list(std::string_view body, std::string_view namespace_id,
                                       const param_check& checks) {
-  json_document document(body);
+  json_answer document(body);
   auto info = document.root()["serviceInfo"];
   if (!info.is_object() || !info["hosts"].is_array())
     return std::nullopt;

@@ -36,7 +36,7 @@ cluster_metadata cluster_settings_of(const json_value& x) {
 
 nacos_settings settings_on(const nacos_page& page) {
   nacos_settings found{failure_of(page), {}};
-  json_document document(page.body);
+  json_answer document(page.body);
   auto root = result_in(document.root());
   auto service = page.api == nacos_api::v3 ? root : root["service"];
   auto threshold = service["protectThreshold"].number();
@@ -56,7 +56,7 @@ nacos_settings settings_on(const nacos_page& page) {
 
 page_end take_instances(const nacos_page& page, nacos_instances& found) {
   found.api = page.api;
-  json_document document(page.body);
+  json_answer document(page.body);
   bool has_pages = page.api != nacos_api::v3;
   auto items = document.root()[has_pages ? "list" : "data"];
   try {

@@ -21,7 +21,7 @@ nacos_query own_member_query(nacos_api api) {
 std::multiset<std::string> addresses_in(const std::vector<nacos_page>& pages) {
   std::multiset<std::string> all;
   for (auto& page : pages) {
-    json_document document(page.status == 200 ? page.body : "");
+    json_answer document(page.status == 200 ? page.body : "");
     auto data = document.root()["data"];
     for (auto& x : data.is_array() ? data.elements() : std::vector{data})
       if (auto address = text_of(x["address"]); !address.empty())

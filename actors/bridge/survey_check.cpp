@@ -57,7 +57,7 @@ private:
 
   void take_versions(const std::vector<nacos_page>& pages) {
     for (std::size_t i = 0; i < pages.size(); ++i) {
-      json_document document(pages[i].body);
+      json_answer document(pages[i].body);
       if (!pages[i].problem.empty())
         problems_.push_back(order_.link.servers[i] + ": " + pages[i].problem);
       if (pages[i].problem.empty() && !server_) {

@@ -44,7 +44,7 @@ private:
     std::set<std::string> ids, found;
     bool has_ids = false;
     for (auto& page : pages) {
-      json_document document(page.status == 200 ? page.body : "");
+      json_answer document(page.status == 200 ? page.body : "");
       has_ids = has_ids || document.root()["data"].is_array();
       for (auto& id : document.root()["data"].elements())
         ids.insert(text_of(id));
@@ -77,7 +77,7 @@ private:
     std::set<std::string> connected;
     std::map<std::string, std::string> missing;
     for (std::size_t i = 0; i < servers.size(); ++i) {
-      json_document document(connections[i].body);
+      json_answer document(connections[i].body);
       if (auto why = failure_of(connections[i]); !why.empty() || !document.root().is_object())
         missing[servers[i]] = why.empty() ? unreadable_text(connections[i]) : why;
       for (auto& [id, client] : result_in(document.root()).members())

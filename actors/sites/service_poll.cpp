@@ -136,7 +136,7 @@ void service_poll::ask_neighbour() {
 }
 
 void service_poll::take_from_neighbour(const server_response& x) {
-  json_document document(x.body);
+  json_answer document(x.body);
   auto answer = document.root();
   if (!x.problem.empty() || answer["loaded"].boolean() != true) {
     neighbours_.pop_back();

@@ -56,7 +56,7 @@ void ask_servers(const node_context_ptr& node, const followed_site& site, const 
   auto tickets = joined_tickets(site.servers.size(), std::move(done));
   for (std::size_t i = 0; i < tickets.size(); ++i)
     node->sites.network->open(site)->get(i, target, [=, answer = tickets[i]](server_response got) {
-      auto problem = problem_of_answer(*node, site, got, json_document(got.body).root());
+      auto problem = problem_of_answer(*node, site, got, json_answer(got.body).root());
       complete(answer, problem.empty()
                          ? outcome{ec::none, std::move(got.body)}
                          : outcome{ec::unavailable, site.servers[i] + ": " + problem});
@@ -107,7 +107,7 @@ void site_client::get(std::string target, reader use) {
 
 void site_client::finish(std::size_t server, const server_response& x, const reader& use) {
   received_bytes_ += x.received_bytes;
-  json_document body(x.body);
+  json_answer body(x.body);
   problem_ = problem_of_answer(*node_, site_, x, body.root());
   if (problem_.empty())
     problem_ = use(body.root());

@@ -40,7 +40,7 @@ std::string merged_client_metrics(const std::vector<node_answer>& nodes) {
     else if (x.answer.status != 200)
       all.add_missing(x.node, "status " + std::to_string(x.answer.status));
     else
-      all.add(json_document(x.answer.body).root());
+      all.add(json_answer(x.answer.body).root());
   return all.json();
 }
 

@@ -44,7 +44,7 @@ public:
                     if (!all.front().ok())
                       return complete(failed, all.front());
                     if (!is_answered->exchange(true))
-                      self->take(server, json_document(all.front().text).root());
+                      self->take(server, json_answer(all.front().text).root());
                   });
     }
   }

@@ -24,7 +24,7 @@ std::optional<reply> merge_with_peers(const http_call& c, answer_merger merge) {
       running.push_back(std::move(peer));
   auto at_end = [merge = std::move(merge), found = std::move(found),
                  answer = c.later(report_or_error)](const std::vector<node_answer>& all) mutable {
-    std::deque<json_document> documents;
+    std::deque<json_answer> documents;
     for (auto& x : all)
       if (x.missing.empty() && x.answer.status == 200)
         found.answered.push_back({x.node, documents.emplace_back(x.answer.body).root()});

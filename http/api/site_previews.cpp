@@ -42,7 +42,7 @@ private:
     for (std::size_t i = 0; i < all.size(); ++i)
       if (all[i].ok())
         server_by_store.try_emplace(
-          std::string(json_document(all[i].text).root()["store"].string().value_or("")),
+          std::string(json_answer(all[i].text).root()["store"].string().value_or("")),
           site_.servers[i]);
       else
         warnings_.push_back(all[i].text
@@ -81,7 +81,7 @@ private:
     ask_servers(node_, site_, target, [self = shared_from_this(), take](auto& all) {
       if (!all.front().ok())
         return self->fail_to_read(all.front().text);
-      (self.get()->*take)(json_document(all.front().text).root());
+      (self.get()->*take)(json_answer(all.front().text).root());
     });
   }
 

@@ -289,7 +289,7 @@ std::optional<reply> move_home(http_call& c) {
                answer = later_site_answer(c)](const outcome& preview) {
     if (!preview.ok())
       return complete(answer, preview);
-    json_document document(preview.text);
+    json_answer document(preview.text);
     auto found = document.root();
     if (found["refusal"].string() != "" || found["lost"]["count"].number() > 0.0)
       return complete(answer, {ec::illegal_value,

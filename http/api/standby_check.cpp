@@ -87,7 +87,7 @@ public:
         unready.insert(
           x.node + ": "
           + (x.missing.empty() ? "status " + std::to_string(x.answer.status) : x.missing));
-      else if (json_document(x.answer.body).root()["ready"].boolean() != true)
+      else if (json_answer(x.answer.body).root()["ready"].boolean() != true)
         unready.insert(x.node + ": it has findings of its own");
     find_any("nodes", "other nodes of this site don't confirm the check",
              "start or upgrade them, and run nacre sites check at each", unready);
@@ -188,7 +188,7 @@ private:
              silent);
     if (!first.ok())
       return;
-    json_document document(first.text);
+    json_answer document(first.text);
     auto theirs = document.root();
     if (theirs["complete"].boolean() != true)
       find("unchecked", name_ + " has not listed all its users and groups",
@@ -208,7 +208,7 @@ private:
                   "switch on authentication at " + name_ + ", so that its applications have users");
     auto keys = node_->access.table.now().token_keys;
     auto is_refused = [&](const outcome& x) {
-      json_document answer(x.text);
+      json_answer answer(x.text);
       auto claims = read_token(answer.root()["token"].string().value_or(""), *keys, 0);
       return x.ok() && !std::holds_alternative<token_claims>(claims);
     };
@@ -362,7 +362,7 @@ outcome standby_verdict(const std::vector<outcome>& reports) {
   json_writer out;
   out.begin_object().key("sites").begin_array();
   for (auto& x : reports) {
-    is_ready = is_ready && json_document(x.text).root()["ready"].boolean() == true;
+    is_ready = is_ready && json_answer(x.text).root()["ready"].boolean() == true;
     out.raw(x.text);
   }
   return {ec::none, out.end_array().field("ready", is_ready).end_object().take()};

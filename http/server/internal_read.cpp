@@ -66,7 +66,7 @@ void write_answer(json_writer& out, const read_answer& x) {
   out.field("status", x.status).key("answer");
   bool is_json = x.content_type.starts_with(application_json);
   // The content of a configuration has this type too, but can be any text.
-  if (is_json && json_document(x.body).root()) {
+  if (is_json && json_answer(x.body).root()) {
     out.raw(x.body);
   } else if (is_json || x.content_type.empty() || x.content_type.starts_with("text/")) {
     auto text = x.body;

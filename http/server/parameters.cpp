@@ -7,6 +7,7 @@
 #include "http/server/multipart.hpp"
 #include "protocol/request_sizes.hpp"
 #include "protocol/text/json_outline.hpp"
+#include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -201,7 +202,7 @@ std::string parameters::why_too_large(std::size_t bytes_max) const {
     values += std::max(count_json_values(value_of(x)),
                        text.size() > x.value_size ? count_json_values(text) : 0);
   }
-  return values > request_values_max ? std::string(too_many_values) : std::string();
+  return values > json_values_max ? std::string(too_many_values) : std::string();
 }
 
 const parameters::entry* parameters::search(std::string_view key, std::size_t from) const {

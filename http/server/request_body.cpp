@@ -4,6 +4,7 @@
 
 #include "http/server/multipart.hpp"
 #include "protocol/text/json_outline.hpp"
+#include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -26,12 +27,13 @@ std::string_view boundary_of(const http_request& x) {
   return header_attribute(x.content_type, "boundary").value_or("");
 }
 
+/// The parser would refuse too many values as well, but a handler would call them invalid JSON.
 std::string why_too_large(const http_call& c) {
   // Handlers that expect JSON parse the body whatever its type is.
   auto body = c.request.body;
   auto first = body.find_first_not_of(" \t\r\n\xEF\xBB\xBF");
   bool is_json = first != body.npos && (body[first] == '{' || body[first] == '[');
-  if (is_json && count_json_values(body) > request_values_max)
+  if (is_json && count_json_values(body) > json_values_max)
     return std::string(too_many_values);
   return c.params.why_too_large(
     std::max(parameter_bytes_max, c.context().options.configs.content_bytes_max));

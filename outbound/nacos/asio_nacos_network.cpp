@@ -38,7 +38,7 @@ constexpr const char* login_paths[] = {"/v3/auth/user/login", "/v1/auth/users/lo
 
 /// The version that a server reports, as numbers. Empty if it reports none, like Nacos 3.
 std::vector<int> version_in(const nacos_page& x) {
-  json_document document(x.status == 200 ? x.body : "");
+  json_answer document(x.status == 200 ? x.body : "");
   std::vector<int> parts;
   for (auto part : split(document.root()["version"].string().value_or(""), '.'))
     parts.push_back(parse_int32(part).value_or(0));
@@ -147,7 +147,7 @@ private:
   /// The addresses of Nacos point at nacre after a migration. Copies would keep themselves alive.
   nacos_page unless_own(nacos_page x) {
     auto own = own_store_();
-    if (!own.empty() && json_document(x.body).root()["nacre_store"].string() == own) {
+    if (!own.empty() && json_answer(x.body).root()["nacre_store"].string() == own) {
       x.problem = "it is a node of this cluster. Remove the bridge";
       api_ = {};
     }
@@ -274,7 +274,7 @@ private:
   }
 
   bool take_token(const nacos_page& x) {
-    json_document document(x.body);
+    json_answer document(x.body);
     auto token = document.root()["accessToken"].string().value_or("");
     if (x.status != 200 || token.empty())
       return false;

@@ -56,7 +56,7 @@ void changed_services::read_page() {
 }
 
 void changed_services::take(const std::string& body) {
-  json_document document(body);
+  json_answer document(body);
   auto all = document.root().elements();
   std::size_t news = 0;
   for (auto& x : all) {

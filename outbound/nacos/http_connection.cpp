@@ -107,7 +107,7 @@ private:
       if (!got
           || std::count(std::begin(without_verdict), std::end(without_verdict), got->status) > 0)
         return answer(id, got);
-      json_document document(got->body);
+      json_answer document(got->body);
       bool is_ours = document.root()["metadata"][copy_mark_key].string() == mark_;
       is_ours ? send(id, x, deadline) : answer(id, response{200, "ok"});
     });
@@ -140,7 +140,7 @@ private:
   }
 
   std::string with_mark(const std::string& metadata) const {
-    json_document document(metadata);
+    json_answer document(metadata);
     json_writer out;
     out.begin_object();
     for (auto& [key, value] : document.root().members())
@@ -202,7 +202,7 @@ public:
 
 private:
   void follow(const std::string& body) {
-    json_document document(body);
+    json_answer document(body);
     auto x = document.root();
     auto text = [&](const char* name) { return std::string(x[name].string().value_or("")); };
     auto service = text("groupName") + "@@" + text("serviceName");

@@ -76,6 +76,8 @@ private:
   json_value checked_root() const {
     if (!document_.error().empty() && document_.is_too_deep())
       throw unreadable_request{"the JSON has too many levels of objects and arrays"};
+    if (!document_.error().empty() && document_.has_too_many_values())
+      throw unreadable_request{too_many_values};
     return document_.root();
   }
 

@@ -5,11 +5,14 @@
 
 #include <simdjson.h>
 
+#include "protocol/text/json_outline.hpp"
+
 namespace nacre {
 
 namespace {
 
 constexpr std::size_t depth_max = 64;
+constexpr std::string_view values_error = "it has too many JSON values";
 
 /// Whether the text is a number of JSON (RFC 8259 §6).
 bool is_json_number(std::string_view text) {
@@ -113,7 +116,7 @@ std::unique_ptr<json_impl>& spare() {
 
 } // namespace
 
-json_document::json_document(std::string_view text, json_numbers numbers)
+json_document::json_document(std::string_view text, json_numbers numbers, std::size_t values_max)
   : impl_(std::move(spare())) {
   if (!impl_)
     impl_ = std::make_unique<json_impl>();
@@ -121,6 +124,10 @@ json_document::json_document(std::string_view text, json_numbers numbers)
   x.handed.clear();
   x.exact_numbers.clear();
   x.has_converted_number = false;
+  if (text.size() > values_max && count_json_values(text) > values_max) {
+    error_ = values_error;
+    return;
+  }
   if (numbers == json_numbers::exact)
     x.padded = with_numbers_set_aside(text, x.exact_numbers);
   else
@@ -145,6 +152,8 @@ json_document::~json_document() {
 bool json_document::is_too_deep() const {
   return error_ == simdjson::error_message(simdjson::DEPTH_ERROR);
 }
+
+bool json_document::has_too_many_values() const { return error_ == values_error; }
 
 bool json_document::has_converted_number() const { return impl_->has_converted_number; }
 

@@ -59,11 +59,16 @@ enum class json_numbers : std::uint8_t {
   exact,
 };
 
-/// Parses JSON and checks its depth, numbers and UTF-8. If the text is invalid, the root converts
-/// to false, and `error()` gives the reason. One thread at a time.
+/// Each JSON value needs much more memory than its text. The largest batches of SDKs still fit.
+inline constexpr std::size_t json_values_max = 600'000;
+inline constexpr std::string_view too_many_values = "the request has more than 600000 JSON values";
+
+/// Parses JSON and checks its size, depth, numbers and UTF-8. If the text is invalid, the root
+/// converts to false, and `error()` gives the reason. One thread at a time.
 class json_document {
 public:
-  explicit json_document(std::string_view text, json_numbers numbers = json_numbers::converted);
+  explicit json_document(std::string_view text, json_numbers numbers = json_numbers::converted,
+                         std::size_t values_max = json_values_max);
   ~json_document();
   json_document(const json_document&) = delete;
   json_document& operator=(const json_document&) = delete;
@@ -73,6 +78,7 @@ public:
   /// Why the text is invalid, or empty.
   const std::string& error() const { return error_; }
   bool is_too_deep() const;
+  bool has_too_many_values() const;
 
   /// Whether `scalar_text` has returned a number that may have lost its spelling.
   bool has_converted_number() const;
@@ -80,6 +86,13 @@ public:
 private:
   std::unique_ptr<detail::json_impl> impl_;
   std::string error_;
+};
+
+/// An answer of a node, a site or Nacos. Only its length is limited, by the code that receives it:
+/// the instances of a large service are more values than a request may have.
+struct json_answer : json_document {
+  explicit json_answer(std::string_view text)
+    : json_document(text, json_numbers::converted, SIZE_MAX) {}
 };
 
 } // namespace nacre

@@ -40,8 +40,8 @@ struct json_impl {
 
 using detail::json_impl;
 
-// The client has no use for exact numbers.
-json_document::json_document(std::string_view text, json_numbers)
+// The client has no use for exact numbers, and only reads answers.
+json_document::json_document(std::string_view text, json_numbers, std::size_t)
   : impl_(std::make_unique<json_impl>()) {
   impl_->document.Parse<parse_flags>(text.empty() ? "" : text.data(), text.size());
   if (impl_->document.HasParseError())

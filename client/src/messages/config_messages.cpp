@@ -67,7 +67,7 @@ request config_requests::listen(const std::vector<known_version>& known, bool on
 }
 
 std::optional<config> read_config(std::string_view body) {
-  json_document document(body);
+  json_answer document(body);
   auto root = document.root();
   auto content = root["content"].string();
   if (!content)
@@ -82,7 +82,7 @@ void write_config(json_writer& out, const config& x) {
 }
 
 std::optional<std::vector<config_key>> read_changed_configs(std::string_view body) {
-  json_document document(body);
+  json_answer document(body);
   auto changed = document.root()["changedConfigs"];
   if (!document.root().is_object())
     return std::nullopt;
@@ -94,7 +94,7 @@ std::optional<std::vector<config_key>> read_changed_configs(std::string_view bod
 }
 
 std::optional<config_key> read_change_notice(std::string_view body) {
-  json_document document(body);
+  json_answer document(body);
   return read_key(document.root());
 }
 

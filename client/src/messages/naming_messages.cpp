@@ -153,12 +153,12 @@ static std::optional<sent_list> read_list(const json_value& info) {
 }
 
 std::optional<sent_list> read_list(std::string_view body) {
-  json_document document(body);
+  json_answer document(body);
   return read_list(document.root()["serviceInfo"]);
 }
 
 std::optional<sent_list> read_bare_list(std::string_view json) {
-  json_document document(json);
+  json_answer document(json);
   return read_list(document.root());
 }
 
@@ -173,7 +173,7 @@ void write_list(json_writer& out, const sent_list& x) {
 }
 
 std::optional<service_names> read_service_names(std::string_view body) {
-  json_document document(body);
+  json_answer document(body);
   if (!document.root()["serviceNames"].is_array())
     return std::nullopt;
   service_names found;

@@ -27,7 +27,7 @@ error_code meaning_of(int status) {
 
 /// Errors are texts, or the JSON object of Spring.
 std::string reason_in(const http_response& x) {
-  json_document parsed(x.body);
+  json_answer parsed(x.body);
   auto message = parsed.root()["message"].string();
   auto text = std::string(trim(message ? *message : x.body));
   make_valid_utf8(text);

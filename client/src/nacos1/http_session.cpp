@@ -28,7 +28,7 @@ error why_unusable(const std::string& server, const result<http_response>& got) 
     return {error_code::unavailable, server + " has no HTTP API for clients"};
   if (!is_accepted(got))
     return failed_answer("", server, got).problem;
-  json_document body(got->body);
+  json_answer body(got->body);
   if (body.root()["status"].string() != "UP")
     return {error_code::unavailable, server + " is not ready"};
   return {};
@@ -57,7 +57,7 @@ constexpr const char* new_state_path = "/v3/admin/core/state";
 
 /// Empty if the response has none.
 std::string version_in(const http_response& x) {
-  json_document document(x.body);
+  json_answer document(x.body);
   auto root = document.root();
   return text_of(root["data"].is_object() ? root["data"]["version"] : root["version"]);
 }
@@ -193,7 +193,7 @@ void http_session::answer_request(std::uint64_t id, answer x) {
 }
 
 void http_session::handle(const request& x, steady_time deadline, const done& done) {
-  json_document document(x.body);
+  json_answer document(x.body);
   auto body = document.root();
   if (x.type == "InstanceRequest" || x.type == "BatchInstanceRequest")
     change_instances(body, deadline, done);
@@ -250,7 +250,7 @@ void http_session::list_services(const json_value& body, steady_time deadline, c
   auto use = [this, done](const result<http_response>& got) {
     if (!is_accepted(got))
       return done(failed_answer("ServiceListResponse", address_, got));
-    json_document list(got->body);
+    json_answer list(got->body);
     json_writer out;
     out.begin_object().field("count", list.root()["count"].number().value_or(0));
     if (list.root()["doms"].is_array()) {
