@@ -31,6 +31,8 @@ struct config_part {
 
   /// Clients that wait for a change over HTTP.
   gauge polls;
+  /// Those of them that only wait for their error.
+  std::atomic<std::size_t> delayed_errors{0};
   /// gRPC clients that listen.
   std::atomic<std::int64_t> clients{0};
   /// Notifications that clients have not confirmed yet.

@@ -16,6 +16,8 @@ http_options options_of_console(http_options options) {
   options.context_path = options.console_context_path;
   options.connections_max =
     std::max<std::size_t>(options.connections_max / share_of_connections, 1);
+  options.connections_per_address_max =
+    std::min(options.connections_per_address_max, (options.connections_max + 1) / 2);
   return options;
 }
 

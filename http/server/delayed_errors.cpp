@@ -1,22 +1,33 @@
 #include "http/server/delayed_errors.hpp"
 
 #include "http/server/complete_after.hpp"
+#include "http/server/router.hpp"
 
 namespace nacre {
 
 namespace {
 
 constexpr milliseconds delay{3'000};
+/// Errors need no login, so they must leave most places to real long polls.
+constexpr std::size_t share_of_polls = 10;
 
 } // namespace
 
 void delay_error_of_poll(const http_call& c, std::optional<reply>& answer) {
   if (!answer || answer->status < 400 || c.request.poll_timeout.empty())
     return;
-  if (!c.context().configs.listeners.get())
+  auto& node = c.context();
+  if (!node.configs.listeners.get() || c.routes->port() != main_api)
     return;
-  complete_after(c.context(), delay,
-                 c.later([answer = std::move(*answer)](const outcome&) { return answer; }));
+  auto& delayed = node.configs.delayed_errors;
+  if (++delayed > node.options.configs.polls_max / share_of_polls) {
+    --delayed;
+    return;
+  }
+  std::shared_ptr<void> place(
+    nullptr, [context = c.env.context](void*) { --context->configs.delayed_errors; });
+  complete_after(node, delay,
+                 c.later([place, answer = std::move(*answer)](const outcome&) { return answer; }));
   answer = c.end();
 }
 
