@@ -233,7 +233,7 @@ std::variant<page, error> list_mcp_servers(node_context& node, const page_query&
   return read_page(node, x, lists_group, name_in_tags, [&](const json_value& list) {
     auto latest = text_of(list["latestPublishedVersion"]);
     std::string detail;
-    for (auto& one : list["versionDetails"].elements())
+    for (auto& one : listed_versions(list))
       if (text_of(one["version"]) == latest)
         detail = with_members(one, {{"is_latest", "true"}});
     return with_members(list, {{"namespaceId", json_string(x.namespace_id)},

@@ -162,6 +162,16 @@ TEST_CASE("fixed resources and administration") {
   CHECK(!is_allowed(view.find("nobody"), read_service("", "", "")));
 }
 
+TEST_CASE("a caller without any fitting permission is refused whatever the request names") {
+  auto view = view_of(sample());
+  constexpr auto write = access_action::write;
+  for (auto needed : {needs_naming, needs_config, needs_ai, needs_admin, needs_resource("x")}) {
+    CHECK(may_be_allowed(view.find("nacos"), needed, write));
+    CHECK_FALSE(may_be_allowed(view.find("nobody"), needed, write));
+    CHECK_FALSE(may_be_allowed(nullptr, needed, write));
+  }
+}
+
 TEST_CASE("only permissions that mean what they say can be stored") {
   for (auto* text : {"*", "ns1:*:*", ":G.x:naming/a$b", "ns1:G:naming/providers:org.A::"})
     CHECK(!check_resource(text));

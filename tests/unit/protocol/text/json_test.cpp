@@ -428,4 +428,19 @@ TEST_CASE("exact numbers are copied as they were written, and invalid ones are s
     CHECK_MESSAGE(!json_document(wrong, json_numbers::exact).root(), wrong);
 }
 
+TEST_CASE("the number of values is limited, except in answers") {
+  std::string text = "[0";
+  for (std::size_t values = 2; values < json_values_max; ++values)
+    text += ",0";
+  CHECK(json_document(text + "]").root().size() == json_values_max - 1);
+  text += ",0]";
+  for (auto numbers : {json_numbers::converted, json_numbers::exact}) {
+    json_document refused(text, numbers);
+    CHECK_FALSE(refused.root());
+    CHECK(refused.has_too_many_values());
+  }
+  CHECK(json_answer(text).root().size() == json_values_max);
+  CHECK(json_document('"' + text + '"').root().string() == text);
+}
+
 TEST_SUITE_END();
