@@ -172,13 +172,16 @@ public:
   loaded_options run() {
     read();
     check_protections();
+    check_client_auth(values_.connections, "nacos.remote.server.rpc.tls.");
+    check_client_auth(values_.xds, "nacre.xds.tls.");
+    check_client_auth(values_.cluster, "nacos.remote.peer.rpc.tls.");
     add_contradictions(errors_, values_);
     stop_at(errors_);
     validate(values_);
     auto lines = warnings();
     if (auto line = warning_about_database(); !line.empty())
       lines.insert(lines.begin(), line);
-    return {std::move(values_), std::move(lines), {}, mode_is_set_};
+    return {std::move(values_), std::move(lines), {}, mode_is_set()};
   }
 
   options run_unchecked() {
@@ -270,8 +273,12 @@ private:
     return "";
   }
 
+  bool mode_is_set() const {
+    return assigned_.contains("nacre.mode") || assigned_.contains("nacos.standalone");
+  }
+
   bool is_set_to_standalone() const {
-    return mode_is_set_ && values_.mode == node_mode::standalone;
+    return mode_is_set() && values_.mode == node_mode::standalone;
   }
 
   /// Files of Nacos also contain the options of parts that are off.
@@ -349,6 +356,17 @@ private:
         errors_.push_back("environment variable " + in_quotes(name) + " has no effect, so "
                           + std::string(missing) + " would be off" + suggestion(name, known));
     }
+  }
+
+  /// Client certificates need TLS. Sites switch it off with `enableTls=false` and keep the other
+  /// lines, so that is only a warning.
+  void check_client_auth(const grpc_tls_options& port, const std::string& prefix) {
+    auto tls = prefix + "enableTls";
+    if (!port.tls_client_auth || port.tls_enabled || !why_unused(row_of(tls).part).empty())
+      return;
+    (assigned_.contains(tls) ? warnings_ : errors_)
+      .push_back(prefix + "mutualAuthEnable = true needs " + tls
+                 + " = true. Without TLS, the port asks for no certificates");
   }
 
   static std::vector<std::string> known_variables() {
@@ -465,8 +483,7 @@ private:
         throw config_error(problem);
       warnings_.push_back(problem + ". Using " + nearest);
     }
-    if (row.keys[0] == "nacre.mode" || row.keys[0] == "nacos.standalone")
-      mode_is_set_ = true;
+    assigned_.insert(row.keys[0]);
     if (row.keys[0] == lookup_key)
       lookup_warning_ = values_.cluster.lookup.empty() && !value.empty()
                           ? source + ": " + key + " = " + in_quotes(shown)
@@ -559,7 +576,8 @@ private:
   /// Canonical keys that placeholders use.
   std::set<std::string> used_;
   options values_;
-  bool mode_is_set_ = false;
+  /// The first key of each option that a source has set.
+  std::set<std::string> assigned_;
   std::vector<std::string> warnings_;
   error_list errors_;
   /// The errors of invalid values, each with the part that its option belongs to.

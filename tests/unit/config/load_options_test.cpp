@@ -410,6 +410,35 @@ TEST_CASE_FIXTURE(in_folder,
                "of a file");
 }
 
+TEST_CASE_FIXTURE(in_folder,
+                  "client certificates without TLS are refused, unless TLS is explicitly off") {
+  for (std::string prefix :
+       {"nacos.remote.server.rpc.tls.", "nacos.remote.peer.rpc.tls.", "nacre.xds.tls."}) {
+    CAPTURE(prefix);
+    auto line = [&](const char* x) { return prefix + x + '\n'; };
+    auto files = "nacos.istio.mcp.server.enabled=true\n" + line("certChainFile=c")
+                 + line("certPrivateKey=k") + line("trustCollectionCertFile=t");
+    auto mutual = files + line("mutualAuthEnable=true");
+    auto problem = prefix + "mutualAuthEnable = true needs " + prefix
+                   + "enableTls = true. Without TLS, the port asks for no certificates";
+    CHECK(text_error(mutual) == problem);
+    CHECK(text_error(mutual + line("enableTls=${TLS:}")) == problem);
+    CHECK(load_text(mutual + line("enableTls=false")).warnings == words{problem});
+    CHECK(load_text(mutual + line("enable-tls=${TLS:false}")).warnings == words{problem});
+    CHECK(load_text(mutual, {}, {"--set", prefix + "enableTls=false"}).warnings == words{problem});
+    CHECK(load_text(mutual + line("enableTls=true")).warnings.empty());
+    CHECK(load_text(files + line("mutualAuthEnable=false")).warnings.empty());
+  }
+  CHECK_NOTHROW(load_text("nacos.remote.server.rpc.tls.mutualAuthEnable=true",
+                          {{"NACOS_REMOTE_SERVER_RPC_TLS_ENABLETLS", "false"}}));
+}
+
+TEST_CASE_FIXTURE(in_folder, "client certificates of a port that is not opened need no TLS") {
+  CHECK(load_text("nacre.xds.tls.mutualAuthEnable=true").warnings.empty());
+  CHECK(load_text("nacos.remote.peer.rpc.tls.mutualAuthEnable=true\nnacre.mode=standalone")
+          .warnings.empty());
+}
+
 TEST_CASE_FIXTURE(in_folder, "loaded options contain whether the mode is set") {
   CHECK_FALSE(load({"--members", "n1,n2"}).mode_is_set);
   CHECK_FALSE(load({}, {{"MODE", ""}}).mode_is_set);

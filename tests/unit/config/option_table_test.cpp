@@ -173,6 +173,12 @@ TEST_CASE_FIXTURE(in_folder, "every option can be set from every source, by each
                   : row.keys[0].starts_with("server.ssl.")
                     ? environment{{"SERVER_SSL_ENABLED", "false"}}
                     : environment{};
+    if (row.keys[0].ends_with(".mutualAuthEnable")) {
+      others = tls_files;
+      others.insert({{"NACOS_REMOTE_SERVER_RPC_TLS_ENABLETLS", "true"},
+                     {"NACOS_REMOTE_SERVER_RPC_TLS_TRUSTCOLLECTIONCERTFILE", "/trust.pem"},
+                     {"NACOS_REMOTE_PEER_RPC_TLS_ENABLETLS", "true"}});
+    }
     for (auto& key : row.keys) {
       CAPTURE(key);
       check(load_text(key + "=" + sample, others));
