@@ -209,13 +209,14 @@ std::size_t http2_connection::on_ready(readiness what, std::span<char> space) {
   socket_.note(what);
   if (what.writable && !backlog_.empty())
     write_backlog();
-  if (phase_ == phase::greeting && welcome_.tls && socket_.may_read())
+  if (phase_ == phase::greeting && welcome_.tls && socket_.may_read()
+      && (resumes_later_ || socket_.peek() == tls_handshake))
     await_handshake();
   return resumes_later_ ? 0 : read(space);
 }
 
 void http2_connection::await_handshake() {
-  if (socket_.is_ending() && !welcome_.plain)
+  if (socket_.is_ending())
     close({status_code::unavailable, "the peer closed the connection"});
   else if (!std::exchange(resumes_later_, true))
     worker_.queue_handshake(shared_from_this());

@@ -11,9 +11,6 @@ namespace nacre {
 
 namespace {
 
-/// Leaves time for the first call before the Java SDK gives up.
-constexpr milliseconds promising_wait{2'000};
-
 milliseconds tick_of(const http2_limits& limits) {
   constexpr milliseconds shortest(20), longest(1'000);
   auto least =
@@ -62,7 +59,7 @@ void http2_worker::on_tick() {
       connection->on_tick(now);
     return !connection;
   });
-  std::erase_if(handshakes_, [](auto& x) { return x.connection.expired(); });
+  std::erase_if(handshakes_, [](auto& x) { return x.expired(); });
   flush_marked();
 }
 
@@ -116,7 +113,7 @@ void http2_worker::give_long_turn() {
 }
 
 void http2_worker::queue_handshake(const http2_connection_ptr& x) {
-  handshakes_.push_back({x, now()});
+  handshakes_.push_back(x);
   post_handshake();
 }
 
@@ -131,14 +128,11 @@ void http2_worker::post_handshake() {
   });
 }
 
-/// Connections that have waited for too long go last. Otherwise an overloaded node would only work
-/// for clients that are about to give up.
+/// The newest goes first. Otherwise an overloaded node would only work for clients that are about
+/// to give up.
 void http2_worker::begin_next_handshake() {
-  auto next =
-    std::partition_point(handshakes_.begin(), std::prev(handshakes_.end()),
-                         [oldest = now() - promising_wait](auto& x) { return x.since < oldest; });
-  auto connection = next->connection.lock();
-  handshakes_.erase(next);
+  auto connection = handshakes_.back().lock();
+  handshakes_.pop_back();
   if (connection)
     connection->take_turn();
 }

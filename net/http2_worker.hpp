@@ -96,12 +96,9 @@ private:
   boost::asio::steady_timer timer_;
   std::vector<std::weak_ptr<http2_connection>> connections_;
   std::vector<http2_connection_ptr> marked_;
-  struct waiting_handshake {
-    std::weak_ptr<http2_connection> connection;
-    steady_time since;
-  };
-  /// The oldest first.
-  std::deque<waiting_handshake> handshakes_;
+  /// The newest last. A connection closes when its client leaves or its handshake times out, and
+  /// the timer then removes its entry.
+  std::vector<std::weak_ptr<http2_connection>> handshakes_;
   bool handshake_posted_ = false;
   std::deque<std::weak_ptr<http2_connection>> long_turns_;
   boost::asio::steady_timer next_long_turn_{io};

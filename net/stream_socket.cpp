@@ -58,9 +58,9 @@ bool stream_socket::watch(socket_events& events, std::shared_ptr<socket_user> us
   return true;
 }
 
-bool stream_socket::has_unread_data() const {
+std::optional<char> stream_socket::peek() const {
   char first = 0;
-  return ::recv(fd_, &first, 1, MSG_PEEK | MSG_DONTWAIT) > 0;
+  return ::recv(fd_, &first, 1, MSG_PEEK | MSG_DONTWAIT) > 0 ? std::optional(first) : std::nullopt;
 }
 
 std::size_t stream_socket::read(std::span<char> space, boost::system::error_code& failed) {

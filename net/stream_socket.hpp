@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -52,7 +53,10 @@ public:
   bool is_ending() const { return ending_; }
 
   /// Whether the peer has sent data that was not read yet.
-  bool has_unread_data() const;
+  bool has_unread_data() const { return peek().has_value(); }
+
+  /// The next byte, if there is one. It stays unread.
+  std::optional<char> peek() const;
 
   /// The peer's address. Empty if the socket is not connected.
   std::string remote_ip() const;

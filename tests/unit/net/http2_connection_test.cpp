@@ -3,6 +3,7 @@
 
 #include <doctest/doctest.h>
 #include <poll.h>
+#include <sys/epoll.h>
 #include <sys/socket.h>
 
 #include <algorithm>
@@ -10,6 +11,7 @@
 #include <future>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "net/grpc_port.hpp"
 #include "tests/kit/http2_pair.hpp"
@@ -71,6 +73,61 @@ std::string receive(const tcp_client& from, std::size_t size) {
   return bytes;
 }
 
+/// A port that accepts clients with and without TLS, and a crowd that has sent nothing yet.
+struct crowded_port {
+  crowded_port() {
+    tls_stream(client_tls({.enabled = true, .trusts_any = true}).get(), "127.0.0.1").start(hello);
+    threads.start();
+    port.start();
+    while (crowd.size() < 20)
+      REQUIRE(crowd.emplace_back(port.port()).connected);
+  }
+
+  /// The hellos of the crowd and then the call of a new client without TLS arrive while the thread
+  /// is busy. `on_call` runs on that thread.
+  void arrive(const std::function<void()>& on_call) {
+    std::promise<void> called;
+    observer = [&] {
+      on_call();
+      called.set_value();
+    };
+    tcp_client caller(port.port());
+    REQUIRE(caller.connected);
+    while (counters.accepted <= crowd.size())
+      std::this_thread::yield();
+    threads.on_each([](std::size_t) {}); // takes the first events of the sockets
+    threads.on_each([&](std::size_t) {
+      for (auto& x : crowd)
+        CHECK(x.send(hello));
+      CHECK(caller.send(preface + frame(4, 0, 0, "") + frame(1, 4, 1, request_head("/call"))));
+      ::shutdown(caller.handle, SHUT_WR);
+    });
+    called.get_future().wait();
+    threads.on_each([&](std::size_t) { observer = nullptr; });
+  }
+
+  bool is_answered(const tcp_client& x) const { return receive(x, 1) == hello.substr(0, 1); }
+
+  scratch_files files;
+  tls_identity identity;
+  tls_settings tls{.enabled = true,
+                   .plain_too = true,
+                   .certificate = files.write("certificate.pem", identity.certificate()),
+                   .key = files.write("key.pem", identity.key())};
+  http2_limits limits{.handshake_timeout = std::chrono::minutes(10)};
+  std::string hello;
+  std::deque<tcp_client> crowd;
+  std::function<void()> observer;
+  std::vector<std::weak_ptr<http2_connection>> accepted;
+  io_threads threads{1};
+  port_counters counters;
+  grpc_port::user_maker make_user = [this](const http2_connection_ptr& x) {
+    accepted.push_back(x);
+    return std::make_shared<observing_user>([this] { observer(); });
+  };
+  grpc_port port{threads, {"127.0.0.1", 0, 100, 100}, limits, counters, tls, make_user};
+};
+
 } // namespace
 
 TEST_CASE("a connection that pauses while reading continues later, however much has arrived") {
@@ -116,43 +173,35 @@ TEST_CASE("a connection that pauses while reading continues later, however much 
   CHECK(counters.broken == 0);
 }
 
-TEST_CASE("a call doesn't wait for the TLS handshakes of a crowd that came before it") {
-  scratch_files files;
-  tls_identity identity;
-  tls_settings tls{.enabled = true,
-                   .plain_too = true,
-                   .certificate = files.write("certificate.pem", identity.certificate()),
-                   .key = files.write("key.pem", identity.key())};
-  std::string hello;
-  tls_stream(client_tls({.enabled = true, .trusts_any = true}).get(), "127.0.0.1").start(hello);
-  http2_limits limits;
-  limits.handshake_timeout = std::chrono::minutes(10);
-  std::deque<tcp_client> crowd;
-  std::promise<long> answered_before_call;
-  io_threads threads(1);
-  threads.start();
-  port_counters counters;
-  grpc_port port(threads, {"127.0.0.1", 0, 100, 100}, limits, counters, tls, [&](auto&) {
-    return std::make_shared<observing_user>(
-      [&] { answered_before_call.set_value(std::count_if(crowd.begin(), crowd.end(), has_data)); });
-  });
-  port.start();
-  tcp_client caller(port.port());
-  REQUIRE(caller.send(preface + frame(4, 0, 0, "")));
-  REQUIRE(receive(caller, 9).size() == 9);
-  while (crowd.size() < 20)
-    REQUIRE(crowd.emplace_back(port.port()).connected);
-  while (counters.accepted < 21)
-    std::this_thread::yield();
-  threads.on_each([&](std::size_t) { // everything arrives while the thread is busy
-    for (auto& x : crowd)
-      CHECK(x.send(hello));
-    CHECK(caller.send(frame(1, 4, 1, request_head("/call"))));
-  });
-  CHECK(answered_before_call.get_future().get() == 0);
+TEST_CASE_FIXTURE(crowded_port,
+                  "a call doesn't wait for the TLS handshakes of a crowd that came before it") {
+  arrive([&] { CHECK(std::none_of(crowd.begin(), crowd.end(), has_data)); });
   for (auto& x : crowd)
-    CHECK(receive(x, 1) == hello.substr(0, 1));
-  port.stop(milliseconds(0));
+    CHECK(is_answered(x));
+}
+
+TEST_CASE_FIXTURE(crowded_port, "the newest TLS handshake is served first") {
+  auto answers = ::epoll_create1(0); // reports sockets in the order in which they became ready
+  for (auto& x : crowd) {
+    epoll_event event{EPOLLIN | EPOLLONESHOT, {.fd = x.handle}};
+    CHECK(::epoll_ctl(answers, EPOLL_CTL_ADD, x.handle, &event) == 0);
+  }
+  arrive([] {});
+  for (auto x = crowd.rbegin(); x != crowd.rend(); ++x) {
+    epoll_event event{};
+    CHECK(::epoll_wait(answers, &event, 1, 60'000) == 1);
+    CHECK(int{event.data.fd} == x->handle);
+  }
+  ::close(answers);
+}
+
+TEST_CASE_FIXTURE(crowded_port,
+                  "a client that leaves while it waits gets no TLS handshake, and is released") {
+  constexpr std::size_t leaving = 10;
+  arrive([&] { ::shutdown(crowd[leaving].handle, SHUT_WR); });
+  for (std::size_t i = 0; i < crowd.size(); ++i)
+    CHECK(is_answered(crowd[i]) == (i != leaving));
+  threads.on_each([&](std::size_t) { CHECK(accepted[leaving].expired()); });
 }
 
 TEST_SUITE_END();
