@@ -1,5 +1,7 @@
 #include "import/nacos_tables.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "config/config_error.hpp"
@@ -24,9 +26,9 @@ struct nacos_row {
   std::string_view operator[](std::string_view column) const {
     auto* x = table->find(*row, column);
     if (x && x->what == sql_value::kind::unknown)
-      refuse(column, "is an expression, which only a database can compute");
+      refuse(*x, column, "is an expression, which only a database can compute");
     if (x && !is_valid_utf8(x->text))
-      refuse(column, "is not UTF-8. Save the file as UTF-8");
+      refuse(*x, column, "is not UTF-8. Save the file as UTF-8");
     return x ? std::string_view(x->text) : std::string_view();
   }
 
@@ -38,8 +40,10 @@ struct nacos_row {
     return x ? std::string_view(x->text) : std::string_view();
   }
 
-  [[noreturn]] void refuse(std::string_view column, std::string_view why) const {
-    throw import_error(row->line, "the value of " + std::string(column) + ' ' + std::string(why));
+  [[noreturn]] void refuse(const sql_value& x, std::string_view column,
+                           std::string_view why) const {
+    throw import_error(x.line != 0 ? x.line : row->line,
+                       "the value of " + std::string(column) + ' ' + std::string(why));
   }
 };
 
@@ -56,9 +60,39 @@ constexpr std::pair<const char*, const char*> detail_columns[] = {{"appName", "a
                                                                   {"effect", "effect"},
                                                                   {"schema", "c_schema"}};
 
+/// The columns are longer than the limits of a publish.
+void set_imported_detail(import_set& set, const config_key& key, config_details& details,
+                         const std::string& name, std::string value) {
+  if (auto why = check_config_details(key.group, {{name, value}}))
+    set.note("a detail of " + key.text() + " is left out: " + *why);
+  else
+    details[name] = std::move(value);
+}
+
+/// @returns false if `set` lacks the configuration
+bool add_imported_tags(import_set& set, const config_key& key,
+                       const std::vector<std::string>& tags) {
+  auto config = set.configs.find(key);
+  if (config == set.configs.end())
+    return false;
+  auto& details = config->second.details;
+  auto all = split(details["config_tags"], ',');
+  all.insert(all.end(), tags.begin(), tags.end());
+  std::string text;
+  std::set<std::string_view> seen;
+  for (auto tag : all)
+    if (seen.insert(tag).second)
+      text.append(text.empty() ? "" : ",").append(tag);
+  if (details["config_tags"].empty()) // invalid tags must not remove those that a node has
+    details.erase("config_tags");
+  set_imported_detail(set, key, details, "config_tags", std::move(text));
+  return true;
+}
+
 class table_reader {
 public:
-  explicit table_reader(sql_database& tables) : tables_(tables) {}
+  table_reader(sql_database& tables, referring_rows& referring)
+    : tables_(tables), referring_(referring) {}
 
   import_set run() && {
     for (auto& [name, table] : tables_) {
@@ -70,6 +104,7 @@ public:
     }
     read_namespaces();
     read_configs();
+    read_tags();
     read_users();
     read_roles();
     return std::move(set_);
@@ -140,21 +175,8 @@ private:
     return all;
   }
 
-  /// The columns are longer than the limits of a publish.
-  void set_detail(const config_key& key, config_details& details, const std::string& name,
-                  std::string value) {
-    if (auto why = check_config_details(key.group, {{name, value}}))
-      set_.note("a detail of " + key.text() + " is left out: " + *why);
-    else
-      details[name] = std::move(value);
-  }
-
   /// The column `md5` is often wrong, and Nacos doesn't use it either.
   void read_configs() {
-    std::map<config_key, std::vector<std::string_view>> tags;
-    for (auto& x : rows_of("config_tags_relation", {"tenant_id", "group_id", "data_id", "tag_name"},
-                           "tag_name"))
-      tags[key_of_row(x)].push_back(x["tag_name"]);
     for (auto& [key, x] : newest_configs()) {
       if (is_blank(x["content"])) {
         set_.note(key.text() + " is left out: it is empty");
@@ -164,19 +186,20 @@ private:
       config.encrypted_key = x["encrypted_data_key"];
       config.details["type"] = type_by_name('.' + x.text("type"));
       for (auto [name, column] : detail_columns)
-        set_detail(key, config.details, name, x.text(column));
-      set_detail(key, config.details, "config_tags", joined_tags(tags[key]));
+        set_imported_detail(set_, key, config.details, name, x.text(column));
+      config.details["config_tags"] = "";
       config.content = tables_["config_info"].take(*x.row, "content");
     }
   }
 
-  static std::string joined_tags(const std::vector<std::string_view>& all) {
-    std::string text;
-    std::set<std::string_view> seen;
-    for (auto tag : all)
-      if (seen.insert(tag).second)
-        text.append(text.empty() ? "" : ",").append(tag);
-    return text;
+  void read_tags() {
+    std::map<config_key, std::vector<std::string>> all;
+    for (auto& x : rows_of("config_tags_relation", {"tenant_id", "group_id", "data_id", "tag_name"},
+                           "tag_name"))
+      all[key_of_row(x)].push_back(x.text("tag_name"));
+    for (auto& [key, tags] : all)
+      if (!add_imported_tags(set_, key, tags))
+        std::ranges::move(tags, std::back_inserter(referring_.tags[key]));
   }
 
   /// Nacos never reads the column `enabled`.
@@ -194,39 +217,49 @@ private:
   }
 
   void read_roles() {
-    std::set<std::string> used;
-    for (auto& x : rows_of("roles", {"username", "role"}, "role")) {
-      auto user = set_.users.find(name_from_nacos(x.text("username")));
-      auto text =
-        "the role " + printable(x["role"]) + " of " + printable(x["username"]) + " is left out: ";
-      if (user == set_.users.end())
-        set_.note(text + "the file lacks this user");
-      else if (x["role"] == admin_role && user->second.password_hash.empty())
-        set_.note(text + "nacre.auth.ldap.admin-group names the administrators from LDAP");
-      else
-        used.insert(*user->second.roles.insert(x.text("role")).first);
-    }
-    for (auto& x : rows_of("permissions", {"role", "resource", "action"}, "role")) {
-      imported_permission one{x.text("role"), x.text("resource"), x.text("action")};
-      auto text = "the permission " + printable(one.resource) + " of " + printable(one.role)
-                  + " is left out: ";
-      if (one.role == admin_role)
-        set_.note(text + "administrators need none");
-      else if (!used.contains(one.role))
-        set_.note(text + "no user has this role");
-      else if (auto why = check_resource(one.resource))
-        set_.note(text + *why);
-      else
-        set_.permissions.insert(std::move(one));
-    }
+    for (auto& x : rows_of("roles", {"username", "role"}, "role"))
+      referring_.roles.emplace_back(x["username"], x["role"]);
+    for (auto& x : rows_of("permissions", {"role", "resource", "action"}, "role"))
+      referring_.permissions.push_back({x.text("role"), x.text("resource"), x.text("action")});
   }
 
   sql_database& tables_;
+  referring_rows& referring_;
   import_set set_;
 };
 
 } // namespace
 
-import_set read_nacos_tables(sql_database& tables) { return table_reader(tables).run(); }
+import_set read_nacos_tables(sql_database& tables, referring_rows& referring) {
+  return table_reader(tables, referring).run();
+}
+
+void add_referring_rows(import_set& set, const referring_rows& rows) {
+  for (auto& [key, tags] : rows.tags)
+    add_imported_tags(set, key, tags);
+  std::set<std::string_view> used;
+  for (auto& [name, role] : rows.roles) {
+    auto user = set.users.find(name_from_nacos(name));
+    auto text = "the role " + printable(role) + " of " + printable(name) + " is left out: ";
+    if (user == set.users.end())
+      set.note(text + "the import lacks this user");
+    else if (role == admin_role && user->second.password_hash.empty())
+      set.note(text + "nacre.auth.ldap.admin-group names the administrators from LDAP");
+    else
+      used.insert(*user->second.roles.insert(role).first);
+  }
+  for (auto& x : rows.permissions) {
+    auto text =
+      "the permission " + printable(x.resource) + " of " + printable(x.role) + " is left out: ";
+    if (x.role == admin_role)
+      set.note(text + "administrators need none");
+    else if (!used.contains(x.role))
+      set.note(text + "no user has this role");
+    else if (auto why = check_resource(x.resource))
+      set.note(text + *why);
+    else
+      set.permissions.insert(x);
+  }
+}
 
 } // namespace nacre

@@ -94,6 +94,7 @@ import_set read_folder(const fs::path& folder, const import_place& place) {
     if (bytes > import_bytes_max)
       throw import_error("its files have more than " + std::to_string(import_bytes_max) + " bytes");
   }
+  add_referring_rows(set, others.referring);
   set.merge(read_loose_files(std::move(files), place, false));
   set.has_read_tables = others.has_tables;
   return set;
@@ -123,7 +124,10 @@ import_set read_any(const fs::path& path, const import_place& place) {
                             place, false);
   auto set = read_sql(open_bytes(path), import_bytes_max);
   if (!set)
-    throw import_error(std::string(no_nacos_table));
+    throw import_error(std::string(no_nacos_table)
+                       + (has_extension(path, ".sql")
+                            ? ""
+                            : ". If it is a configuration, use nacre configs publish"));
   set->has_read_tables = true;
   if (!place.namespace_id.empty() || !place.group.empty())
     set->note("its rows name their namespaces and groups, so -n and -g have no effect");

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "config/config_error.hpp"
-#include "import/nacos_tables.hpp"
+#include "import/sql_lexer.hpp"
 #include "import/sql_statements.hpp"
 
 namespace nacre {
@@ -94,19 +94,23 @@ sql_databases::value_type* database_of_nacos(sql_databases& all, const sql_neigh
 
 /// Each file is read by itself, so its statements must not depend on the rows of others. A deletion
 /// is harmless in the first one: it makes room for its own rows.
-void refuse_dependent(sql_database& tables, bool follows_another) {
+void refuse_dependent(const sql_database& tables, bool follows_another) {
   for (auto& [name, table] : tables)
     if (auto line = table.outside_update != 0 || !follows_another ? table.outside_update
                                                                   : table.outside_deletion;
         line != 0)
       throw import_error(line, std::string("the statement changes rows that are not in this file")
                                  + join_the_files);
-  for (auto* name : {"roles", "permissions"})
-    if (auto& rows = tables[name].rows;
-        follows_another && !rows.empty() && tables["users"].rows.empty())
-      throw import_error(rows.front().line, "the " + std::string(name)
-                                              + " are for users that are not in this file"
-                                              + join_the_files);
+}
+
+/// The result for a file of a folder in which no database counts as that of Nacos.
+std::optional<import_set> only_a_note(const sql_databases& all) {
+  std::optional<import_set> set;
+  if (std::ranges::any_of(all, [](auto& x) { return may_be_part_of_nacos(x.second); }))
+    set.emplace().note(
+      "it is left out, with its users and roles, as it may belong to an application"
+      + std::string(join_the_files));
+  return set;
 }
 
 void refuse_packed(sql_input& input) {
@@ -124,27 +128,36 @@ std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max,
   sql_input input(std::move(source));
   refuse_packed(input);
   sql_databases all;
-  std::size_t cut_off_at = 0;
+  sql_doubts doubts;
   try {
-    cut_off_at = run_sql(input, bytes_max, all);
+    doubts = run_sql(input, bytes_max, all);
   } catch (const import_error&) {
     // The file of an application may be for any database system.
     if (database_of_nacos(all, folder) || input.mentions_configs())
       throw;
   }
   auto* found = database_of_nacos(all, folder);
-  if (cut_off_at != 0)
-    throw import_error(cut_off_at, "the dump lacks its end. If you have shortened it on purpose, "
-                                   "add the line -- Dump completed");
+  if (doubts.cut_off_at != 0)
+    throw import_error(doubts.cut_off_at,
+                       "the dump lacks its end. If you have shortened it on purpose, "
+                       "add the line -- Dump completed");
   if (folder)
     folder->has_tables = folder->has_tables || found;
   if (!found)
-    return std::nullopt;
+    return folder ? only_a_note(all) : std::nullopt;
   auto* tables = &found->second;
   refuse_dependent(*tables, folder && folder->database);
-  if (folder && has_nacos_configs(*tables))
+  // DataGrip names the database only in rows, so the file of an empty table lacks the name.
+  if (folder && has_nacos_configs(*tables)
+      && (!folder->database || !found->first.empty() || has_rows(*tables)))
     folder->database = found->first;
-  auto result = read_nacos_tables(*tables);
+  referring_rows referring;
+  auto result = read_nacos_tables(*tables, folder ? folder->referring : referring);
+  add_referring_rows(result, referring);
+  if (doubts.guessed_at != 0)
+    result.notes.insert(result.notes.begin(), "line " + std::to_string(doubts.guessed_at)
+                                                + ": the file is read as MySQL, but "
+                                                + two_meanings_of_backslash);
   for (auto& [name, other] : all)
     if (&other != tables && !other.empty())
       result.note(name.empty() ? "the tables outside of its database for Nacos are left out"

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "import/nacos_tables.hpp"
 #include "import/sql_input.hpp"
 #include "protocol/import/import_set.hpp"
 
@@ -15,6 +16,8 @@ struct sql_neighbours {
   std::optional<std::string> database;
   /// Whether a file had tables of Nacos.
   bool has_tables = false;
+  /// The caller adds them after the last file.
+  referring_rows referring;
 };
 
 /// Reads the rows that an SQL file has for the tables of Nacos. No database is involved. Any

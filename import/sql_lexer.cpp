@@ -53,9 +53,7 @@ void sql_lexer::note_standard() {
   if (dialect_ != dialect::unknown)
     return;
   if (guessed_at_ != 0)
-    throw import_error(guessed_at_,
-                       "a backslash means something else in MySQL than in PostgreSQL. For "
-                       "PostgreSQL, start the file with SET standard_conforming_strings = on;");
+    throw import_error(guessed_at_, two_meanings_of_backslash);
   dialect_ = dialect::standard;
 }
 

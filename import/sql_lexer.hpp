@@ -41,6 +41,10 @@ struct sql_token {
 /// The fields of a line of PostgreSQL's `COPY`. Nothing stands for `NULL`.
 using copied_row = std::vector<std::optional<std::string>>;
 
+inline constexpr auto two_meanings_of_backslash =
+  "a backslash means something else in MySQL than in PostgreSQL. For PostgreSQL, start the file "
+  "with SET standard_conforming_strings = on;";
+
 /// Splits the SQL of MySQL and of PostgreSQL into tokens, and skips comments. A backslash in a
 /// string is an escape only in MySQL, so the first thing that only one of them writes decides.
 /// Functions that read throw `import_error`.
@@ -70,6 +74,9 @@ public:
   std::optional<copied_row> next_copied();
 
   std::size_t line() { return in_.line(); }
+
+  /// The first line with a backslash whose meaning is still a guess, or 0.
+  std::size_t guessed_at() const { return dialect_ == dialect::unknown ? guessed_at_ : 0; }
 
   /// Whether the file has the start of a dump, but not its end.
   bool is_cut_off() const { return dump_marks_ == dump_began; }

@@ -28,7 +28,7 @@ public:
   statement_runner(sql_input& input, std::size_t bytes_max, sql_databases& databases)
     : in_(input, bytes_max), budget_(bytes_max), databases_(databases) {}
 
-  std::size_t run() {
+  sql_doubts run() {
     for (start(); in_.token().what != sql_token::kind::end_of_file; start()) {
       if (in_.token().what == sql_token::kind::command)
         run_psql_command();
@@ -37,7 +37,7 @@ public:
       else
         run_or_blame();
     }
-    return in_.lexer.is_cut_off() ? in_.token().line : 0;
+    return {in_.lexer.is_cut_off() ? in_.token().line : 0, in_.lexer.guessed_at()};
   }
 
 private:
@@ -174,6 +174,7 @@ private:
     if (replaces)
       table = {};
     table.defined.clear();
+    table.reordered_at = 0;
     in_.expect("(");
     do {
       if (!is_constraint())
@@ -209,9 +210,11 @@ private:
     if (!subject_)
       return skip_rest(false);
     while (!in_.token().is_end()) {
-      if (is_one_of(in_.token(), {"after", "change", "first", "into", "rename"}))
+      if (is_one_of(in_.token(), {"change", "into", "rename"}))
         in_.refuse();
-      if (in_.take("drop")) {
+      if (in_.take("after") || in_.take("first")) {
+        subject_->reordered_at = line_;
+      } else if (in_.take("drop")) {
         if (!is_constraint() && !is_one_of(in_.token(), {"default", "identity", "not"}))
           in_.refuse();
       } else if (in_.take("add")) {
@@ -246,6 +249,10 @@ private:
 
   /// The places of the columns that the statement names, or else of those that the table has.
   std::vector<std::size_t> places_for(const std::vector<std::string>& named, std::size_t values) {
+    if (named.empty() && subject_->reordered_at != 0)
+      throw import_error(line_, "the rows need a list of columns, as line "
+                                  + std::to_string(subject_->reordered_at)
+                                  + " changes their order");
     auto columns = named.empty() ? subject_->defined : named;
     if (columns.empty()) {
       columns = columns_of_nacos_;
@@ -375,7 +382,8 @@ private:
       }
       std::vector<sql_value> values;
       for (auto& x : *fields)
-        values.push_back(x ? sql_value{sql_value::kind::text, std::move(*x)} : sql_value{});
+        values.push_back(x ? sql_value{.what = sql_value::kind::text, .text = std::move(*x)}
+                           : sql_value{});
       add_row(std::move(values), named, line);
     }
   }
@@ -437,7 +445,7 @@ private:
 
 } // namespace
 
-std::size_t run_sql(sql_input& input, std::size_t bytes_max, sql_databases& databases) {
+sql_doubts run_sql(sql_input& input, std::size_t bytes_max, sql_databases& databases) {
   return statement_runner(input, bytes_max, databases).run();
 }
 

@@ -122,9 +122,12 @@ bool sql_table::matches(const sql_row& row, const std::vector<sql_condition>& wh
 sql_value sql_table::result_of(const sql_assignment& x, const sql_row& row, sql_budget& budget,
                                std::size_t line) const {
   auto* source = x.source.empty() ? &x.value : find(row, x.source);
+  auto set_at = static_cast<std::uint32_t>(line);
   if (!source)
-    return {has_column(x.source) ? sql_value::kind::null : sql_value::kind::unknown};
+    return {has_column(x.source) ? sql_value::kind::null : sql_value::kind::unknown, set_at};
   auto result = *source;
+  if (x.source.empty())
+    result.line = set_at;
   budget.work(sizeof result + result.text.size(), line);
   if (x.source != x.column)
     budget.hold(result.text.size(), line);

@@ -22,6 +22,8 @@ struct sql_value {
   };
 
   kind what = kind::null;
+  /// The line of the `UPDATE` that has set it, or 0.
+  std::uint32_t line = 0;
   std::string text{};
 };
 
@@ -74,6 +76,8 @@ class sql_table {
 public:
   /// The columns of `CREATE TABLE`, for rows that name none. Empty if the file has no definition.
   std::vector<std::string> defined;
+  /// The line of a statement that has changed the order of the columns since, or 0.
+  std::size_t reordered_at = 0;
   /// Only those of tables that are imported.
   std::vector<sql_row> rows;
   /// The rows that were not kept.

@@ -15,6 +15,7 @@ from tests.system.imports.sql_files import (
     HASH,
     configs_sql,
     content,
+    has,
     insert,
     nacre,
     problems,
@@ -28,10 +29,6 @@ CONFIGS = "/nacos/v1/cs/configs"
 
 def publish(node, name, text, namespace="", group="DEFAULT_GROUP"):
     check_equal(node.request("POST", CONFIGS, dataId=name, group=group, tenant=namespace, content=text), (200, "true"), name)
-
-
-def has(text, *parts):
-    check(all(x in text for x in parts), f"{parts} in:\n{text}")
 
 
 def log_of(node):
@@ -181,6 +178,48 @@ def test_folders_and_archives_say_or_are_told_their_groups(node):
     has(nacre(node, "configs", "publish", "x", flat, status=1), "nacre import")
 
 
+def test_a_file_with_an_unknown_extension_gets_advice(node):
+    node.start()
+    for name in ("config.txt", "registry.conf", "shop.sql"):
+        write(node.folder, {name: "transport.type=TCP\n"})
+        error = nacre(node, "import", name, "-g", "SEATA_GROUP", status=1)
+        check_equal("nacre configs publish" in error, name != "shop.sql", f"advice in {error}")
+
+
+def test_a_folder_can_have_one_file_for_each_table(node):
+    node.start()
+    files = {}
+    for statement in scaffold().split(";\n")[:-1]:
+        name = f"nacos_{statement.split('`')[1]}.sql"
+        files[name] = f"{files.get(name, '')}{statement};\n"
+    has(nacre(node, "import", write(node.folder / "dump", files), "--yes"), "8 to add")
+    has(nacre(node, "import", "-", stdin=scaffold().encode()), "8 unchanged")
+    of_datagrip = {name: text.replace("INTO ", "INTO nacos.") for name, text in files.items()}
+    of_datagrip["nacos_tenant_info.sql"] = "create table tenant_info (kp text, tenant_id text);"
+    has(nacre(node, "import", write(node.folder / "datagrip", of_datagrip)), "7 unchanged")
+    # The tags of a later complete dump replace the earlier ones.
+    two_dumps = {"1.sql": scaffold().replace("('a', 'db'", "('old', 'db'"), "2.sql": scaffold()}
+    has(nacre(node, "import", write(node.folder / "two", two_dumps)), "8 unchanged")
+
+
+def test_the_upgrade_statements_of_nacos_are_harmless(node):
+    node.start()
+    upgrade = "".join(f"ALTER TABLE `{x}` MODIFY COLUMN `src_ip` varchar(50) AFTER `src_user`;\n" for x in ("his_config_info", "config_info"))
+    files = {"1.4.0-ipv6_support-update.sql": upgrade, "nacos.sql": scaffold() + upgrade, "update.sql": upgrade}
+    has(nacre(node, "import", write(node.folder / "conf", files), "--yes"), "8 to add")
+
+
+def test_users_that_are_left_out_get_advice_that_works(node):
+    node.start(settings=[AUTH_ON])
+    password = f"REPLACE INTO users VALUES ('febs', '{HASH}', 1);"
+    for name, text in (("password.sql", f"USE nacos; {password}"), ("user.sql", f"USE nacos; {password.replace('REPLACE', 'INSERT')}"),
+                       ("init-user.sql", password)):
+        folder = write(node.folder / name.removesuffix(".sql"), {"nacos.sql": scaffold(), name: text})
+        has(nacre(node, "import", folder, status=1), f"{name}: it is left out, with its users", "Join the SQL files")
+    nacre(node, "import", "-", "--yes", stdin=f"USE nacos; {scaffold()} {password}".encode())
+    check(isinstance(log_in(node, "febs", "s3cret"), str), "the new password works")
+
+
 # --- the first start ---
 
 
@@ -262,9 +301,10 @@ def test_a_later_sql_file_never_loses_its_changes(node):
         return nacre(node, "import", write(node.folder / "init", {"1.sql": scaffold(), "2.sql": later}), status=status)
 
     for change in (f"UPDATE users SET password = '{HASH}' WHERE username = 'febs';", "DELETE FROM users WHERE username = 'febs';",
-                   "DELETE FROM config_info WHERE data_id = 'app.yml';", insert("roles", "username, role", [("shop", "writers")])):
+                   "DELETE FROM config_info WHERE data_id = 'app.yml';"):
         has(preview(change), "2.sql: line 1", "Join the SQL files")
     has(preview(ann), "ann")
+    has(preview(insert("roles", "username, role", [("shop", "writers"), ("gone", "old")])), "writers", "9 to add", "lacks this user")
     patch = "USE nacos; DELETE FROM users WHERE username = 'febs';"
     has(preview(patch), "Join the SQL files")
     for joined in (patch, f"{patch} UPDATE config_info SET content = 'x';"):

@@ -4,13 +4,17 @@ import json
 import os
 import subprocess
 
-from tests.harness.checks import TIMEOUT_S, check_equal
+from tests.harness.checks import TIMEOUT_S, check, check_equal
 
 DEV = "8c2f1a56-3d7e-4b19-9a60-5e4d2c7b0f13"
 # The hashes of `s3cret`, and of the password in Nacos' schema files.
 HASH = "$2a$10$abcdefghijklmnopqrstuu3KWNuWLhBnmgYfnzONPueahDuedC/lu"
 PUBLISHED_HASH = "$2a$10$EuWPZHzz32dJN7jexM34MOeYirDdFAZm2kuWj7VEOJhhZkDrxfvUu"
 AUTH_ON = "nacos.core.auth.enabled=true"
+
+
+def has(text, *parts):
+    check(all(x in text for x in parts), f"{parts} in:\n{text[-5000:]}")
 
 
 def quoted(text):

@@ -132,6 +132,33 @@ TEST_CASE("a backslash is an escape only in MySQL") {
   CHECK(error_of(row(R"('a\n')") + "DROP TABLE public.other;").starts_with("line 1: a backslash"));
 }
 
+TEST_CASE("a backslash in a file that doesn't show its dialect gets a note") {
+  for (
+    std::string sql :
+    {"CREATE TABLE config_info (id serial, data_id text, group_id text, content text, gmt_create "
+     "timestamp without time zone);\n"
+     R"(INSERT INTO config_info (data_id, content) VALUES ('a', '^\d+') ON CONFLICT DO NOTHING;)",
+     "INSERT INTO nacos.config_info (data_id, content)\nVALUES ('a', 'D:\\new\\temp');"}) {
+    auto notes = read(sql)->notes;
+    REQUIRE(notes.size() == 1);
+    CHECK(notes[0].starts_with("line 2: the file is read as MySQL"));
+    CHECK(read("SET standard_conforming_strings = on;" + sql)->notes.empty());
+    CHECK(read(sql + "LOCK TABLES `config_info` WRITE;")->notes.empty());
+  }
+  CHECK(read(row("'no backslash'"))->notes.empty());
+}
+
+TEST_CASE("a new order of columns only matters for later rows that name none") {
+  auto unnamed = "INSERT INTO config_info VALUES (2, 'b', 'G', 'y');\n"s;
+  for (std::string change : {"MODIFY COLUMN content text AFTER id", "ADD x int FIRST"}) {
+    auto start = definition + unnamed + "ALTER TABLE config_info " + change + ";\n";
+    CHECK(contents_of(start + row("'x'")) == contents{{"a", "x"}, {"b", "y"}});
+    CHECK(
+      error_of(start + unnamed).starts_with("line 4: the rows need a list of columns, as line 3"));
+    CHECK(contents_of(start + "DROP TABLE config_info;" + definition + unnamed).size() == 1);
+  }
+}
+
 TEST_CASE("updates and deletions change earlier rows") {
   auto start = definition + row("'x x'") + row("'x'", "b");
   CHECK(contents_of(
@@ -161,7 +188,10 @@ TEST_CASE("any other change of a table that matters is an error with its line") 
          "INSERT INTO config_info VALUES (2, 'b', 'G', CONCAT('a', 'b'));",
          "INSERT INTO [dbo].[config_info] VALUES (2, 'b', 'G', 'y');",
          "SET NAMES utf8 INSERT INTO config_info VALUES (2, 'b', 'G', 'y');",
-         "ALTER TABLE config_info ADD COLUMN x int AFTER id;",
+         "ALTER TABLE config_info DROP COLUMN id;",
+         "UPDATE config_info SET content = CONCAT(content, 'y') WHERE data_id = 'a';",
+         "UPDATE config_info SET content = absent;",
+         "UPDATE config_info SET content = f();\nUPDATE config_info SET content = content;",
          "LOAD DATA INFILE 'x' INTO TABLE config_info;",
          "RENAME TABLE config_info TO old;",
          "UPDATE users SET password = 'x' LIMIT 1;",
