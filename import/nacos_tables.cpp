@@ -21,10 +21,11 @@ namespace {
 struct nacos_row {
   const sql_table* table;
   sql_row* row;
+  const sql_budget* budget;
 
   /// Empty for `NULL`.
   std::string_view operator[](std::string_view column) const {
-    auto* x = table->find(*row, column);
+    auto* x = table->find(*row, column, *budget);
     if (x && x->what == sql_value::kind::unknown)
       refuse(*x, column, "is an expression, which only a database can compute");
     if (x && !is_valid_utf8(x->text))
@@ -36,7 +37,7 @@ struct nacos_row {
 
   /// Sorts like the time. Empty if it is unknown.
   std::string_view modified() const {
-    auto* x = table->find(*row, "gmt_modified");
+    auto* x = table->find(*row, "gmt_modified", *budget);
     return x ? std::string_view(x->text) : std::string_view();
   }
 
@@ -53,6 +54,11 @@ config_key key_of_row(const nacos_row& x) {
           x.text("data_id")};
 }
 
+std::string key_in_note(const config_key& key) {
+  constexpr std::size_t bytes_max = 512;
+  return shortened(key.text(), bytes_max);
+}
+
 /// The column of each detail.
 constexpr std::pair<const char*, const char*> detail_columns[] = {{"appName", "app_name"},
                                                                   {"desc", "c_desc"},
@@ -64,7 +70,7 @@ constexpr std::pair<const char*, const char*> detail_columns[] = {{"appName", "a
 void set_imported_detail(import_set& set, const config_key& key, config_details& details,
                          const std::string& name, std::string value) {
   if (auto why = check_config_details(key.group, {{name, value}}))
-    set.note("a detail of " + key.text() + " is left out: " + *why);
+    set.note("a detail of " + key_in_note(key) + " is left out: " + *why);
   else
     details[name] = std::move(value);
 }
@@ -91,8 +97,8 @@ bool add_imported_tags(import_set& set, const config_key& key,
 
 class table_reader {
 public:
-  table_reader(sql_database& tables, referring_rows& referring)
-    : tables_(tables), referring_(referring) {}
+  table_reader(sql_database& tables, const sql_limits& limits, referring_rows& referring)
+    : tables_(tables), budget_(limits), referring_(referring) {}
 
   import_set run() && {
     for (auto& [name, table] : tables_) {
@@ -115,15 +121,18 @@ private:
   /// @param value the column in which duplicates must not differ
   std::vector<nacos_row> rows_of(const std::string& name, const std::vector<std::string_view>& key,
                                  std::string_view value) {
+    constexpr std::size_t bytes_per_row = 512, copies_of_key = 2;
     auto& table = tables_[name];
+    if (!table.rows.empty())
+      budget_.hold(table.rows.size() * bytes_per_row, table.rows.back().line);
     std::vector<nacos_row> all;
     std::map<std::vector<std::string_view>, std::size_t> places;
     for (auto& row : table.rows) {
-      nacos_row x{&table, &row};
+      nacos_row x{&table, &row, &budget_};
       std::vector<std::string_view> its_key;
       its_key.reserve(key.size());
       for (auto column : key)
-        its_key.push_back(x[column]);
+        budget_.hold(copies_of_key * its_key.emplace_back(x[column]).size(), row.line);
       auto [place, is_new] = places.try_emplace(std::move(its_key), all.size());
       if (is_new)
         all.push_back(x);
@@ -168,7 +177,7 @@ private:
       if (x.modified() >= other.modified())
         other = x;
       if (differs)
-        set_.note(known->first.text()
+        set_.note(key_in_note(known->first)
                   + " has two rows with different contents. The newer one in line "
                   + std::to_string(other.row->line) + " counts");
     }
@@ -179,7 +188,7 @@ private:
   void read_configs() {
     for (auto& [key, x] : newest_configs()) {
       if (is_blank(x["content"])) {
-        set_.note(key.text() + " is left out: it is empty");
+        set_.note(key_in_note(key) + " is left out: it is empty");
         continue;
       }
       auto& config = set_.configs[key];
@@ -224,14 +233,16 @@ private:
   }
 
   sql_database& tables_;
+  sql_budget budget_;
   referring_rows& referring_;
   import_set set_;
 };
 
 } // namespace
 
-import_set read_nacos_tables(sql_database& tables, referring_rows& referring) {
-  return table_reader(tables, referring).run();
+import_set read_nacos_tables(sql_database& tables, const sql_limits& limits,
+                             referring_rows& referring) {
+  return table_reader(tables, limits, referring).run();
 }
 
 void add_referring_rows(import_set& set, const referring_rows& rows) {

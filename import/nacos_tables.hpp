@@ -21,7 +21,8 @@ struct referring_rows {
 
 /// Turns the rows of Nacos' database into what Nacos would serve, except for those that it adds to
 /// `referring`. Moves the contents out of `tables`. @throws import_error
-import_set read_nacos_tables(sql_database& tables, referring_rows& referring);
+import_set read_nacos_tables(sql_database& tables, const sql_limits& limits,
+                             referring_rows& referring);
 
 /// Call this once `set` has all files.
 void add_referring_rows(import_set& set, const referring_rows& rows);

@@ -51,7 +51,7 @@ import_set read_source(const fs::path& file, const import_place& place, sql_neig
     throw import_error("it is compressed. Unpack it first");
   if (has_extension(file, ".zip"))
     return read_archive(file, place);
-  auto set = read_sql(open_bytes(file), import_bytes_max, &others);
+  auto set = read_sql(open_bytes(file), {import_bytes_max}, &others);
   if (!set)
     set.emplace().note("it is left out: " + std::string(no_nacos_table));
   return std::move(*set);
@@ -122,7 +122,7 @@ import_set read_any(const fs::path& path, const import_place& place) {
   if (type_by_name(path.filename().string()) != "text")
     return read_loose_files({{path.filename().string(), read_bytes(path, packed_file_bytes_max)}},
                             place, false);
-  auto set = read_sql(open_bytes(path), import_bytes_max);
+  auto set = read_sql(open_bytes(path), {import_bytes_max});
   if (!set)
     throw import_error(std::string(no_nacos_table)
                        + (has_extension(path, ".sql")

@@ -123,14 +123,17 @@ void refuse_packed(sql_input& input) {
 
 } // namespace
 
-std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max,
+std::optional<import_set> read_sql(const byte_source& source, const sql_limits& limits,
                                    sql_neighbours* folder) {
-  sql_input input(std::move(source));
+  sql_input input([&](char* buffer, std::size_t size) {
+    limits.check_time();
+    return source(buffer, size);
+  });
   refuse_packed(input);
   sql_databases all;
   sql_doubts doubts;
   try {
-    doubts = run_sql(input, bytes_max, all);
+    doubts = run_sql(input, limits, all);
   } catch (const import_error&) {
     // The file of an application may be for any database system.
     if (database_of_nacos(all, folder) || input.mentions_configs())
@@ -152,7 +155,7 @@ std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max,
       && (!folder->database || !found->first.empty() || has_rows(*tables)))
     folder->database = found->first;
   referring_rows referring;
-  auto result = read_nacos_tables(*tables, folder ? folder->referring : referring);
+  auto result = read_nacos_tables(*tables, limits, folder ? folder->referring : referring);
   add_referring_rows(result, referring);
   if (doubts.guessed_at != 0)
     result.notes.insert(result.notes.begin(), "line " + std::to_string(doubts.guessed_at)
@@ -165,13 +168,13 @@ std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max,
   return result;
 }
 
-std::optional<import_set> read_sql(std::string_view bytes, std::size_t bytes_max) {
+std::optional<import_set> read_sql(std::string_view bytes, const sql_limits& limits) {
   auto source = [&bytes](char* buffer, std::size_t size) {
     auto count = bytes.copy(buffer, size);
     bytes.remove_prefix(count);
     return count;
   };
-  return read_sql(source, bytes_max);
+  return read_sql(source, limits);
 }
 
 } // namespace nacre

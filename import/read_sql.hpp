@@ -22,13 +22,12 @@ struct sql_neighbours {
 
 /// Reads the rows that an SQL file has for the tables of Nacos. No database is involved. Any
 /// thread.
-/// @param bytes_max for these rows. The file can have any size
 /// @param folder null if the user has named this file
 /// @returns nothing if the file has no table of Nacos
 /// @throws import_error with the line
-std::optional<import_set> read_sql(byte_source source, std::size_t bytes_max,
+std::optional<import_set> read_sql(const byte_source& source, const sql_limits& limits,
                                    sql_neighbours* folder = nullptr);
-std::optional<import_set> read_sql(std::string_view bytes, std::size_t bytes_max);
+std::optional<import_set> read_sql(std::string_view bytes, const sql_limits& limits);
 
 inline constexpr std::string_view no_nacos_table = "it has no table of Nacos, such as config_info";
 

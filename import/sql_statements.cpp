@@ -25,8 +25,8 @@ bool is_imported_table(std::string_view name) { return !nacos_columns(name).empt
 /// One function for each kind of statement. It starts after the first word.
 class statement_runner {
 public:
-  statement_runner(sql_input& input, std::size_t bytes_max, sql_databases& databases)
-    : in_(input, bytes_max), budget_(bytes_max), databases_(databases) {}
+  statement_runner(sql_input& input, const sql_limits& limits, sql_databases& databases)
+    : in_(input, limits.bytes_max), budget_(limits), databases_(databases) {}
 
   sql_doubts run() {
     for (start(); in_.token().what != sql_token::kind::end_of_file; start()) {
@@ -109,9 +109,10 @@ private:
     auto database = x.database.empty() || !in_.lexer.is_mysql() ? database_ : x.database;
     if (!x.database.empty() && !in_.lexer.is_mysql())
       database += (database.empty() ? "" : ".") + x.database;
-    auto [table, is_new] = databases_[database].try_emplace(x.table);
-    budget_.hold(is_new ? bytes_per_table : 0, line_);
-    return table->second;
+    if (auto known = databases_.find(database);
+        known == databases_.end() || !known->second.contains(x.table))
+      budget_.hold(bytes_per_table, line_);
+    return databases_[database][x.table];
   }
 
   /// Reads the name of the table that the statement changes. Sets `subject_` if its rows are
@@ -194,7 +195,7 @@ private:
 
   void add_column() {
     auto name = in_.name();
-    subject_->places_of({name}, line_);
+    subject_->places_of({name}, budget_, line_);
     if (std::ranges::count(subject_->defined, name) == 0)
       subject_->defined.push_back(std::move(name));
   }
@@ -259,7 +260,7 @@ private:
       if (columns.back() == "encrypted_data_key" && values < columns.size()) // before Nacos 2.1
         columns.pop_back();
     }
-    return subject_->places_of(columns, line_);
+    return subject_->places_of(columns, budget_, line_);
   }
 
   void add_row(std::vector<sql_value> values, const std::vector<std::string>& named,
@@ -285,7 +286,7 @@ private:
     auto is_there = [&](auto& x) { return std::ranges::count(columns, x) > 0; };
     if (!subject_->problem && !columns.empty()
         && std::ranges::count_if(columns_of_nacos_, is_there) < 2) {
-      subject_->places_of(columns, line_);
+      subject_->places_of(columns, budget_, line_);
       subject_->problem = import_error(line_, "the table lacks the columns that it has in Nacos");
     }
     places_.clear();
@@ -445,8 +446,8 @@ private:
 
 } // namespace
 
-sql_doubts run_sql(sql_input& input, std::size_t bytes_max, sql_databases& databases) {
-  return statement_runner(input, bytes_max, databases).run();
+sql_doubts run_sql(sql_input& input, const sql_limits& limits, sql_databases& databases) {
+  return statement_runner(input, limits, databases).run();
 }
 
 } // namespace nacre

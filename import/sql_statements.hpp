@@ -15,8 +15,7 @@ struct sql_doubts {
 
 /// Carries out the statements of a file on `databases`. A statement that can't be read becomes the
 /// problem of its table.
-/// @param bytes_max for the rows of all tables that are imported
 /// @throws import_error if the rest of the file can't be read. `databases` has the rows until then
-sql_doubts run_sql(sql_input& input, std::size_t bytes_max, sql_databases& databases);
+sql_doubts run_sql(sql_input& input, const sql_limits& limits, sql_databases& databases);
 
 } // namespace nacre

@@ -1,6 +1,7 @@
 #include "import/sql_table.hpp"
 
 #include <algorithm>
+#include <cstring>
 
 #include "config/config_error.hpp"
 #include "protocol/text/text.hpp"
@@ -13,11 +14,19 @@ std::string_view without_last_blanks(std::string_view text) {
   return text.substr(0, text.find_last_not_of(' ') + 1);
 }
 
+/// Unlike `find`, it takes linear time for any input.
+std::size_t linear_find(std::string_view text, std::string_view part) {
+  auto* found =
+    static_cast<const char*>(memmem(text.data(), text.size(), part.data(), part.size()));
+  return found ? static_cast<std::size_t>(found - text.data()) : text.npos;
+}
+
 std::string with_replacements(std::string_view text, std::string_view from, std::string_view to,
                               sql_budget& budget, std::size_t line) {
-  budget.work(text.size() * (1 + from.size() / sizeof(std::size_t)), line);
+  budget.check_time();
   std::string result;
-  for (auto at = text.find(from); at != text.npos && !from.empty(); at = text.find(from)) {
+  for (auto at = linear_find(text, from); at != text.npos && !from.empty();
+       at = linear_find(text, from)) {
     budget.hold(to.size() - std::min(to.size(), from.size()), line);
     result.append(text.substr(0, at)).append(to);
     text.remove_prefix(at + from.size());
@@ -28,21 +37,15 @@ std::string with_replacements(std::string_view text, std::string_view from, std:
 } // namespace
 
 void sql_budget::check(std::size_t bytes, std::size_t line) const {
-  if (bytes_ + bytes > bytes_max_)
-    throw import_error(line, "the rows need more than " + std::to_string(bytes_max_)
-                               + " bytes of memory");
+  check_time();
+  if (bytes_ + bytes > limits_.bytes_max)
+    throw import_error(line, "the rows need more than " + std::to_string(limits_.bytes_max)
+                               + " bytes of memory" + std::string(limits_.advice));
 }
 
 void sql_budget::hold(std::size_t bytes, std::size_t line) {
   check(bytes, line);
   bytes_ += bytes;
-}
-
-void sql_budget::work(std::size_t steps, std::size_t line) {
-  constexpr std::size_t steps_per_byte = 16;
-  steps_ += steps;
-  if (steps_ / steps_per_byte > bytes_max_)
-    throw import_error(line, "the file has too many UPDATE and DELETE statements");
 }
 
 std::vector<std::string> nacos_columns(std::string_view table) {
@@ -73,19 +76,24 @@ bool sql_table::has_only(const std::vector<std::string>& columns) const {
                              [&](auto& x) { return std::ranges::count(columns, x.first) > 0; });
 }
 
-const sql_value* sql_table::find(const sql_row& row, std::string_view column) const {
+const sql_value* sql_table::find(const sql_row& row, std::string_view column,
+                                 const sql_budget& budget) const {
+  budget.check_time();
   auto place = places_.find(column);
   return place == places_.end() || place->second >= row.values.size() ? nullptr
                                                                       : &row.values[place->second];
 }
 
 std::vector<std::size_t> sql_table::places_of(const std::vector<std::string>& columns,
-                                              std::size_t line) {
-  constexpr std::size_t columns_max = 200;
+                                              sql_budget& budget, std::size_t line) {
+  constexpr std::size_t columns_max = 200, bytes_per_column = 128;
   std::vector<std::size_t> all;
   all.reserve(columns.size());
-  for (auto& name : columns)
+  for (auto& name : columns) {
+    if (!places_.contains(name))
+      budget.hold(bytes_per_column + name.size(), line);
     all.push_back(places_.try_emplace(name, places_.size()).first->second);
+  }
   if (places_.size() > columns_max)
     throw import_error(line, "the table has too many columns");
   return all;
@@ -93,12 +101,9 @@ std::vector<std::size_t> sql_table::places_of(const std::vector<std::string>& co
 
 bool sql_table::matches(const sql_row& row, const std::vector<sql_condition>& where,
                         sql_budget& budget, std::size_t line) const {
-  constexpr std::size_t steps_per_condition = 64;
   const std::string* doubt = nullptr;
-  budget.work(steps_per_condition, line);
   for (auto& x : where) {
-    budget.work(steps_per_condition + x.value.text.size(), line);
-    auto* found = find(row, x.column);
+    auto* found = find(row, x.column, budget);
     bool is_null = !found || found->what == sql_value::kind::null;
     // Without a value, a row gets an automatic id, and maybe an empty tenant.
     if (is_null ? x.column == "id" || x.value.text.empty()
@@ -121,15 +126,14 @@ bool sql_table::matches(const sql_row& row, const std::vector<sql_condition>& wh
 
 sql_value sql_table::result_of(const sql_assignment& x, const sql_row& row, sql_budget& budget,
                                std::size_t line) const {
-  auto* source = x.source.empty() ? &x.value : find(row, x.source);
+  auto* source = x.source.empty() ? &x.value : find(row, x.source, budget);
   auto set_at = static_cast<std::uint32_t>(line);
   if (!source)
     return {has_column(x.source) ? sql_value::kind::null : sql_value::kind::unknown, set_at};
   auto result = *source;
   if (x.source.empty())
     result.line = set_at;
-  budget.work(sizeof result + result.text.size(), line);
-  if (x.source != x.column)
+  if (x.source.empty() || x.source != x.column)
     budget.hold(result.text.size(), line);
   for (auto& [from, to] : x.replacements)
     result.text = with_replacements(result.text, from, to, budget, line);
@@ -146,7 +150,7 @@ void sql_table::update(const std::vector<sql_assignment>& changes,
     has_match = true;
     for (auto& x : changes) {
       auto value = result_of(x, row, budget, line);
-      auto place = places_of({x.column}, line).front();
+      auto place = places_of({x.column}, budget, line).front();
       if (place >= row.values.size()) {
         budget.hold((place + 1 - row.values.size()) * sizeof value, line);
         row.values.resize(place + 1);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -52,20 +53,29 @@ struct sql_assignment {
   std::vector<std::pair<std::string, std::string>> replacements{};
 };
 
-/// Limits the memory and the time that a file can take. Throws `import_error` at a limit.
+struct sql_limits {
+  /// For the rows of Nacos' tables, and again for converting them. The file can have any size.
+  std::size_t bytes_max = 0;
+  /// Called before each part of the file, each read of a value, and each use of memory. It stops
+  /// the reading by throwing anything but an `import_error`.
+  std::function<void()> check_time = [] {};
+  /// The end of the error about `bytes_max`.
+  std::string_view advice{};
+};
+
+/// Applies the limits. Throws `import_error` if the memory is used up.
 class sql_budget {
 public:
-  explicit sql_budget(std::size_t bytes_max) : bytes_max_(bytes_max) {}
+  explicit sql_budget(const sql_limits& limits) : limits_(limits) {}
 
+  void check_time() const { limits_.check_time(); }
   /// For bytes that are only needed for a moment.
   void check(std::size_t bytes, std::size_t line) const;
   void hold(std::size_t bytes, std::size_t line);
-  void work(std::size_t steps, std::size_t line);
 
 private:
-  const std::size_t bytes_max_;
+  const sql_limits& limits_;
   std::size_t bytes_ = 0;
-  std::size_t steps_ = 0;
 };
 
 /// The columns that Nacos has in a table that is imported, in their order. Empty for other tables.
@@ -93,8 +103,9 @@ public:
   bool has_only(const std::vector<std::string>& columns) const;
   bool has_any_column() const { return !defined.empty() || !places_.empty(); }
 
-  /// Null if the row lacks the column.
-  const sql_value* find(const sql_row& row, std::string_view column) const;
+  /// Null if the row lacks the column. All values are read here, so no loop escapes a deadline.
+  const sql_value* find(const sql_row& row, std::string_view column,
+                        const sql_budget& budget) const;
 
   /// Moves a value out of a row that has it.
   std::string take(sql_row& row, const std::string& column) const {
@@ -102,7 +113,8 @@ public:
   }
 
   /// The indexes of these columns in `sql_row::values`.
-  std::vector<std::size_t> places_of(const std::vector<std::string>& columns, std::size_t line);
+  std::vector<std::size_t> places_of(const std::vector<std::string>& columns, sql_budget& budget,
+                                     std::size_t line);
 
   void update(const std::vector<sql_assignment>& changes, const std::vector<sql_condition>& where,
               sql_budget& budget, std::size_t line);

@@ -130,7 +130,35 @@ private:
   const import_terms& terms_;
 };
 
+/// The memory for a name in a step. JSON needs up to six bytes for one.
+std::size_t bytes_in_plan(std::string_view name) {
+  constexpr std::size_t copies = 8, added_by_escape = 5;
+  auto escaped =
+    std::ranges::count_if(name, [](unsigned char x) { return x < ' ' || x == '"' || x == '\\'; });
+  return copies * (name.size() + added_by_escape * static_cast<std::size_t>(escaped));
+}
+
 } // namespace
+
+std::size_t bytes_of_plan(const import_set& set) {
+  auto step = [](const auto&... names) {
+    constexpr std::size_t bytes_per_step = 1024;
+    return (bytes_per_step + ... + bytes_in_plan(names));
+  };
+  std::size_t bytes = 0;
+  for (auto& [id, x] : set.namespaces)
+    bytes += step(id, x.name);
+  for (auto& [key, x] : set.configs)
+    bytes += step(key.namespace_id, key.group, key.data_id);
+  for (auto& [name, user] : set.users) {
+    bytes += (1 + user.roles.size()) * step(name);
+    for (auto& role : user.roles)
+      bytes += bytes_in_plan(role);
+  }
+  for (auto& x : set.permissions)
+    bytes += step(x.role, x.resource, x.action);
+  return bytes;
+}
 
 std::vector<import_step> plan_import(node_context& node, import_set set,
                                      const import_terms& terms) {

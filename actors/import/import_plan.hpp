@@ -51,6 +51,9 @@ struct import_step {
   std::string replaced_md5{};
 };
 
+/// An estimate of the memory for the steps of `set` and for their JSON, without the contents.
+std::size_t bytes_of_plan(const import_set& set);
+
 /// In the order in which the changes must be proposed. Each publish only replaces the version that
 /// exists now.
 std::vector<import_step> plan_import(node_context& node, import_set set, const import_terms& terms);

@@ -16,21 +16,56 @@ namespace nacre {
 
 namespace {
 
-/// The rows of an uploaded file. `nacre import` reads larger ones itself.
+/// `nacre import` reads larger and slower files itself, and sends them in parts.
 constexpr std::size_t uploaded_rows_bytes_max = 64 * 1024 * 1024;
+constexpr std::size_t import_plan_bytes_max = 96 * 1024 * 1024;
+constexpr std::chrono::seconds sql_reading_timeout{10};
+constexpr auto use_the_command = ". Use the command nacre import, which reads the file itself";
+
+/// Without a caller, the call needs no login. Consoles look for the start of the error.
+void require_admin_for_sql(const http_call& c) {
+  if (c.caller && !c.caller->is_admin && uploaded_file(c))
+    throw refusal{
+      container_error(403,
+                      "authorization failed! Only an administrator can upload an SQL file"
+                        + std::string(use_the_command),
+                      c.request.uri)};
+}
+
+sql_limits limits_of_upload(const node_context& node) {
+  auto check_time = [&node, deadline = node.clock.steady() + sql_reading_timeout] {
+    if (node.stopping)
+      throw refusal{own_error(503, "the node is stopping")};
+    if (node.clock.steady() >= deadline)
+      refuse_parameter("the file can't be read within "
+                       + std::to_string(sql_reading_timeout.count()) + " seconds"
+                       + use_the_command);
+  };
+  return {uploaded_rows_bytes_max, check_time, use_the_command};
+}
 
 import_set read_import(const http_call& c) {
   try {
     auto file = uploaded_file(c);
     if (!file)
       return read_import_request(c.request.body);
-    auto set = read_sql(*file, uploaded_rows_bytes_max);
+    auto set = read_sql(*file, limits_of_upload(c.context()));
     if (!set)
       throw import_error(std::string(no_nacos_table));
     return std::move(*set);
   } catch (const import_error& failed) {
     refuse_parameter("the file can't be imported: " + with_visible_characters(failed.what()));
   }
+}
+
+transfer_memory reserve_plan(const http_call& c, const import_set& set) {
+  auto bytes = bytes_of_plan(set);
+  if (bytes > import_plan_bytes_max)
+    refuse_parameter("the import has too many items or too long names for one request"
+                     + std::string(uploaded_file(c) ? use_the_command : ". Split it"));
+  for (auto& [key, x] : set.configs)
+    bytes += x.content.size();
+  return reserve_transfer(c, 0, bytes);
 }
 
 import_terms terms_of(http_call& c) {
@@ -130,14 +165,10 @@ void carry_out(http_call& c, import_report report, transfer_memory memory) {
 
 std::optional<reply> import_call(http_call& c) {
   bool is_preview = strict_flag(c, "preview");
+  require_admin_for_sql(c);
   auto terms = terms_of(c);
   auto set = read_import(c);
-  std::size_t bytes = 0;
-  for (auto& [key, x] : set.configs)
-    bytes += x.content.size();
-  auto memory = reserve_transfer(
-    c, set.configs.size() + set.users.size() + set.permissions.size() + set.namespaces.size(),
-    bytes);
+  auto memory = reserve_plan(c, set);
   import_report report{{}, std::exchange(set.notes, {})};
   report.steps = plan_import(c.context(), std::move(set), terms);
   if (is_preview) {

@@ -21,7 +21,7 @@ std::vector<std::string> requests_of(std::string_view sql, std::size_t part_byte
     return count;
   };
   try {
-    auto set = read_sql(source, bytes_max);
+    auto set = read_sql(source, {bytes_max});
     return set ? import_requests(std::move(*set), bytes_max) : std::vector<std::string>();
   } catch (const import_error& failed) {
     fuzz::require(failed.what() != std::string_view(), "an error says nothing");

@@ -21,7 +21,7 @@ std::optional<import_set> read(std::string_view sql) {
     sql.remove_prefix(count);
     return count;
   };
-  return read_sql(source, bytes_max);
+  return read_sql(source, {bytes_max});
 }
 
 contents contents_of(std::string_view sql) {
@@ -45,6 +45,15 @@ std::string error_of(std::string_view sql) {
 std::string row(const std::string& content, const std::string& name = "a") {
   return "INSERT INTO config_info (id, data_id, group_id, content) VALUES (1, '" + name + "', 'G', "
          + content + ");\n";
+}
+
+/// Each `#` becomes the number of the repetition.
+std::string numbered(std::string_view text, int count) {
+  std::string all;
+  for (int i = 0; i < count; ++i)
+    for (char x : text)
+      all += x == '#' ? std::to_string(i) : std::string(1, x);
+  return all;
 }
 
 const std::string definition =
@@ -284,14 +293,32 @@ TEST_CASE("what Nacos could not use either is left out with a note") {
     CHECK(text.find("secret") == text.npos);
 }
 
-TEST_CASE("a short file can't take much memory or time") {
-  auto growing = definition + row("'x'");
-  auto slow = definition;
-  for (int i = 0; i < 1000; ++i) {
-    growing += "UPDATE config_info SET content = REPLACE(content, 'x', 'xxxx');";
-    slow = slow.insert(definition.size(), row("'x'", std::to_string(i)))
-           + "DELETE FROM config_info WHERE id = 2;";
+TEST_CASE("a short file can't take much memory") {
+  auto rows = definition + numbered(row("'x'", "#"), 100);
+  for (auto& rest :
+       {numbered("UPDATE config_info SET content = REPLACE(content, 'x', 'xxxx');", 100),
+        "UPDATE config_info SET `` = '" + std::string(20'000, 'x') + "';",
+        "UPDATE config_info SET group_id = '" + std::string(8'000, 'x') + "';",
+        "INSERT INTO users (username, password) VALUES " + numbered("(#,1),", 3'000) + "(1,1);",
+        numbered("CREATE TABLE d#.users (" + numbered("c#,", 150) + "x);", 60)}) {
+    CAPTURE(rest.substr(0, 50));
+    CHECK(error_of(rows + rest).find("bytes of memory") != std::string::npos);
   }
-  CHECK(error_of(growing).find("bytes of memory") != std::string::npos);
-  CHECK(error_of(slow).find("too many") != std::string::npos);
+}
+
+TEST_CASE("the time is checked for each value, and no statement swallows the deadline") {
+  struct too_late {};
+  auto rows = definition + numbered(row("'x'", "#"), 100);
+  auto read_with = [](const std::string& sql, int checks) {
+    read_sql(sql, {bytes_max, [&] {
+                     if (--checks == 0)
+                       throw too_late();
+                   }});
+  };
+  CHECK_NOTHROW(read_with(rows, 10'000));
+  for (auto* statement :
+       {"UPDATE config_info SET md5 = absent;", "UPDATE config_info SET md5 = NULL;",
+        "DELETE FROM config_info WHERE id = 2;"})
+    CHECK_THROWS_AS(read_with(rows + numbered(statement, 100), 10'000), too_late);
+  CHECK_THROWS_AS(read_with("-- " + std::string(bytes_max, 'x'), 10), too_late);
 }

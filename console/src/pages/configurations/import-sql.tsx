@@ -1,6 +1,7 @@
 /** Imports an SQL file for the tables of Nacos. It names its namespaces itself. */
 import type { ComponentChildren } from "preact";
 import { useCallback, useState } from "preact/hooks";
+import { useMe } from "../../api/me";
 import { pathOf, Refusal, send, transferTimeoutMs, type Fields } from "../../api/node";
 import { Choice, type Kind } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
@@ -27,7 +28,12 @@ interface Report {
 /** That of a node with its defaults. */
 const fileBytesMax = 32 * 1024 * 1024;
 
-async function post(file: File, fields: Fields): Promise<Report> {
+async function post(file: File, isAdmin: boolean, fields: Fields): Promise<Report> {
+  if (!isAdmin)
+    throw new Refusal(
+      403,
+      t("Only administrators can import SQL files here. Use nacre import, or an archive."),
+    );
   if (file.size >= fileBytesMax)
     throw new Refusal(413, t("The file is too large for the console. Use nacre import."));
   const body = new FormData();
@@ -67,20 +73,23 @@ function stepsOf(plan: Report): Step[] {
 }
 
 export function SqlImportDialog({ file, children }: { file: File; children: ComponentChildren }) {
+  const { admin } = useMe();
   const [policy, setPolicy] = useState<"SKIP" | "OVERWRITE">("SKIP");
   const overwrite = policy === "OVERWRITE";
   const preview = usePreview(
-    useCallback(() => post(file, { overwrite, preview: true }), [file, overwrite]),
+    useCallback(() => post(file, admin, { overwrite, preview: true }), [file, admin, overwrite]),
   );
   const plan = preview.answer;
   const act = async () => {
-    const done = await post(file, { overwrite, digest: plan!.digest }).catch((failed: unknown) => {
-      preview.again();
-      if (!(failed instanceof Refusal && failed.isConflict)) throw failed;
-      throw new Error(
-        t("Someone else has changed some of these configurations. Review the new preview."),
-      );
-    });
+    const done = await post(file, admin, { overwrite, digest: plan!.digest }).catch(
+      (failed: unknown) => {
+        preview.again();
+        if (!(failed instanceof Refusal && failed.isConflict)) throw failed;
+        throw new Error(
+          t("Someone else has changed some of these configurations. Review the new preview."),
+        );
+      },
+    );
     const failed = done.steps.find(x => x.action === "fail");
     if (failed) {
       preview.again();

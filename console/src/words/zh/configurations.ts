@@ -33,6 +33,8 @@ export const configurations: Readonly<Record<string, string>> = {
   "Select a ZIP or SQL file, or drop it here": "选择 ZIP 或 SQL 文件，或拖放到此处",
   "An export from nacre or Nacos, an archive with one folder per group, or an SQL file for Nacos.":
     "nacre 或 Nacos 的导出文件、每个分组一个文件夹的压缩包，或 Nacos 的 SQL 文件。",
+  "Only administrators can import SQL files here. Use nacre import, or an archive.":
+    "只有管理员才能在此导入 SQL 文件。请使用 nacre import 或压缩包。",
   "Import an SQL file": "导入 SQL 文件",
   "The file is too large for the console. Use nacre import.":
     "文件过大，无法在控制台导入。请使用 nacre import。",
