@@ -87,14 +87,20 @@ std::string short_form(std::string_view value) {
 
 std::string audit_text(const audited_caller& who, std::string_view action,
                        const parameter_source& find) {
-  std::vector<std::pair<std::string_view, std::string>> values;
-  std::size_t bytes = 0;
+  audited_values values;
   for (auto name : written)
-    if (auto value = find(name); value && !value->empty()) {
-      values.emplace_back(name, shortened(audited_value(name, *value), value_bytes_max));
-      for (char c : values.back().second)
-        bytes += escaped_size(c);
-    }
+    if (auto value = find(name); value && !value->empty())
+      values.emplace_back(name, audited_value(name, *value));
+  return audit_text(who, action, std::move(values));
+}
+
+std::string audit_text(const audited_caller& who, std::string_view action, audited_values values) {
+  std::size_t bytes = 0;
+  for (auto& [name, value] : values) {
+    value = shortened(value, value_bytes_max);
+    for (char c : value)
+      bytes += escaped_size(c);
+  }
   json_writer out;
   out.begin_object();
   if (!who.user.empty())

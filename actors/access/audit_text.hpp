@@ -4,6 +4,8 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 namespace nacre {
 
@@ -26,6 +28,12 @@ using parameter_source = std::function<std::optional<std::string>(std::string_vi
 /// @returns JSON fields without braces, for `audit_log::add`
 std::string audit_text(const audited_caller& who, std::string_view action,
                        const parameter_source& find);
+
+/// The names and values of an entry's parameters.
+using audited_values = std::vector<std::pair<std::string_view, std::string>>;
+
+/// The same with values that the node has chosen. Shortens them.
+std::string audit_text(const audited_caller& who, std::string_view action, audited_values values);
 
 /// Whether the caller in such a text had a login.
 inline bool names_user(std::string_view text) { return text.starts_with(R"("user":)"); }

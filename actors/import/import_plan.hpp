@@ -33,6 +33,8 @@ struct import_step {
     /// The node has something else, which stays.
     skip,
     refuse,
+    /// One of its changes was tried without success. Never in a plan.
+    fail,
   };
 
   /// `namespace`, `configuration`, `user`, `role` or `permission`.
@@ -41,7 +43,7 @@ struct import_step {
   /// The namespace of a configuration, the user of a role, or the role of a permission.
   std::string of{};
   action what = action::keep;
-  /// For `skip` and `refuse`, or a warning.
+  /// For `skip`, `refuse` and `fail`, or a warning.
   std::string reason{};
   /// For `add` and `replace`, in the order in which they are needed.
   std::vector<replicated::command> changes{};

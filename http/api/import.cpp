@@ -2,13 +2,13 @@
 // import`.
 #include "actors/changes/change_series.hpp"
 #include "actors/import/import_plan.hpp"
+#include "actors/import/record_import.hpp"
 #include "config/visible_text.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/config_transfer.hpp"
 #include "http/server/check_access.hpp"
 #include "import/read_sql.hpp"
-#include "logging/logs.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/text.hpp"
 
@@ -86,7 +86,7 @@ import_terms terms_of(http_call& c) {
 }
 
 std::string_view name_of(import_step::action x) {
-  constexpr std::string_view names[] = {"add", "replace", "keep", "skip", "refuse"};
+  constexpr std::string_view names[] = {"add", "replace", "keep", "skip", "refuse", "fail"};
   return names[static_cast<std::size_t>(x)];
 }
 
@@ -94,8 +94,6 @@ std::string_view name_of(import_step::action x) {
 struct import_report {
   std::vector<import_step> steps;
   std::vector<std::string> notes;
-  /// The errors of steps that were tried, by their index.
-  std::map<std::size_t, std::string> failures{};
 
   /// Changes with each action, and with each version that would be replaced.
   std::string digest() const {
@@ -110,17 +108,14 @@ struct import_report {
   std::string json() const {
     json_writer out;
     out.begin_object().field("digest", digest()).key("steps").begin_array();
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-      auto& x = steps[i];
-      auto failure = failures.find(i);
-      bool has_failed = failure != failures.end();
-      auto reason = has_failed ? failure->second : x.reason;
+    for (auto& x : steps) {
+      auto reason = x.reason;
       make_valid_utf8(reason);
       out.begin_object()
         .field("kind", x.kind)
         .field("name", x.name)
         .field("of", x.of)
-        .field("action", has_failed ? "fail" : name_of(x.what))
+        .field("action", name_of(x.what))
         .field("reason", reason)
         .end_object();
     }
@@ -133,13 +128,6 @@ struct import_report {
   }
 };
 
-/// The audit log only has the call, and the history has the configurations.
-void log_new_rights(const import_step& x, const std::string& by) {
-  if (x.kind == "user" || x.kind == "role" || x.kind == "permission")
-    logs::auth.info("access-imported {} {}{}{}, by {}", x.kind, with_visible_characters(x.name),
-                    x.of.empty() ? "" : " of ", with_visible_characters(x.of), by);
-}
-
 void carry_out(http_call& c, import_report report, transfer_memory memory) {
   std::vector<replicated::command> changes;
   std::vector<std::size_t> step_of_change;
@@ -148,15 +136,21 @@ void carry_out(http_call& c, import_report report, transfer_memory memory) {
       changes.push_back(std::move(x));
       step_of_change.push_back(i);
     }
-  auto at_end = [answer = c.later(report_or_error), by = c.asked_by(), report = std::move(report),
+  import_origin origin{c.caller ? c.caller->name : "", std::string(c.request.remote_ip),
+                       c.source_ip(),
+                       std::string(c.request.method_name) + ' ' + std::string(c.request.uri)};
+  c.audit = audited::refusals; // the status doesn't show the result, so `record_import` writes it
+  auto at_end = [answer = c.later(report_or_error), node = c.env.context,
+                 origin = std::move(origin), report = std::move(report),
                  places = std::move(step_of_change),
                  memory = std::move(memory)](const std::vector<outcome>& results) mutable {
     for (std::size_t i = 0; i < results.size(); ++i)
-      if (!results[i].ok())
-        report.failures.try_emplace(places[i], results[i].text);
-    for (std::size_t i = 0; i < report.steps.size(); ++i)
-      if (report.steps[i].what == import_step::action::add && !report.failures.contains(i))
-        log_new_rights(report.steps[i], by);
+      if (auto& x = report.steps[places[i]];
+          !results[i].ok() && x.what != import_step::action::fail) {
+        x.what = import_step::action::fail;
+        x.reason = results[i].text;
+      }
+    record_import(*node, origin, report.steps);
     *memory = {}; // before the caller can send its next part
     complete(answer, {ec::none, report.json()});
   };
