@@ -61,19 +61,23 @@ public:
     }
     auto entry = node_.configs.table.find(key);
     auto known = entry ? entry->formal : config_version();
-    step.replaced_md5 = known.md5;
+    bool may_read = terms_.may_read(key);
+    step.replaced_version = may_read ? known.md5 : std::to_string(known.number);
     bool has_same_content = known && known.md5 == hex_md5(x.content);
     if (has_same_content && x.encrypted_key.empty()) // archives of Nacos lack the key
       x.encrypted_key = known.encrypted_key;
     choose_type(x.details, key, known);
-    if (has_same_content && x.encrypted_key == known.encrypted_key && has_details(known, x.details))
+    if (may_read && has_same_content && x.encrypted_key == known.encrypted_key
+        && has_details(known, x.details))
       return step;
     if (known && !terms_.overwrites) {
       step.what = step_action::skip;
-      step.reason = has_same_content ? "it exists with other details" : only_with_overwrite;
+      step.reason = !may_read          ? "it exists, and you have no permission to read it"
+                    : has_same_content ? "it exists with other details"
+                                       : only_with_overwrite;
       return step;
     }
-    add_publish(step, std::move(x));
+    add_publish(step, std::move(x), known.md5);
     return step;
   }
 
@@ -94,10 +98,10 @@ private:
     });
   }
 
-  void add_publish(import_step& step, imported_config x) const {
+  void add_publish(import_step& step, imported_config x, const std::string& replaced_md5) const {
     auto made = configs::make_publish({.key = step.key,
                                        .content = std::move(x.content),
-                                       .expected_md5 = step.replaced_md5,
+                                       .expected_md5 = replaced_md5,
                                        .encrypted_key = std::move(x.encrypted_key),
                                        .details = std::move(x.details),
                                        .user = terms_.user,
@@ -112,7 +116,7 @@ private:
                 + (is_optional ? " nacos.core.param.check.enabled=false allows more names" : ""));
     }
     auto& publish = std::get<configs::publish>(made);
-    bool replaces = !step.replaced_md5.empty();
+    bool replaces = !replaced_md5.empty();
     if (!replaces)
       publish.only_if = configs::publish::condition::is_new;
     add_change(step, replaces, replicated::change_config{std::move(publish)});

@@ -18,6 +18,8 @@ struct import_terms {
   bool may_add_namespaces = true;
   bool may_add_users = true;
   std::function<bool(const config_key&)> may_write = [](const config_key&) { return true; };
+  /// Otherwise, the step reveals nothing about the present content.
+  std::function<bool(const config_key&)> may_read = [](const config_key&) { return true; };
   /// The author, their address, and both as in `propose`.
   std::string user{};
   std::string ip{};
@@ -49,8 +51,8 @@ struct import_step {
   std::vector<replicated::command> changes{};
   /// For configurations.
   config_key key{};
-  /// The md5 of the version that the node has.
-  std::string replaced_md5{};
+  /// The md5 of the version that the node has, or its number if the caller may not read it.
+  std::string replaced_version{};
 };
 
 /// An estimate of the memory for the steps of `set` and for their JSON, without the contents.

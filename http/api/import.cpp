@@ -80,6 +80,7 @@ import_terms terms_of(http_call& c) {
     .may_add_namespaces = is_admin || !access.is_enabled(),
     .may_add_users = is_admin,
     .may_write = [&c](const config_key& key) { return may_access(c, key, access_action::write); },
+    .may_read = read_permission(c),
     .user = c.caller ? c.caller->name : "",
     .ip = c.source_ip(),
     .by = c.asked_by()};
@@ -100,7 +101,7 @@ struct import_report {
     std::string text;
     for (auto& x : steps)
       text.append(name_of(x.what))
-        .append(x.what == import_step::action::replace ? x.replaced_md5 : "")
+        .append(x.what == import_step::action::replace ? x.replaced_version : "")
         .append(" ");
     return hex_md5(text);
   }
