@@ -119,7 +119,7 @@ void carry_out(call& c, const std::vector<import_part>& parts) {
     shown.update();
     try {
       auto json = send_part(c, *x);
-      json_document answer(json);
+      json_answer answer(json);
       done.add(answer.root());
       for (auto& step : answer.root()["steps"].elements())
         if (problem.empty() && cell(step["action"]) == "fail")
@@ -152,7 +152,7 @@ void run_import(call& c) {
   for (auto& body : import_requests(std::move(set), import_request_bytes)) {
     auto& part = parts.emplace_back(import_part{std::move(body)});
     auto json = send_part(c, part);
-    json_document answer(json);
+    json_answer answer(json);
     part.digest = answer.root()["digest"].string().value_or("");
     if (part.digest.empty())
       throw failure(c.node().name() + " doesn't respond like a nacre node");

@@ -26,11 +26,11 @@ inline constexpr call_cost small{queue_kind::none};
 inline constexpr call_cost list{queue_kind::list};
 /// Reads the contents of named configurations, maybe from the disk.
 inline constexpr call_cost content{queue_kind::content};
-/// Answers another site.
+/// Answers the regular polls of another site, or of a collector of metrics.
 inline constexpr call_cost feed{queue_kind::feed};
 /// Visits many services, clients, configurations or users.
 inline constexpr call_cost scan{queue_kind::scan};
-/// Makes actors visit their data, on this node or on others.
+/// Makes actors visit much of their data, on this node or on others.
 inline constexpr call_cost report{queue_kind::report};
 /// Sends requests to the HTTP API of other nodes, sites or Nacos, and waits for them.
 inline constexpr call_cost survey{queue_kind::survey};

@@ -122,7 +122,7 @@ std::vector<api_call> metric_calls() {
   constexpr call_details discovery{.basic_login = true};
   constexpr auto list = "Lists instances for the service discovery of Prometheus";
   return {
-    {get, "/actuator/prometheus", main_api, show_metrics, v1, open_with_all_names, cost::small,
+    {get, "/actuator/prometheus", main_api, show_metrics, v1, open_with_all_names, cost::feed,
      "Returns the metrics of this node"},
     {get, "/prometheus", main_api, all_targets, v1, needs_login(reveals::permitted), cost::scan,
      list, discovery},
