@@ -1,5 +1,6 @@
 /** Pages of users with few rights have no button that the node would refuse. */
 import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
 import { open, test } from "./kit.mjs";
 import { pagesOf } from "./pages.mjs";
 import { orders, production, users } from "./sample.mjs";
@@ -82,6 +83,18 @@ test(
     }
   },
   { user: users.reader },
+);
+
+test(
+  "a writer is told that an SQL file needs an administrator",
+  async page => {
+    await open(page, "configurations", "table");
+    await page.getByRole("button", { name: "Import…" }).click();
+    const file = { name: "nacos.sql", mimeType: "text/plain", buffer: Buffer.from("SELECT 1;") };
+    await page.locator("input[type=file]").setInputFiles(file);
+    await page.getByText("Only administrators can import SQL files here").waitFor();
+  },
+  { user: users.author },
 );
 
 // The buttons of all actors have figures in their names, which change all the time.

@@ -1,6 +1,8 @@
 """`nacre import`, the first start of a single node, and configurations that applications miss."""
 
 import concurrent.futures
+import hashlib
+import json
 import shutil
 import sys
 import zipfile
@@ -20,6 +22,9 @@ from tests.system.imports.sql_files import (
     nacre,
     problems,
     scaffold,
+    send_json,
+    start_with_users,
+    upload,
     write,
 )
 from tests.system.process.access import data_folder, log_in
@@ -117,6 +122,61 @@ def test_permissions_and_reviews_apply(node):
     has(nacre(node, "import", "-", "--yes", stdin=other.encode(), status=10), "exists with other permissions")
     node.token = ""
     check_equal(content(node, "app.yml", accessToken=log_in(node, "bob", "s3cret")), 403, "what bob may read")
+
+
+def test_only_an_administrator_uploads_sql_and_others_use_the_command(node):
+    tokens = start_with_users(node)
+    write(node.folder, {"nacos.sql": scaffold()})
+    for user, *result in (("guest", "8 refused", "imported nothing"), ("rw", "6 refused", "imported 2 configurations")):
+        status, text = upload(node, "INSERT INTO config_info VALUES ('unreadable", preview="true", accessToken=tokens[user])
+        check_equal(status, 403, text)
+        has(text, "authorization failed", "administrator", "nacre import")
+        nacre(node, "context", "add", user, node.address, "--user", user, stdin=b"s3cret\n")
+        has(nacre(node, "import", "nacos.sql", "--yes", "--context", user, status=10), *result)
+    node.token = tokens["nacos"]
+    check_equal((content(node, "db", DEV, "SHOP"), upload(node, scaffold())[0]), ("密码=a;b", 200), "content and upload")
+
+
+def test_a_preview_confirms_no_guess_of_a_user_who_may_not_read(node):
+    tokens = start_with_users(node)
+
+    def send(text, **parameters):
+        lists = {"configs": [{"groupName": "DEFAULT_GROUP", "dataId": "pin", "content": text}]}
+        return send_json(node, lists, accessToken=tokens["w"], **parameters)
+
+    has(send("1234")[1], '"add"')
+    for overwrite in ("false", "true"):
+        right, wrong = (send(x, preview="true", overwrite=overwrite) for x in ("1234", "0000"))
+        check_equal(right, wrong, "the previews of two guesses")
+    digest = json.loads(wrong[1])["digest"]
+    check(digest != hashlib.md5(f"replace{hashlib.md5(b'1234').hexdigest()} ".encode()).hexdigest(), "the digest reveals the md5")
+    check_equal([send(x, overwrite="true", digest=digest)[0] for x in ("new", "late")], [200, 409], "imports with the digest")
+    check_equal(content(node, "pin", accessToken=tokens["rw"]), "new", "the content")
+
+
+def test_the_audit_log_has_the_changes_and_refusals_of_imports(node):
+    tokens = start_with_users(node, "nacre.audit.file-bytes-max=131072", "nacre.audit.files-max=2")
+
+    def entries(user, action):
+        return node.get("/nacre/admin/audit", user=user, action=action, limit=1000, accessToken=tokens["nacos"])["entries"]
+
+    boss = {"name": "zoe", "passwordHash": HASH, "roles": ["ROLE_ADMIN"]}
+    crowd = [{"name": f"u{x}", "passwordHash": HASH} for x in range(600)]
+    send_json(node, {"users": [boss]}, accessToken=tokens["guest"])
+    send_json(node, {"users": [*crowd, boss]}, accessToken=tokens["nacos"])
+    for preview in ("true", "false"):
+        send_json(node, {"users": [boss], "configs": [{"groupName": "G", "dataId": "a", "content": "secret"}]},
+                  preview=preview, accessToken=tokens["rw"])
+    padding = dict.fromkeys(("name", "role", "reason", "value", "entry", "tag", "type", "id"), "x" * 250)
+    for _ in range(300):
+        check_equal(send_json(node, {}, accessToken=tokens["guest"], **padding)[0], 200, "an empty import")
+    refused = {"refused": "2: zoe, ROLE_ADMIN of zoe"}
+    for user, wanted in (("guest", ("refused", refused)), ("rw", ("ok", {"configurations": "1: G@@a of public", **refused}))):
+        check_equal([(x["result"], x["parameters"]) for x in entries(user, "import")][:2], [wanted], f"the entries of {user}")
+    has(entries("nacos", "admin/import")[0]["parameters"]["users"], "601: u0, u1")
+    rights = [x["parameters"] for x in entries("nacos", "access-imported")]
+    for wanted in ({"username": "zoe", "role": "ROLE_ADMIN"}, {"role": "w", "resource": "*:*:*", "action": "w"}, {"username": "guest"}):
+        check(wanted in rights, f"an entry for {wanted}")
 
 
 def test_a_second_administrator_can_be_removed(node):

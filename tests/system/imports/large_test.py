@@ -1,5 +1,7 @@
-"""The memory for a dump of 1 GB, and the time for 10,000 configurations."""
+"""The memory for a dump of 1 GB, the time for 10,000 configurations, and the cost of hostile requests."""
 
+import concurrent.futures
+import json
 import os
 import select
 import socket
@@ -8,14 +10,17 @@ import subprocess
 import time
 import urllib.parse
 
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.harness.processes import PROCESSES, memory_kib
 from tests.harness.program import main
 from tests.harness.report import Report
-from tests.system.imports.sql_files import configs_sql, content, insert, nacre, write
+from tests.system.ai.oversized import cpu_seconds
+from tests.system.imports.sql_files import configs_sql, content, has, insert, nacre, send_json, start_with_users, upload, write
 
 COUNT, WRITERS = 10_000, 32
 MEMORY_MAX_KIB = 200 * 1000
+REQUEST_MEMORY_MAX_KIB = 400 * 1024
+DEADLINE_S = 10
 CONTENTS = {f"{x}.yml": f"url: 'jdbc:mysql://db/{x}'\n" * 40 for x in range(COUNT)}
 
 
@@ -90,10 +95,94 @@ def check_time(run):
     check(importing_s <= 2 * publishing_s, "the import takes too long")
 
 
+def check_console(run):
+    node = run.node()
+    node.token = start_with_users(node)["nacos"]
+    columns = ("id, data_id, group_id, content, md5, gmt_create, gmt_modified, src_user, src_ip, app_name, tenant_id, "
+               "c_desc, c_use, effect, type, c_schema, encrypted_data_key")
+    rows = [(str(number), name, "DEFAULT_GROUP", text, "0" * 32, *["2025-01-01 00:00:00"] * 2, "nacos", "10.0.0.1", "shop", "",
+             "a description", "", "", "yaml", "", "") for number, (name, text) in enumerate(CONTENTS.items())]
+    dump = insert("config_info", columns, rows)
+    status, text = upload(node, dump, preview="true")
+    check_equal(status, 200, text[:200])
+    status, text = upload(node, dump, digest=json.loads(text)["digest"])
+    check_equal((status, text.count('"action":"add"')), (200, COUNT), text[:200])
+    check_equal(content(node, "9999.yml"), CONTENTS["9999.yml"], "a content")
+    node.stop()
+
+
+# --- hostile requests ---
+
+
+def short_rows(count):
+    return f"INSERT INTO config_info (data_id, content) VALUES {','.join(f'({x},1)' for x in range(count))};"
+
+
+def with_groups(count, group):
+    return f"{short_rows(count)} UPDATE config_info SET group_id = '{group}';"
+
+
+def endless_updates():
+    return (f"CREATE TABLE users (username text, password text, {','.join(f'c{x} text' for x in range(150))});"
+            f"INSERT INTO users (username, password) VALUES {','.join(['(1,1)'] * 100_000)};"
+            + f"UPDATE users SET {','.join(['username=zzzz'] * 200)};" * 150)
+
+
+def endless_comparisons():
+    """All rows are in the public namespace, and the long one stays the newest."""
+    rows = [("a", "x", f"{x:016b}".replace("0", " ").replace("1", "\t"), "1") for x in range(60_000)]
+    return insert("config_info", "data_id, content, tenant_id, gmt_modified", [("a", "é" * 8_000_000, "", "2"), *rows])
+
+
+def hostile_requests():
+    """Name, SQL or the lists of a JSON body, status, and a part of the response."""
+    yield "roles of a long name", {"users": [{"name": "n" * 100_000, "roles": list(map(str, range(20_000)))}]}, 400, "Split it"
+    yield "many roles", {"users": [{"name": "n", "roles": list(map(str, range(590_000)))}]}, 400, "Split it"
+    yield "one long name", {"users": [{"name": "n" * 100_000}]}, 200, '"refuse"'
+    yield "long groups", with_groups(2000, "\1" * 30_000), 400, "nacre import"
+    yield "escaped groups", with_groups(2000, "\1" * 15_000), 400, "nacre import"
+    yield "longest response", with_groups(2000, "\1" * 1000), 200, '"refuse"'
+    yield "many rows", short_rows(450_000), 400, "nacre import"
+    yield "many steps", short_rows(125_000), 400, "nacre import"
+    yield "largest plan", short_rows(80_000), 200, '"add"'
+    yield "updates", endless_updates(), 400, "seconds. Use the command nacre import"
+    yield "comparisons", endless_comparisons(), 400, "seconds. Use the command nacre import"
+
+
+def check_hostile(run, name, body, wanted_status, wanted_text):
+    node = run.node()
+    node.start()
+    try:
+        began = time.monotonic()
+        status, text = (upload if isinstance(body, str) else send_json)(node, body, preview="true")
+        seconds, peak = time.monotonic() - began, memory_kib(node.process.pid, "VmHWM")
+    finally:
+        node.kill()
+    print(f"{name}: {seconds:.1f} s, {peak} KiB, a response of {len(text)} bytes")
+    check_equal(status, wanted_status, text[:200])
+    has(text, wanted_text)
+    check(seconds < DEADLINE_S + 5 * SLOWNESS and peak <= REQUEST_MEMORY_MAX_KIB and len(text) < 20_000_000, "it costs too much")
+
+
+def check_stop(run):
+    node = run.node()
+    node.start()
+    idle = cpu_seconds(node)
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        answer = pool.submit(upload, node, endless_updates())
+        wait_for(lambda: cpu_seconds(node) > idle + 1, "the node reads the file")
+        node.stop()
+        check_equal(answer.result()[0], 503, "the status of the upload")
+
+
 def test(run):
     report = Report()
     report.attempt("time", check_time, run)
     report.attempt("memory", check_memory, run)
+    report.attempt("console", check_console, run)
+    for name, *request in hostile_requests():
+        report.attempt(name, check_hostile, run, name, *request)
+    report.attempt("stop", check_stop, run)
     report.conclude()
 
 

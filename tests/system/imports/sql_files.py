@@ -5,11 +5,13 @@ import os
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal
+from tests.system.process.access import log_in
 
 DEV = "8c2f1a56-3d7e-4b19-9a60-5e4d2c7b0f13"
 # The hashes of `s3cret`, and of the password in Nacos' schema files.
 HASH = "$2a$10$abcdefghijklmnopqrstuu3KWNuWLhBnmgYfnzONPueahDuedC/lu"
 PUBLISHED_HASH = "$2a$10$EuWPZHzz32dJN7jexM34MOeYirDdFAZm2kuWj7VEOJhhZkDrxfvUu"
+IMPORT = "/nacre/admin/import"
 AUTH_ON = "nacos.core.auth.enabled=true"
 
 
@@ -65,6 +67,31 @@ def nacre(node, *words, stdin=b"", status=0):
     text = (done.stdout + done.stderr).decode()
     check_equal(done.returncode, status, f"exit status of {words}: {text[-2000:]}")
     return text
+
+
+def send_json(node, lists, **parameters):
+    """@returns status and text"""
+    return node.request("POST", IMPORT, {"Content-Type": "application/json"}, json.dumps(lists), **parameters)
+
+
+def upload(node, sql, **parameters):
+    """Sends a file as the console does. @returns status and text"""
+    boundary = "----WebKitFormBoundary7MA4YWxkTrZu0gW"
+    body = (f'--{boundary}\r\nContent-Disposition: form-data; name="file"; filename="nacos.sql"\r\n'
+            f"Content-Type: application/sql\r\n\r\n{sql}\r\n--{boundary}--\r\n")
+    return node.request("POST", IMPORT, {"Content-Type": f"multipart/form-data; boundary={boundary}"}, body.encode(),
+                        overwrite="false", **parameters)
+
+
+def start_with_users(node, *settings):
+    """The users `rw` and `w` have this permission for all namespaces, and `guest` has none. @returns tokens by user"""
+    node.start(settings=[AUTH_ON, "nacre.auth.admin-password=s3cret", *settings])
+    node.token = log_in(node, "nacos", "s3cret")
+    names = ("guest", "rw", "w")
+    send_json(node, {"users": [{"name": x, "passwordHash": HASH, "roles": [x]} for x in names],
+                     "permissions": [{"role": x, "resource": "*:*:*", "action": x} for x in names[1:]]})
+    node.token = ""
+    return {x: log_in(node, x, "s3cret") for x in ("nacos", *names)}
 
 
 def content(node, name, namespace="", group="DEFAULT_GROUP", **login):
