@@ -2,11 +2,11 @@
 // import`.
 #include "actors/changes/change_series.hpp"
 #include "actors/import/import_plan.hpp"
-#include "actors/import/record_import.hpp"
 #include "config/visible_text.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/config_transfer.hpp"
+#include "http/api/record_import.hpp"
 #include "http/server/check_access.hpp"
 #include "import/read_sql.hpp"
 #include "protocol/access/crypto.hpp"

@@ -1,4 +1,4 @@
-#include "actors/import/record_import.hpp"
+#include "http/api/record_import.hpp"
 
 #include <algorithm>
 
