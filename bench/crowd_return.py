@@ -56,8 +56,8 @@ def cpu_ms(*owners: Node | Clients) -> float:
 
 def start_nodes(run: Any, binary: str) -> list[Node]:
     key, certificate = (run.folder / x for x in ("key.pem", "certificate.pem"))
-    subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=localhost", "-keyout", key,
-                    "-out", certificate], check=True, capture_output=True)
+    subprocess.run(["openssl", "req", "-x509", "-newkey", f"rsa:{run.options.key_bits}", "-nodes", "-subj", "/CN=localhost",
+                    "-keyout", key, "-out", certificate], check=True, capture_output=True)
     tls = "nacos.remote.server.rpc.tls"
     settings = [f"{tls}.enableTls=true", f"{tls}.certChainFile={certificate}", f"{tls}.certPrivateKey={key}",
                 "nacos.core.auth.enabled=true"]
@@ -125,6 +125,7 @@ def measure(run: Any) -> None:
 def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--before", default=os.environ.get("BEFORE"), help="another build (default: $BEFORE)")
     parser.add_argument("--clients", type=int, default=10_000, help="that return (default: 10000)")
+    parser.add_argument("--key-bits", type=int, default=2048, help="of the RSA key of the nodes (default: 2048)")
     parser.add_argument("--limit-s", type=int, default=90, help="after which they stop trying (default: 90)")
     parser.add_argument("--spread-ms", type=int, default=0, help="within which they start (default: 0)")
     parser.add_argument("--pause-ms", type=int, default=0, help="of each after its TLS handshake (default: 0)")
