@@ -21,6 +21,9 @@ CONFIG = "dataId=large&group=G&groupName=G"
 MCP, A2A = "/nacos/v3/admin/ai/mcp", "/nacos/v3/admin/ai/a2a"
 IMPORT, CLONE = "/nacos/v3/admin/cs/config/import", "/nacos/v3/admin/cs/config/clone"
 LOGIN = "/nacos/v3/auth/user/login"
+# The agent and the MCP server that are written as configurations.
+STORED = {"agentName": "stored", "mcpName": "stored"}
+MOST_VERSIONS = 5_000_000
 
 
 def repeated(item, size):
@@ -125,8 +128,66 @@ def transfers(config_id):
     """@param config_id of a configuration with 1 MiB"""
     copies = [{"cfgId": config_id, "configId": config_id, "targetDataId": f"copy-{x}"} for x in range(3000)]
     yield "clone, most copies", Request("POST", f"{CLONE}?namespaceId=public", json.dumps(copies).encode(), JSON)
+    yield "import, roles of a long name", many_roles()
     for name, files in archives():
         yield f"ZIP, {name}", Request("POST", f"{IMPORT}?namespaceId=public", multipart(file=archive(files)), MULTIPART)
+
+
+def sql_upload(text):
+    return Request("POST", "/nacre/admin/import?preview=true", multipart(file=text), MULTIPART)
+
+
+def sql_configs(rows):
+    return f"INSERT INTO config_info(data_id,group_id,content,tenant_id,gmt_modified) VALUES {','.join(rows)};"
+
+
+def sql_with_many_assignments():
+    columns = "".join(f", c{x} text" for x in range(150))
+    return (f"CREATE TABLE users(username text, password text{columns});"
+            f"INSERT INTO users(username,password) VALUES {','.join(['(1,1)'] * 100_000)};"
+            + f"UPDATE users SET {','.join(['username=zzzz'] * 200)};" * 150)
+
+
+def sql_with_many_tenants():
+    """All mixes of blanks mean the same namespace."""
+    blanks = (f"{x:b}".replace("0", " ").replace("1", "\t") for x in range(20_000))
+    newest = f"('a','G','{'é' * MIB}','public','2025-01-01 00:00:00')"
+    return sql_configs([newest, *(f"('a','G','x','{x}','2024-01-01 00:00:00')" for x in blanks)])
+
+
+def many_roles():
+    user = {"name": "n" * 100_000, "roles": [str(x) for x in range(20_000)]}
+    return Request("POST", "/nacre/admin/import?preview=true", json.dumps({"users": [user]}).encode(), JSON)
+
+
+def imports():
+    """Short requests that stand for much memory or time."""
+    yield "import, roles of a long name", many_roles()
+    rows = [f"({x},1,1,'',NULL)" for x in range(2000)]
+    yield "import, rows with a long group", sql_upload(
+        f"{sql_configs(rows)}UPDATE config_info SET group_id='{chr(1) * 30_000}';")
+    yield "import, most rows", sql_upload(
+        f"INSERT INTO config_info(data_id,content) VALUES {','.join(f'({x},1)' for x in range(450_000))};")
+    yield "import, most assignments", sql_upload(sql_with_many_assignments())
+    yield "import, most tenants", sql_upload(sql_with_many_tenants())
+
+
+def versions(count):
+    return '{"versionDetails":[' + "1," * (count - 1) + "1]}"
+
+
+def store_as_agent(node, content):
+    """@returns the key of the configuration"""
+    key = {"dataId": "stored", "group": "agent"}
+    node.change("POST", CONFIGS, **key, content=content)
+    return key
+
+
+def store_as_server(node, content):
+    """@returns the key of the configuration"""
+    key = {"dataId": "stored-mcp-versions.json", "group": "mcp-server-versions"}
+    node.change("POST", CONFIGS, **key, content=content, config_tags="mcpServerName=stored")
+    return key
 
 
 def main_port_requests(config_id):

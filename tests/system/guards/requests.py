@@ -78,8 +78,9 @@ def answer_on(sock):
         return answer.status, text_of(body) if body.startswith(b"PK") else body.decode(errors="replace")
 
 
-def long_poll(names):
-    """It waits ten minutes for one of these configurations to be created."""
-    lines = "".join(f"{name}\2G\2\1" for name in names)
+def long_poll(names, group="G", namespace=""):
+    """It waits an hour for one of these configurations to be created."""
+    tenant = f"\2{namespace}" if namespace else ""
+    lines = "".join(f"{name}\2{group}\2{tenant}\1" for name in names)
     return Request("POST", f"{CONFIGS}/listener", form(**{"Listening-Configs": lines}),
-                   headers={"Long-Pulling-Timeout": 600_000})
+                   headers={"Long-Pulling-Timeout": 3_600_000})

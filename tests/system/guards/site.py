@@ -4,6 +4,7 @@ import contextlib
 import functools
 import json
 import pathlib
+import subprocess
 import threading
 import time
 
@@ -100,6 +101,13 @@ class GuardedNode(Node):
         self.change("POST", INSTANCE, serviceName=service, ip=ip, port=8080,
                     **({"metadata": terms} if removed_after_ms else {}))
 
+    def command(self, *words):
+        """Runs the command line without a login. @returns its output"""
+        done = subprocess.run([self.binary, *words, "--server", self.address, "--timeout", str(PATIENCE_S)],
+                              stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        check_equal(done.returncode, 0, f"nacre {' '.join(words)}: {done.stderr}{done.stdout[:1000]}")
+        return done.stdout
+
     def addresses(self, service):
         return sorted(x["ip"] for x in self.get(f"{INSTANCE}/list", serviceName=service)["hosts"])
 
@@ -121,6 +129,12 @@ class Site:
         node = self.node()
         node.start(settings=[AUTH_ON, *settings])
         node.create_administrator()
+        return node
+
+    def start_open(self, *settings):
+        """A node without authentication."""
+        node = self.node()
+        node.start(settings=settings)
         return node
 
     def cluster(self, count):
