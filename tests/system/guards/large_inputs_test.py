@@ -1,5 +1,7 @@
 """The longest and the most deeply nested input of each format, 16 at a time, with and without a login. The node
-stays below 512 MB, answers or refuses each, and loses no instance of its other clients."""
+stays below 512 MB, answers or refuses each, and loses no instance of its other clients.
+
+Then each call of the tables gets large bodies and a flood of abandoned requests. These rounds have the name `tables`."""
 
 import collections
 import concurrent.futures
@@ -13,7 +15,8 @@ from tests.harness.checks import Failed, check
 from tests.harness.program import main
 from tests.system.guards import inputs
 from tests.system.guards.bystanders import Bystanders
-from tests.system.guards.requests import MIB
+from tests.system.guards.costs import MB, PEAK_MAX, TABLES, play_tables
+from tests.system.guards.requests import MIB, Request, form
 from tests.system.guards.sdk import (
     RESOURCE_EXHAUSTED,
     Sdk,
@@ -28,8 +31,6 @@ from tests.system.guards.sdk import (
 )
 from tests.system.guards.site import Site
 
-MB = 1_000_000
-PEAK_MAX = 512 * MB
 # Each sender has an address of its own, so that together they can use all of the node's budget.
 SOURCES = [f"127.0.1.{x}" for x in range(1, 17)]
 BEAT_INTERVAL_S = 5
@@ -71,6 +72,13 @@ class Target:
     def call(self, data, source):
         with contextlib.closing(Sdk(self.node, source=source)) as sdk:
             return sdk.outcome(data)
+
+    def read_stored(self, read, source):
+        """@param read a path, or the type of a gRPC request"""
+        if not read.startswith("/"):
+            return self.call(message(envelope(read, inputs.STORED, self.login(WRITER))), source)
+        query = form(**inputs.STORED, search="blur").decode()
+        return self.request(Request("GET", f"{read}?{query}"), WRITER, False, source)
 
     def write_to_stream(self, data, caller, is_setup, source):
         """Nothing answers such a message. So the client ends its stream, and the node has to end it too."""
@@ -121,6 +129,17 @@ class Trial:
             for coding in ("plain", "gzip"):
                 data = message(request, coding == "gzip")
                 yield f"xDS, {name}, {coding}", functools.partial(self.target.ask_xds, data)
+        yield from self.reads_of_stored_contents()
+
+    def reads_of_stored_contents(self):
+        agents = (inputs.A2A, f"{inputs.A2A}/version/list", f"{inputs.A2A}/list", "QueryAgentCardRequest")
+        servers = (inputs.MCP, f"{inputs.MCP}/list", "QueryMcpServerRequest")
+        for amount, count in (("most versions", inputs.MOST_VERSIONS), ("versions below the limit", inputs.VALUES)):
+            for store, reads in ((inputs.store_as_agent, agents), (inputs.store_as_server, servers)):
+                for read in reads:
+                    if self.wants(name := f"stored content, {amount}, {read}"):
+                        store(self.target.node, inputs.versions(count))
+                        yield name, functools.partial(self.target.read_stored, read)
 
     def messages(self, kind, body, headers=b""):
         for caller in (NOBODY, WRITER):
@@ -167,20 +186,29 @@ class Trial:
 def add_options(parser):
     parser.add_argument("--io-threads", type=int, default=2, metavar="COUNT",
                         help="of the node, so that the verdict is the same on all machines (default: 2)")
+    parser.add_argument("--errors", action="store_true", help="print the errors that the calls of the tables get")
     parser.add_argument("names", nargs="*", metavar="NAME", help="only the inputs whose names contain this")
 
 
 def test(run):
     start_loop()
     trial = Trial(run)
-    for name, send in trial.rounds():
-        if trial.wants(name):
-            trial.play(name, send)
+    names = run.options.names
+    if not names or not all(x.startswith(TABLES) for x in names):  # it takes long to make the inputs
+        for name, send in trial.rounds():
+            if trial.wants(name):
+                trial.play(name, send)
+    trial.target.node.stop()
+    trial.target.site.close()
+    run.close_logs([trial.target.node.log])
+    for name, peak, fault in play_tables(run, trial.wants):
+        trial.peaks[name] = peak
+        if fault:
+            trial.faults.append(f"{name}: {fault}")
     check(trial.peaks, "no input has such a name")
     highest = max(trial.peaks, key=trial.peaks.__getitem__)
     print(f"{len(trial.peaks)} rounds. The highest peak is {trial.peaks[highest] // MB} MB: {highest}")
     check(not trial.faults, "".join(f"\n{x}" for x in trial.faults))
-    trial.target.node.stop()
 
 
 if __name__ == "__main__":
