@@ -130,9 +130,9 @@ class Rounds:
     def writes(self, call):
         return self.caller == ANYBODY and not call.is_read
 
-    def check_delay(self, call):
+    def check_delay(self):
         if self.full.node.judges_memory:
-            self.delay_s = max(self.delay_s, self.full.watcher.check_delay(self.writes(call)))
+            self.delay_s = max(self.delay_s, self.full.watcher.check_delay())
         else:
             self.full.watcher.notification_s(PATIENCE_S)
 
@@ -147,12 +147,12 @@ class Rounds:
     def ask_together(self, call, request, node, token):
         sources = itertools.islice(self.sources, SENDERS)
         with closing_all(self.pool.map(lambda x: call.begin(node, token, request, x), sources)) as callers:
-            self.check_delay(call)
+            self.check_delay()
             Stopwatch(node).within(WAIT_S, lambda: all(x.is_answered() for x in callers))
 
     def flood(self, call, requests, count, node, token):
         with closing_all(call.flood(node, token, requests, count, next(self.sources))):
-            self.check_delay(call)
+            self.check_delay()
 
     def try_call(self, call):
         requests = call.short_requests(self.prepared().client_id)

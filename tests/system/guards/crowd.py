@@ -14,7 +14,7 @@ from tests.system.guards.stopwatch import Stopwatch
 
 LISTENERS, LISTENED_EACH = 1000, 20
 LISTENERS_IP, WATCHER_IP = "127.0.0.1", "127.0.0.3"
-DELAY_MAX_S, COMMIT_MAX_S = 1 * SLOWNESS, 10 * SLOWNESS
+DELAY_MAX_S = 1 * SLOWNESS
 BIND_ADDRESS_NO_PORT = 24
 # Otherwise, the time of a push depends on when the previous one was sent.
 PROMPT_PUSHES = "nacos.naming.push.pushTaskDelay=1"
@@ -73,35 +73,26 @@ class Watcher:
     def has_config(self):
         return any(kind == "ConfigChangeNotifyRequest" for kind, _ in self.sdk.received())
 
-    def notification_s(self, patience_s, follows_writes=False):
-        """The publish has a new connection, so the node accepts it after those of a flood.
-        @param follows_writes which are committed first, so the time of the configuration starts with its commit"""
+    def notification_s(self, patience_s):
+        """The publish has a new connection, so the node accepts it after those of a flood."""
         self.changes += 1
         self.sdk.connection.requests.clear()
         watch = Stopwatch(self.node)
 
-        def expect(what, probe, seconds=patience_s):
-            if not watch.within(seconds, probe):
-                raise Late(f"no {what} within {seconds:.1f} s")
+        def expect(what, probe):
+            if not watch.within(patience_s, probe):
+                raise Late(f"no {what} within {patience_s:.1f} s")
 
         publish = Request("POST", CONFIGS, form(dataId="watched", group="G", content=self.changes))
         instance = registration("watched", WATCHER_IP, self.changes)
         with publish.begin(self.node.port, self.node.token, WATCHER_IP) as sock:
             self.sdk.begin(message(envelope("InstanceRequest", instance, self.sdk.login)))
             expect("push of a service", self.has_list)
-            push_s = 0
-            if follows_writes and not has_answer(sock):
-                push_s = watch.seconds()
-                expect("publish", lambda: has_answer(sock), max(patience_s, COMMIT_MAX_S))
-                watch = Stopwatch(self.node)
             expect("publish", lambda: has_answer(sock))
-            answer = answer_on(sock)
-            if follows_writes and answer[0] == 503:  # writes that wait for their commit have limits
-                return push_s
-            check_equal(answer, (200, "true"), "the publish of another client")
+            check_equal(answer_on(sock), (200, "true"), "the publish of another client")
         expect("notification", self.has_config)
-        return max(push_s, watch.seconds())
+        return watch.seconds()
 
-    def check_delay(self, follows_writes=False):
+    def check_delay(self):
         """@returns the seconds beyond the control"""
-        return max(0, self.notification_s(self.control_s + DELAY_MAX_S, follows_writes) - self.control_s)
+        return max(0, self.notification_s(self.control_s + DELAY_MAX_S) - self.control_s)
