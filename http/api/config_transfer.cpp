@@ -123,12 +123,6 @@ reply refuse_transfer(int code, std::string_view message, const transfer_report&
   return message_reply(code, message, report.json());
 }
 
-/// The md5 of the version that `x` would replace. Empty if there is none.
-std::string replaced_md5(const http_call& c, const configs::publish& x) {
-  auto entry = c.context().configs.table.find(x.key);
-  return entry ? entry->formal.md5 : std::string();
-}
-
 constexpr auto it_exists = "it exists";
 
 /// Moves the configurations that the policy leaves alone from `all` into the report. The others get
@@ -179,12 +173,16 @@ transfer_plan pin_versions(const http_call& c, std::vector<configs::publish>& al
   std::string versions;
   for (auto& x : all) {
     auto md5 = hex_md5(x.content);
-    x.expected_md5 = replaced_md5(c, x);
+    auto entry = c.context().configs.table.find(x.key);
+    x.expected_md5 = entry ? entry->formal.md5 : std::string();
     bool is_new = x.expected_md5.empty();
     x.only_if =
       is_new ? configs::publish::condition::is_new : configs::publish::condition::same_md5;
-    plan.steps.emplace_back(x.key, is_new ? "add" : md5 == x.expected_md5 ? "keep" : "replace");
-    versions += x.key.group + '/' + x.key.data_id + ' ' + x.expected_md5 + ' ' + md5 + '\n';
+    // An md5 would let a caller test guesses of a content that they may not read.
+    bool is_secret = !is_new && !may_access(c, x.key, access_action::read);
+    auto replaced = is_secret ? std::to_string(entry->formal.number) : x.expected_md5;
+    plan.steps.emplace_back(x.key, is_new ? "add" : md5 == replaced ? "keep" : "replace");
+    versions += x.key.group + '/' + x.key.data_id + ' ' + replaced + ' ' + md5 + '\n';
   }
   plan.digest = hex_md5(versions);
   return plan;

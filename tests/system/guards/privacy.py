@@ -1,10 +1,11 @@
-"""Two ways in which a user could see what belongs to others."""
+"""Ways in which a user could see what belongs to others."""
 
 import hashlib
 import json
 
 from tests.harness.checks import check, check_equal, wait_for
-from tests.system.guards.requests import long_poll
+from tests.system.guards.inputs import archive
+from tests.system.guards.requests import MULTIPART, Request, long_poll, multipart
 
 LISTS_BY_ADDRESS = ("/nacos/v3/admin/cs/listener", "/nacos/v1/cs/listener", "/nacos/v3/console/cs/config/listener/ip",
                     "/nacos/v1/cs/communication/watcherConfigs")
@@ -41,3 +42,13 @@ def test_live_reads_are_not_shared_in_another_spelling(site):
             check_equal(status, 200, text)
             [part] = json.loads(text)["parts"]
             check(part["status"] in (403, 404) and "secret" not in text, f"{path}: {text[:300]}")
+
+
+def test_the_preview_of_an_archive_confirms_no_guess_of_a_user_who_may_not_read(site):
+    node = site.start()
+    node.publish("pin", "1234")
+    request = Request("POST", "/nacos/v3/admin/cs/config/import?policy=OVERWRITE&preview=true",
+                      multipart(file=archive({"G/pin": b"1234"})), MULTIPART)
+    for token, action in ((node.add_user("blind", "public:*:*", "w"), "replace"), (node.token, "keep")):
+        status, text = request.send(node.port, token)
+        check(status == 200 and f'"action":"{action}"' in text, f"{status}: {text}")
