@@ -5,7 +5,17 @@
 namespace nacre {
 
 /// The queues in which requests wait. Each has its own thread, so that no kind delays another.
-enum class queue_kind : std::uint8_t { none, list, content, feed, scan, report, survey, transfer };
+enum class queue_kind : std::uint8_t {
+  none,
+  list,
+  content,
+  feed,
+  scan,
+  report,
+  cluster,
+  survey,
+  transfer
+};
 
 /// How the work of an HTTP or gRPC call is bounded. There is no default, so a row without a cost
 /// doesn't compile.
@@ -30,8 +40,10 @@ inline constexpr call_cost content{queue_kind::content};
 inline constexpr call_cost feed{queue_kind::feed};
 /// Visits many services, clients, configurations or users.
 inline constexpr call_cost scan{queue_kind::scan};
-/// Makes actors visit much of their data, on this node or on others.
+/// Makes an actor of this node visit much of its data.
 inline constexpr call_cost report{queue_kind::report};
+/// Gives all nodes much to do: a scan, or a write that is far larger than the request.
+inline constexpr call_cost cluster{queue_kind::cluster};
 /// Sends requests to the HTTP API of other nodes, sites or Nacos, and waits for them.
 inline constexpr call_cost survey{queue_kind::survey};
 /// Imports, exports or clones configurations.

@@ -34,7 +34,7 @@ void rpc_handler::enqueue(const rpc_call& call, int error_code) const {
   auto job = [this, &env = call.env, client = call.client, answer = call.answer_,
               payload = std::make_shared<const wire::Payload>(call.payload_), user = call.user,
               identity = call.outside_identity, audit = call.audit](const work_slot& slot) {
-    if (rule_.action == access_action::read && answer->has_ended)
+    if (answer->has_ended)
       return;
     rpc_call again(env, client, *payload, answer);
     again.user = user;

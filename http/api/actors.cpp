@@ -211,11 +211,11 @@ std::vector<api_call> actor_calls() {
                   .parameters = "namespaceId"}},
     {get, "/nacre/admin/cluster", main_api, show_cluster, own, needs_login(reveals::nothing),
      cost::small, "Members, links between them, and what differs"},
-    {get, "/nacre/admin/cluster/diff", main_api, show_differences, own, needs_naming, cost::report,
+    {get, "/nacre/admin/cluster/diff", main_api, show_differences, own, needs_naming, cost::cluster,
      "The instances of one service on each node",
      call_details{.service = compared_service, .parameters = "service, groupName, namespaceId"}},
     {get, "/nacre/admin/cluster/differing", main_api, list_differing, own,
-     needs_login(reveals::permitted), cost::report,
+     needs_login(reveals::permitted), cost::cluster,
      "The services whose instances differ between nodes"},
   };
 }

@@ -306,7 +306,9 @@ call_cost cost_of_post_v1(const http_call& c) {
   return selects(c, "import") || selects(c, "clone") ? cost::transfer : cost::small;
 }
 
-bool selects_ids(const http_call& c) { return selects(c, "delType", "ids"); }
+call_cost cost_of_delete_v1(const http_call& c) {
+  return selects(c, "delType", "ids") ? cost::cluster : cost::small;
+}
 
 std::optional<reply> post_v1(http_call& c) {
   if (selects(c, "import"))
@@ -315,7 +317,7 @@ std::optional<reply> post_v1(http_call& c) {
 }
 
 std::optional<reply> delete_v1(http_call& c) {
-  if (selects_ids(c)) {
+  if (selects(c, "delType", "ids")) {
     c.speaks = dialect::rest_result;
     return remove_by_ids(c);
   }
@@ -418,7 +420,7 @@ std::vector<api_call> config_calls() {
     {put, "/v3/admin/cs/config/metadata", admin_api, change_details, result, needs_config,
      cost::small, "Changes `desc` and `configTags` of a configuration without a publish", one},
 
-    {del, "/v1/cs/configs", main_api, delete_v1, v1, needs_config, cost::scan_if<selects_ids>,
+    {del, "/v1/cs/configs", main_api, delete_v1, v1, needs_config, cost_of_delete_v1,
      "Deletes a configuration. `delType` and `beta` select other calls", uncached(protected_v1)},
     {del, "/v2/cs/config", main_api, remove_config, result, needs_config, cost::small, remove,
      cached},
@@ -427,10 +429,10 @@ std::vector<api_call> config_calls() {
     {del, "/v3/console/cs/config", console_api, remove_config, result, needs_config, cost::small,
      remove, one},
 
-    {del, "/v3/admin/cs/config/batch", admin_api, remove_by_ids, result, needs_config, cost::scan,
-     remove_ids, all},
+    {del, "/v3/admin/cs/config/batch", admin_api, remove_by_ids, result, needs_config,
+     cost::cluster, remove_ids, all},
     {del, "/v3/console/cs/config/batchDelete", console_api, remove_by_ids, result, needs_config,
-     cost::scan, remove_ids, all},
+     cost::cluster, remove_ids, all},
   };
   auto grays = gray_version_calls();
   calls.insert(calls.end(), grays.begin(), grays.end());

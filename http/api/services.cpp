@@ -317,9 +317,9 @@ std::vector<api_call> service_calls() {
      cost::scan_if<names_large_service>, instances, with_group},
 
     {get, "/v1/ns/service/subscribers", main_api, list_subscribers, naming_v1, needs_naming,
-     cost::report, subscribers},
+     cost::cluster, subscribers},
     {get, "/v3/admin/ns/service/subscribers", admin_api, list_subscribers, naming, needs_naming,
-     cost::report, subscribers},
+     cost::cluster, subscribers},
 
     {get, "/v1/ns/service/selector/types", main_api, list_selector_types, naming_v1,
      needs_login(reveals::nothing), cost::small, selectors},

@@ -218,7 +218,7 @@ std::optional<reply> explain_instances(http_call& c) {
 std::vector<api_call> why_calls() {
   return {
     {http_method::get, "/nacre/admin/why", main_api, explain_instances, api_style::own,
-     needs_naming, cost::report,
+     needs_naming, cost::cluster,
      "Where an instance is, why consumers see it as they do, and what happened to it",
      call_details{.service = explained_service,
                   .parameters = "service, instance, groupName, namespaceId"}},

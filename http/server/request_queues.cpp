@@ -13,6 +13,8 @@ request_queues::request_queues() {
   add(queue_kind::transfer, {});
   // The actors also deliver notifications and heartbeats, which wait behind these reports.
   add(queue_kind::report, {.slots = 2});
+  // A longer wait usually means a silent node or no majority, which must not hold up the queue.
+  add(queue_kind::cluster, {.slots = 8, .slot_timeout = milliseconds(250)});
   // Fewer than the questions that a `distro_peer` keeps open, or a healthy node would seem silent.
   add(queue_kind::survey, {.slots = 32});
 }

@@ -72,11 +72,12 @@ call_cost cost_of(const http_call& c, bool is_for_other_node) {
   return has_slot ? cost::small : x;
 }
 
+/// This includes writes that have not begun: they would undo what their caller has done since.
 /// Clients such as `nc` close their side after the request and still wait. They look like clients
-/// that have left, so a read is only dropped from a backlog.
-bool is_abandoned(const http_request& x, const reply_sink& sink, milliseconds waited) {
+/// that have left, so a request is only dropped from a backlog.
+bool is_abandoned(const reply_sink& sink, milliseconds waited) {
   constexpr milliseconds backlog{1'000};
-  return is_read(x.method) && waited > backlog && sink.client_has_left();
+  return waited > backlog && sink.client_has_left();
 }
 
 /// Each user can read this, and the request's own path can contain anything.
@@ -156,7 +157,7 @@ router router::for_console(api_environment environment) {
 std::optional<reply> router::enqueue(const http_call& c, detours made, queue_kind queue) const {
   auto job = [this, made, sink = c.sink(), speaks = c.speaks, since = c.context().clock.steady(),
               kept = std::make_shared<kept_request>(c.request)](const work_slot& slot) {
-    if (is_abandoned(kept->get(), *sink, env_.context->clock.steady() - since))
+    if (is_abandoned(*sink, env_.context->clock.steady() - since))
       sink->post(done_reply(speaks, {ec::unavailable, "the client has closed its connection"}));
     else
       resume(kept->get(), sink, made, &slot);

@@ -89,12 +89,14 @@ TEST_CASE_FIXTURE(queued_api, "a read is dropped from a backlog if its caller ha
   CHECK(status_after(milliseconds(100), true) == 200); // it may have closed only its side
 }
 
-TEST_CASE_FIXTURE(queued_api, "a queued write is carried out although its caller has left") {
-  REQUIRE(send(http_method::post, "/nacre/transfer") == queue_kind::transfer);
-  elapsed += milliseconds(60'000);
+TEST_CASE_FIXTURE(queued_api, "a write doesn't begin long after its caller has left") {
   sink->has_left = true;
-  job(nullptr);
-  CHECK(sink->status == 200);
+  for (auto [waited_ms, status] : {std::pair(100, 200u), std::pair(60'000, 503u)}) {
+    REQUIRE(send(http_method::post, "/nacre/transfer") == queue_kind::transfer);
+    elapsed += milliseconds(waited_ms);
+    job(nullptr);
+    CHECK(sink->status == status);
+  }
 }
 
 TEST_CASE_FIXTURE(queued_api, "a long body is only parsed in the queue of its row") {
@@ -131,7 +133,7 @@ TEST_CASE_FIXTURE(queued_api, "the calls that share a path of v1 have their own 
   CHECK(send(get, path + "export=true") == queue_kind::transfer);
   CHECK(send(post, path + "import=true") == queue_kind::transfer);
   CHECK(send(post, path + "clone=true") == queue_kind::transfer);
-  CHECK(send(del, path + "delType=ids") == queue_kind::scan);
+  CHECK(send(del, path + "delType=ids") == queue_kind::cluster);
 }
 
 TEST_SUITE_END();
