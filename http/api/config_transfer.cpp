@@ -9,6 +9,8 @@
 #include "http/api/access_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/config_search.hpp"
+#include "http/api/record_import.hpp"
+#include "http/server/audit.hpp"
 #include "http/server/http_date.hpp"
 #include "http/server/multipart.hpp"
 #include "import/config_zip.hpp"
@@ -63,7 +65,7 @@ struct transfer_plan {
 
 /// The result of an import or a clone, with the configurations that were not written.
 struct transfer_report {
-  std::size_t written = 0;
+  std::vector<config_key> written;
   /// With the reasons.
   std::vector<std::pair<config_key, std::string>> failed;
   std::vector<config_key> skipped;
@@ -75,7 +77,7 @@ struct transfer_report {
 
   std::string json() const {
     json_writer out;
-    out.begin_object().field("succCount", written).field("skipCount", skipped.size());
+    out.begin_object().field("succCount", written.size()).field("skipCount", skipped.size());
     auto write_key = [&](const config_key& x) {
       out.begin_object().field("dataId", x.data_id).field("group", x.group);
     };
@@ -119,7 +121,12 @@ struct transfer_report {
   }
 };
 
-reply refuse_transfer(int code, std::string_view message, const transfer_report& report = {}) {
+/// As in Nacos, the status is 200, which the audit log would take for a success.
+reply refuse_transfer(http_call& c, int code, std::string_view message,
+                      const transfer_report& report = {}) {
+  // The message can quote the archive.
+  audited_request(c).finish(audit_result::refused, "error " + std::to_string(code));
+  c.audit = audited::nothing;
   return message_reply(code, message, report.json());
 }
 
@@ -161,10 +168,23 @@ void add_results(transfer_report& report, existing policy, const std::vector<con
     if (!has_result || (exists && policy == existing::skip))
       report.skipped.push_back(keys[i]);
     else if (results[i].ok())
-      ++report.written;
+      report.written.push_back(keys[i]);
     else
       report.failed.emplace_back(keys[i], exists ? it_exists : results[i].text);
   }
+}
+
+std::vector<import_step> audited_steps(const transfer_report& report) {
+  using enum import_step::action;
+  std::vector<import_step> steps;
+  auto note = [&](const config_key& x, import_step::action what, const std::string& why) {
+    steps.push_back({"configuration", x.group + "@@" + x.data_id, x.namespace_id, what, why});
+  };
+  for (auto& key : report.written)
+    note(key, add, "");
+  for (auto& [key, why] : report.failed)
+    note(key, why == it_exists ? refuse : fail, why);
+  return steps;
 }
 
 /// Lets each publish replace only the version that exists now.
@@ -211,12 +231,15 @@ std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all
     c.audit = audited::refusals;
     return message_reply(c.speaks, {}, "preview", report.json());
   }
+  auto origin = take_over_audit(c);
   auto answer = c.later([how = c.speaks, text = std::string(message)](const outcome& done) {
     return message_reply(how, done, text, done.text);
   });
-  auto at_end = [answer, policy, keys = std::move(keys), report = std::move(report),
+  auto at_end = [answer, policy, node = c.env.context, origin, keys = std::move(keys),
+                 report = std::move(report),
                  memory = std::move(memory)](const std::vector<outcome>& results) mutable {
     add_results(report, policy, keys, results);
+    record_import(*node, origin, audited_steps(report));
     *memory = {}; // before the caller can start its next transfer
     complete(answer, {ec::none, report.json()});
   };
@@ -385,16 +408,16 @@ std::optional<reply> export_configs(http_call& c) {
 std::optional<reply> import_configs(http_call& c) {
   auto to = all_in_target(c).namespace_id;
   if (!has_namespace(c, to))
-    return refuse_transfer(no_such_namespace, "the namespace does not exist");
+    return refuse_transfer(c, no_such_namespace, "the namespace does not exist");
   auto file = uploaded_file(c);
   if (!file)
-    return refuse_transfer(unreadable_archive, "the request contains no file");
+    return refuse_transfer(c, unreadable_archive, "the request contains no file");
   transfer_memory memory;
   auto read = read_config_zip(*file, [&](std::size_t files, std::size_t bytes) {
     memory = reserve_transfer(c, files, bytes);
   });
   if (auto* invalid = std::get_if<invalid_archive>(&read))
-    return refuse_transfer(invalid->has_invalid_metadata ? invalid_metadata : unreadable_archive,
+    return refuse_transfer(c, invalid->has_invalid_metadata ? invalid_metadata : unreadable_archive,
                            "the archive can't be imported: " + invalid->why);
   auto& archive = std::get<config_archive_contents>(read);
   transfer_report report;
@@ -415,7 +438,7 @@ std::optional<reply> import_configs(http_call& c) {
     std::string why = "the archive contains no configurations that can be imported";
     if (!report.ignored.empty())
       why += ". " + report.ignored.front().path + ": " + report.ignored.front().why;
-    return refuse_transfer(empty_archive, why, report);
+    return refuse_transfer(c, empty_archive, why, report);
   }
   return publish_all(c, std::move(all), "import success", std::move(report), std::move(memory));
 }
@@ -423,7 +446,7 @@ std::optional<reply> import_configs(http_call& c) {
 std::optional<reply> clone_configs(http_call& c) {
   auto to = all_in_target(c).namespace_id;
   if (!has_namespace(c, to))
-    return refuse_transfer(no_such_namespace, "the namespace does not exist");
+    return refuse_transfer(c, no_such_namespace, "the namespace does not exist");
   auto selection = read_clone_selection(c);
   auto memory = reserve_transfer(c, selection.copies.size(), selection.bytes);
   std::vector<configs::publish> all;
@@ -438,7 +461,7 @@ std::optional<reply> clone_configs(http_call& c) {
                                        .is_stored = true}));
   }
   if (all.empty())
-    return refuse_transfer(nothing_selected, "none of the selected configurations exists");
+    return refuse_transfer(c, nothing_selected, "none of the selected configurations exists");
   return publish_all(c, std::move(all), "Clone Completed Successfully", {}, std::move(memory));
 }
 

@@ -137,10 +137,7 @@ void carry_out(http_call& c, import_report report, transfer_memory memory) {
       changes.push_back(std::move(x));
       step_of_change.push_back(i);
     }
-  import_origin origin{c.caller ? c.caller->name : "", std::string(c.request.remote_ip),
-                       c.source_ip(),
-                       std::string(c.request.method_name) + ' ' + std::string(c.request.uri)};
-  c.audit = audited::refusals; // the status doesn't show the result, so `record_import` writes it
+  auto origin = take_over_audit(c);
   auto at_end = [answer = c.later(report_or_error), node = c.env.context,
                  origin = std::move(origin), report = std::move(report),
                  places = std::move(step_of_change),

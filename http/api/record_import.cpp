@@ -31,8 +31,7 @@ std::string listed_steps(const std::vector<import_step>& steps, Select select) {
   return count == 0 ? "" : std::to_string(count) + names;
 }
 
-audited_values summary_of_import(const std::vector<import_step>& steps) {
-  audited_values all;
+audited_values with_summary(audited_values all, const std::vector<import_step>& steps) {
   for (std::string_view plural : {"namespaces", "configurations", "users", "roles", "permissions"})
     all.emplace_back(plural, listed_steps(steps, [&](auto& x) {
                        return has_changed_data(x) && plural.starts_with(x.kind);
@@ -68,6 +67,16 @@ audited_values parameters_of_right(const import_step& x) {
 
 } // namespace
 
+import_origin take_over_audit(http_call& c) {
+  c.audit = audited::refusals;
+  import_origin x{c.caller ? c.caller->name : "", std::string(c.request.remote_ip), c.source_ip(),
+                  std::string(c.request.method_name) + ' ' + std::string(c.request.uri)};
+  for (auto name : {"namespaceId", "tenant", "policy", "namespace"})
+    if (auto value = c.optional(name); !value.empty())
+      x.parameters.emplace_back(name, value);
+  return x;
+}
+
 void record_import(const node_context& node, const import_origin& origin,
                    const std::vector<import_step>& steps) {
   auto rights = imported_rights(steps);
@@ -84,7 +93,7 @@ void record_import(const node_context& node, const import_origin& origin,
   for (auto* x : rights)
     node.audit->add(audit_text(who, "access-imported", parameters_of_right(*x)), audit_result::ok);
 
-  auto text = audit_text(who, origin.action, summary_of_import(steps));
+  auto text = audit_text(who, origin.action, with_summary(origin.parameters, steps));
   auto failed = std::ranges::find(steps, import_step::action::fail, &import_step::what);
   auto refused = std::ranges::find(steps, import_step::action::refuse, &import_step::what);
   if (std::ranges::any_of(steps, has_changed_data))

@@ -6,7 +6,8 @@ import time
 
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.program import ROOT
-from tests.system.guards.requests import KIB, Request, form
+from tests.system.guards import inputs
+from tests.system.guards.requests import KIB, MULTIPART, Request, form, multipart
 from tests.system.process.access import AUTH_ON, data_folder
 
 # 8 KiB, and the fields that each entry has.
@@ -141,3 +142,16 @@ def test_open_calls_add_no_entries_that_count_as_changes(site):
     for path in ("v1/auth/admin", "v1/auth/users/admin", "v3/auth/user/admin"):
         Request("POST", f"/nacos/{path}", form(password="another")).send(node.port)
     check_equal(listed(node, result="ok"), before, "changes")
+
+
+def test_the_import_of_an_archive_is_recorded_with_its_changes_or_as_refused(site):
+    node = site.start()
+    valid = inputs.archive({"G/a": "text"})
+    for file in (b"junk", valid, valid):
+        request = Request("POST", f"{inputs.IMPORT}?policy=ABORT", multipart(file=file), MULTIPART)
+        check_equal(request.send(node.port, node.token)[0], 200, "the status")
+    found = [(x["result"], x["parameters"]) for x in node.get("/nacre/admin/audit", action="import")["entries"]]
+    names = "1: G@@a of public"
+    check_equal(sorted(found, key=str), sorted([("refused", {"policy": "ABORT", "refused": names}),
+                                                ("ok", {"policy": "ABORT", "configurations": names}),
+                                                ("refused", {"policy": "ABORT"})], key=str), "the entries")

@@ -106,6 +106,21 @@ def test_fifty_monitors_at_once_see_a_healthy_status(site):
             check_equal({verdict_of(answer_on(x)) for x in checks}, {"healthy"}, "the verdicts")
 
 
+def test_a_frozen_member_holds_up_no_local_report_and_no_batch(site):
+    nodes = healthy_cluster(site)
+    node = nodes[0]
+    node.register("shop", "10.0.0.1")
+    leader = node.get("/nacre/admin/status")["leader"]
+    with paused(next(x for x in nodes[1:] if x.address != leader)):
+        for _ in range(10):
+            site.closing(Request("GET", "/nacos/v1/ns/service/subscribers?serviceName=shop").begin(node.port, node.token))
+        for request in (Request("GET", "/nacre/admin/configs/missing"),
+                        Request("PUT", f"{INSTANCE}/metadata/batch", form(serviceName="shop", metadata="a=b"))):
+            with request.begin(node.port, node.token) as sock:
+                check(Stopwatch(node).within(3 * SLOWNESS, lambda: has_answer(sock)), f"{request.target} waits")
+                check_equal(answer_on(sock)[0], 200, request.target)
+
+
 def test_a_client_that_half_closes_gets_its_list(site):
     """As `nc -N` does."""
     node = site.start()
