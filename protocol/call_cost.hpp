@@ -9,8 +9,10 @@ enum class queue_kind : std::uint8_t {
   none,
   list,
   content,
+  ai_registry,
   feed,
   scan,
+  watch,
   report,
   cluster,
   survey,
@@ -32,22 +34,32 @@ namespace cost {
 
 /// Look-ups, and changes of what the request names. Runs at once, on the connection's thread.
 inline constexpr call_cost small{queue_kind::none};
+
+// The thread of the queue does the work:
+
 /// Renders the instances of a service for a client.
 inline constexpr call_cost list{queue_kind::list};
-/// Reads the contents of named configurations, maybe from the disk.
+/// Reads a configuration from the disk, or compresses it, for a client.
 inline constexpr call_cost content{queue_kind::content};
+/// Parses stored MCP servers or agents.
+inline constexpr call_cost ai_registry{queue_kind::ai_registry};
 /// Answers the regular polls of another site, or of a collector of metrics.
 inline constexpr call_cost feed{queue_kind::feed};
 /// Visits many services, clients, configurations or users.
 inline constexpr call_cost scan{queue_kind::scan};
+/// Imports, exports or clones configurations.
+inline constexpr call_cost transfer{queue_kind::transfer};
+
+// Others do the work, so the queue limits the requests that are in progress:
+
+/// Makes the actor of a connection search all names.
+inline constexpr call_cost watch{queue_kind::watch};
 /// Makes an actor of this node visit much of its data.
 inline constexpr call_cost report{queue_kind::report};
 /// Gives all nodes much to do: a scan, or a write that is far larger than the request.
 inline constexpr call_cost cluster{queue_kind::cluster};
 /// Sends requests to the HTTP API of other nodes, sites or Nacos, and waits for them.
 inline constexpr call_cost survey{queue_kind::survey};
-/// Imports, exports or clones configurations.
-inline constexpr call_cost transfer{queue_kind::transfer};
 
 /// For calls whose answer is usually ready in memory.
 constexpr call_cost if_slow(call_cost x) { return call_cost(x.queue, true); }

@@ -6,6 +6,7 @@
 #include "actors/distro/cluster_context.hpp"
 #include "protocol/configs/make_publish.hpp"
 #include "protocol/review/direct_change.hpp"
+#include "protocol/text/json_outline.hpp"
 
 namespace nacre::ai {
 
@@ -26,7 +27,7 @@ error check_part(const node_context& node, const proposal& part, const author& b
     return {400, invalid_parameter,
             x->key.data_id + " would have more than " + std::to_string(limit)
               + " bytes (maxContent)"};
-  if (json_document(x->content).has_too_many_values()) // no query could read it
+  if (count_json_values(x->content) > json_values_max) // no query could read it
     return {400, invalid_parameter, x->key.data_id + " would have too many JSON values"};
   // As in Nacos, names may have letters of any script.
   auto made = configs::make_publish({.key = x->key, .content = "{}", .details = x->details},

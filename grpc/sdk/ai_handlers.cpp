@@ -248,16 +248,17 @@ void refuse_prompt(const rpc_call& call, const ai_request&) {
 void add_ai_handlers(rpc_handlers& table) {
   constexpr auto read = access_action::read;
   constexpr auto write = access_action::write;
-  table.try_emplace("QueryMcpServerRequest", needs_ai, read, cost::if_slow(cost::content),
+  table.try_emplace("QueryMcpServerRequest", needs_ai, read, cost::if_slow(cost::ai_registry),
                     mcp_query_response, rpc_steps<parse_mcp_query_request, query_mcp_server>{});
-  table.try_emplace("ReleaseMcpServerRequest", needs_ai, write, cost::content, mcp_release_response,
+  table.try_emplace("ReleaseMcpServerRequest", needs_ai, write, cost::ai_registry,
+                    mcp_release_response,
                     rpc_steps<parse_mcp_release_request, release_mcp_server>{});
-  table.try_emplace("McpServerEndpointRequest", needs_ai, write, cost::content,
+  table.try_emplace("McpServerEndpointRequest", needs_ai, write, cost::ai_registry,
                     mcp_endpoint_response,
                     rpc_steps<parse_mcp_endpoint_request, change_mcp_endpoint>{});
-  table.try_emplace("QueryAgentCardRequest", needs_ai, read, cost::if_slow(cost::content),
+  table.try_emplace("QueryAgentCardRequest", needs_ai, read, cost::if_slow(cost::ai_registry),
                     agent_query_response, rpc_steps<parse_agent_query_request, query_agent>{});
-  table.try_emplace("ReleaseAgentCardRequest", needs_ai, write, cost::content,
+  table.try_emplace("ReleaseAgentCardRequest", needs_ai, write, cost::ai_registry,
                     agent_release_response,
                     rpc_steps<parse_agent_release_request, release_agent>{});
   for (auto type : {"AgentEndpointRequest", "BatchAgentEndpointRequest"})

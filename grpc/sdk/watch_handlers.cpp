@@ -39,10 +39,10 @@ void change_watch(const rpc_call& call, fuzzy_watch_request& request) {
 void add_watch_handlers(rpc_handlers& table) {
   constexpr auto services = watch_kind::services;
   constexpr auto configurations = watch_kind::configs;
-  table.try_emplace("NamingFuzzyWatchRequest", needs_naming, access_action::read, cost::report,
+  table.try_emplace("NamingFuzzyWatchRequest", needs_naming, access_action::read, cost::watch,
                     watch_response(services),
                     rpc_steps<parse_fuzzy_watch_request, change_watch<services>>{});
-  table.try_emplace("ConfigFuzzyWatchRequest", needs_config, access_action::read, cost::report,
+  table.try_emplace("ConfigFuzzyWatchRequest", needs_config, access_action::read, cost::watch,
                     watch_response(configurations),
                     rpc_steps<parse_fuzzy_watch_request, change_watch<configurations>>{});
 }

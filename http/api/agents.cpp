@@ -94,16 +94,16 @@ std::vector<api_call> agent_calls() {
         std::tuple(console_api, "/v3/console/ai/a2a", "/v3/console/ai/a2a/list",
                    "/v3/console/ai/a2a/version/list")}) {
     calls.push_back(
-      {get, list, api, list_a2a, result, needs_ai, cost::scan, "Lists A2A agents", all});
-    calls.push_back({get, versions, api, list_a2a_versions, result, needs_ai, cost::scan,
+      {get, list, api, list_a2a, result, needs_ai, cost::ai_registry, "Lists A2A agents", all});
+    calls.push_back({get, versions, api, list_a2a_versions, result, needs_ai, cost::ai_registry,
                      "Lists the versions of an agent", one});
-    calls.push_back(
-      {get, path, api, show_a2a, result, needs_ai, cost::scan, "Shows the card of an agent", one});
-    calls.push_back(
-      {post, path, api, store_a2a, result, needs_ai, cost::content, "Creates an agent", change});
-    calls.push_back({put, path, api, store_a2a, result, needs_ai, cost::content,
+    calls.push_back({get, path, api, show_a2a, result, needs_ai, cost::ai_registry,
+                     "Shows the card of an agent", one});
+    calls.push_back({post, path, api, store_a2a, result, needs_ai, cost::ai_registry,
+                     "Creates an agent", change});
+    calls.push_back({put, path, api, store_a2a, result, needs_ai, cost::ai_registry,
                      "Replaces or adds a version of an agent", change});
-    calls.push_back({del, path, api, remove_a2a, result, needs_ai, cost::content,
+    calls.push_back({del, path, api, remove_a2a, result, needs_ai, cost::ai_registry,
                      "Deletes an agent, or one version", one});
   }
   return calls;

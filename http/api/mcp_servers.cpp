@@ -100,14 +100,14 @@ std::vector<api_call> mcp_calls() {
        {std::tuple(admin_api, "/v3/admin/ai/mcp", "/v3/admin/ai/mcp/list"),
         std::tuple(console_api, "/v3/console/ai/mcp", "/v3/console/ai/mcp/list")}) {
     calls.push_back(
-      {get, list, api, list_mcp, result, needs_ai, cost::scan, "Lists MCP servers", all});
+      {get, list, api, list_mcp, result, needs_ai, cost::ai_registry, "Lists MCP servers", all});
     calls.push_back(
-      {get, path, api, show_mcp, result, needs_ai, cost::scan, "Shows an MCP server", one});
-    calls.push_back({post, path, api, store_mcp, result, needs_ai, cost::content,
+      {get, path, api, show_mcp, result, needs_ai, cost::ai_registry, "Shows an MCP server", one});
+    calls.push_back({post, path, api, store_mcp, result, needs_ai, cost::ai_registry,
                      "Creates an MCP server", change});
-    calls.push_back({put, path, api, store_mcp, result, needs_ai, cost::content,
+    calls.push_back({put, path, api, store_mcp, result, needs_ai, cost::ai_registry,
                      "Replaces or adds a version of an MCP server", change});
-    calls.push_back({del, path, api, remove_mcp, result, needs_ai, cost::content,
+    calls.push_back({del, path, api, remove_mcp, result, needs_ai, cost::ai_registry,
                      "Deletes an MCP server, or one version", one});
   }
   return calls;

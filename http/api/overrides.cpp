@@ -271,10 +271,12 @@ std::optional<reply> change_overrides(http_call& c) {
   if (x.is_preview)
     c.audit = audited::refusals;
   x.answer = c.later(report_or_error);
-  auto start = [x, env = c.env, ip = std::string(c.request.remote_ip)] {
+  // Not `defer`, because the scan must follow the confirmation.
+  auto start = [x, env = c.env, queue = c.row->costs.fixed().queue,
+                ip = std::string(c.request.remote_ip)] {
     if (x.service)
       run(x);
-    else if (auto taken = env.enqueue(queue_kind::scan, ip, 0, [x](auto&) { run(x); }); !taken.ok())
+    else if (auto taken = env.enqueue(queue, ip, 0, [x](auto&) { run(x); }); !taken.ok())
       complete(x.answer, std::move(taken));
   };
   if (x.is_preview)

@@ -7,11 +7,14 @@ namespace nacre {
 request_queues::request_queues() {
   auto add = [this](queue_kind kind, work_queue::bounds x) { queues_.try_emplace(kind, x); };
   // All clients behind a proxy may query at the same moment.
-  for (auto kind : {queue_kind::list, queue_kind::content, queue_kind::feed})
-    add(kind, {.waiting_max = 40'000});
+  constexpr std::size_t crowd = 40'000;
+  for (auto kind :
+       {queue_kind::list, queue_kind::content, queue_kind::ai_registry, queue_kind::feed})
+    add(kind, {.waiting_max = crowd});
   add(queue_kind::scan, {});
   add(queue_kind::transfer, {});
-  // The actors also deliver notifications and heartbeats, which wait behind these reports.
+  // The actors also deliver notifications and heartbeats, which wait behind these requests.
+  add(queue_kind::watch, {.waiting_max = crowd, .slots = 2});
   add(queue_kind::report, {.slots = 2});
   // A longer wait usually means a silent node or no majority, which must not hold up the queue.
   add(queue_kind::cluster, {.slots = 8, .slot_timeout = milliseconds(250)});

@@ -12,7 +12,7 @@ from tests.system.guards.busy_node import paused
 from tests.system.guards.crowd import LISTENERS_IP, PROMPT_PUSHES, Watcher, add_listeners, call_all, sent
 from tests.system.guards.requests import (
     CONFIGS, INSTANCE, JSON, MULTIPART, Request, answer_on, form, has_answer, multipart)
-from tests.system.guards.sdk import PlainConnection, envelope, message, on_loop
+from tests.system.guards.sdk import PlainConnection, envelope, message, on_loop, outcome_of
 from tests.system.guards.stopwatch import Stopwatch, cpu_s
 
 STATUS = Request("GET", "/nacre/admin/status")
@@ -119,6 +119,16 @@ def test_a_frozen_member_holds_up_no_local_report_and_no_batch(site):
             with request.begin(node.port, node.token) as sock:
                 check(Stopwatch(node).within(3 * SLOWNESS, lambda: has_answer(sock)), f"{request.target} waits")
                 check_equal(answer_on(sock)[0], 200, request.target)
+
+
+def test_a_crowd_behind_one_address_can_start_its_fuzzy_watches_together(site):
+    node = site.start()
+    call_all(site.sdk(node, node.token), "InstanceRequest", (registration(f"shop-{x}", "10.0.0.1") for x in range(1000)))
+    sdks = [site.sdk(node, node.token, kind=PlainConnection) for _ in range(150)]
+    watches = [{"groupKeyPattern": f"public>>*>>*other-{x}*", "watchType": "WATCH", "namespace": "public"} for x in range(10)]
+    with paused(node):
+        calls = [sdk.begin(message(envelope("NamingFuzzyWatchRequest", x, sdk.login))) for sdk in sdks for x in watches]
+    check_equal({outcome_of(x) for x in calls}, {("error", 0)}, "the answers")
 
 
 def test_a_client_that_half_closes_gets_its_list(site):
