@@ -247,8 +247,9 @@ import_set read_nacos_tables(sql_database& tables, const sql_limits& limits,
 
 void add_referring_rows(import_set& set, const referring_rows& rows) {
   for (auto& [key, tags] : rows.tags)
-    add_imported_tags(set, key, tags);
-  std::set<std::string_view> used;
+    if (!add_imported_tags(set, key, tags))
+      set.note("the tags of " + key_in_note(key)
+               + " are left out: the import lacks this configuration");
   for (auto& [name, role] : rows.roles) {
     auto user = set.users.find(name_from_nacos(name));
     auto text = "the role " + printable(role) + " of " + printable(name) + " is left out: ";
@@ -257,8 +258,11 @@ void add_referring_rows(import_set& set, const referring_rows& rows) {
     else if (role == admin_role && user->second.password_hash.empty())
       set.note(text + "nacre.auth.ldap.admin-group names the administrators from LDAP");
     else
-      used.insert(*user->second.roles.insert(role).first);
+      user->second.roles.insert(role);
   }
+  std::set<std::string_view> used;
+  for (auto& [name, user] : set.users)
+    used.insert(user.roles.begin(), user.roles.end());
   for (auto& x : rows.permissions) {
     auto text =
       "the permission " + printable(x.resource) + " of " + printable(x.role) + " is left out: ";

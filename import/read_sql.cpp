@@ -103,6 +103,20 @@ void refuse_dependent(const sql_database& tables, bool follows_another) {
                                  + join_the_files);
 }
 
+/// A second dump of such a table would only add rights, although it may be meant to revoke some.
+/// Complete dumps are merged, because they may be of different databases.
+void refuse_second_table_of_rights(sql_database& tables, sql_neighbours& folder) {
+  bool are_complete = !tables["users"].rows.empty() && folder.referring.roles.empty()
+                      && folder.referring.permissions.empty();
+  for (std::string name : {"roles", "permissions"}) {
+    auto& table = tables[name];
+    if (!table.rows.empty() && !folder.filled.insert(name).second && !table.defined.empty()
+        && !are_complete)
+      throw import_error(table.rows.front().line,
+                         "an earlier file has the table " + name + " too" + join_the_files);
+  }
+}
+
 /// The result for a file of a folder in which no database counts as that of Nacos.
 std::optional<import_set> only_a_note(const sql_databases& all) {
   std::optional<import_set> set;
@@ -154,8 +168,13 @@ std::optional<import_set> read_sql(const byte_source& source, const sql_limits& 
   if (folder && has_nacos_configs(*tables)
       && (!folder->database || !found->first.empty() || has_rows(*tables)))
     folder->database = found->first;
+  if (folder)
+    refuse_second_table_of_rights(*tables, *folder);
+  // A leftover role in a complete dump must not go to a user of another database.
+  bool refers_to_others = folder && (*tables)["users"].rows.empty();
   referring_rows referring;
-  auto result = read_nacos_tables(*tables, limits, folder ? folder->referring : referring);
+  auto result =
+    read_nacos_tables(*tables, limits, refers_to_others ? folder->referring : referring);
   add_referring_rows(result, referring);
   if (doubts.guessed_at != 0)
     result.notes.insert(result.notes.begin(), "line " + std::to_string(doubts.guessed_at)

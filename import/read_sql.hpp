@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -16,7 +17,9 @@ struct sql_neighbours {
   std::optional<std::string> database;
   /// Whether a file had tables of Nacos.
   bool has_tables = false;
-  /// The caller adds them after the last file.
+  /// Which of the tables `roles` and `permissions` had rows.
+  std::set<std::string> filled;
+  /// The rows of files without users. The caller adds them after the last file.
   referring_rows referring;
 };
 

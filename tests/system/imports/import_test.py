@@ -262,6 +262,20 @@ def test_a_folder_can_have_one_file_for_each_table(node):
     has(nacre(node, "import", write(node.folder / "two", two_dumps)), "8 unchanged")
 
 
+def test_a_folder_grants_no_role_that_its_database_would_not_have(node):
+    node.start()
+
+    def dump(database, user):
+        return f"USE {database}; {configs_sql(dict(a='x'))}" + insert("users", "username, password", [(user, HASH)])
+
+    role = insert("roles", "username, role", [("bob", "ROLE_ADMIN")])
+    leftover = write(node.folder / "leftover", {"a.sql": dump("dev", "ann") + role, "b.sql": dump("prod", "bob")})
+    has(nacre(node, "import", leftover, status=1), "ROLE_ADMIN of bob is left out")
+    newer = "CREATE TABLE roles (username text, role text); INSERT INTO roles VALUES ('bob', 'reader');"
+    revoked = write(node.folder / "revoked", {"a.sql": dump("prod", "bob") + role, "b.sql": newer})
+    has(nacre(node, "import", revoked, status=1), "b.sql", "Join the SQL files")
+
+
 def test_the_upgrade_statements_of_nacos_are_harmless(node):
     node.start()
     upgrade = "".join(f"ALTER TABLE `{x}` MODIFY COLUMN `src_ip` varchar(50) AFTER `src_user`;\n" for x in ("his_config_info", "config_info"))
