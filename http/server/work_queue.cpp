@@ -7,6 +7,7 @@
 #include <mutex>
 #include <utility>
 
+#include "actors/base/refusal_counter.hpp"
 #include "actors/caf/batch_threads.hpp"
 
 namespace nacre {
@@ -56,6 +57,7 @@ struct work_queue::state : std::enable_shared_from_this<state> {
 
   const bounds limits;
   std::uint64_t last_slot = 0;
+  refusal_counter refused;
   /// Guards the members below.
   std::mutex lock;
   std::condition_variable changed;
@@ -78,8 +80,10 @@ outcome work_queue::post(const std::string& address, queued_job job) {
     return {ec::unavailable, "the node is stopping"};
   auto own = x.waiting.find(address);
   if (x.waiting_count == x.limits.waiting_max
-      || (own != x.waiting.end() && own->second.size() == x.limits.waiting_max / 4))
+      || (own != x.waiting.end() && own->second.size() == x.limits.waiting_max / 4)) {
+    x.refused.add(steady_now(), "too many slow requests are waiting, the latest from " + address);
     return {ec::unavailable, "too many slow requests are waiting, try again later"};
+  }
   if (own == x.waiting.end()) {
     own = x.waiting.try_emplace(address).first;
     x.turns.push_back(address);
