@@ -249,12 +249,12 @@ void add_referring_rows(import_set& set, const referring_rows& rows) {
   for (auto& [key, tags] : rows.tags)
     if (!add_imported_tags(set, key, tags))
       set.note("the tags of " + key_in_note(key)
-               + " are left out: the import lacks this configuration");
+               + " are left out: its dump lacks this configuration");
   for (auto& [name, role] : rows.roles) {
     auto user = set.users.find(name_from_nacos(name));
     auto text = "the role " + printable(role) + " of " + printable(name) + " is left out: ";
     if (user == set.users.end())
-      set.note(text + "the import lacks this user");
+      set.note(text + "its dump lacks this user");
     else if (role == admin_role && user->second.password_hash.empty())
       set.note(text + "nacre.auth.ldap.admin-group names the administrators from LDAP");
     else

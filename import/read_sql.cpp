@@ -171,7 +171,7 @@ std::optional<import_set> read_sql(const byte_source& source, const sql_limits& 
   if (folder)
     refuse_second_table_of_rights(*tables, *folder);
   // A leftover role in a complete dump must not go to a user of another database.
-  bool refers_to_others = folder && (*tables)["users"].rows.empty();
+  bool refers_to_others = folder && !has_nacos_configs(*tables);
   referring_rows referring;
   auto result =
     read_nacos_tables(*tables, limits, refers_to_others ? folder->referring : referring);

@@ -19,7 +19,7 @@ struct sql_neighbours {
   bool has_tables = false;
   /// Which of the tables `roles` and `permissions` had rows.
   std::set<std::string> filled;
-  /// The rows of files without users. The caller adds them after the last file.
+  /// The rows of files without configurations. The caller adds them after the last file.
   referring_rows referring;
 };
 

@@ -271,6 +271,9 @@ def test_a_folder_grants_no_role_that_its_database_would_not_have(node):
     role = insert("roles", "username, role", [("bob", "ROLE_ADMIN")])
     leftover = write(node.folder / "leftover", {"a.sql": dump("dev", "ann") + role, "b.sql": dump("prod", "bob")})
     has(nacre(node, "import", leftover, status=1), "ROLE_ADMIN of bob is left out")
+    patch = insert("users", "username, password", [("ann", HASH)]) + role
+    patched = write(node.folder / "patched", {"a.sql": dump("prod", "bob"), "b.sql": patch})
+    has(nacre(node, "import", patched, status=1), "4 to add")
     newer = "CREATE TABLE roles (username text, role text); INSERT INTO roles VALUES ('bob', 'reader');"
     revoked = write(node.folder / "revoked", {"a.sql": dump("prod", "bob") + role, "b.sql": newer})
     has(nacre(node, "import", revoked, status=1), "b.sql", "Join the SQL files")
