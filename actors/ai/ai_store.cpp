@@ -109,8 +109,6 @@ std::variant<page, error> read_page(node_context& node, const page_query& x, std
   for (auto i = x.offset; i < std::min(all.size(), x.offset + x.limit); ++i) {
     if (auto stored = read_object(node, all[i].second))
       bytes += found.items.emplace_back(item_of(stored->root())).size();
-    else if (auto unreadable = node.configs.table.find(all[i].second)) // it has taken time too
-      bytes += unreadable->formal.bytes;
     if (bytes > repeated_bytes_max)
       return too_large_error("the page", "use a smaller pageSize");
   }
