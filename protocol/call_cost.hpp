@@ -15,6 +15,7 @@ enum class queue_kind : std::uint8_t {
   watch,
   report,
   cluster,
+  batch,
   survey,
   transfer
 };
@@ -56,8 +57,10 @@ inline constexpr call_cost transfer{queue_kind::transfer};
 inline constexpr call_cost watch{queue_kind::watch};
 /// Makes an actor of this node visit much of its data.
 inline constexpr call_cost report{queue_kind::report};
-/// Gives all nodes much to do: a scan, or a write that is far larger than the request.
+/// The same on all nodes.
 inline constexpr call_cost cluster{queue_kind::cluster};
+/// A replicated write that can be far larger than its request.
+inline constexpr call_cost batch{queue_kind::batch};
 /// Sends requests to the HTTP API of other nodes, sites or Nacos, and waits for them.
 inline constexpr call_cost survey{queue_kind::survey};
 

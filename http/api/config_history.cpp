@@ -315,9 +315,9 @@ std::vector<api_call> config_history_calls() {
     {get, "/v3/console/cs/history/configs", console_api, list_names, result, needs_config,
      cost::scan, names, all},
 
-    {post, "/nacre/admin/configs/restore", main_api, restore, own, needs_config, cost::cluster,
+    {post, "/nacre/admin/configs/restore", main_api, restore, own, needs_config, cost::batch,
      "Restores the content and the details that a change stored", change},
-    {post, "/nacre/admin/configs/rollback", main_api, roll_back, own, needs_config, cost::cluster,
+    {post, "/nacre/admin/configs/rollback", main_api, roll_back, own, needs_config, cost::batch,
      "Restores the content from before a change", change},
   };
 }

@@ -307,7 +307,7 @@ call_cost cost_of_post_v1(const http_call& c) {
 }
 
 call_cost cost_of_delete_v1(const http_call& c) {
-  return selects(c, "delType", "ids") ? cost::cluster : cost::small;
+  return selects(c, "delType", "ids") ? cost::batch : cost::small;
 }
 
 std::optional<reply> post_v1(http_call& c) {
@@ -429,10 +429,10 @@ std::vector<api_call> config_calls() {
     {del, "/v3/console/cs/config", console_api, remove_config, result, needs_config, cost::small,
      remove, one},
 
-    {del, "/v3/admin/cs/config/batch", admin_api, remove_by_ids, result, needs_config,
-     cost::cluster, remove_ids, all},
+    {del, "/v3/admin/cs/config/batch", admin_api, remove_by_ids, result, needs_config, cost::batch,
+     remove_ids, all},
     {del, "/v3/console/cs/config/batchDelete", console_api, remove_by_ids, result, needs_config,
-     cost::cluster, remove_ids, all},
+     cost::batch, remove_ids, all},
   };
   auto grays = gray_version_calls();
   calls.insert(calls.end(), grays.begin(), grays.end());

@@ -345,17 +345,17 @@ std::vector<api_call> instance_calls() {
      cost::small, remove},
 
     {put, "/v1/ns/instance/metadata/batch", main_api, change_metadata, naming_v1, needs_naming,
-     cost::cluster, tag},
+     cost::batch, tag},
     {put, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming,
-     cost::cluster, tag},
+     cost::batch, tag},
     {put, "/v3/admin/ns/instance/metadata/batch", admin_api, change_metadata, naming, needs_naming,
-     cost::cluster, tag},
+     cost::batch, tag},
     {del, "/v1/ns/instance/metadata/batch", main_api, change_metadata, naming_v1, needs_naming,
-     cost::cluster, untag},
+     cost::batch, untag},
     {del, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming,
-     cost::cluster, untag},
+     cost::batch, untag},
     {del, "/v3/admin/ns/instance/metadata/batch", admin_api, change_metadata, naming, needs_naming,
-     cost::cluster, untag},
+     cost::batch, untag},
   };
   auto queries = instance_queries();
   calls.insert(calls.end(), queries.begin(), queries.end());

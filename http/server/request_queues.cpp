@@ -13,11 +13,13 @@ request_queues::request_queues() {
     add(kind, {.waiting_max = crowd});
   add(queue_kind::scan, {});
   add(queue_kind::transfer, {});
-  // The actors also deliver notifications and heartbeats, which wait behind these requests.
-  add(queue_kind::watch, {.waiting_max = crowd, .slots = 2});
-  add(queue_kind::report, {.slots = 2});
+  // An actor keeps its thread while it has messages, so a second slot would starve the others.
+  add(queue_kind::watch, {.waiting_max = crowd, .slots = 1});
+  add(queue_kind::report, {.slots = 1});
   // A longer wait usually means a silent node or no majority, which must not hold up the queue.
-  add(queue_kind::cluster, {.slots = 8, .slot_timeout = milliseconds(250)});
+  constexpr milliseconds usual_answer{250};
+  add(queue_kind::cluster, {.slots = 1, .slot_timeout = usual_answer});
+  add(queue_kind::batch, {.slots = 16, .slot_timeout = usual_answer});
   // Fewer than the questions that a `distro_peer` keeps open, or a healthy node would seem silent.
   add(queue_kind::survey, {.slots = 32});
 }

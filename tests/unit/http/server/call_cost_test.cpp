@@ -133,7 +133,7 @@ TEST_CASE_FIXTURE(queued_api, "the calls that share a path of v1 have their own 
   CHECK(send(get, path + "export=true") == queue_kind::transfer);
   CHECK(send(post, path + "import=true") == queue_kind::transfer);
   CHECK(send(post, path + "clone=true") == queue_kind::transfer);
-  CHECK(send(del, path + "delType=ids") == queue_kind::cluster);
+  CHECK(send(del, path + "delType=ids") == queue_kind::batch);
 }
 
 TEST_CASE("the AI registry shares no queue with configurations or backups") {
