@@ -183,7 +183,8 @@ def test_values_count_if_they_are_spread_over_a_repeated_parameter(site):
     node.register("large", "10.0.0.1")
     body = b"instances=[1&instances=" + b"1," * TOO_MANY + b"1]"
     request = Request("PUT", f"{INSTANCE}/metadata/batch?{SERVICE}&metadata=a%3Db", body)
-    status, text = request.send(node.port, node.add_user("nobody"))
+    check_equal(request.send(node.port, node.add_user("nobody"))[0], 403, "the status before the body is parsed")
+    status, text = request.send(node.port, node.add_user("writer", "public:*:*"))
     check(status == 400 and "JSON values" in text, f"{status}: {text}")
 
 
