@@ -30,13 +30,15 @@ inline std::optional<reply> echo_client(http_call& c) {
 inline void add_echo_calls(api_table& table) {
   using enum http_method;
   for (auto method : {get, post, put, del, patch}) {
-    table.add({method, "/v1/ns/echo", main_api, echo, api_style::naming_v1, needs_naming, ""});
-    table.add({method, "/v2/ns/echo", main_api, echo, api_style::naming, needs_naming, ""});
+    table.add(
+      {method, "/v1/ns/echo", main_api, echo, api_style::naming_v1, needs_naming, cost::small, ""});
+    table.add(
+      {method, "/v2/ns/echo", main_api, echo, api_style::naming, needs_naming, cost::small, ""});
   }
-  table.add(
-    {get, "/nacre/admin/echo", main_api, echo, api_style::own, needs_login(reveals::nothing), ""});
+  table.add({get, "/nacre/admin/echo", main_api, echo, api_style::own,
+             needs_login(reveals::nothing), cost::small, ""});
   table.add({get, "/v1/ns/client", main_api, echo_client, api_style::naming_v1,
-             needs_login(reveals::nothing), ""});
+             needs_login(reveals::nothing), cost::small, ""});
 }
 
 /// An `http_api` with calls that show what handlers receive.
