@@ -242,19 +242,13 @@ std::optional<reply> list_subscribers(http_call& c) {
     render(found.rows, found.cut ? std::vector{c.own_address()} : std::vector<std::string>{}));
 }
 
-} // namespace
-
-std::vector<api_call> service_calls() {
+std::vector<api_call> service_queries() {
   using enum http_method;
   using enum api_style;
   constexpr call_details page{.service = in_group};
   constexpr call_details everywhere{.service = in_any_namespace};
   constexpr call_details details{.service = in_namespace};
   constexpr call_details with_group{.service = service_with_group};
-  constexpr auto create = "Creates a service";
-  constexpr auto change = "Changes threshold, selector and metadata of a service";
-  constexpr auto remove = "Deletes a service";
-  constexpr auto change_cluster = "Changes the health check and metadata of a service's cluster";
   constexpr auto show = "Shows a service with its clusters";
   constexpr auto names = "Lists the names of services";
   constexpr auto search = "Searches the names of services in one or all namespaces";
@@ -264,32 +258,6 @@ std::vector<api_call> service_calls() {
   constexpr auto subscribers = "Lists the subscribers of a service";
   constexpr auto selectors = "Lists the types of selectors";
   return {
-    {post, "/v1/ns/service", main_api, create_service_call, naming_v1, needs_naming, cost::small,
-     create},
-    {post, "/v2/ns/service", main_api, create_service_call, naming, needs_naming, cost::small,
-     create},
-    {post, "/v3/admin/ns/service", admin_api, create_service_call, naming, needs_naming,
-     cost::small, create},
-
-    {put, "/v1/ns/service", main_api, update_service_call, naming_v1, needs_naming, cost::small,
-     change},
-    {put, "/v2/ns/service", main_api, update_service_call, naming, needs_naming, cost::small,
-     change},
-    {put, "/v3/admin/ns/service", admin_api, update_service_call, naming, needs_naming, cost::small,
-     change},
-
-    {del, "/v1/ns/service", main_api, delete_service_call, naming_v1, needs_naming, cost::small,
-     remove},
-    {del, "/v2/ns/service", main_api, delete_service_call, naming, needs_naming, cost::small,
-     remove},
-    {del, "/v3/admin/ns/service", admin_api, delete_service_call, naming, needs_naming, cost::small,
-     remove},
-
-    {put, "/v1/ns/cluster", main_api, update_cluster, naming_v1, needs_naming, cost::small,
-     change_cluster},
-    {put, "/v3/admin/ns/cluster", admin_api, update_cluster, naming, needs_naming, cost::small,
-     change_cluster},
-
     {get, "/v1/ns/service", main_api, show_service, naming_v1, needs_naming,
      cost::scan_if<names_large_service>, show},
     {get, "/v1/ns/catalog/service", main_api, show_in_catalog, naming_v1, needs_naming,
@@ -326,6 +294,47 @@ std::vector<api_call> service_calls() {
     {get, "/v3/admin/ns/service/selector/types", admin_api, list_selector_types, naming,
      needs_login(reveals::nothing), cost::small, selectors},
   };
+}
+
+} // namespace
+
+std::vector<api_call> service_calls() {
+  using enum http_method;
+  using enum api_style;
+  constexpr auto create = "Creates a service";
+  constexpr auto change = "Changes threshold, selector and metadata of a service";
+  constexpr auto remove = "Deletes a service";
+  constexpr auto change_cluster = "Changes the health check and metadata of a service's cluster";
+  std::vector<api_call> calls{
+    {post, "/v1/ns/service", main_api, create_service_call, naming_v1, needs_naming, cost::small,
+     create},
+    {post, "/v2/ns/service", main_api, create_service_call, naming, needs_naming, cost::small,
+     create},
+    {post, "/v3/admin/ns/service", admin_api, create_service_call, naming, needs_naming,
+     cost::small, create},
+
+    {put, "/v1/ns/service", main_api, update_service_call, naming_v1, needs_naming, cost::small,
+     change},
+    {put, "/v2/ns/service", main_api, update_service_call, naming, needs_naming, cost::small,
+     change},
+    {put, "/v3/admin/ns/service", admin_api, update_service_call, naming, needs_naming, cost::small,
+     change},
+
+    {del, "/v1/ns/service", main_api, delete_service_call, naming_v1, needs_naming, cost::small,
+     remove},
+    {del, "/v2/ns/service", main_api, delete_service_call, naming, needs_naming, cost::small,
+     remove},
+    {del, "/v3/admin/ns/service", admin_api, delete_service_call, naming, needs_naming, cost::small,
+     remove},
+
+    {put, "/v1/ns/cluster", main_api, update_cluster, naming_v1, needs_naming, cost::small,
+     change_cluster},
+    {put, "/v3/admin/ns/cluster", admin_api, update_cluster, naming, needs_naming, cost::small,
+     change_cluster},
+  };
+  auto queries = service_queries();
+  calls.insert(calls.end(), queries.begin(), queries.end());
+  return calls;
 }
 
 } // namespace nacre
