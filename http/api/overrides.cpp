@@ -271,12 +271,11 @@ std::optional<reply> change_overrides(http_call& c) {
   if (x.is_preview)
     c.audit = audited::refusals;
   x.answer = c.later(report_or_error);
-  // Not `defer`, because the scan must follow the confirmation.
-  auto start = [x, env = c.env, queue = c.row->costs.fixed().queue,
-                ip = std::string(c.request.remote_ip)] {
+  // The confirmation continues on an I/O thread, which must not search all services.
+  auto start = [x, env = c.env, ip = std::string(c.request.remote_ip)] {
     if (x.service)
       run(x);
-    else if (auto taken = env.enqueue(queue, ip, 0, [x](auto&) { run(x); }); !taken.ok())
+    else if (auto taken = env.enqueue(queue_kind::scan, ip, 0, [x](auto&) { run(x); }); !taken.ok())
       complete(x.answer, std::move(taken));
   };
   if (x.is_preview)
@@ -296,12 +295,12 @@ std::vector<api_call> override_calls() {
     {get, path, main_api, show_overrides, own, needs_login(reveals::permitted), cost::report,
      "Weights, metadata and states that operators set for instances",
      call_details{.parameters = "service, offset, limit"}},
-    {put, path, main_api, change_overrides, own, needs_naming, cost::if_slow(cost::scan),
+    {put, path, main_api, change_overrides, own, needs_naming, cost::batch,
      "Takes instances offline, or changes their weight or metadata",
      call_details{.service = changed_service,
                   .parameters = "service or everywhere, namespaceId, instance, cluster, enabled, "
                                 "weight, metadata, reason, for, preview"}},
-    {del, path, main_api, change_overrides, own, needs_naming, cost::if_slow(cost::scan),
+    {del, path, main_api, change_overrides, own, needs_naming, cost::batch,
      "Gives instances back what their clients registered",
      call_details{.service = changed_service,
                   .parameters = "service or everywhere, namespaceId, instance, cluster, preview"}},
