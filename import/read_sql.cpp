@@ -103,7 +103,7 @@ void refuse_dependent(const sql_database& tables, bool follows_another) {
                                  + join_the_files);
 }
 
-/// A second dump of such a table would only add rights, although it may be meant to revoke some.
+/// A second dump of roles or permissions may be meant to revoke some, but merging can only add.
 /// Complete dumps are merged, because they may be of different databases.
 void refuse_second_table_of_rights(sql_database& tables, sql_neighbours& folder) {
   bool are_complete = !tables["users"].rows.empty() && folder.referring.roles.empty()

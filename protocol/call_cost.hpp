@@ -27,7 +27,7 @@ struct call_cost {
     : queue(x), always_waits(x != queue_kind::none && !only_if_slow) {}
 
   queue_kind queue;
-  /// Otherwise the handler runs at once, and calls `defer` if the data turns out to be slow.
+  /// If false, the handler runs immediately. With a queue, it can call `defer` for slow work.
   bool always_waits;
 };
 
@@ -51,13 +51,13 @@ inline constexpr call_cost scan{queue_kind::scan};
 /// Imports, exports or clones configurations.
 inline constexpr call_cost transfer{queue_kind::transfer};
 
-// Others do the work, so the queue limits the requests that are in progress:
+// Actors or other nodes do the work, so the queue limits the requests that are in progress:
 
 /// Makes the actor of a connection search all names.
 inline constexpr call_cost watch{queue_kind::watch};
 /// Makes an actor of this node visit much of its data.
 inline constexpr call_cost report{queue_kind::report};
-/// The same on all nodes.
+/// Makes actors on all nodes visit much of their data.
 inline constexpr call_cost cluster{queue_kind::cluster};
 /// A replicated write that can be far larger than its request.
 inline constexpr call_cost batch{queue_kind::batch};

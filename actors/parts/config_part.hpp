@@ -31,7 +31,7 @@ struct config_part {
 
   /// Clients that wait for a change over HTTP.
   gauge polls;
-  /// Those of them that only wait for their error.
+  /// Failed long polls whose error response is being delayed. `polls` includes them.
   std::atomic<std::size_t> delayed_errors{0};
   /// gRPC clients that listen.
   std::atomic<std::int64_t> clients{0};

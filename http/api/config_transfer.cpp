@@ -124,7 +124,7 @@ struct transfer_report {
 /// As in Nacos, the status is 200, which the audit log would take for a success.
 reply refuse_transfer(http_call& c, int code, std::string_view message,
                       const transfer_report& report = {}) {
-  // The message can quote the archive.
+  // Only the code is recorded, because the message can quote the archive.
   audited_request(c).finish(audit_result::refused, "error " + std::to_string(code));
   c.audit = audited::nothing;
   return message_reply(code, message, report.json());

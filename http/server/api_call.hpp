@@ -64,7 +64,7 @@ public:
   constexpr http_cost(call_cost (*choose)(const http_call&)) : choose_(choose) {}
 
   call_cost of(const http_call& c) const { return choose_ ? choose_(c) : fixed_; }
-  /// What is known before the parameters are read.
+  /// The constant cost of the row, or `cost::small` if its cost depends on the parameters.
   call_cost fixed() const { return fixed_; }
 
 private:

@@ -31,7 +31,7 @@ read_caller reader_of(http_call& c);
 /// Sets `c.caller`, and refuses the request if `who` may not send it.
 std::optional<reply> check_access(http_call& c, const api_call& found, const authenticated& who);
 
-/// Sets `c.caller`, and returns that refusal.
+/// Sets `c.caller`, and returns the error for a caller who may not send the request.
 reply refuse_access(http_call& c, const api_call& found, const authenticated& who);
 
 } // namespace nacre

@@ -8,7 +8,7 @@ namespace nacre {
 namespace {
 
 constexpr milliseconds delay{3'000};
-/// Errors need no login, so they must leave most places to real long polls.
+/// Anyone can provoke an error without a login, so most places are reserved for real long polls.
 constexpr std::size_t share_of_polls = 10;
 
 } // namespace

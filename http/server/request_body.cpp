@@ -27,7 +27,7 @@ std::string_view boundary_of(const http_request& x) {
   return header_attribute(x.content_type, "boundary").value_or("");
 }
 
-/// The parser would refuse too many values as well, but a handler would call them invalid JSON.
+/// The parser limits JSON values too, but handlers would report that only as invalid JSON.
 std::string why_too_large(const http_call& c) {
   // Handlers that expect JSON parse the body whatever its type is.
   auto body = c.request.body;

@@ -13,14 +13,14 @@ request_queues::request_queues() {
     add(kind, {.waiting_max = crowd});
   add(queue_kind::scan, {});
   add(queue_kind::transfer, {});
-  // An actor keeps its thread while it has messages, so a second slot would starve the others.
+  // An actor keeps its thread while it has messages, so a second slot would starve other actors.
   add(queue_kind::watch, {.waiting_max = crowd, .slots = 1});
   add(queue_kind::report, {.slots = 1});
   // A longer wait usually means a silent node or no majority, which must not hold up the queue.
   constexpr milliseconds usual_answer{250};
   add(queue_kind::cluster, {.slots = 1, .slot_timeout = usual_answer});
   add(queue_kind::batch, {.slots = 16, .slot_timeout = usual_answer});
-  // Fewer than the questions that a `distro_peer` keeps open, or a healthy node would seem silent.
+  // Must stay below `questions_max` of `distro_peer`, or healthy nodes would seem not to respond.
   add(queue_kind::survey, {.slots = 32});
 }
 

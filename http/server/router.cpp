@@ -72,7 +72,7 @@ call_cost cost_of(const http_call& c, bool is_for_other_node) {
   return has_slot ? cost::small : x;
 }
 
-/// This includes writes that have not begun: they would undo what their caller has done since.
+/// Queued writes are dropped too, because they could overwrite later changes of their caller.
 /// Clients such as `nc` close their side after the request and still wait. They look like clients
 /// that have left, so a request is only dropped from a backlog.
 bool is_abandoned(const reply_sink& sink, milliseconds waited) {
@@ -80,7 +80,7 @@ bool is_abandoned(const reply_sink& sink, milliseconds waited) {
   return waited > backlog && sink.client_has_left();
 }
 
-/// Each user can read this, and the request's own path can contain anything.
+/// Uses the row's path, because all users can see stalls and a request's path can contain anything.
 std::string name_for_stall(const http_call& c) {
   if (!c.row)
     return "an unknown call";

@@ -18,7 +18,7 @@ public:
     std::size_t waiting_max = 1'000;
     /// No job starts while this many `work_slot`s are held. 0: jobs get no slot.
     std::size_t slots = 0;
-    /// A slot then counts as free, so that an actor that hangs doesn't block the queue.
+    /// After this time, a slot counts as free, so that a hanging actor doesn't block the queue.
     milliseconds slot_timeout{5'000};
   };
 

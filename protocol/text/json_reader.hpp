@@ -89,7 +89,7 @@ private:
 };
 
 /// An answer of a node, a site or Nacos. Only its length is limited, by the code that receives it:
-/// the instances of a large service are more values than a request may have.
+/// the list of a large service has more JSON values than a request may have.
 struct json_answer : json_document {
   explicit json_answer(std::string_view text)
     : json_document(text, json_numbers::converted, SIZE_MAX) {}
