@@ -102,6 +102,8 @@ const std::vector<std::pair<std::string, names>> restricted = {
   {"#include <sodium.h", {"protocol/access"}},
   {"#include <ldap.h", {"outbound/identity"}},
   {"#include <zip.h", {"import"}},
+  {"#include <yaml.h", {"protocol/syntax"}},
+  {"#include <expat.h", {"protocol/syntax"}},
   {"#include <yaml-cpp/", {"import"}},
   {"#include <prometheus/", {"http/metrics"}},
   // Threads
