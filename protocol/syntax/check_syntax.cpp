@@ -1,0 +1,39 @@
+#include "protocol/syntax/check_syntax.hpp"
+
+#include <algorithm>
+
+#include "protocol/syntax/checkers.hpp"
+
+namespace nacre::syntax {
+
+verdict broken_at(std::string_view text, std::size_t offset, std::string_view reason) {
+  verdict found{verdict::kind::broken, 1, 1, reason};
+  for (std::size_t i = 0; i < std::min(offset, text.size()); ++i) {
+    if (text[i] == '\n' || (text[i] == '\r' && text.substr(i + 1, 1) != "\n")) {
+      ++found.line;
+      found.column = 1;
+    } else if (starts_character(text[i])) {
+      ++found.column;
+    }
+  }
+  return found;
+}
+
+verdict check(format of, std::string_view content, const time_limit& is_over) {
+  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
+  if (content.starts_with(byte_order_mark))
+    content.remove_prefix(byte_order_mark.size());
+  switch (of) {
+    case format::yaml:
+      return check_yaml(content, is_over);
+    case format::json:
+      return check_json(content, is_over);
+    case format::xml:
+      return check_xml(content, is_over);
+    case format::properties:
+      return check_properties(content, is_over);
+  }
+  return gave_up;
+}
+
+} // namespace nacre::syntax
