@@ -7,6 +7,8 @@
 #include <stdexcept>
 #include <utility>
 
+// Not libyaml, which the syntax check uses: exports of earlier releases can have unescaped
+// characters in their details, such as DEL and U+2028, and libyaml would refuse the whole archive.
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/yaml.h>
 
@@ -239,6 +241,16 @@ void prepare_for_parser(std::string& text) {
   }
 }
 
+void write_metadata_field(YAML::Emitter& out, const char* name, const std::string& text) {
+  out << name;
+  // yaml-cpp would not escape these. Nacos' SnakeYAML refuses DEL, and takes the others for line
+  // breaks.
+  for (auto character : {"\x7F", "\r", "\u0085", "\u2028", "\u2029"})
+    if (text.find(character) != text.npos)
+      out << YAML::DoubleQuoted << YAML::EscapeNonAscii;
+  out << text;
+}
+
 } // namespace
 
 std::string write_metadata_v1(const std::vector<archived_config>& all) {
@@ -283,23 +295,23 @@ complaint read_metadata_v1(std::string_view text, std::vector<archived_config>& 
 }
 
 std::string write_metadata_v2(const std::vector<archived_config>& all) {
-  YAML::Node list(YAML::NodeType::Sequence);
-  for (auto& x : all) {
-    YAML::Node item;
-    item["dataId"] = x.data_id;
-    item["group"] = x.group;
-    for (auto& [name, detail] : fields_of_details)
-      if (auto found = x.details.find(detail); found != x.details.end())
-        item[name] = found->second;
-    if (!x.encrypted_key.empty())
-      item[key_name] = x.encrypted_key;
-    list.push_back(item);
-  }
   YAML::Emitter out;
-  out << YAML::BeginMap << YAML::Key << "metadata" << YAML::Value;
+  out << YAML::BeginMap << "metadata";
   if (all.empty())
     out << YAML::Flow;
-  out << list << YAML::EndMap;
+  out << YAML::BeginSeq;
+  for (auto& x : all) {
+    out << YAML::BeginMap;
+    write_metadata_field(out, "dataId", x.data_id);
+    write_metadata_field(out, "group", x.group);
+    for (auto& [name, detail] : fields_of_details)
+      if (auto found = x.details.find(detail); found != x.details.end())
+        write_metadata_field(out, name, found->second);
+    if (!x.encrypted_key.empty())
+      write_metadata_field(out, key_name, x.encrypted_key);
+    out << YAML::EndMap;
+  }
+  out << YAML::EndSeq << YAML::EndMap;
   return std::string(out.c_str()) + '\n';
 }
 
