@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocol/syntax/checkers.hpp"
+#include "protocol/text/file_text.hpp"
 
 namespace nacre::syntax {
 
@@ -20,9 +21,7 @@ verdict broken_at(std::string_view text, std::size_t offset, std::string_view re
 }
 
 verdict check(format of, std::string_view content, const time_limit& is_over) {
-  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-  if (content.starts_with(byte_order_mark))
-    content.remove_prefix(byte_order_mark.size());
+  content = without_byte_order_mark(content);
   switch (of) {
     case format::yaml:
       return check_yaml(content, is_over);

@@ -14,7 +14,8 @@ struct verdict {
   enum class kind : std::uint8_t {
     valid,
     broken,
-    /// The check ran out of time or memory before it found a mistake.
+    /// The check ended early without a mistake: at the time limit, at another limit, or at
+    /// something valid that its parser can't read.
     unchecked,
   };
 

@@ -23,7 +23,7 @@ constexpr std::size_t expat_bytes_max = 40 << 20;
 constexpr std::size_t xml_declarations_max = 200;
 /// Entities may expand a text to this size, or by this factor.
 constexpr std::size_t xml_expanded_bytes_max = 256 << 10;
-constexpr float xml_expansion_max = 2;
+constexpr float xml_expansion_max = 1.5;
 
 /// What the thread's parser has allocated. expat passes no context to its allocator.
 thread_local std::size_t expat_bytes = 0;

@@ -19,7 +19,9 @@ constexpr std::size_t yaml_levels_max = 100;
 /// Small, because a few bytes can make libyaml copy or clear a buffer as large as the text.
 constexpr std::size_t yaml_bytes_per_poll = 128;
 /// The anchors of a document, and the keys of its open maps.
-constexpr std::size_t yaml_names_max = 750'000;
+constexpr std::size_t yaml_names_max = 500'000;
+/// libyaml copies the prefix of a `%TAG` directive for each node that uses it.
+constexpr std::size_t yaml_prefix_bytes_max = 1024;
 
 /// Hashes instead of names, so that the memory doesn't depend on their lengths.
 using yaml_names = std::unordered_set<std::size_t>;
@@ -42,6 +44,35 @@ bool may_be_no_string(std::string_view plain) {
 /// Whether Spring reads an empty value with this tag.
 bool tag_allows_no_value(std::string_view tag) {
   return tag == "!" || tag == YAML_STR_TAG || tag == YAML_NULL_TAG;
+}
+
+bool has_long_prefix(const yaml_event_t& document) {
+  auto& directives = document.data.document_start.tag_directives;
+  return std::any_of(directives.start, directives.end, [](const yaml_tag_directive_t& x) {
+    return yaml_text(x.prefix).size() > yaml_prefix_bytes_max;
+  });
+}
+
+/// Whether libyaml has failed at something that SnakeYAML reads. `start` is the byte at which the
+/// token starts, and `at` that of the error.
+bool only_libyaml_fails(std::string_view context, std::string_view text, std::size_t start,
+                        std::size_t at) {
+  constexpr auto none = std::string_view::npos;
+  auto next = text.substr(at, 1);
+  // No space after a colon in brackets, as in `{a:[1]}`.
+  if (context == "while scanning a plain scalar")
+    return next == ":";
+  // A name with other characters than ASCII letters and digits.
+  if (context == "while scanning an anchor")
+    return next.find_first_not_of(" \t\r\n:,[]{}/.*&") != none;
+  // A tab after the indentation of the first line.
+  if (context == "while scanning a block scalar" && next == "\t") {
+    auto header = text.find_last_of("\r\n", start) + 1;
+    auto line = text.find_last_of("\r\n", at) + 1;
+    return text.find_first_not_of(" \r\n", text.find_first_of("\r\n", start)) == at
+           && at - line > text.find_first_not_of(' ', header) - header;
+  }
+  return false;
 }
 
 /// The reason for an error of libyaml at the byte `at`. libyaml has only texts to tell them apart.
@@ -68,8 +99,7 @@ std::string_view yaml_reason(std::string_view context, std::string_view problem,
   if (context == "while parsing a block mapping" || context == "while parsing a block collection"
       || problem.ends_with("<document start>"))
     return starts_line ? reasons::bad_indentation : reasons::unclosed;
-  if (context == "while scanning a plain scalar" || problem.ends_with("directive")
-      || problem.ends_with("document"))
+  if (problem.ends_with("directive") || problem.ends_with("document"))
     return reasons::other;
   return reasons::needs_quotes;
 }
@@ -119,9 +149,9 @@ private:
     switch (event.type) {
       case YAML_STREAM_END_EVENT:
         return verdict{};
-      case YAML_DOCUMENT_END_EVENT:
+      case YAML_DOCUMENT_START_EVENT:
         anchors_ = yaml_names();
-        return {};
+        return has_long_prefix(event) ? std::optional(gave_up) : std::nullopt;
       case YAML_MAPPING_START_EVENT:
         return open(event, event.data.mapping_start.anchor);
       case YAML_SEQUENCE_START_EVENT:
@@ -204,6 +234,8 @@ private:
     if (context == "while scanning a quoted scalar")
       return broken(parser.context_mark, reasons::unclosed);
     auto at = offset_of(parser.problem_mark);
+    if (only_libyaml_fails(context, text_, offset_of(parser.context_mark), at))
+      return gave_up;
     return broken_at(text_, at, yaml_reason(context, yaml_text(parser.problem), text_, at));
   }
 
