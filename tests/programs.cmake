@@ -132,6 +132,7 @@ add_program(bridge_with_nacos system.peers.bridge_test peers TIMEOUT 1800)
 # Two programs, because the first one stays in the machine's network if it is to use another Nacos.
 add_program(nacos system.peers.peers_test peers TIMEOUT 1800 OPTIONS nacos)
 add_program(other_peers system.peers.peers_test peers TIMEOUT 1800 OPTIONS keycloak samba nginx)
+add_program(syntax_with_spring system.peers.syntax_test peers TIMEOUT 1800)
 add_program(discovery_consumers system.discovery.consumers_test peers TIMEOUT 1800)
 add_program(own_domain system.discovery.own_domain_test peers)
 if(NACRE_CLIENT)
