@@ -46,8 +46,11 @@ auto published_by(Command& x) {
     add(draft->what.what);
   if (auto draft = review ? std::get_if<reviews::submit>(&review->what) : nullptr)
     add(draft->what);
-  if (auto change = std::get_if<replicated::change_config>(&x))
+  if (auto change = std::get_if<replicated::change_config>(&x)) {
     add(change->what);
+    if (auto* finish = std::get_if<configs::finish_rollout>(&change->what))
+      all.push_back(finish);
+  }
   if (auto imported = std::get_if<replicated::import_config>(&x))
     add(imported->what);
   if (auto release = std::get_if<replicated::change_release>(&x))

@@ -40,12 +40,14 @@ constexpr std::uint8_t accounts = 8;
 constexpr std::uint8_t sites = 9;
 constexpr std::uint8_t moves = 10;
 constexpr std::uint8_t imports = 11;
-constexpr std::uint8_t newest = imports;
+/// Has no new section, but earlier releases would never end a rollout.
+constexpr std::uint8_t rollouts = 12;
+constexpr std::uint8_t newest = rollouts;
 } // namespace snapshot_format
 
 /// The level of the commands that make a format necessary.
 wire_level level_of_format(std::uint8_t format) {
-  static_assert(snapshot_format::newest == snapshot_format::imports, "add the new format here");
+  static_assert(snapshot_format::newest == snapshot_format::rollouts, "add the new format here");
   switch (format) {
     case snapshot_format::users:
       return wire_level::users;
@@ -65,6 +67,8 @@ wire_level level_of_format(std::uint8_t format) {
       return wire_level::moves;
     case snapshot_format::imports:
       return wire_level::imports;
+    case snapshot_format::rollouts:
+      return wire_level::rollouts;
     default:
       return wire_level::first;
   }
@@ -384,22 +388,25 @@ public:
     return {ec::none, std::to_string(result.id)};
   }
 
-  /// Every change of a configuration without a draft passes here.
+  /// Every change of a configuration without a draft passes here. If it starts a rollout, the text
+  /// is its id.
   outcome run(replicated::change_config x) {
     if (auto* key = configs::changed_key(x.what))
       if (auto why = state_.mirrors_->refusal_of(*key))
         return {ec::review_refused, std::move(*why)};
-    if (auto why = reviews::refusal_of(*state_.reviews_, x.what, from_.by))
+    if (auto why = reviews::refusal_of(*state_.reviews_, x.what, from_.by, &state_.configs_))
       return {ec::review_refused, std::move(*why)};
     reviews::remove_approver(x.what);
     auto result = configs::apply(state_.configs_, std::move(x.what), from_.at_ms);
-    if (auto* changed = std::get_if<configs::effect>(&result.effect))
+    if (auto* changed = std::get_if<configs::effect>(&result.effect)) {
+      result.text = changed->started_rollout();
       out_.change = std::move(*changed);
-    else if (auto* capacity = std::get_if<configs::capacity_effect>(&result.effect))
+    } else if (auto* capacity = std::get_if<configs::capacity_effect>(&result.effect)) {
       out_.change = std::move(*capacity);
+    }
     switch (result.what) {
       case configs::result::code::done:
-        return {};
+        return {ec::none, std::move(result.text)};
       case configs::result::code::conflict:
         return {ec::config_conflict, std::move(result.text)};
       case configs::result::code::invalid:
@@ -551,7 +558,16 @@ bool replicated_state::has_override_terms() const {
   });
 }
 
+bool replicated_state::has_rollouts() const {
+  return std::ranges::any_of(configs_.entries,
+                             [](auto& x) { return x.second->gray(rollout_name) != nullptr; })
+         || std::ranges::any_of(reviews_->drafts,
+                                [](auto& x) { return gray_of(x.second->what) == rollout_name; });
+}
+
 std::uint8_t replicated_state::format() const {
+  if (has_rollouts())
+    return snapshot_format::rollouts;
   if (import_.at != first_import::stage::none || access_->has_several_admins())
     return snapshot_format::imports;
   if (!bridges_->progress.empty() || mirrors_->has_moves())

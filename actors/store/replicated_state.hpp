@@ -107,6 +107,8 @@ private:
 
   /// Whether any override has a reason or an end.
   bool has_override_terms() const;
+  /// Whether a rollout is open, or a draft proposes one.
+  bool has_rollouts() const;
   /// The oldest version of the format that can hold this state. Nodes of earlier releases can read
   /// it until the cluster uses a new feature.
   std::uint8_t format() const;

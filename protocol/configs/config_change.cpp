@@ -5,6 +5,8 @@
 
 #include "protocol/access/crypto.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/configs/named_content.hpp"
+#include "protocol/configs/rollout_addresses.hpp"
 
 namespace nacre::configs {
 
@@ -45,23 +47,58 @@ std::uint64_t next_number(config_state& state) { return ++state.last_number; }
 
 config_event removal(config_state& state, const remove& x, std::string gray,
                      const config_version& version, std::int64_t at_ms) {
+  config_version after;
+  if (gray == rollout_name)
+    after.details[rollout_end_detail] = rollout_end::stopped;
   return {next_number(state),
           x.key,
           std::move(gray),
           config_event::kind::removed,
           version,
-          {},
+          std::move(after),
           at_ms,
           x.user,
           x.ip};
 }
 
+/// Removes the rollout from `entry`.
+/// @param by the key, and who ends it
+/// @param how one of `rollout_end`
+config_event end_rollout(config_state& state, config_entry& entry, const remove& by,
+                         std::string_view how, std::int64_t at_ms) {
+  auto event =
+    removal(state, by, std::string(rollout_name), entry.gray(rollout_name)->version, at_ms);
+  event.after.details[rollout_end_detail] = event.after.details[message_detail] = how;
+  std::erase_if(entry.grays, [](auto& x) { return x.name == rollout_name; });
+  return event;
+}
+
+/// Why the rollout `x` can't start. Empty if it can.
+std::string_view hindrance_to_start(const publish& x, const config_entry& entry) {
+  if (!entry.formal)
+    return "a rollout needs a published version to go back to";
+  if (entry.gray(rollout_name) != nullptr)
+    return "the configuration already has a rollout. Continue or stop it first";
+  if (x.only_if == publish::condition::same_md5 && x.expected_md5 != entry.formal.md5)
+    return "the configuration has another md5";
+  if (is_content_of(entry.formal, x.content))
+    return "the configuration already has this content";
+  return {};
+}
+
+result missing_part() {
+  return failure(result::code::incomplete, "a part of the content is missing, try again");
+}
+
 result run(config_state& state, publish& x, std::int64_t at_ms, bool is_copy = false) {
   if (!take_upload(state, x))
-    return failure(result::code::incomplete, "a part of the content is missing, try again");
+    return missing_part();
   auto known = state.entries.find(x.key);
   auto next = known == state.entries.end() ? std::make_shared<config_entry>()
                                            : std::make_shared<config_entry>(*known->second);
+  bool is_rollout = x.gray == rollout_name;
+  if (auto why = is_rollout ? hindrance_to_start(x, *next) : ""; !why.empty())
+    return failure(result::code::conflict, std::string(why));
   auto* version = version_for(x, *next);
   if (!version)
     return failure(result::code::invalid, "a configuration can have at most "
@@ -79,13 +116,17 @@ result run(config_state& state, publish& x, std::int64_t at_ms, bool is_copy = f
     version->details.erase(message_detail);
   else if (!is_copy)
     x.details.erase(message_detail);
-  if (is_copy)
+  if (is_copy || is_rollout)
     version->details = std::move(x.details);
   else
     take_details(*version, x.details);
   version->user = x.user;
   version->ip = x.ip;
   version->modified_ms = at_ms;
+  std::vector<config_event> events;
+  if (is_news && x.gray.empty() && next->gray(rollout_name) != nullptr)
+    events.push_back(
+      end_rollout(state, *next, {x.key, {}, x.user, x.ip}, rollout_end::replaced, at_ms));
   if (is_news) {
     version->number = next_number(state);
     version->md5 = std::move(md5);
@@ -97,8 +138,8 @@ result run(config_state& state, publish& x, std::int64_t at_ms, bool is_copy = f
     next->id = version->number;
     next->created_ms = at_ms;
   }
-  effect out{
-    x.key, next, {}, std::make_shared<const std::string>(std::move(x.content)), version->number};
+  effect out{x.key, next, std::move(events),
+             std::make_shared<const std::string>(std::move(x.content)), version->number};
   if (is_news) {
     auto what = exists ? config_event::kind::updated : config_event::kind::created;
     out.events.push_back({version->number, x.key, x.gray, what, exists ? before : config_version(),
@@ -170,7 +211,77 @@ result run(config_state& state, const set_details& x, std::int64_t) {
   return {result::code::done, {}, effect{x.key, std::move(next), {}, nullptr}};
 }
 
+// --- steps of rollouts ---
+
+/// A copy of the configuration. Null unless this rollout is open.
+std::shared_ptr<config_entry> with_rollout(const config_state& state, const config_key& key,
+                                           std::uint64_t id) {
+  const auto* entry = state.find(key);
+  return entry && entry->rollout(id) ? std::make_shared<config_entry>(*entry) : nullptr;
+}
+
+result no_rollout(std::uint64_t id) {
+  return failure(result::code::conflict, "rollout " + std::to_string(id) + " is not open");
+}
+
+result run(config_state& state, const widen_rollout& x, std::int64_t) {
+  auto next = with_rollout(state, x.key, x.id);
+  if (!next)
+    return no_rollout(x.id);
+  auto& clients = std::ranges::find(next->grays, rollout_name, &gray_version::name)->clients;
+  auto all = read_addresses(clients + ',' + x.addresses);
+  bool is_for_all = all.contains(all_addresses);
+  if (!is_for_all && all.size() > rollout_addresses_max)
+    return failure(result::code::invalid, "a rollout can have at most "
+                                            + std::to_string(rollout_addresses_max)
+                                            + " addresses, or * for all");
+  auto widened = is_for_all ? std::string(all_addresses) : address_list(all);
+  if (widened == clients)
+    return {};
+  clients = std::move(widened);
+  state.entries[x.key] = next;
+  return {result::code::done, {}, effect{x.key, std::move(next), {}, nullptr}};
+}
+
+result run(config_state& state, finish_rollout& x, std::int64_t at_ms) {
+  bool is_complete = take_upload(state, x);
+  auto next = with_rollout(state, x.key, x.id);
+  if (!next)
+    return no_rollout(x.id);
+  auto version = next->rollout(x.id)->version;
+  if (!is_complete || !is_content_of(version, x.content))
+    return missing_part();
+  auto ended = end_rollout(state, *next, {x.key, {}, x.user, x.ip}, rollout_end::finished, at_ms);
+  state.entries[x.key] = std::move(next);
+  x.encrypted_key = std::move(version.encrypted_key);
+  x.details = std::move(version.details);
+  x.user = std::move(version.user);
+  x.ip = std::move(version.ip);
+  auto published = run(state, static_cast<publish&>(x), at_ms);
+  auto& events = std::get<effect>(published.effect).events;
+  events.insert(events.begin(), std::move(ended));
+  return published;
+}
+
+result run(config_state& state, const stop_rollout& x, std::int64_t at_ms) {
+  auto next = with_rollout(state, x.key, x.id);
+  if (!next)
+    return no_rollout(x.id);
+  auto ended = end_rollout(state, *next, {x.key, {}, x.user, x.ip}, rollout_end::stopped, at_ms);
+  if (!x.reason.empty())
+    ended.after.details[message_detail] = x.reason;
+  state.entries[x.key] = next;
+  return {result::code::done, {}, effect{x.key, std::move(next), {std::move(ended)}, nullptr}};
+}
+
 } // namespace
+
+bool is_about_rollout(const change& x) {
+  if (const auto* version = std::get_if<publish>(&x))
+    return version->gray == rollout_name;
+  return std::holds_alternative<widen_rollout>(x) || std::holds_alternative<finish_rollout>(x)
+         || std::holds_alternative<stop_rollout>(x);
+}
 
 std::string_view refusal_before_reviews(const change& x) {
   if (std::holds_alternative<set_details>(x))

@@ -15,7 +15,8 @@
 /// the change and the state. Pure, any thread.
 namespace nacre::configs {
 
-/// Creates or replaces a version.
+/// Creates or replaces a version. With `rollout_name`, it starts a rollout for nobody, and its
+/// condition is about the formal version.
 struct publish {
   enum class condition : std::uint8_t {
     none,
@@ -93,8 +94,43 @@ struct set_details {
   auto fields() { return std::tie(key, details, user); }
 };
 
+// The steps of a rollout name its id, so that a late one has no effect.
+
+/// Gives the version of a rollout to more clients. The history gets no entry.
+struct widen_rollout {
+  config_key key;
+  std::uint64_t id = 0;
+  /// Separated by commas, or `all_addresses`.
+  std::string addresses;
+  std::string user;
+
+  auto fields() { return std::tie(key, id, addresses, user); }
+};
+
+/// Makes the version of a rollout the formal one. It carries the content, which the state lacks.
+/// All else comes from the rollout, so `user` and `ip` only name who has finished it.
+struct finish_rollout : publish {
+  std::uint64_t id = 0;
+
+  auto fields() { return std::tie(key, id, content, upload, parts, user, ip); }
+};
+
+struct stop_rollout {
+  config_key key;
+  std::uint64_t id = 0;
+  std::string reason;
+  std::string user;
+  std::string ip;
+
+  auto fields() { return std::tie(key, id, reason, user, ip); }
+};
+
 /// The index is part of the format on the disk, so add new changes at the end.
-using change = std::variant<publish, remove, add_part, set_capacity, set_details>;
+using change = std::variant<publish, remove, add_part, set_capacity, set_details, widen_rollout,
+                            finish_rollout, stop_rollout>;
+
+/// Whether `x` starts a rollout or is one of its steps.
+bool is_about_rollout(const change& x);
 
 /// Null if `x` is not about one configuration.
 const config_key* changed_key(const change& x);
@@ -114,6 +150,11 @@ struct effect {
   std::shared_ptr<const std::string> content;
   /// The number of the version in `now` that has this content.
   std::uint64_t content_number = 0;
+
+  /// The id of the rollout that this change has started. Empty for other changes.
+  std::string started_rollout() const {
+    return now && now->rollout(content_number) ? std::to_string(content_number) : std::string();
+  }
 };
 
 /// New limits of a group or a namespace.

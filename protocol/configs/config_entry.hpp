@@ -26,7 +26,8 @@ struct config_key {
 };
 
 /// The fields besides the content, by Nacos' parameter names: `type`, `appName`, `desc`,
-/// `config_tags`, `use`, `effect` and `schema`, and the names below. Has no empty values.
+/// `config_tags`, `use`, `effect` and `schema`, and the names below. Only a rollout has empty
+/// values: the details that its finish removes.
 using config_details = std::map<std::string, std::string, std::less<>>;
 
 /// The detail in which the author explains a publish. The next version doesn't inherit it.
@@ -35,6 +36,14 @@ inline constexpr const char* message_detail = "message";
 /// and a number. They are details so that the history has them too.
 inline constexpr const char* rule_detail = "grayRule";
 inline constexpr const char* priority_detail = "grayPriority";
+/// The detail in the history that says how a rollout has ended: one of `rollout_end`.
+inline constexpr const char* rollout_end_detail = "rolloutEnd";
+
+namespace rollout_end {
+inline constexpr std::string_view finished = "finished";
+inline constexpr std::string_view stopped = "stopped";
+inline constexpr std::string_view replaced = "replaced";
+} // namespace rollout_end
 
 /// One version of the content, with its author.
 struct config_version {
@@ -69,12 +78,15 @@ struct config_version {
 inline constexpr std::string_view beta_name = "beta";
 /// Start of the names of gray versions for clients with a tag.
 inline constexpr std::string_view tag_prefix = "tag_";
+/// Name of the gray version that is being rolled out. The number of this version is the id of the
+/// rollout. No request can give this name to another gray version.
+inline constexpr std::string_view rollout_name = "(rollout)";
 
 /// A version that only some clients see.
 struct gray_version {
-  /// `beta`, `tag_<tag>`, or any other name for a version with a rule.
+  /// `beta`, `tag_<tag>`, `(rollout)`, or any other name for a version with a rule.
   std::string name;
-  /// Addresses and networks of the clients, separated by commas. Only for `beta`.
+  /// Addresses and networks of the clients, separated by commas. Only for `beta` and a rollout.
   std::string clients;
   config_version version;
 
@@ -107,6 +119,12 @@ struct config_entry {
       if (x.name == name)
         return &x;
     return nullptr;
+  }
+
+  /// Null unless the rollout with this id is open.
+  const gray_version* rollout(std::uint64_t number) const {
+    auto* x = gray(rollout_name);
+    return x && x->version.number == number ? x : nullptr;
   }
 
   /// The formal or gray version with this number. Null if there is none.

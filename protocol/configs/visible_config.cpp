@@ -4,6 +4,7 @@
 
 #include "config/network_list.hpp"
 #include "protocol/configs/label_rule.hpp"
+#include "protocol/configs/rollout_addresses.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -55,6 +56,9 @@ visible_config visible_to(const config_reader& who, const config_entry* entry) {
     return {};
   if (auto* labelled = who.labels ? version_of(*who.labels, *entry) : nullptr)
     return {&labelled->version, labelled};
+  if (const auto* rollout = entry->gray(rollout_name);
+      rollout && (rollout->clients == all_addresses || lists_client(rollout->clients, who.ip)))
+    return {&rollout->version, rollout};
   if (!entry->formal)
     return {};
   return {&entry->formal, nullptr};

@@ -29,7 +29,7 @@ struct visible_config {
 
 /// The version that a client sees. Queries, listeners and long polls all use this function, because
 /// clients ask again without end if these disagree. As in Nacos, `beta` has precedence over tags,
-/// and tags over labels.
+/// and tags over labels. A rollout comes last, so that other gray versions keep their clients.
 /// @param entry may be null
 visible_config visible_to(const config_reader& who, const config_entry* entry);
 

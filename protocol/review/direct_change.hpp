@@ -12,8 +12,9 @@ namespace nacre::reviews {
 /// Why this change needs a review. Nothing if it may be made directly. No other place decides that.
 /// @param by the caller, as in `alice@10.0.0.5`. Without a user in it, no user is exempt: the name
 ///           in the change itself can come from a parameter
+/// @param all without it, the steps of rollouts pass
 std::optional<std::string> refusal_of(const review_state& state, const configs::change& x,
-                                      std::string_view by);
+                                      std::string_view by, const config_state* all = nullptr);
 
 /// The same for a part of a release, without a copy of its content.
 std::optional<std::string> refusal_of_part(const review_state& state, const proposal& x,

@@ -43,9 +43,11 @@ enum class wire_level : std::uint32_t {
   moves = 15,
   /// The import at the first start, and further administrators.
   imports = 16,
+  /// Rollouts of configurations.
+  rollouts = 17,
 };
 
 /// The level of this release.
-inline constexpr wire_level node_level = wire_level::imports;
+inline constexpr wire_level node_level = wire_level::rollouts;
 
 } // namespace nacre

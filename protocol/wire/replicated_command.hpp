@@ -334,11 +334,16 @@ using command =
 
 /// Release 0.1.0 understands the commands that have no `needs`.
 inline needed_level needs_of(const command& x) {
-  if (auto* config = std::get_if<change_config>(&x))
-    if (auto refusal = configs::refusal_before_reviews(config->what); !refusal.empty())
-      return {wire_level::reviews, refusal};
+  auto* config = std::get_if<change_config>(&x);
   auto* users = std::get_if<change_access>(&x);
   auto* review = std::get_if<change_review>(&x);
+  const auto* draft = review ? reviews::submitted_by(review->what) : nullptr;
+  if ((config && configs::is_about_rollout(config->what))
+      || (draft && gray_of(*draft) == rollout_name))
+    return {wire_level::rollouts,
+            "rollouts need all members to have this release; update all nodes first"};
+  if (auto refusal = config ? configs::refusal_before_reviews(config->what) : ""; !refusal.empty())
+    return {wire_level::reviews, refusal};
   if ((users && std::holds_alternative<access::link_account>(users->what))
       || (review && std::holds_alternative<reviews::submit_with_account>(review->what)))
     return {wire_level::accounts,

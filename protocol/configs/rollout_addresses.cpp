@@ -1,0 +1,35 @@
+#include "protocol/configs/rollout_addresses.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+bool is_rollout_address(std::string_view text) {
+  constexpr std::size_t bytes_max = 64;
+  auto may_start = [](unsigned char c) { return std::isalnum(c) != 0 || c == ':'; };
+  auto may_follow = [&](char c) {
+    return may_start(c) || c == '.' || c == '_' || c == '-' || c == '%';
+  };
+  return !text.empty() && text.size() <= bytes_max && may_start(text.front())
+         && std::all_of(text.begin(), text.end(), may_follow);
+}
+
+address_set read_addresses(std::string_view list) {
+  address_set all;
+  for (auto x : split(list, ','))
+    if (!is_blank(x))
+      all.emplace(trim(x));
+  return all;
+}
+
+std::string address_list(const address_set& all, std::string_view separator) {
+  std::string text;
+  for (const auto& x : all)
+    text.append(text.empty() ? "" : separator).append(x);
+  return text;
+}
+
+} // namespace nacre
