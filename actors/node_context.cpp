@@ -1,5 +1,6 @@
 #include "actors/node_context.hpp"
 
+#include "protocol/configs/content_format.hpp"
 #include "protocol/review/direct_change.hpp"
 
 namespace nacre {
@@ -42,6 +43,12 @@ std::optional<std::string> refusal_of(const node_context& context, const configs
 outcome limit_reached(const node_context& context, refusal_counter& refused, std::string why) {
   refused.add(context.clock.steady(), why);
   return {ec::limit_reached, std::move(why)};
+}
+
+std::function<bool()> syntax_time_limit(const node_context& context) {
+  return [&context, deadline = context.clock.steady() + syntax_timeout] {
+    return context.stopping || context.clock.steady() >= deadline;
+  };
 }
 
 outcome services_limit_reached(node_context& context) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -124,5 +125,9 @@ outcome limit_reached(const node_context& context, refusal_counter& refused, std
 /// Counts and logs a request that was refused because there are too many services. @returns the
 /// error for the client
 outcome services_limit_reached(node_context& context);
+
+/// Returns true once the time for a syntax check that starts now is over. Must not outlive the
+/// node.
+std::function<bool()> syntax_time_limit(const node_context& context);
 
 } // namespace nacre

@@ -1074,6 +1074,11 @@ std::vector<option_row> config_rows() {
            at(x, &config_options::drafts_max), 1, 10'000),
     number({.keys = {"nacre.configs.draft-bytes"}, .help = "Bytes of all open drafts."},
            at(x, &config_options::draft_bytes_max), 1, 256 * 1024 * 1024),
+    list({.keys = {"nacre.configs.refuse-broken"},
+          .help = "Namespaces that refuse to publish invalid YAML, JSON, XML or properties. The "
+                  "others only warn."},
+         at(x, &config_options::refuse_broken), "ids of namespaces, separated by commas, or *",
+         check_namespaces),
     boolean({.keys = {"isCapacityLimitCheck"},
              .help = "Limit the configurations of each group and namespace."},
             at(x, &config_options::checks_capacity)),

@@ -343,6 +343,8 @@ struct config_options {
   std::size_t cache_bytes_max = 32 * 1024 * 1024;
   std::size_t drafts_max = 1'000;
   std::size_t draft_bytes_max = 32 * 1024 * 1024;
+  /// The namespaces that refuse broken contents, separated by commas, or `*`.
+  std::string refuse_broken;
 };
 
 /// The log of changes and their authors.

@@ -17,7 +17,9 @@ enum class queue_kind : std::uint8_t {
   cluster,
   batch,
   survey,
-  transfer
+  transfer,
+  /// No row has this cost: see `send_checked`.
+  syntax
 };
 
 /// How the work of an HTTP or gRPC call is bounded. There is no default, so a row without a cost
@@ -48,7 +50,7 @@ inline constexpr call_cost ai_registry{queue_kind::ai_registry};
 inline constexpr call_cost feed{queue_kind::feed};
 /// Visits many services, clients, configurations or users.
 inline constexpr call_cost scan{queue_kind::scan};
-/// Imports, exports or clones configurations.
+/// Imports, exports, clones or checks configurations.
 inline constexpr call_cost transfer{queue_kind::transfer};
 
 // Actors or other nodes do the work, so the queue limits the requests that are in progress:

@@ -23,7 +23,7 @@ constexpr std::string_view written[] = {
   "weight", "enabled", "enable", "healthy", "valid", "protectThreshold", "checkPort",
   "useInstancePort4Check", "instances", "service", "instance", "everywhere", "for", "reason",
   // Configurations. Contents are missing too.
-  "dataId", "group", "tenant", "tag", "grayName", "type", "ids", "policy",
+  "dataId", "group", "tenant", "tag", "grayName", "type", "ids", "policy", "addresses",
   // MCP servers and agents
   "mcpName", "mcpId", "agentName", "version", "serverSpecification", "agentCard",
   // Reviews

@@ -87,6 +87,8 @@ void first_importer::take(import_step& step, std::vector<replicated::command>& c
       last_.skipped.push_back(step.key);
     skipped_.push_back(std::move(text));
   }
+  if (step.kind == "configuration" && !step.changes.empty() && !step.reason.empty())
+    logs::store.warn("import-warning {}: {}", step.key.text(), step.reason);
   for (auto& x : step.changes) {
     if (auto* config = std::get_if<replicated::change_config>(&x))
       changes.emplace_back(

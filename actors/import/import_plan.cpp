@@ -6,6 +6,7 @@
 #include "actors/import/user_plan.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/configs/content_format.hpp"
 #include "protocol/configs/make_publish.hpp"
 #include "protocol/text/text.hpp"
 
@@ -25,7 +26,8 @@ void refuse_step(import_step& step, std::string why) {
 
 class import_planner {
 public:
-  import_planner(node_context& node, const import_terms& terms) : node_(node), terms_(terms) {}
+  import_planner(node_context& node, const import_terms& terms)
+    : node_(node), terms_(terms), survey_(syntax_time_limit(node)) {}
 
   import_step plan(namespace_record x) const {
     import_step step{"namespace", x.id};
@@ -48,7 +50,7 @@ public:
     return step;
   }
 
-  import_step plan(const config_key& key, imported_config x) const {
+  import_step plan(const config_key& key, imported_config x) {
     import_step step{.kind = "configuration",
                      .name = key.group + "@@" + key.data_id,
                      .of = key.namespace_id,
@@ -98,7 +100,7 @@ private:
     });
   }
 
-  void add_publish(import_step& step, imported_config x, const std::string& replaced_md5) const {
+  void add_publish(import_step& step, imported_config x, const std::string& replaced_md5) {
     auto made = configs::make_publish({.key = step.key,
                                        .content = std::move(x.content),
                                        .expected_md5 = replaced_md5,
@@ -116,6 +118,7 @@ private:
                 + (is_optional ? " nacos.core.param.check.enabled=false allows more names" : ""));
     }
     auto& publish = std::get<configs::publish>(made);
+    step.reason = survey_.warning_for(publish, nullptr);
     bool replaces = !replaced_md5.empty();
     if (!replaces)
       publish.only_if = configs::publish::condition::is_new;
@@ -132,6 +135,7 @@ private:
 
   node_context& node_;
   const import_terms& terms_;
+  syntax_survey survey_;
 };
 
 /// The memory for a name in a step. JSON needs up to six bytes for one.

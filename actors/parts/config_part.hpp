@@ -11,6 +11,7 @@
 #include "actors/tables/config_contents.hpp"
 #include "actors/tables/config_table.hpp"
 #include "actors/tables/poll_answers.hpp"
+#include "protocol/log_limiter.hpp"
 
 namespace nacre {
 
@@ -44,6 +45,14 @@ struct config_part {
   std::uint64_t history_room = UINT64_MAX;
   /// The highest `config_state::last_number` that `store` has applied.
   std::atomic<std::uint64_t> last_change{0};
+
+  /// Publishes whose content was broken, or could not be checked.
+  struct {
+    std::atomic<std::uint64_t> accepted{0};
+    std::atomic<std::uint64_t> refused{0};
+    std::atomic<std::uint64_t> unchecked{0};
+    log_limiter logged;
+  } syntax;
 
   struct {
     refusal_counter configs;

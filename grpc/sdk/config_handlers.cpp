@@ -1,5 +1,6 @@
 // Configurations over gRPC (Nacos `config.server.remote`).
 #include "actors/access/authenticate.hpp"
+#include "actors/configs/checked_publish.hpp"
 #include "actors/configs/read_config.hpp"
 #include "grpc/sdk/rpc_handler.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -161,10 +162,10 @@ void publish_config(const rpc_call& call, config_publish_request& request) {
   auto made = make_publish(std::move(x), call.context().checks);
   if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
     refuse(call, *rejected);
-  send_change(call.context(),
-              {replicated::change_config{std::get<configs::publish>(std::move(made))},
-               asked_by(call.user, call.client->info.client_ip),
-               call.later(change_reply<config_publish_response>)});
+  propose change{replicated::change_config{std::get<configs::publish>(std::move(made))},
+                 asked_by(call.user, call.client->info.client_ip),
+                 call.later(change_reply<config_publish_response>)};
+  send_checked(call.env.api, {std::move(change), call.client->info.remote_ip, request.is_forced});
 }
 
 void remove_config(const rpc_call& call, const config_request& request) {

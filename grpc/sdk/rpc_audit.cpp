@@ -42,6 +42,8 @@ std::string describe(const rpc_call& call, const config_request& x) {
       return x.group;
     if (name == "dataId")
       return x.data_id;
+    if (x.is_forced && name == "force")
+      return "true";
     return std::nullopt;
   });
 }

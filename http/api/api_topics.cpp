@@ -25,6 +25,8 @@ const std::vector<api_topic>& api_topics() {
     {"Metrics of configuration clients", config_metric_calls},
     {"Overviews of configurations", config_list_calls},
     {"Capacity of configurations", config_capacity_calls},
+    {"Syntax check", config_check_calls},
+    {"Rollouts of configurations", rollout_calls},
     {"Review of configurations", review_calls},
     {"Drafts of configurations", draft_calls},
     {"MCP servers", mcp_calls},

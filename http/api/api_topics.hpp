@@ -26,6 +26,8 @@ std::vector<api_call> import_calls();
 std::vector<api_call> config_metric_calls();
 std::vector<api_call> config_list_calls();
 std::vector<api_call> config_capacity_calls();
+std::vector<api_call> config_check_calls();
+std::vector<api_call> rollout_calls();
 std::vector<api_call> review_calls();
 std::vector<api_call> draft_calls();
 

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "actors/changes/change_series.hpp"
+#include "actors/configs/checked_publish.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "http/api/access_call.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -16,13 +17,6 @@ namespace {
 std::string_view either(const http_call& c, std::string_view a, std::string_view b) {
   auto x = c.params.find(a);
   return x ? *x : c.params.find(b).value_or("");
-}
-
-/// The author: the user who has logged in, otherwise the name that the request contains.
-std::string author_of(const http_call& c) {
-  if (c.caller)
-    return c.caller->name;
-  return shortened(either(c, "src_user", "srcUser"), author_bytes_max);
 }
 
 bool allows_config(const node_context& node, const std::optional<known_caller>& caller,
@@ -163,6 +157,22 @@ void send_change(const http_call& c, configs::change x, ticket_ptr answer) {
   c.change(replicated::change_config{std::move(x)}, std::move(answer));
 }
 
+change_renderer with_warning(std::shared_ptr<const std::string> text, change_renderer render) {
+  return [text = std::move(text), render = std::move(render)](const outcome& result) {
+    auto answer = render(result);
+    if (result.ok() && !text->empty())
+      answer.more_headers.append("Nacre-Warning: ").append(*text).append("\r\n");
+    return answer;
+  };
+}
+
+void send_publish(const http_call& c, replicated::command x, change_renderer render) {
+  auto warning = std::make_shared<std::string>();
+  propose change{std::move(x), c.asked_by(), c.later(with_warning(warning, std::move(render)))};
+  send_checked(c.env, {std::move(change), c.request.remote_ip,
+                       equals_ignore_case(c.optional("force"), "true"), std::move(warning)});
+}
+
 void send_removal(const http_call& c, configs::remove x, ticket_ptr answer) {
   auto expected = c.request.cas_md5;
   if (expected.empty())
@@ -180,10 +190,34 @@ void send_removal(const http_call& c, configs::remove x, ticket_ptr answer) {
   c.change(std::move(removal), std::move(answer));
 }
 
+std::string author_of(const http_call& c) {
+  if (c.caller)
+    return c.caller->name;
+  return shortened(either(c, "src_user", "srcUser"), author_bytes_max);
+}
+
 void take_message(const http_call& c, config_details& details) {
   details.erase(message_detail);
   if (auto text = trim(c.params.find_bytes("message").value_or("")); !text.empty())
     details[message_detail] = text;
+}
+
+std::string_view expected_md5_of(const http_call& c) {
+  return c.optional("casMd5", c.request.cas_md5);
+}
+
+configs::publish_fields proposed_version(const http_call& c) {
+  auto bytes = [&](std::string_view name) {
+    return std::string(c.params.find_bytes(name).value_or(""));
+  };
+  configs::publish_fields x{.key = named_config(c),
+                            .content = bytes("content"),
+                            .expected_md5 = std::string(expected_md5_of(c)),
+                            .encrypted_key = bytes("encryptedDataKey")};
+  for (const auto* name : detail_names)
+    if (auto value = c.params.find_bytes(name))
+      x.details[name] = *value;
+  return x;
 }
 
 configs::remove removal_of_caller(const http_call& c, config_key key, std::string_view gray) {
@@ -204,6 +238,13 @@ configs::publish required_publish(const http_call& c, configs::publish_fields x)
       refuse_names(rejected->detail);
     refuse_value(c, rejected->detail);
   }
+  return std::get<configs::publish>(std::move(made));
+}
+
+configs::publish required_own_publish(const http_call& c, configs::publish_fields x) {
+  auto made = publish_of_caller(c, std::move(x));
+  if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
+    throw refusal{own_error(400, rejected->detail)};
   return std::get<configs::publish>(std::move(made));
 }
 

@@ -91,8 +91,17 @@ reply message_reply(dialect how, const outcome& result, std::string_view message
 
 // --- changes ---
 
+/// The user who has logged in, otherwise the name that the request contains.
+std::string author_of(const http_call& c);
+
 /// Replaces the message in `details` by the parameter `message`, or removes it.
 void take_message(const http_call& c, config_details& details);
+
+/// The parameter `casMd5`, or the header as in Nacos' calls.
+std::string_view expected_md5_of(const http_call& c);
+
+/// The version that a draft or a rollout proposes, without its clients and its message.
+configs::publish_fields proposed_version(const http_call& c);
 
 /// Checks a version that the caller stores.
 std::variant<configs::publish, configs::rejected_publish>
@@ -101,11 +110,22 @@ publish_of_caller(const http_call& c, configs::publish_fields x);
 /// Checks a version that the caller stores, and refuses the request if it is invalid.
 configs::publish required_publish(const http_call& c, configs::publish_fields x);
 
+/// The same with the errors of nacre's own calls.
+configs::publish required_own_publish(const http_call& c, configs::publish_fields x);
+
 /// Removes one gray version, or the whole configuration.
 configs::remove removal_of_caller(const http_call& c, config_key key, std::string_view gray);
 
 /// Makes one change.
 void send_change(const http_call& c, configs::change x, ticket_ptr answer);
+
+using change_renderer = std::function<reply(const outcome&)>;
+
+/// Adds the header `Nacre-Warning` to a successful answer, unless the text is empty by then.
+change_renderer with_warning(std::shared_ptr<const std::string> text, change_renderer render);
+
+/// Proposes a publish or a draft of one, after the check of its syntax.
+void send_publish(const http_call& c, replicated::command x, change_renderer render);
 
 /// Makes a removal. With the header `casMd5`, only if the version still has this md5.
 void send_removal(const http_call& c, configs::remove x, ticket_ptr answer);

@@ -1,4 +1,5 @@
 // The history of configurations (Nacos `HistoryController`).
+#include "actors/configs/checked_publish.hpp"
 #include "http/api/access_call.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
@@ -60,6 +61,8 @@ void write_event(json_writer& out, const http_call& c, const config_event& x) {
     .field("grayName", x.gray)
     .field("extInfo", more_text(version));
   write_or_null(out, "message", x.after.detail(message_detail));
+  if (auto how = x.after.detail(rollout_end_detail); !how.empty())
+    out.field("rolloutId", x.before.number).field("rolloutEnd", how);
   if (is_v3)
     out.field("createTime", x.at_ms).field("modifyTime", x.at_ms);
   else
@@ -174,18 +177,20 @@ std::optional<reply> compare_versions(http_call& c) {
   return c.value(out);
 }
 
-reply no_change_to_restore() {
-  auto x = report_or_error({ec::illegal_value, "there is no such change"});
-  x.status = 404;
-  return x;
+/// The change that a rollback or a restore names.
+config_event required_change(http_call& c) {
+  auto x = find_event(c, "nid");
+  if (!x)
+    throw refusal{own_error(404, "there is no such change")};
+  if (x->gray == rollout_name)
+    refuse_parameter(no_rollback_of_rollouts);
+  return std::move(*x);
 }
 
-ticket_ptr later_restored(const http_call& c) {
-  return c.later([](const outcome& result) {
-    if (result.code == ec::config_conflict)
-      return own_error(409, result.text);
-    return result.ok() ? json_reply("true") : report_or_error(result);
-  });
+reply restored_reply(const outcome& result) {
+  if (result.code == ec::config_conflict)
+    return own_error(409, result.text);
+  return result.ok() ? json_reply("true") : report_or_error(result);
 }
 
 /// Publishes the version from before or after the change `x` again, with these details.
@@ -214,35 +219,31 @@ std::optional<reply> publish_again(http_call& c, const config_event& x,
   } else if (!x.gray.empty()) {
     again.tag = x.gray.substr(tag_prefix.size());
   }
-  auto made = publish_of_caller(c, std::move(again));
-  if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
-    return report_or_error({ec::illegal_value, std::move(rejected->detail)});
-  send_change(c, std::get<configs::publish>(std::move(made)), later_restored(c));
+  auto change = required_own_publish(c, std::move(again));
+  auto warning = std::make_shared<std::string>(
+    rollout_warning(change, c.context().configs.table.find(x.key).get()));
+  send_change(c, std::move(change), c.later(with_warning(std::move(warning), restored_reply)));
   return std::nullopt;
 }
 
 /// Restores the content from before a change.
 std::optional<reply> roll_back(http_call& c) {
-  auto x = find_event(c, "nid");
-  if (!x)
-    return no_change_to_restore();
-  if (x->before)
-    return publish_again(c, *x, x->before, x->before.details);
-  send_removal(c, removal_of_caller(c, x->key, x->gray), later_restored(c));
+  auto x = required_change(c);
+  if (x.before)
+    return publish_again(c, x, x.before, x.before.details);
+  send_removal(c, removal_of_caller(c, x.key, x.gray), c.later(restored_reply));
   return std::nullopt;
 }
 
 /// Restores the content and the details that a change stored.
 std::optional<reply> restore(http_call& c) {
-  auto x = find_event(c, "nid");
-  if (!x)
-    return no_change_to_restore();
-  if (!x->after)
-    return report_or_error({ec::illegal_value, "change " + std::to_string(x->number) + " removed "
-                                                 + x->key.data_id
+  auto x = required_change(c);
+  if (!x.after)
+    return report_or_error({ec::illegal_value, "change " + std::to_string(x.number) + " removed "
+                                                 + x.key.data_id
                                                  + ", so there is nothing to restore from it. "
                                                    "Restore an earlier change"});
-  return publish_again(c, *x, x->after, with_all_details(x->after.details));
+  return publish_again(c, x, x.after, with_all_details(x.after.details));
 }
 
 /// The configurations of a namespace, without contents.

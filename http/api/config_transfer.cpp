@@ -16,6 +16,7 @@
 #include "import/config_zip.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/configs/content_format.hpp"
 #include "protocol/text/file_text.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
@@ -70,7 +71,7 @@ struct transfer_report {
   std::vector<std::pair<config_key, std::string>> failed;
   std::vector<config_key> skipped;
   std::vector<ignored_file> ignored;
-  /// Configurations that are not taken exactly as the archive describes them.
+  /// Configurations that are broken, or not taken exactly as the archive describes them.
   std::vector<std::pair<config_key, std::string>> warnings;
   /// Only in a preview.
   std::optional<transfer_plan> plan;
@@ -222,7 +223,11 @@ std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all
 
   std::vector<configs::change> changes;
   std::vector<config_key> keys;
+  syntax_survey survey(syntax_time_limit(c.context()));
   for (auto& x : all) {
+    auto entry = c.context().configs.table.find(x.key);
+    if (auto warning = survey.warning_for(x, entry.get()); !warning.empty())
+      report.warnings.emplace_back(x.key, std::move(warning));
     keys.push_back(x.key);
     changes.emplace_back(std::move(x));
   }

@@ -101,6 +101,8 @@ std::string gray_rule_text(const gray_version& x) {
   out.begin_object().field("version", has_several_conditions(x.rule()) ? "1.1.0" : "1.0.0");
   if (x.name == beta_name)
     out.field("type", "beta").field("expr", x.clients).field("priority", highest);
+  else if (x.name == rollout_name)
+    out.field("type", "rollout").field("expr", x.clients).field("priority", -highest - 1);
   else if (x.rule().empty())
     out.field("type", "tag").field("expr", x.tag()).field("priority", highest - 1);
   else
@@ -159,8 +161,8 @@ std::optional<reply> list_configs(http_call& c) {
 
 // --- changes ---
 
-ticket_ptr later_true(const http_call& c) {
-  return c.later([how = c.speaks](const outcome& result) {
+change_renderer true_or_error(const http_call& c) {
+  return [how = c.speaks](const outcome& result) {
     if (how != dialect::result && result.code == ec::config_conflict) {
       auto refused = json_reply("false");
       refused.status = 500;
@@ -169,8 +171,10 @@ ticket_ptr later_true(const http_call& c) {
     if (how != dialect::result && result.code == ec::illegal_value)
       return text_error(400, "caused: " + result.text + ';');
     return done_reply(how, result, "true");
-  });
+  };
 }
+
+ticket_ptr later_true(const http_call& c) { return c.later(true_or_error(c)); }
 
 /// The fields of a publish, except for those that select the clients.
 configs::publish_fields sent_version(const http_call& c) {
@@ -198,8 +202,7 @@ std::optional<reply> publish_config(http_call& c) {
   auto x = sent_version(c);
   x.beta_ips = c.request.beta_ips;
   x.tag = c.optional("tag");
-  auto change = required_publish(c, std::move(x));
-  send_change(c, std::move(change), later_true(c));
+  send_publish(c, replicated::change_config{required_publish(c, std::move(x))}, true_or_error(c));
   return std::nullopt;
 }
 
@@ -217,8 +220,7 @@ std::optional<reply> publish_gray(http_call& c) {
   if (syntax != "1.1.0" && (syntax != "1.0.0" || has_several_conditions(rule)))
     refuse_value(c, "invalid grayVersion: it must be 1.1.0, or 1.0.0 for one condition");
   x.labelled = labelled_clients{std::move(name), std::string(rule), c.number("grayPriority", 0)};
-  auto change = required_publish(c, std::move(x));
-  send_change(c, std::move(change), later_true(c));
+  send_publish(c, replicated::change_config{required_publish(c, std::move(x))}, true_or_error(c));
   return std::nullopt;
 }
 

@@ -3,7 +3,9 @@
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
 #include "http/api/config_call.hpp"
+#include "http/api/config_check.hpp"
 #include "http/api/review_call.hpp"
+#include "http/api/rollouts.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/review/draft_author.hpp"
 #include "protocol/review/draft_base.hpp"
@@ -128,11 +130,6 @@ std::int64_t publish_time(const http_call& c, std::int64_t otherwise) {
   return *at_ms;
 }
 
-/// The parameter, or the header as in a direct change.
-std::string_view md5_for_draft(const http_call& c) {
-  return c.optional("casMd5", c.request.cas_md5);
-}
-
 configs::remove proposed_removal(const http_call& c) {
   auto key = named_config(c);
   auto wrong = check_config_names(key.namespace_id, key.group, key.data_id, {.enabled = false});
@@ -146,7 +143,7 @@ configs::remove proposed_removal(const http_call& c) {
   if (gray.empty())
     gray = gray_name(c.optional("tag"), entry.get());
   // A removal has no condition in the log, so this node checks it.
-  auto expected = md5_for_draft(c);
+  auto expected = expected_md5_of(c);
   auto md5 = md5_of_version(entry.get(), gray);
   if (!expected.empty() && !md5.empty() && md5 != expected)
     refuse_review(409, "the configuration has another md5");
@@ -157,22 +154,21 @@ configs::publish proposed_publish(const http_call& c) {
   if (!c.optional("grayName").empty())
     refuse_review(400, "grayName is only for action=remove; a draft selects clients with the "
                        "parameter betaIps or tag");
-  auto bytes = [&](std::string_view name) {
-    return std::string(c.params.find_bytes(name).value_or(""));
-  };
-  configs::publish_fields x{.key = named_config(c),
-                            .content = bytes("content"),
-                            .beta_ips = std::string(c.optional("betaIps")),
-                            .tag = std::string(c.optional("tag")),
-                            .expected_md5 = std::string(md5_for_draft(c)),
-                            .encrypted_key = bytes("encryptedDataKey")};
-  for (auto* name : detail_names)
-    if (auto value = c.params.find_bytes(name))
-      x.details[name] = *value;
-  auto made = publish_of_caller(c, std::move(x));
-  if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
-    refuse_review(400, rejected->detail);
-  return std::get<configs::publish>(std::move(made));
+  auto x = proposed_version(c);
+  x.beta_ips = c.optional("betaIps");
+  x.tag = c.optional("tag");
+  return required_own_publish(c, std::move(x));
+}
+
+proposal required_proposal(const http_call& c) {
+  auto action = c.optional("action", "publish");
+  if (action == "remove")
+    return proposed_removal(c);
+  if (action == "rollout")
+    return proposed_rollout(c, proposed_version(c));
+  if (action != "publish")
+    refuse_review(400, "action must be publish, rollout or remove");
+  return proposed_publish(c);
 }
 
 // --- reading ---
@@ -211,6 +207,11 @@ std::optional<reply> compare_draft(http_call& c) {
   out.field("digest", draft->digest);
   write_current(out, c, *draft, entry.get());
   write_proposed(out, *draft, entry.get());
+  if (const auto* publish = std::get_if<configs::publish>(&draft->what);
+      publish && draft->is_open())
+    write_syntax_check(out.key("check"), c.context(), *publish);
+  else
+    out.null_field("check");
   return json_reply(out.end_object().take());
 }
 
@@ -234,21 +235,22 @@ std::optional<reply> change_draft(const http_call& c, reviews::change x) {
       out.field("id", id);
     return json_reply(out.end_object().take());
   };
-  return c.change(replicated::change_review{std::move(x)}, c.later(std::move(render)));
+  const auto* submitted = reviews::submitted_by(x);
+  if (!submitted || !std::holds_alternative<configs::publish>(*submitted))
+    return c.change(replicated::change_review{std::move(x)}, c.later(std::move(render)));
+  send_publish(c, replicated::change_review{std::move(x)}, std::move(render));
+  return std::nullopt;
 }
 
 std::optional<reply> submit_draft(http_call& c) {
   auto author = required_user(c);
-  auto action = c.optional("action", "publish");
-  if (action != "publish" && action != "remove")
-    refuse_review(400, "action must be publish or remove");
   // Ignoring these would make a change for some clients a draft for all of them.
   if (!c.first_of({"grayRuleExp", "grayMatchRuleExp"}, "").empty())
     refuse_review(400, "a draft can't select clients by their labels");
   if (!c.request.beta_ips.empty() && c.request.beta_ips != c.optional("betaIps"))
     refuse_review(400, "a draft needs betaIps as a parameter, not as a header");
-  auto what = action == "remove" ? proposal(proposed_removal(c)) : proposal(proposed_publish(c));
-  reviews::submit x{std::move(what), author.name, draft_note(c, "message"), publish_time(c, 0)};
+  reviews::submit x{required_proposal(c), author.name, draft_note(c, "message"),
+                    publish_time(c, 0)};
   if (author.account.empty())
     return change_draft(c, std::move(x));
   return change_draft(c, reviews::submit_with_account{std::move(x), author.account});
@@ -303,10 +305,10 @@ std::vector<api_call> draft_calls() {
      cost::scan, "Lists drafts, the newest first",
      call_details{.parameters = "state, namespaceId, groupName, dataId"}},
     {post, "/nacre/admin/drafts", main_api, submit_draft, own, needs_config, cost::small,
-     "Submits a new content or a removal for review",
+     "Submits a new content, a rollout or a removal for review",
      call_details{.config = named_config,
                   .parameters = "namespaceId, groupName, dataId, action, content, message, "
-                                "publishAt, type, betaIps, tag, grayName, casMd5"}},
+                                "publishAt, type, betaIps, tag, grayName, casMd5, force"}},
     {get, "/nacre/admin/drafts/comparison", main_api, compare_draft, own,
      needs_login(reveals::personal), cost::scan,
      "A draft with the present and the proposed version, and its digest",

@@ -5,6 +5,7 @@
 #include "http/api/confirmation.hpp"
 #include "http/api/instance_form.hpp"
 #include "http/api/service_lookup.hpp"
+#include "protocol/parse_span.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {

@@ -10,6 +10,7 @@
 #include "http/api/confirmation.hpp"
 #include "http/api/override_plan.hpp"
 #include "http/api/service_sites.hpp"
+#include "protocol/parse_span.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {

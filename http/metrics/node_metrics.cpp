@@ -140,6 +140,15 @@ void add_refusals(metric_families& out, const node_context& node) {
     counters("nacre_refused_total", "Requests and connections refused at a limit", rows));
 }
 
+void add_syntax_findings(metric_families& out, const config_part& configs) {
+  const auto& x = configs.syntax;
+  out.push_back(counters("nacre_config_syntax_findings_total",
+                         "Publishes whose content was broken, or could not be checked",
+                         {{{{"result", "accepted"}}, number(x.accepted.load())},
+                          {{{"result", "refused"}}, number(x.refused.load())},
+                          {{{"result", "unchecked"}}, number(x.unchecked.load())}}));
+}
+
 } // namespace
 
 void add_node_metrics(metric_families& out, const http_call& c) {
@@ -174,6 +183,7 @@ void add_node_metrics(metric_families& out, const http_call& c) {
   add_actors(out, node, now);
   add_certificates(out, node);
   add_refusals(out, node);
+  add_syntax_findings(out, node.configs);
   if (node.cluster)
     add_member_metrics(out, node, now);
   add_bridge_metrics(out, node.bridges);

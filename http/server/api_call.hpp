@@ -47,6 +47,8 @@ struct call_details {
   bool direct = false;
   /// Another node can carry out this change: `node` names it.
   bool for_any_node = false;
+  /// The call changes nothing, although its method is `POST`.
+  bool only_reads = false;
   /// Header lines of all answers.
   std::string_view headers{};
   /// The path for the reference, with names instead of `*`.
@@ -106,6 +108,10 @@ struct api_call {
   bool is_v3() const { return path.starts_with("/v3/"); }
   bool is_naming() const { return style == api_style::naming_v1 || style == api_style::naming; }
   dialect speaks() const;
+  /// The permission that callers need.
+  access_action action() const {
+    return is_read(method) || more.only_reads ? access_action::read : access_action::write;
+  }
   std::string_view shown_path() const { return more.shown_as.empty() ? path : more.shown_as; }
   std::string_view counted_path() const { return more.counted_as.empty() ? path : more.counted_as; }
 };

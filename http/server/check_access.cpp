@@ -22,8 +22,7 @@ service_ref protected_service(const http_call& c, const api_call& found) {
 }
 
 bool may_send(const http_call& c, const api_call& found, const access_view::user* who) {
-  access_request x{found.needs,
-                   is_read(c.request.method) ? access_action::read : access_action::write};
+  access_request x{found.needs, found.action()};
   if (who && x.needed.what == protection::kind::config) {
     auto key = found.more.config(c);
     x.namespace_id = key.namespace_id;

@@ -13,6 +13,7 @@ request_queues::request_queues() {
     add(kind, {.waiting_max = crowd});
   add(queue_kind::scan, {});
   add(queue_kind::transfer, {});
+  add(queue_kind::syntax, {.waiting_max = crowd});
   // An actor keeps its thread while it has messages, so a second slot would starve other actors.
   add(queue_kind::watch, {.waiting_max = crowd, .slots = 1});
   add(queue_kind::report, {.slots = 1});

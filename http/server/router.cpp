@@ -284,7 +284,7 @@ std::optional<reply> router::answer_long(http_call& c, std::string_view path, de
     auto who = sender_of(c, login, made.login);
     if (who.what == authenticated::state::unchecked)
       return check_password(c, login, made);
-    if (!may_be_allowed(who.user, row.needs, access_action::write))
+    if (!may_be_allowed(who.user, row.needs, row.action()))
       return refuse_access(c, row, who);
     checked.emplace(login);
     c.params = {};

@@ -24,6 +24,11 @@ inline constexpr std::size_t author_bytes_max = 128;
 /// The longest name of an MCP server or an agent.
 inline constexpr std::size_t ai_name_chars_max = 256;
 
+/// Why an entry of a rollout in the history can't be undone or restored.
+inline constexpr std::string_view no_rollback_of_rollouts =
+  "this change belongs to a rollout. To go back, stop the rollout with nacre rollouts stop, or "
+  "undo the change that has published it";
+
 /// Checks the parts of a key that are not empty, in the same way as for services.
 complaint check_config_names(std::string_view namespace_id, std::string_view group,
                              std::string_view data_id, const param_check& checks);

@@ -1,6 +1,7 @@
 #include "protocol/nacos/config_request.hpp"
 
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -37,6 +38,8 @@ config_publish_request parse_config_publish_request(const parsed_body& body) {
     for (auto& [name, value] : in.map("additionMap"))
       if (!value.empty())
         request.more.emplace(name, value);
+  auto force = request.more.find("force");
+  request.is_forced = force != request.more.end() && equals_ignore_case(force->second, "true");
   return request;
 }
 

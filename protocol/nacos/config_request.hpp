@@ -23,6 +23,8 @@ struct config_request {
   /// The md5 of the content that the client already has. Empty if it has none.
   std::string local_md5;
   bool has_data_id = false;
+  /// A publish that is wanted even if its content is broken.
+  bool is_forced = false;
 
   config_key key() const;
 };

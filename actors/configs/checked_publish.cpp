@@ -1,0 +1,150 @@
+#include "actors/configs/checked_publish.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "config/visible_text.hpp"
+#include "logging/logs.hpp"
+#include "protocol/configs/content_format.hpp"
+#include "protocol/configs/named_content.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// Longer contents would hold up the other connections of an I/O thread.
+constexpr std::size_t checked_at_once_bytes_max = std::size_t{64} * 1024;
+
+const configs::publish& publish_in(const replicated::command& x) {
+  if (const auto* direct = std::get_if<replicated::change_config>(&x))
+    return std::get<configs::publish>(direct->what);
+  return std::get<configs::publish>(
+    *reviews::submitted_by(std::get<replicated::change_review>(x).what));
+}
+
+/// Whether clients already have this content, as the version that `x` replaces or the formal one.
+bool has_known_content(const configs::publish& x, const config_entry* entry) {
+  if (!entry)
+    return false;
+  const auto* gray = entry->gray(x.gray);
+  return is_content_of(entry->formal, x.content)
+         || (gray && is_content_of(gray->version, x.content));
+}
+
+/// One request from its arrival until it is proposed or refused.
+class syntax_gate {
+public:
+  syntax_gate(node_context_ptr node, checked_publish x, content_format format)
+    : node_(std::move(node)),
+      request_(std::move(x)),
+      format_(format),
+      arrived_(node_->clock.steady()),
+      is_over_(syntax_time_limit(*node_)) {}
+
+  void check() {
+    bool is_backlog = node_->clock.steady() - arrived_ >= syntax_timeout / 2;
+    auto found = is_over_() ? unchecked : syntax::check(format_.what, publish().content, is_over_);
+    if (found.what == unchecked.what && is_backlog)
+      return skip();
+    conclude(found);
+  }
+
+  /// Other checks have left no time for this one. That must not open a namespace that refuses.
+  void skip() {
+    if (!may_refuse())
+      return conclude(unchecked);
+    report(node_->configs.syntax.refused, unchecked, "refused");
+    complete(request_.change.answer,
+             {ec::unavailable, "too many long contents wait for the syntax check, try again"});
+  }
+
+private:
+  static constexpr syntax::verdict unchecked{syntax::verdict::kind::unchecked};
+
+  const configs::publish& publish() const { return publish_in(request_.change.what); }
+  bool may_refuse() const {
+    return !request_.is_forced && refuses_broken(*node_, publish().key.namespace_id);
+  }
+
+  void conclude(const syntax::verdict& found) {
+    auto& counts = node_->configs.syntax;
+    bool is_broken = found.what == syntax::verdict::kind::broken;
+    if (is_broken && may_refuse())
+      return complete(
+        request_.change.answer,
+        {ec::illegal_value, report(counts.refused, found, "refused").append(force_hint)});
+    if (found.what != syntax::verdict::kind::valid) {
+      auto text = report(is_broken ? counts.accepted : counts.unchecked, found,
+                         request_.is_forced ? "forced" : "accepted");
+      if (auto& warning = request_.warning)
+        warning->append(warning->empty() ? "" : "; ").append(text);
+    }
+    send_change(*node_, std::move(request_.change));
+  }
+
+  /// Logs and counts a finding, because SDKs show neither warnings nor the reasons of refusals.
+  /// @returns its text
+  std::string report(std::atomic<std::uint64_t>& count, const syntax::verdict& found,
+                     std::string_view result) const {
+    ++count;
+    const auto& key = publish().key;
+    auto text = syntax_message(key.data_id, format_, found);
+    auto name = key.text();
+    if (!node_->configs.syntax.logged.admit(name, text + std::string(result),
+                                            node_->clock.steady()))
+      return text;
+    auto by = with_visible_characters(request_.change.by);
+    if (found.what == syntax::verdict::kind::broken)
+      logs::clients.warn("config-broken {}: {}; {}, by {}", name, text, result, by);
+    else
+      logs::clients.warn("config-unchecked {}: {}; {}, by {}", name, text, result, by);
+    return text;
+  }
+
+  const node_context_ptr node_;
+  checked_publish request_;
+  const content_format format_;
+  const steady_time arrived_;
+  const syntax::time_limit is_over_;
+};
+
+} // namespace
+
+void send_checked(const api_environment& env, checked_publish x) {
+  auto& node = *env.context;
+  const auto& publish = publish_in(x.change.what);
+  auto entry = node.configs.table.find(publish.key);
+  if (x.warning && std::holds_alternative<replicated::change_config>(x.change.what))
+    *x.warning = rollout_warning(publish, entry.get());
+  auto format = format_of(publish, entry.get());
+  if (!format || has_known_content(publish, entry.get()))
+    return send_change(node, std::move(x.change));
+  auto bytes = publish.content.size();
+  if (bytes <= checked_at_once_bytes_max)
+    return syntax_gate(env.context, std::move(x), *format).check();
+  auto memory = node.memory.hold_request(x.address, bytes);
+  auto gate = std::make_shared<syntax_gate>(env.context, std::move(x), *format);
+  auto job = [gate, memory](const work_slot&) { gate->check(); };
+  // All callers share one line. Earlier checks then time out first, so none makes a later one late.
+  if (!memory || !env.enqueue(queue_kind::syntax, "publishers", 0, std::move(job)).ok())
+    gate->skip();
+}
+
+bool refuses_broken(const node_context& node, std::string_view namespace_id) {
+  return std::ranges::any_of(split(node.options.configs.refuse_broken, ','),
+                             [&](auto x) { return x == "*" || x == namespace_id; });
+}
+
+std::string rollout_warning(const configs::publish& x, const config_entry* entry) {
+  const auto* rollout = entry && x.gray.empty() ? entry->gray(rollout_name) : nullptr;
+  if (!rollout)
+    return {};
+  auto name = "rollout " + std::to_string(rollout->version.number);
+  if (is_content_of(entry->formal, x.content) && entry->formal.encrypted_key == x.encrypted_key)
+    return "the content is unchanged, so " + name
+           + " stays open. To go back, stop it with nacre rollouts stop";
+  return "this change has ended " + name;
+}
+
+} // namespace nacre

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "actors/api_environment.hpp"
+
+/// The syntax check on the way from a request to the `change_keeper`. Any thread.
+namespace nacre {
+
+struct checked_publish {
+  /// A publish, or a draft of one.
+  propose change;
+  /// The peer of the connection.
+  std::string address;
+  /// The caller wants it even if it is broken.
+  bool is_forced = false;
+  /// Gets the warnings for the caller before the ticket is completed. May be null.
+  std::shared_ptr<std::string> warning = nullptr;
+};
+
+/// Proposes the change, unless its content is broken and its namespace refuses that. Long contents
+/// are checked in a queue.
+void send_checked(const api_environment& env, checked_publish x);
+
+/// Whether `nacre.configs.refuse-broken` names this namespace.
+bool refuses_broken(const node_context& node, std::string_view namespace_id);
+
+/// What a caller should know if `x` changes a configuration that has a rollout. Otherwise empty.
+/// @param entry may be null
+std::string rollout_warning(const configs::publish& x, const config_entry* entry);
+
+} // namespace nacre
