@@ -27,6 +27,9 @@ public:
   /// The node that the options name. Connects when a request is sent.
   node_client& node();
 
+  /// Makes the next request log in again, which a restarted node may need.
+  void forget_login() { node_.reset(); }
+
   /// The node on this machine, for commands that have the options of a node.
   local_settings node_here() const;
 

@@ -2,6 +2,7 @@
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/units.hpp"
+#include "protocol/configs/config_entry.hpp"
 
 namespace nacre::cli {
 
@@ -17,6 +18,8 @@ std::string changed_name(const json_value& x) {
 /// `published`, or `published (beta)` for a version that only some clients get.
 std::string change_text(const json_value& x) {
   std::string gray(x["gray"].string().value_or(""));
+  if (gray == rollout_name)
+    return cell(x["what"]) == "removed" ? "rollout ended" : "rollout started";
   return cell(x["what"]) + (gray.empty() ? "" : " (" + gray + ')');
 }
 

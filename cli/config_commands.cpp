@@ -4,6 +4,7 @@
 
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
+#include "cli/config_arguments.hpp"
 #include "cli/confirm.hpp"
 #include "cli/missing_configs.hpp"
 #include "cli/pages.hpp"
@@ -16,11 +17,6 @@
 namespace nacre::cli {
 
 namespace {
-
-fields config_of(const call& c) {
-  auto [group, name] = c.grouped("CONFIG");
-  return {{"namespaceId", c.namespace_id()}, {"groupName", group}, {"dataId", name}};
-}
 
 /// The answer about a configuration. @throws failure if there is none
 std::string find_config(call& c, fields more = {}) {
@@ -99,12 +95,9 @@ void publish_config(call& c) {
   parameters.emplace_back("content", read_content(c["FILE"]));
   if (is_blank(parameters.back().second))
     throw failure("the content is empty, so nothing was published");
-  if (c.has("--type"))
-    parameters.emplace_back("type", c["--type"]);
-  else if (!has_type_to_keep(c))
+  add_publish_options(c, parameters);
+  if (!c.has("--type") && !has_type_to_keep(c))
     parameters.emplace_back("type", type_by_name(c["CONFIG"]));
-  if (c.has("--message"))
-    parameters.emplace_back("message", c["--message"]);
   // In later versions of the API, a request also replaces the details that it doesn't contain.
   c.node().send("POST", "/v1/cs/configs", parameters);
   c.out << "published: " << printable(c["CONFIG"]) << '\n';
@@ -157,6 +150,8 @@ past_change find_change(call& c) {
     throw failure(printable(c["CONFIG"]) + " has no change " + in_quotes(c["CHANGE"])
                     + ", see nacre configs history",
                   exit_status::not_found);
+  if (found->gray == rollout_name)
+    throw failure(std::string(no_rollback_of_rollouts));
   return *found;
 }
 
@@ -204,7 +199,7 @@ void restore_change(call& c) {
 
 void add_config_commands(command_table& table) {
   constexpr auto subject = "Configurations";
-  const argument config{"CONFIG", "A data ID such as app.yaml, or group@@app.yaml."};
+  const auto config = config_argument();
   const argument change{"CHANGE", "Its number in the history."};
   const option yes{"--yes", "", "Don't ask before the configuration is deleted."};
   table.push_back({.subject = subject,
@@ -217,17 +212,14 @@ void add_config_commands(command_table& table) {
                    .help = "Prints the content of a configuration.",
                    .arguments = {config},
                    .run = get_config});
-  table.push_back(
-    {.subject = subject,
-     .name = "configs publish",
-     .help = "Creates a configuration, or replaces its content.",
-     .arguments = {config, {"FILE", "The content. Default: standard input.", true}},
-     .options = {{"--type",
-                  "TYPE",
-                  "The format. Default: the present one, or from the extension of the data ID.",
-                  {"text", "json", "xml", "yaml", "html", "properties", "toml"}},
-                 {"--message", "TEXT", "A change message for the history."}},
-     .run = publish_config});
+  table.push_back({.subject = subject,
+                   .name = "configs publish",
+                   .help = "Creates a configuration, or replaces its content.",
+                   .arguments = {config, content_argument()},
+                   .options = {type_option(),
+                               {"--message", "TEXT", "A change message for the history."},
+                               force_option()},
+                   .run = publish_config});
   table.push_back({.subject = subject,
                    .name = "configs remove",
                    .help = "Deletes a configuration. Its history is kept.",

@@ -3,6 +3,7 @@
 
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
+#include "cli/config_arguments.hpp"
 #include "cli/confirm.hpp"
 #include "cli/future_time.hpp"
 #include "cli/line_diff.hpp"
@@ -41,11 +42,16 @@ std::string state_of_draft(const json_value& x) {
   return cell(x["state"]) + (x["outdated"].boolean().value_or(false) ? ", outdated" : "");
 }
 
+bool starts_rollout(const json_value& x) {
+  return draft_text(x["gray"]) == rollout_name && draft_text(x["action"]) == "publish";
+}
+
 /// Such as `publish the version beta of app.yaml in the namespace prod`.
 std::string effect_of_draft(const json_value& x) {
   auto gray = draft_text(x["gray"]);
+  auto what = gray.empty() ? " " : " the version " + std::string(gray) + " of ";
   return with_visible_characters(
-    cell(x["action"]) + (gray.empty() ? " " : " the version " + std::string(gray) + " of ")
+    (starts_rollout(x) ? "start a rollout of " : cell(x["action"]) + what)
     + grouped_name(x["groupName"], x["dataId"]) + " in the namespace " + cell(x["namespaceId"]));
 }
 
@@ -79,6 +85,9 @@ std::string comparison_of_draft(const json_value& x) {
   add("Closed by:   ", draft_text(x["closedBy"]));
   add("Reason:      ", draft_text(x["reason"]));
   add("Digest:      ", draft_text(x["digest"]));
+  add("Rollout:     ",
+      starts_rollout(x) ? "once approved, any writer can give it to all clients" : "");
+  add("Warning:     ", draft_text(x["check"]["message"]));
   if (cell(x["state"]) == "published")
     return text + "\nSee nacre configs history for the change.\n";
   auto before = x["current"];
@@ -135,13 +144,8 @@ bool is_new_config(call& c, const fields& key) {
   }
 }
 
-fields key_of_draft(const call& c) {
-  auto [group, name] = c.grouped("CONFIG");
-  return {{"namespaceId", c.namespace_id()}, {"groupName", group}, {"dataId", name}};
-}
-
 void send_draft(call& c, fields parameters) {
-  parameters.emplace_back("message", c["--message"]);
+  add_publish_options(c, parameters);
   parameters.emplace_back("tag", c["--tag"]);
   if (c.has("--at"))
     parameters.emplace_back("publishAt", std::to_string(time_to_publish(c)));
@@ -153,18 +157,18 @@ void send_draft(call& c, fields parameters) {
 }
 
 void submit_content(call& c) {
-  auto parameters = key_of_draft(c);
-  if (c.has("--type"))
-    parameters.emplace_back("type", c["--type"]);
-  else if (is_new_config(c, parameters))
+  auto parameters = config_of(c);
+  if (!c.has("--type") && is_new_config(c, parameters))
     parameters.emplace_back("type", type_by_name(c["CONFIG"]));
+  if (c.has("--rollout"))
+    parameters.emplace_back("action", "rollout");
   parameters.emplace_back("betaIps", c["--beta-ips"]);
   parameters.emplace_back("content", read_content(c["FILE"]));
   send_draft(c, std::move(parameters));
 }
 
 void submit_removal(call& c) {
-  auto parameters = key_of_draft(c);
+  auto parameters = config_of(c);
   parameters.emplace_back("action", "remove");
   send_draft(c, std::move(parameters));
 }
@@ -215,7 +219,7 @@ void close_draft(call& c, const std::string& how, const std::string& question) {
 
 void add_draft_commands(command_table& table) {
   constexpr auto subject = "Review of configurations";
-  const argument config{"CONFIG", "A data ID such as app.yaml, or group@@app.yaml."};
+  const auto config = config_argument();
   const argument draft{"DRAFT", "Its number."};
   const option message{"--message", "TEXT", "A change message for the approver and the history."};
   const option at{"--at", "TIME",
@@ -236,15 +240,15 @@ void add_draft_commands(command_table& table) {
     {.subject = subject,
      .name = "drafts submit",
      .help = "Submits new content of a configuration for review.",
-     .arguments = {config, {"FILE", "The content. Default: standard input.", true}},
+     .arguments = {config, content_argument()},
      .options = {message,
                  at,
-                 {"--type",
-                  "TYPE",
-                  "The format. Default: the present one, or from the extension of the data ID.",
-                  {"text", "json", "xml", "yaml", "html", "properties", "toml"}},
+                 type_option(),
                  {"--beta-ips", "ADDRESSES", "Only for these clients, separated by commas."},
-                 {"--tag", "TAG", "Only for clients with this tag."}},
+                 {"--tag", "TAG", "Only for clients with this tag."},
+                 {"--rollout", "",
+                  "Propose a rollout. After the approval, nacre rollouts continue drives it."},
+                 force_option()},
      .run = submit_content});
   table.push_back({.subject = subject,
                    .name = "drafts submit-removal",

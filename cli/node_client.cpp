@@ -9,6 +9,7 @@
 #include "cli/progress.hpp"
 #include "config/config_error.hpp"
 #include "config/visible_text.hpp"
+#include "protocol/configs/content_format.hpp"
 #include "protocol/sites/site_state.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
@@ -46,6 +47,16 @@ std::string refusal_in(const std::string& body) {
   auto reason = reason_in(body);
   bool is_login = reason == "user not found!" || reason.find("User not found!") != reason.npos;
   return is_login ? "unknown user or wrong password" : reason;
+}
+
+/// The refusal of a broken content names a parameter, for which commands have an option.
+std::string with_force_option(std::string reason) {
+  auto hint = reason.find(force_hint);
+  if (hint == std::string::npos)
+    return reason;
+  constexpr std::string_view start_in_v1 = "caused: ";
+  auto begin = reason.starts_with(start_in_v1) ? start_in_v1.size() : 0;
+  return reason.substr(begin, hint - begin) + ". To publish it anyway, add --force";
 }
 
 /// No login would help with a change of a mirror.
@@ -104,6 +115,8 @@ std::string node_client::send(const std::string& method, const std::string& path
   if (answer.status == 200 && code == 0) {
     if (method != "GET" && !confirms_change(path, answer.body))
       throw foreign_answer();
+    if (!answer.warning.empty())
+      std::cerr << "warning: " << with_visible_characters(answer.warning) << '\n';
     return std::move(answer.body);
   }
   auto reason = reason_in(answer.body);
@@ -130,7 +143,7 @@ std::string node_client::send(const std::string& method, const std::string& path
     reason += "; a write may still take effect";
   if (answer.status >= 500)
     throw server_failure(reason);
-  throw failure(reason);
+  throw failure(with_force_option(std::move(reason)));
 }
 
 void node_client::download(const std::string& path, const std::filesystem::path& file) {

@@ -252,6 +252,7 @@ private:
     if (text_) {
       answer.body = std::move(text_->get().body());
       answer.encoding = std::string(text_->get()[http::field::content_encoding]);
+      answer.warning = std::string(text_->get()["Nacre-Warning"]);
     }
     if (keeps_ && problem.empty() && text_ && text_->keep_alive())
       answer.channel = channel_;

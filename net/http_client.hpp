@@ -69,6 +69,8 @@ struct http_answer {
   std::string body;
   /// The header `Content-Encoding`.
   std::string encoding = {};
+  /// The header `Nacre-Warning`.
+  std::string warning = {};
   /// Only after `http_start_kept`. Null if the server closes the connection.
   std::shared_ptr<http_channel> channel = {};
 };

@@ -1,0 +1,106 @@
+// nacre configs check
+#include "cli/command_table.hpp"
+#include "cli/config_arguments.hpp"
+#include "cli/pages.hpp"
+#include "cli/read_content.hpp"
+#include "cli/units.hpp"
+#include "config/config_error.hpp"
+#include "protocol/configs/content_format.hpp"
+
+namespace nacre::cli {
+
+namespace {
+
+/// Has the node check contents, and collects its verdicts.
+class syntax_report {
+public:
+  explicit syntax_report(call& c) : call_(c) {}
+
+  /// @returns the line for the user
+  std::string check(const std::string& name, const fields& parameters) {
+    auto answer = call_.node().send("POST", "/nacre/admin/configs/check", parameters);
+    json += answer + '\n';
+    json_answer parsed(answer);
+    auto x = parsed.root();
+    if (!x["format"].string())
+      return "not checked: " + printable(name)
+             + " is encrypted, or not YAML, JSON, XML or properties";
+    ++checked;
+    auto message = x["message"].string();
+    if (!message)
+      return "valid: " + printable(name);
+    problems.add({name, std::string(*message)});
+    if (x["broken"].boolean().value_or(false))
+      call_.status = exit_status::unhealthy;
+    return std::string(*message);
+  }
+
+  /// One line for each answer.
+  std::string json;
+  text_table problems{{"CONFIG", "PROBLEM"}};
+  std::int64_t checked = 0;
+
+private:
+  call& call_;
+};
+
+void check_one_config(call& c) {
+  auto parameters = config_of(c);
+  add_publish_options(c, parameters);
+  if (c.has("FILE"))
+    parameters.emplace_back("content", read_content(c["FILE"]));
+  syntax_report report(c);
+  auto line = report.check(c["CONFIG"], parameters);
+  c.show(report.json, line + '\n');
+}
+
+void check_all_configs(call& c) {
+  if (c.has("--type"))
+    throw failure("--type needs a configuration", exit_status::wrong_usage);
+  std::vector<std::pair<std::string, fields>> all;
+  read_pages(c.node(), "/v3/admin/cs/config/list",
+             {{"namespaceId", c.namespace_id()},
+              {"groupName", c["--group"]},
+              {"dataId", ""},
+              {"search", "blur"}},
+             [&](const json_value& x) {
+               if (format_of(cell(x["dataId"]), cell(x["type"]), ""))
+                 all.emplace_back(grouped_name(x["groupName"], x["dataId"]),
+                                  fields{{"namespaceId", c.namespace_id()},
+                                         {"groupName", cell(x["groupName"])},
+                                         {"dataId", cell(x["dataId"])}});
+             });
+  if (all.empty())
+    c.require_namespace();
+  syntax_report report(c);
+  for (const auto& [name, parameters] : all) {
+    try {
+      report.check(name, parameters);
+    } catch (const failure& x) {
+      if (x.status() != exit_status::not_found) // otherwise it has just been deleted
+        throw failure(printable(name) + " can't be checked: " + x.what());
+    }
+  }
+  if (report.problems.size() > 0 || c["--output"] == "json")
+    c.show(report.json, report.problems);
+  else if (c["--output"] != "name")
+    c.out << "valid: " << counted(report.checked, "configuration") << '\n';
+}
+
+} // namespace
+
+void add_config_check_command(command_table& table) {
+  table.push_back(
+    {.subject = "Configurations",
+     .name = "configs check",
+     .help = "Checks the syntax of YAML, JSON, XML and properties. Publishes nothing, and exits "
+             "with status 10 if a content is broken.",
+     .arguments = {{"CONFIG", "A data ID, or group@@app.yaml. Default: all of the namespace.",
+                    true},
+                   {"FILE", "The content, or - for standard input. Default: the stored one.",
+                    true}},
+     .options = {type_option()},
+     .run = [](call& c) { c.has("CONFIG") ? check_one_config(c) : check_all_configs(c); }});
+}
+
+} // namespace nacre::cli
