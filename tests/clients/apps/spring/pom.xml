@@ -60,6 +60,23 @@
     </dependency>
   </dependencies>
 
+  <profiles>
+    <profile>
+      <id>actuator</id>
+      <activation>
+        <property>
+          <name>actuator</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-actuator</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+
   <build>
     <directory>${stacks.build}</directory>
     <sourceDirectory>${project.basedir}</sourceDirectory>
