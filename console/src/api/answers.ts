@@ -56,3 +56,9 @@ export const statusPath = "nacre/admin/status";
 
 /** The open drafts of all namespaces. */
 export const draftsPath = "nacre/admin/drafts";
+
+/** The open rollouts of all namespaces. */
+export const rolloutsPath = "nacre/admin/rollouts";
+
+/** The name of the gray version that a rollout is. */
+export const rolloutName = "(rollout)";

@@ -4,6 +4,7 @@ import { ai } from "./zh/ai";
 import { configurations } from "./zh/configurations";
 import { frame } from "./zh/frame";
 import { operation } from "./zh/operation";
+import { publishing } from "./zh/publishing";
 import { review } from "./zh/review";
 import { services } from "./zh/services";
 import { sites } from "./zh/sites";
@@ -18,5 +19,6 @@ export const zh: Readonly<Record<string, string>> = {
   ...configurations,
   ...frame,
   ...operation,
+  ...publishing,
   ...review,
 };

@@ -23,16 +23,18 @@ export const gray =
   };
 
 /** Somebody else publishes something at the node whose pages are open. */
-export const publish = (dataId, text) =>
+export const put = (key, text) =>
   ask(
     "v3/console/cs/config",
     {
-      ...keyOf(dataId, staging.id),
-      type: dataId.split(".").at(-1).replace("txt", "text"),
+      ...key,
+      type: key.dataId.split(".").at(-1).replace("txt", "text"),
       content: text,
     },
     { method: "POST", node: 0 },
   );
+
+export const publish = (dataId, text) => put(keyOf(dataId, staging.id), text);
 
 export async function write(page, text) {
   await page.locator(".cm-content").click();

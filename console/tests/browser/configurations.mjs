@@ -13,7 +13,6 @@ import {
   strange,
 } from "./sample.mjs";
 import {
-  append,
   content,
   contents,
   download,
@@ -189,15 +188,6 @@ test("several configurations are copied and removed", async page => {
     await change(page, "Delete…", "Delete");
   };
   await changes(page, contents(names, "public"), remove, [undefined, undefined]);
-});
-
-test("a syntax error is a warning that can be overruled", async page => {
-  const text = 'db:\n  sql: "select *\n  from t"\n';
-  await edit(page, "spring.yaml", text);
-  await append(page, "a: 1");
-  await page.getByText("Missing quote").first().waitFor();
-  await change(page, "Publish…", "Publish anyway");
-  await becomes(content("spring.yaml", staging.id), `${text}a: 1`);
 });
 
 test("a search is filtered, selected, exported and cloned under other names", async page => {

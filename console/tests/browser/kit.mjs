@@ -30,7 +30,7 @@ const browser = await chromium.launch({
 
 const tokens = new Map();
 
-async function tokenOf(user) {
+export async function tokenOf(user) {
   if (!user) return "";
   if (!tokens.has(user)) {
     const form = new URLSearchParams({ username: user, password: plan.passwords[user] });

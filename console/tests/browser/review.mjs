@@ -1,6 +1,7 @@
 /** Drafts in the namespace `finance`, which requires a review. The author has submitted 1 to 4. */
 import assert from "node:assert/strict";
-import { ask, becomes, button, change, changes, open, plan, test } from "./kit.mjs";
+import { append } from "./config-steps.mjs";
+import { arrive, ask, becomes, button, change, changes, open, plan, test } from "./kit.mjs";
 import {
   drafts,
   finance,
@@ -103,3 +104,37 @@ test(
   },
   { expects: /status 403/ },
 );
+
+test("review: a broken rollout is submitted, approved and published", async page => {
+  const dataId = "steps.yaml";
+  const text = "a: 1\n\tb: 2";
+  const author = await arrive({ user: users.author });
+  await open(author.page, `configurations/~new?ns=${finance.id}&dataId=${dataId}`, ".cm-content");
+  await append(author.page, "a: 1\n");
+  await change(author.page, "Submit for review…", "Submit for review");
+  const openDraft = async () => {
+    await becomes(draft(dataId, "state"), ["pending"]);
+    await open(page, `drafts/${await draft(dataId, "id")()}?ns=${finance.id}`, ".cm-content");
+  };
+  await openDraft();
+  await change(page, "Approve…", "Approve");
+  await becomes(content(dataId), "a: 1\n");
+
+  await open(author.page, `configurations/${dataId}?ns=${finance.id}`, ".cm-content >> text=a: 1");
+  await append(author.page, "\tb: 2");
+  await change(author.page, "Submit for review…", "Submit anyway", { "In steps": true });
+  await openDraft();
+  await button(page, "Approve…").click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByText("Not valid YAML. Line 2").waitFor();
+  await dialog.getByText("to all clients, without another review").waitFor();
+  await button(dialog, "Approve anyway").click();
+
+  await author.page.getByRole("link", { name: "View gray versions" }).click();
+  await author.page.getByText(`Approved by ${plan.admin}.`, { exact: false }).first().waitFor();
+  assert.equal(await content(dataId)(), "a: 1\n");
+  await change(author.page, "Publish to all…", "Publish to all");
+  await becomes(content(dataId), text);
+  assert.deepEqual(author.complaints, []);
+  await author.context.close();
+});

@@ -29,7 +29,7 @@ async function shownIn(dialog) {
 async function confirm(page, name, seen) {
   const read = () => Promise.all(Object.keys(seen).map(stored));
   const before = await read();
-  const isChange = x => x.request().method() === "POST" && !x.url().includes("preview");
+  const isChange = x => x.request().method() === "POST" && !/preview|configs\/check/.test(x.url());
   const [answer] = await Promise.all([
     page.waitForResponse(isChange),
     button(page.getByRole("dialog"), name).click(),

@@ -14,19 +14,20 @@ from tests.harness.sample import mall
 from tests.harness.sample.site import ADMIN, Site
 from tests.system.console import browser, other_site, own_features
 from tests.system.console.many_services import register_many
-from tests.system.console.names import names_of
+from tests.system.console.names import REFUSING, names_of
 from tests.system.console.sdks import connect_sdks
 
 SERVICES = 100_000
 # The page offers to rebalance so many clients of one node, but nodes don't do that by themselves.
 SDKS = 24
-SHORT = ("page ", "an instance is taken offline", "a change is published to all clients")
-CHANGES = ("instances", "services", "configurations", "cluster", "bridges")
+SHORT = ("page ", "an instance is taken offline", "a change is published to all clients",
+         "syntax: a refusing namespace", "rollout: it reaches")
+CHANGES = ("instances", "services", "configurations", "syntax", "rollouts", "cluster", "bridges")
 DAILY_USE = ("conflicts", "rivals", "ai", "review", "access", "rights", "doubts")
 
 
 def start_site(nodes, has_logins, more_services=0, settings=()):
-    site = Site(nodes, has_logins, settings)
+    site = Site(nodes, has_logins, [*settings, f"nacre.configs.refuse-broken={REFUSING}"])
     site.start()
     own_features.add_override(site)
     if has_logins:
@@ -90,7 +91,7 @@ def test(run):
     elif run.options.full:
         passed = browse_all(run)
     else:
-        parts = ["visits", "host-names", "sites", "instances", "configurations"]
+        parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts"]
         passed = browse(run, start_single(run), parts, run.options.texts or SHORT)
     check(passed, "tests in the browser")
 

@@ -1,6 +1,22 @@
 """The parts of the sample that the browser's tests refer to. They are in the plan as `sample`."""
 
+import ast
+import re
+
+from tests.harness.checks import check
+from tests.harness.program import ROOT
 from tests.harness.sample import mall
+
+# A namespace that refuses broken contents.
+REFUSING = "strict"
+
+
+def syntax_reasons():
+    """All reasons that the node's syntax check can report."""
+    header = (ROOT / "protocol/syntax/reasons.hpp").read_text()
+    values = re.findall(r'string_view \w+\s*=\s*((?:"(?:[^"\\]|\\.)*"\s*)+);', header)
+    check(values and len(values) == header.count("constexpr"), "each constant of reasons.hpp is understood")
+    return [ast.literal_eval(f"({x})") for x in values]
 
 
 def names_of(sample):
@@ -48,6 +64,8 @@ def names_of(sample):
             "spring-yaml": config(mall.SPRING_ONLY_YAML),
         },
         "drafts": mall.FINANCE_GATEWAYS,
+        "refusing": REFUSING,
+        "reasons": syntax_reasons(),
         "agent": mall.AGENT,
         "users": {"reader": mall.READER.name, "editor": mall.EDITOR.name, "author": mall.AUTHOR.name},
     }

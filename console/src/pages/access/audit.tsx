@@ -14,6 +14,7 @@ import {
   ServiceLink,
   shortNode,
   State,
+  Tag,
   Terminal,
   When,
 } from "../../parts/basics";
@@ -67,6 +68,11 @@ const subjects = (): [RegExp, string, string, string][] => [
     t("Publish configuration"),
     t("Delete configuration"),
   ],
+  [/configs\/check/, t("Check syntax"), t("Check syntax"), t("Check syntax")],
+  [/rollouts\/widen/, t("Widen rollout"), t("Widen rollout"), t("Widen rollout")],
+  [/rollouts\/finish/, t("Finish rollout"), t("Finish rollout"), t("Finish rollout")],
+  [/rollouts\/stop/, t("Stop rollout"), t("Stop rollout"), t("Stop rollout")],
+  [/\/rollouts/, t("Start rollout"), t("Start rollout"), t("Start rollout")],
   [
     /admin\/configs\//,
     t("Roll back configuration"),
@@ -174,7 +180,8 @@ export const AuditTable = ({ entries, isOfOne }: { entries: AuditEntry[]; isOfOn
         phone: "whole",
         cell: x => (
           <>
-            {actionInWords(x.action)} <About entry={x} />
+            {actionInWords(x.action)} <About entry={x} />{" "}
+            {x.parameters?.force === "true" && <Tag>{t("forced")}</Tag>}
             {x.action.endsWith(" draft") && (
               <div class="soft">
                 {phrase("by {0}, approved by {1}", x.parameters?.author, x.parameters?.approvedBy)}

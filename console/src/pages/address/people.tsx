@@ -1,4 +1,5 @@
 /** What people changed at an address or from there, and the requests in the audit log. */
+import { rolloutName } from "../../api/answers";
 import { ConfigLink, Section, ServiceLink, State, When } from "../../parts/basics";
 import { namespaceName } from "../../parts/namespace";
 import { Sign } from "../../parts/signs";
@@ -9,6 +10,7 @@ import { MissingNodes } from "../services/missing-nodes";
 import { personOf } from "../services/names";
 
 function wordOf({ what, gray }: Change): string {
+  if (gray === rolloutName) return what === "removed" ? t("rollout ended") : t("rollout started");
   if (gray) return what === "removed" ? t("gray release stopped") : t("gray release");
   switch (what) {
     case "offline":

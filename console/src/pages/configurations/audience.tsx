@@ -2,7 +2,7 @@
 import { Choice, Notice } from "../../parts/basics";
 import { number, plural, sentence, t } from "../../words/language";
 import { matcher, wrongElement } from "./addresses";
-import { grayNameOf, tagOf, type Audience } from "./changes";
+import { grayNameOf, tagOf, type Audience, type Target } from "./changes";
 import type { Everywhere } from "./listeners";
 
 /** How many of the listening clients would see a gray version. */
@@ -77,14 +77,20 @@ export function ClientsField({
   );
 }
 
+/** A rollout ends with the version for all clients. */
+const inSteps: Target = { kind: "all", isInSteps: true };
+
 export function AudienceFields({
   value,
   state,
+  hasSteps,
   onChange,
 }: {
-  value: Audience;
+  value: Target;
   state: Everywhere | undefined;
-  onChange: (x: Audience) => void;
+  /** Whether a rollout can start. */
+  hasSteps: boolean;
+  onChange: (x: Target) => void;
 }) {
   const replaced = state?.grayVersions.find(x => x.name === grayNameOf(value));
   const beta = state?.grayVersions.find(x => x.name === "beta");
@@ -93,28 +99,38 @@ export function AudienceFields({
   const count = state?.clients.length;
   return (
     <>
-      <Choice<Audience["kind"]>
+      <Choice<Audience["kind"] | "steps">
         legend={t("Publish to")}
-        value={value.kind}
+        value={value.isInSteps ? "steps" : value.kind}
         options={[
           [
             "all",
             count && count > 1 ? sentence("All {0}", plural(count, "client")) : t("All clients"),
           ],
+          ...(hasSteps || value.isInSteps ? [["steps", t("In steps")] as ["steps", string]] : []),
           ["addresses", t("Gray release by IP")],
           ["tag", t("Gray release by tag")],
         ]}
         onChange={kind =>
           onChange(
-            kind === "all"
-              ? { kind }
-              : kind === "tag"
-                ? { kind, tag: tagOf(tagged?.name ?? "") }
-                : { kind, clients: first },
+            kind === "steps"
+              ? inSteps
+              : kind === "all"
+                ? { kind }
+                : kind === "tag"
+                  ? { kind, tag: tagOf(tagged?.name ?? "") }
+                  : { kind, clients: first },
           )
         }
       />
       {value.kind !== "all" && <ClientsField value={value} state={state} onChange={onChange} />}
+      {value.isInSteps && (
+        <p class="soft">
+          {t(
+            "The new version goes to one address, a quarter, and then all. You take each step under Gray versions, and can stop at any time.",
+          )}
+        </p>
+      )}
       {replaced && (
         <p class="person">
           {replaced.name === "beta"

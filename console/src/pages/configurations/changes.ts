@@ -15,6 +15,9 @@ import { findGray, readGray, readHiddenDetails, readVersion, type GrayContent } 
 export type Audience =
   { kind: "all" } | { kind: "addresses"; clients: string } | { kind: "tag"; tag: string };
 
+/** What the user selects for a new version. */
+export type Target = Audience & { isInSteps?: boolean };
+
 export const grayNameOf = (x: Audience): string =>
   x.kind === "all" ? "" : x.kind === "tag" ? `tag_${x.tag}` : "beta";
 
@@ -45,6 +48,8 @@ export interface Publication {
   replaces: string;
   /** For the history. */
   message?: string;
+  /** Also in a namespace that refuses broken contents. */
+  force?: boolean | undefined;
 }
 
 /** No version has the md5 "0". */
@@ -72,6 +77,7 @@ export async function publish(x: Publication): Promise<void> {
       grayPriority: x.audience.priority,
     }),
     ...(x.message && { message: x.message }),
+    ...(x.force && { force: true }),
   };
   const path = x.audience.kind === "labels" ? "v3/console/cs/config/gray" : "v3/console/cs/config";
   const headers = {
@@ -108,6 +114,7 @@ export async function undoPublish(
     details: detailsOf(old),
     audience: { kind: "all" },
     replaces: now.md5,
+    force: true, // a way back is never refused for its syntax
   });
 }
 
@@ -127,6 +134,6 @@ export async function undoGray(
 ): Promise<void> {
   const now = (await findGray(key, name)) && (await readGray(key, name));
   if (now?.content !== written) throw new Conflict(key.dataId);
-  if (old) await publish({ key, ...old, ...old.content, replaces: now?.md5 ?? "" });
+  if (old) await publish({ key, ...old, ...old.content, replaces: now?.md5 ?? "", force: true });
   else await removeGray(key, name, now?.md5 ?? "");
 }

@@ -1,5 +1,6 @@
 /** Who has which version. After a publish, one sees how it arrives. */
 import { useState } from "preact/hooks";
+import { rolloutName } from "../../api/answers";
 import { useLive } from "../../api/live";
 import type { AllNodes } from "../../api/node";
 import { AddressLink, classes, NodeLink, Notice, State, type Kind } from "../../parts/basics";
@@ -69,7 +70,9 @@ function VersionOf({ client: x }: { client: Client }) {
         ? t("pending")
         : x.grayVersion === "beta"
           ? t("gray version")
-          : sentence("gray version {0}", tagOf(x.grayVersion));
+          : x.grayVersion === rolloutName
+            ? t("rollout")
+            : sentence("gray version {0}", tagOf(x.grayVersion));
   const isSilent = holding === "old" && (x.notifications ?? 0) > 1;
   return (
     <>

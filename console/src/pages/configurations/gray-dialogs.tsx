@@ -23,6 +23,8 @@ import {
 } from "./changes";
 import { audienceText, clientsOf, type GrayProps } from "./gray";
 import { detailsOf, type Details } from "./model";
+import { EndsRollout } from "./rollout-notices";
+import { useSyntax } from "./syntax";
 import { findGray } from "./versions";
 
 const detailsFor = ({ version }: GrayProps): Details =>
@@ -47,11 +49,12 @@ export function WidenDialog(props: GrayProps) {
     audience: { kind: "addresses", clients },
     replaces: gray.md5,
   };
-  const act = async () => {
+  const syntax = useSyntax({ ...next, type: next.details.type });
+  const act = async (force: boolean) => {
     if (!clients) return;
     const old = oldGrayOf(props);
     requireUnchanged(key.dataId, gray.clients, (await findGray(key, name))?.clients);
-    await publish(next);
+    await publish({ ...next, force });
     say(sentence("The gray version now targets {0}", clients), () =>
       undoGray(key, name, next.content, old),
     );
@@ -61,6 +64,7 @@ export function WidenDialog(props: GrayProps) {
       proposals={[toPublish(next)]}
       title={sentence("Edit the gray release of {0}", key.dataId)}
       confirm={t("Save")}
+      syntax={syntax}
       isReady={isComplete(audience)}
       act={act}
     >
@@ -80,8 +84,9 @@ export function PromoteDialog(props: GrayProps) {
     audience: { kind: "all" },
     replaces: version?.md5 ?? "",
   };
-  const act = async () => {
-    await publish(next);
+  const syntax = useSyntax({ ...next, type: next.details.type });
+  const act = async (force: boolean) => {
+    await publish({ ...next, force });
 
     // Otherwise, these clients would not see the next version.
     await removeGray(key, gray.name, gray.md5);
@@ -100,6 +105,7 @@ export function PromoteDialog(props: GrayProps) {
         namespaceName(key.namespace),
       )}
       confirm={t("Publish to all")}
+      syntax={syntax}
       isWide
       act={act}
     >
@@ -111,6 +117,7 @@ export function PromoteDialog(props: GrayProps) {
         nextTitle={t("Gray version")}
         isFirst
       />
+      <EndsRollout keys={[key]} isUnchanged={next.content === version?.content} />
       <p>
         {sentence(
           needsReview

@@ -1,5 +1,6 @@
 /** Versions that only some clients see. */
 import { useEffect, useState } from "preact/hooks";
+import { rolloutName } from "../../api/answers";
 import { useLive } from "../../api/live";
 import type { AllNodes } from "../../api/node";
 import { Comparison } from "../../editor/comparison";
@@ -15,6 +16,8 @@ import { tagOf } from "./changes";
 import { PromoteDialog, RemoveGrayDialog, WidenDialog } from "./gray-dialogs";
 import { everywhere, stateFields, type Everywhere } from "./listeners";
 import type { ConfigKey, ConfigState, GrayVersion, Version } from "./model";
+import { RolloutPart } from "./rollout";
+import { useRollouts } from "./rollouts";
 import { awaitGray, type GrayContent } from "./versions";
 
 /** For whom it is, in words. */
@@ -69,13 +72,37 @@ function Differences({ old, next, type }: { old: string; next: string; type: str
 }
 
 export function GrayPart(props: Omit<GrayProps, "gray" | "content" | "state">) {
-  const { configKey: key, canChange } = props;
+  const key = props.configKey;
   const known = useLive<AllNodes<ConfigState>>("nacre/admin/configs", stateFields(key));
   // The contents come from this node, and another one may get a new version earlier.
   const own = useLive<ConfigState>("nacre/admin/configs", { ...stateFields(key), node: undefined });
   const all = everywhere(known);
   if (!all || !own.answer) return <Waiting of={all ? own : known} />;
-  const state = { ...all, grayVersions: own.answer.grayVersions };
+  const state = {
+    ...all,
+    grayVersions: own.answer.grayVersions.filter(x => x.name !== rolloutName),
+  };
+  const inSteps = own.answer.grayVersions.find(x => x.name === rolloutName);
+  if (!inSteps) return <GrayVersions {...props} state={state} />;
+  return (
+    <div class="stack loose">
+      <Rollout {...props} gray={inSteps} state={state} />
+      {state.grayVersions.length > 0 && <GrayVersions {...props} state={state} />}
+    </div>
+  );
+}
+
+function Rollout(props: Omit<GrayProps, "content">) {
+  const { configKey: key, gray } = props;
+  const [rollout] = useRollouts([key]);
+  const content = useContents(key, [gray])(gray);
+  // The buttons must name the rollout whose content is shown.
+  if (rollout?.md5 !== gray.md5) return <Waiting of={{}} />;
+  return <RolloutPart {...props} rollout={rollout} content={content} />;
+}
+
+function GrayVersions(props: Omit<GrayProps, "gray" | "content">) {
+  const { configKey: key, canChange, state } = props;
   return (
     <section class="stack">
       <p class="soft">
@@ -83,11 +110,7 @@ export function GrayPart(props: Omit<GrayProps, "gray" | "content" | "state">) {
           "Gray versions go only to the clients they target. All other clients get the published version.",
         )}
       </p>
-      {state.grayVersions.length > 0 ? (
-        <GrayTable {...props} state={state} />
-      ) : (
-        <p>{t("No gray versions.")}</p>
-      )}
+      {state.grayVersions.length > 0 ? <GrayTable {...props} /> : <p>{t("No gray versions.")}</p>}
       {canChange && (
         <p class="soft">
           {phrase(

@@ -1,5 +1,6 @@
 /** All changes of a configuration, and the way back to each of its versions. */
 import { useState } from "preact/hooks";
+import { rolloutName } from "../../api/answers";
 import { useLive, useRead } from "../../api/live";
 import { Comparison } from "../../editor/comparison";
 import { replaceQuery } from "../../frame/place";
@@ -18,11 +19,25 @@ import {
   type Version,
 } from "./model";
 import { openRollback } from "./rollback";
+import { toRollout, useRollouts } from "./rollouts";
 import { operationOf } from "./versions";
 
 const pageSize = 20;
 
+function rolloutWord(x: HistoryRow): string {
+  if (operationOf(x) !== "D") return t("rollout started");
+  return {
+    finished: t("rollout finished"),
+    stopped: t("rollout stopped"),
+    replaced: t("rollout replaced"),
+  }[x.rolloutEnd ?? "stopped"];
+}
+
+/** The node's own messages at the end of a rollout only repeat the action. */
+const messageOf = (x: HistoryRow) => (x.message === x.rolloutEnd ? null : x.message);
+
 function operationWord(x: HistoryRow): string {
+  if (x.grayName === rolloutName) return rolloutWord(x);
   if (x.grayName) return operationOf(x) === "D" ? t("gray release stopped") : t("gray release");
   return { I: t("created"), U: t("updated"), D: t("deleted") }[operationOf(x)];
 }
@@ -50,12 +65,14 @@ export function HistoryPart(props: Props) {
     pageNo: offset / pageSize + 1,
     pageSize,
   });
+  const [rollout] = useRollouts([key]);
   if (!known.answer) return <Waiting of={known} />;
   const rows = known.answer.pageItems;
   const chosen = rows.find(x => x.id === change) ?? rows.find(x => !x.grayName) ?? rows[0];
   const isLastPage = offset + pageSize >= known.answer.totalCount;
   const oldest = isLastPage ? rows.findLast(x => !x.grayName) : undefined;
   const current = offset === 0 && props.version ? rows.find(x => !x.grayName) : undefined;
+  const running = rollout && offset === 0 && rows.find(x => x.grayName === rolloutName);
   if (!chosen) return <p>{t("This configuration has no history.")}</p>;
   return (
     <section class="stack airy">
@@ -82,14 +99,17 @@ export function HistoryPart(props: Props) {
               title: t("Action"),
               cell: x => (
                 <>
-                  {operationWord(x)} {x.grayName && <Tag kind="person">{grayTag(x.grayName)}</Tag>}
+                  {operationWord(x)}{" "}
+                  {x.grayName && x.grayName !== rolloutName && (
+                    <Tag kind="person">{grayTag(x.grayName)}</Tag>
+                  )}
                 </>
               ),
             },
-            rows.some(x => x.message) && {
+            rows.some(messageOf) && {
               title: t("Message"),
               phone: "whole",
-              cell: x => x.message,
+              cell: messageOf,
             },
             {
               title: t("User"),
@@ -109,6 +129,10 @@ export function HistoryPart(props: Props) {
               cell: x =>
                 x === current ? (
                   <Tag>{t("Current")}</Tag>
+                ) : x === running ? (
+                  <a href={toRollout(key)}>
+                    {canChange ? t("To go back, stop the rollout") : t("View")}
+                  </a>
                 ) : (
                   canChange &&
                   !x.grayName && (
@@ -150,7 +174,9 @@ function Change({ row, ...props }: Props & { row: HistoryRow }) {
       oldTitle={operation === "I" ? t("(empty)") : sentence("Before version {0}", row.id)}
       nextTitle={
         operation === "D"
-          ? t("(deleted)")
+          ? row.grayName === rolloutName
+            ? rolloutWord(row)
+            : t("(deleted)")
           : sentence("Version {0} by {1}", row.id, row.srcUser ?? row.srcIp)
       }
     />

@@ -3,12 +3,14 @@ import type { ComponentChildren } from "preact";
 import { useCallback, useState } from "preact/hooks";
 import { useMe } from "../../api/me";
 import { pathOf, Refusal, send, transferTimeoutMs, type Fields } from "../../api/node";
+import { ungrouped } from "../../frame/place";
 import { Choice, type Kind } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
 import { Waiting } from "../../parts/waiting";
 import { sentence, t } from "../../words/language";
 import { StepsPreview, usePreview, type Step } from "./preview";
+import { EndsRollout } from "./rollout-notices";
 
 type Action = "add" | "replace" | "keep" | "skip" | "refuse" | "fail";
 
@@ -67,10 +69,18 @@ function stepsOf(plan: Report): Step[] {
   return shown.flatMap(([action, kind, word]) =>
     plan.steps
       .filter(x => x.action === action)
-      .sort((a, b) => isConfig(a) - isConfig(b))
+      .sort((a, b) => isConfig(a) - isConfig(b) || Number(!a.reason) - Number(!b.reason))
       .map(x => ({ name: x.name, about: about(x), kind, action: word, reason: x.reason })),
   );
 }
+
+const replacedIn = (plan: Report) =>
+  plan.steps
+    .filter(x => x.kind === "configuration" && x.action === "replace")
+    .map(x => {
+      const { group, name } = ungrouped(x.name);
+      return { namespace: x.of, group, dataId: name };
+    });
 
 export function SqlImportDialog({ file, children }: { file: File; children: ComponentChildren }) {
   const { admin } = useMe();
@@ -149,6 +159,7 @@ export function SqlImportDialog({ file, children }: { file: File; children: Comp
       ) : (
         <Waiting of={preview} />
       )}
+      {plan && <EndsRollout keys={replacedIn(plan)} />}
     </Ask>
   );
 }

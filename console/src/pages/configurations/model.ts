@@ -90,7 +90,7 @@ export interface Listener {
 }
 
 export interface GrayVersion {
-  /** `beta`, `tag_` and the tag of its clients, or any other name if it has a rule. */
+  /** `beta`, `(rollout)`, `tag_` and the tag of its clients, or any other name if it has a rule. */
   name: string;
   clients: string;
   /** The labels of its clients, such as `zone=a,b && app=web`. */
@@ -122,6 +122,8 @@ export interface HistoryRow {
   srcIp: string;
   /** Only if the change comes from a draft. */
   approvedBy?: string;
+  /** Only at the end of a rollout, unless it was deleted like other gray versions. */
+  rolloutEnd?: "finished" | "stopped" | "replaced";
   createTime: number;
 }
 

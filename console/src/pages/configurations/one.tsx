@@ -46,6 +46,7 @@ import {
 } from "./model";
 import { RemoveDialog } from "./remove";
 import { mayChange, mayCopy } from "./rights";
+import { OpenRollout } from "./rollout-notices";
 import { Author, Delivered } from "./sentences";
 import { operationOf } from "./versions";
 
@@ -149,6 +150,7 @@ export function ConfigPage({
           <p class="strong">{sentence("This is a copy. Change it at the site {0}.", home)}</p>
         )}
         <OpenDrafts configKey={key} />
+        {shown !== "gray" && <OpenRollout configKey={key} />}
         <Tabs
           current={shown}
           href={id => toConfig(key.namespace, key.group, key.dataId, id)}

@@ -41,7 +41,7 @@ export function StepsPreview({
         <Table
           label={t("Preview")}
           rows={steps.slice(0, stepsMax)}
-          keyOf={x => `${x.action} ${x.name} ${x.about ?? ""}`}
+          keyOf={x => `${x.action} ${x.name} ${x.about ?? ""} ${x.reason ?? ""}`}
           columns={[
             {
               title: heading,

@@ -2,6 +2,7 @@ import { requireUnchanged } from "../../api/unchanged";
 import { go, to, toConfig } from "../../frame/place";
 import { say } from "../../parts/dialog";
 import { sentence } from "../../words/language";
+import { toPublish } from "../review/proposals";
 import { normalList } from "./addresses";
 import {
   audienceOf,
@@ -11,10 +12,12 @@ import {
   undoPublish,
   type Audience,
   type OldGray,
+  type Target,
 } from "./changes";
 import { writeDraft, type Draft } from "./drafts";
 import type { Everywhere } from "./listeners";
 import type { ConfigKey, Version } from "./model";
+import { changeRollout, startRollout } from "./rollouts";
 import { findGray, readGray, readHistory } from "./versions";
 
 export interface DraftToPublish {
@@ -26,6 +29,7 @@ export interface DraftToPublish {
   draft: Draft;
   /** For the history. */
   message?: string;
+  force?: boolean;
 }
 
 /** The audience with its addresses in the form that is stored. */
@@ -34,7 +38,7 @@ export const normalAudience = (x: Audience): Audience =>
 
 /** Publishes a draft for some clients. Returns the way back. */
 async function publishGray(
-  { configKey: key, draft, message }: DraftToPublish,
+  { configKey: key, draft, message, force }: DraftToPublish,
   audience: Audience,
   state: Everywhere,
 ) {
@@ -54,11 +58,12 @@ async function publishGray(
     audience: normalAudience(audience),
     replaces: replaced?.md5 ?? "",
     message,
+    force,
   });
   return () => undoGray(key, name, draft.text, old);
 }
 
-async function publishToAll({ configKey: key, draft, version, message }: DraftToPublish) {
+async function publishToAll({ configKey: key, draft, version, message, force }: DraftToPublish) {
   await publish({
     key,
     content: draft.text,
@@ -66,27 +71,51 @@ async function publishToAll({ configKey: key, draft, version, message }: DraftTo
     audience: { kind: "all" },
     replaces: version?.md5 ?? "",
     message,
+    force,
   });
   return () => undoPublish(key, draft.text, version);
+}
+
+async function publishInSteps({ configKey: key, draft, version, message, force }: DraftToPublish) {
+  const { fields } = toPublish({
+    key,
+    content: draft.text,
+    details: draft.details,
+    audience: { kind: "all" },
+    replaces: version!.md5,
+    force,
+  });
+  const id = await startRollout(key, { ...fields, message });
+  return () => changeRollout(key, id, "stop");
 }
 
 /** Publishes a draft, and shows how it reaches the clients. */
 export async function publishDraft(
   x: DraftToPublish,
-  audience: Audience,
+  audience: Target,
   state: Everywhere | undefined,
 ): Promise<void> {
   const { configKey: key, draftKey, version, draft } = x;
   const isGray = audience.kind !== "all";
-  const undo = isGray ? await publishGray(x, audience, state!) : await publishToAll(x);
+  const { isInSteps } = audience;
+  const undo = await (isInSteps
+    ? publishInSteps(x)
+    : isGray
+      ? publishGray(x, audience, state!)
+      : publishToAll(x));
   writeDraft(draftKey, undefined);
   // It is published, whatever happens to this read.
   const [last] = await readHistory(key, 1).catch(() => []);
-  const tab = state?.clients.length ? "clients" : isGray ? "gray" : undefined;
+  const tab =
+    state?.clients.length && !isInSteps ? "clients" : isGray || isInSteps ? "gray" : undefined;
   go(toConfig(key.namespace, key.group, key.dataId, tab));
   say(
     sentence(
-      isGray ? "Published a gray release of {0} (version {1})" : "Published {0} (version {1})",
+      isInSteps
+        ? "Started a rollout of {0} (version {1})"
+        : isGray
+          ? "Published a gray release of {0} (version {1})"
+          : "Published {0} (version {1})",
       key.dataId,
       last?.id ?? "–",
     ),

@@ -1,24 +1,25 @@
 /** Publishes a draft. It starts with the comparison, so that nobody publishes something unseen. */
-import { useMemo, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
+import { rolloutName } from "../../api/answers";
 import { useRead } from "../../api/live";
 import type { AllNodes } from "../../api/node";
 import { Comparison } from "../../editor/comparison";
-import { useKit } from "../../editor/load";
-import { Notice, optionsFor, quoted } from "../../parts/basics";
+import { optionsFor, quoted } from "../../parts/basics";
 import { openDialog } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
 import { plural, sentence, t } from "../../words/language";
-import { toPublish } from "../review/proposals";
+import { asRollout, toPublish } from "../review/proposals";
 import { AskOrSubmit } from "../review/submit";
 import { AudienceFields, isComplete } from "./audience";
-import { grayNameOf, type Audience } from "./changes";
+import { grayNameOf, type Target } from "./changes";
 import { DetailChanges } from "./details";
 import { isOutdated, writeDraft } from "./drafts";
 import { everywhere, stateFields } from "./listeners";
 import { MergeDialog } from "./merge";
-import { mistakeText } from "./mistake-text";
 import { detailsOf, type ConfigState } from "./model";
 import { normalAudience, publishDraft, type DraftToPublish } from "./publish-draft";
+import { EndsRollout } from "./rollout-notices";
+import { useSyntax } from "./syntax";
 import { readVersion } from "./versions";
 
 /** A draft that lacks the changes of others has to be merged first. */
@@ -39,17 +40,18 @@ async function offerMerge(props: DraftToPublish): Promise<boolean> {
 
 function Publish(props: DraftToPublish) {
   const { configKey: key, version, draft } = props;
-  const { kit } = useKit();
-  const [audience, choose] = useState<Audience>({ kind: "all" });
+  const [audience, choose] = useState<Target>({ kind: "all" });
   const [typed, type] = useState("");
   const message = typed.trim();
   const state = everywhere(useRead<AllNodes<ConfigState>>("nacre/admin/configs", stateFields(key)));
-  const mistake = useMemo(
-    () => kit?.findMistakes(draft.text, draft.details.type).find(x => !x.isWarning),
-    [kit, draft],
-  );
+  const syntax = useSyntax({ key, content: draft.text, type: draft.details.type });
+  const { isInSteps } = audience;
+  const isUnchanged = draft.text === version?.content;
+  const hasRollout = !!state?.grayVersions.some(x => x.name === rolloutName);
   const isGray = audience.kind !== "all";
-  const keeping = state?.clients.filter(x => x.grayVersion).length ?? 0;
+  const keeping =
+    state?.clients.filter(x => x.grayVersion && (isUnchanged || x.grayVersion !== rolloutName))
+      .length ?? 0;
   const replaced = isGray
     ? state?.grayVersions.find(x => x.name === grayNameOf(audience))
     : version;
@@ -62,28 +64,22 @@ function Publish(props: DraftToPublish) {
   });
   return (
     <AskOrSubmit
-      proposals={[proposal]}
+      proposals={[isInSteps ? asRollout(proposal) : proposal]}
+      syntax={syntax}
       onSubmitted={() => writeDraft(props.draftKey, undefined)}
       onMessage={type}
       command={
         !isGray &&
+        !isInSteps &&
         `nacre configs publish ${quoted(key.dataId)} FILE${optionsFor(key.namespace, key.group)}${message && ` --message ${quoted(message)}`}`
       }
       title={sentence("Publish {0} in {1}?", key.dataId, namespaceName(key.namespace))}
-      confirm={mistake ? t("Publish anyway") : t("Publish")}
-      kind={mistake ? "harm" : "main"}
+      confirm={isInSteps ? t("Start rollout") : t("Publish")}
       onConflict={() => offerMerge(props)}
       isWide
-      isReady={!!kit && isComplete(audience) && (!isGray || !!state)}
-      act={() => publishDraft({ ...props, message }, audience, state)}
+      isReady={isComplete(audience) && (!isGray || !!state)}
+      act={force => publishDraft({ ...props, message, force }, audience, state)}
     >
-      {mistake && (
-        <Notice
-          kind="warns"
-          title={mistakeText(draft.text, mistake)}
-          text={t("Applications may fail to read this configuration. Some parsers accept it.")}
-        />
-      )}
       <Comparison
         old={version?.content ?? ""}
         next={draft.text}
@@ -97,7 +93,15 @@ function Publish(props: DraftToPublish) {
         isFirst
       />
       {version && !isGray && <DetailChanges old={detailsOf(version)} next={draft.details} />}
-      {version && <AudienceFields value={audience} state={state} onChange={choose} />}
+      {version && (
+        <AudienceFields
+          value={audience}
+          state={state}
+          hasSteps={!isUnchanged && !hasRollout}
+          onChange={choose}
+        />
+      )}
+      {!isGray && !isInSteps && <EndsRollout keys={[key]} isUnchanged={isUnchanged} />}
       {!isGray && keeping > 0 && (
         <p class="person">
           {sentence("{0} will stay on a gray version.", plural(keeping, "client"))}

@@ -11,6 +11,7 @@ import { AskOrSubmit } from "../review/submit";
 import { removeConfig } from "./changes";
 import { added } from "./listeners";
 import { fullName, type ConfigKey, type Listening, type SeenConfig } from "./model";
+import { EndsRollout } from "./rollout-notices";
 import { undoRemoval } from "./undo";
 import { findGray } from "./versions";
 
@@ -83,6 +84,7 @@ export function RemoveDialog({ keys, onDone }: { keys: SeenConfig[]; onDone?: ()
       act={act}
     >
       {keys.length > 1 && <NameList keys={keys} />}
+      <EndsRollout keys={keys} />
       <p>{t("Gray versions are deleted too. You can restore a configuration from its history.")}</p>
       <p>
         {counts.length < keys.length

@@ -12,6 +12,8 @@ import { toPublish } from "../review/proposals";
 import { AskOrSubmit } from "../review/submit";
 import { namingConflict, replacing, undoPublish } from "./changes";
 import { fieldsOf, type ConfigKey, type HistoryDiff, type HistoryRow, type Version } from "./model";
+import { EndsRollout } from "./rollout-notices";
+import { useSyntax } from "./syntax";
 
 interface Target {
   configKey: ConfigKey;
@@ -42,6 +44,8 @@ function RollbackDialog({
     ? diff?.originalEncryptedDataKey
     : diff?.updatedEncryptedDataKey;
   const replaces = version?.md5 ?? "";
+  // A way back shows the verdict, but neither waits for it nor is refused.
+  const { notice } = useSyntax({ key, content, encryptedDataKey, type: version?.type ?? "" });
   const act = async () => {
     const path = `nacre/admin/configs/${isBefore ? "rollback" : "restore"}`;
     await namingConflict(key, change("POST", path, fields, replacing(replaces)));
@@ -51,7 +55,14 @@ function RollbackDialog({
   return (
     <AskOrSubmit
       proposals={[
-        toPublish({ key, content, encryptedDataKey, audience: { kind: "all" }, replaces }),
+        toPublish({
+          key,
+          content,
+          encryptedDataKey,
+          audience: { kind: "all" },
+          replaces,
+          force: true,
+        }),
       ]}
       command={`nacre configs ${isBefore ? "undo" : "restore"} ${quoted(key.dataId)} ${id}${optionsFor(key.namespace, key.group)}`}
       title={sentence("Roll back {0} in {1}?", key.dataId, namespaceName(key.namespace))}
@@ -60,6 +71,8 @@ function RollbackDialog({
       isReady={!!diff}
       act={act}
     >
+      {notice}
+      {diff && <EndsRollout keys={[key]} isUnchanged={content === version?.content} />}
       {diff ? (
         <Comparison
           old={version?.content ?? ""}

@@ -8,6 +8,7 @@ import { namespaceName } from "../../parts/namespace";
 import { Waiting } from "../../parts/waiting";
 import { plural, sentence, t } from "../../words/language";
 import { StepsPreview, usePreview, type Step } from "./preview";
+import { EndsRollout } from "./rollout-notices";
 import type { Plan, Policy, Transfer, TransferReport } from "./transfer";
 import { lastChangeIn, undoWritten, writtenSince } from "./undo";
 
@@ -25,9 +26,16 @@ function stepsOf(plan: Plan): Step[] {
     action: t("Error"),
     reason,
   });
+  const warned = (plan.warningData ?? []).map((x): Step => ({
+    name: pathOfFile(x),
+    kind: "warns",
+    action: t("Warning"),
+    reason: x.reason,
+  }));
   return [
     ...(plan.failData ?? []).map(x => refused(pathOfFile(x), x.reason)),
     ...(plan.unrecognizedData ?? []).map(x => refused(x.itemName, x.reason)),
+    ...warned,
     ...planned("replace", "warns", t("Overwrite")),
     ...planned("add", "works", t("Add")),
     ...(plan.skipData ?? []).map((x): Step => ({
@@ -51,19 +59,19 @@ function PlanPreview({ plan }: { plan: Plan }) {
   );
 }
 
+const someOf = (all: { dataId: string; reason: string }[]): string =>
+  all
+    .slice(0, 3)
+    .map(x => `${x.dataId} (${x.reason})`)
+    .join(", ");
+
 function resultOf(x: TransferReport, namespace: string): string {
   return [
     sentence("Saved {0} in {1}.", plural(x.succCount, "configuration"), namespaceName(namespace)),
     x.skipCount > 0 && sentence("{0} skipped.", x.skipCount),
-    !!x.failData?.length &&
-      sentence(
-        "{0} failed: {1}",
-        x.failData.length,
-        x.failData
-          .slice(0, 3)
-          .map(y => `${y.dataId} (${y.reason})`)
-          .join(", "),
-      ),
+    !!x.failData?.length && sentence("{0} failed: {1}", x.failData.length, someOf(x.failData)),
+    !!x.warningData?.length &&
+      sentence("{0} with a warning: {1}", x.warningData.length, someOf(x.warningData)),
   ]
     .filter(Boolean)
     .join(" ");
@@ -94,6 +102,7 @@ export function TransferDialog({
     ),
   );
   const plan = preview.answer;
+  const replaced = plan?.planData.filter(x => x.action === "replace") ?? [];
   const act = async () => {
     const since = await lastChangeIn(namespace);
     const report = await transfer!({ policy, digest: plan!.digest }).catch((failed: unknown) => {
@@ -122,6 +131,7 @@ export function TransferDialog({
         onChange={setPolicy}
       />
       {plan ? <PlanPreview plan={plan} /> : transfer && <Waiting of={preview} />}
+      <EndsRollout keys={replaced.map(x => ({ ...x, namespace }))} />
     </Ask>
   );
 }

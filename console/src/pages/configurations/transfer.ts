@@ -15,6 +15,8 @@ export interface TransferReport {
   succCount: number;
   skipCount: number;
   failData?: (Named & { reason: string })[];
+  /** These are saved nevertheless. */
+  warningData?: (Named & { reason: string })[];
   skipData?: Named[];
   unrecognizedData?: { itemName: string; reason: string }[];
 }

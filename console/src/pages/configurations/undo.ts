@@ -1,4 +1,5 @@
 /** Takes back changes of several configurations, with the help of the history. */
+import { rolloutName } from "../../api/answers";
 import { change, get } from "../../api/node";
 import { sentence } from "../../words/language";
 import { namingConflict, replacing } from "./changes";
@@ -92,9 +93,9 @@ export const undoRemoval = (
     const last = history.find(isFormal);
     if (!last || operationOf(last) !== "D") return false;
     await rollBack(key, last.id, "");
-    // The gray versions were removed with it.
+    // The gray versions were removed with it. A rollout never comes back.
     for (const x of history)
-      if (x.grayName && x.createTime === last.createTime)
+      if (x.grayName && x.grayName !== rolloutName && x.createTime === last.createTime)
         await rollBack(key, x.id, "", x.grayName === "beta" ? betaClients.get(key) : undefined);
     return true;
   });

@@ -1,8 +1,10 @@
-/** What applications and colleagues wait for: services that are down, and reviews. */
-import { to } from "../../frame/place";
-import { ButtonLink, Notice, ServiceLink } from "../../parts/basics";
+/** What applications and colleagues wait for: services that are down, reviews and rollouts. */
+import { to, toConfig } from "../../frame/place";
+import { ButtonLink, Name, Notice, ServiceLink, When } from "../../parts/basics";
 import { Namespace } from "../../parts/namespace";
+import { Sign } from "../../parts/signs";
 import { phrase, plural, sentence, t } from "../../words/language";
+import type { Rollout } from "../configurations/rollouts";
 import type { DraftRow } from "../review/model";
 
 /** `nacre/admin/services/unavailable` */
@@ -40,6 +42,31 @@ export const OutageNotices = ({ of: { found, services } }: { of: Outages }) => (
       <p class="soft">{phrase("and {0}", plural(found - services.length, "more service"))}</p>
     )}
   </>
+);
+
+export const RolloutList = ({ rollouts }: { rollouts: Rollout[] }) => (
+  <ol class="events">
+    {rollouts.map(x => (
+      <li key={x.id}>
+        <When at={x.startedAt} />
+        <Sign kind="person" />
+        <span>
+          <a href={toConfig(x.namespaceId, x.groupName, x.dataId, "gray")}>
+            <Name text={x.dataId} />
+          </a>{" "}
+          <span class="soft">
+            {phrase(
+              "in {0}, for {1}",
+              <Namespace id={x.namespaceId} />,
+              x.addresses.includes("*")
+                ? t("all addresses")
+                : plural(x.addresses.length, "address", "addresses"),
+            )}
+          </span>
+        </span>
+      </li>
+    ))}
+  </ol>
 );
 
 /** One line for each namespace. */

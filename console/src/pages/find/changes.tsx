@@ -1,5 +1,6 @@
 /** What people have changed, newest first. */
 import type { ComponentChildren } from "preact";
+import { rolloutName } from "../../api/answers";
 import { to } from "../../frame/place";
 import { AddressLink, ConfigLink, ServiceLink, When } from "../../parts/basics";
 import { Namespace } from "../../parts/namespace";
@@ -29,6 +30,11 @@ export interface Changes {
 
 /** What somebody did with {0}, the service or configuration, and {1}, the instance. */
 function deed(x: Change, thing: ComponentChildren, instance: ComponentChildren) {
+  if (x.gray === rolloutName)
+    return phrase(
+      x.what === "removed" ? "ended a rollout of {0}" : "started a rollout of {0}",
+      thing,
+    );
   if (x.gray)
     return x.what === "removed"
       ? phrase("stopped a gray release of {0}", thing)
@@ -99,7 +105,7 @@ export const ChangeList = ({ changes }: { changes: Change[] }) =>
   changes.length > 0 ? (
     <ol class="events">
       {changes.map(x => (
-        <ChangeLine key={`${x.at} ${x.what} ${x.name} ${x.instance ?? ""}`} change={x} />
+        <ChangeLine key={`${x.at} ${x.what} ${x.name} ${x.instance ?? x.gray ?? ""}`} change={x} />
       ))}
     </ol>
   ) : (

@@ -9,10 +9,11 @@ import { Seek } from "../../frame/seek";
 import { Figure, Section, Terminal } from "../../parts/basics";
 import { Waiting } from "../../parts/waiting";
 import { byCount, bytes, number, phrase, plural, t } from "../../words/language";
+import type { Rollouts } from "../configurations/rollouts";
 import { NodeChart, type Charts } from "../operation/charts";
 import { doubtAbout, isUnready, Problems, problemsOf } from "../operation/problems";
 import type { Drafts } from "../review/model";
-import { OutageNotices, ReviewNotices, type Outages } from "./attention";
+import { OutageNotices, ReviewNotices, RolloutList, type Outages } from "./attention";
 import { ChangeList, type Changes } from "./changes";
 import { FirstHour } from "./first-hour";
 import { overviewReads } from "./reads";
@@ -79,6 +80,7 @@ export const FindPage: Page = () => {
   const charts = useLive<Charts>(overviewReads.charts);
   const outages = useLive<Outages>(overviewReads.outages).answer;
   const drafts = useLive<Drafts>(overviewReads.drafts).answer?.drafts;
+  const rollouts = useLive<Rollouts>(overviewReads.rollouts).answer?.rollouts ?? [];
   const { isLost } = useConnection();
 
   const now = status.answer;
@@ -119,6 +121,11 @@ export const FindPage: Page = () => {
                 {outages && <OutageNotices of={outages} />}
                 <ReviewNotices drafts={pending} />
               </Problems>
+            </Section>
+          )}
+          {rollouts.length > 0 && (
+            <Section title={t("Open rollouts")}>
+              <RolloutList rollouts={rollouts} />
             </Section>
           )}
           <Section title={t("Recent changes")}>

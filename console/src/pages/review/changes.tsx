@@ -1,7 +1,18 @@
 /** What a draft would change. */
 import { Comparison } from "../../editor/comparison";
 import { phrase, sentence, t } from "../../words/language";
-import type { ComparedDraft, ComparedVersion } from "./model";
+import { EndsRollout } from "../configurations/rollout-notices";
+import { useVerdict, type Verdict } from "../configurations/syntax";
+import { isOpen, keyOfDraft, type ComparedDraft, type ComparedVersion } from "./model";
+import { startsRollout } from "./words";
+
+export function useDraftSyntax(x: ComparedDraft): Verdict {
+  const { content = "", encryptedDataKey, details } = (isOpen(x) && x.proposed) || {};
+  return useVerdict(
+    { key: keyOfDraft(x), content, encryptedDataKey, type: details?.type ?? "" },
+    x.check,
+  );
+}
 
 /** Everything besides the content, by its name. */
 function fieldsIn(x: ComparedVersion | null): Record<string, string | undefined> {
@@ -37,8 +48,24 @@ function FieldChanges({ draft: { current, proposed } }: { draft: ComparedDraft }
 
 export function DraftChanges({ draft, isFirst }: { draft: ComparedDraft; isFirst?: boolean }) {
   const { current, proposed } = draft;
+  const { notice } = useDraftSyntax(draft);
+  const canApply = isOpen(draft) && !draft.outdated;
   return (
     <div class="stack">
+      {notice}
+      {canApply && startsRollout(draft) && (
+        <p class="person">
+          {t(
+            "After the approval, any user who may publish can bring this version to all clients, without another review.",
+          )}
+        </p>
+      )}
+      {canApply && !draft.gray && (
+        <EndsRollout
+          keys={[keyOfDraft(draft)]}
+          isUnchanged={proposed?.content === current?.content}
+        />
+      )}
       <Comparison
         old={current?.content ?? ""}
         next={proposed?.content ?? ""}

@@ -6,22 +6,25 @@ import { Command } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
 import { clock, sentence, t } from "../../words/language";
-import { DraftChanges } from "./changes";
+import { DraftChanges, useDraftSyntax } from "./changes";
 import type { ComparedDraft, DraftRow } from "./model";
 import { usePublishTime } from "./time-field";
-import { proposalText } from "./words";
+import { proposalText, startsRollout } from "./words";
 
 /** It sends the digest of what it shows. */
 export function ApproveDialog({ draft }: { draft: ComparedDraft }) {
   const { id, digest, dataId } = draft;
   const time = usePublishTime(t("Now"), draft.publishAt);
+  const { isBroken } = useDraftSyntax(draft);
   const act = async () => {
     const fields = { id, digest, publishAt: time.at };
     const done = await change<DraftRow>("POST", `${draftsPath}/approve`, fields);
     say(
       done.publishAt
         ? sentence("Draft {0} is scheduled for {1}", id, clock(done.publishAt))
-        : sentence("Draft {0} was approved and published", id),
+        : startsRollout(draft)
+          ? sentence("Draft {0} was approved. Its rollout waits for the first step.", id)
+          : sentence("Draft {0} was approved and published", id),
     );
   };
   return (
@@ -31,7 +34,8 @@ export function ApproveDialog({ draft }: { draft: ComparedDraft }) {
         dataId,
         namespaceName(draft.namespaceId),
       )}
-      confirm={t("Approve")}
+      confirm={isBroken ? t("Approve anyway") : t("Approve")}
+      kind={isBroken ? "harm" : "main"}
       isWide
       isReady={time.isReady}
       act={act}

@@ -3,6 +3,7 @@ import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import { to } from "../../frame/place";
 import type { ConfigKey } from "../configurations/model";
+import type { Check } from "../configurations/syntax";
 
 export const reviewPath = "nacre/admin/review";
 
@@ -58,6 +59,8 @@ export interface ComparedDraft extends DraftRow {
   current: ComparedVersion | null;
   /** Null for a removal, and once it is published. */
   proposed: ComparedVersion | null;
+  /** Null for a removal, and once it is closed. */
+  check: Check | null;
 }
 
 export const isOpen = (x: DraftRow): boolean => x.state === "pending" || x.state === "scheduled";

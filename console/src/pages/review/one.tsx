@@ -12,10 +12,11 @@ import { MissingPage, Waiting } from "../../parts/waiting";
 import { exactTime, phrase, sentence, t } from "../../words/language";
 import { readDraft, writeDraft } from "../configurations/drafts";
 import { mayChange } from "../configurations/rights";
+import { toRollout } from "../configurations/rollouts";
 import { DraftChanges } from "./changes";
 import { ApproveDialog, RejectDialog, WithdrawDialog } from "./decisions";
 import { isOpen, keyOfDraft, type ComparedDraft } from "./model";
-import { DraftState, proposalText } from "./words";
+import { DraftState, proposalText, startsRollout } from "./words";
 
 function answerOf(x: ComparedDraft): ComponentChildren {
   const when = <When at={x.changedAt} />;
@@ -32,7 +33,13 @@ function answerOf(x: ComparedDraft): ComponentChildren {
     case "scheduled":
       return phrase("Approved by {0} {1}. Scheduled for {2}.", x.approvedBy, when, time);
     case "published":
-      return phrase("Approved by {0} and published {1}.", x.approvedBy, when);
+      return phrase(
+        startsRollout(x)
+          ? "Approved by {0}. The rollout started {1}."
+          : "Approved by {0} and published {1}.",
+        x.approvedBy,
+        when,
+      );
     case "rejected":
       return phrase("Rejected by {0} {1}.", x.closedBy, when);
     case "withdrawn":
@@ -130,7 +137,10 @@ export function DraftPage({ id }: { id: string }) {
         {draft.reason && <p>{sentence("Reason: {0}", draft.reason)}</p>}
       </div>
       {draft.state === "published" ? (
-        <p>
+        <p class="row">
+          {startsRollout(draft) && (
+            <ButtonLink href={toRollout(key)}>{t("View gray versions")}</ButtonLink>
+          )}
           <ButtonLink href={toConfig(key.namespace, key.group, key.dataId, "history")}>
             {t("View in history")}
           </ButtonLink>

@@ -21,12 +21,18 @@ export function toPublish(
       config_tags: configTags,
       content: x.content,
       encryptedDataKey: x.encryptedDataKey,
+      force: x.force || undefined,
       casMd5: x.replaces || "0", // no version has this md5
       ...(x.audience.kind === "tag" && { tag: x.audience.tag }),
       ...(x.audience.kind === "addresses" && { betaIps: x.audience.clients }),
     },
   };
 }
+
+export const asRollout = (x: Proposal): Proposal => ({
+  ...x,
+  fields: { ...x.fields, action: "rollout" },
+});
 
 /** @param gray the name of a gray version. Without it, the whole configuration is removed */
 export const toRemove = (key: ConfigKey, gray?: string): Proposal => ({

@@ -2,18 +2,23 @@
 import type { ComponentProps } from "preact";
 import { useState } from "preact/hooks";
 import { draftsPath } from "../../api/answers";
-import { change } from "../../api/node";
+import { change, Refusal, type Fields } from "../../api/node";
 import { Conflict } from "../../api/unchanged";
 import { go, to } from "../../frame/place";
 import { Command } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { plural, sentence, t } from "../../words/language";
 import { namingConflict } from "../configurations/changes";
+import type { Verdict } from "../configurations/syntax";
 import { toDraft, useNeedsReview, type DraftRow } from "./model";
 import type { Proposal } from "./proposals";
 import { usePublishTime } from "./time-field";
 
-interface Props extends ComponentProps<typeof Ask> {
+interface Props extends Omit<ComponentProps<typeof Ask>, "act"> {
+  /** @param force the user has confirmed a broken content */
+  act: (force: boolean) => Promise<unknown>;
+  /** About the content that is published. */
+  syntax?: Verdict;
   /** The same changes as those of `act`, in one namespace. */
   proposals: Proposal[];
   onSubmitted?: (() => void) | undefined;
@@ -25,24 +30,47 @@ interface Props extends ComponentProps<typeof Ask> {
   command?: string | false;
 }
 
-const submit = ({ key, fields }: Proposal, message: string, publishAt: number) =>
-  namingConflict(key, change<DraftRow>("POST", draftsPath, { ...fields, message, publishAt }));
+const submit = ({ key, fields }: Proposal, more: Fields) =>
+  namingConflict(key, change<DraftRow>("POST", draftsPath, { ...fields, ...more }));
 
 export function AskOrSubmit(props: Props) {
-  const { proposals, onSubmitted, onMessage, onConflict, command, children, ...direct } = props;
+  const { proposals, onSubmitted, onMessage, onConflict, command, syntax, children, ...direct } =
+    props;
   const needsReview = useNeedsReview(proposals.map(x => x.key));
   const [message, write] = useState("");
   const time = usePublishTime(t("On approval"));
   // After an error, another try must not submit these again.
   const [submitted] = useState<DraftRow[]>([]);
-  const isReady = (direct.isReady ?? true) && needsReview !== undefined;
+  // If the check has failed, only the refusal of the change shows that the content is broken.
+  const [wasRefused, setRefused] = useState(false);
+  const force = wasRefused || !!syntax?.isBroken;
+  const isReady = (direct.isReady ?? true) && needsReview !== undefined && !syntax?.isAwaited;
+  const verdict = (
+    <>
+      {syntax?.notice}
+      {syntax?.isRefused && (
+        <p class="warns">
+          {t(
+            "This namespace refuses broken configurations. You can override that, and the audit log will show it.",
+          )}
+        </p>
+      )}
+    </>
+  );
   const resolving = (act: () => Promise<unknown>) => () =>
     act().catch(async (failed: unknown) => {
+      if (failed instanceof Refusal && failed.message.includes("force=true")) setRefused(true);
       if (!(failed instanceof Conflict && (await onConflict?.()))) throw failed;
     });
   if (!needsReview)
     return (
-      <Ask {...direct} isReady={isReady} act={resolving(direct.act)}>
+      <Ask
+        {...direct}
+        {...(force && { confirm: t("Publish anyway"), kind: "harm" })}
+        isReady={isReady}
+        act={resolving(() => direct.act(force))}
+      >
+        {verdict}
         {children}
         {onMessage && (
           <label class="wide">
@@ -55,12 +83,12 @@ export function AskOrSubmit(props: Props) {
             />
           </label>
         )}
-        {command && <Command text={command} />}
+        {command && <Command text={force ? `${command} --force` : command} />}
       </Ask>
     );
   const act = async () => {
     for (const x of proposals.slice(submitted.length))
-      submitted.push(await submit(x, message, time.at));
+      submitted.push(await submit(x, { message, publishAt: time.at, ...(force && { force }) }));
     onSubmitted?.();
     const first = submitted[0]!;
     go(submitted.length === 1 ? toDraft(first) : to("drafts", "", { ns: first.namespaceId }));
@@ -69,11 +97,12 @@ export function AskOrSubmit(props: Props) {
   return (
     <Ask
       {...direct}
-      confirm={t("Submit for review")}
-      kind="main"
+      confirm={force ? t("Submit anyway") : t("Submit for review")}
+      kind={force ? "harm" : "main"}
       isReady={isReady && time.isReady}
       act={resolving(act)}
     >
+      {verdict}
       {children}
       <p class="person">
         {t("This namespace requires reviews. Nothing changes until another user approves.")}

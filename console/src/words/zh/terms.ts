@@ -72,4 +72,15 @@ export const terms: Readonly<Record<string, string>> = {
   "services of other sites": "其他站点的服务",
   "bytes of other sites": "其他站点占用的字节数",
   "UDP targets": "UDP 推送目标",
+  // Reasons of the syntax check that the editor doesn't have.
+  "Invalid character": "包含无效字符",
+  "Invalid escape sequence; use \\\\ for a backslash": "转义序列无效，反斜杠请写成 \\\\",
+  "Unexpected end of the document": "内容意外结束",
+  "Unexpected text": "此处有不应出现的内容",
+  "Use a space instead of this tab": "请用空格代替该制表符",
+  "Duplicate key": "键重复",
+  "The closing tag does not match the opening tag": "结束标签与开始标签不匹配",
+  "Duplicate attribute": "属性重复",
+  "Undefined entity": "实体未定义",
+  "The XML declaration must be at the very start": "XML 声明必须位于最开头",
 };
