@@ -37,6 +37,8 @@ MORE = {
     "/ns/cluster": {"checkPort": 1, "useInstancePort4Check": "true", "healthChecker": {"type": "NONE"}},
     "/switches": {"entry": "defaultCacheMillis", "value": 3000},
     "/gray": {"grayName": "gray", "grayRuleExp": "a=b", "grayMatchRuleExp": "a=b", "grayVersion": "1.0.0"},
+    "/configs/check": {"type": "yaml"},
+    "/rollouts": {"addresses": LISTENERS_IP, "type": "yaml"},
     "/capacity": {"quota": 1_000_000},
     "/log": {"logName": "naming-main", "logLevel": "info", "level": "info"},
     "/loader/": {"count": 1000, "connectionId": "unknown"},
@@ -55,7 +57,7 @@ MORE = {
 SELECTORS = {"GET /v1/cs/configs": [{"exportV2": "true", "tenant": SPACE, "ids": ""}]}
 # The router refuses some long names for all of Nacos' calls, so the texts have a request of their own.
 NAMES = ("serviceName", "service", "dataId", "mcpName", "agentName", "key", "name", "username", "metadata", "clusters")
-TEXTS = ("content", "desc", "namespaceDesc", "reason", "message", "password", "text", "ids")
+TEXTS = ("content", "desc", "namespaceDesc", "reason", "message", "password", "text", "ids", "addresses")
 CALLS_PER_CONNECTION = 500
 
 

@@ -20,7 +20,7 @@ SERVICE = "serviceName=large&ip=10.0.0.1&port=80"
 CONFIG = "dataId=large&group=G&groupName=G"
 MCP, A2A = "/nacos/v3/admin/ai/mcp", "/nacos/v3/admin/ai/a2a"
 IMPORT, CLONE = "/nacos/v3/admin/cs/config/import", "/nacos/v3/admin/cs/config/clone"
-LOGIN = "/nacos/v3/auth/user/login"
+LOGIN, WIDEN = "/nacos/v3/auth/user/login", "/nacre/admin/rollouts/widen"
 # The agent and the MCP server that are written as configurations.
 STORED = {"agentName": "stored", "mcpName": "stored"}
 MOST_VERSIONS = 5_000_000
@@ -102,6 +102,9 @@ def lists():
             "POST", f"{CONFIGS}?{CONFIG}&content=x", b"config_tags=" + b"," * count + b"x")
     for amount, count in (("most", BODY // 2), ("many", VALUES)):
         yield f"comma list, {amount} ids", Request("DELETE", f"{CONFIGS}?delType=ids", b"ids=" + b"1," * count + b"1")
+    for amount, count in (("most", BODY // 8), ("many", VALUES)):
+        yield f"comma list, {amount} addresses of a rollout", Request(
+            "POST", f"{WIDEN}?{CONFIG}&id=1", b"addresses=" + b",".join(b"%x" % x for x in range(count)))
     yield "comma list, clusters", Request("GET", f"{INSTANCE}/list?{SERVICE}&clusters={'a,' * 250_000}a")
     for name, lines in (("most words", b"\2" * BODY + b"\1"), ("most lines", repeated(b"a\2G\2\1", BODY)),
                         ("encoded twice", repeated(b"%2502", BODY))):

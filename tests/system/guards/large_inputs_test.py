@@ -13,7 +13,7 @@ import time
 from tests.harness import xds_wire
 from tests.harness.checks import Failed, check
 from tests.harness.program import main
-from tests.system.guards import inputs
+from tests.system.guards import inputs, syntax_checks
 from tests.system.guards.bystanders import Bystanders
 from tests.system.guards.costs import MB, PEAK_MAX, TABLES, play_tables
 from tests.system.guards.requests import MIB, Request, form
@@ -112,6 +112,7 @@ class Trial:
     def rounds(self):
         """The name of each, and a function that sends the input from an address."""
         for port, requests in (("main port", inputs.main_port_requests(self.target.config_id)),
+                               ("main port", syntax_checks.largest_requests()),
                                ("console port", inputs.console_port_requests())):
             for name, request in requests:
                 for caller in (NOBODY, WRITER):

@@ -22,6 +22,7 @@ NAMED = {"namespaceId": SPACE, "tenant": SPACE, "from": SPACE, "to": SPACE, "gro
          "serviceName": NAME, "service": NAME, "dataId": NAME, "mcpName": NAME, "agentName": NAME, "config": NAME}
 USUAL = {"pageNo": 1, "pageSize": 100, "search": "blur", "text": "i", "id": 1, "nid": 1, "state": "all",
          "inContent": "true", "ip": "127.0.0.1", "onlyStatus": "false", "withInstances": "true"}
+ROLLOUTS = "/nacre/admin/rollouts"
 GRPC_TYPES = re.compile(r'"(\w+Request)"')
 
 
@@ -43,10 +44,14 @@ def fill(node, space):
                                                "metadata": '{"key":"hidden-value"}'}),
             ("PUT", "/nacre/admin/overrides", {**service, "instance": "127.77.0.1:1", "weight": 2, "reason": "hidden"}),
             ("POST", "/nacos/v1/cs/configs", {"tenant": space, "group": group, "dataId": name, "content": "hidden"}),
+            ("POST", ROLLOUTS, {**ids, "groupName": group, "dataId": name, "content": "hidden 2", "message": "hidden"}),
         ]
     for method, path, form in steps:
         status, text = node.request(method, path, **form)
         check_equal(status, 200, f"{method} {path}: {text}")
+        if path == ROLLOUTS:
+            widened = node.request("POST", f"{ROLLOUTS}/widen", **form, **json.loads(text), addresses="127.77.0.4")
+            check_equal(widened[0], 200, widened[1])
     data_of(store_server(node, "POST", NAME, endpoint=direct(1, "127.77.0.2"), form=ids, description="hidden"))
     data_of(store_agent(node, "POST", card(NAME, "1", description="hidden"), **ids))
     check_equal(node.request("PUT", "/nacre/admin/review", **ids, exemptGroups="hidden-mapping")[0], 200, "a review")
@@ -137,7 +142,7 @@ def test_lists_show_what_a_user_may_read(site):
         node.token = tokens[user]
         [part] = node.get("/nacre/admin/live", part="nacre/admin/review")["parts"]
         check_equal(part["answer"]["namespaces"][0]["exemptUsers"], exempt, f"exempt users for {user}")
-    for path in ("/nacre/admin/health", "/nacre/admin/overrides", "/nacre/admin/actors", "/nacos/prometheus"):
+    for path in ("/nacre/admin/health", "/nacre/admin/overrides", "/nacre/admin/actors", ROLLOUTS, "/nacos/prometheus"):
         text = node.request("GET", path)[1]
         check(NAME in text and "hidden-thing" not in text, f"{path}: {text}")
     check(node.get(f"/nacre/admin/services/{SPACE}@@{GROUP}@@{NAME}/history")["events"], "the history is empty")
