@@ -36,6 +36,21 @@ def weight_of(number: int) -> int:
     return 2 + number // FLEET.instances
 
 
+def yaml_of(number: int) -> str:
+    """4 kB of settings as applications have them, for the cost of the syntax check."""
+    routes = "".join(f"""\
+    # The route of team {x}.
+    route-{x:02}:
+      uri: lb://service-{x:02}
+      paths: ["/api/v1/service-{x:02}/**", /status]
+      timeout: ${{TIMEOUT:2s}}
+      filters:
+        - name: Retry
+          retries: 3
+""" for x in range(20))
+    return f"release: {number}\ngateway:\n  routes:\n{routes}"
+
+
 def http_cases(port: int) -> Cases:
     connection = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
 
@@ -60,14 +75,15 @@ def http_cases(port: int) -> Cases:
         body = {"cluster": "DEFAULT", "ip": ip, "port": 8080, "serviceName": name_of(number)}
         send("PUT", "/beat", number, ip=ip, port=8080, beat=json.dumps(body))
 
-    def publish(number: int) -> None:
-        form = {"dataId": f"app-{number % FLEET.services}", "group": "G", "content": f"{number:01000}"}
+    def publish(number: int, extension: str, content: str) -> None:
+        form = {"dataId": f"app-{number % FLEET.services}{extension}", "group": "G", "content": content}
         connection.request("POST", "/nacos/v1/cs/configs", urllib.parse.urlencode(form), HEADERS)
         if (text := connection.getresponse().read()) != b"true":
             raise SystemExit(f"a publish failed: {text!r}")
 
     return {"register": register, "beat": beat, "query": lambda number: send("GET", "/list", number),
-            "publish": publish}
+            "publish": lambda number: publish(number, "", f"{number:01000}"),
+            "yaml": lambda number: publish(number, ".yaml", yaml_of(number))}
 
 
 def grpc_cases(port: int) -> Cases:
@@ -119,12 +135,14 @@ def count(node: Node, send: Callable[[int], None], first: int) -> tuple[float, s
     return int(re.findall(r"^summary: (\d+)", profile, re.M)[0]) / FLEET.instances, profile
 
 
-def measure(program: str, part: str, rounds: int, profiles: pathlib.Path | None,
+def measure(program: str, part: str, wanted: list[str], rounds: int, profiles: pathlib.Path | None,
             settings: list[str]) -> dict[str, float]:
-    """Returns the instructions per request of each case, in its cheapest round."""
+    """Returns the instructions per request of each wanted case, in its cheapest round."""
     figures = {}
     with tempfile.TemporaryDirectory() as name, under_callgrind(program, pathlib.Path(name), settings) as node:
         for case, send in PARTS[part](node.port).items():
+            if wanted and case not in wanted:
+                continue
             for number in range(FLEET.instances):  # creates the instances, and fills caches
                 send(number)
             figures[case], profile = min(count(node, send, FLEET.instances * (x + 1)) for x in range(rounds))
@@ -145,12 +163,14 @@ def main() -> None:
                         help="saves the profiles of the first program, for callgrind_annotate")
     parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE",
                         help="an option of the first program only")
+    parser.add_argument("--publishes", dest="cases", action="store_const", const=["publish", "yaml"],
+                        default=[], help="only the publishes of a text and of YAML")
     options = parser.parse_args()
     stop_on_signals()
     print(f"{'per request:':14} {'nacre':>9}" + (f" {'before':>9}  ratio" if options.before else ""))
-    for part in PARTS:
-        now = measure(options.nacre, part, options.rounds, options.profiles, options.set)
-        before = measure(options.before, part, options.rounds, None, []) if options.before else {}
+    for part in ["http"] if options.cases else PARTS:
+        now = measure(options.nacre, part, options.cases, options.rounds, options.profiles, options.set)
+        before = measure(options.before, part, options.cases, options.rounds, None, []) if options.before else {}
         for case, figure in now.items():
             other = f" {before[case]:9,.0f}  {figure / before[case]:.3f}" if before else ""
             print(f"{part + ' ' + case:14} {figure:9,.0f}{other}", flush=True)
