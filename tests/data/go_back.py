@@ -14,6 +14,7 @@ INSTANCE = "/nacos/v1/ns/instance"
 V3 = "/nacos/v3/admin/ns/instance"
 CONFIG = "/nacos/v1/cs/configs"
 OVERRIDES = "/nacre/admin/overrides"
+ROLLOUTS = "/nacre/admin/rollouts"
 
 # Each archive: a prefix of its names, and the cluster, address and port of an instance.
 ARCHIVES = {
@@ -40,6 +41,8 @@ def changes(name):
     offline = {"service": service, "instance": ip, "enabled": "false", "for": "7d", "reason": "new"}
     since_2 = [
         ("publish", "POST", CONFIG, {**app, "content": "new: 1"}),
+        ("publish a broken content", "POST", CONFIG, {**app, "content": "\tnew: 1", "force": "true"}),
+        ("refused rollout", "POST", ROLLOUTS, {**app, "groupName": app["group"], "content": "a", "casMd5": "0" * 32}),
         ("remove a configuration", "DELETE", CONFIG, app),
         ("offline for a while", "PUT", OVERRIDES, offline),
     ]
@@ -87,10 +90,10 @@ def start(nodes, binary, name):
 
 
 def go_back(nodes, options, name, change):
-    _, method, path, parameters = change
+    title, method, path, parameters = change
     start(nodes, options.nacre, name)
     status, text = nodes[0].request(method, path, **parameters)
-    check(status == 200, f"{method} {path}: {status} {text}")
+    check(status == (409 if title.startswith("refused") else 200), f"{method} {path}: {status} {text}")
     before = shown(nodes[0], name)
     for node in nodes:
         node.stop()

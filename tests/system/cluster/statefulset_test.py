@@ -22,6 +22,7 @@ from tests.system.cluster.controller import Controller, NeverReady
 from tests.system.cluster.names import Names
 from tests.system.cluster.scene import Scene, add_seed, conclude, play_to_end, some_of
 from tests.system.cluster.sdk_like import Subscriber, Unhurried
+from tests.system.cluster.upgraded_rollouts import UpgradedRollouts
 
 CLIENTS = {Beating: 40, Connected: 20, Unhurried: 10}
 SUBSCRIBERS = 5
@@ -182,13 +183,17 @@ async def upgrade(cluster):
     """From the previous release to this one. Going back is only promised while a node still runs that release."""
     old, new = cluster.options.previous, cluster.options.nacre
     cluster.writes.config_bytes = LARGE_BYTES
+    rollouts = UpgradedRollouts(cluster)
     await start(cluster, old)
+    await rollouts.publish()
     await cluster.writes.add_configs(LONG_LOG_CONFIGS)
     await cluster.begin("a new node catches up with old nodes")
     await change_program(cluster, 2, new, falls_behind=True)
+    await rollouts.check_refused()
     await cluster.begin("an old node catches up with new nodes")
     await change_program(cluster, 1, new)
     await change_program(cluster, 0, old, falls_behind=True)
+    await rollouts.check_refused()
     await cluster.calm()
     await cluster.begin("back to the previous release")
     await change_program(cluster, 2, old)
@@ -200,8 +205,12 @@ async def upgrade(cluster):
     await change_program(cluster, 1, new)
     await change_program(cluster, 0, new, falls_behind=True)
     await cluster.calm()
+    await cluster.begin("the first rollout")
+    await rollouts.start()
+    await change_program(cluster, 1, new, falls_behind=True)
     await cluster.begin("restart after the upgrade")
     await restart(cluster)
+    await rollouts.finish()
 
 
 SCENARIOS = {"without_volumes": life, "with_volumes": life, "upgrade": upgrade}
