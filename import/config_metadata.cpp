@@ -245,9 +245,9 @@ void write_metadata_field(YAML::Emitter& out, const char* name, const std::strin
   out << name;
   // yaml-cpp would not escape these. Nacos' SnakeYAML refuses DEL, and takes the others for line
   // breaks.
-  for (auto character : {"\x7F", "\r", "\u0085", "\u2028", "\u2029"})
-    if (text.find(character) != text.npos)
-      out << YAML::DoubleQuoted << YAML::EscapeNonAscii;
+  auto unsafe = {"\x7F", "\r", "\u0085", "\u2028", "\u2029"};
+  if (std::ranges::any_of(unsafe, [&](auto* x) { return text.find(x) != text.npos; }))
+    out << YAML::DoubleQuoted << YAML::EscapeNonAscii;
   out << text;
 }
 
