@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 
 namespace nacre {
@@ -18,9 +19,15 @@ enum class queue_kind : std::uint8_t {
   batch,
   survey,
   transfer,
-  /// No row has this cost: see `send_checked`.
-  syntax
+  // No row has these costs: see `send_checked`.
+  warning_check,
+  refusing_check
 };
+
+/// A request that has waited longer is dropped if its caller has left, because a write could
+/// overwrite later changes of that caller. Clients such as `nc` close their side after the request
+/// and still wait, so this doesn't apply from the start.
+inline constexpr std::chrono::milliseconds queue_backlog{1'000};
 
 /// How the work of an HTTP or gRPC call is bounded. There is no default, so a row without a cost
 /// doesn't compile.

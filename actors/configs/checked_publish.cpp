@@ -42,12 +42,20 @@ public:
       arrived_(node_->clock.steady()),
       is_over_(syntax_time_limit(*node_)) {}
 
+  /// A namespace that only warns must not use up the time of one that refuses.
+  queue_kind queue() const {
+    return may_refuse() ? queue_kind::refusing_check : queue_kind::warning_check;
+  }
+
   void check() {
-    bool is_backlog = node_->clock.steady() - arrived_ >= syntax_timeout / 2;
+    bool has_waited = is_backlog();
     auto found = is_over_() ? unchecked : syntax::check(format_.what, publish().content, is_over_);
-    if (found.what == unchecked.what && is_backlog)
-      return skip();
-    conclude(found);
+    if (is_backlog() && !request_.change.answer->is_awaited())
+      complete(request_.change.answer, {ec::unavailable, "the client has closed its connection"});
+    else if (found.what == unchecked.what && has_waited && is_over_())
+      skip();
+    else
+      conclude(found);
   }
 
   /// Other checks have left no time for this one. That must not open a namespace that refuses.
@@ -63,6 +71,7 @@ private:
   static constexpr syntax::verdict unchecked{syntax::verdict::kind::unchecked};
 
   const configs::publish& publish() const { return publish_in(request_.change.what); }
+  bool is_backlog() const { return node_->clock.steady() - arrived_ > queue_backlog; }
   bool may_refuse() const {
     return !request_.is_forced && refuses_broken(*node_, publish().key.namespace_id);
   }
@@ -127,7 +136,7 @@ void send_checked(const api_environment& env, checked_publish x) {
   auto gate = std::make_shared<syntax_gate>(env.context, std::move(x), *format);
   auto job = [gate, memory](const work_slot&) { gate->check(); };
   // All callers share one line. Earlier checks then time out first, so none makes a later one late.
-  if (!memory || !env.enqueue(queue_kind::syntax, "publishers", 0, std::move(job)).ok())
+  if (!memory || !env.enqueue(gate->queue(), "publishers", 0, std::move(job)).ok())
     gate->skip();
 }
 

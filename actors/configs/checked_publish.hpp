@@ -10,7 +10,7 @@
 namespace nacre {
 
 struct checked_publish {
-  /// A publish, or a draft of one.
+  /// A publish, or a draft of one, with a ticket.
   propose change;
   /// The peer of the connection.
   std::string address;

@@ -19,6 +19,8 @@ public:
 
   ~rpc_ticket() override { complete_if_dropped(); }
 
+  bool is_awaited() const override { return !answer_->has_ended; }
+
 private:
   /// Runs on the thread of an actor, which must not get an exception from here.
   void deliver(outcome result) override {

@@ -10,6 +10,7 @@
 #include "http/api/review_call.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/rollout_addresses.hpp"
+#include "protocol/configs/rollout_refusals.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -82,7 +83,7 @@ std::optional<reply> start_rollout_call(http_call& c) {
   return std::nullopt;
 }
 
-/// The rollout that a step names, and its caller.
+/// The open rollout that a step names, and its caller.
 struct named_rollout {
   explicit named_rollout(const http_call& c)
     : key(named_config(c)), user(author_of(c)), ip(c.source_ip()) {
@@ -93,6 +94,9 @@ struct named_rollout {
     if (!number || *number <= 0)
       refuse_parameter("id must be the number of a rollout");
     id = static_cast<std::uint64_t>(*number);
+    entry = c.context().configs.table.find(key);
+    if (!entry || !entry->rollout(id))
+      throw refusal{own_error(409, configs::not_open_text(id))};
   }
 
   std::optional<reply> send(const http_call& c, configs::change step) const {
@@ -106,6 +110,7 @@ struct named_rollout {
   std::string user;
   std::string ip;
   std::uint64_t id = 0;
+  config_entry_ptr entry;
 };
 
 std::optional<reply> widen_rollout_call(http_call& c) {
@@ -126,11 +131,10 @@ std::optional<reply> finish_rollout_call(http_call& c) {
   step.id = x.id;
   step.user = x.user;
   step.ip = x.ip;
-  // This node may be behind, so only the replicated state can say that the rollout has ended.
-  auto entry = c.context().configs.table.find(x.key);
-  if (const auto* rollout = entry ? entry->rollout(x.id) : nullptr)
-    if (auto content = read_content(c.context(), rollout->version))
-      step.content = *content;
+  auto content = read_content(c.context(), x.entry->rollout(x.id)->version);
+  if (!content)
+    return own_error(503, "this node doesn't have the content yet, try again");
+  step.content = *content;
   return x.send(c, std::move(step));
 }
 
@@ -152,6 +156,9 @@ configs::publish proposed_rollout(const http_call& c, configs::publish_fields x)
     refuse_parameter("a rollout is for all clients, so it can't have betaIps, a tag or a rule");
   auto start = required_own_publish(c, std::move(x));
   start.gray = rollout_name;
+  auto entry = c.context().configs.table.find(start.key);
+  if (auto why = configs::hindrance_to_rollout(start, entry.get()); !why.empty())
+    throw refusal{own_error(409, why)};
   return start;
 }
 
@@ -159,12 +166,14 @@ std::vector<api_call> rollout_calls() {
   using enum http_method;
   using enum api_style;
   auto with = [](std::string_view parameters) {
-    return call_details{.config = named_config, .headers = never_cached, .parameters = parameters};
+    return call_details{.config = named_config, .is_confirmed = true, .parameters = parameters};
   };
   return {
     {get, "/nacre/admin/rollouts", main_api, list_rollouts, own, needs_login(reveals::permitted),
      cost::scan_if<may_match_many>, "Lists the open rollouts",
-     with("namespaceId, groupName, dataId")},
+     call_details{.config = named_config,
+                  .headers = never_cached,
+                  .parameters = "namespaceId, groupName, dataId"}},
     {post, "/nacre/admin/rollouts", main_api, start_rollout_call, own, needs_config, cost::small,
      "Starts the rollout of a new content, for no client yet",
      with("namespaceId, groupName, dataId, content, message, type, casMd5, force")},

@@ -49,6 +49,8 @@ struct call_details {
   bool for_any_node = false;
   /// The call changes nothing, although its method is `POST`.
   bool only_reads = false;
+  /// The handler sees all acknowledged changes, as with `consistency=linearizable`.
+  bool is_confirmed = false;
   /// Header lines of all answers.
   std::string_view headers{};
   /// The path for the reference, with names instead of `*`.

@@ -8,12 +8,11 @@ request_queues::request_queues() {
   auto add = [this](queue_kind kind, work_queue::bounds x) { queues_.try_emplace(kind, x); };
   // All clients behind a proxy may query at the same moment.
   constexpr std::size_t crowd = 40'000;
-  for (auto kind :
-       {queue_kind::list, queue_kind::content, queue_kind::ai_registry, queue_kind::feed})
+  for (auto kind : {queue_kind::list, queue_kind::content, queue_kind::ai_registry,
+                    queue_kind::feed, queue_kind::warning_check, queue_kind::refusing_check})
     add(kind, {.waiting_max = crowd});
   add(queue_kind::scan, {});
   add(queue_kind::transfer, {});
-  add(queue_kind::syntax, {.waiting_max = crowd});
   // An actor keeps its thread while it has messages, so a second slot would starve other actors.
   add(queue_kind::watch, {.waiting_max = crowd, .slots = 1});
   add(queue_kind::report, {.slots = 1});

@@ -59,7 +59,8 @@ bool is_same(const credentials& a, const credentials& b) {
 }
 
 bool wants_confirmation(const http_call& c) {
-  return is_read(c.request.method) && c.optional("consistency") == "linearizable";
+  return c.row->more.is_confirmed
+         || (is_read(c.request.method) && c.optional("consistency") == "linearizable");
 }
 
 call_cost cost_of(const http_call& c, bool is_for_other_node) {
@@ -70,14 +71,6 @@ call_cost cost_of(const http_call& c, bool is_for_other_node) {
   // wait for each other.
   bool has_slot = x.queue == queue_kind::survey && c.internal() && c.internal()->is_relayed;
   return has_slot ? cost::small : x;
-}
-
-/// Queued writes are dropped too, because they could overwrite later changes of their caller.
-/// Clients such as `nc` close their side after the request and still wait. They look like clients
-/// that have left, so a request is only dropped from a backlog.
-bool is_abandoned(const reply_sink& sink, milliseconds waited) {
-  constexpr milliseconds backlog{1'000};
-  return waited > backlog && sink.client_has_left();
 }
 
 /// Uses the row's path, because all users can see stalls and a request's path can contain anything.
@@ -157,7 +150,7 @@ router router::for_console(api_environment environment) {
 std::optional<reply> router::enqueue(const http_call& c, detours made, queue_kind queue) const {
   auto job = [this, made, sink = c.sink(), speaks = c.speaks, since = c.context().clock.steady(),
               kept = std::make_shared<kept_request>(c.request)](const work_slot& slot) {
-    if (is_abandoned(*sink, env_.context->clock.steady() - since))
+    if (env_.context->clock.steady() - since > queue_backlog && sink->client_has_left())
       sink->post(done_reply(speaks, {ec::unavailable, "the client has closed its connection"}));
     else
       resume(kept->get(), sink, made, &slot);

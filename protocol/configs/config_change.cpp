@@ -7,6 +7,7 @@
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/named_content.hpp"
 #include "protocol/configs/rollout_addresses.hpp"
+#include "protocol/configs/rollout_refusals.hpp"
 
 namespace nacre::configs {
 
@@ -73,19 +74,6 @@ config_event end_rollout(config_state& state, config_entry& entry, const remove&
   return event;
 }
 
-/// Why the rollout `x` can't start. Empty if it can.
-std::string_view hindrance_to_start(const publish& x, const config_entry& entry) {
-  if (!entry.formal)
-    return "a rollout needs a published version to go back to";
-  if (entry.gray(rollout_name) != nullptr)
-    return "the configuration already has a rollout. Continue or stop it first";
-  if (x.only_if == publish::condition::same_md5 && x.expected_md5 != entry.formal.md5)
-    return "the configuration has another md5";
-  if (is_content_of(entry.formal, x.content))
-    return "the configuration already has this content";
-  return {};
-}
-
 result missing_part() {
   return failure(result::code::incomplete, "a part of the content is missing, try again");
 }
@@ -97,7 +85,7 @@ result run(config_state& state, publish& x, std::int64_t at_ms, bool is_copy = f
   auto next = known == state.entries.end() ? std::make_shared<config_entry>()
                                            : std::make_shared<config_entry>(*known->second);
   bool is_rollout = x.gray == rollout_name;
-  if (auto why = is_rollout ? hindrance_to_start(x, *next) : ""; !why.empty())
+  if (auto why = is_rollout ? hindrance_to_rollout(x, next.get()) : ""; !why.empty())
     return failure(result::code::conflict, std::string(why));
   auto* version = version_for(x, *next);
   if (!version)
@@ -220,9 +208,7 @@ std::shared_ptr<config_entry> with_rollout(const config_state& state, const conf
   return entry && entry->rollout(id) ? std::make_shared<config_entry>(*entry) : nullptr;
 }
 
-result no_rollout(std::uint64_t id) {
-  return failure(result::code::conflict, "rollout " + std::to_string(id) + " is not open");
-}
+result no_rollout(std::uint64_t id) { return failure(result::code::conflict, not_open_text(id)); }
 
 result run(config_state& state, const widen_rollout& x, std::int64_t) {
   auto next = with_rollout(state, x.key, x.id);

@@ -121,6 +121,24 @@ TEST_CASE("a start needs a formal version that differs, and no other rollout") {
   CHECK(status(app + "&content=newer") == 409);
 }
 
+TEST_CASE("a refused call stays out of the log, so that the previous release can still read it") {
+  rollout_node node;
+  node.ok("nacos", "/nacre/admin/review?exemptUsers=ann", http_method::put);
+  auto commit_index = [&] {
+    node.advance(2s);
+    return field(node.read_as("nacos", "/nacre/admin/store"), "commitIndex");
+  };
+  auto before = commit_index();
+  REQUIRE_FALSE(before.empty());
+  node.id = "7";
+  for (std::string step : {"widen", "finish", "stop"})
+    CHECK(node.step(step, "&addresses=*") == 409);
+  CHECK(node.ask_as("ann", post, rollouts + app + "&content=old").status == 409);
+  CHECK(node.ask_as("bob", post, "/nacre/admin/drafts" + app + "&action=rollout&content=old").status
+        == 409);
+  CHECK(commit_index() == before);
+}
+
 TEST_CASE("a finish publishes the content with its author, and changes only the sent details") {
   rollout_node node;
   std::string long_text(600'000, 'x'); // it is sent in parts
