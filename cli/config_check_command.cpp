@@ -29,10 +29,15 @@ public:
     auto message = x["message"].string();
     if (!message)
       return "valid: " + printable(name);
-    problems.add({name, std::string(*message)});
-    if (x["broken"].boolean().value_or(false))
-      call_.status = exit_status::unhealthy;
+    add_problem(name, std::string(*message), x["broken"].boolean().value_or(false));
     return std::string(*message);
+  }
+
+  /// A content without a verdict doesn't pass either, but a broken one decides the exit status.
+  void add_problem(const std::string& name, std::string text, bool is_broken) {
+    problems.add({name, std::move(text)});
+    if (call_.status != exit_status::unhealthy)
+      call_.status = is_broken ? exit_status::unhealthy : exit_status::failed;
   }
 
   /// One line for each answer.
@@ -76,9 +81,11 @@ void check_all_configs(call& c) {
   for (const auto& [name, parameters] : all) {
     try {
       report.check(name, parameters);
+    } catch (const state_conflict& x) { // the node lacks this content
+      report.add_problem(name, x.what(), false);
     } catch (const failure& x) {
       if (x.status() != exit_status::not_found) // otherwise it has just been deleted
-        throw failure(printable(name) + " can't be checked: " + x.what());
+        throw;
     }
   }
   if (report.problems.size() > 0 || c["--output"] == "json")

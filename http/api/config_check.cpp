@@ -13,16 +13,18 @@ namespace {
 
 /// The version that the request contains, otherwise the stored one.
 configs::publish version_to_check(const http_call& c) {
-  auto x = proposed_version(c);
-  if (!c.params.find_bytes("content")) {
-    auto entry = c.context().configs.table.find(x.key);
-    if (!entry || !entry->formal)
-      throw refusal{own_error(404, "there is no such configuration")};
-    x.content = *required_content(c.context(), entry->formal);
-    x.encrypted_key = entry->formal.encrypted_key;
-    x.is_stored = true;
-  }
-  return required_own_publish(c, std::move(x));
+  auto sent = proposed_version(c);
+  if (c.params.find_bytes("content"))
+    return required_own_publish(c, std::move(sent));
+  auto entry = c.context().configs.table.find(sent.key);
+  if (!entry || !entry->formal)
+    throw refusal{own_error(404, "there is no such configuration")};
+  configs::publish stored;
+  stored.key = entry->key;
+  stored.content = *required_content(c.context(), entry->formal);
+  stored.encrypted_key = entry->formal.encrypted_key;
+  stored.details = std::move(sent.details);
+  return stored;
 }
 
 std::optional<reply> check_config(http_call& c) {

@@ -50,14 +50,16 @@ std::string syntax_message(std::string_view data_id, content_format format,
     return {};
   const auto& names = names_of_format(format.what);
   std::string text(is_ascii(data_id) ? data_id : "the content");
+  auto place = "line " + std::to_string(found.line) + ", column " + std::to_string(found.column);
   if (found.what == syntax::verdict::kind::unchecked)
-    return text + " was not checked: the check has reached a limit, or doesn't know this syntax";
+    return text + " was not checked: "
+           + (found.line == 0 ? "the check has reached a limit"
+                              : "the check can't read the syntax at " + place);
   if (format.is_by_type)
     text.append(" has the type ").append(names.type).append(", but");
   std::string reason(found.reason);
   reason.front() = ascii_lower(reason.front());
-  return text + " is not valid " + std::string(names.in_messages) + ": line "
-         + std::to_string(found.line) + ", column " + std::to_string(found.column) + ": " + reason;
+  return text + " is not valid " + std::string(names.in_messages) + ": " + place + ": " + reason;
 }
 
 std::string syntax_survey::warning_for(const configs::publish& x, const config_entry* entry) {

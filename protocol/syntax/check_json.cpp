@@ -90,9 +90,10 @@ verdict check_json(std::string_view text, const time_limit& is_over) {
   timed_json_stream stream{text, is_over};
   json_levels levels;
   ParseResult result = Reader().Parse<flags>(stream, levels);
-  // A number beyond the range of a double is valid, but RapidJSON can't continue after it.
-  if (stream.is_late || result.Code() == kParseErrorNumberTooBig)
+  if (stream.is_late)
     return gave_up;
+  if (result.Code() == kParseErrorNumberTooBig) // beyond the range of a double
+    return gave_up_at(text, result.Offset());
   if (result.IsError())
     return broken_at(text, result.Offset(), json_reason(result.Code(), text, result.Offset()));
   // RapidJSON takes a null byte for the end.

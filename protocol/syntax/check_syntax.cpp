@@ -20,6 +20,12 @@ verdict broken_at(std::string_view text, std::size_t offset, std::string_view re
   return found;
 }
 
+verdict gave_up_at(std::string_view text, std::size_t offset) {
+  auto place = broken_at(text, offset, {});
+  place.what = verdict::kind::unchecked;
+  return place;
+}
+
 verdict check(format of, std::string_view content, const time_limit& is_over) {
   content = without_byte_order_mark(content);
   switch (of) {

@@ -20,7 +20,8 @@ struct verdict {
   };
 
   kind what = kind::valid;
-  /// The place of the first mistake. Both start at 1, and the column counts characters.
+  /// The place of the first mistake, or of what the parser can't read. Both start at 1, and the
+  /// column counts characters. 0 if there is none.
   std::size_t line = 0;
   std::size_t column = 0;
   /// The mistake in the words of the console. A constant, so it never quotes the content.

@@ -235,7 +235,7 @@ private:
       return broken(parser.context_mark, reasons::unclosed);
     auto at = offset_of(parser.problem_mark);
     if (only_libyaml_fails(context, text_, offset_of(parser.context_mark), at))
-      return gave_up;
+      return gave_up_at(text_, at);
     return broken_at(text_, at, yaml_reason(context, yaml_text(parser.problem), text_, at));
   }
 

@@ -15,6 +15,9 @@ verdict check_properties(std::string_view text, const time_limit& is_over);
 
 inline constexpr verdict gave_up{.what = verdict::kind::unchecked};
 
+/// Spring reads what is at this byte of `text`, but our parser can't continue there.
+verdict gave_up_at(std::string_view text, std::size_t offset);
+
 /// A mistake at this byte of `text`, or at its end.
 verdict broken_at(std::string_view text, std::size_t offset, std::string_view reason);
 

@@ -26,6 +26,14 @@ options refusing(std::string namespaces) {
   return x;
 }
 
+struct leaving_sink final : reply_sink {
+  void post(reply&& x) override { kept.push_back(std::move(x)); }
+  bool client_has_left() const override { return has_left; }
+
+  bool has_left = false;
+  std::vector<reply> kept;
+};
+
 /// A node whose queue for long contents only runs when the test says so.
 struct node_with_backlog : node_fixture {
   node_with_backlog() : node_fixture(1, refusing("prod")) {}
@@ -33,7 +41,7 @@ struct node_with_backlog : node_fixture {
   api_environment environment() {
     api_environment x{context, "10.1.1.1"};
     x.queues = [this](queue_kind kind, const std::string&, queued_job job) {
-      CHECK(kind == queue_kind::syntax);
+      queue = kind;
       if (is_full)
         return outcome{ec::unavailable, "full"};
       waiting = std::move(job);
@@ -44,7 +52,8 @@ struct node_with_backlog : node_fixture {
 
   reply publish_long(const std::string& parameters, milliseconds delay) {
     auto target = publish_v1 + parameters + broken + std::string(70'000, 'x');
-    auto sink = std::make_shared<keeping_sink>();
+    auto sink = std::make_shared<leaving_sink>();
+    sink->has_left = caller_leaves;
     REQUIRE_FALSE(routes.handle(request_of(post, "POST", target), sink));
     advance(delay);
     if (waiting)
@@ -55,6 +64,8 @@ struct node_with_backlog : node_fixture {
   }
 
   bool is_full = false;
+  bool caller_leaves = false;
+  queue_kind queue = queue_kind::none;
   queued_job waiting;
   router routes{environment()};
 };
@@ -148,7 +159,9 @@ TEST_CASE("a way back is never refused") {
 TEST_CASE("a backlog of checks refuses no publish, except where broken contents are refused") {
   node_with_backlog node;
   CHECK(has(node.publish_long("&dataId=a.yaml", 1500ms).more_headers, "is not valid YAML"));
+  CHECK(node.queue == queue_kind::warning_check);
   CHECK(node.publish_long("&tenant=prod&dataId=a.yaml", 1500ms).status == 400);
+  CHECK(node.queue == queue_kind::refusing_check);
   for (bool is_full : {false, true}) {
     CAPTURE(is_full);
     node.is_full = is_full;
@@ -159,6 +172,33 @@ TEST_CASE("a backlog of checks refuses no publish, except where broken contents 
     CHECK(node.publish_long("&tenant=prod" + name, 2s).status == 503);
     CHECK(node.publish_long("&tenant=prod&force=true" + name, 2s).status == 200);
   }
+}
+
+TEST_CASE("a publish that has waited for its check is dropped if its caller has left") {
+  node_with_backlog node;
+  node.caller_leaves = true;
+  CHECK(node.publish_long("&dataId=a.yaml", 1500ms).status != 200);
+  CHECK_FALSE(node.context->configs.table.find({"public", "G", "a.yaml"}));
+  CHECK(node.publish_long("&dataId=a.yaml", 500ms).status == 200); // as with `nc -N`
+}
+
+TEST_CASE("a content that only Spring can read is published, and the warning has the place") {
+  http_node node(refusing("*"));
+  auto answer =
+    node.ask(post, publish_v1 + "&dataId=a.yaml&content=" + url_encoded("\na: {b:[1]}"));
+  CHECK(answer.status == 200);
+  CHECK(has(answer.more_headers, "was not checked: the check can't read the syntax at line 2"));
+}
+
+TEST_CASE("a stored content is checked even if a publish would refuse its name") {
+  http_node node;
+  configs::publish x;
+  x.key = {"public", "G", "订单.json"};
+  x.content = "{";
+  request_change(*node.context, replicated::change_config{x});
+  node.settle();
+  CHECK(has(node.done(post, "/nacre/admin/configs/check?groupName=G&dataId=订单.json"),
+            "the content is not valid JSON"));
 }
 
 TEST_CASE("the check call judges a sent or the stored content, and publishes nothing") {
