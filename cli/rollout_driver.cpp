@@ -77,7 +77,7 @@ public:
       else
         advance();
     }
-    auto result = has_passed_ ? "passed" : why_stop_;
+    auto result = !has_passed_ ? why_stop_ : is_widened_ ? "passed" : "passed already";
     driver_.out_ << title_ << ": " << audience_ << result << '\n' << std::flush;
     return has_passed_ ? "" : title_ + ": " + why_stop_;
   }
@@ -100,7 +100,10 @@ private:
   void widen() {
     auto& rollout = driver_.rollout_;
     if (!watch_) { // a repeated request names the same addresses
-      auto before = driver_.read_listeners();
+      // The clients of a missing node must come back, so they still count.
+      if (auto missing = driver_.read_listeners().missing_node; !missing.empty())
+        driver_.out_ << title_ << " uses an earlier list of listeners, as " << missing << '\n';
+      const auto& before = driver_.complete_reading_.value();
       chosen_ = choose_addresses(before, rollout.addresses, step_, rollout.id);
       if (chosen_.empty())
         return interrupt("no client listens");
@@ -122,7 +125,7 @@ private:
 
   void read(milliseconds began) {
     // The check also runs while the node fails, so that a stop doesn't wait for the deadline.
-    bool is_good = host_.check(checked_);
+    bool is_good = checked_.empty() || host_.check(checked_);
     failed_checks_ = is_good ? 0 : failed_checks_ + 1;
     if (failed_checks_ == failed_checks_max && !host_.is_interrupted()) {
       why_stop_ = "the check failed " + std::to_string(failed_checks_max) + " times";
@@ -136,9 +139,10 @@ private:
     }
     bool is_widened_elsewhere = rollout->addresses != chosen_;
     chosen_ = driver_.rollout_.addresses = rollout->addresses;
-    if (auto listed = listed_addresses(chosen_, now); !listed.empty())
-      checked_ = std::move(listed);
-    auto found = watch_->judge(std::move(now), chosen_);
+    auto found = watch_->judge(now, chosen_);
+    // An application that has crashed stays in the check, until another one has taken its place.
+    if (found.problem.empty() && !found.is_open)
+      checked_ = listed_addresses(chosen_, now);
     if (!is_good)
       interrupt("the check failed");
     else if (is_widened_elsewhere)
@@ -212,7 +216,10 @@ std::optional<rollout_driver::open_rollout> rollout_driver::read_rollout() {
 
 listener_reading rollout_driver::read_listeners() {
   auto data_id = std::ranges::find(plan_.key, "dataId", &fields::value_type::first)->second;
-  return listener_reading(send("GET", "/nacre/admin/configs", {{"key", data_id}, {"node", "all"}}));
+  listener_reading now(send("GET", "/nacre/admin/configs", {{"key", data_id}, {"node", "all"}}));
+  if (now.missing_node.empty())
+    complete_reading_ = now;
+  return now;
 }
 
 std::string rollout_driver::read_end() {
@@ -245,6 +252,9 @@ exit_status rollout_driver::start(const std::string& content, const fields& deta
 exit_status rollout_driver::resume() {
   take_over();
   require_good_start(read_listeners());
+  if (rollout_.addresses.contains(all_addresses))
+    out_ << "All clients already have the content. Those that have crashed since then are not "
+            "noticed\n";
   return drive();
 }
 
@@ -268,11 +278,11 @@ void rollout_driver::require_good_start(const listener_reading& before) {
     refuse("the listeners of all nodes are needed, but " + before.missing_node);
   if (before.formal_md5.empty())
     refuse(plan_.name + " has no published version to go back to", exit_status::not_found);
+  if (!rollout_.addresses.empty())
+    return; // clients already have the new content, so their problems must stop the rollout
   if (before.by_address.empty())
-    refuse("no client listens to " + plan_.name + ", except for those of other gray versions");
-  // If clients already have the new content, a failing check must stop the rollout instead.
-  bool has_passed = !rollout_.addresses.empty()
-                    || host_.check(listed_addresses({std::string(all_addresses)}, before));
+    refuse("no client listens to the published version of " + plan_.name);
+  bool has_passed = host_.check(listed_addresses({std::string(all_addresses)}, before));
   if (host_.is_interrupted())
     refuse(by_interruption);
   if (!has_passed)

@@ -81,6 +81,8 @@ private:
   const rollout_plan plan_;
   std::ostream& out_;
   open_rollout rollout_{};
+  /// The last reading that all nodes have answered.
+  std::optional<listener_reading> complete_reading_;
   /// The addresses with which the last step has passed.
   address_set passed_;
 };

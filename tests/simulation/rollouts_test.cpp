@@ -55,6 +55,8 @@ struct application {
   std::shared_ptr<link> notified{};
   std::optional<pending_write> answer{};
   std::int64_t starts_at_ms = 0;
+  /// It never starts again, and fails the check.
+  bool is_dead = false;
 };
 
 /// Three nodes with applications, and an HTTP client.
@@ -136,7 +138,10 @@ private:
   void end_listening(application& x) {
     if (x.connection && is_running(x.node))
       end_connection(x.connection, change_reason::connection_closed);
-    x = {.address = x.address, .content = x.content, .starts_at_ms = now_ms() + 3'000};
+    x = {.address = x.address,
+         .content = x.content,
+         .starts_at_ms = now_ms() + 3'000,
+         .is_dead = x.is_dead};
   }
 
   /// @returns whether the application runs with its current version
@@ -167,6 +172,8 @@ private:
   }
 
   void live(application& x) {
+    if (x.is_dead)
+      return end_listening(x);
     if (!x.connection)
       return begin_listening(x);
     if (!is_running(x.node) || x.connection->ended)
@@ -369,7 +376,7 @@ public:
   bool check(const address_set& addresses) override {
     REQUIRE_FALSE(addresses.empty());
     bool is_good = !(has_faults_ && chance(3)) && std::ranges::none_of(apps, [&](auto& x) {
-      return addresses.contains(x.address) && is_kind(x.content, unhealthy);
+      return addresses.contains(x.address) && (x.is_dead || is_kind(x.content, unhealthy));
     });
     if (!is_good)
       command_.good_since.reset();
@@ -568,6 +575,47 @@ TEST_CASE("a good rollout survives the restart of any node") {
     };
     CHECK_MESSAGE(world.run_command(good) == exit_status::success, world.output.str());
   }
+}
+
+TEST_CASE("an application that fails in the last step stays in the check") {
+  rollout_simulation world(3, false);
+  world.on_wait = [&] {
+    if (auto* rollout = world.entry_at(0)->gray(rollout_name); rollout && rollout->clients == "*")
+      world.apps.front().is_dead = true;
+  };
+  CHECK(world.run_command(good) == exit_status::unhealthy);
+  CHECK_MESSAGE(world.output.str().find("(6 addresses): the check failed 3 times")
+                  != std::string::npos,
+                world.output.str());
+}
+
+TEST_CASE("the listeners of a node that is missing still count") {
+  for (std::size_t i = 0; i < 3; ++i) {
+    rollout_simulation world(4, false);
+    std::size_t lost = 0;
+    world.on_wait = [&, count = 0]() mutable {
+      if (++count != 2)
+        return;
+      for (auto& x : world.apps) {
+        x.is_dead = x.node == world.nodes[i].context;
+        lost += x.is_dead ? 1 : 0;
+      }
+      world.crash(i);
+    };
+    auto status = world.run_command(good);
+    CHECK_MESSAGE((lost == 0 || status != exit_status::success), world.output.str());
+  }
+}
+
+TEST_CASE("a rollout whose clients have all crashed is stopped when it is continued") {
+  rollout_simulation world(5, false);
+  world.on_wait = [] { throw command_killed{}; };
+  REQUIRE_FALSE(world.run_command(good));
+  world.on_wait = nullptr;
+  for (auto& x : world.apps)
+    x.is_dead = true;
+  world.live(1s);
+  CHECK(world.run_command(good) == exit_status::unhealthy);
 }
 
 TEST_CASE("a rollout can't start while a member has an earlier release") {
