@@ -98,7 +98,7 @@ rollout_plan plan_with_steps(const call& c) {
   // An unset shell variable must not pass for a check that always succeeds.
   if (c.has("--no-check") ? c.has("--check") : is_blank(c["--check"]))
     throw refuse("pass either --check COMMAND, which must fail if applications are unhealthy, or "
-                 "--no-check, which only notices crashes");
+                 "--no-check, which only notices those that stop listening");
   auto steps = parse_steps(c.has("--steps") ? c["--steps"] : "1,25%,100%");
   if (!steps)
     throw refuse("--steps can't be " + in_quotes(c["--steps"]) + ", expected up to "
@@ -164,7 +164,7 @@ void add_rollout_commands(command_table& table) {
   const std::vector<option> driving{
     {"--check", "COMMAND",
      "A shell command that fails if the applications at $NACRE_ADDRESSES are unhealthy."},
-    {"--no-check", "", "Only notice applications that crash."},
+    {"--no-check", "", "Only notice applications that stop listening."},
     {"--steps", "STEPS", "Numbers or percentages of addresses. Default: 1,25%,100%."},
     {"--wait", "TIME", "How long each step must go well. Default: 2m."}};
   auto starting = driving;

@@ -12,7 +12,7 @@ namespace nacre::cli {
 namespace {
 
 constexpr milliseconds reading_interval{5'000};
-/// How long the command bears with a node that fails, or with listeners that reconnect.
+/// How long the command waits for a node that fails, or for listeners that reconnect.
 constexpr milliseconds rollout_grace{60'000};
 constexpr int failed_checks_max = 3;
 constexpr auto by_interruption = "the command was interrupted";
@@ -301,31 +301,36 @@ exit_status rollout_driver::drive() {
 
 /// Requests name the rollout, so they can be repeated. If it has ended, only the history knows how.
 exit_status rollout_driver::end(std::string why_stop) {
+  auto name = "rollout " + std::to_string(rollout_.id);
   auto deadline = host_.now() + rollout_grace;
-  std::string problem;
-  for (bool is_first = true; host_.now() < deadline; is_first = false) {
-    if (!is_first)
-      host_.wait(reading_interval / 5, problem);
+  std::optional<std::string> how;
+  while (!how) {
     if (why_stop.empty() && host_.is_interrupted())
       why_stop = by_interruption;
     try {
-      try {
-        why_stop.empty() ? send_step("finish") : send_step("stop", {{"reason", why_stop}});
-        return report(why_stop.empty() ? rollout_end::finished : rollout_end::stopped);
-      } catch (const state_conflict&) {
-        if (auto how = read_end(); !how.empty())
-          return report(how);
-        problem = "it has ended, but the history doesn't say how";
-        break;
-      }
+      how = request_end(why_stop);
     } catch (const not_permitted&) {
       throw;
     } catch (const failure& x) {
-      problem = x.what();
+      if (host_.now() >= deadline)
+        throw failure(name + " may still be open: " + x.what() + ". Use nacre rollouts "
+                      + (why_stop.empty() ? "continue" : "stop")
+                      + ", if necessary with another node");
+      host_.wait(reading_interval / 5, x.what());
     }
   }
-  throw failure("the result of rollout " + std::to_string(rollout_.id) + " is unknown: " + problem
-                + ". See nacre rollouts list and nacre configs history");
+  if (how->empty())
+    throw failure(name + " has ended, but the history doesn't say how");
+  return report(*how);
+}
+
+std::string rollout_driver::request_end(const std::string& why_stop) {
+  try {
+    why_stop.empty() ? send_step("finish") : send_step("stop", {{"reason", why_stop}});
+    return std::string(why_stop.empty() ? rollout_end::finished : rollout_end::stopped);
+  } catch (const state_conflict&) {
+    return read_end();
+  }
 }
 
 exit_status rollout_driver::report(std::string_view how) {

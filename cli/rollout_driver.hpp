@@ -75,6 +75,8 @@ private:
   exit_status drive();
   /// @param why_stop empty to finish the rollout
   exit_status end(std::string why_stop);
+  /// @returns how the rollout has ended, like `read_end`
+  std::string request_end(const std::string& why_stop);
   exit_status report(std::string_view how);
 
   rollout_host& host_;

@@ -308,6 +308,7 @@ public:
       return status;
     } catch (const cli::failure& x) {
       note("the command fails: ", x.what());
+      output << x.what() << '\n';
     } catch (const command_killed&) {
       note("the command is killed");
     }
@@ -616,6 +617,16 @@ TEST_CASE("a rollout whose clients have all crashed is stopped when it is contin
     x.is_dead = true;
   world.live(1s);
   CHECK(world.run_command(good) == exit_status::unhealthy);
+}
+
+TEST_CASE("a command that can't stop its rollout says what to do") {
+  rollout_simulation world(6, false);
+  world.on_wait = [&] {
+    for (std::size_t i = 0; i < 3; ++i)
+      world.isolate(i);
+  };
+  CHECK_FALSE(world.run_command(unhealthy));
+  CHECK(world.output.str().find("Use nacre rollouts stop, if necessary") != std::string::npos);
 }
 
 TEST_CASE("a rollout can't start while a member has an earlier release") {
