@@ -90,22 +90,26 @@ class router::waiting_request : public ticket {
 public:
   /// @param then the steps that will be done
   /// @param memory of the copied request
+  /// @param audit records it if the preparation fails
   waiting_request(const router& owner, const http_call& c, detours then,
-                  address_budget::share memory)
+                  address_budget::share memory, audited_call audit = {})
     : owner_(owner),
       request_(std::make_shared<const kept_request>(c.request)),
       speaks_(c.speaks),
       sink_(c.sink()),
       memory_(std::move(memory)),
-      then_(then) {}
+      then_(then),
+      audit_(std::move(audit)) {}
   ~waiting_request() override { complete_if_dropped(); }
 
 private:
   void deliver(outcome result) override {
-    if (result.code == ec::login_refused)
+    if (result.code == ec::login_refused) {
       then_.login = login_result::wrong;
-    else if (!result.ok())
+    } else if (!result.ok()) {
+      audit_.finish(result);
       return sink_->post(done_reply(speaks_, result));
+    }
     // Handle the request on the connection's thread, not in the actor.
     sink_->run_there([&owner = owner_, request = request_, sink = sink_, then = then_] {
       owner.resume(request->get(), sink, then);
@@ -118,6 +122,7 @@ private:
   const std::shared_ptr<reply_sink> sink_;
   const address_budget::share memory_;
   detours then_;
+  audited_call audit_;
 };
 
 router::router(api_environment environment, api_table calls, std::vector<std::string> context_paths,
@@ -172,8 +177,12 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
       return done_reply(c.speaks, {ec::unavailable, "too many requests wait for a confirmation"});
     // Queries on this node then return every change that any node had acknowledged before.
     made.confirmed = true;
-    caf::anon_send(env_.context->store.raft.get(), confirm_reads{std::make_shared<waiting_request>(
-                                                     *this, c, made, std::move(memory))});
+    if (found.more.is_confirmed)
+      c.audit = audited::everything;
+    auto audit = found.more.is_confirmed ? audited_request(c) : audited_call();
+    caf::anon_send(env_.context->store.raft.get(),
+                   confirm_reads{std::make_shared<waiting_request>(
+                     *this, c, made, std::move(memory), std::move(audit))});
     return std::nullopt;
   }
   auto costs = c.slot || !env_.queues ? cost::small : cost_of(c, is_relayed);

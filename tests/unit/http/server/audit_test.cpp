@@ -81,6 +81,17 @@ TEST_CASE("changes are recorded with their result, whoever knows it first") {
                 R"("failed","why":"the store is starting, try again")"));
 }
 
+TEST_CASE("a change is also recorded if the node can't confirm its view first") {
+  fixture x;
+  auto store = x.node.context->store.raft.get();
+  x.node.context->store.raft.set({});
+  x.node.ask(http_method::post, "/nacre/admin/rollouts/stop?id=1");
+  x.node.context->store.raft.set(store);
+  CHECK(x.audit.take_one()
+        == line("M /nacre/admin/rollouts/stop", R"("id":"1")",
+                R"("failed","why":"the write was interrupted, please try again")"));
+}
+
 TEST_CASE("of ephemeral instances, only refused registrations are recorded, and each one once") {
   fixture x;
   const std::string instance = "/nacos/v1/ns/instance?serviceName=a&port=80&ip=";
