@@ -1,4 +1,6 @@
 // nacre configs check
+#include <iostream>
+
 #include "cli/command_table.hpp"
 #include "cli/config_arguments.hpp"
 #include "cli/pages.hpp"
@@ -83,9 +85,11 @@ void check_all_configs(call& c) {
       report.check(name, parameters);
     } catch (const state_conflict& x) { // the node lacks this content
       report.add_problem(name, x.what(), false);
+      if (c["--output"] == "json")
+        std::cerr << "warning: " << printable(name) << ": " << x.what() << '\n';
     } catch (const failure& x) {
       if (x.status() != exit_status::not_found) // otherwise it has just been deleted
-        throw;
+        throw failure(printable(name) + " can't be checked: " + x.what());
     }
   }
   if (report.problems.size() > 0 || c["--output"] == "json")

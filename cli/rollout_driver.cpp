@@ -125,8 +125,9 @@ private:
 
   void read(milliseconds began) {
     // The check also runs while the node fails, so that a stop doesn't wait for the deadline.
-    bool is_good = checked_.empty() || host_.check(checked_);
-    failed_checks_ = is_good ? 0 : failed_checks_ + 1;
+    bool can_check = !checked_.empty();
+    bool is_good = can_check && host_.check(checked_);
+    failed_checks_ = can_check && !is_good ? failed_checks_ + 1 : 0;
     if (failed_checks_ == failed_checks_max && !host_.is_interrupted()) {
       why_stop_ = "the check failed " + std::to_string(failed_checks_max) + " times";
       return;
@@ -144,7 +145,7 @@ private:
     if (found.problem.empty() && !found.is_open)
       checked_ = listed_addresses(chosen_, now);
     if (!is_good)
-      interrupt("the check failed");
+      interrupt(can_check ? "the check failed" : "no client listens");
     else if (is_widened_elsewhere)
       interrupt("somebody else has added addresses");
     else if (!found.problem.empty())
@@ -255,6 +256,8 @@ exit_status rollout_driver::resume() {
   if (rollout_.addresses.contains(all_addresses))
     out_ << "All clients already have the content. Those that have crashed since then are not "
             "noticed\n";
+  else if (!rollout_.addresses.empty() && plan_.steps.front().is_for_all())
+    plan_.steps.insert(plan_.steps.begin(), rollout_step{}); // among all, none would be missed
   return drive();
 }
 
@@ -313,9 +316,11 @@ exit_status rollout_driver::end(std::string why_stop) {
       throw;
     } catch (const failure& x) {
       if (host_.now() >= deadline)
-        throw failure(name + " may still be open: " + x.what() + ". Use nacre rollouts "
-                      + (why_stop.empty() ? "continue" : "stop")
-                      + ", if necessary with another node");
+        throw failure(
+          name + " may still be open: " + x.what()
+          + (why_stop.empty()
+               ? ". Use nacre rollouts continue once all nodes answer, or finish it in the console"
+               : ". Use nacre rollouts stop, if necessary with another node"));
       host_.wait(reading_interval / 5, x.what());
     }
   }

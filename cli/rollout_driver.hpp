@@ -80,7 +80,7 @@ private:
   exit_status report(std::string_view how);
 
   rollout_host& host_;
-  const rollout_plan plan_;
+  rollout_plan plan_;
   std::ostream& out_;
   open_rollout rollout_{};
   /// The last reading that all nodes have answered.

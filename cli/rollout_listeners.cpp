@@ -57,6 +57,8 @@ listener_reading::listener_reading(const std::string& json) {
   }
 }
 
+bool rollout_step::is_for_all() const { return is_percentage && number == whole_percentage; }
+
 std::optional<std::vector<rollout_step>> parse_steps(std::string_view text) {
   std::vector<rollout_step> steps;
   for (auto part : split(text, ',')) {
@@ -73,7 +75,7 @@ std::optional<std::vector<rollout_step>> parse_steps(std::string_view text) {
 
 address_set choose_addresses(const listener_reading& now, address_set present, rollout_step step,
                              std::uint64_t id) {
-  if (present.contains(all_addresses) || (step.is_percentage && step.number == whole_percentage))
+  if (present.contains(all_addresses) || step.is_for_all())
     return {std::string(all_addresses)};
   auto share = (now.by_address.size() * step.number + whole_percentage - 1) / whole_percentage;
   auto wanted = std::min(step.is_percentage ? share : step.number, rollout_addresses_max);

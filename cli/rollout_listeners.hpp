@@ -42,6 +42,8 @@ struct listener_reading {
 struct rollout_step {
   std::size_t number = 0;
   bool is_percentage = false;
+
+  bool is_for_all() const;
 };
 
 /// Reads a list such as `1,25%,100%`. Nothing if it is invalid.

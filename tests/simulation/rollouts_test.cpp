@@ -295,8 +295,8 @@ public:
 
   /// Continues the open rollout, or starts one. Nothing if the command has no result.
   std::optional<exit_status> run_command(const std::string& kind) {
-    cli::rollout_driver driver(
-      *this, {app_fields, "app.yaml", *cli::parse_steps("1,25%,100%"), step_wait}, output);
+    cli::rollout_driver driver(*this, {app_fields, "app.yaml", *cli::parse_steps(steps), step_wait},
+                               output);
     command_ = {.node = pick(nodes.size())};
     auto entry = entry_at(command_.node);
     try {
@@ -387,6 +387,7 @@ public:
     return is_good;
   }
 
+  std::string steps = "1,25%,100%";
   std::ostringstream output;
   std::function<void()> on_wait;
 
@@ -617,6 +618,17 @@ TEST_CASE("a rollout whose clients have all crashed is stopped when it is contin
     x.is_dead = true;
   world.live(1s);
   CHECK(world.run_command(good) == exit_status::unhealthy);
+}
+
+TEST_CASE("a rollout that is continued for all first checks the addresses that it has") {
+  rollout_simulation world(7, false);
+  world.on_wait = [] { throw command_killed{}; };
+  REQUIRE_FALSE(world.run_command(crashing));
+  world.on_wait = nullptr;
+  world.live(2s);
+  world.steps = "100%";
+  CHECK(world.run_command(crashing) == exit_status::unhealthy);
+  CHECK(world.reached.rbegin()->second.size() == 1);
 }
 
 TEST_CASE("a command that can't stop its rollout says what to do") {
