@@ -1,5 +1,6 @@
 /** Dialogs show the node's verdict on the syntax. The namespace `refusing` refuses broken contents. */
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import {
   append,
   content,
@@ -52,6 +53,9 @@ test("syntax: a refusing namespace takes a forced file, and Undo brings a broken
   await dialog.waitFor({ state: "detached" });
   await becomes(read, valid + slip);
   await open(page, `configurations/forced.yaml?ns=${refusing}&tab=history`, "text=updated");
+  // The rollback only replaces the version that the page shows.
+  const md5 = createHash("md5").update(valid).update(slip).digest("hex");
+  await page.getByText(md5).waitFor();
   await changes(page, read, () => change(page, "Roll back…", "Roll back"), valid);
 });
 
