@@ -35,6 +35,7 @@ const std::map<std::string, std::string> texts = {
   {"nacre.log.access-file", "/var/log/nacre/access.log"},
   {"nacre.health.denied-networks", "10.0.0.0/8, fd00::/8"},
   {"nacre.health.allowed-networks", "10.7.0.0/16"},
+  {"nacre.configs.refuse-broken", "prod,staging"},
   {"nacre.discovery.namespaces", "public,prod"},
   {"nacre.discovery.allowed-networks", "10.7.0.0/16"},
   {"nacos.naming.dns.namespace", "prod"},

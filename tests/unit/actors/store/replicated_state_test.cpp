@@ -491,6 +491,9 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     change_config{configs::add_part{7, 1, "part"}},
     change_config{configs::set_capacity{"group|G", {0, 7, 0, 0, 0}}},
     change_config{configs::set_details{{"public", "G", "a"}, {{"desc", "d"}}, "ann"}},
+    change_config{configs::widen_rollout{{"public", "G", "a"}, 7, "10.0.0.1", "ann"}},
+    change_config{configs::finish_rollout{publishing("one"), 7}},
+    change_config{configs::stop_rollout{{"public", "G", "a"}, 7, "why", "ann", "10.0.0.1"}},
     change_bridge{bridges::put_link{{}, "12345678"}},
     change_bridge{bridges::remove_link{"old"}},
     change_bridge{bridges::pause_link{"old", true}},
@@ -539,6 +542,24 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
     for (std::size_t size = 0; size < bytes.size(); ++size)
       CHECK_THROWS_AS(decode_request(bytes.substr(0, size)), unreadable_frame);
   }
+}
+
+TEST_CASE("a snapshot has the format of rollouts only while one is open") {
+  replicated_state state;
+  std::uint64_t number = 0;
+  auto run = [&](configs::change x) {
+    ++number;
+    auto done = state.apply({1, number, 0, "", 1, change_config{std::move(x)}}, number).done;
+    state = replicated_state::load(state.save());
+    return done;
+  };
+  run(publishing("one"));
+  auto start = publishing("two");
+  start.gray = rollout_name;
+  CHECK(run(start).text == "2");
+  CHECK(state.used_level() == wire_level::rollouts);
+  CHECK(run(configs::stop_rollout{start.key, 2, "", "", ""}).ok());
+  CHECK(state.used_level() == wire_level::configs);
 }
 
 TEST_CASE("changes of single fields become replacements for nodes of release 0.1.0") {

@@ -293,10 +293,10 @@ TEST_CASE("the comparison shows gray versions as they are") {
     return node.read_as("bob", drafts + "/comparison?id=" + id);
   };
   node.ok("dubbo", post, "/nacos/v1/cs/configs" + app + "&content=1&desc=formal");
-  CHECK(compare(app + "&content=2").ends_with(R"("details":{"desc":"formal"}}})"));
+  CHECK(has(compare(app + "&content=2"), R"("details":{"desc":"formal"}},"check":)"));
   const std::string other = "?groupName=G&dataId=other";
   node.ok("dubbo", post, "/nacos/v1/cs/configs" + other + "&content=3&tag=blue&desc=gray");
-  CHECK(compare(other + "&content=4&tag=blue").ends_with(R"("details":{"desc":"gray"}}})"));
+  CHECK(has(compare(other + "&content=4&tag=blue"), R"("details":{"desc":"gray"}},"check":)"));
   CHECK(has(compare(other + "&action=remove"), R"("current":{"content":"3",)"));
 }
 

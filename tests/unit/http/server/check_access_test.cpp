@@ -33,6 +33,7 @@ std::optional<reply> pass(http_call& c) {
 void replace_handlers(api_table& table) {
   for (auto x : all_calls()) {
     x.handle = pass;
+    x.more.is_confirmed = false; // this node has no store
     table.add(x);
   }
 }
