@@ -141,7 +141,7 @@ def measure(program: str, part: str, wanted: list[str], rounds: int, profiles: p
     figures = {}
     with tempfile.TemporaryDirectory() as name, under_callgrind(program, pathlib.Path(name), settings) as node:
         for case, send in PARTS[part](node.port).items():
-            if wanted and case not in wanted:
+            if case not in wanted and (wanted or case == "yaml"):  # it would double the time of a run
                 continue
             for number in range(FLEET.instances):  # creates the instances, and fills caches
                 send(number)
