@@ -16,6 +16,9 @@ namespace {
 /// Longer contents would hold up the other connections of an I/O thread.
 constexpr std::size_t checked_at_once_bytes_max = std::size_t{64} * 1024;
 
+/// A check that starts later has not had its whole time.
+constexpr milliseconds noticeable_wait{100};
+
 const configs::publish& publish_in(const replicated::command& x) {
   if (const auto* direct = std::get_if<replicated::change_config>(&x))
     return std::get<configs::publish>(direct->what);
@@ -48,9 +51,9 @@ public:
   }
 
   void check() {
-    bool has_waited = is_backlog();
+    bool has_waited = waited() > noticeable_wait;
     auto found = is_over_() ? unchecked : syntax::check(format_.what, publish().content, is_over_);
-    if (is_backlog() && !request_.change.answer->is_awaited())
+    if (waited() > queue_backlog && !request_.change.answer->is_awaited())
       complete(request_.change.answer, {ec::unavailable, "the client has closed its connection"});
     else if (found.what == unchecked.what && has_waited && is_over_())
       skip();
@@ -71,7 +74,7 @@ private:
   static constexpr syntax::verdict unchecked{syntax::verdict::kind::unchecked};
 
   const configs::publish& publish() const { return publish_in(request_.change.what); }
-  bool is_backlog() const { return node_->clock.steady() - arrived_ > queue_backlog; }
+  milliseconds waited() const { return node_->clock.steady() - arrived_; }
   bool may_refuse() const {
     return !request_.is_forced && refuses_broken(*node_, publish().key.namespace_id);
   }

@@ -137,13 +137,17 @@ def test_a_flood_of_checks_delays_no_other_client_and_fails_no_publish(site):
     bystanders = site.closing(Bystanders(node, interval_s=0.5, removed_after_ms=SILENCE_S * 1000))
     watcher = Watcher(site, node)
     # Their mistake is at the end, and is slow to find.
-    long, short = (nested(b"[", b"1,", b"]", x - KIB) + b"]" for x in (MESSAGE // 10, LONGEST_UNQUEUED))
+    long, medium, short = (nested(b"[", b"1,", b"]", x - KIB) + b"]"
+                           for x in (MESSAGE // 10, 256 * KIB, LONGEST_UNQUEUED))
+    # A content that alone needs the whole time is published in every namespace. So the backlog of
+    # the refusing one comes from many that are quick to check.
+    contents = {"short checks": short, "short publishes": short, "refused publishes": medium}
     end = time.monotonic() + FLOOD_S
 
     def flood(kind, source):
         sdk, statuses = site.sdk(node, node.token, source=source, kind=PlainConnection), collections.Counter()
         while time.monotonic() < end:
-            content = b"# %d %s\n%s" % (statuses.total(), source.encode(), short if "short" in kind else long)
+            content = b"# %d %s\n%s" % (statuses.total(), source.encode(), contents.get(kind, long))
             if kind == "gRPC publishes":
                 body = {"dataId": f"{source}.yaml", "group": "G", "content": content.decode()}
                 statuses[sdk.try_to_call("ConfigPublishRequest", body)["errorCode"] or 200] += 1
@@ -158,7 +162,7 @@ def test_a_flood_of_checks_delays_no_other_client_and_fails_no_publish(site):
         return statuses
 
     senders = {"long checks": 32, "short checks": 4, "publishes": 4, "short publishes": 4, "gRPC publishes": 4,
-               "refused publishes": 4}
+               "refused publishes": 16}
     kinds = [kind for kind, count in senders.items() for _ in range(count)]
     statuses, delay_s = collections.defaultdict(collections.Counter), 0
     with concurrent.futures.ThreadPoolExecutor(len(kinds)) as pool:
