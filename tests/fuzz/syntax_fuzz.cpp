@@ -28,7 +28,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     fuzz::require(found.column >= 1 && found.column <= text.size() + 1, "no such column");
     fuzz::require(!found.reason.empty(), "a mistake has no reason");
   } else {
-    fuzz::require(found.line == 0 && found.reason.empty(), "a place without a mistake");
+    fuzz::require(found.reason.empty(), "a reason without a mistake");
+    fuzz::require(found.line == 0 || found.what == kind::unchecked, "a place in a valid content");
   }
 
   if (polls > 0) {
