@@ -2,21 +2,15 @@
 
 #include <algorithm>
 #include <ctime>
-#include <utility>
 
-#include "protocol/text/text.hpp"
+#include "protocol/parse_span.hpp"
 
 namespace nacre::cli {
 
 std::optional<std::int64_t> future_time(std::string text, std::int64_t now_ms) {
-  constexpr std::pair<char, std::int64_t> units[] = {
-    {'s', 1}, {'m', 60}, {'h', 60 * 60}, {'d', 24 * 60 * 60}};
-  for (auto [letter, seconds] : units)
-    if (text.ends_with(letter)) {
-      text.pop_back();
-      auto number = parse_int32(text).value_or(0);
-      return number > 0 ? std::optional(now_ms + number * seconds * 1'000) : std::nullopt;
-    }
+  // Here, a duration needs a unit.
+  if (auto span = parse_span(text); span && (text.back() < '0' || text.back() > '9'))
+    return span->count() > 0 ? std::optional(now_ms + span->count()) : std::nullopt;
   std::replace(text.begin(), text.end(), 'T', ' ');
   for (auto* format : {"%Y-%m-%d %H:%M:%S", "%Y-%m-%d %H:%M"}) {
     std::tm parts{};
