@@ -51,7 +51,7 @@ struct node_with_backlog : node_fixture {
   }
 
   reply publish_long(const std::string& parameters, milliseconds delay) {
-    auto target = publish_v1 + parameters + broken + std::string(70'000, 'x');
+    auto target = publish_v1 + parameters + content + std::string(70'000, 'x');
     auto sink = std::make_shared<leaving_sink>();
     sink->has_left = caller_leaves;
     REQUIRE_FALSE(routes.handle(request_of(post, "POST", target), sink));
@@ -63,6 +63,7 @@ struct node_with_backlog : node_fixture {
     return std::move(sink->kept.front());
   }
 
+  std::string content = broken;
   bool is_full = false;
   bool caller_leaves = false;
   queue_kind queue = queue_kind::none;
@@ -171,6 +172,16 @@ TEST_CASE("a backlog of checks refuses no publish, except where broken contents 
     CHECK(has(answer.more_headers, "was not checked"));
     CHECK(node.publish_long("&tenant=prod" + name, 2s).status == 503);
     CHECK(node.publish_long("&tenant=prod&force=true" + name, 2s).status == 200);
+  }
+}
+
+TEST_CASE("a valid content that has waited for its check is published in every namespace") {
+  node_with_backlog node;
+  node.content = "&content=a:+";
+  for (std::string tenant : {"public", "prod"}) {
+    auto answer = node.publish_long("&dataId=a.yaml&tenant=" + tenant, 1500ms);
+    CHECK(answer.status == 200);
+    CHECK_FALSE(has(answer.more_headers, "Nacre-Warning"));
   }
 }
 
