@@ -27,7 +27,7 @@ void send_checked(const api_environment& env, checked_publish x);
 /// Whether `nacre.configs.refuse-broken` names this namespace.
 bool refuses_broken(const node_context& node, std::string_view namespace_id);
 
-/// What a caller should know if `x` changes a configuration that has a rollout. Otherwise empty.
+/// A warning that says whether `x` ends the open rollout. Empty without one, or for a gray version.
 /// @param entry may be null
 std::string rollout_warning(const configs::publish& x, const config_entry* entry);
 

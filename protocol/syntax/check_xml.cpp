@@ -25,7 +25,7 @@ constexpr std::size_t xml_declarations_max = 200;
 constexpr std::size_t xml_expanded_bytes_max = 256 << 10;
 constexpr float xml_expansion_max = 1.5;
 
-/// What the thread's parser has allocated. expat passes no context to its allocator.
+/// The bytes that expat has allocated. It is per thread, because expat's allocator has no context.
 thread_local std::size_t expat_bytes = 0;
 
 void* expat_realloc(void* old, std::size_t size) {

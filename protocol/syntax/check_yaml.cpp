@@ -75,7 +75,7 @@ bool only_libyaml_fails(std::string_view context, std::string_view text, std::si
   return false;
 }
 
-/// The reason for an error of libyaml at the byte `at`. libyaml has only texts to tell them apart.
+/// The reason for libyaml's error at the byte `at`. Its syntax errors have messages, but no codes.
 std::string_view yaml_reason(std::string_view context, std::string_view problem,
                              std::string_view text, std::size_t at) {
   constexpr auto none = std::string_view::npos;

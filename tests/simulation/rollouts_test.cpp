@@ -270,7 +270,7 @@ struct rollout_judge {
   /// By md5.
   std::map<std::string, known_content> contents;
   std::map<std::string, std::string> md5_by_id;
-  /// What the command has reported for each id.
+  /// The id of the rollout and the exit status, for each run of the command.
   std::vector<std::pair<std::string, exit_status>> results;
   std::map<node_context_ptr, config_entry_ptr> last_entries;
   std::map<node_context_ptr, std::uint64_t> newest_ids;

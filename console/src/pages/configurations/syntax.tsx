@@ -14,7 +14,7 @@ export interface Check {
   format: string | null;
   /** The type has selected the format, because the data ID has no known extension. */
   byType: boolean;
-  /** False if the check ran out of time. */
+  /** False if the check gave up. */
   checked: boolean;
   broken: boolean;
   line: number | null;
