@@ -2,7 +2,6 @@
 
 #include "actors/node_context.hpp"
 #include "http/api/instance_states.hpp"
-#include "http/api/problems.hpp"
 #include "protocol/text/json_writer.hpp"
 
 /// Explains why services and instances are missing from DNS or xDS. `write_discovery` adds the
@@ -14,9 +13,5 @@ void write_discovery(json_writer& out, const node_context& node, const service_v
 
 /// The `problem` of an instance that is missing from some or all answers for its service.
 void write_discovery(json_writer& out, const node_context& node, const instance_state& x);
-
-/// @param self this node's address
-void add_discovery_problems(std::vector<problem>& all, const node_context& node,
-                            const std::string& self);
 
 } // namespace nacre

@@ -3,29 +3,11 @@
 #include <functional>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "http/server/http_call.hpp"
-#include "protocol/text/json_reader.hpp"
+#include "http/server/peer_answer.hpp"
 
 namespace nacre {
-
-/// The JSON with which another node has answered.
-struct peer_answer {
-  std::string node;
-  json_value json;
-};
-
-struct peer_answers {
-  struct missing_answer {
-    std::string node;
-    std::string why;
-  };
-
-  std::vector<peer_answer> answered;
-  /// Without the members whose release can't answer.
-  std::vector<missing_answer> missing;
-};
 
 /// Returns the JSON for the caller. Any thread, after the handler has returned.
 using answer_merger = std::function<std::string(const peer_answers&)>;

@@ -91,22 +91,6 @@ std::vector<std::string> unloaded_sites(const node_context& node, const service_
   return names;
 }
 
-std::vector<service_view_ptr> services_left_without(const node_context& node,
-                                                    std::string_view site) {
-  std::vector<service_view_ptr> all;
-  for (auto& service : node.sites.table.left_out_services_of(site)) {
-    auto view = node.naming.directory.find(service->view());
-    auto* choice = view ? view->foreign.get() : nullptr;
-    if (choice && choice->min.value > 0 && choice->own_usable == 0 && choice->added.empty())
-      all.push_back(std::move(view));
-  }
-  return all;
-}
-
-bool has_callers(const node_context& node, const service_view& service) {
-  return !service.subscribers.empty() || !node.discovery.subscribers_of(service.key).empty();
-}
-
 std::string site_with_instance(const service_view& service, std::string_view address) {
   if (!service.foreign)
     return {};

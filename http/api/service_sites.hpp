@@ -19,13 +19,6 @@ void write_sites(json_writer& out, const node_context& node, const service_view&
 /// The sites that are followed for this service, but whose lists this node has never loaded.
 std::vector<std::string> unloaded_sites(const node_context& node, const service_key_view& service);
 
-/// The services that have no usable instance here, although a site has some that are left out.
-std::vector<service_view_ptr> services_left_without(const node_context& node,
-                                                    std::string_view site);
-
-/// Whether SDKs or xDS clients subscribe to the service at this node.
-bool has_callers(const node_context& node, const service_view& service);
-
 /// The first followed site that has this instance of the service. Empty if there is none.
 std::string site_with_instance(const service_view& service, std::string_view address);
 

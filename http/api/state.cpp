@@ -5,8 +5,8 @@
 #include "actors/sites/feed_page.hpp"
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
-#include "http/api/store_problems.hpp"
 #include "http/server/server_status.hpp"
+#include "http/status/store_problems.hpp"
 
 namespace nacre {
 

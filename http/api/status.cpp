@@ -7,10 +7,11 @@
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
-#include "http/api/auth_differences.hpp"
-#include "http/api/cluster_problems.hpp"
+#include "http/api/peer_answers.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/server_status.hpp"
+#include "http/status/auth_differences.hpp"
+#include "http/status/cluster_problems.hpp"
 
 namespace nacre {
 

@@ -1,4 +1,4 @@
-#include "http/api/data_folder_problems.hpp"
+#include "http/status/data_folder_problems.hpp"
 
 #include "actors/distro/readiness.hpp"
 #include "import/nacos_folder.hpp"

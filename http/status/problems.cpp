@@ -1,20 +1,20 @@
-#include "http/api/problems.hpp"
+#include "http/status/problems.hpp"
 
 #include <algorithm>
 
+#include "actors/base/local_fault_detector.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/member_clocks.hpp"
 #include "actors/limit_figures.hpp"
 #include "actors/tables/store_standing.hpp"
 #include "config/open_console.hpp"
 #include "config/version.hpp"
-#include "http/api/data_folder_problems.hpp"
-#include "http/api/discovery_states.hpp"
-#include "http/api/health_problems.hpp"
-#include "http/api/site_problems.hpp"
-#include "http/api/store_problems.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/server_status.hpp"
+#include "http/status/data_folder_problems.hpp"
+#include "http/status/discovery_problems.hpp"
+#include "http/status/site_problems.hpp"
+#include "http/status/store_problems.hpp"
 #include "protocol/access/password.hpp"
 
 namespace nacre {
@@ -83,7 +83,7 @@ public:
     check_withheld_pushes();
     add_discovery_problems(all_, node_, self_);
     add_site_problems(all_, node_, self_);
-    add_health_problems(all_, node_, self_);
+    check_blocked_probes();
     check_certificates();
     check_limits();
     if (auto count = node_.naming.unhealthy_persistent.load(); count > 0)
@@ -289,6 +289,15 @@ private:
       error("login-provider-down", self_,
             "it can't use the " + provider + ", so only local users can log in: " + why,
             "check the " + provider + ", the network and the options for it");
+  }
+
+  void check_blocked_probes() {
+    auto refuted = node_.naming.checks_refuted_at.load();
+    if (refuted != never && now_ - refuted < local_fault_detector::patience)
+      error("health-checks-blocked", self_,
+            "it can't reach the persistent instances that it checks, although another node can. "
+            "They stay healthy even if they fail",
+            "repair its network, or stop it, so that the other nodes take over its checks");
   }
 
   void check_certificates() {

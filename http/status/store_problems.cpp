@@ -1,4 +1,4 @@
-#include "http/api/store_problems.hpp"
+#include "http/status/store_problems.hpp"
 
 #include "actors/tables/store_standing.hpp"
 

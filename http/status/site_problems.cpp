@@ -1,9 +1,8 @@
-#include "http/api/site_problems.hpp"
+#include "http/status/site_problems.hpp"
 
 #include <algorithm>
 #include <map>
 
-#include "http/api/service_sites.hpp"
 #include "http/metrics/site_ages.hpp"
 
 namespace nacre {
@@ -12,6 +11,11 @@ namespace {
 
 std::string groups_text(std::size_t count) {
   return std::to_string(count) + (count == 1 ? " group" : " groups");
+}
+
+/// Whether SDKs or xDS clients subscribe to the service at this node.
+bool has_callers(const node_context& node, const service_view& service) {
+  return !service.subscribers.empty() || !node.discovery.subscribers_of(service.key).empty();
 }
 
 void check_followed(std::vector<problem>& all, const node_context& node, const std::string& self) {
@@ -107,6 +111,18 @@ void check_mirrors(std::vector<problem>& all, const node_context& node, const st
 }
 
 } // namespace
+
+std::vector<service_view_ptr> services_left_without(const node_context& node,
+                                                    std::string_view site) {
+  std::vector<service_view_ptr> all;
+  for (auto& service : node.sites.table.left_out_services_of(site)) {
+    auto view = node.naming.directory.find(service->view());
+    auto* choice = view ? view->foreign.get() : nullptr;
+    if (choice && choice->min.value > 0 && choice->own_usable == 0 && choice->added.empty())
+      all.push_back(std::move(view));
+  }
+  return all;
+}
 
 void add_site_problems(std::vector<problem>& all, const node_context& node,
                        const std::string& self) {

@@ -1,4 +1,4 @@
-#include "http/api/auth_differences.hpp"
+#include "http/status/auth_differences.hpp"
 
 #include <algorithm>
 

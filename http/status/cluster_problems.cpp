@@ -1,4 +1,4 @@
-#include "http/api/cluster_problems.hpp"
+#include "http/status/cluster_problems.hpp"
 
 #include <algorithm>
 

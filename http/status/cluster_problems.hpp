@@ -2,8 +2,8 @@
 
 #include <vector>
 
-#include "http/api/peer_answers.hpp"
-#include "http/api/problems.hpp"
+#include "http/server/peer_answer.hpp"
+#include "http/status/problems.hpp"
 
 namespace nacre {
 

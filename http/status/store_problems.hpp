@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "actors/node_context.hpp"
-#include "http/api/problems.hpp"
+#include "http/status/problems.hpp"
 
 namespace nacre {
 

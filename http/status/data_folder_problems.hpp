@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "http/api/problems.hpp"
+#include "http/status/problems.hpp"
 
 namespace nacre {
 

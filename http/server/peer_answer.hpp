@@ -1,0 +1,27 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "protocol/text/json_reader.hpp"
+
+namespace nacre {
+
+/// The JSON with which another node has answered.
+struct peer_answer {
+  std::string node;
+  json_value json;
+};
+
+struct peer_answers {
+  struct missing_answer {
+    std::string node;
+    std::string why;
+  };
+
+  std::vector<peer_answer> answered;
+  /// Without the members whose release can't answer.
+  std::vector<missing_answer> missing;
+};
+
+} // namespace nacre
