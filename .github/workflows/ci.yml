@@ -13,6 +13,9 @@ jobs:
     container:
       image: debian:bookworm
       options: --privileged --init # tests create network namespaces and mounts
+    env:
+      CCACHE_DIR: /var/cache/ccache
+      CCACHE_MAXSIZE: 2G
     steps:
       # Without git, the checkout would have no history. It belongs to another user than root.
       - name: Install git
@@ -24,7 +27,19 @@ jobs:
         with:
           fetch-depth: 0 # scripts/lint compares with an earlier commit
           persist-credentials: false
+      # A saved cache never changes, so each run restores the latest one and saves a new one.
+      - uses: actions/cache/restore@8b402f58fbc84540c8b491a91e594a4576fec3d7 # v5.0.2
+        id: ccache
+        with:
+          path: ${{ env.CCACHE_DIR }}
+          key: ccache-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ccache-
       - run: .ci/run
+      - uses: actions/cache/save@8b402f58fbc84540c8b491a91e594a4576fec3d7 # v5.0.2
+        if: always() # the push that repairs a failed test needs the same objects
+        with:
+          path: ${{ env.CCACHE_DIR }}
+          key: ${{ steps.ccache.outputs.cache-primary-key }}
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')
