@@ -115,6 +115,9 @@ class Node:
         check(status == 200, f"GET {path} {parameters}: {status} {text}")
         return json.loads(text)
 
+    def problem_names(self):
+        return [x["name"] for x in self.get("/nacre/admin/status")["problems"]]
+
     def write(self, method, x, **changes):
         """POST, PUT or DELETE of an instance."""
         form = {**x.form(), **changes}

@@ -150,7 +150,7 @@ bool simulated_network::send(const cable_ptr& x, std::string frame, bool back) {
   auto passes_now = [this, x, back] {
     return back ? passes(x->to, x->from) : passes(x->from, x->to);
   };
-  if (!passes_now() || chance(now.loss))
+  if (!passes_now() || chance(now.loss) || (loses && loses(frame)))
     return true; // the sender doesn't notice the loss
   for (int copies = chance(now.doubled) ? 2 : 1; copies > 0; --copies) {
     x->waiting_bytes += frame.size();

@@ -28,6 +28,9 @@ public:
 
   faults now;
 
+  /// Selects frames that never arrive.
+  std::function<bool(std::string_view)> loses;
+
   /// Addresses of nodes with a different secret.
   std::set<std::string> strangers;
 

@@ -111,6 +111,7 @@ TEST_CASE("if the leader can't reach the home, the status names the remedy") {
   world.line.cuts = {{leader, 0}};
   world.put(0, "G", "x", "2");
   world.run(25s);
+  CHECK(world.says(1 + leader % 3, "status", "site-mirror-stale"));
   CHECK(world.says(1 + leader % 3, "status", "run nacre store transfer"));
   pending_write transfer;
   caf::anon_send(world.nodes[leader].context->store.raft.get(),

@@ -328,6 +328,35 @@ bool explains(const log_event& documented, const log_event& logged) {
          && (logged.level == "log" || documented.level.find(logged.level) != std::string::npos);
 }
 
+/// The problems in `http/status/`, as `error disk-full`. One that can be both counts as an error.
+names reported_problems() {
+  names found;
+  for (auto& x : read_sources({"http/status"})) {
+    for (auto& call : matches(x.code, R"re(\b(error|warning)\(\s*"([a-z-]+)")re"))
+      found.insert(call.str(1) + ' ' + call.str(2));
+    for (auto& row : matches(x.code, R"re("([a-z-]+)",\s+(true|false|\S*is_\w+),)re"))
+      found.insert((row[2] == "false" ? "warning " : "error ") + row.str(1));
+  }
+  return found;
+}
+
+/// The same from the tables of docs/admin-api.md. Only rows with a meaning and a remedy count.
+names explained_problems() {
+  names found;
+  std::ifstream in(nacre::test::repository() / "docs/admin-api.md");
+  std::string severity;
+  for (std::string line; std::getline(in, line);) {
+    if (line.empty())
+      severity.clear();
+    else if (line.ends_with(" | meaning | remedy |"))
+      severity = line.substr(2, line.find(" |") - 2);
+    else if (!severity.empty())
+      for (auto& row : matches(line, R"(^\| `([a-z-]+)` \| [^|]+ \| [^|]+ \|$)"))
+        found.insert(severity + ' ' + row.str(1));
+  }
+  return found;
+}
+
 void check_sources(findings (*rule)(const source&), const std::vector<source>& all = sources()) {
   std::string found;
   for (auto& x : all)
@@ -412,6 +441,16 @@ TEST_CASE("docs/log-events.md has all log events with their levels, and no other
     CHECK_MESSAGE(
       std::any_of(logged.begin(), logged.end(), [&](auto& event) { return explains(x, event); }),
       x.subject << ": " << x.name << " does not exist");
+}
+
+TEST_CASE("docs/admin-api.md has all problems of the status with their remedies, and no others") {
+  auto reported = reported_problems();
+  auto explained = explained_problems();
+  CHECK(reported.size() > 50);
+  for (auto& x : reported)
+    CHECK_MESSAGE(explained.contains(x), x << " is not explained");
+  for (auto& x : explained)
+    CHECK_MESSAGE(reported.contains(x), x << " does not exist");
 }
 
 TEST_SUITE_END();

@@ -27,10 +27,6 @@ READINESS = "/nacos/v1/console/health/readiness"
 WITH_ADMIN = [AUTH_ON, "nacre.auth.admin-password=admin password"]
 
 
-def problems(node):
-    return [x["name"] for x in node.get("/nacre/admin/status")["problems"]]
-
-
 def register(node, service, headers=None):
     return node.request("POST", "/nacos/v1/ns/instance", headers, serviceName=service, ip="10.0.0.1", port=80)[0]
 
@@ -116,11 +112,11 @@ def test_an_actor_that_keeps_failing_is_an_error(run):
         wait_for(lambda: keeper() not in ([], [victim]), "the actor is back")
 
     kill()
-    check_equal(problems(node), [], "problems after one failure")
+    check_equal(node.problem_names(), [], "problems after one failure")
     for _ in range(3):
         kill()
-    check_equal(problems(node), ["actor-keeps-failing"], "problems after four failures")
-    wait_for(lambda: not problems(node), "the error ends")
+    check_equal(node.problem_names(), ["actor-keeps-failing"], "problems after four failures")
+    wait_for(lambda: not node.problem_names(), "the error ends")
     node.stop()
 
 
@@ -147,7 +143,7 @@ def test_a_wrong_name_server_does_not_shrink_the_group(run):
         serve_at(node, f"127.0.0.1{number}")
         run.names.give(f"member{number}", f"127.0.0.1{number}")
     start(nodes)
-    wait_for(lambda: not problems(first) and not problems(second), "all nodes vote")
+    wait_for(lambda: not first.problem_names() and not second.problem_names(), "all nodes vote")
     third.stop()
     run.names.give("member3", "127.0.0.12")
     second.stop()
@@ -226,7 +222,7 @@ def test_a_node_without_data_does_not_deny_users(run):
     keeper.token, user = start_with_user(nodes)
     lost.kill()
     empty.kill()
-    wait_for(lambda: "no-leader" in problems(keeper), "the last node has no leader")
+    wait_for(lambda: "no-leader" in keeper.problem_names(), "the last node has no leader")
     empty.launch(False, WITH_ADMIN)
     eventually(empty.is_ready, 120, "the node is ready without a leader")
     check_equal(register(empty, "orders", bearer(user)), 503, "a registration over HTTP")

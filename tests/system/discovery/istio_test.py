@@ -98,6 +98,7 @@ async def test_entries_that_would_affect_other_traffic_are_left_out_and_reported
     check("is healthy" in (text := command(node, "status")), f"without Istio: {text}")
     check_equal(await entries_of(node), {}, "entries")
     wait_for(lambda: "db.DEFAULT-GROUP.public, liar." in command(node, "status"), "the status names the services")
+    check_equal(node.problem_names(), ["istio-left-out"], "problems")
     check("3306. To include them, give the service an address in nacre.istio.addresses" in (why := command(node, "why", "db")), why)
     node.istio.close()
     await asyncio.sleep(0)

@@ -110,6 +110,7 @@ async def test_a_node_starts_without_ports_that_are_taken(node):
         udp.bind(("0.0.0.0", node.port + 1))
         start(node)
         status, output = attempt(node, "status")
+        check_equal(node.problem_names(), ["discovery-port-failed"] * 2, "problems")
     check(status != 0 and "does not serve DNS" in output and "does not serve xDS" in output, output)
     register(node, "shop", "10.0.0.1")
     check("could not open the port" in (why := command(node, "why", "shop")), why)
@@ -121,6 +122,10 @@ async def test_authentication_hides_all_namespaces_except_listed_ones(node):
     check_equal(dns.ask(node.dns, "shop.nacos").code, dns.REFUSED, "DNS")
     check_equal(await (await watch(node, "shop")).status(), PERMISSION_DENIED, "xDS")
     check("discovery-shows-nothing" in log_of(node), "the log has a warning")
+    set_password(node, "nacos", "administrator")
+    node.token = log_in(node, "nacos", "administrator")
+    check_equal(node.problem_names(), ["discovery-shows-nothing"], "problems")
+    node.token = None
     node.stop()
     start(node, AUTH_ON, "nacre.discovery.namespaces=prod")
     set_password(node, "nacos", "administrator")
@@ -173,6 +178,7 @@ async def test_status_warns_while_two_services_have_the_same_name(node):
     for name in ("shop", "Shop"):
         register(node, name, "10.0.0.1")
     check("the same host name" in (text := attempt(node, "status")[1]), text)
+    check_equal(node.problem_names(), ["host-name-shared"], "problems")
     node.request("DELETE", "/nacos/v1/ns/instance", serviceName="Shop", ip="10.0.0.1", port=8080)
     wait_for(lambda: "the same host name" not in attempt(node, "status")[1], "the warning ends")
 

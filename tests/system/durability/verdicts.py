@@ -5,6 +5,7 @@ import concurrent.futures
 import time
 
 from tests.harness.checks import check, check_equal, eventually, wait_for
+from tests.harness.disks import MIB
 from tests.harness.grpc_wire import connect_sdk
 from tests.system.durability.callers import wrong_answers_about
 from tests.system.durability.site import (
@@ -163,3 +164,15 @@ def test_whole_cluster_stops_in_turn_or_at_once(site):
     with concurrent.futures.ThreadPoolExecutor() as pool:
         at_once = list(pool.map(drain_and_stop, nodes))
     check(max(in_turn + at_once) < GIVES_UP_WITHIN_S, f"seconds for each stop: {in_turn}, {at_once}")
+
+
+def test_status_reports_a_filling_disk_before_a_write_fails(site):
+    a = site.node()
+    disk = site.add_disk(a, 128 * MIB)
+    a.start()
+    disk.fill(left_bytes=4 * MIB)
+    check_equal(a.problem_names(), ["disk-almost-full"], "problems")
+    disk.fill(left_bytes=MIB // 2)
+    a.await_problem("disk-full")
+    disk.make_room()
+    wait_for(lambda: not a.problem_names(), "the problems end")

@@ -121,6 +121,7 @@ def test_a_review_can_exempt_the_copies_for_dubbo(run):
     west.follow(east, *FOLLOW_PROD, "--dubbo")
     wait_for(lambda: "Add site-east to nacre review on" in west.report()["sites"][0]["problem"], "the review is named")
     check_equal(west.content("a.Shop", group="mapping"), None, "the mapping during the review")
+    check("site-dubbo" in west.problems(), "the status has no warning")
     west.type("review", "on", "-n", "prod", "--exempt-users", "site-east", "--yes")
     west.await_content("a.Shop", "shop-east", group="mapping")
 

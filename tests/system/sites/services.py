@@ -184,6 +184,7 @@ def test_the_status_names_no_node_for_a_problem_of_the_whole_site(run):
     site.start()
     site.type("sites", "evacuate", "--yes")
     check_text(site.type("status"), "\nwarning: this site is evacuated")
+    check_equal(site.problems(), {"site-evacuated"}, "problems")
 
 
 def test_wrong_commands_change_nothing(run):

@@ -139,6 +139,7 @@ TEST_CASE("the more specific meaning of a short name wins, and the status report
     CHECK_FALSE(reports("status", "host-name-ambiguous"));
     node.add(other, "10.0.0.2");
     CHECK(node.look_up(name, type_srv) == first);
+    CHECK(reports("status", "host-name-ambiguous"));
     CHECK(reports("status", name + " means " + meaning));
   };
   SUBCASE("a service with the name of a group") {

@@ -157,6 +157,12 @@ TEST_CASE("services without a usable instance are listed, and empty ones only fo
     return std::set<std::string>(all.begin(), all.end());
   };
   CHECK(listed() == std::set<std::string>{"empty", "resting", "sick"});
+  node.advance(20s); // the instance of `sick` expires
+  node.advance(45s);
+  CHECK(listed().contains("sick"));
+  node.advance(20s);
+  CHECK_FALSE(listed().contains("sick"));
+  CHECK(listed().contains("empty")); // it has stored settings
   node.advance(2h);
   CHECK_FALSE(listed().contains("empty"));
 }

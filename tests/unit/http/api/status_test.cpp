@@ -158,6 +158,15 @@ TEST_CASE("drained members are shown by all nodes, except in Nacos' own lists") 
   CHECK(metrics.find(R"(nacre_member_drained{member="10.1.1.3:8848"} 0)") != std::string::npos);
 }
 
+TEST_CASE("a node that Nacos' switch has taken out of service has a warning") {
+  test::http_api api;
+  set_group(api, "", true);
+  api.set_switch("overriddenServerStatus", "DOWN");
+  CHECK(answer(api.get(own_status)).problems() == names{"status-overridden of 10.1.1.1:8848"});
+  api.set_switch("overriddenServerStatus", "UP");
+  CHECK(answer(api.get(own_status)).problems().empty());
+}
+
 TEST_CASE("a member whose port refuses connections is down immediately") {
   test::http_api api;
   set_group(api, "", true);
