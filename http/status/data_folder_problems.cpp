@@ -39,15 +39,16 @@ std::vector<problem> data_folder_problems(const node_context& node, const std::s
                    "its data folder is not a volume, so its configurations and users are lost with "
                    "the container",
                    "mount a volume at " + std::filesystem::absolute(folder).string()
-                     + ". If the node has data, save it first with nacre backup"});
+                     + ". If the node has data, first run nacre backup, copy the file out of the "
+                       "container, and restore it into the volume"});
   if (!node.store.is_shown || why_no_configs(node) != obstacle::none)
     return all;
   if (auto what = node.has_nacos_folder ? unused_nacos_data(node) : "";
       !what.empty() && is_nacos_folder(folder))
-    all.push_back(
-      {"nacos-data-unused", false, self, std::move(what),
-       "run nacre import with a dump, an export or the data folder. Then move derby-data, "
-       "config-data and tenant-config-data out of the data folder"});
+    all.push_back({"nacos-data-unused", false, self, std::move(what),
+                   "run nacre import with a dump, an export or the data folder, and add "
+                   "--overwrite if Nacos has newer versions. Then move derby-data, config-data and "
+                   "tenant-config-data out of the data folder"});
   else if (!node.options.initial_import.empty() && node.configs.table.size() == 0)
     all.push_back({"import-empty", false, self,
                    "nacre.import.initial is set, but there are no configurations",

@@ -233,7 +233,8 @@ private:
               "it hides ephemeral instances of services that are persistent (clients: "
                 + std::to_string(count) + ')',
               "if this lasts, search the log for instances-hidden and service-becomes-persistent. "
-              "Delete these services, or register their instances as persistent");
+              "Deregister the persistent instances of these services, or register the others as "
+              "persistent too");
   }
 
   void check_administrator() {
