@@ -18,10 +18,11 @@ jobs:
       CCACHE_MAXSIZE: 2G
     steps:
       # Without git, the checkout would have no history. It belongs to another user than root.
+      # A cache is only found if it was saved with the same compression, so zstd comes first.
       - name: Install git
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends git ca-certificates
+          apt-get install -y --no-install-recommends git ca-certificates zstd
           git config --system safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
