@@ -149,8 +149,10 @@ def test_intact_files_of_this_commit_are_published_with_a_licence(run):
 
 def test_workflows_have_no_other_way_to_publish(_run):
     text = "".join(x.read_text() for x in (ROOT / ".github/workflows").iterdir())
-    check_equal(set(re.findall(r"uses: ([^@\s]+)", text)), {"actions/checkout"}, "actions")
-    check_equal(text.count("persist-credentials: false"), text.count("uses:"), "checkouts that keep no token")
+    check_equal(set(re.findall(r"uses: ([^@\s]+)", text)),
+                {"actions/checkout", "actions/cache/restore", "actions/cache/save"}, "actions")
+    check("actions/cache" not in text.split("\n  release:\n")[1], "a release uses objects of earlier runs")
+    check_equal(text.count("persist-credentials: false"), text.count("actions/checkout"), "checkouts that keep no token")
     with_token = [x.splitlines()[0] for x in text.split("\n      - ") if re.search(r"github\.token|secrets\.", x)]
     check_equal(with_token, ['run: packaging/release/publish "$GITHUB_REF_NAME"'], "steps with a token")
 
