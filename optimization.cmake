@@ -86,9 +86,11 @@ function(share_precompiled_header folder)
   set(owner nacre_${folder}_pch)
   file(CONFIGURE OUTPUT generated/empty.cpp CONTENT "")
   add_library(${owner} OBJECT ${CMAKE_BINARY_DIR}/generated/empty.cpp)
-  # Only the options of the folder: its library is built later.
+  # Only the options of the folder: its library is built later. Without -Werror, so that switching it
+  # keeps the header: ccache finds neither a replaced one nor the objects that use it.
   foreach(property COMPILE_DEFINITIONS COMPILE_OPTIONS INCLUDE_DIRECTORIES)
-    set_property(TARGET ${owner} PROPERTY ${property} $<TARGET_PROPERTY:nacre_${folder},${property}>)
+    set_property(TARGET ${owner} PROPERTY ${property}
+                 $<FILTER:$<TARGET_PROPERTY:nacre_${folder},${property}>,EXCLUDE,^-Werror>)
   endforeach()
   precompile_header(${owner} ${folder}/pch.hpp)
   foreach(target ${ARGN})
