@@ -46,9 +46,9 @@ std::vector<problem> data_folder_problems(const node_context& node, const std::s
   if (auto what = node.has_nacos_folder ? unused_nacos_data(node) : "";
       !what.empty() && is_nacos_folder(folder))
     all.push_back({"nacos-data-unused", false, self, std::move(what),
-                   "run nacre import with a dump, an export or the data folder, and add "
-                   "--overwrite if Nacos has newer versions. Then move derby-data, config-data and "
-                   "tenant-config-data out of the data folder"});
+                   "run nacre import with a dump, an export or the data folder. Newer versions "
+                   "need --overwrite, which also replaces changes made in nacre. Then move "
+                   "derby-data, config-data and tenant-config-data out of the data folder"});
   else if (!node.options.initial_import.empty() && node.configs.table.size() == 0)
     all.push_back({"import-empty", false, self,
                    "nacre.import.initial is set, but there are no configurations",

@@ -233,8 +233,8 @@ private:
               "it hides ephemeral instances of services that are persistent (clients: "
                 + std::to_string(count) + ')',
               "if this lasts, search the log for instances-hidden and service-becomes-persistent. "
-              "Deregister the persistent instances of these services, or register the others as "
-              "persistent too");
+              "Deregister the persistent instances of these services, and then delete the services "
+              "that are still empty. Or register the hidden instances as persistent");
   }
 
   void check_administrator() {
