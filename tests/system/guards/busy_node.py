@@ -7,7 +7,7 @@ import time
 from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.system.guards.bystanders import Bystanders
 from tests.system.guards.inputs import MESSAGE, VALUES, numbers
-from tests.system.guards.sdk import PlainConnection, Sdk, connect, envelope, message, on_loop, outcome_of
+from tests.system.guards.sdk import PlainConnection, Sdk, await_all, connect, envelope, message, on_loop, outcome_of
 
 SILENCE_S = 5
 LOAD_S = 2.5 * SILENCE_S
@@ -41,8 +41,7 @@ def check_load(site, threads, has_login):
             if not begun and not sdk.connection.lost.done():
                 begun += [sdk.begin(data) for _ in range(calls_each)]
         time.sleep(0.05)
-    for call in (x for begun in calls.values() for x in begun):
-        outcome_of(call)
+    await_all([x for begun in calls.values() for x in begun])
     wait_for(lambda: not node.addresses("dead"), "an instance without heartbeats is removed")
     check_equal(bystanders.lost(), [], "lost instances")
     check(not any(x.has_ended() for x in bystanders.sdks), "a stream has ended")

@@ -146,6 +146,12 @@ def outcome_of(answer):
         return "status", failure.status
 
 
+def await_all(answers):
+    """A node answers in any order, so only the time between two answers is limited."""
+    while answers:
+        _, answers = awaited(asyncio.wait(answers, return_when=asyncio.FIRST_COMPLETED))
+
+
 class Sdk:
     """One connection. It never connects or registers again by itself."""
 
