@@ -74,6 +74,7 @@ add_program(hostile_grpc system.hostile.grpc_hostile_test process ALONE)
 add_program(hostile_transfers system.hostile.transfers_test process ALONE TIMEOUT 900)
 add_program(large_import system.imports.large_test process ALONE)
 add_program(bounds system.hostile.bounds_test process ALONE)
+add_program(syntax_checks system.guards.syntax_checks_test process ALONE)
 add_program(large_inputs system.guards.large_inputs_test process ALONE TIMEOUT 2400)
 
 set(v2 tests/system/recorded/nacos-2.5.1)

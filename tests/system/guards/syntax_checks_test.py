@@ -1,0 +1,16 @@
+"""The cost of the syntax check. A node gives up a check by the clock, so the cases run one at a time."""
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.program import main
+from tests.system.guards import syntax_checks
+from tests.system.guards.sdk import start_loop
+from tests.system.guards.site import play
+
+
+def test(run):
+    start_loop()
+    run_cases(cases_of(syntax_checks, names=run.options.names), lambda case: play(run, case))
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_names)
