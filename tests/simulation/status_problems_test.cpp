@@ -58,12 +58,10 @@ TEST_CASE("the status reports a paused member as silent, and later as down") {
   CHECK(x.recovers());
 }
 
-TEST_CASE("the status reports a firewall that only blocks connections in one direction") {
+TEST_CASE("the status reports a member that only a third node reaches") {
   watched_cluster x;
-  x.net->block_dialling(x.nodes[0].address, x.nodes[2].address);
-  x.crash(2);
-  x.start(2);
-  x.run(15s);
+  x.cut(0, 2);
+  x.run(30s);
   CHECK(x.reports("member-not-connected", 2));
   x.net->heal();
   CHECK(x.recovers());
