@@ -86,8 +86,8 @@ function(share_precompiled_header folder)
   set(owner nacre_${folder}_pch)
   file(CONFIGURE OUTPUT generated/empty.cpp CONTENT "")
   add_library(${owner} OBJECT ${CMAKE_BINARY_DIR}/generated/empty.cpp)
-  # Only the options of the folder: its library is built later. Without -Werror, so that switching it
-  # keeps the header: ccache finds neither a replaced one nor the objects that use it.
+  # Only the options of the folder: its library is built later. -Werror is left out, because toggling it
+  # would rebuild the header, and cause a cache miss for every object that uses it.
   foreach(property COMPILE_DEFINITIONS COMPILE_OPTIONS INCLUDE_DIRECTORIES)
     set_property(TARGET ${owner} PROPERTY ${property}
                  $<FILTER:$<TARGET_PROPERTY:nacre_${folder},${property}>,EXCLUDE,^-Werror>)

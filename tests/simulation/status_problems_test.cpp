@@ -18,7 +18,7 @@ struct watched_cluster : simulated_cluster {
     REQUIRE(recovers());
   }
 
-  /// What the first node sees itself, as `name of node`.
+  /// The first node's own list of problems, such as `member-down of 10.0.0.3:8848`.
   std::set<std::string> problems() const {
     router routes({nodes[0].context, "10.1.1.1"}, nullptr);
     auto target = "/nacre/admin/status?node=" + nodes[0].address;
@@ -37,9 +37,7 @@ struct watched_cluster : simulated_cluster {
   }
 
   bool recovers() {
-    for (auto left = 60s; left > 0s && !problems().empty(); left -= 1s)
-      run(1s);
-    return problems().empty();
+    return run_until([&] { return problems().empty(); }, 60s);
   }
 
   std::shared_ptr<scripted_prober> prober = std::make_shared<scripted_prober>();
@@ -93,7 +91,7 @@ TEST_CASE("the status reports ephemeral instances that a node with old data hide
   x.register_instance(1, "s", "3.3.3.3", {}, false);
   x.run(1s);
   x.nodes[0].disk->fails_write = [](disk_write) { return true; };
-  x.register_instance(1, "other", "3.3.3.3", {}, false); // if the first node leads, this ends it
+  x.register_instance(1, "other", "3.3.3.3", {}, false); // a leader that can't write steps down
   x.run(5s);
   x.deregister(1, "s", "3.3.3.3", false);
   x.run(3s);

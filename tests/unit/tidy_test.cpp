@@ -328,7 +328,7 @@ bool explains(const log_event& documented, const log_event& logged) {
          && (logged.level == "log" || documented.level.find(logged.level) != std::string::npos);
 }
 
-/// The problems in `http/status/`, as `error disk-full`. One that can be both counts as an error.
+/// The problems in `http/status/`, such as `error disk-full`. A variable severity counts as error.
 names reported_problems() {
   names found;
   for (auto& x : read_sources({"http/status"})) {

@@ -149,7 +149,9 @@ def outcome_of(answer):
 def await_all(answers):
     """A node answers in any order, so only the time between two answers is limited."""
     while answers:
-        _, answers = awaited(asyncio.wait(answers, return_when=asyncio.FIRST_COMPLETED))
+        done, answers = awaited(asyncio.wait(answers, return_when=asyncio.FIRST_COMPLETED))
+        for answer in done:
+            outcome_of(answer)  # fails if the response is malformed
 
 
 class Sdk:

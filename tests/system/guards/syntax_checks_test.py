@@ -1,4 +1,4 @@
-"""The cost of the syntax check. A node gives up a check by the clock, so the cases run one at a time."""
+"""The cost of the syntax check. A check has a wall-clock timeout, so the cases run one at a time."""
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main

@@ -176,7 +176,7 @@ class Site:
         return eventually(has_state, RECOVERY_S, f"{site} is {state} at {self.name}")
 
     def problems(self):
-        return {x["name"] for x in self.nodes[0].get("/nacre/admin/status")["problems"]}
+        return set(self.nodes[0].problem_names())
 
     def metric(self, series, node=0):
         lines = self.nodes[node].request("GET", "/nacos/actuator/prometheus")[1].splitlines()
