@@ -55,9 +55,14 @@ test("a change is published to some clients first, then to others, and to all", 
   await open(page, `configurations/${notes}?ns=public`, ".cm-content >> text=gray");
   await toSome();
   await open(page, `configurations/${notes}?ns=public&tab=gray`, "table");
-  const widen = () =>
-    change(page, "Edit IPs…", "Save", { "IP addresses": "10.20.5.7, 10.20.6.0/24" });
+  // Undo restores what the page has shown, so the page must be current before the next change.
+  const widened = page.getByRole("row").filter({ hasText: "10.20.6.0/24" });
+  const widen = async () => {
+    await change(page, "Edit IPs…", "Save", { "IP addresses": "10.20.5.7, 10.20.6.0/24" });
+    await widened.waitFor();
+  };
   await changes(page, gray(notes), widen, [["beta", "10.20.5.7,10.20.6.0/24"]]);
+  await widened.waitFor({ state: "detached" });
   const toAll = () => change(page, "Publish to all…", "Publish to all");
   await changes(page, content(notes), toAll, "gray");
   await open(page, `configurations/${notes}?ns=public&tab=gray`, "table");
