@@ -1,6 +1,5 @@
 #include "http/server/internal_read.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "protocol/text/json_reader.hpp"
@@ -9,10 +8,6 @@
 namespace nacre {
 
 namespace {
-
-/// Actors that answer later may work during the whole time, or only wait for another node. So a
-/// longer time doesn't count as work.
-constexpr milliseconds later_work_max{200};
 
 std::string whole_body(reply&& x) {
   auto body = std::move(x.body);
@@ -54,7 +49,7 @@ void internal_read::note_work(steady_time from, steady_time to) {
 }
 
 void internal_read::finish(reply answer) {
-  auto later = std::min(node_->clock.steady() - returned_.load(), later_work_max);
+  auto later = node_->clock.steady() - returned_.load();
   read_answer x;
   x.status = static_cast<std::uint16_t>(answer.status);
   x.content_type = answer.content_type;

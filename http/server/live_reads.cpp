@@ -26,6 +26,10 @@ constexpr milliseconds interval_min{1'000};
 /// of a core are in use.
 constexpr int interval_per_work = 50;
 
+/// Maximum time from an answer to the next read. A slow read may only have waited for a core or for
+/// another node, and the page must not stay outdated because of that.
+constexpr milliseconds read_pause_max{10'000};
+
 /// Reads that may be under way at the same time.
 constexpr std::size_t reads_max = 16;
 
@@ -288,7 +292,8 @@ void live_reads::take(const std::shared_ptr<part>& x, const read_answer& answer,
     return;
   x->is_reading = false;
   ++x->count;
-  x->due = x->began + std::max(interval_min, work * interval_per_work);
+  x->due = std::min(x->began + std::max(interval_min, work * interval_per_work),
+                    node_->clock.steady() + read_pause_max);
   // The previous answer is freed without the lock.
   x->json.swap(json);
   std::swap(x->memory, memory);

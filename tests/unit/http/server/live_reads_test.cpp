@@ -218,6 +218,20 @@ TEST_CASE("a part that takes longer is read less often") {
   CHECK(node.what.reads["a"] <= 11);
 }
 
+TEST_CASE("after a very slow read, the next one follows after a pause of ten seconds") {
+  live_node node;
+  node.what.work = [&] { node.sched.clock().advance_time(12s); };
+  const std::string parts = "part=nacre/admin/slow?name%3Da";
+  auto next = node.ask(parts, node.ask(parts)->revision());
+  node.what.work = [] {};
+  node.what.values["a"] = 1;
+  node.advance(9s);
+  CHECK(node.what.reads["a"] == 1);
+  node.advance(2s);
+  REQUIRE(next->answer);
+  CHECK(next->parts() == R"({"status":200,"answer":1})");
+}
+
 TEST_CASE("a part that waits for other nodes is not taken for expensive") {
   live_node node;
   const std::string parts = "part=nacre/admin/later";
