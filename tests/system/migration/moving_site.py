@@ -88,6 +88,8 @@ class Site:
         if self.version < (2,) and not self.old[0].get(f"{INSTANCE}/list", serviceName="db")["hosts"]:
             # A single server of 1.4 can lose its persistent instances.
             self.database_ports = old_data.add_database(self.admin)
+        # As the guide says: a server that starts from a Raft snapshot can show this instance as online.
+        old_data.take_database_offline(self.admin, self.database_ports[-1])
         self.operator.await_output("status", "applications can move in either direction")
 
     def await_the_end(self):

@@ -32,6 +32,11 @@ def register_database(admin, port):
     admin.send("POST", INSTANCE, serviceName="db", ip="127.0.0.1", port=port, ephemeral="false")
 
 
+def take_database_offline(admin, port):
+    admin.change("PUT", "instance", **admin.service_key("db"), ip="127.0.0.1", port=port, ephemeral="false",
+                 enabled="false")
+
+
 def add_database(admin):
     """One instance is healthy, one accepts connections but fails its health check, and one is offline."""
     key = admin.service_key("db")
@@ -42,5 +47,5 @@ def add_database(admin):
                  healthChecker=json.dumps({"type": "HTTP", "path": "/health"}))
     admin.change("PUT", "service", **key, protectThreshold=0.25, ephemeral="false", metadata='{"owner":"dba"}',
                  selector='{"type":"none"}')
-    admin.change("PUT", "instance", **key, ip="127.0.0.1", port=ports[-1], ephemeral="false", enabled="false")
+    take_database_offline(admin, ports[-1])
     return ports
