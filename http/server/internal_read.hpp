@@ -31,7 +31,7 @@ struct internal_request {
 /// Receives the answer to an internal request. If there is none, the answer is an error.
 class internal_read final : public reply_sink {
 public:
-  /// Called once, on any thread. @param work how long threads have worked on the answer
+  /// Called once, on any thread. @param work how long the answer took, without time in a queue
   using receiver = std::function<void(read_answer answer, milliseconds work)>;
 
   /// @param uri the path with the context path

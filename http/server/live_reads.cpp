@@ -22,8 +22,8 @@ constexpr milliseconds wait_max{25'000};
 /// Minimum time between two reads of a part, and between two answers to a page.
 constexpr milliseconds interval_min{1'000};
 
-/// A part that takes longer is read so rarely that this share of the time is left for others: 2 %
-/// of a core are in use.
+/// The interval of a slow part, as a multiple of the time that its last read took. This leaves most
+/// of the time for other requests.
 constexpr int interval_per_work = 50;
 
 /// Maximum time from an answer to the next read. A slow read may only have waited for a core or for

@@ -232,7 +232,7 @@ TEST_CASE("after a very slow read, the next one follows after a pause of ten sec
   CHECK(next->parts() == R"({"status":200,"answer":1})");
 }
 
-TEST_CASE("a part that waits for other nodes is not taken for expensive") {
+TEST_CASE("the pause is also limited for a part that has waited for other nodes") {
   live_node node;
   const std::string parts = "part=nacre/admin/later";
   auto first = node.ask(parts);
