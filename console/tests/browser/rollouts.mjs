@@ -14,12 +14,12 @@ const openTab = (page, dataId, tab, shown) =>
   open(page, `configurations/${dataId}?ns=${staging.id}&tab=${tab}`, shown);
 
 /** Another user starts a rollout. Returns the parameters of its steps. */
-async function start(dataId, namespaceId = staging.id) {
+async function start(dataId, namespaceId = staging.id, more = {}) {
   const key = keyOf(dataId, namespaceId);
   await put(key, old);
   const { id } = await ask(
     "nacre/admin/rollouts",
-    { ...key, content: next },
+    { ...key, content: next, ...more },
     { method: "POST", node: 0 },
   );
   return { ...key, id };
@@ -128,11 +128,12 @@ test(
     const dialog = page.getByRole("dialog");
     await dialog.waitFor();
     await ask("nacre/admin/rollouts/stop", first, { method: "POST", node: 0 });
-    await start("ended.yaml");
+    await start("ended.yaml", staging.id, { message: "the successor" });
     await button(dialog, "Publish to all").click();
     await dialog.getByText("This rollout has already ended").waitFor();
     assert.equal(await content("ended.yaml", staging.id)(), old);
     await button(dialog, "Cancel").click();
+    await page.getByText("the successor").waitFor();
     await change(page, "Stop…", "Stop rollout");
     await becomes(gray("ended.yaml", staging.id), []);
   },
