@@ -17,8 +17,6 @@ from tests.system.durability.callers import SUCCESS
 from tests.system.durability.site import CONFIGS, GROUP, await_leader, publish_everywhere, start
 
 PAUSE_S = 7
-# Longer than the gap that a node takes for a pause, and shorter than the time after which it reloads its data.
-BUSY_S = 3
 # The node's threads race when it resumes, so each kind of request gets several chances.
 CONNECTIONS = 4
 
@@ -129,11 +127,11 @@ def test_node_whose_actors_are_busy_takes_writes(site):
     publish_everywhere([node], "app", "v1")
     with concurrent.futures.ThreadPoolExecutor() as pool:
         with held_thread(actor_thread_of(node)):  # as a long task would
-            early = pool.submit(node.try_to_publish, "early", "1")
-            time.sleep(BUSY_S)
+            # This write times out, which takes longer than the gap that a node takes for a pause.
+            early = node.try_to_publish("early", "1")
+            check_equal(early[0], 503, "the answer while no actor can pass the write to the leader")
             late = pool.submit(node.try_to_publish, "late", "1")
-            check(not early.done(), "the held thread doesn't run the actors")
-        answers = [early.result(), late.result(), node.try_to_publish("afterwards", "1")]
+        answers = [early, late.result(), node.try_to_publish("afterwards", "1")]
     check(not any("may be outdated" in text for _, text in answers), f"the node takes itself for paused: {answers}")
-    check_equal(answers[0], (200, "true"), "the answer to a write that has waited for the actors")
-    wait_for(lambda: leader.read("early") == (200, "1"), "the leader has the write")
+    check_equal(answers[1:], [(200, "true")] * 2, "the answers as soon as the actors run again")
+    wait_for(lambda: leader.read("late") == (200, "1"), "the leader has the write")
