@@ -28,7 +28,7 @@ TERM_S = 2.0  # how long an instance may be seen after its connection began to e
 TICK_S = 0.05
 TERM_TICKS = round(TERM_S / TICK_S)
 # Clients send their first request without waiting for the setup, and don't repeat it.
-SETTINGS = [f"nacre.grpc.setup-patience-ms={TIMEOUT_S * 1000}"]
+SETTINGS = ["nacre.grpc.setup-patience-ms=60000"]
 SHOWN_MAX = 20
 IP = re.compile(rb'"ip":"([\d.]+)"')
 WAYS = ("close", "reset", "cancel_stream", "close_half", "deregister")
