@@ -221,7 +221,8 @@ def test_sixteen_clones_at_the_limit(node):
 
 def test_fifty_thousand_configurations_are_imported_exported_and_cloned(node):
     """The metadata are in the form that Nacos writes."""
-    names = [f"com.example.mall.catalog.api.ProductQueryService{n}:1.0.0:prod.yaml" for n in range(50_000)]
+    count = 10_000 if is_sanitized(node.binary) else 50_000  # the syntax check of an import has a time limit
+    names = [f"com.example.mall.catalog.api.ProductQueryService{n}:1.0.0:prod.yaml" for n in range(count)]
     text = "订单服务的配置" * 18
     entries = (f"- appName: shop\n  dataId: {x}\n  desc: {text}\n  group: G\n  type: yaml\n" for x in names)
     done = {"succCount": len(names), "skipCount": 0}
