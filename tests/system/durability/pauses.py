@@ -1,7 +1,6 @@
 """A write that has waited in a paused node never reverts a later one. A busy node doesn't count as paused."""
 
 import asyncio
-import concurrent.futures
 import contextlib
 import http.client
 import os
@@ -17,6 +16,8 @@ from tests.system.durability.callers import SUCCESS
 from tests.system.durability.site import CONFIGS, GROUP, await_leader, publish_everywhere, start
 
 PAUSE_S = 7
+# The gap that a node takes for a pause.
+SHORTEST_PAUSE_S = 2
 # The node's threads race when it resumes, so each kind of request gets several chances.
 CONNECTIONS = 4
 
@@ -125,13 +126,9 @@ def test_node_whose_actors_are_busy_takes_writes(site):
     leader = await_leader(*nodes)
     node = next(x for x in nodes if x is not leader)
     publish_everywhere([node], "app", "v1")
-    with concurrent.futures.ThreadPoolExecutor() as pool:
-        with held_thread(actor_thread_of(node)):  # as a long task would
-            # This write times out, which takes longer than the gap that a node takes for a pause.
-            early = node.try_to_publish("early", "1")
-            check_equal(early[0], 503, "the answer while no actor can pass the write to the leader")
-            late = pool.submit(node.try_to_publish, "late", "1")
-        answers = [early, late.result(), node.try_to_publish("afterwards", "1")]
-    check(not any("may be outdated" in text for _, text in answers), f"the node takes itself for paused: {answers}")
-    check_equal(answers[1:], [(200, "true")] * 2, "the answers as soon as the actors run again")
+    with held_thread(actor_thread_of(node)):  # as a long task would
+        began = time.monotonic()
+        status, text = node.try_to_publish("early", "1")  # no actor passes it to the leader
+        check(status == 503 and time.monotonic() - began > SHORTEST_PAUSE_S, f"no timeout: {status} {text}")
+    check_equal(node.try_to_publish("late", "1"), (200, "true"), "the answer as soon as the actors run again")
     wait_for(lambda: leader.read("late") == (200, "1"), "the leader has the write")

@@ -9,7 +9,7 @@ import warnings
 import zipfile
 
 from tests.harness.cases import add_names, cases_of, run_cases
-from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import main
 from tests.system.process.access import AUTH_ON, log_in, set_password
@@ -221,7 +221,7 @@ def test_sixteen_clones_at_the_limit(node):
 
 def test_fifty_thousand_configurations_are_imported_exported_and_cloned(node):
     """The metadata are in the form that Nacos writes."""
-    count = 10_000 if is_sanitized(node.binary) else 50_000  # the syntax check of an import has a time limit
+    count = 50_000 // SLOWNESS  # the syntax check of an import has a time limit
     names = [f"com.example.mall.catalog.api.ProductQueryService{n}:1.0.0:prod.yaml" for n in range(count)]
     text = "订单服务的配置" * 18
     entries = (f"- appName: shop\n  dataId: {x}\n  desc: {text}\n  group: G\n  type: yaml\n" for x in names)
