@@ -130,5 +130,6 @@ def test_node_whose_actors_are_busy_takes_writes(site):
         began = time.monotonic()
         status, text = node.try_to_publish("early", "1")  # no actor passes it to the leader
         check(status == 503 and time.monotonic() - began > SHORTEST_PAUSE_S, f"no timeout: {status} {text}")
+    check("may be outdated" not in text, f"the node takes itself for paused: {text}")
     check_equal(node.try_to_publish("late", "1"), (200, "true"), "the answer as soon as the actors run again")
     wait_for(lambda: leader.read("late") == (200, "1"), "the leader has the write")
