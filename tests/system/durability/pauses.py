@@ -5,6 +5,7 @@ import contextlib
 import http.client
 import os
 import pathlib
+import select
 import signal
 import time
 import urllib.parse
@@ -18,6 +19,8 @@ from tests.system.durability.site import CONFIGS, GROUP, await_leader, publish_e
 PAUSE_S = 7
 # The gap that a node takes for a pause.
 SHORTEST_PAUSE_S = 2
+# Far below the timeout of a write.
+BUSY_S = 0.3
 # The node's threads race when it resumes, so each kind of request gets several chances.
 CONNECTIONS = 4
 
@@ -120,12 +123,28 @@ def actor_thread_of(node):
     return int(threads[names.index("nacre-delayed") - 1].name)
 
 
-def test_node_whose_actors_are_busy_takes_writes(site):
+def leader_and_follower_with_one_actor_thread(site):
     nodes = site.cluster()
     start(*nodes, settings=["nacre.actor-threads=1"])
     leader = await_leader(*nodes)
     node = next(x for x in nodes if x is not leader)
     publish_everywhere([node], "app", "v1")
+    return leader, node
+
+
+def test_write_waits_for_busy_actors(site):
+    leader, node = leader_and_follower_with_one_actor_thread(site)
+    with contextlib.closing(http.client.HTTPConnection(node.address, timeout=node.patience_s)) as connection:
+        with held_thread(actor_thread_of(node)):
+            send_over_http(connection, "POST", "waiting")
+            check(not select.select([connection.sock], [], [], BUSY_S)[0], "an answer while the actors are held")
+        answer = connection.getresponse()
+        check_equal((answer.status, answer.read()), (200, b"true"), "the answer after the wait")
+    wait_for(lambda: leader.read("waiting") == (200, "v1"), "the leader has the write")
+
+
+def test_node_whose_actors_are_busy_takes_writes(site):
+    leader, node = leader_and_follower_with_one_actor_thread(site)
     with held_thread(actor_thread_of(node)):  # as a long task would
         began = time.monotonic()
         status, text = node.try_to_publish("early", "1")  # no actor passes it to the leader
