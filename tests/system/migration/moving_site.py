@@ -89,7 +89,10 @@ class Site:
             # A single server of 1.4 can lose its persistent instances.
             self.database_ports = old_data.add_database(self.admin)
         # As the guide says: a server that starts from a Raft snapshot can show this instance as online.
-        old_data.take_database_offline(self.admin, self.database_ports[-1])
+        port = self.database_ports[-1]
+        if self.version >= (2,) and any(old_data.is_database_online(Admin(x, self.version), port) for x in self.old):
+            print("Nacos shows the offline instance as online", flush=True)
+            old_data.take_database_offline(self.admin, port)
         self.operator.await_output("status", "applications can move in either direction")
 
     def await_the_end(self):

@@ -2,6 +2,7 @@
 
 import json
 
+from tests.harness.checks import wait_for
 from tests.system.migration.applications import Listener
 from tests.system.peers.steps import CONFIGS, INSTANCE, WITHOUT_HEARTBEATS, publish, register
 
@@ -30,6 +31,13 @@ def fill(admin):
 
 def register_database(admin, port):
     admin.send("POST", INSTANCE, serviceName="db", ip="127.0.0.1", port=port, ephemeral="false")
+
+
+def is_database_online(admin, port):
+    """Waits until a server that has just started lists the instance."""
+    admin.send("GET", admin.paths["instances"], clusterName="DEFAULT", pageNo=1, pageSize=1, **admin.service_key("db"))
+    instance, = wait_for(lambda: [x for x in admin.instances("db") if x["port"] == port], "Nacos lists the database")
+    return instance["enabled"]
 
 
 def take_database_offline(admin, port):
