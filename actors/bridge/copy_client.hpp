@@ -23,6 +23,10 @@ public:
 
   /// Whether `client` is that of this link, on any node.
   bool owns(const client_id& client) const { return is_copy_client(client, link_); }
+  /// Whether `client` is that of this link on this node.
+  bool is_local(const client_id& client) const {
+    return connection_ && client.ip.view() == connection_->info.id;
+  }
 
   /// Replaces the copies of a service.
   void publish(const service_ref& service, instance_list copies, ticket_ptr answer);

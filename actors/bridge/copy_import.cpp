@@ -202,11 +202,16 @@ void copy_import::follow_known_copies(steady_time now) {
     if (services_.contains(view->key))
       continue;
     bool has_copies = false;
+    bool has_own_copies = false;
     view->publications.for_each([&](const publication_ptr& published) {
       has_copies = has_copies || client_.owns(published->lease->client);
+      has_own_copies = has_own_copies || client_.is_local(published->lease->client);
     });
     if (has_copies) {
-      services_[view->key].reader = reader_of(*view->key);
+      auto& x = services_[view->key];
+      x.reader = reader_of(*view->key);
+      if (has_own_copies) // the client outlives a change of the link, and no other node ends them
+        adopt(view->key, x);
       plan(view->key);
     }
   }

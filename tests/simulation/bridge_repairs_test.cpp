@@ -55,6 +55,26 @@ TEST_CASE("what a client asks for is looked up immediately, also if no list has 
   CHECK(site.config("a") == hex_md5("1"));
 }
 
+TEST_CASE("a copy that was looked up still follows Nacos after the link has changed") {
+  for (std::size_t asked = 0; asked < 3; ++asked) {
+    CAPTURE(asked);
+    linked_site site;
+    site.nacos->unlisted_service = "ghost";
+    site.nacos->register_instance(1, "ghost", "10.2.0.1");
+    site.run(5s);
+    auto& missing = site.nodes[asked].context->bridges.missing;
+    missing.note(service_key_view{default_namespace, default_group, "ghost"});
+    site.run(2s);
+    auto link = site.nodes[0].context->bridges.state.get()->links.at("old");
+    link.servers.pop_back();
+    site.change(bridges::put_link{link, "12345678"});
+    CHECK_FALSE(site.run_until([&] { return !site.all_show("ghost", "10.2.0.1+"); }, 100s));
+    site.nacos->deregister("ghost", "10.2.0.1");
+    site.run(15s);
+    CHECK(site.all_show("ghost", ""));
+  }
+}
+
 TEST_CASE("a configuration that can't be read is reported, and never taken for removed") {
   for (unsigned status : {404, 503, 403}) {
     CAPTURE(status);
