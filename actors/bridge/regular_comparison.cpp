@@ -6,8 +6,8 @@ namespace nacre {
 
 namespace {
 
-constexpr milliseconds comparison_interval{60'000};
-constexpr milliseconds comparison_interval_max{300'000};
+constexpr milliseconds comparison_pause{60'000};
+constexpr milliseconds comparison_pause_max{300'000};
 /// A difference counts if it lasts this long. Also the pause after a failure.
 constexpr milliseconds difference_lasts{10'000};
 /// More are only counted.
@@ -25,7 +25,7 @@ regular_comparison::regular_comparison(const node_context& node, std::string lin
     to_nacos_(to_nacos),
     offline_(offline),
     settings_(node, link_, requests),
-    pause_(comparison_interval, comparison_interval_max) {}
+    pause_(comparison_pause, comparison_pause_max) {}
 
 void regular_comparison::check(const std::vector<std::string>& namespaces, steady_time now) {
   settings_.check(from_nacos_.working_server());
