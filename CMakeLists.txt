@@ -11,11 +11,9 @@ set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-# Large units compile common headers and templates less often. This only affects unity builds.
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 32)
 
 set(NACRE_SANITIZE "" CACHE STRING "sanitizers to build with, e.g. address,undefined")
-# Off by default, because a newer compiler may have new warnings. scripts/test switches it on.
+# Off by default, because a newer compiler may have new warnings. See scripts/build.
 option(NACRE_WERROR "treat warnings as errors" OFF)
 option(NACRE_FUZZ "build the coverage-guided fuzzers (clang only)" OFF)
 set(NACRE_ARCH "" CACHE STRING "amd64 or arm64: the static binary, with packaging/portable/toolchain.cmake")
@@ -29,9 +27,17 @@ if(CCACHE)
       CCACHE_SLOPPINESS=pch_defines,time_macros,locale ${CCACHE})
 endif()
 
+# Compilers allocate many small objects, and are faster with jemalloc and huge pages.
+find_library(COMPILER_ALLOCATOR libjemalloc.so.2)
+if(COMPILER_ALLOCATOR AND NOT CMAKE_CROSSCOMPILING)
+  list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${COMPILER_ALLOCATOR} MALLOC_CONF=thp:always)
+endif()
+
 # Frame pointers make it possible to profile a running node, and cost little.
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -fno-omit-frame-pointer -DNDEBUG")
 set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g1 -fno-omit-frame-pointer")
+add_compile_options($<$<CXX_COMPILER_ID:Clang>:-fdebug-default-version=4>) # Valgrind can't read clang's DWARF 5
+add_link_options(-Wl,--gc-sections)
 
 # Make memory errors harder to exploit: random addresses, read-only tables of functions, and checks
 # of stack frames and copies.
@@ -46,7 +52,7 @@ if(NOT NACRE_SANITIZE AND NOT NACRE_FUZZ)
     add_compile_options(-fcf-protection)
   endif()
   string(APPEND CMAKE_CXX_FLAGS_RELWITHDEBINFO " -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2")
-  add_link_options(-Wl,-z,relro,-z,now,-z,noexecstack,--gc-sections)
+  add_link_options(-Wl,-z,relro,-z,now,-z,noexecstack)
   if(NOT NACRE_ARCH)
     add_link_options(-pie)
   endif()
@@ -155,11 +161,10 @@ target_compile_definitions(
             BOOST_ASIO_DISABLE_CO_AWAIT)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_compile_options(nacre_flags INTERFACE -Wno-gnu-zero-variadic-macro-arguments)
-  # With the time in precompiled headers, ccache would find nothing.
-  target_compile_options(nacre_flags INTERFACE "SHELL:-Xclang -fno-pch-timestamp")
 endif()
 
 include(optimization.cmake)
+include(precompiled_header.cmake)
 
 # Each folder is a library that links only libraries below it.
 function(nacre_library name)
@@ -255,9 +260,12 @@ if(NACRE_ARCH)
   target_link_options(nacre_app INTERFACE LINKER:--wrap=dlopen,--wrap=__libc_dlopen_mode,--wrap=__clone3)
 endif()
 
-if(NOT NACRE_FUZZ)
-  share_precompiled_header(protocol nacre_protocol)
-  share_precompiled_header(actors nacre_actors nacre_http nacre_grpc nacre_dns nacre_app nacre)
+# Small units make edits fast, and a precompiled header makes them cheap.
+if(CMAKE_BUILD_TYPE STREQUAL Debug)
+  foreach(target nacre_actors nacre_http nacre_grpc)
+    group_by_folder(${target} 12)
+  endforeach()
+  share_precompiled_header(actors/pch.hpp nacre_actors nacre_http nacre_grpc nacre_dns nacre_app nacre)
 endif()
 
 add_subdirectory(packaging)
@@ -279,6 +287,7 @@ elseif(BUILD_TESTING)
             ${CMAKE_SOURCE_DIR}/grpc/services.proto
     DEPENDS grpc/payload.proto grpc/services.proto)
   add_library(nacre_services STATIC EXCLUDE_FROM_ALL ${services})
+  compile_unoptimized(nacre_services)
   target_include_directories(nacre_services SYSTEM PUBLIC ${generated})
   target_link_libraries(nacre_services PUBLIC nacre_wire gRPC::grpc++ protobuf::libprotobuf)
 
@@ -290,5 +299,6 @@ elseif(BUILD_TESTING)
   if(NACRE_CLIENT)
     set(NACRE_CLIENT_TESTS ON)
     add_subdirectory(client)
+    compile_unoptimized(nacre_client_tests)
   endif()
 endif()

@@ -1,6 +1,14 @@
 # Spends the compiler's time on the code that frequent requests run. docs/architecture.md has the
 # reasons, and bench/instructions.py shows the effect of a change.
 
+# Large units compile common headers and templates less often. But an edit rebuilds its whole unit,
+# and g++ needs much memory for one.
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND NOT CMAKE_BUILD_TYPE STREQUAL Debug)
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 0) # one unit for each target
+else()
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 32)
+endif()
+
 # These folders are compiled for size and build time, because no frequent request runs them...
 set(rare_code
     actors/access/ actors/ai/ actors/bridge/ actors/health/ actors/import/ actors/node/ actors/review/
@@ -13,10 +21,16 @@ set(frequent_code
     "http/api/(beat|config_call|config_query|configs|instance_form|instances|service_lookup|spring_parameters)"
     http/metrics/request_metrics "import/sql_(input|lexer)")
 
-# g++ can't use a header that was precompiled with other options, so this code gets none.
+# clang's -Os inlines nearly as much as its -O2, and takes nearly as long.
 function(compile_for_size target)
-  target_compile_options(${target} PRIVATE -Os -g0)
-  set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  target_compile_options(${target} PRIVATE $<IF:$<CXX_COMPILER_ID:Clang>,-Oz,-Os> -g0)
+endfunction()
+
+# For the code of tests, which would take longer to optimise than to run.
+function(compile_unoptimized)
+  foreach(target ${ARGN})
+    target_compile_options(${target} PRIVATE -O0 -U_FORTIFY_SOURCE)
+  endforeach()
 endfunction()
 
 # add_optimized_library(TARGET SOURCE...)
@@ -67,33 +81,4 @@ endfunction()
 function(link_frequent_code_first program)
   get_property(objects GLOBAL PROPERTY frequent_objects)
   target_sources(${program} PRIVATE ${objects})
-endfunction()
-
-# precompile_header(TARGET HEADER)
-# ccache would reuse the result after a comment has changed. But g++ recognises a header with
-# `#pragma once` by its whole text, and would then include it a second time.
-function(precompile_header target header)
-  target_precompile_headers(${target} PRIVATE <${header}>)
-  if(CCACHE)
-    set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1
-                                           CCACHE_NAMESPACE=headers ${CMAKE_CXX_COMPILER_LAUNCHER})
-  endif()
-endfunction()
-
-# share_precompiled_header(FOLDER TARGET...)
-# The targets use the file pch.hpp of this folder.
-function(share_precompiled_header folder)
-  set(owner nacre_${folder}_pch)
-  file(CONFIGURE OUTPUT generated/empty.cpp CONTENT "")
-  add_library(${owner} OBJECT ${CMAKE_BINARY_DIR}/generated/empty.cpp)
-  # Only the options of the folder: its library is built later. -Werror is left out, because toggling it
-  # would rebuild the header, and cause a cache miss for every object that uses it.
-  foreach(property COMPILE_DEFINITIONS COMPILE_OPTIONS INCLUDE_DIRECTORIES)
-    set_property(TARGET ${owner} PROPERTY ${property}
-                 $<FILTER:$<TARGET_PROPERTY:nacre_${folder},${property}>,EXCLUDE,^-Werror>)
-  endforeach()
-  precompile_header(${owner} ${folder}/pch.hpp)
-  foreach(target ${ARGN})
-    target_precompile_headers(${target} REUSE_FROM ${owner})
-  endforeach()
 endfunction()

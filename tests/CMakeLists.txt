@@ -1,20 +1,12 @@
 # The programs of the unit tests. programs.cmake lists the tests that start real processes.
 include(groups.cmake)
 
-add_library(nacre_test_kit STATIC main.cpp kit/actor_tree.cpp kit/broken_distro_rule.cpp
-                                  kit/home_command.cpp kit/home_moves.cpp kit/nacos_model.cpp kit/raft_world.cpp
-                                  kit/repository.cpp kit/simulated_cluster.cpp kit/simulated_network.cpp
-                                  kit/simulated_sites.cpp kit/site_judge.cpp kit/site_trust_judge.cpp
-                                  kit/store_probes.cpp)
-target_link_libraries(nacre_test_kit PUBLIC nacre_http nacre_grpc nacre_dns nacre_outbound nacre_cli)
-if(NACRE_SANITIZE)
-  target_compile_definitions(nacre_test_kit PUBLIC NACRE_SANITIZED)
-endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  # Saves a third of the compile time of large tests.
-  target_compile_options(nacre_test_kit PUBLIC -fpch-instantiate-templates)
-endif()
-precompile_header(nacre_test_kit tests/pch.hpp)
+file(GLOB kit_sources CONFIGURE_DEPENDS kit/*.cpp)
+function(add_test_kit name)
+  add_library(${name} STATIC main.cpp ${kit_sources})
+  target_link_libraries(${name} PUBLIC nacre_http nacre_grpc nacre_dns nacre_outbound nacre_cli)
+endfunction()
+add_test_kit(nacre_test_kit)
 # main.cpp contains doctest's implementation, but the precompiled header only its declarations.
 set_source_files_properties(main.cpp kit/repository.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON
                                                                    SKIP_UNITY_BUILD_INCLUSION ON)
@@ -30,7 +22,7 @@ file(GLOB_RECURSE unit_tests CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_D
 list(REMOVE_ITEM unit_tests ${grpc_tests})
 set(seed_tests)
 foreach(file ${unit_tests})
-  file(STRINGS ${file} uses_seeds REGEX "under_seeds|NACRE_SANITIZED" LIMIT_COUNT 1)
+  file(STRINGS ${file} uses_seeds REGEX "under_seeds|is_long_run" LIMIT_COUNT 1)
   if(uses_seeds)
     list(APPEND seed_tests ${file})
   endif()
@@ -43,7 +35,6 @@ endif()
 # The tests of the command line need all commands.
 add_executable(nacre_tests ../app/store_commands.cpp)
 target_link_libraries(nacre_tests PRIVATE nacre_test_kit protobuf::libprotobuf-lite)
-target_precompile_headers(nacre_tests REUSE_FROM nacre_test_kit)
 # Each large folder has its own groups, so that a new file leaves those of other folders unchanged.
 set(large_folders unit/actors unit/config unit/http unit/protocol)
 set(remaining ${unit_tests})
@@ -60,10 +51,11 @@ add_executable(nacre_grpc_tests)
 target_link_libraries(nacre_grpc_tests PRIVATE nacre_test_kit nacre_services)
 add_test_groups(nacre_grpc_tests grpc ${grpc_tests})
 
-# Only the files that play random seeds or do less with sanitizers, for long runs without them.
+# For long runs: only the files that do more in them, with optimised fixtures.
+add_test_kit(nacre_seed_kit)
+target_compile_definitions(nacre_seed_kit PUBLIC NACRE_LONG_RUN)
 add_executable(nacre_seed_tests)
-target_link_libraries(nacre_seed_tests PRIVATE nacre_test_kit protobuf::libprotobuf-lite)
-target_precompile_headers(nacre_seed_tests REUSE_FROM nacre_test_kit)
+target_link_libraries(nacre_seed_tests PRIVATE nacre_seed_kit protobuf::libprotobuf-lite)
 add_test_groups(nacre_seed_tests seeds ${seed_tests})
 
 # Breaks the rules of Raft one by one. This needs a separate program, compiled with NACRE_BREAKABLE.
@@ -74,6 +66,10 @@ add_executable(nacre_raft_mutations simulation/mutations/raft_mutations.cpp kit/
                                     ../actors/store/replicated_state.cpp ${raft_sources})
 target_link_libraries(nacre_raft_mutations PRIVATE nacre_protocol)
 target_compile_definitions(nacre_raft_mutations PRIVATE NACRE_BREAKABLE)
+
+compile_unoptimized(nacre_test_kit nacre_tests nacre_grpc_tests nacre_raft_mutations)
+target_compile_options(nacre_test_kit PUBLIC -pthread) # grpc++ adds it, and all users of the header must agree
+share_precompiled_header(tests/pch.hpp nacre_test_kit nacre_tests nacre_grpc_tests)
 
 set(units --source-file-exclude=*/simulation/*)
 set(bridges --source-file=*/simulation/bridge*)

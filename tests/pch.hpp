@@ -1,19 +1,8 @@
 #pragma once
 
-#include <algorithm>
-#include <chrono>
-#include <functional>
-#include <map>
-#include <memory>
-#include <random>
-#include <string>
-#include <vector>
-
-#include <caf/all.hpp>
-#include <caf/scheduler/test_coordinator.hpp>
-#include <doctest/doctest.h>
-#include <spdlog/logger.h>
-
-// Most tests need these, and they take long to compile.
-#include "actors/node_context.hpp"
-#include "http/server/router.hpp"
+// The fixtures that many tests use. An edit of one of them rebuilds all tests.
+#include "tests/kit/captured_log.hpp"
+#include "tests/kit/check_reply.hpp"
+#include "tests/kit/node_with_users.hpp"
+#include "tests/kit/rpc_node.hpp"
+#include "tests/kit/simulated_cluster.hpp"

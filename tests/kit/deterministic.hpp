@@ -263,17 +263,23 @@ public:
   std::shared_ptr<recording_sink> sink = std::make_shared<recording_sink>();
 };
 
-/// Runs `check(seed)` with `$SEEDS` seeds (default: `count`), starting with `$SEED` (default: 1). A
-/// failure names its seed.
+/// True in `nacre_seed_tests`. The other programs are not optimised, so their tests do less.
+#ifdef NACRE_LONG_RUN
+inline constexpr bool is_long_run = true;
+#else
+inline constexpr bool is_long_run = false;
+#endif
+
+/// Runs `check(seed)` with `$SEEDS` seeds (default: `count` in a long run, otherwise a tenth),
+/// starting with `$SEED` (default: 1). A failure names its seed.
 template <class Check>
 void under_seeds(Check check, std::uint64_t count = 1000) {
   auto number = [](const char* name, std::uint64_t otherwise) {
     auto text = std::getenv(name);
     return text ? std::strtoull(text, nullptr, 10) : otherwise;
   };
-#ifdef NACRE_SANITIZED
-  count = (count + 9) / 10; // sanitizers are slow
-#endif
+  if (!is_long_run)
+    count = (count + 9) / 10;
   auto first = number("SEED", 1);
   count = number("SEEDS", count);
   for (auto seed = first; seed < first + count; ++seed) {

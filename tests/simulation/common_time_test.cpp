@@ -52,11 +52,8 @@ void send_heartbeat(std::array<machine, 3>& all, std::size_t from, std::int64_t 
 } // namespace
 
 TEST_CASE("the common time stays with the correct clocks for a year") {
-#ifdef NACRE_SANITIZED
-  constexpr std::int64_t seconds = 24 * 3'600; // sanitizers are slow
-#else
-  constexpr std::int64_t seconds = 365 * 24 * 3'600;
-#endif
+  constexpr std::int64_t days = is_long_run ? 365 : 1;
+  constexpr std::int64_t seconds = days * 24 * 3'600;
   std::array<machine, 3> all{machine{0, 200, -200'000}, machine{333, 0, 300'000},
                              machine{666, -200}};
   std::mt19937_64 random(1);

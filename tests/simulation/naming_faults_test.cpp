@@ -597,9 +597,8 @@ TEST_CASE("simulation: living instances stay and dead ones go, however long a fa
     100);
 }
 
-// Too slow with sanitizers. The stage `unit` runs it without them.
-#ifndef NACRE_SANITIZED
-TEST_CASE("simulation: an invariant of the lists fails if the code breaks a rule") {
+TEST_CASE("simulation: an invariant of the lists fails if the code breaks a rule"
+          * doctest::skip(!is_long_run)) {
   auto is_noticed = [](const std::string& invariant, bool keeps_time = true) {
     constexpr std::uint64_t seeds_max = 500;
     for (std::uint64_t seed = 1; seed <= seeds_max; ++seed)
@@ -621,6 +620,5 @@ TEST_CASE("simulation: an invariant of the lists fails if the code breaks a rule
   }
   CHECK_MESSAGE(is_noticed("I15", false), "I15 still holds if the nodes don't save their time");
 }
-#endif
 
 TEST_SUITE_END();

@@ -365,9 +365,8 @@ TEST_CASE("simulation: joined sites under random work and faults keep their inva
     50);
 }
 
-// Too slow with sanitizers. The stage `unit` runs it without them.
-#ifndef NACRE_SANITIZED
-TEST_CASE("simulation: each invariant of joined sites fails if the code breaks a rule") {
+TEST_CASE("simulation: each invariant of joined sites fails if the code breaks a rule"
+          * doctest::skip(!is_long_run)) {
   struct mutation {
     sites::rule broken;
     std::string invariant;
@@ -397,6 +396,5 @@ TEST_CASE("simulation: S3 of joined sites fails if a failure is taken for an emp
   };
   CHECK((fails(1) || fails(2) || fails(3)));
 }
-#endif
 
 TEST_SUITE_END();

@@ -559,9 +559,8 @@ TEST_CASE("simulation: no content is lost, and none is wrong, whatever the disks
   }
 }
 
-// Too slow with sanitizers. The stage `unit` runs it without them.
-#ifndef NACRE_SANITIZED
-TEST_CASE("simulation: an invariant of the store fails if the code breaks a rule") {
+TEST_CASE("simulation: an invariant of the store fails if the code breaks a rule"
+          * doctest::skip(!is_long_run)) {
   using enum store_rule;
   const std::pair<store_rule, std::string> all[] = {
     {verify_received, "I10"},
@@ -586,6 +585,5 @@ TEST_CASE("simulation: an invariant of the store fails if the code breaks a rule
                   static_cast<int>(x.first));
   }
 }
-#endif
 
 TEST_SUITE_END();
