@@ -388,7 +388,8 @@ TEST_CASE("simulation: each invariant of joined sites fails if the code breaks a
   }
 }
 
-TEST_CASE("simulation: S3 of joined sites fails if a failure is taken for an empty answer") {
+TEST_CASE("simulation: S3 of joined sites fails if a failure is taken for an empty answer"
+          * doctest::skip(!is_long_run)) {
   auto fails = [](std::uint64_t seed) {
     simulation x(seed);
     x.hides_failures = true;
