@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <cstdint>
 #include <cstdlib>
 #include <memory>
 
@@ -70,8 +71,16 @@ std::string_view invalid_token_reason(std::string_view text, std::size_t at) {
   return last_of("<>") == '<' ? reasons::bad_tag : reasons::invalid_character;
 }
 
+std::int64_t byte_index(XML_Parser parser) {
+#if XML_MAJOR_VERSION > 2 || XML_MINOR_VERSION >= 9
+  return XML_GetCurrentByteIndex64(parser);
+#else
+  return XML_GetCurrentByteIndex(parser);
+#endif
+}
+
 verdict xml_mistake(XML_Parser parser, std::string_view text) {
-  auto at = static_cast<std::size_t>(std::max<XML_Index>(XML_GetCurrentByteIndex(parser), 0));
+  auto at = static_cast<std::size_t>(std::max<std::int64_t>(byte_index(parser), 0));
   switch (XML_GetErrorCode(parser)) {
     case XML_ERROR_NO_MEMORY:
     case XML_ERROR_ABORTED:
