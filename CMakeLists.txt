@@ -47,6 +47,8 @@ if(NOT NACRE_SANITIZE AND NOT NACRE_FUZZ)
   add_compile_options(-fPIE -fstack-protector)
   # All symbols are resolved at the start, so calls of libraries need no jump through the PLT.
   add_compile_options(-fno-plt)
+  # jemalloc frees faster if it gets the size. g++ does this by default.
+  add_compile_options(-fsized-deallocation)
   check_cxx_compiler_flag(-fcf-protection HAS_CF_PROTECTION)
   if(HAS_CF_PROTECTION)
     add_compile_options(-fcf-protection)
