@@ -27,14 +27,22 @@ foreach(file ${unit_tests})
     list(APPEND seed_tests ${file})
   endif()
 endforeach()
-set(NACRE_ONLY_TESTS "" CACHE STRING "regular expression: nacre_tests has only the files that match it")
+
+function(add_unit_program name)
+  add_executable(${name} ${ARGN} ../app/store_commands.cpp) # the tests of the command line need all commands
+  target_link_libraries(${name} PRIVATE nacre_test_kit protobuf::libprotobuf-lite)
+endfunction()
+
+# For scripts/test-one. A program of its own, so that nacre_tests is never incomplete.
+set(NACRE_ONLY_TESTS "" CACHE STRING "regular expression for the files of nacre_selected_tests")
+add_unit_program(nacre_selected_tests EXCLUDE_FROM_ALL)
 if(NACRE_ONLY_TESTS)
-  list(FILTER unit_tests INCLUDE REGEX ${NACRE_ONLY_TESTS})
+  set(files ${unit_tests})
+  list(FILTER files INCLUDE REGEX ${NACRE_ONLY_TESTS})
+  add_test_groups(nacre_selected_tests selected ${files})
 endif()
 
-# The tests of the command line need all commands.
-add_executable(nacre_tests ../app/store_commands.cpp)
-target_link_libraries(nacre_tests PRIVATE nacre_test_kit protobuf::libprotobuf-lite)
+add_unit_program(nacre_tests)
 # Each large folder has its own groups, so that a new file leaves those of other folders unchanged.
 set(large_folders unit/actors unit/config unit/http unit/protocol)
 set(remaining ${unit_tests})
@@ -67,9 +75,10 @@ add_executable(nacre_raft_mutations simulation/mutations/raft_mutations.cpp kit/
 target_link_libraries(nacre_raft_mutations PRIVATE nacre_protocol)
 target_compile_definitions(nacre_raft_mutations PRIVATE NACRE_BREAKABLE)
 
-compile_unoptimized(nacre_test_kit nacre_tests nacre_grpc_tests nacre_raft_mutations)
+set(kit_users nacre_tests nacre_selected_tests nacre_grpc_tests)
+compile_unoptimized(nacre_test_kit ${kit_users} nacre_raft_mutations)
 target_compile_options(nacre_test_kit PUBLIC -pthread) # grpc++ adds it, and all users of the header must agree
-share_precompiled_header(tests/pch.hpp nacre_test_kit nacre_tests nacre_grpc_tests)
+share_precompiled_header(tests/pch.hpp nacre_test_kit ${kit_users})
 
 set(units --source-file-exclude=*/simulation/*)
 set(bridges --source-file=*/simulation/bridge*)
