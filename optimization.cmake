@@ -21,7 +21,7 @@ set(frequent_code
     "http/api/(beat|config_call|config_query|configs|instance_form|instances|service_lookup|spring_parameters)"
     http/metrics/request_metrics "import/sql_(input|lexer)")
 
-# clang's -Os inlines nearly as much as its -O2, and takes nearly as long.
+# clang's -Oz is what g++ calls -Os: it inlines only what makes the code smaller.
 function(compile_for_size target)
   target_compile_options(${target} PRIVATE $<IF:$<CXX_COMPILER_ID:Clang>,-Oz,-Os> -g0)
 endfunction()

@@ -10,7 +10,7 @@ function(share_precompiled_header header library)
   file(CONFIGURE OUTPUT ${source} CONTENT "")
   set_source_files_properties(${source} PROPERTIES COMPILE_FLAGS "-Xclang -building-pch-with-obj")
   add_library(${owner} OBJECT ${source})
-  add_dependencies(${owner} nacre_wire) # its generated headers
+  add_dependencies(${owner} nacre_wire) # the fixtures include its generated headers
   # Without -Werror, because toggling it would cause a cache miss for every object that uses the header.
   foreach(property COMPILE_DEFINITIONS COMPILE_OPTIONS INCLUDE_DIRECTORIES)
     set_property(TARGET ${owner} PROPERTY ${property}
