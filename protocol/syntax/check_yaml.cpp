@@ -9,6 +9,7 @@
 
 #include "protocol/syntax/checkers.hpp"
 #include "protocol/syntax/reasons.hpp"
+#include "protocol/syntax/yaml_tabs.hpp"
 
 namespace nacre::syntax {
 
@@ -148,7 +149,7 @@ private:
   std::optional<verdict> on_event(const yaml_event_t& event) {
     switch (event.type) {
       case YAML_STREAM_END_EVENT:
-        return verdict{};
+        return at_tab(has_tabs_ ? tabs_.find_in_rest() : yaml_tab_finder::none).value_or(verdict{});
       case YAML_DOCUMENT_START_EVENT:
         anchors_ = yaml_names();
         return has_long_prefix(event) ? std::optional(gave_up) : std::nullopt;
@@ -160,11 +161,11 @@ private:
       case YAML_SEQUENCE_END_EVENT:
         keys_ -= levels_.back().keys.size();
         levels_.pop_back();
-        return end_node(event);
+        return end_node();
       case YAML_ALIAS_EVENT:
         if (!anchors_.contains(yaml_hash(yaml_text(event.data.alias.anchor))))
           return broken(event.start_mark, reasons::undefined_anchor);
-        return end_node(event);
+        return end_node();
       case YAML_SCALAR_EVENT:
         return on_scalar(event);
       default:
@@ -185,10 +186,12 @@ private:
     std::string_view value(reinterpret_cast<const char*>(scalar.value), scalar.length);
     auto tag = yaml_text(scalar.tag);
     bool is_plain = scalar.style == YAML_PLAIN_SCALAR_STYLE;
+    if (auto stray = has_tabs_ && !(is_plain && value.empty()) ? check_tabs(event) : std::nullopt)
+      return stray;
     define(scalar.anchor);
     if (is_at_key()) {
       if (is_plain && value == "<<")
-        return end_node(event);
+        return end_node();
       std::size_t type = tag.empty() ? is_plain && may_be_no_string(value) : yaml_hash(tag);
       if (!levels_.back().keys.insert(yaml_hash(value) + 3 * type).second)
         return broken(event.start_mark, reasons::duplicate_key);
@@ -197,18 +200,27 @@ private:
                && !tag_allows_no_value(tag)) {
       return broken(event.start_mark, reasons::needs_quotes);
     }
-    return end_node(event);
+    return end_node();
   }
 
-  std::optional<verdict> end_node(const yaml_event_t& event) {
-    if (has_tabs_ && is_at_key()) {
-      auto colon = text_.find_first_not_of(" \t", offset_of(event.end_mark));
-      if (colon != std::string_view::npos && text_[colon] == ':') {
-        auto next = text_.find_first_not_of(' ', colon + 1);
-        if (next != std::string_view::npos && text_[next] == '\t')
-          return broken_at(text_, next, reasons::misplaced_tab);
-      }
-    }
+  std::optional<verdict> check_tabs(const yaml_event_t& event) {
+    using enum yaml_tab_finder::style;
+    auto& x = event.data.scalar;
+    auto written = x.style == YAML_PLAIN_SCALAR_STYLE           ? plain
+                   : x.style == YAML_SINGLE_QUOTED_SCALAR_STYLE ? single_quoted
+                   : x.style == YAML_DOUBLE_QUOTED_SCALAR_STYLE ? double_quoted
+                                                                : block;
+    return at_tab(tabs_.find_through({offset_of(event.start_mark), offset_of(event.end_mark),
+                                      (x.anchor ? 1 : 0) + (x.tag ? 1 : 0), written}));
+  }
+
+  std::optional<verdict> at_tab(std::size_t at) const {
+    if (at == yaml_tab_finder::none)
+      return {};
+    return broken_at(text_, at, yaml_reason("", "", text_, at));
+  }
+
+  std::optional<verdict> end_node() {
     if (!levels_.empty())
       ++levels_.back().nodes;
     return {};
@@ -257,6 +269,7 @@ private:
   std::string_view text_;
   const time_limit& is_over_;
   bool has_tabs_ = text_.find('\t') != std::string_view::npos;
+  yaml_tab_finder tabs_{text_};
   bool is_late_ = false;
   std::size_t read_ = 0;
   std::size_t mark_index_ = 0;

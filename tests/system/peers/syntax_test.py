@@ -9,11 +9,12 @@ import subprocess
 from tests.harness.checks import TIMEOUT_S, check, check_equal
 from tests.harness.downloads import installed
 from tests.harness.peers import java, web
-from tests.harness.program import main, require
+from tests.harness.program import ROOT, main, require
 
 JUDGE = pathlib.Path(__file__).resolve().parent / "spring_judge"
 FORMATS = ("yaml", "json", "xml", "properties")
 TYPOS = 2000
+TABS = 1500
 TYPED = (*" \t\n:-,#'\"\\{}[]<>&*!|%@?=/;u0", "：", "，", "“", "\u3000", "\u00a0", "\ufeff", "\b", "\\u")
 VALUES = ("*Secret1", "!Secret1", "&Secret1", "@version@", "%d %m", "{{name}}", "${a:b}", "a: b", "a #b", "*", "-", "?",
           "'it's'", '"C:\\users"', "C:\\users", "[a, b", "a & b", "a < b", "")
@@ -99,9 +100,27 @@ def compare(run, node, kind):
     check(rejected and found >= FOUND_MIN * len(rejected), f"the node finds too few mistakes in {kind}")
 
 
+def compare_tabs(run, node):
+    """With a tab at random places of valid files, every verdict must be that of Spring."""
+    recorded = json.loads((ROOT / "tests/unit/protocol/syntax/formats.json").read_text(encoding="utf-8"))
+    files = [x["content"] for x in recorded["cases"] if x["format"] == "yaml" and not x["broken"]]
+    files.append((JUDGE / "valid/app.yaml").read_text(encoding="utf-8"))
+    files += [x.replace("\n", "\r\n") for x in files if "\r" not in x]
+    valid = [x for x, error in zip(files, errors_of_spring(run, "yaml", files))
+             if not error and x.strip() and verdict_of(node, "yaml", x)["checked"]]
+    places = [(x, at) for x in valid for at in range(len(x) + 1)]
+    contents = [f"{x[:at]}\t{x[at:]}" for x, at in random.Random(1).sample(places, TABS)]
+    errors = errors_of_spring(run, "yaml", contents)
+    print(f"tabs: Spring rejects {sum(map(bool, errors))} of {TABS}, in {len(valid)} files")
+    wrong = [f"{[y for y in x.splitlines() if chr(9) in y]}: {error}"
+             for x, error in zip(contents, errors) if verdict_of(node, "yaml", x)["broken"] != bool(error)]
+    check(not wrong, f"{len(wrong)} verdicts differ:\n" + "\n".join(wrong[:20]))
+
+
 def test(run):
     node = run.node()
     node.start()
+    compare_tabs(run, node)
     for kind in FORMATS:
         compare(run, node, kind)
 

@@ -132,6 +132,23 @@ TEST_CASE("a mistake in YAML has its place and reason") {
                     });
 }
 
+TEST_CASE("a tab in YAML is only valid in a scalar or comment, or after a plain scalar") {
+  check_slips(yaml, {
+                      {"a: \"x\"\t\n", 1, 7, reasons::misplaced_tab},
+                      {"a: [1]\t# b\n", 1, 7, reasons::misplaced_tab},
+                      {"a: 1\n \t\nb: 1\n", 2, 2, reasons::tab_as_indentation},
+                      {"a: [\n\t1\n]\n", 2, 1, reasons::tab_as_indentation},
+                      {"a: b\n  \tc", 2, 3, reasons::tab_as_indentation},
+                      {"a: \"\\\\\t\\\t\"", 1, 9, reasons::misplaced_tab},
+                      {"a: &b\tc", 1, 6, reasons::misplaced_tab},
+                      {"a: |\t\n  b", 1, 5, reasons::misplaced_tab},
+                      {"a: !!str # b\n  |\t\n  c", 2, 4, reasons::misplaced_tab},
+                    });
+  check_all(yaml, "valid",
+            {"a\t: 店\tb \t# c\t\r\nd: [1\t, 2\t]", "a: &b # c\t\n  'd\n  \te'",
+             "a: | # b\t\n  c\n  \td\t\ne: #\t\n"});
+}
+
 TEST_CASE("YAML that only resembles a mistake is valid") {
   check_all(yaml, "valid",
             {"", "a: {a: {a: a}, b: a}\nb: [a, a]", "- a: 1\n- a: 2", "true: 1\n'true': 2",
