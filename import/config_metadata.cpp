@@ -1,6 +1,7 @@
 #include "import/config_metadata.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <functional>
 #include <istream>
 #include <map>
@@ -70,6 +71,20 @@ private:
 
   char* const end_;
 };
+
+/// yaml-cpp decodes the escapes `\_` and `\N` to the last byte of their characters.
+std::string with_whole_characters(std::string_view decoded) {
+  std::string text;
+  int missing = 0;
+  for (char c : decoded) {
+    int ones = std::countl_one(static_cast<unsigned char>(c));
+    if (ones == 1 && missing <= 0)
+      text += '\xC2';
+    missing = ones == 1 ? missing - 1 : ones - 1;
+    text += c;
+  }
+  return text;
+}
 
 /// The fields of an entry that nacre knows.
 using entry_fields = std::map<std::string, std::string, std::less<>>;
@@ -190,7 +205,7 @@ private:
       return;
     auto& in = levels_.back();
     if (text && !in.is_at_key && in.what == kind::entry && is_known(in.key))
-      fields_.try_emplace(in.key, *text);
+      fields_.try_emplace(in.key, with_whole_characters(*text));
     in.key = text && in.is_at_key ? *text : "";
     in.is_at_key = !in.is_at_key;
   }

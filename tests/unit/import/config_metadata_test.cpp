@@ -36,6 +36,11 @@ TEST_CASE("exported metadata escape what Nacos would refuse or take for a line b
   check("订单", "订单");
 }
 
+TEST_CASE("the escapes that SnakeYAML writes for a no-break space and a next line are read") {
+  CHECK(description_in_metadata(metadata_with_description(R"("\_à\_\_b\t丠\N")"))
+        == "\u00A0à\u00A0\u00A0b\t丠\u0085");
+}
+
 TEST_CASE("metadata of earlier releases can have characters that are not escaped") {
   for (std::string text : {"a\rz", "a\u0085z", "a\u2028z", "a\u2029z", "a\uFFFEz"})
     CHECK(description_in_metadata(metadata_with_description(text)) == text);
