@@ -14,7 +14,8 @@ option type_option() {
 }
 
 option force_option() {
-  return {"--force", "", "Accept a syntax error in a namespace that refuses broken contents."};
+  return {"--force", "",
+          "Accept a syntax error in a rollout, or in a namespace that refuses broken contents."};
 }
 
 fields config_of(const call& c) {

@@ -58,6 +58,9 @@ void check_one_config(call& c) {
     parameters.emplace_back("content", read_content(c["FILE"]));
   syntax_report report(c);
   auto line = report.check(c["CONFIG"], parameters);
+  if (!c.has("FILE") && report.checked > 0)
+    line = report.problems.size() == 0 ? "valid: the published content of " + printable(c["CONFIG"])
+                                       : line + " (in the published content)";
   c.show(report.json, line + '\n');
 }
 
@@ -108,7 +111,7 @@ void add_config_check_command(command_table& table) {
              "with status 10 if a content is broken.",
      .arguments = {{"CONFIG", "A data ID, or group@@app.yaml. Default: all of the namespace.",
                     true},
-                   {"FILE", "The content, or - for standard input. Default: the stored one.",
+                   {"FILE", "The content, or - for standard input. Default: the published one.",
                     true}},
      .options = {type_option()},
      .run = [](call& c) { c.has("CONFIG") ? check_one_config(c) : check_all_configs(c); }});

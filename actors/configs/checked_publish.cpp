@@ -82,7 +82,9 @@ private:
   void conclude(const syntax::verdict& found) {
     auto& counts = node_->configs.syntax;
     bool is_broken = found.what == syntax::verdict::kind::broken;
-    if (is_broken && may_refuse())
+    // Running applications ignore a file that they can't read, so a rollout would pass its checks.
+    bool starts_rollout = publish().gray == rollout_name && !request_.is_forced;
+    if (is_broken && (may_refuse() || starts_rollout))
       return complete(
         request_.change.answer,
         {ec::illegal_value, report(counts.refused, found, "refused").append(force_hint)});

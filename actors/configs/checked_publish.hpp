@@ -20,8 +20,8 @@ struct checked_publish {
   std::shared_ptr<std::string> warning = nullptr;
 };
 
-/// Proposes the change, unless its content is broken and its namespace refuses that. Long contents
-/// are checked in a queue.
+/// Proposes the change. Refuses a broken content in a rollout, or if its namespace requires that.
+/// Long contents are checked in a queue.
 void send_checked(const api_environment& env, checked_publish x);
 
 /// Whether `nacre.configs.refuse-broken` names this namespace.

@@ -19,6 +19,8 @@ std::size_t count_of(const std::map<std::string, std::size_t>& counts, const std
   return i == counts.end() ? 0 : i->second;
 }
 
+int rollouts_of(const config_entry_ptr& x) { return x && x->gray(rollout_name) ? 1 : 0; }
+
 } // namespace
 
 std::size_t config_table::key_hash::operator()(const config_key& x) const {
@@ -42,10 +44,12 @@ std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
       ++per_namespace_[key.namespace_id];
       ++per_group_[key.group];
     }
+    rollouts_ += rollouts_of(entry) - rollouts_of(known.entry);
     known.entry = std::move(entry);
     return ++known.changes;
   }
   if (auto place = entries_.find(key); place != entries_.end()) {
+    rollouts_ -= rollouts_of(place->second.entry);
     ordered_.erase(&*place);
     entries_.erase(place);
     count_down(per_namespace_, key.namespace_id);
@@ -88,6 +92,11 @@ std::vector<std::string> config_table::namespaces() const {
 std::size_t config_table::size() const {
   std::shared_lock guard(lock_);
   return entries_.size();
+}
+
+std::int64_t config_table::open_rollouts() const {
+  std::shared_lock guard(lock_);
+  return rollouts_;
 }
 
 std::size_t config_table::size_of(const std::string& namespace_id) const {

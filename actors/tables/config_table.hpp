@@ -57,6 +57,7 @@ public:
   std::vector<std::string> namespaces() const;
 
   std::size_t size() const;
+  std::int64_t open_rollouts() const;
   /// The number of configurations in a namespace, or in a group of all namespaces.
   std::size_t size_of(const std::string& namespace_id) const;
   std::size_t size_of_group(const std::string& group) const;
@@ -89,6 +90,7 @@ private:
   std::map<std::string, std::size_t> per_namespace_;
   std::map<std::string, std::size_t> per_group_;
   std::map<std::string, config_capacity> capacities_;
+  std::int64_t rollouts_ = 0;
   std::uint64_t version_ = 0;
   /// By the hash of the group.
   std::array<std::uint64_t, 1024> group_versions_{};

@@ -158,6 +158,16 @@ def test_gray_versions_rollouts_and_drafts_are_checked(site):
     check_equal((status, stored(node, "reviewed.yaml")), (200, BROKEN), f"the approval of a forced draft: {text}")
 
 
+def test_a_broken_draft_starts_no_rollout_in_any_namespace(site):
+    node = site.start()
+    add_namespaces(node, "prod")
+    node.add_user("bob", "prod:*:*")
+    node.publish("app.yaml", VALID, GROUP, "prod")
+    node.change("PUT", "/nacre/admin/review", namespaceId="prod")
+    check_refusal(post(node, DRAFTS, "app.yaml", content=BROKEN, action="rollout"), "the draft")
+    Command(node, "drafts", "submit", "app.yaml", "--rollout", "--force", text=BROKEN).ends_with(0)
+
+
 def test_commands_warn_refuse_and_check(site):
     node = site.start_open(REFUSING)
     add_namespaces(node, "prod", "test")
@@ -181,8 +191,8 @@ def test_commands_warn_refuse_and_check(site):
     run(0, "check")
 
     check(MISTAKE in run(0, "publish", "app.yaml", "broken", "--force").errors, "no warning with --force")
-    run(10, "check", "app.yaml")
-    run(0, "check", "good.yaml")
+    check("in the published content" in run(10, "check", "app.yaml").output, "it says what is broken")
+    check_equal(run(0, "check", "good.yaml", text=BROKEN).output, "valid: the published content of good.yaml\n", "output")
     found = [x for x in run(10, "check").output.splitlines() if "line 3" in x]
     check(len(found) == 1 and "app.yaml" in found[0], f"broken configurations: {found}")
 

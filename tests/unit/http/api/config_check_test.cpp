@@ -240,3 +240,22 @@ TEST_CASE("an import says once that the time for its checks is over") {
   CHECK(has(survey.warning_for(x, nullptr), "run out of time"));
   CHECK(survey.warning_for(x, nullptr).empty());
 }
+
+TEST_CASE("a broken content starts no rollout in any namespace, unless it is forced") {
+  http_node node;
+  const std::string start = "/nacre/admin/rollouts?groupName=G&dataId=";
+  auto& table = node.context->configs.table;
+  for (auto name : {"a.yaml", "b.yaml"})
+    node.done(post, publish_v1 + "&content=a&dataId=" + name);
+  auto answer = node.ask(post, start + "a.yaml" + broken);
+  CHECK(answer.status == 400);
+  CHECK(has(body_of(answer), force_hint));
+  CHECK(table.open_rollouts() == 0);
+  node.done(post, start + "a.yaml&force=true" + broken);
+  answer = node.ask(post, start + "b.yaml&content=" + url_encoded("a: {b:[1]}"));
+  CHECK(has(answer.more_headers, "was not checked"));
+  CHECK(table.open_rollouts() == 2);
+  node.done(post, publish_v1 + "&content=b&dataId=a.yaml");
+  node.done(http_method::del, publish_v1 + "&dataId=b.yaml");
+  CHECK(table.open_rollouts() == 0);
+}
