@@ -5,6 +5,7 @@
 #include "actors/connections/draining.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/readiness.hpp"
+#include "actors/store/remaining_voters.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {
@@ -125,6 +126,8 @@ void connection_balancer_state::hand_over_leadership(steady_time now) {
   });
   if (!can_lead) // another drained node would hand it back
     return;
+  if (!context->draining_is_forced && !why_others_cant_write(*context).empty())
+    return; // this node has to stay, and some members might not reach another leader
   leadership_handed_over = now;
   self->send(context->store.raft.get(), transfer_leadership{});
 }

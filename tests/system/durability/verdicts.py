@@ -131,6 +131,20 @@ def test_status_and_drain_see_a_broken_link_between_two_other_nodes(site):
     check_verdicts(c, "(reported by ", "can't reach each other")
 
 
+def test_drain_that_allows_no_stop_keeps_the_leadership(site):
+    nodes = cluster_with_app(site)
+    leader = await_leader(*nodes)
+    b, c = (x for x in nodes if x is not leader)
+    site.isolate(b, [c])
+    await_answer(leader.status, lambda x: x[0] == UNHEALTHY, "the status has the broken link", pause_s=0.5)
+    check(leader.command("drain", "--wait", "--server", leader.address)[0] != 0, "the drain allows a stop")
+    check(not leader.has_logged("store-leadership-transfer"), "the leader has handed over")
+    for node in nodes:
+        node.publish("app", node.name)
+    site.heal()
+    wait_for(lambda: await_leader(*nodes) is not leader, "another node leads after the repair")
+
+
 def test_drain_sees_a_link_that_broke_just_before_it(site):
     a, b, c = site.cluster()
     start(a, b, c, settings=["nacre.drain.notice-ms=0"])  # the usual wait for load balancers outlasts old reports
