@@ -72,15 +72,9 @@ void directory::replace_actor(const service_key_view& name, const service_actor&
 }
 
 std::vector<service_view_ptr> directory::listed_views(std::string_view namespace_id) const {
-  std::vector<service_view_ptr> result;
-  result.reserve(size_);
-  for (auto& part : stripes_) {
-    std::shared_lock guard(part.lock);
-    for (auto& [key, x] : part.services)
-      if ((namespace_id.empty() || key->namespace_id == namespace_id) && x.view && x.view->listed)
-        result.push_back(x.view);
-  }
-  return result;
+  return views_if([&](const service_view& x) {
+    return x.listed && (namespace_id.empty() || x.key->namespace_id == namespace_id);
+  });
 }
 
 std::vector<directory::stamped_view> directory::changed_after(std::uint64_t position) const {

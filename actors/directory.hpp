@@ -103,8 +103,22 @@ public:
     }
   }
 
-  /// The views of all listed services, or of those of one namespace, in no particular order. Much
-  /// faster than `for_each`.
+  /// The matching views, in no particular order. Much faster than `for_each`.
+  /// @param is_wanted runs under a lock
+  template <class Filter>
+  std::vector<service_view_ptr> views_if(Filter is_wanted) const {
+    std::vector<service_view_ptr> result;
+    result.reserve(size_);
+    for (auto& part : stripes_) {
+      std::shared_lock guard(part.lock);
+      for (auto& [key, x] : part.services)
+        if (x.view && is_wanted(*x.view))
+          result.push_back(x.view);
+    }
+    return result;
+  }
+
+  /// The views of all listed services, or of those of one namespace.
   std::vector<service_view_ptr> listed_views(std::string_view namespace_id = {}) const;
 
   /// Changes whenever a view is published or a service is removed, and again once the

@@ -43,6 +43,14 @@ public:
     return add(keys_.find(key), key, std::move(task), now + delay);
   }
 
+  /// Takes back a task that was due but has not run, so it starts no merge window.
+  void put_back(const Key& key, Task task, steady_time now, milliseconds delay) {
+    auto i = keys_.find(key);
+    if (i != keys_.end())
+      i->second.quiet_from = now;
+    add(i, key, std::move(task), now + delay);
+  }
+
   /// Removes and returns up to `tasks_max` tasks that are due. The merge windows of their keys
   /// start now.
   std::vector<std::pair<Key, Task>>

@@ -81,8 +81,8 @@ public:
 
   outcome check(const replicated::remove_service& x) {
     auto view = find(x.service);
-    if (!view || !view->listed)
-      return not_found(x.service);
+    if (!view || !view->listed) // it has expired, but may count as unavailable on any node
+      return node_.naming.had_instances(x.service.view()) ? outcome{} : not_found(x.service);
     if (!view->publications.empty())
       return {ec::service_not_empty, not_empty_text(x.service.view().grouped_name())};
     return {};

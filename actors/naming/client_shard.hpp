@@ -120,7 +120,6 @@ private:
   void take_theirs(incoming_record& x, record_state state);
   void take_gone(const incoming_record& x, record_state state, change_reason why);
   void take_alive(incoming_record& x, record_state state);
-  void remember_earlier(const lease_ptr& lease, const incoming_record& x, change_reason why);
   void set_health(const publication_ptr& row, record_state state, std::int64_t version,
                   change_cause cause);
   /// Sends the row to its service again, or its removal, if the list differs.

@@ -214,19 +214,6 @@ void client_shard_state::take_gone(const incoming_record& x, record_state state,
   auto lease = make_lease(context->naming.directory.shared_key(x.service), x.client, now - idle);
   context->cluster->replicas.put(
     {lease, told.version, state, nullptr, x.owner, now, told.gone_why});
-  if (!x.mine && !context->cluster->serves())
-    remember_earlier(lease, x, told.gone_why);
-}
-
-/// A starting node has no history. It learns from its peers what was removed recently.
-void client_shard_state::remember_earlier(const lease_ptr& lease, const incoming_record& x,
-                                          change_reason why) {
-  auto removed = context->clock.wall();
-  if (x.theirs.summary.state == record_state::removed)
-    removed = hybrid_clock::time_of(x.theirs.summary.version);
-  else if (why == change_reason::beats_stopped)
-    removed -= std::max(milliseconds(x.theirs.idle_ms) - lease->delete_timeout.load(), 0ms);
-  context->naming.history.add(lease->service, {removed, lease, x.from, change_kind::removed, why});
 }
 
 void client_shard_state::take_alive(incoming_record& x, record_state state) {

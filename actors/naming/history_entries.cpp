@@ -84,7 +84,8 @@ change_kind kind_of_update(const instance& before, const instance& now) {
   return now.healthy ? change_kind::healthy : change_kind::unhealthy;
 }
 
-std::vector<change> instance_changes(const publication* before, const publication* now) {
+std::vector<change> instance_changes(const publication* before, const publication* now,
+                                     const std::function<bool(const instance&)>& is_listed) {
   auto old = sorted_instances(before);
   auto present = sorted_instances(now);
   change_list changes;
@@ -92,7 +93,9 @@ std::vector<change> instance_changes(const publication* before, const publicatio
   auto j = present.begin();
   while (i != old.end() || j != present.end()) {
     if (j == present.end() || (i != old.end() && by_address{}(*i, *j))) {
-      changes.add({change_kind::removed, host_and_port(**i++)});
+      if (!is_listed || !is_listed(**i))
+        changes.add({change_kind::removed, host_and_port(**i)});
+      ++i;
     } else if (i == old.end() || by_address{}(*j, *i)) {
       changes.add({change_kind::registered, host_and_port(**j++)});
     } else {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -29,7 +30,10 @@ struct change {
 change_kind kind_of_update(const instance& before, const instance& now);
 
 /// Changes of the instances of one gRPC client. Null means no instances.
-std::vector<change> instance_changes(const publication* before, const publication* now);
+/// @param is_listed whether another client has the instance, as after a move to another node. Its
+/// removal is then no change
+std::vector<change> instance_changes(const publication* before, const publication* now,
+                                     const std::function<bool(const instance&)>& is_listed = {});
 
 /// Changes of the overrides of a service's instances. If one is removed, its instance has its own
 /// values again. Removed overrides without an instance are left out.

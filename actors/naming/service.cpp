@@ -210,7 +210,8 @@ void service_state::remember_change(const publication* before, const publication
     logs::clients.warn("list-repaired {}: it differed from what {} had registered",
                        table->key()->full_name(), lease->client.to_string());
   if (is_connection(lease->client.kind)) { // only connections can publish several instances
-    for (auto& x : instance_changes(before, now))
+    auto is_listed = [this](const instance& x) { return table->has_address_of(x); };
+    for (auto& x : instance_changes(before, now, is_listed))
       remember(x.what, cause, lease, std::move(x.about));
     return;
   }
@@ -377,8 +378,8 @@ void service_state::on(const instance_metadata_changed& msg) {
 
 void service_state::on(const delete_service& msg) {
   bool visible = load_stored(); // the stored settings were already removed
-  if (table->listed() && table->publications().empty()) {
-    table->unlist(context->next_ref_time());
+  if (table->publications().empty()) {
+    table->mark_deleted(context->next_ref_time());
     visible = true;
   }
   finish_change(visible, msg.answer);

@@ -37,6 +37,36 @@ std::uint32_t disabled_in(const publication& x) {
 
 bool uses_grpc(const subscriber& x) { return is_connection(x.lease->client.kind); }
 
+cluster_times& change_losses(service_view& x) {
+  auto* copy = x.losses ? new cluster_times(*x.losses) : new cluster_times;
+  x.losses = copy;
+  return *copy;
+}
+
+void note_clusters(cluster_times& losses, const service_view& x, const publication& old,
+                   wall_time now) {
+  for (auto& one : old.instances)
+    if (!losses.is_at(one.cluster_name, now)) // saves most look-ups of overrides
+      if (auto* changed = x.override_of(one); changed ? changed->enabled : one.enabled)
+        losses.set(one.cluster_name, now);
+}
+
+/// Call it when a publication is replaced or removed.
+void note_losses(service_view& x, const publication& old, wall_time now) {
+  if (!x.subscribers.empty())
+    note_clusters(change_losses(x), x, old, now);
+}
+
+/// Call it before a change that can affect any instance.
+void note_losses(service_view& x, wall_time now) {
+  if (x.subscribers.empty())
+    return;
+  auto& losses = change_losses(x);
+  x.publications.for_each([&](const publication_ptr& y) { note_clusters(losses, x, *y, now); });
+  for (std::size_t i = 0; i < x.foreign_instances(); ++i)
+    losses.set(x.foreign->added[i]->cluster_name, now);
+}
+
 } // namespace
 
 service_view& service_table::change() {
@@ -61,6 +91,7 @@ bool service_table::set_foreign(std::optional<source_choice> sources, wall_time 
   if (!sources && !view_->foreign)
     return false;
   auto& next = change();
+  note_losses(next, now);
   auto before = std::exchange(next.foreign, nullptr);
   if (sources)
     choose(next, *std::move(sources));
@@ -130,6 +161,10 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now) {
   auto& next = change();
   if (!next.hidden.empty())
     next.hidden = next.hidden.without(x->lease->client);
+  if (before)
+    note_losses(next, *before, now);
+  if (addresses_)
+    addresses_->replace(before.get(), x.get());
   next.publications = next.publications.with(place, x);
   if (!is_copy(*x) || next.kind == service_kind::undecided)
     next.kind = kind;
@@ -167,9 +202,18 @@ publication_ptr service_table::withdraw(const client_id& client, wall_time now, 
     next.hidden = next.hidden.without(client);
     return gone;
   }
+  note_losses(next, *gone, now);
+  if (addresses_)
+    addresses_->replace(gone.get(), nullptr);
   next.publications = next.publications.without(client);
   next.has_removals = true;
   next.was_deregistered = on_request;
+  next.was_taken_offline =
+    std::all_of(gone->instances.begin(), gone->instances.end(), [&](auto& x) {
+      auto* changed = next.override_of(x);
+      return changed && !changed->enabled;
+    });
+  next.has_lost_instances = next.has_lost_instances || !gone->instances.empty();
   next.instances -= size_of(*gone);
   next.unhealthy -= unhealthy_in(*gone);
   next.disabled -= disabled_in(*gone);
@@ -177,6 +221,14 @@ publication_ptr service_table::withdraw(const client_id& client, wall_time now, 
   next.copies -= is_copy(*gone) ? 1 : 0;
   touch(next, now);
   return gone;
+}
+
+bool service_table::has_address_of(const instance& x) {
+  constexpr std::size_t scanned_max = 64;
+  if (!addresses_ && view_->instances > scanned_max)
+    addresses_ = std::make_unique<address_index>(view_->publications);
+  return addresses_ ? addresses_->contains(x)
+                    : view_->find_instance(x.ip, x.port, x.cluster_name).has_value();
 }
 
 bool service_table::subscribe(const subscriber_ptr& x) {
@@ -208,6 +260,7 @@ bool service_table::set_stored(override_table_ptr overrides, service_metadata_pt
   if (overrides == view_->overrides && metadata == view_->metadata)
     return false;
   auto& next = change();
+  note_losses(next, now);
   next.overrides = std::move(overrides);
   next.metadata = std::move(metadata);
   if (next.metadata) {
@@ -226,6 +279,8 @@ std::vector<publication_ptr> service_table::become_persistent(wall_time now) {
   view_->publications.for_each(
     [&](const publication_ptr& x) { (is_copy(*x) ? copies : ended).push_back(x); });
   auto& next = change();
+  note_losses(next, now);
+  addresses_.reset();
   next.publications = {};
   next.instances = next.unhealthy = next.disabled = next.connections = next.copies = 0;
   next.kind = service_kind::persistent;
@@ -244,6 +299,11 @@ void service_table::unlist(wall_time now) {
   touch(next, now);
 }
 
+void service_table::mark_deleted(wall_time now) {
+  unlist(now);
+  change().has_lost_instances = false;
+}
+
 void service_table::continue_after(const service_view& last) {
   auto& next = change();
   next.revision = last.revision;
@@ -251,8 +311,11 @@ void service_table::continue_after(const service_view& last) {
   next.ref_time = last.ref_time;
   next.kind = last.kind;
   next.listed = last.listed;
+  next.losses = last.losses;
   next.has_removals = last.has_removals;
   next.was_deregistered = last.was_deregistered;
+  next.was_taken_offline = last.was_taken_offline;
+  next.has_lost_instances = last.has_lost_instances;
   // The rebuilt content may differ from `last`, so it needs a time of its own.
   touch(next, last.ref_time);
 }

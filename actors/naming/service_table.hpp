@@ -1,8 +1,10 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 
+#include "actors/naming/address_index.hpp"
 #include "actors/tables/service_view.hpp"
 
 namespace nacre {
@@ -70,6 +72,9 @@ public:
   /// Removes the service from lists. Its subscribers stay, and so do overrides of its instances.
   void unlist(wall_time now);
 
+  /// The same, and it no longer counts as a service that is down.
+  void mark_deleted(wall_time now);
+
   /// Gives lists a newer `lastRefTime` although their content is the same.
   void show_as_of(wall_time now);
 
@@ -81,6 +86,9 @@ public:
 
   /// Whether `make_view` has been called since the last change.
   bool is_shown() const { return shown_; }
+
+  /// Whether any client publishes an instance with the same IP, port and cluster.
+  bool has_address_of(const instance& x);
 
   bool listed() const { return view_->listed; }
   service_kind kind() const { return view_->kind; }
@@ -109,6 +117,8 @@ private:
   static void choose(service_view& x, source_choice sources);
 
   boost::intrusive_ptr<service_view> view_;
+  /// Made when a large service is first searched.
+  std::unique_ptr<address_index> addresses_;
   /// `view_` is published and must not change.
   mutable bool shown_ = false;
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/distro/readiness.hpp"
+#include "actors/empty_list_delay.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/push_packet.hpp"
 
@@ -79,6 +80,8 @@ void push_engine_state::push(const service_ref& service, const push_delay_task& 
   auto view = context->naming.directory.find(service->view());
   if (!view)
     return;
+  if (auto delay = empty_list_delay(*context, *view, ""); delay > milliseconds(0))
+    return tasks->put_back(service, task, context->clock.steady(), delay);
   packets.clear();
   if (task.to_all)
     view->subscribers.for_each([&](const subscriber_ptr& who) { push_to(*view, who, task.since); });
@@ -95,22 +98,26 @@ void push_engine_state::push_to(const service_view& view, const subscriber_ptr& 
   auto is_withheld = [&](auto& x) {
     return why_withheld(*context, who->as_caller(), view.key->view(), &view, x) != obstacle::none;
   };
-  if (std::ranges::all_of(who->clusters, is_withheld)) {
+  auto try_again = [&](milliseconds delay) {
     auto now = context->clock.steady();
-    tasks->submit_later(view.key, {false, {client}, changed_at}, now, doubt_check);
-    return timer.set(self, now + doubt_check, now);
-  }
-  if (client.kind == client_kind::connection) {
-    if (auto x = context->connections.table.find(client.ip))
-      self->send(x->actor.get(), view_push{service_view_ptr(&view), changed_at});
-    return;
-  }
+    tasks->submit_later(view.key, {false, {client}, changed_at}, now, delay);
+    timer.set(self, now + delay, now);
+  };
+  if (std::ranges::all_of(who->clusters, is_withheld))
+    return try_again(doubt_check);
+  bool uses_grpc = client.kind == client_kind::connection;
   for (auto& clusters : who->clusters) {
-    auto message = packet(view, clusters);
-    message.who = who;
-    message.changed_at = changed_at;
-    self->send(context->push.udp.get(), std::move(message));
+    if (auto delay = empty_list_delay(*context, view, clusters); delay > milliseconds(0)) {
+      try_again(delay);
+    } else if (!uses_grpc) {
+      auto message = packet(view, clusters);
+      message.who = who;
+      message.changed_at = changed_at;
+      self->send(context->push.udp.get(), std::move(message));
+    }
   }
+  if (auto x = uses_grpc ? context->connections.table.find(client.ip) : nullptr)
+    self->send(x->actor.get(), view_push{service_view_ptr(&view), changed_at});
 }
 
 const udp_push_task& push_engine_state::packet(const service_view& view,

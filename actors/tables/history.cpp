@@ -15,6 +15,11 @@ constexpr std::size_t next_capacity(std::size_t size) {
                   : std::min(history_book::events_max, size + (size < 10 ? 2 : 3));
 }
 
+bool involves_instances(change_kind x) {
+  using enum change_kind;
+  return x == registered || x == removed || x == site_used || x == site_unused;
+}
+
 } // namespace
 
 std::string_view to_string(change_kind x) {
@@ -97,6 +102,8 @@ void history_book::add(const service_ref& service, change_event event) {
     x.place = services_.insert(services_.end(), service);
   else
     services_.splice(services_.end(), services_, x.place);
+  x.had_instances =
+    involves_instances(event.what) || (x.had_instances && event.what != change_kind::deleted);
   if (entries_.size() > services_max_) {
     entries_.erase(services_.front());
     services_.pop_front();
@@ -151,6 +158,12 @@ bool history_book::has_event(const service_key_view& service, wall_time at) cons
   return known != entries_.end()
          && std::any_of(known->second.ring.begin(), known->second.ring.end(),
                         [ms = to_ms(at)](auto& x) { return x.at_ms == ms; });
+}
+
+bool history_book::had_instances(const service_key_view& service) const {
+  std::lock_guard guard(lock_);
+  auto known = entries_.find(service);
+  return known != entries_.end() && known->second.had_instances;
 }
 
 std::vector<std::pair<service_ref, change_event>>

@@ -127,6 +127,9 @@ public:
   /// Whether the service has changed at this time.
   bool has_event(const service_key_view& service, wall_time at) const;
 
+  /// Whether the service has had an instance, and was not deleted afterwards.
+  bool had_instances(const service_key_view& service) const;
+
   /// The latest changes that operators have made in any service, newest first.
   std::vector<std::pair<service_ref, change_event>> by_operators() const;
 
@@ -165,7 +168,8 @@ private:
   struct entry {
     std::list<service_ref>::iterator place;
     std::vector<stored_event> ring;
-    std::size_t next = 0;
+    std::uint32_t next = 0;
+    bool had_instances = false;
   };
 
   mutable std::mutex lock_;

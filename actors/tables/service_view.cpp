@@ -35,10 +35,16 @@ publication_ptr service_view::publication_of(const client_id& client) const {
   return known ? *known : nullptr;
 }
 
-instance service_view::effective(const instance& published) const {
+const instance_override* service_view::override_of(const instance& published) const {
   if (overrides)
     if (auto i = overrides->find(published.metadata_id()); i != overrides->end())
-      return with_override(published, *i->second);
+      return i->second.get();
+  return nullptr;
+}
+
+instance service_view::effective(const instance& published) const {
+  if (auto* changed = override_of(published))
+    return with_override(published, *changed);
   return published;
 }
 
@@ -184,10 +190,20 @@ const std::vector<std::string>& service_view::cluster_names() const {
 }
 
 bool service_view::has_instances_in(std::string_view clusters) const {
-  auto wanted = clusters_of(clusters);
+  auto wanted = clusters.empty() ? std::vector<std::string_view>() : clusters_of(clusters);
   return wanted.empty() ? has_instances() : std::ranges::any_of(wanted, [this](auto name) {
     return std::binary_search(cluster_names().begin(), cluster_names().end(), name);
   });
+}
+
+std::optional<wall_time> service_view::empty_since(std::string_view clusters) const {
+  // The counters usually show that the list has instances, without rendering it.
+  auto offline_max = disabled + (overrides ? overrides->size() : 0);
+  bool has_enabled =
+    !foreign && (offline_max == 0 || (clusters.empty() && offline_max < instances));
+  if (!losses || (has_instances_in(clusters) && (has_enabled || hosts_of({clusters})->count > 0)))
+    return std::nullopt;
+  return losses->latest_of(clusters);
 }
 
 rendered_hosts_ptr service_view::hosts_of(const instance_selection& wanted) const {

@@ -7,6 +7,7 @@
 #include <list>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -14,6 +15,7 @@
 #include <vector>
 
 #include "actors/base/clocks.hpp"
+#include "actors/tables/cluster_times.hpp"
 #include "actors/tables/publication.hpp"
 #include "protocol/discovery/targets.hpp"
 #include "protocol/model/service_metadata.hpp"
@@ -224,7 +226,11 @@ struct service_facts {
   /// Whether a client has left the service, or one of its clusters, since the start of this node.
   bool has_removals = false;
   /// Whether the last one that left asked for it. Others may only have moved to another node.
-  bool was_deregistered = false;
+  bool was_deregistered : 1 = false;
+  /// Whether an operator had taken all instances of that client offline.
+  bool was_taken_offline : 1 = false;
+  /// Whether an instance has left since the service was last deleted.
+  bool has_lost_instances : 1 = false;
   /// Number of instances in `publications`.
   std::uint32_t instances = 0;
   publication_set publications;
@@ -237,6 +243,9 @@ struct service_facts {
   service_metadata_ptr metadata;
   /// Null if no followed site has the service.
   source_choice_ptr foreign;
+  /// When each cluster may last have lost an enabled instance. An empty list has been empty since
+  /// then. Only set while there are subscribers.
+  boost::intrusive_ptr<const cluster_times> losses;
   lists_on_need lists;
   /// Like `revision`, but other sites don't change it. Only to be compared with the previous one.
   std::uint32_t own_revision = 0;
@@ -278,6 +287,10 @@ public:
   /// Whether fuzzy watches report the service.
   bool is_present() const { return !publications.empty() || foreign_instances() > 0; }
 
+  /// When the list that subscribers of these clusters get has become empty. Nothing if it has
+  /// instances, or has never had any.
+  std::optional<wall_time> empty_since(std::string_view clusters) const;
+
   /// The list response for `wanted`. `cache_millis` is part of it.
   rendered_list_ptr rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
 
@@ -314,6 +327,9 @@ public:
 
   /// This client's publication, even if it is hidden. Null if it has none.
   publication_ptr publication_of(const client_id& client) const;
+
+  /// Null if the instance has none.
+  const instance_override* override_of(const instance& published) const;
 
   /// Applies the override of an instance, if there is one.
   instance effective(const instance& published) const;

@@ -6,38 +6,12 @@
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
 #include "http/api/service_json.hpp"
+#include "http/metrics/service_outages.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
 
 namespace {
-
-/// Instances that consumers don't get, with overrides applied.
-struct absent_instances {
-  /// Those that are enabled.
-  std::uint32_t unhealthy = 0;
-  std::uint32_t offline = 0;
-};
-
-/// Only reads the instances if the counters of the view don't suffice: there can be millions.
-absent_instances count_absent(const service_view& x) {
-  if (!x.overrides && x.disabled == 0)
-    return {x.unhealthy, 0};
-  absent_instances result;
-  x.publications.for_each([&](const publication_ptr& published) {
-    for (auto& one : published->instances) {
-      bool enabled = one.enabled;
-      if (x.overrides)
-        if (auto i = x.overrides->find(one.metadata_id()); i != x.overrides->end())
-          enabled = i->second->enabled;
-      if (!enabled)
-        ++result.offline;
-      else if (!one.healthy)
-        ++result.unhealthy;
-    }
-  });
-  return result;
-}
 
 /// A service in the list. Small, as all services of a namespace are sorted.
 struct listed_service {
@@ -192,25 +166,14 @@ std::optional<reply> list_with_problems(http_call& c) {
   return json_reply(out.take());
 }
 
-/// Whether somebody may miss a service that has no usable instance. Services that have long been
-/// empty and unused are no problem.
-bool is_outage(const listed_service& x, wall_time now) {
-  constexpr auto recently = std::chrono::hours(1);
-  auto& view = *x.view;
-  if (x.is_empty())
-    return !view.subscribers.empty() || now - view.changed_at < recently;
-  return x.absent.unhealthy + x.absent.offline == view.instances && view.foreign_instances() == 0;
-}
-
 std::optional<reply> list_outages(http_call& c) {
   auto limit = static_cast<std::size_t>(std::clamp(c.int_or("limit", 100), 0, 10'000));
   auto rights = rights_of(c);
-  auto now = c.context().clock.wall();
   std::vector<listed_service> found;
-  auto views = c.context().naming.directory.listed_views({});
+  auto views = unavailable_services(c.context());
   for (auto& view : views)
-    if (listed_service x(*view); is_outage(x, now) && rights.may_read(view->key->view()))
-      found.push_back(x);
+    if (rights.may_read(view->key->view()))
+      found.emplace_back(*view);
   json_writer out;
   out.begin_object().field("found", found.size()).key("services").begin_array();
   for (auto [row, end] = sort_page(found, 0, limit, order_by("changed"), true); row != end; ++row)

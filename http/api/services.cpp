@@ -67,7 +67,8 @@ std::optional<reply> update_service_call(http_call& c) {
 
 std::optional<reply> delete_service_call(http_call& c) {
   auto service = c.service();
-  if (!c.context().naming.directory.find_actor(service->view()))
+  auto& naming = c.context().naming;
+  if (!naming.directory.find_actor(service->view()) && !naming.had_instances(service->view()))
     c.refuse(result_code::service_not_exist, service_not_found_text(service->grouped_name()));
   return c.change(replicated::remove_service{name_of(*service)});
 }

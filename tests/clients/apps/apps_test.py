@@ -1,11 +1,12 @@
 """Runs Spring Cloud and Dubbo applications against a node of nacre: see README.md."""
 
+import json
 import pathlib
 import signal
 import time
 
 from tests.clients.apps import stacks
-from tests.harness.checks import check, check_equal, eventually
+from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.network import become_a_host
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
@@ -231,6 +232,23 @@ def map_interface(case):
     return text
 
 
+def change_rules(case):
+    "five changes of a rule make the only provider register again, and fail no call"
+    since = time.monotonic()
+    [[service]] = case.stack.services
+    address = f"0.0.0.0:{case.providers[1].port}"
+    for timeout in map(str, range(2001, 2006)):
+        rule = {"configVersion": "v2.7", "scope": "service", "key": "stack.Ports", "enabled": True,
+                "configs": [{"addresses": [address], "side": "provider", "parameters": {"timeout": timeout}}]}
+        case.node.request("POST", "/nacos/v1/cs/configs", dataId="stack.Ports::.configurators", group="dubbo",
+                          content="\n".join(f"{key}: {json.dumps(value)}" for key, value in rule.items()))
+        wait_for(lambda: [x["metadata"].get("timeout") for x in case.node.hosts(service)] == [timeout],
+                 "the provider applies the rule")
+        case.watch(case.providers[1:])
+    check_equal(case.consumer.failed(since)[:1], [], "failed calls")
+    return f"{len(case.consumer.since(since))} calls"
+
+
 def configure(case):
     "a bean gets a configured value and its changes, also after a restart of the node"
 
@@ -272,6 +290,7 @@ CHECKS = (
 )
 CHECKS_OF = {
     "by application": (both_serve, map_interface, *CHECKS[1:]),
+    "rules": (both_serve, kill_provider, change_rules),
     "users": (both_serve, kill_provider, kill_node, log_in_wrongly),
     # Only their health differs. The node's restart with persistent instances is tested in
     # tests/system/process, and Spring doesn't deregister them when it stops.

@@ -170,6 +170,16 @@ class DubboOverHttp(Dubbo):
         return super().command(folder, main, properties, [registry, *others])
 
 
+class Dubbo27(Dubbo):
+    name = "dubbo 2.7"
+    versions = {"dubbo.version": "2.7.15"}
+    services = Dubbo.services[:1]
+
+    def command(self, folder, main, properties=None, arguments=()):
+        java, *rest = super().command(folder, main, properties, arguments)
+        return [java, *(f"--add-opens=java.base/java.{x}=ALL-UNNAMED" for x in ("lang", "math", "util")), *rest]
+
+
 ALL = (
     (Spring2023, ""),
     (Spring2023, "users"),
@@ -179,6 +189,7 @@ ALL = (
     (Dubbo, "by application"),
     (Dubbo, "users"),
     (Dubbo, "persistent"),
+    (Dubbo27, "rules"),
 )
 
 

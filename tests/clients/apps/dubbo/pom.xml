@@ -8,6 +8,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <dubbo.version>3.3.5</dubbo.version>
     <nacos.version>2.5.1</nacos.version>
     <!-- Set by the caller: nothing is built inside the source tree. -->
     <stacks.build>${java.io.tmpdir}/nacre-stacks-dubbo</stacks.build>
@@ -17,7 +18,7 @@
     <dependency>
       <groupId>org.apache.dubbo</groupId>
       <artifactId>dubbo</artifactId>
-      <version>3.3.5</version>
+      <version>${dubbo.version}</version>
     </dependency>
     <dependency>
       <groupId>com.alibaba.nacos</groupId>
@@ -28,6 +29,12 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <version>2.0.16</version>
+    </dependency>
+    <!-- Dubbo 2.7 uses it without declaring it. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>32.1.3-jre</version>
     </dependency>
   </dependencies>
 

@@ -871,4 +871,31 @@ TEST_CASE("a failed actor still keeps the instances of a client that has moved")
   CHECK(x.shown("s") == "");
 }
 
+TEST_CASE("the history has a removal only when an instance leaves the list") {
+  for (int others : {0, 100}) {
+    connection_fixture node;
+    for (int i = 0; i < others; ++i)
+      node.register_instance("s", "10.1.0." + std::to_string(i));
+    auto removed = [&] {
+      node.settle();
+      std::string text;
+      for (auto& x : node.context->naming.history.events(node.key("s")->view()))
+        text += x.what == change_kind::removed ? x.about + ' ' : "";
+      return text;
+    };
+    auto old = node.connect("0");
+    node.publish(old, "s", {"1.1.1.1", "1.1.1.2"});
+    for (auto id : {"1", "2"}) {
+      auto next = node.connect(id);
+      node.publish(next, "s", {"1.1.1.1"});
+      node.settle();
+      node.lose(old);
+      CHECK(removed() == "1.1.1.2:80 ");
+      old = next;
+    }
+    node.lose(old);
+    CHECK(removed() == "1.1.1.2:80 1.1.1.1:80 ");
+  }
+}
+
 TEST_SUITE_END();

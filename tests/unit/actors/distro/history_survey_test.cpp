@@ -87,6 +87,7 @@ TEST_CASE("a node that has lost its history reports what the others remember") {
   cluster.run(1s);
   cluster.start(2);
   REQUIRE(cluster.run_until([&] { return cluster.all_ready(); }, 60s));
+  CHECK(history_here(*cluster.nodes[2].context, {}).empty());
 
   std::vector<std::string> what;
   std::vector<std::string> missing;

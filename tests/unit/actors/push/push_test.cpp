@@ -100,7 +100,9 @@ TEST_CASE("an empty list is pushed too") {
   node.subscribe("s", "10.9.9.9");
   node.advance(1s);
   node.deregister("s", "10.0.0.1");
-  node.settle();
+  node.advance(400ms);
+  CHECK(read_push(*node.sink->sent.back().bytes).hosts == "10.0.0.1+");
+  node.advance(100ms);
   CHECK(read_push(*node.sink->sent.back().bytes).hosts == "");
 }
 

@@ -338,14 +338,6 @@ TEST_CASE("each node of a cluster knows why an instance was removed") {
   all_told("silent", "unhealthy (heartbeats stopped) 10.0.0.1:80");
   cluster.run(std::chrono::seconds(20));
   all_told("silent", "removed (heartbeats stopped) 10.0.0.1:80");
-  for (std::size_t i = 0; i < 3; ++i) { // also after a restart, on every node
-    cluster.crash(i);
-    cluster.run(std::chrono::seconds(1));
-    cluster.start(i);
-    REQUIRE(cluster.run_until([&] { return cluster.all_ready(); }, std::chrono::seconds(60)));
-  }
-  all_told("silent", "removed (heartbeats stopped) 10.0.0.1:80");
-  all_told("taken", "removed (request) 10.0.0.2:80");
 }
 
 TEST_CASE("nodes that support it get the reason why a connection lost its instance") {

@@ -1,3 +1,4 @@
+#include "http/metrics/service_outages.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
 #include "tests/kit/node_with_users.hpp"
@@ -165,6 +166,61 @@ TEST_CASE("services without a usable instance are listed, and empty ones only fo
   CHECK(listed().contains("empty")); // it has stored settings
   node.advance(2h);
   CHECK_FALSE(listed().contains("empty"));
+}
+
+TEST_CASE("a service that is down stays unavailable while it has subscribers") {
+  http_node node;
+  const std::string instance = "/nacos/v1/ns/instance?ip=10.0.0.1&port=80&serviceName=";
+  auto subscribe_for = [&](std::chrono::seconds time) {
+    for (; time > 0s; time -= 10s) {
+      for (auto name : {"down", "never", "resting"})
+        node.subscribe(name, "10.9.9.9");
+      node.advance(10s, 1s);
+    }
+  };
+  auto check = [&](const std::string& listed, std::size_t outages) {
+    CHECK(names_in(node.done(http_method::get, "/nacre/admin/services/unavailable")) == listed);
+    CHECK(count_outages(*node.context) == outages);
+  };
+  node.done(post, instance + "resting&ephemeral=false");
+  node.done(http_method::put, instance + "resting&ephemeral=false&enabled=false");
+  for (auto name : {"down", "job"})
+    node.done(post, instance + name);
+  subscribe_for(20s);
+  CHECK(count_outages(*node.context) == 1); // its instance is unhealthy
+  subscribe_for(120s);
+  check("down resting", 1);
+  CHECK(names(node, "") == "resting");
+
+  node.advance(120s, 1s);
+  REQUIRE_FALSE(node.find("down"));
+  check("resting", 0);
+  subscribe_for(10s); // as if its subscribers had moved here
+  check("down resting", 1);
+
+  const std::string service = "/nacos/v1/ns/service?serviceName=";
+  node.done(http_method::del, service + "down");
+  check("resting", 0);
+  for (auto name : {"down", "never"})
+    CHECK(node.ask(http_method::del, service + name).status == 400);
+}
+
+TEST_CASE("a service is no outage if its last instance was taken offline and then stopped") {
+  http_node node;
+  const std::string instance = "/nacos/v1/ns/instance?serviceName=s&ip=10.0.0.1&port=";
+  node.subscribe("s", "10.9.9.9");
+  node.done(post, instance + "1");
+  node.done(http_method::put, instance + "1&enabled=false");
+  node.done(http_method::del, instance + "1");
+  CHECK(count_outages(*node.context) == 0);
+  for (auto method : {post, http_method::del})
+    node.done(method, instance + "2");
+  CHECK(count_outages(*node.context) == 1);
+
+  auto& history = node.context->naming.history;
+  for (int i = 0; history.had_instances(node.key("s")->view()); ++i)
+    history.add(node.key(std::to_string(i)), {});
+  CHECK_MESSAGE(count_outages(*node.context) == 1, "an outage outlasts its history");
 }
 
 TEST_SUITE_END();

@@ -1,0 +1,34 @@
+#include "actors/tables/cluster_times.hpp"
+
+#include <algorithm>
+
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+void cluster_times::set(const shared_text& cluster, wall_time now) {
+  constexpr std::size_t clusters_max = 32;
+  auto known =
+    std::find_if(times_.begin(), times_.end(), [&](auto& x) { return x.first == cluster; });
+  if (known != times_.end())
+    times_.erase(known);
+  else if (times_.size() == clusters_max)
+    times_.pop_back();
+  times_.emplace(times_.begin(), cluster, now);
+}
+
+bool cluster_times::is_at(const shared_text& cluster, wall_time time) const {
+  return std::any_of(times_.begin(), times_.end(),
+                     [&](auto& x) { return x.first == cluster && x.second == time; });
+}
+
+std::optional<wall_time> cluster_times::latest_of(std::string_view clusters) const {
+  auto wanted = split(clusters, ',');
+  std::erase(wanted, std::string_view());
+  for (auto& [name, time] : times_)
+    if (wanted.empty() || std::ranges::count(wanted, std::string_view(name)) > 0)
+      return time;
+  return std::nullopt;
+}
+
+} // namespace nacre

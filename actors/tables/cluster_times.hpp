@@ -1,0 +1,32 @@
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include <boost/container/small_vector.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
+
+#include "actors/base/clocks.hpp"
+#include "containers/shared_text.hpp"
+
+namespace nacre {
+
+/// A time for each cluster of a service. Keeps only the clusters that were set last.
+class cluster_times
+  : public boost::intrusive_ref_counter<cluster_times, boost::thread_safe_counter> {
+public:
+  /// @param now not earlier than in the previous call
+  void set(const shared_text& cluster, wall_time now);
+
+  bool is_at(const shared_text& cluster, wall_time time) const;
+
+  /// The latest time of these comma-separated clusters, or of all if there are none.
+  std::optional<wall_time> latest_of(std::string_view clusters) const;
+
+private:
+  /// The latest first.
+  boost::container::small_vector<std::pair<shared_text, wall_time>, 1> times_;
+};
+
+} // namespace nacre
