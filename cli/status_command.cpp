@@ -63,8 +63,10 @@ void show_status(call& c) {
   c.out << '\n'
         << counted(integer(x["services"]), "service") << ", "
         << counted(integer(x["instances"]), "instance") << ", "
-        << counted(integer(x["grpcConnections"]), "gRPC connection") << ", "
+        << counted(integer(x["grpcConnections"]), "gRPC connection") << " on this node, "
         << bytes_text(integer(x["disk"]["freeBytes"])) << " free on the disk\n";
+  if (auto open = integer(x["openRollouts"]); open > 0)
+    c.out << counted(open, "open rollout") << ", see nacre rollouts list.\n";
   if (auto warm_up = x["warmUp"])
     c.out << "Warming up for " << span_text(integer(warm_up["remainingMs"]))
           << " more, in case clients have to register again.\n";

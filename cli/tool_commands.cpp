@@ -1,4 +1,6 @@
 // The commands about the command line itself.
+#include <iostream>
+
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/completion.hpp"
@@ -21,6 +23,8 @@ void show_help(call& c) {
 }
 
 void print_completion(call& c) {
+  if (c["SHELL"] != "bash" && c["SHELL"] != "zsh")
+    std::cerr << "warning: only bash and zsh are supported. This is the script for bash\n";
   c.out << (c["SHELL"] == "zsh" ? zsh_completion(c.commands) : bash_completion(c.commands));
 }
 

@@ -88,11 +88,16 @@ void print_sites(std::ostream& out, const json_value& answer) {
     out << "The site " << printable(cell(x)) << " has not been loaded, see nacre sites.\n\n";
 }
 
+/// A subscription has no instance that would identify its client.
+std::string author_of_event(const json_value& x) {
+  return cell(x[cell(x["what"]).ends_with("subscribed") ? "client" : "by"]);
+}
+
 text_table history_table(const json_value& answer) {
   text_table rows({"TIME", "SERVICE", "WHAT", "INSTANCE", "WHY", "BY"});
   for (auto& x : answer["history"].elements())
     rows.add({time_text(integer(x["at"])), service_name(x), cell(x["what"]),
-              addresses_of(x["instances"]), cell(x["why"]), cell(x["by"])});
+              addresses_of(x["instances"]), cell(x["why"]), author_of_event(x)});
   return rows;
 }
 
@@ -146,6 +151,8 @@ void explain(call& c) {
     text << "There is no such instance at present.\n";
   else
     rows.print(text);
+  if (auto hint = x["hint"].string())
+    text << with_visible_characters(*hint) << '\n';
   print_discovery(text, x, "dns", "DNS");
   print_discovery(text, x, "xds", "xDS");
   text << "\nWhat happened:\n";

@@ -23,6 +23,11 @@ struct provider_version {
 struct access_part {
   explicit access_part(const access_options& options) : table(options) {}
 
+  void count_refused_registration(steady_time now) {
+    ++refused_registrations;
+    registration_refused_at = now;
+  }
+
   access_table table;
   known_logins logins;
   nacre::outside_logins outside_logins;
@@ -35,6 +40,10 @@ struct access_part {
   mutable std::atomic<steady_time> next_link{never};
   /// Limits the lines about single users.
   mutable log_limiter login_notes{20};
+
+  /// Registrations and heartbeats without a valid login or permission, and when the last one came.
+  std::atomic<std::uint64_t> refused_registrations{0};
+  std::atomic<steady_time> registration_refused_at{never};
 
   cell<access_keeper_actor> keeper;
   cell<ldap_keeper_actor> ldap;

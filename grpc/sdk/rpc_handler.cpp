@@ -78,6 +78,8 @@ void rpc_handler::refuse(const rpc_call& call, const authenticated& who) const {
   if (!knows_users(call.context()))
     call.refuse(failure(response_, rpc_error::server_error, users_unknown, defaults_),
                 users_unknown);
+  if (rule_.needed.what == protection::kind::naming && rule_.action == access_action::write)
+    call.context().access.count_refused_registration(call.context().clock.steady());
   auto why = why_forbidden(who);
   call.refuse(failure(response_, rpc_error::forbidden, why, defaults_), why);
 }

@@ -98,6 +98,7 @@ std::string status_figures(const http_call& c) {
   out.field("services", node.naming.directory.listed())
     .field("instances", node.naming.instances.load())
     .field("unhealthyPersistentInstances", node.naming.unhealthy_persistent.load())
+    .field("openRollouts", node.configs.table.open_rollouts())
     .field("grpcConnections", node.connections.table.size())
     .field("httpConnections", node.connections.http.load());
   if (auto left = warm_up_left(node); left > milliseconds(0))
@@ -132,6 +133,7 @@ std::optional<reply> show_status(http_call& c) {
     statuses.push_back({self, own.root()});
     auto all = with_problems_of_peers(problems, peers, leads_here);
     std::ranges::move(auth_differences(statuses), std::back_inserter(all));
+    std::stable_partition(all.begin(), all.end(), [](auto& x) { return x.is_error; });
     return status_text(all, figures);
   });
 }

@@ -97,6 +97,8 @@ struct present_states {
   /// The request is about a service that exists, maybe without instances.
   bool has_service = false;
   std::vector<std::string> unloaded_sites;
+  /// Where else to look. Empty if there are instances.
+  std::string_view hint;
 };
 
 present_states states_here(const node_context& node, const history_filter& wanted) {
@@ -135,6 +137,10 @@ present_states states_here(const node_context& node, const history_filter& wante
     add(service, node.naming.directory.find(service->view()));
     result.unloaded_sites = unloaded_sites(node, service->view());
   }
+  // Refusals are not in the history, because anyone could fill it with them.
+  if (result.found == 0 && node.access.table.protects(access_scope::client))
+    result.hint = "If the application is running, its registration may have been refused: see "
+                  "nacre audit --result refused";
   result.instances = out.end_array().take();
   result.services = services.end_array().take();
   return result;
@@ -162,6 +168,8 @@ outcome report(const present_states& now, const std::vector<node_history>& nodes
     std::string text = "no node remembers such a service or instance";
     if (!now.unloaded_sites.empty())
       text += ". The site " + now.unloaded_sites.front() + " has not been loaded, see nacre sites";
+    if (!now.hint.empty())
+      text.append(". ").append(now.hint);
     return {ec::service_not_found, text};
   }
   json_writer out;
@@ -171,6 +179,8 @@ outcome report(const present_states& now, const std::vector<node_history>& nodes
     .field("found", now.found)
     .key("services")
     .raw(now.services);
+  if (!now.hint.empty())
+    out.field("hint", now.hint);
   out.key("unloadedSites").begin_array();
   for (auto& x : now.unloaded_sites)
     out.string(x);

@@ -2,12 +2,14 @@
 
 #include <caf/all.hpp>
 
+#include "actors/access/switched_apis.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/shown_state.hpp"
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/metrics/metric_families.hpp"
+#include "http/metrics/service_outages.hpp"
 #include "http/server/server_status.hpp"
 
 namespace nacre {
@@ -119,6 +121,20 @@ void add_group(metric_families& out, const node_context& node) {
                        {{{}, number(group.missing_contents)}}));
 }
 
+void add_logins(metric_families& out, const node_context& node) {
+  out.push_back(counters("nacre_registrations_refused_total",
+                         "Registrations and heartbeats without a valid login or permission",
+                         {{{}, number(node.access.refused_registrations.load())}}));
+  // With the group, an alert only compares the nodes of one cluster.
+  auto store = node.store.view.get();
+  std::vector<sample> rows;
+  if (store && store->voter_count > 0)
+    for (auto& api : switched_apis)
+      rows.push_back({{{"api", api.name}, {"raft_group", std::to_string(store->group)}},
+                      requires_login(node, api.scope) ? 1.0 : 0.0});
+  out.push_back(gauges("nacre_login_required", "1 if the API needs a login on all ports", rows));
+}
+
 void add_disk(metric_families& out, const node_context& node) {
   out.push_back(gauges("nacre_store_fails", "1 if the node can't write to its disk",
                        {{{}, node.store.fails ? 1.0 : 0.0}}));
@@ -167,6 +183,7 @@ void add_node_metrics(metric_families& out, const http_call& c) {
     out.push_back(
       gauges("nacre_login_provider_up", "1 if the node can use its LDAP server or OIDC provider",
              {{{{"type", access.type}}, node.access.provider_problem.get().empty() ? 1.0 : 0.0}}));
+  add_logins(out, node);
   add_group(out, node);
   add_disk(out, node);
   auto& memory = node.memory.all;
@@ -178,6 +195,9 @@ void add_node_metrics(metric_families& out, const http_call& c) {
   out.push_back(gauges("nacre_instances", "Registered instances",
                        {{{{"healthy", "true"}}, number(node.naming.instances.load() - unhealthy)},
                         {{{"healthy", "false"}}, number(unhealthy)}}));
+  out.push_back(gauges("nacre_services_unavailable",
+                       "Services with subscribers on this node that have lost all usable instances",
+                       {{{}, number(count_outages(node))}}));
   add_client_versions(out, node.connections.table);
   add_pushes(out, node.push.times);
   add_actors(out, node, now);

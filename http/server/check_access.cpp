@@ -162,6 +162,8 @@ reply refuse_access(http_call& c, const api_call& found, const authenticated& wh
   set_caller(c, who.user);
   if (!knows_users(c.context()))
     return container_error(503, users_unknown, c.request.uri);
+  if (found.more.registers)
+    c.context().access.count_refused_registration(c.context().clock.steady());
   log_if_hidden(c, found, who);
   return container_error(403, refusal_text(found, who), c.request.uri);
 }

@@ -1,14 +1,14 @@
 #include "http/status/auth_differences.hpp"
 
 #include <algorithm>
+#include <optional>
 
+#include "actors/access/switched_apis.hpp"
 #include "protocol/access/crypto.hpp"
 
 namespace nacre {
 
 namespace {
-
-constexpr const char* auth_switches[] = {"enabled", "admin.enabled", "console.enabled"};
 
 /// The fingerprint is short, because it only has to distinguish the keys of one cluster.
 std::string key_fingerprint(const std::string& key) {
@@ -22,12 +22,34 @@ std::vector<std::string_view> token_keys_of(const peer_answer& x) {
   return keys;
 }
 
-/// The first switch that is off on `open` and on at `other`. Null if there is none.
-const char* switch_off_only_at(const peer_answer& open, const peer_answer& other) {
-  for (auto* name : auth_switches)
-    if (open.json["auth"][name].boolean() == false && other.json["auth"][name].boolean() == true)
-      return name;
-  return nullptr;
+/// Earlier releases only report their switches.
+bool reports_login(const peer_answer& x, const switched_api& api) {
+  auto auth = x.json["auth"];
+  return auth["loginRequired"][api.name].boolean().value_or(auth[api.key].boolean() == true
+                                                            || auth["enabled"].boolean() == true);
+}
+
+/// An error if an API needs a login elsewhere, but not on `x`. A warning if only the switches
+/// differ.
+std::optional<problem> differing_switch(const peer_answer& x, const std::vector<peer_answer>& all) {
+  constexpr auto remedy = "use the same options for authentication on all nodes";
+  std::optional<problem> harmless;
+  for (auto& api : switched_apis)
+    for (auto& other : all) {
+      bool is_off_only_here =
+        x.json["auth"][api.key].boolean() == false && other.json["auth"][api.key].boolean() == true;
+      auto what =
+        is_off_only_here
+          ? std::string("nacos.core.auth.") + api.key + " is false, but true on " + other.node
+          : std::string("its ") + api.name + " API is open, unlike that of " + other.node
+              + ". Check nacos.console.port";
+      if (!reports_login(x, api) && reports_login(other, api))
+        return problem{"auth-differs", true, x.node, "it allows access without a login: " + what,
+                       remedy};
+      if (is_off_only_here && !harmless)
+        harmless = {"auth-differs", false, x.node, "its option " + what, remedy};
+    }
+  return harmless;
 }
 
 /// A node may have no key yet.
@@ -47,7 +69,10 @@ void write_auth_settings(json_writer& out, const node_context& node) {
     .field("enabled", opts.enabled)
     .field("admin.enabled", opts.admin_enabled.value_or(opts.enabled))
     .field("console.enabled", opts.console_enabled.value_or(opts.enabled));
-  out.key("tokenKeys").begin_array();
+  out.key("loginRequired").begin_object();
+  for (auto& api : switched_apis)
+    out.field(api.name, requires_login(node, api.scope));
+  out.end_object().key("tokenKeys").begin_array();
   if (opts.is_enabled())
     for (auto& key : *node.access.table.now().token_keys)
       out.string(key_fingerprint(key));
@@ -57,14 +82,8 @@ void write_auth_settings(json_writer& out, const node_context& node) {
 std::vector<problem> auth_differences(const std::vector<peer_answer>& statuses) {
   std::vector<problem> found;
   for (auto& x : statuses) {
-    auto stricter = std::ranges::find_if(
-      statuses, [&](auto& other) { return switch_off_only_at(x, other) != nullptr; });
-    if (stricter != statuses.end())
-      found.push_back({"auth-differs", false, x.node,
-                       std::string("it allows access without a login: nacos.core.auth.")
-                         + switch_off_only_at(x, *stricter) + " is false, but true on "
-                         + stricter->node,
-                       "use the same options for authentication on all nodes"});
+    if (auto difference = differing_switch(x, statuses))
+      found.push_back(*std::move(difference));
     auto holder =
       std::ranges::find_if(statuses, [&](auto& other) { return lacks_key_of(x, other); });
     if (holder != statuses.end())

@@ -33,7 +33,7 @@ constexpr milliseconds lead_max = 5s;
 /// Renewed certificates are usually replaced earlier.
 constexpr milliseconds certificate_notice = std::chrono::hours(24 * 30);
 
-/// For how long a refused link is reported.
+/// For how long a refused link or registration is reported.
 constexpr milliseconds refusal_shown = 60s;
 
 /// Below this, the data folder needs more space soon.
@@ -46,7 +46,8 @@ milliseconds time_since(steady_time then, steady_time now) {
 
 std::string in_seconds(milliseconds x) { return std::to_string(to_ms(x) / 1'000) + " s"; }
 
-constexpr auto remedy_for_removal = "stop the removed node, or add it to the member lists again";
+constexpr auto remedy_for_removal = "add the removed node to the member lists again. If nacre "
+                                    "store remove has succeeded for it, stop it instead";
 constexpr auto remedy_for_settings = "use the same cluster secret and member list on all nodes";
 
 /// Connections also pile up and time out while a node is paused, whatever its settings are.
@@ -80,6 +81,7 @@ public:
       warning("console-open", self_, std::string(open_console_text),
               std::string(open_console_remedy));
     check_login_provider();
+    check_refused_registrations();
     check_withheld_pushes();
     add_discovery_problems(all_, node_, self_);
     add_site_problems(all_, node_, self_);
@@ -87,10 +89,11 @@ public:
     check_certificates();
     check_limits();
     if (auto count = node_.naming.unhealthy_persistent.load(); count > 0)
-      warning("unhealthy-instances", self_,
-              count == 1 ? "1 persistent instance fails its health check"
-                         : std::to_string(count) + " persistent instances fail their health checks",
-              "nacre services --unhealthy lists their services. Start or deregister them");
+      warning(
+        "unhealthy-instances", self_,
+        count == 1 ? "1 persistent instance fails its health check"
+                   : std::to_string(count) + " persistent instances fail their health checks",
+        "nacre services --unhealthy -n NAMESPACE lists their services. Start or deregister them");
     std::stable_partition(all_.begin(), all_.end(), [](auto& x) { return x.is_error; });
     return std::move(all_);
   }
@@ -152,9 +155,7 @@ private:
   }
 
   void check_disk() {
-    if (node_.store.fails)
-      error("disk-fails", self_, "it can't write to its data folder", std::string(disk_remedy));
-    else if (node_.store.is_full)
+    if (node_.store.is_full && !node_.store.fails)
       error("disk-full", self_, "its data folder has no space left", "free space");
     auto space = disk_space(node_.options.data_dir);
     if (space && !node_.store.is_full && space->available < free_bytes_min
@@ -183,7 +184,7 @@ private:
       return error("member-down", x.address,
                    x.left ? "it was stopped"
                           : "it is down" + (x.link_failure.empty() ? "" : ": " + x.link_failure),
-                   "start it, or remove it from the member list");
+                   remedy_for_stopped(node_, x.address));
     if (x.has_closed_link())
       return error("member-down", x.address, "it is down or restarting: " + x.link_failure,
                    "start it, or check the network if it runs");
@@ -271,6 +272,17 @@ private:
               "change it with nacre password USER, and in the applications that log in with it");
   }
 
+  /// Only a warning, because anyone can send such requests.
+  void check_refused_registrations() {
+    auto last = node_.access.registration_refused_at.load();
+    if (last != never && now_ - last < refusal_shown)
+      warning("registrations-refused", self_,
+              "it has refused registrations or heartbeats in the last minute, because they had no "
+              "valid login or permission",
+              "nacre audit --result refused lists the clients. Give these applications a user with "
+              "write permission");
+  }
+
   void check_withheld_pushes() {
     constexpr milliseconds recently{5'000};
     auto [when, client] = node_.push.last_withheld.get();
@@ -295,10 +307,11 @@ private:
   void check_blocked_probes() {
     auto refuted = node_.naming.checks_refuted_at.load();
     if (refuted != never && now_ - refuted < local_fault_detector::patience)
-      error("health-checks-blocked", self_,
-            "it can't reach the persistent instances that it checks, although another node can. "
-            "They stay healthy even if they fail",
-            "repair its network, or stop it, so that the other nodes take over its checks");
+      error(
+        "health-checks-blocked", self_,
+        "it can't reach the persistent instances that it checks, although another node can. "
+        "They stay healthy even if they fail",
+        "repair its network, or drain and stop it, so that the other nodes take over its checks");
   }
 
   void check_certificates() {

@@ -1,5 +1,8 @@
 #include "http/status/store_problems.hpp"
 
+#include <algorithm>
+
+#include "actors/distro/cluster_context.hpp"
 #include "actors/tables/store_standing.hpp"
 
 namespace nacre {
@@ -56,8 +59,7 @@ problem too_few_voters(const store_view& group, const std::string& self) {
             + (group.voter_count == 1 ? " nodes is a voter" : " nodes are voters")
             + ", so writes are confirmed when they are on "
             + (disks == 1 ? "one disk" : std::to_string(disks) + " disks"),
-          "start the other nodes, or remove them from the member list. They vote when they have "
-          "all data"};
+          "start the other nodes. They vote when they have all data"};
 }
 
 problem missing_here(const store_view& group, const std::string& self, bool is_alone) {
@@ -88,13 +90,34 @@ std::string replication_problem(const node_context& node) {
   return node.cluster && !has_leader ? "the Raft group has no leader" : "";
 }
 
+std::string remedy_for_stopped(const node_context& node, const std::string& member) {
+  auto group = node.store.view.get();
+  auto is_another = [&, view = node.cluster->now()](const std::string& voter) {
+    auto* known = view->find(voter);
+    return known && known->address != member;
+  };
+  // `nacre store remove` fails for a node that has never joined, or is already removed.
+  bool has_no_vote = group && !group->leader.empty() && group->voters.size() == group->voter_count
+                     && std::ranges::all_of(group->voters, is_another);
+  return "start it. If it will never return, "
+         + (has_no_vote
+              ? ""
+              : "run \"nacre store remove " + member + "\", and only when that has succeeded, ")
+         + "delete it from the member lists";
+}
+
 void add_store_problems(std::vector<problem>& all, const node_context& node,
                         const std::string& self) {
   auto view = node.store.view.get();
   auto group = view ? *view : store_view{};
-  if (!group.problem.empty())
+  bool is_about_disk = group.remedy == disk_remedy;
+  if (is_about_disk || node.store.fails)
+    all.push_back({"disk-fails", true, self,
+                   is_about_disk ? group.problem : "it can't write to its data folder",
+                   std::string(disk_remedy)});
+  if (!group.problem.empty() && !is_about_disk)
     all.push_back({"store-problem", true, self, group.problem, group.remedy});
-  else if (!group.leads_here && group.leader.empty())
+  if (group.problem.empty() && !group.leads_here && group.leader.empty())
     all.push_back(missing_leader(group, self));
   bool is_alone = !node.cluster || group.expected_voters == 1;
   if (node.store.is_deleted)

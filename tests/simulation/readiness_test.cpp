@@ -463,6 +463,7 @@ TEST_CASE("the status on any node has the problems that only other nodes see") {
     cluster.fill_disk(0);
     cluster.publish(1, "2");
     CHECK(cluster.reports(2, "disk-fails", 0));
+    CHECK(cluster.get(0, "/nacre/admin/status").second.find("store-problem") == std::string::npos);
   }
   SUBCASE("a node that has just become silent") {
     cluster.isolate(0);

@@ -284,15 +284,17 @@ def test_nodes_with_other_options_for_authentication_are_reported(run):
     def reported(node):
         local = dict([read_secret(node, "local-credential").split(": ")])
         status = json.loads(node.request("GET", "/nacre/admin/status", local)[1])
-        return {(x["name"], x["node"]) for x in status["problems"] if x["name"] != "link-refused"}
+        return {(x["name"], x["node"], x["severity"]) for x in status["problems"] if x["name"] != "link-refused"}
 
     for settings, expected in (
-        ([*WITH_ADMIN, f"{key}={old}"], {("token-keys-differ", odd.address)}),
-        ([f"{key}={old}"], {("auth-differs", odd.address)}),
+        ([*WITH_ADMIN, f"{key}={old}"], {("token-keys-differ", odd.address, "warning")}),
+        ([f"{key}={old}"], {("auth-differs", odd.address, "error")}),
         ([*WITH_ADMIN, f"{key}={old}", f"{previous}={new}", "nacos.core.auth.console.enabled=false"],
-         {("auth-differs", odd.address)}),
-        (WITH_ADMIN, {("token-keys-differ", x.address) for x in nodes}),
-        ([*WITH_ADMIN, f"{key}={new}"], {("token-keys-differ", odd.address)}),
+         {("auth-differs", odd.address, "warning")}),  # the main port still needs a login
+        ([*WITH_ADMIN, f"{key}={old}", f"{previous}={new}", "nacos.core.auth.console.enabled=false",
+          f"nacos.console.port={odd.port + 1}"], {("auth-differs", odd.address, "error")}),
+        (WITH_ADMIN, {("token-keys-differ", x.address, "warning") for x in nodes}),
+        ([*WITH_ADMIN, f"{key}={new}"], {("token-keys-differ", odd.address, "warning")}),
         ([*WITH_ADMIN, f"{key}={new}", f"{previous}={old}"], set()),  # a step of the documented rotation
     ):
         odd.stop()
@@ -300,6 +302,17 @@ def test_nodes_with_other_options_for_authentication_are_reported(run):
         for node in nodes:
             wait_for(lambda x=node, wanted=expected: reported(x) == wanted, f"the problems are {expected}")
     for node in nodes:
+        node.stop()
+
+
+def test_an_open_console_port_of_one_node_is_reported_although_the_switches_are_equal(run):
+    settings = [*WITH_ADMIN, "nacos.core.auth.console.enabled=false"]
+    closed, odd = run.cluster(2)
+    closed.launch(settings=settings)
+    start([odd], settings=[*settings, f"nacos.console.port={odd.port + 1}"])
+    closed.token = read_secret(closed, "local-credential").split()[-1]
+    wait_for(lambda: "auth-differs" in closed.problem_names(), "the status has the open node")
+    for node in (closed, odd):
         node.stop()
 
 

@@ -1,7 +1,7 @@
 """Operators remove nodes and move the leadership, with commands that any node accepts."""
 
 from tests.harness.checks import check, check_equal, wait_for
-from tests.system.durability.site import await_contents, await_leader, publish_everywhere, start
+from tests.system.durability.site import await_answer, await_contents, await_leader, publish_everywhere, start
 
 
 def follower_of(nodes):
@@ -61,4 +61,32 @@ def test_status_advises_to_stop_a_removed_node(site):
     for node in (a, b):
         node.write_member_file([a, b])
     for problem in (a.await_problem("link-refused", removed), removed.await_problem("member-refuses", a)):
-        check_equal(problem["remedy"], "stop the removed node, or add it to the member lists again", problem["name"])
+        check_equal(problem["remedy"], "add the removed node to the member lists again. If nacre store remove has "
+                                       "succeeded for it, stop it instead", problem["name"])
+
+
+def test_remedy_for_a_lost_node_removes_its_vote_first(site):
+    *rest, lost = nodes = site.cluster_with_files(4)
+    start(*nodes)
+    await_leader(*nodes)
+    lost.kill()
+    a = await_leader(*rest)
+
+    def await_remedy(node, steps):
+        await_answer(lambda: a.await_problem("member-down", node)["remedy"],
+                     lambda x: x == f"start it. If it will never return, {steps}delete it from the member lists", "remedy")
+
+    def remove(node):
+        await_remedy(node, f'run "nacre store remove {node.address}", and only when that has succeeded, ')
+        return a.command("store", "remove", node.address, "--yes", "--server", a.address)[0]
+
+    wait_for(lambda: remove(lost) == 0, "the removal succeeds")
+    await_remedy(lost, "")
+    for node in rest:
+        node.write_member_file(rest)
+    a.await_healthy()
+    b, c = (x for x in rest if x is not a)
+    b.kill()
+    a.publish("app", "two of three are a majority")
+    c.kill()
+    check(remove(c) != 0, "the remedy goes on without a majority")

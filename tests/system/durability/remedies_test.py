@@ -105,21 +105,25 @@ def test_no_leader_behind_a_broken_link(site):
         operator.follow(asked, "no-leader", "can't reach the Raft leader", about=cut_off)
 
 
-def follow_too_few_voters(site, way):
+def follow_too_few_voters(site, returns):
     a, b, c = nodes = started(*site.cluster_with_files(), settings=["nacre.cluster.shrink-on-stop=true"])
     with operator_of(site, nodes) as operator:
         b.stop()
         c.stop()
-        operator.follow(a, "too-few-voters", way=way, them=[b, c])
+        if returns:
+            operator.follow(a, "too-few-voters", them=[b, c])
+        else:
+            for node in (b, c):
+                operator.follow(a, "member-down", about=node, way="If it will never return", them=[node])
         wait_for(lambda: "too-few-voters" not in str(a.get("/nacre/admin/status")), "the warning ends")
 
 
 def test_too_few_voters_are_started(site):
-    follow_too_few_voters(site, "start the other nodes")
+    follow_too_few_voters(site, returns=True)
 
 
 def test_too_few_voters_are_all_that_stay(site):
-    follow_too_few_voters(site, "remove them from the member list")
+    follow_too_few_voters(site, returns=False)
 
 
 # --- empty nodes that wait for a member with data ---
@@ -289,11 +293,11 @@ def test_full_disk_of_a_member_is_replaced(site):
 
 
 def test_full_disk_of_a_standalone_node_is_replaced(site):
-    follow_full_disk(site, [site.node()], "store-problem", "stop it, move")
+    follow_full_disk(site, [site.node()], "disk-fails", "stop it, move")
 
 
 def test_full_disk_of_a_standalone_node_gets_space(site):
-    follow_full_disk(site, [site.node()], "store-problem", "free space")
+    follow_full_disk(site, [site.node()], "disk-fails", "free space")
 
 
 # --- damage ---

@@ -12,6 +12,7 @@ from tests.system.durability.site import FOUNDING_S, await_contents, start
 CONDITIONS = (
     "if they have their data",
     "If their disks are lost",
+    "If it will never return",
     "Otherwise",
     "To start anew without their data",
 )
@@ -116,7 +117,7 @@ class Operator:
     # --- starting and listing nodes ---
 
     @step("start the nodes that it waits for", "start the nodes that are down", "start any nodes that are down",
-          "start the other nodes")
+          "start the other nodes", "start it")
     def start_them(self):
         start(*self.them)
 
@@ -126,7 +127,7 @@ class Operator:
         self.list_members()
         start(*self.them)
 
-    @step("remove them from the member list", "remove them from the member lists")
+    @step("remove them from the member lists", "delete it from the member lists")
     def remove_them(self):
         self.nodes = [x for x in self.nodes if x not in self.them]
         self.list_members()
@@ -156,11 +157,13 @@ class Operator:
         self.run_commands(self.it)
         self.it.launch()
 
-    @step("When it is ready, start the others with empty data folders")
+    @step("When it is ready, move the files store.db* out of the data folders of the others, and start them")
     def start_others_empty(self):
         self.it.await_ready()
         for node in self.others():
-            node.launch(same_data=False)
+            for file in node.data.glob("store.db*"):
+                file.unlink()
+            node.launch()
 
     @step("Changes that only the lost nodes had are lost")
     def lose_nothing(self):

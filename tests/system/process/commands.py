@@ -41,6 +41,13 @@ def register(node, service, ip, **more):
     check_equal(answer, (200, "ok"), f"registration of {ip}")
 
 
+def test_completion_warns_of_an_unknown_shell(node):
+    bash, fish = (subprocess.run([node.binary, "completion", x], capture_output=True, text=True, check=True)
+                  for x in ("bash", "fish"))
+    check_equal((bash.stderr, fish.stdout), ("", bash.stdout), "the output")
+    check("only bash and zsh" in fish.stderr, fish.stderr)
+
+
 def test_commands_list_what_a_node_has(node):
     node.start()
     register(node, "shop", "10.0.0.1", metadata='{"zone":"a"}')

@@ -112,3 +112,16 @@ def test_a_refused_start_changes_nothing(site):
         check_equal(len(changes), 1, f"changes of {data_id}: {changes}")
     for listener in listeners.values():
         listener.await_contents(OLD)
+
+
+def test_a_broken_content_needs_force_and_the_status_counts_its_rollout(site):
+    node, _ = start_with_listeners(site)
+    words = ("rollouts", "start", DATA_ID, "--no-check")
+    refusal = Command(node, *words, text=NEW + NEW).ends_with(REFUSED).errors
+    check("duplicate key" in refusal and "--force" in refusal, refusal)
+    check("rollout" not in Command(node, "status").ends_with(0).output, "the status has a rollout")
+    command = Command(node, *words, "--force", text=NEW + NEW)
+    wait_for(lambda: open_rollout(node, DATA_ID), "the rollout starts")
+    command.process.kill()
+    status = Command(node, "status").ends_with(0).output
+    check("1 open rollout" in status and "gRPC connections on this node" in status, status)
