@@ -68,7 +68,45 @@ groups:
             The node restarts them, and no data is lost. Report the log lines that start with
             actor-failed.
 
+      # --- applications ---
+
+      # Both alerts combine the nodes, because HTTP clients change their node with each request.
+      - alert: NacreServiceUnavailable
+        expr: max without (instance) (nacre_services_unavailable) > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Services with subscribers have no healthy instance (at least {{ $value }})"
+          description: >-
+            The console's overview and GET /nacre/admin/services/unavailable?node=all list the
+            services, and nacre why SERVICE shows what happened. Start their providers. If a service
+            is retired, send DELETE /nacos/v1/ns/service?serviceName=NAME to a node that lists it.
+            That also deletes its settings and overrides.
+
+      - alert: NacreRegistrationsRefused
+        expr: sum without (instance) (rate(nacre_registrations_refused_total[1m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Applications can't register, because they have no valid login or permission"
+          description: >-
+            nacre audit --result refused lists the clients. Give these applications a user with
+            write permission.
+
       # --- cluster ---
+
+      - alert: NacreNodeNeedsNoLogin
+        expr: max without (api) (nacre_login_required == 0 and on (raft_group, api) nacre_login_required == 1)
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} allows access without a login, unlike other nodes of its cluster"
+          description: >-
+            Anyone who reaches this node can read and change the data of the cluster. Use the same
+            options for authentication on all nodes. nacre status names the one that differs.
 
       - alert: NacreNoLeader
         expr: nacre_raft_has_leader == 0
@@ -90,8 +128,8 @@ groups:
         annotations:
           summary: "Writes are on fewer disks than the member list of {{ $labels.instance }} promises"
           description: >-
-            The loss of one disk could lose acknowledged changes. Start the missing nodes, or remove
-            them from the member list. nacre store shows the voters.
+            The loss of one disk could lose acknowledged changes. Start the missing nodes. If one
+            will never return, nacre status says how to remove it.
 
       - alert: NacreContentsMissing
         expr: nacre_config_contents_missing > 0
@@ -146,8 +184,8 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not in the member list of {{ $labels.member }}"
           description: >-
-            Stop the node if you have removed it on purpose. Otherwise, add it to the member lists
-            of all nodes.
+            Add the node to the member lists again. If nacre store remove has succeeded for it, stop
+            it instead.
 
       - alert: NacreNodeDrained
         expr: max by (member) (nacre_member_drained) == 1
@@ -162,8 +200,8 @@ groups:
 
       - alert: NacreMemberUnreachable
         expr: >-
-          nacre_member_state{state="down"} == 1
-          and on (member) nacre_member_state{state="up"} == 1
+          nacre_member_state{state="DOWN"} == 1
+          and on (member) nacre_member_state{state="UP"} == 1
           unless on (instance, member) nacre_member_refuses == 1
         for: 1m
         labels:

@@ -4,23 +4,14 @@ the panels of the dashboard find data."""
 
 import contextlib
 import json
-import shutil
-import subprocess
-import time
-import urllib.error
-import urllib.parse
-import urllib.request
-from pathlib import Path
+import re
 
 from tests.harness import program
-from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal, eventually, wait_for
+from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.linux import system_call
-from tests.harness.ports import PORTS
-from tests.harness.processes import PROCESSES
+from tests.system.monitoring.prometheus import DEPLOY, RULES, Prometheus
 from tests.system.process.sdk_clients import SdkClients
 
-DEPLOY = program.ROOT / "deploy"
-ALERT_WITHIN_S = 60
 DISK_BYTES = 48 << 20
 # These panels are empty if nothing is wrong, or without TLS.
 MAY_BE_EMPTY = {"Failed requests", "Refused at a limit", "Members that are not up", "Certificates"}
@@ -40,56 +31,6 @@ def small_disk(folder):
         yield folder
     finally:
         system_call("umount2", bytes(folder), MNT_DETACH)
-
-
-class Prometheus:
-    def __init__(self, folder, nodes, log):
-        self.address = f"127.0.0.1:{PORTS.take()}"
-        for file in (DEPLOY / "prometheus").glob("*.yml"):
-            shutil.copy(file, folder)
-        config = Path(folder, "prometheus.yml")
-        text = config.read_text()
-        for number, node in enumerate(nodes, 1):
-            check(f"node{number}:8848" in text, f"the configuration has node {number}")
-            text = text.replace(f"node{number}:8848", node.address)
-        config.write_text(text)
-        for kind, file in (("config", config), ("rules", Path(folder, "nacre-alerts.yml"))):
-            subprocess.run(["promtool", "check", kind, file], check=True, capture_output=True)
-        command = ["prometheus", f"--config.file={config}", f"--storage.tsdb.path={folder}/data"]
-        command += [f"--web.listen-address={self.address}"]
-        self.process = PROCESSES.start(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
-
-    def get(self, path, **parameters):
-        url = f"http://{self.address}/api/v1/{path}?{urllib.parse.urlencode(parameters)}"
-        try:
-            with urllib.request.urlopen(url, timeout=TIMEOUT_S) as answer:
-                return json.load(answer)["data"]
-        except urllib.error.HTTPError as error:
-            if error.code == 503:
-                raise ConnectionError("Prometheus is starting") from error
-            raise Failed(f"{path} {parameters}: {error.read().decode()}") from error
-        except urllib.error.URLError as error:
-            raise ConnectionError(error) from error
-
-    def query(self, expression):
-        return self.get("query", query=expression)["result"]
-
-    def firing(self):
-        """Name and labels of each alert that fires."""
-        alerts = self.get("alerts")["alerts"]
-        return [(x["labels"]["alertname"], x["labels"]) for x in alerts if x["state"] == "firing"]
-
-    def expect(self, name, **labels):
-        began = time.monotonic()
-        eventually(
-            lambda: any(n == name and labels.items() <= x.items() for n, x in self.firing()),
-            ALERT_WITHIN_S,
-            f"{name} {labels} fires",
-        )
-        print(f"{name} {labels} after {time.monotonic() - began:.0f} s", flush=True)
-
-    def expect_calm(self):
-        eventually(lambda: not self.firing(), 120, "no alert fires")
 
 
 def fill(disk):
@@ -121,6 +62,15 @@ def check_dashboard(prometheus):
                      f"{panel['title']}: {expression}")
 
 
+def check_label_values(prometheus):
+    """A selector with a value that no node exports would match nothing, or everything."""
+    text = RULES.read_text() + (DEPLOY / "grafana/nacre.json").read_text().replace('\\"', '"')
+    selectors = {f"{metric}{{{label}={value}}}" for metric, matchers in re.findall(r"\b([a-z_]+){(.+?)}", text)
+                 for label, value in re.findall(r'(\w+)!?=("[^"]*")', matchers)}
+    check(selectors, "the files have selectors")
+    check_equal([x for x in selectors if not prometheus.query(x)], [], "selectors without a series")
+
+
 def play(prometheus, nodes, disk):
     first, second, third = nodes
 
@@ -134,6 +84,7 @@ def play(prometheus, nodes, disk):
         wait_for(lambda: scrapes(prometheus) > count, "the next scrape")
     prometheus.expect_calm()
     check_dashboard(prometheus)
+    check_label_values(prometheus)
 
     filler = fill(disk)
     prometheus.expect("NacreDiskFull", instance=first.address)

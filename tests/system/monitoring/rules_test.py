@@ -1,0 +1,72 @@
+"""Each alert fires in promtool with the series of its fault, and stays silent with those of a healthy node."""
+
+import json
+import re
+import subprocess
+
+from tests.harness.checks import check, check_equal
+from tests.harness.program import main, require
+from tests.system.monitoring.prometheus import RULES
+
+# For each alert: when it fires, and its series with their healthy and faulty values. `0+1` rises with each scrape.
+FAULTS = {
+    "NacreNodeDown": ("20s", [('up{job="nacre"}', 1, 0)]),
+    "NacreNodeNotReady": ("1m", [("nacre_ready", 1, 0)]),
+    "NacreMemoryAlmostFull": ("5m", [("nacre_memory_limit_used_ratio", 0.8, 0.9)]),
+    "NacreLimitReached": ("10s", [('nacre_refused_total{limit="services"}', 7, "0+1")]),
+    "NacreActorOverloaded": ("1m", [('nacre_actor_delay_seconds{actor="store"}', 1, 6)]),
+    "NacreActorsFail": ("1m", [("nacre_actor_restarts_total", 7, "0+1")]),
+    "NacreServiceUnavailable": ("2m", [('nacre_services_unavailable{instance="a"}', 0, "1x6 0"),
+                                       ('nacre_services_unavailable{instance="b"}', 0, "0x6 1")]),
+    "NacreRegistrationsRefused": ("5m10s", [("nacre_registrations_refused_total", 7, "0+1")]),
+    "NacreNodeNeedsNoLogin": ("15m", [('nacre_login_required{instance="a",api="client",raft_group="1"}', 1, 0),
+                                      ('nacre_login_required{instance="b",api="client",raft_group="1"}', 1, 1),
+                                      ('nacre_login_required{instance="c",api="client",raft_group="2"}', 0, 0)]),
+    "NacreNoLeader": ("20s", [("nacre_raft_has_leader", 1, 0)]),
+    "NacreTooFewVoters": ("20s", [("nacre_store_voters", 3, 1), ("nacre_store_voters_expected", 3, 3)]),
+    "NacreContentsMissing": ("2m", [("nacre_config_contents_missing", 0, 1)]),
+    "NacreLoginProviderDown": ("1m", [('nacre_login_provider_up{type="ldap"}', 1, 0)]),
+    "NacreNodeIgnoresMembers": ("10s", [("nacre_members_ignored", 0, 1)]),
+    "NacreClusterSecretDiffers": ("10s", [('nacre_member_refuses{member="b",reason="secret"}', 0, 1)]),
+    "NacreNodeRemoved": ("5m", [('nacre_member_refuses{member="b",reason="removed"}', 0, 1)]),
+    "NacreNodeDrained": ("1h", [('nacre_member_drained{member="b"}', 0, 1)]),
+    "NacreMemberUnreachable": ("1m", [('nacre_member_state{instance="a",member="b",state="DOWN"}', 0, 1),
+                                      ('nacre_member_state{instance="b",member="b",state="UP"}', 1, 1)]),
+    "NacreReplicationSlow": ("1m", [('nacre_replication_lag_seconds{member="b"}', 1, 11)]),
+    "NacreSiteStale": ("10s", [('nacre_site_age_seconds{site="east"}', 1, 61)]),
+    "NacreSiteFlaps": ("3m", [('nacre_site_stale{site="east"}', 0, 1), ('nacre_site_age_seconds{site="east"}', 1, 1)]),
+    "NacreMirrorStale": ("10s", [('nacre_site_mirror_age_seconds{site="east"}', 1, 61)]),
+    "NacreDiskFull": ("10s", [("nacre_store_fails", 0, 1)]),
+    "NacreDiskAlmostFull": ("5m", [("nacre_disk_free_bytes", 2e9, 5e8), ("nacre_disk_size_bytes", 1e11, 1e11)]),
+    "NacreCertificateExpires": ("10s", [('nacre_certificate_expiry_timestamp_seconds{port="http"}', 2e6, 1e6)]),
+}
+SCRAPES = 400
+
+
+def promtool_case(alert, is_faulty):
+    after, series = FAULTS[alert]
+    values = {name: faulty if is_faulty else healthy for name, healthy, faulty in series}
+    return {
+        "name": f"{alert}, {'faulty' if is_faulty else 'healthy'}",
+        "interval": "10s",
+        "input_series": [{"series": name, "values": f"{x}x{SCRAPES}"} for name, x in values.items()],
+        "promql_expr_test": [{
+            "expr": 'count by (alertname) (ALERTS{alertstate="firing"})',
+            "eval_time": after,
+            "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1}] if is_faulty else [],
+        }],
+    }
+
+
+def test(run):
+    require("promtool")
+    check_equal(sorted(FAULTS), sorted(re.findall(r"- alert: (\w+)", RULES.read_text())), "alerts with a test")
+    cases = [promtool_case(alert, is_faulty) for alert in FAULTS for is_faulty in (False, True)]
+    file = run.folder / "cases.json"
+    file.write_text(json.dumps({"rule_files": [str(RULES)], "evaluation_interval": "10s", "tests": cases}))
+    done = subprocess.run(["promtool", "test", "rules", file], capture_output=True, text=True, check=False)
+    check(done.returncode == 0, done.stdout + done.stderr)
+
+
+if __name__ == "__main__":
+    main(test, __doc__)
