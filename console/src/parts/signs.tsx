@@ -124,7 +124,11 @@ export function Chart({
               class="area"
               points={`${x.split(",", 1)[0]!},40 ${x} ${x.split(" ").at(-1)!.split(",", 1)[0]!},40`}
             />
-            <polyline class="line" points={x} />
+            {x.includes(" ") ? (
+              <polyline class="line" points={x} />
+            ) : (
+              <polyline class="line single" points={`${x} ${x}`} />
+            )}
           </g>
         ))}
         {pointed !== undefined && (

@@ -21,6 +21,8 @@ const rewrite = (page, path, edit) =>
 const setStatus = (page, fields) =>
   rewrite(page, "admin/status", x => x.nodes ?? Object.assign(x, fields));
 
+const isOutages = x => x?.nodes?.[0].answer?.found !== undefined;
+
 const addSilentNode = x => x.nodes.push({ node: "10.0.0.9:8848", error: "not connected" });
 
 for (const mode of ["standalone", "cluster"])
@@ -46,10 +48,52 @@ test("doubt: the welcome page shows warnings", async page => {
   ];
   await rewrite(page, "admin/", x => {
     if (x?.changes) x.changes = [];
+    if (isOutages(x)) x.nodes.forEach(y => (y.answer = { found: 0, services: [] }));
     if (x?.healthy !== undefined) Object.assign(x, { services: 0, problems });
   });
   await open(page, "", "text=Welcome to nacre");
   await page.getByText("is not a volume").waitFor();
+});
+
+test("doubt: the overview shows an outage that only one node knows, also of the last service", async page => {
+  const down = { namespaceId: "public", groupName: "g", name: "payment", unhealthy: 0, offline: 0 };
+  await rewrite(page, "admin/", x => {
+    if (x?.changes) x.changes = [];
+    if (x?.healthy !== undefined) x.services = 0;
+    if (isOutages(x))
+      x.nodes.forEach((y, i) => (y.answer = { found: i % 2, services: i % 2 ? [down] : [] }));
+  });
+  await open(page, "", "text=/No healthy instances:.*payment/");
+});
+
+test("doubt: a problem that all nodes report is shown once", async page => {
+  const what = "1 persistent instance fails its health check";
+  await rewrite(page, "admin/status", x => {
+    for (const y of x.nodes?.map(y => y.answer) ?? [x])
+      y.problems = [
+        { name: "unhealthy-instances", severity: "warning", node: y.self, what, remedy: "" },
+      ];
+  });
+  await open(page, "cluster", `text=${what}`);
+  assert.equal(await page.getByText(what).count(), 1);
+});
+
+test("doubt: a chart shows a single value", async page => {
+  await rewrite(page, "admin/charts", x => {
+    for (const y of x.series) y.values = [null, 4940, null];
+  });
+  await open(page, "", ".chart svg");
+  assert.ok((await page.locator(".chart .single").count()) > 0);
+});
+
+test("doubt: applications on one machine are separate subscribers", async page => {
+  const client = { address: "10.0.0.7:0", ip: "10.0.0.7", port: 0, agent: "Nacos-Java-Client" };
+  const pageItems = ["mall-web", "billing-web"].map(appName => ({ ...client, appName }));
+  await rewrite(page, "service/subscribers", x =>
+    Object.assign(x.data ?? x, { totalCount: 2, pageItems }),
+  );
+  await open(page, `services/${orders.name}?ns=public&tab=subscribers`, "text=billing-web");
+  await page.getByText("mall-web").waitFor();
 });
 
 test("doubt: the login page of a proxy confirms no publish", async page => {

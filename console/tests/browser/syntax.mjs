@@ -41,6 +41,14 @@ test("syntax: a broken file is published after a warning", async page => {
   await becomes(content("warned.yaml", staging.id), valid + slip);
 });
 
+test("syntax: a rollout of a broken file starts after a warning", async page => {
+  await edit(page, "stepwise.yaml", valid);
+  await append(page, slip);
+  await change(page, "Publish…", "Publish anyway", { "In steps": true });
+  await page.getByText("Started a rollout").waitFor();
+  await publish("stepwise.yaml", "ended: true");
+});
+
 test("syntax: a refusing namespace takes a forced file, and Undo brings a broken one back", async page => {
   const read = content("forced.yaml", refusing);
   await editRefusing(page, "forced.yaml", valid);

@@ -1,4 +1,5 @@
 /** What applications and colleagues wait for: services that are down, reviews and rollouts. */
+import { answersOf, type AllNodes } from "../../api/node";
 import { to, toConfig } from "../../frame/place";
 import { ButtonLink, Name, Notice, ServiceLink, When } from "../../parts/basics";
 import { Namespace } from "../../parts/namespace";
@@ -19,6 +20,18 @@ export interface Outages {
   }[];
 }
 
+const keyOf = (x: Outages["services"][number]) => `${x.namespaceId} ${x.groupName} ${x.name}`;
+
+/** Each node only knows its own subscribers, so the nodes list different services. */
+export function outagesOf(all: AllNodes<Outages> | undefined): Outages {
+  const lists = answersOf(all).map(x => x.answer);
+  const byKey = new Map(lists.flatMap(x => x.services).map(x => [keyOf(x), x]));
+  return {
+    found: Math.max(byKey.size, ...lists.map(x => x.found)),
+    services: [...byKey.values()].slice(0, 5),
+  };
+}
+
 function causeOf({ unhealthy, offline }: Outages["services"][number]): string {
   if (unhealthy + offline === 0) return t("No instances are registered.");
   return sentence("{0} unhealthy, {1} offline.", unhealthy, offline);
@@ -28,7 +41,7 @@ export const OutageNotices = ({ of: { found, services } }: { of: Outages }) => (
   <>
     {services.map(x => (
       <Notice
-        key={`${x.namespaceId} ${x.groupName} ${x.name}`}
+        key={keyOf(x)}
         kind="fails"
         title={phrase(
           "No healthy instances: {0} in {1}",

@@ -11,9 +11,9 @@ import { Waiting } from "../../parts/waiting";
 import { byCount, bytes, number, phrase, plural, t } from "../../words/language";
 import type { Rollouts } from "../configurations/rollouts";
 import { NodeChart, type Charts } from "../operation/charts";
-import { doubtAbout, isUnready, Problems, problemsOf } from "../operation/problems";
+import { doubtAbout, isUnready, Problems } from "../operation/problems";
 import type { Drafts } from "../review/model";
-import { OutageNotices, ReviewNotices, RolloutList, type Outages } from "./attention";
+import { OutageNotices, outagesOf, ReviewNotices, RolloutList, type Outages } from "./attention";
 import { ChangeList, type Changes } from "./changes";
 import { FirstHour } from "./first-hour";
 import { overviewReads } from "./reads";
@@ -78,22 +78,24 @@ export const FindPage: Page = () => {
   const status = useLive<Status>(overviewReads.status);
   const changes = useLive<Changes>(overviewReads.changes);
   const charts = useLive<Charts>(overviewReads.charts);
-  const outages = useLive<Outages>(overviewReads.outages).answer;
+  const unavailable = useLive<AllNodes<Outages>>(overviewReads.outages).answer;
   const drafts = useLive<Drafts>(overviewReads.drafts).answer?.drafts;
   const rollouts = useLive<Rollouts>(overviewReads.rollouts).answer?.rollouts ?? [];
   const { isLost } = useConnection();
 
   const now = status.answer;
   if (!now) return <Waiting of={status} />;
-  const isNew = now.services === 0 && changes.answer?.changes.length === 0;
-  const problems = problemsOf(all.answer, now);
+  const outages = outagesOf(unavailable);
+  const isNew = now.services === 0 && outages.found === 0 && changes.answer?.changes.length === 0;
+  const { problems } = now;
   const doubt = doubtAbout(now, problems);
   if (isNew && now.ready && !doubt)
     return (
       <FirstHour status={now}>{problems.length > 0 && <Problems problems={problems} />}</FirstHour>
     );
   const pending = drafts?.filter(x => x.state === "pending") ?? [];
-  const issues = problems.length + (outages?.found ?? 0) + pending.length;
+  const issues = problems.length + outages.found + pending.length;
+  const isKnown = !!completeAnswersOf(unavailable) && !!drafts;
   const nodes = now.mode === "standalone" ? [now] : completeAnswersOf(all.answer);
   const clients = nodes ? number(nodes.reduce((sum, x) => sum + x.grpcConnections, 0)) : "–";
   return (
@@ -106,7 +108,7 @@ export const FindPage: Page = () => {
           {isLost ? (
             t("The current status is unknown.")
           ) : (
-            <Answer status={now} doubt={doubt} problems={issues} isKnown={!!outages && !!drafts} />
+            <Answer status={now} doubt={doubt} problems={issues} isKnown={isKnown} />
           )}
         </p>
         <div class="seek">
@@ -118,7 +120,7 @@ export const FindPage: Page = () => {
           {issues > 0 && (
             <Section title={t("Needs attention")}>
               <Problems problems={problems}>
-                {outages && <OutageNotices of={outages} />}
+                <OutageNotices of={outages} />
                 <ReviewNotices drafts={pending} />
               </Problems>
             </Section>

@@ -10,5 +10,5 @@ export const overviewReads = {
   allNodes: `${statusPath}?node=all`,
   changes: "nacre/admin/changes?limit=10",
   charts: "nacre/admin/charts",
-  outages: "nacre/admin/services/unavailable?limit=5",
+  outages: "nacre/admin/services/unavailable?node=all",
 };

@@ -13,7 +13,7 @@ import { byCount, duration, number, phrase, sentence, t } from "../../words/lang
 import { ClusterMap, type Links } from "./cluster-map";
 import { CompareNodes, type Differing } from "./compare-nodes";
 import { Drain, Undrain } from "./drain";
-import { doubtAbout, isUnready, Problems, problemsOf } from "./problems";
+import { doubtAbout, isUnready, Problems } from "./problems";
 
 /** `nacre/admin/store`, as far as it is shown. */
 interface Store {
@@ -235,7 +235,7 @@ export const ClusterPage: Page = () => {
   const differing = useLive<Differing>(differs ? "nacre/admin/cluster/differing" : undefined);
   if (!status.answer) return <Waiting of={status} />;
   const rows = rowsOf(status.answer, all.answer);
-  const problems = problemsOf(all.answer, status.answer);
+  const { problems } = status.answer;
   return (
     <>
       <Head

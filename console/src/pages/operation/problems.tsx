@@ -1,23 +1,9 @@
 /** What needs attention in the whole cluster. */
 import type { ComponentChildren } from "preact";
 import type { Problem, Status } from "../../api/answers";
-import { answersOf, type AllNodes } from "../../api/node";
 import { to } from "../../frame/place";
 import { ButtonLink, NodeLink, Notice, WithLinks } from "../../parts/basics";
 import { t } from "../../words/language";
-
-/** A node can have the same problem with several sites, and it also reports those of its peers. */
-const keyOf = (x: Problem) => `${x.name} ${x.name.startsWith("site-") ? x.what : x.node}`;
-
-/** The problems that any node reports, errors first. Several nodes report the same ones. */
-export function problemsOf(all: AllNodes<Status> | undefined, own: Status): Problem[] {
-  const found = new Map<string, Problem>();
-  for (const x of [own, ...answersOf(all).map(x => x.answer)].flatMap(x => x.problems))
-    if (!found.has(keyOf(x))) found.set(keyOf(x), x);
-  return [...found.values()].sort(
-    (a, b) => Number(b.severity === "error") - Number(a.severity === "error"),
-  );
-}
 
 /** A drained node is not ready either, but an operator wants that. */
 export const isUnready = (x: Status): boolean =>
@@ -38,9 +24,9 @@ export const Problems = ({
   children?: ComponentChildren;
 }) => (
   <div class="notices">
-    {problems.map(x => (
+    {problems.map((x, i) => (
       <Notice
-        key={keyOf(x)}
+        key={i}
         kind={x.severity === "error" ? "fails" : "warns"}
         title={
           <span class="first">

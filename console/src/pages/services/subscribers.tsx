@@ -29,7 +29,7 @@ const pageSize = 100;
 /** What clients send if they don't know their application. */
 const known = (text: string) => (text && text !== "unknown" && text !== "-" ? text : "–");
 
-const keyOf = (x: Subscriber) => `${x.address} ${x.agent}`;
+const keyOf = (x: Subscriber) => `${x.address} ${x.appName} ${x.agent}`;
 
 export function SubscribersPart({ service, place }: { service: ServiceId; place: Place }) {
   const page = Math.max(1, Math.floor(Number(place.query.get("page"))) || 1);
