@@ -37,6 +37,22 @@ std::uint32_t disabled_in(const publication& x) {
 
 bool uses_grpc(const subscriber& x) { return is_connection(x.lease->client.kind); }
 
+bool is_enabled_in(const service_view& x, const instance& one) {
+  auto* changed = x.override_of(one);
+  return changed ? changed->enabled : one.enabled;
+}
+
+std::ptrdiff_t offline_in(const override_table_ptr& x) {
+  return x ? std::count_if(x->begin(), x->end(), [](auto& y) { return !y.second->enabled; }) : 0;
+}
+
+void note_departure(service_view& x, const publication& gone) {
+  for (auto& one : gone.instances) {
+    x.has_lost_instances = true;
+    x.was_taken_offline = x.was_taken_offline && !is_enabled_in(x, one);
+  }
+}
+
 cluster_times& change_losses(service_view& x) {
   auto* copy = x.losses ? new cluster_times(*x.losses) : new cluster_times;
   x.losses = copy;
@@ -47,7 +63,7 @@ void note_clusters(cluster_times& losses, const service_view& x, const publicati
                    wall_time now) {
   for (auto& one : old.instances)
     if (!losses.is_at(one.cluster_name, now)) // saves most look-ups of overrides
-      if (auto* changed = x.override_of(one); changed ? changed->enabled : one.enabled)
+      if (is_enabled_in(x, one))
         losses.set(one.cluster_name, now);
 }
 
@@ -163,6 +179,8 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now) {
     next.hidden = next.hidden.without(x->lease->client);
   if (before)
     note_losses(next, *before, now);
+  if (before && x->instances.empty())
+    note_departure(next, *before);
   if (addresses_)
     addresses_->replace(before.get(), x.get());
   next.publications = next.publications.with(place, x);
@@ -208,12 +226,7 @@ publication_ptr service_table::withdraw(const client_id& client, wall_time now, 
   next.publications = next.publications.without(client);
   next.has_removals = true;
   next.was_deregistered = on_request;
-  next.was_taken_offline =
-    std::all_of(gone->instances.begin(), gone->instances.end(), [&](auto& x) {
-      auto* changed = next.override_of(x);
-      return changed && !changed->enabled;
-    });
-  next.has_lost_instances = next.has_lost_instances || !gone->instances.empty();
+  note_departure(next, *gone);
   next.instances -= size_of(*gone);
   next.unhealthy -= unhealthy_in(*gone);
   next.disabled -= disabled_in(*gone);
@@ -261,6 +274,8 @@ bool service_table::set_stored(override_table_ptr overrides, service_metadata_pt
     return false;
   auto& next = change();
   note_losses(next, now);
+  auto offline = offline_in(overrides);
+  next.was_taken_offline = offline > (next.was_taken_offline ? 0 : offline_in(next.overrides));
   next.overrides = std::move(overrides);
   next.metadata = std::move(metadata);
   if (next.metadata) {

@@ -227,7 +227,7 @@ struct service_facts {
   bool has_removals = false;
   /// Whether the last one that left asked for it. Others may only have moved to another node.
   bool was_deregistered : 1 = false;
-  /// Whether an operator had taken all instances of that client offline.
+  /// Whether an operator keeps an instance offline, and no enabled one has left since then.
   bool was_taken_offline : 1 = false;
   /// Whether an instance has left since the service was last deleted.
   bool has_lost_instances : 1 = false;

@@ -81,8 +81,9 @@ groups:
           description: >-
             The console's overview and GET /nacre/admin/services/unavailable?node=all list the
             services, and nacre why SERVICE shows what happened. Start their providers. If a service
-            is retired, send DELETE /nacos/v1/ns/service?serviceName=NAME to a node that lists it.
-            That also deletes its settings and overrides.
+            is retired, deregister its instances, and send DELETE /nacos/v1/ns/service with its
+            serviceName, groupName and namespaceId to a node that lists it. That also deletes its
+            settings and overrides.
 
       - alert: NacreRegistrationsRefused
         expr: sum without (instance) (rate(nacre_registrations_refused_total[1m])) > 0

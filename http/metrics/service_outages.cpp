@@ -15,13 +15,8 @@ bool is_missed(const node_context& node, const service_view& x) {
   return !x.subscribers.empty() && (x.has_instances() || node.naming.had_instances(x.key->view()));
 }
 
-/// Also after its instances were stopped, as long as an override would keep one offline.
 bool is_taken_offline(const service_view& x) {
-  if (x.instances > 0)
-    return count_absent(x).taken_offline == x.instances;
-  return x.was_taken_offline && x.overrides
-         && std::any_of(x.overrides->begin(), x.overrides->end(),
-                        [](auto& y) { return !y.second->enabled; });
+  return x.was_taken_offline && count_absent(x).taken_offline == x.instances;
 }
 
 } // namespace

@@ -217,6 +217,10 @@ TEST_CASE("a service is no outage if its last instance was taken offline and the
     node.done(method, instance + "2");
   CHECK(count_outages(*node.context) == 1);
 
+  node.done(post, instance + "1");
+  CHECK_MESSAGE(count_outages(*node.context) == 1, "an offline instance hides no crash of another");
+  node.done(http_method::del, instance + "1");
+
   auto& history = node.context->naming.history;
   for (int i = 0; history.had_instances(node.key("s")->view()); ++i)
     history.add(node.key(std::to_string(i)), {});
