@@ -43,7 +43,8 @@ std::optional<problem> differing_switch(const peer_answer& x, const std::vector<
           ? std::string("nacos.core.auth.") + api.key + " is false, but true on " + other.node
           : std::string("its ") + api.name + " API is open, unlike that of " + other.node
               + ". Check nacos.console.port";
-      if (!reports_login(x, api) && reports_login(other, api))
+      bool is_known = is_off_only_here || other.json["auth"]["loginRequired"].is_object();
+      if (is_known && !reports_login(x, api) && reports_login(other, api))
         return problem{"auth-differs", true, x.node, "it allows access without a login: " + what,
                        remedy};
       if (is_off_only_here && !harmless)
