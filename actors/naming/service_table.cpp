@@ -37,11 +37,6 @@ std::uint32_t disabled_in(const publication& x) {
 
 bool uses_grpc(const subscriber& x) { return is_connection(x.lease->client.kind); }
 
-bool is_enabled_in(const service_view& x, const instance& one) {
-  auto* changed = x.override_of(one);
-  return changed ? changed->enabled : one.enabled;
-}
-
 std::ptrdiff_t offline_in(const override_table_ptr& x) {
   return x ? std::count_if(x->begin(), x->end(), [](auto& y) { return !y.second->enabled; }) : 0;
 }
@@ -49,7 +44,7 @@ std::ptrdiff_t offline_in(const override_table_ptr& x) {
 void note_departure(service_view& x, const publication& gone) {
   for (auto& one : gone.instances) {
     x.has_lost_instances = true;
-    x.was_taken_offline = x.was_taken_offline && !is_enabled_in(x, one);
+    x.was_taken_offline = x.was_taken_offline && !x.is_enabled(one);
   }
 }
 
@@ -63,7 +58,7 @@ void note_clusters(cluster_times& losses, const service_view& x, const publicati
                    wall_time now) {
   for (auto& one : old.instances)
     if (!losses.is_at(one.cluster_name, now)) // saves most look-ups of overrides
-      if (is_enabled_in(x, one))
+      if (x.is_enabled(one))
         losses.set(one.cluster_name, now);
 }
 

@@ -21,8 +21,8 @@ namespace nacre {
 struct naming_part {
   explicit naming_part(std::size_t shards_count) : shards(shards_count) {}
 
-  /// Whether a service has had an instance, and was not deleted afterwards. Its view ends with its
-  /// last subscriber on this node, and its history when many other services change, so both count.
+  /// Whether a service has had an instance since it was last deleted. Checks both its view and its
+  /// history, because either may have expired.
   bool had_instances(const service_key_view& service) const {
     auto view = directory.find(service);
     return (view && view->has_lost_instances) || history.had_instances(service);

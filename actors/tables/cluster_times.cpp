@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "protocol/text/text.hpp"
-
 namespace nacre {
 
 void cluster_times::set(const shared_text& cluster, wall_time now) {
@@ -22,9 +20,7 @@ bool cluster_times::is_at(const shared_text& cluster, wall_time time) const {
                      [&](auto& x) { return x.first == cluster && x.second == time; });
 }
 
-std::optional<wall_time> cluster_times::latest_of(std::string_view clusters) const {
-  auto wanted = split(clusters, ',');
-  std::erase(wanted, std::string_view());
+std::optional<wall_time> cluster_times::latest_of(std::span<const std::string_view> wanted) const {
   for (auto& [name, time] : times_)
     if (wanted.empty() || std::ranges::count(wanted, std::string_view(name)) > 0)
       return time;

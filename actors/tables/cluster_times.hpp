@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -21,8 +22,8 @@ public:
 
   bool is_at(const shared_text& cluster, wall_time time) const;
 
-  /// The latest time of these comma-separated clusters, or of all if there are none.
-  std::optional<wall_time> latest_of(std::string_view clusters) const;
+  /// The latest time of these clusters, or of all if there are none.
+  std::optional<wall_time> latest_of(std::span<const std::string_view> wanted) const;
 
 private:
   /// The latest first.

@@ -42,6 +42,11 @@ const instance_override* service_view::override_of(const instance& published) co
   return nullptr;
 }
 
+bool service_view::is_enabled(const instance& published) const {
+  auto* changed = override_of(published);
+  return changed ? changed->enabled : published.enabled;
+}
+
 instance service_view::effective(const instance& published) const {
   if (auto* changed = override_of(published))
     return with_override(published, *changed);
@@ -203,7 +208,7 @@ std::optional<wall_time> service_view::empty_since(std::string_view clusters) co
     !foreign && (offline_max == 0 || (clusters.empty() && offline_max < instances));
   if (!losses || (has_instances_in(clusters) && (has_enabled || hosts_of({clusters})->count > 0)))
     return std::nullopt;
-  return losses->latest_of(clusters);
+  return losses->latest_of(clusters_of(clusters));
 }
 
 rendered_hosts_ptr service_view::hosts_of(const instance_selection& wanted) const {

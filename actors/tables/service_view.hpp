@@ -243,8 +243,8 @@ struct service_facts {
   service_metadata_ptr metadata;
   /// Null if no followed site has the service.
   source_choice_ptr foreign;
-  /// When each cluster may last have lost an enabled instance. An empty list has been empty since
-  /// then. Only set while there are subscribers.
+  /// For each cluster, the time of the last change that may have removed an enabled instance.
+  /// Only updated while the service has subscribers.
   boost::intrusive_ptr<const cluster_times> losses;
   lists_on_need lists;
   /// Like `revision`, but other sites don't change it. Only to be compared with the previous one.
@@ -287,8 +287,7 @@ public:
   /// Whether fuzzy watches report the service.
   bool is_present() const { return !publications.empty() || foreign_instances() > 0; }
 
-  /// When the list that subscribers of these clusters get has become empty. Nothing if it has
-  /// instances, or has never had any.
+  /// Since when the list of these clusters is empty. Nothing if it isn't, or always was.
   std::optional<wall_time> empty_since(std::string_view clusters) const;
 
   /// The list response for `wanted`. `cache_millis` is part of it.
@@ -330,6 +329,9 @@ public:
 
   /// Null if the instance has none.
   const instance_override* override_of(const instance& published) const;
+
+  /// Whether it is enabled, after its override.
+  bool is_enabled(const instance& published) const;
 
   /// Applies the override of an instance, if there is one.
   instance effective(const instance& published) const;

@@ -68,6 +68,7 @@ std::optional<reply> update_service_call(http_call& c) {
 std::optional<reply> delete_service_call(http_call& c) {
   auto service = c.service();
   auto& naming = c.context().naming;
+  // The change rule would refuse it too, but only while the cluster has a leader.
   if (!naming.directory.find_actor(service->view()) && !naming.had_instances(service->view()))
     c.refuse(result_code::service_not_exist, service_not_found_text(service->grouped_name()));
   return c.change(replicated::remove_service{name_of(*service)});

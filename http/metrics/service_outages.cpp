@@ -28,12 +28,11 @@ absent_instances count_absent(const service_view& x) {
   absent_instances result;
   x.publications.for_each([&](const publication_ptr& published) {
     for (auto& one : published->instances) {
-      auto* changed = x.override_of(one);
-      if (changed ? changed->enabled : one.enabled) {
+      if (x.is_enabled(one)) {
         result.unhealthy += one.healthy ? 0 : 1;
       } else {
         ++result.offline;
-        result.taken_offline += changed ? 1 : 0;
+        result.taken_offline += x.override_of(one) ? 1 : 0;
       }
     }
   });

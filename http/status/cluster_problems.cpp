@@ -60,7 +60,6 @@ std::vector<problem> with_problems_of_peers(std::vector<problem> own, const peer
                      "it has not reported its status: " + silent.why,
                      "check the node and the network if this lasts"});
   }
-  std::stable_partition(all.begin(), all.end(), [](auto& x) { return x.is_error; });
   return all;
 }
 

@@ -17,7 +17,7 @@ void add_store_problems(std::vector<problem>& all, const node_context& node,
 /// clients that send heartbeats don't need them.
 std::string replication_problem(const node_context& node);
 
-/// What to do about a member that is down.
+/// The remedy for the problem `member-down`.
 std::string remedy_for_stopped(const node_context& node, const std::string& member);
 
 } // namespace nacre

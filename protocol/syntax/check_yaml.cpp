@@ -161,16 +161,21 @@ private:
       case YAML_SEQUENCE_END_EVENT:
         keys_ -= levels_.back().keys.size();
         levels_.pop_back();
-        return end_node();
+        break;
       case YAML_ALIAS_EVENT:
         if (!anchors_.contains(yaml_hash(yaml_text(event.data.alias.anchor))))
           return broken(event.start_mark, reasons::undefined_anchor);
-        return end_node();
+        break;
       case YAML_SCALAR_EVENT:
-        return on_scalar(event);
+        if (auto result = on_scalar(event))
+          return result;
+        break;
       default:
         return {};
     }
+    if (!levels_.empty())
+      ++levels_.back().nodes;
+    return {};
   }
 
   std::optional<verdict> open(const yaml_event_t& event, const yaml_char_t* anchor) {
@@ -191,7 +196,7 @@ private:
     define(scalar.anchor);
     if (is_at_key()) {
       if (is_plain && value == "<<")
-        return end_node();
+        return {};
       std::size_t type = tag.empty() ? is_plain && may_be_no_string(value) : yaml_hash(tag);
       if (!levels_.back().keys.insert(yaml_hash(value) + 3 * type).second)
         return broken(event.start_mark, reasons::duplicate_key);
@@ -200,7 +205,7 @@ private:
                && !tag_allows_no_value(tag)) {
       return broken(event.start_mark, reasons::needs_quotes);
     }
-    return end_node();
+    return {};
   }
 
   std::optional<verdict> check_tabs(const yaml_event_t& event) {
@@ -218,12 +223,6 @@ private:
     if (at == yaml_tab_finder::none)
       return {};
     return broken_at(text_, at, yaml_reason("", "", text_, at));
-  }
-
-  std::optional<verdict> end_node() {
-    if (!levels_.empty())
-      ++levels_.back().nodes;
-    return {};
   }
 
   bool is_in_map() const { return !levels_.empty() && levels_.back().is_map; }

@@ -88,7 +88,7 @@ export const FindPage: Page = () => {
   const outages = outagesOf(unavailable);
   const isNew = now.services === 0 && outages.found === 0 && changes.answer?.changes.length === 0;
   const { problems } = now;
-  const doubt = doubtAbout(now, problems);
+  const doubt = doubtAbout(now);
   if (isNew && now.ready && !doubt)
     return (
       <FirstHour status={now}>{problems.length > 0 && <Problems problems={problems} />}</FirstHour>

@@ -1,5 +1,5 @@
 /** Do all nodes work, and do they agree? */
-import type { Member, Problem, Status } from "../../api/answers";
+import type { Member, Status } from "../../api/answers";
 import { useConnection, useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import { answersOf, type AllNodes } from "../../api/node";
@@ -46,18 +46,10 @@ function rowsOf(status: Status, all: AllNodes<Status> | undefined): MemberRow[] 
   }));
 }
 
-function Answer({
-  status,
-  rows,
-  problems,
-}: {
-  status: Status;
-  rows: MemberRow[];
-  problems: Problem[];
-}) {
+function Answer({ status, rows }: { status: Status; rows: MemberRow[] }) {
   const down = rows.filter(x => x.state === "DOWN").length;
   if (useConnection().isLost) return <>{t("The current status is unknown.")}</>;
-  const doubt = doubtAbout(status, problems);
+  const doubt = doubtAbout(status);
   if (doubt && (isUnready(status) || status.mode === "standalone"))
     return <span class="fails">{doubt}</span>;
   if (status.mode === "standalone")
@@ -238,10 +230,7 @@ export const ClusterPage: Page = () => {
   const { problems } = status.answer;
   return (
     <>
-      <Head
-        title={t("Cluster")}
-        answer={<Answer status={status.answer} rows={rows} problems={problems} />}
-      />
+      <Head title={t("Cluster")} answer={<Answer status={status.answer} rows={rows} />} />
       <div class={isCluster ? "columns even" : undefined}>
         <div class="stack loose">
           <Members rows={rows} self={status.answer.self} />

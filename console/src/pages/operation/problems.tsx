@@ -10,9 +10,9 @@ export const isUnready = (x: Status): boolean =>
   !x.ready && !x.members.some(y => y.address === x.self && y.state === "DRAINED");
 
 /** Why a page can't call the nodes healthy, or nothing if it can. */
-export function doubtAbout(own: Status, problems: Problem[]): string | undefined {
+export function doubtAbout(own: Status): string | undefined {
   if (isUnready(own)) return t("This node is not ready.");
-  if (own.healthy && !problems.some(x => x.severity === "error")) return undefined;
+  if (own.healthy && !own.problems.some(x => x.severity === "error")) return undefined;
   return own.mode === "cluster" ? t("The cluster is not healthy.") : t("The node is not healthy.");
 }
 

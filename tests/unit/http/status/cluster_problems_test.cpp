@@ -8,6 +8,7 @@ TEST_CASE("a warning of this node doesn't hide the same problem as an error of a
   json_document theirs(R"({"problems":[{"name":"admin-missing","severity":"error"}]})");
   peer_answers peers;
   peers.answered.push_back({"b:1", theirs.root()});
-  CHECK(with_problems_of_peers({{"admin-missing", false, "", "", ""}}, peers, true).at(0).is_error);
+  CHECK(
+    with_problems_of_peers({{"admin-missing", false, "", "", ""}}, peers, true).back().is_error);
   CHECK(with_problems_of_peers({{"admin-missing", true, "", "", ""}}, peers, true).size() == 1);
 }
