@@ -379,8 +379,10 @@ void service_state::on(const instance_metadata_changed& msg) {
 void service_state::on(const delete_service& msg) {
   bool visible = load_stored(); // the stored settings were already removed
   if (table->publications().empty()) {
+    visible = visible || table->listed();
     table->mark_deleted(context->next_ref_time());
-    visible = true;
+    if (!rebuild)
+      publish_view();
   }
   finish_change(visible, msg.answer);
   note_use();

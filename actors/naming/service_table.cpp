@@ -310,7 +310,8 @@ void service_table::unlist(wall_time now) {
 }
 
 void service_table::mark_deleted(wall_time now) {
-  unlist(now);
+  if (listed())
+    unlist(now);
   change().has_lost_instances = false;
 }
 

@@ -116,4 +116,18 @@ TEST_CASE("a repeated push doesn't send an empty list early") {
   CHECK(x.pushes_after(10ms) == sizes{0});
 }
 
+TEST_CASE("deleting a service that has expired pushes nothing") {
+  lone_provider x;
+  x.send(http_method::del);
+  for (int i = 0; i < 70; ++i) {
+    x.client->active = x.now();
+    x.advance(1s);
+  }
+  REQUIRE_FALSE(x.find("s")->listed);
+  x.link->pushed.clear();
+  x.done(http_method::del, "/nacos/v1/ns/service?serviceName=s");
+  CHECK(x.link->pushed.empty());
+  CHECK_FALSE(x.find("s")->has_lost_instances);
+}
+
 TEST_SUITE_END();
