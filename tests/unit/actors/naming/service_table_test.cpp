@@ -435,4 +435,13 @@ TEST_CASE("the table has the same content as a simple model") {
   }
 }
 
+TEST_CASE("a batch that becomes empty is a loss of instances") {
+  service_table table(service, {});
+  auto lease = make_lease({"1", 0, client_kind::connection});
+  table.publish(publish_of(lease), {});
+  CHECK_FALSE(table.make_view()->has_lost_instances);
+  table.publish(make_publication(lease, {}), {});
+  CHECK(table.make_view()->has_lost_instances);
+}
+
 TEST_SUITE_END();
