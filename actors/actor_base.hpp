@@ -13,9 +13,7 @@ namespace nacre {
 
 /// Base of all actor states. For its status, a state defines `key()`, which distinguishes actors of
 /// the same kind, `summary()`, one line for operators, and `details(out)`, the fields of a JSON
-/// object. Handlers may only take long if the state defines `has_own_thread`. With a
-/// `numerous_tag`, it also defines `handled_by_all()`, which counts the messages of all actors of
-/// this kind.
+/// object. Handlers may only take long if the state defines `has_own_thread`.
 struct actor_state {
   start_info_ptr origin;
   caf::actor_clock::time_point started;
@@ -57,14 +55,17 @@ void respawn_failed(State& state, Self* self, const caf::down_msg& msg, node_con
     self->delayed_send(self, failed->delay, std::move(respawn));
 }
 
-/// Starts an actor with `state.start(args...)`.
+/// Starts an actor with `state.start(context, args...)`.
 /// @returns its behaviour, which follows from its interface
 template <class Self, class... Args>
-typename Self::behavior_type start_actor(Self* self, start_info_ptr origin, Args&&... args) {
+typename Self::behavior_type start_actor(Self* self, start_info_ptr origin,
+                                         node_context_ptr context, Args&&... args) {
+  auto& node = *context;
+  self->set_exception_handler(caf::scheduled_actor::exception_handler(error_of_exception));
   self->state.origin = std::move(origin);
   self->state.started = self->clock().now();
-  self->state.start(std::forward<Args>(args)...);
-  caf::detail::behavior_impl_ptr behavior(new interface_behavior<Self>(self), false);
+  self->state.start(std::move(context), std::forward<Args>(args)...);
+  caf::detail::behavior_impl_ptr behavior(new interface_behavior<Self>(self, node), false);
   return {typename Self::behavior_type::unsafe_init(), caf::behavior(std::move(behavior))};
 }
 

@@ -3,22 +3,42 @@
 #include <type_traits>
 #include <typeinfo>
 
-#include <boost/core/demangle.hpp>
 #include <caf/all.hpp>
 
-#include "actors/base/stall_log.hpp"
+#include "actors/node_context.hpp"
 #include "actors/status_of.hpp"
 
 namespace nacre {
 
+/// A message declares its name in Nacos as the constant `event`. Null if it has none.
+template <class Message>
+constexpr const char* nacos_event_of() {
+  if constexpr (requires { std::string_view(Message::event); })
+    return Message::event;
+  return nullptr;
+}
+
+template <class State, class Message>
+inline const message_type type_of_message{kind_of<State>, typeid(Message),
+                                          nacos_event_of<Message>()};
+
+/// Reports that a message blocked a thread that other actors need. Leaves out the actor's key,
+/// because all users can see stalls.
+inline void report_stall(node_context& node, const message_type& x,
+                         std::chrono::nanoseconds lasted) {
+  node.work.stalls.note(x.kind.name + (" with " + x.name()),
+                        std::chrono::duration_cast<milliseconds>(lasted), node.clock.wall());
+}
+
 /// The behaviour of every actor: passes each message of the actor's interface to the overload of
-/// `on` in its state that takes this message. Only stores a pointer to the actor, while CAF's own
+/// `on` in its state that takes this message. Only stores two pointers, while CAF's own
 /// behaviours store an object per message: a node may have a hundred thousand services and
 /// connections.
 template <class Self>
 class interface_behavior : public caf::detail::behavior_impl {
 public:
-  explicit interface_behavior(Self* self) : self_(self) {}
+  /// @param node the actor's state keeps it alive
+  interface_behavior(Self* self, node_context& node) : self_(self), node_(node) {}
 
   using behavior_impl::invoke;
 
@@ -42,9 +62,6 @@ private:
                 caf::typed_mpi<caf::detail::type_list<Message>, caf::output_tuple<Answer>>) {
     if (!content.match_elements<Message>())
       return false;
-    ++self_->state.handled;
-    if constexpr (std::is_base_of_v<numerous_tag, std::decay_t<decltype(self_->state)>>)
-      self_->state.handled_by_all().add();
     auto& message = *static_cast<Message*>(const_cast<void*>(content.get(0)));
     if constexpr (std::is_same_v<Message, status_request>) {
       auto status = status_of(self_, message);
@@ -64,7 +81,25 @@ private:
 
   template <class Answer, class Message>
   void handle(caf::detail::invoke_result_visitor& answer, Message& message) {
-    work_timer timer;
+    using state_type = std::decay_t<decltype(self_->state)>;
+    if constexpr (requires { state_type::is_unmetered; }) {
+      run_handler<Answer>(answer, message);
+    } else {
+      auto& type = type_of_message<state_type, Message>;
+      std::chrono::nanoseconds lasted{};
+      {
+        message_meter::measurement running(node_.work.messages, type, self_->id(), lasted);
+        ++self_->state.handled;
+        run_handler<Answer>(answer, message);
+      }
+      if constexpr (!requires { state_type::has_own_thread; })
+        if (lasted >= stall_log::threshold)
+          report_stall(node_, type, lasted);
+    }
+  }
+
+  template <class Answer, class Message>
+  void run_handler(caf::detail::invoke_result_visitor& answer, Message& message) {
     if constexpr (std::is_void_v<Answer>) {
       self_->state.on(message);
       caf::unit_t done;
@@ -73,23 +108,10 @@ private:
       caf::result<Answer> result = self_->state.on(message);
       answer.visit(result);
     }
-    if (timer.is_stall())
-      report_stall(typeid(Message), timer.elapsed());
-  }
-
-  /// Reports that a message blocked a thread that other actors need.
-  void report_stall(const std::type_info& message, milliseconds lasted) {
-    auto& state = self_->state;
-    using state_type = std::decay_t<decltype(state)>;
-    if constexpr (
-      !requires { state_type::has_own_thread; } && requires { state.context->work; })
-      if (state.context)
-        state.context->work.stalls.note(state_type::name + (' ' + state.key()) + " with "
-                                          + boost::core::demangle(message.name()),
-                                        lasted, state.context->clock.wall());
   }
 
   Self* self_;
+  node_context& node_;
 };
 
 } // namespace nacre

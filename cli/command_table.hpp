@@ -6,6 +6,7 @@
 /// `all_commands` is that of the overview.
 namespace nacre::cli {
 
+void add_actors_command(command_table& table);
 void add_audit_command(command_table& table);
 void add_bridge_control_commands(command_table& table);
 void add_bridge_users_command(command_table& table);

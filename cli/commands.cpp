@@ -42,6 +42,7 @@ command_table all_commands(void (*add_more)(command_table&)) {
                    add_cluster_commands,
                    add_connection_commands,
                    add_node_commands,
+                   add_actors_command,
                    add_top_command,
                    add_user_commands,
                    add_whoami_command,

@@ -88,12 +88,7 @@ std::vector<rate> rates(const counters& before, const counters& now, double seco
   return result;
 }
 
-std::string rounded(double x) {
-  std::ostringstream out;
-  out.precision(x < 10 ? 1 : 0);
-  out << std::fixed << x;
-  return out.str();
-}
+std::string rounded(double x) { return decimal_text(x, x < 10 ? 1 : 0); }
 
 /// The last value of each chart that is known.
 counters last_values(const std::string& charts) {

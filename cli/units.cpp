@@ -31,16 +31,19 @@ std::string time_text(std::int64_t ms) {
   return text.data();
 }
 
+std::string decimal_text(double x, int places) {
+  std::array<char, 32> text{};
+  std::snprintf(text.data(), text.size(), "%.*f", places, x);
+  return text.data();
+}
+
 std::string bytes_text(std::int64_t bytes) {
   constexpr std::array units{"B", "kB", "MB", "GB", "TB"};
   auto value = static_cast<double>(bytes);
   std::size_t unit = 0;
   for (; value >= 1000 && unit + 1 < units.size(); ++unit)
     value /= 1000;
-  std::array<char, 32> text{};
-  std::snprintf(text.data(), text.size(), unit == 0 || value >= 100 ? "%.0f %s" : "%.1f %s", value,
-                units[unit]);
-  return text.data();
+  return decimal_text(value, unit == 0 || value >= 100 ? 0 : 1) + ' ' + units[unit];
 }
 
 std::int64_t integer(const json_value& x) {

@@ -17,6 +17,9 @@ std::string counted(std::int64_t number, const std::string& noun);
 /// Local time, from milliseconds since 1970. `-` for 0.
 std::string time_text(std::int64_t ms);
 
+/// A number with this many decimal places.
+std::string decimal_text(double x, int places);
+
 /// `1.5 GB`.
 std::string bytes_text(std::int64_t bytes);
 

@@ -17,6 +17,16 @@ inline steady_time steady_now() {
   return steady_time(duration_cast<milliseconds>(steady_clock::now().time_since_epoch()));
 }
 
+/// Since 1970.
+inline std::chrono::microseconds precise_wall_now() {
+  using namespace std::chrono;
+  return duration_cast<microseconds>(system_clock::now().time_since_epoch());
+}
+
+inline std::chrono::nanoseconds precise_steady_now() {
+  return std::chrono::steady_clock::now().time_since_epoch();
+}
+
 /// The time of the machine's last clock tick, which is a few milliseconds old at most. Much cheaper
 /// than `steady_now`.
 inline steady_time steady_tick() {

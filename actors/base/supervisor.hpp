@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -66,13 +67,25 @@ struct children_query {
   /// Skips the first `offset` matching children, then lists at most `limit`.
   std::size_t offset = 0;
   std::size_t limit = 0;
-  /// Lists all children, except that numerous kinds are only counted. Of these, it lists the few
-  /// that failed last. The other fields have no effect.
+  /// Lists all children, except that numerous kinds are only counted. The fields above have no
+  /// effect.
   bool in_brief = false;
   /// Hides members of numerous kinds, whose keys are names of services and clients. Null hides
   /// none.
   std::function<bool(const actor_kind*, const std::string& key)> may_see = {};
+  /// The ids of children to leave out. Not with `in_brief`.
+  std::set<std::uint64_t> skipped = {};
+
+  struct trouble_search {
+    steady_time now;
+    std::set<std::uint64_t> stuck;
+  };
+  /// Asks for `children_report::troubled`.
+  std::optional<trouble_search> trouble = {};
 };
+
+/// An actor counts as being in trouble for this time after a failure.
+inline constexpr std::chrono::minutes failure_shown_for{10};
 
 struct named_child {
   caf::strong_actor_ptr actor;
@@ -80,8 +93,17 @@ struct named_child {
   std::string key;
 };
 
+/// A child that is stuck, or has failed recently.
+struct troubled_child {
+  std::uint64_t id = 0;
+  /// Its `actor` is null while it waits for its restart.
+  named_child child;
+  start_info_ptr failures;
+};
+
 /// The children of one actor, for its status.
 struct children_report {
+  std::vector<troubled_child> troubled;
   std::map<std::string, std::size_t> by_kind;
   /// Number of children that match the query.
   std::size_t matching = 0;
@@ -92,6 +114,13 @@ struct children_report {
   /// With `in_brief`: the numerous kinds, and the number of children of each.
   std::vector<std::pair<const actor_kind*, std::size_t>> numerous;
 };
+
+/// The exit reason of an actor whose handler has thrown.
+caf::error error_of_exception(caf::scheduled_actor*, std::exception_ptr& thrown);
+
+/// An exit reason for operators. That of an exception starts with `exception_prefix`.
+std::string failure_text(const caf::actor_system& system, const caf::error& reason);
+inline constexpr std::string_view exception_prefix = "exception";
 
 /// Logs the failure of a child.
 void log_failure(const std::string& kind, const std::string& key, const std::string& reason,
@@ -128,7 +157,7 @@ public:
       return false;
     ++kinds_[&kind_of<State>];
     if (auto failed = failures_.find(key); failed != failures_.end())
-      failed->second.successor = actor.id();
+      failed->second.actor = actor.id();
     self_->monitor(actor);
     return true;
   }
@@ -158,7 +187,9 @@ public:
       return std::nullopt;
     }
     auto& record = failures_[ended.key];
-    record.reason = self_->system().render(msg.reason);
+    record.reason = failure_text(self_->system(), msg.reason);
+    record.kind = ended.kind;
+    record.actor = msg.source.id();
     record.at = now;
     ++restarts_;
     return failure{std::move(ended.key), ended.kind->name, record.reason, record.delay.next(now)};
@@ -181,6 +212,8 @@ public:
     for (auto& [kind, count] : kinds_)
       if (count > 0)
         result.by_kind[kind->name] = count;
+    if (query.trouble)
+      result.troubled = troubled(*query.trouble, text);
     if (query.in_brief) {
       add_in_brief(result, text);
       return result;
@@ -189,6 +222,8 @@ public:
       if (x.kind->supervises)
         add(result.supervisors, x, text(x.key));
       if ((query.id && *query.id != id) || (!query.kind.empty() && query.kind != x.kind->name))
+        continue;
+      if (query.skipped.contains(id))
         continue;
       if (!query.key.empty() && text(x.key).find(query.key) == std::string::npos)
         continue;
@@ -226,8 +261,6 @@ private:
         result.numerous.emplace_back(kind, count);
       else
         has_others = has_others || count > 0;
-    for (auto* x : restarted())
-      add(result.named, *x, text(x->key));
     if (!has_others)
       return;
     for (auto& [id, x] : children_) {
@@ -238,30 +271,47 @@ private:
     }
   }
 
-  /// The children of numerous kinds that failed last.
-  std::vector<const child*> restarted() const {
-    constexpr std::size_t listed_max = 8;
-    std::multimap<steady_time, const child*> last;
-    for (auto& [key, x] : failures_) {
-      auto i = children_.find(x.successor);
-      if (i == children_.end() || !i->second.kind->is_numerous)
-        continue;
-      last.emplace(x.at, &i->second);
-      if (last.size() > listed_max)
-        last.erase(last.begin());
-    }
-    std::vector<const child*> result;
-    for (auto& [at, x] : last)
-      result.push_back(x);
-    return result;
+  template <class Text>
+  std::vector<troubled_child> troubled(const children_query::trouble_search& wanted,
+                                       Text text) const {
+    std::vector<troubled_child> found;
+    auto list = [&](std::uint64_t id, const actor_kind* kind, const Key& key) {
+      auto i = children_.find(id);
+      auto actor =
+        i == children_.end() ? nullptr : caf::actor_cast<caf::strong_actor_ptr>(i->second.actor);
+      found.push_back({id, {std::move(actor), kind, text(key)}, next_birth(key)});
+    };
+    for (auto id : wanted.stuck)
+      if (auto i = children_.find(id); i != children_.end())
+        list(id, i->second.kind, i->second.key);
+    for (auto* x : failed_last(wanted.now))
+      if (!wanted.stuck.contains(x->second.actor))
+        list(x->second.actor, x->second.kind, x->first);
+    return found;
+  }
+
+  auto failed_last(steady_time now) const {
+    constexpr std::size_t listed_max = 100;
+    // A child that is no longer needed isn't restarted.
+    constexpr auto restart_expected_for = restart_delay::delay_max + std::chrono::seconds(1);
+    std::vector<const std::pair<const Key, failure_record>*> all;
+    for (auto& x : failures_)
+      if (auto age = now - x.second.at;
+          age < restart_expected_for
+          || (age < failure_shown_for && children_.contains(x.second.actor)))
+        all.push_back(&x);
+    std::sort(all.begin(), all.end(), [](auto* a, auto* b) { return a->second.at > b->second.at; });
+    all.resize(std::min(all.size(), listed_max));
+    return all;
   }
 
   struct failure_record {
     restart_delay delay;
     std::string reason;
     steady_time at = never;
-    /// The id of the actor that replaces the failed one. 0 until it is started.
-    std::uint64_t successor = 0;
+    const actor_kind* kind = nullptr;
+    /// The id of the failed actor, until another one replaces it.
+    std::uint64_t actor = 0;
   };
 
   caf::local_actor* self_;

@@ -43,7 +43,6 @@ struct connection_client_state : actor_state, numerous_tag {
   void on(const announce_changes& msg);
 
   std::string key() const { return connection->info.id; }
-  thread_counter& handled_by_all() const { return context->work.handled_by_connections; }
   std::string summary() const;
   void details(json_writer& out) const;
 

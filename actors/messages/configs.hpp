@@ -56,8 +56,9 @@ struct poll_configs {
 /// Ends all long polls as if their time had passed. Clients then poll again, maybe another node.
 struct release_polls {};
 
-/// Queries return a new version (Nacos `LocalDataChangeEvent`).
+/// Queries return a new version.
 struct config_data_changed {
+  static constexpr const char* event = "LocalDataChangeEvent";
   config_key key;
   /// The version is the same, but queries for it may have failed until now.
   bool was_missing = false;

@@ -109,8 +109,9 @@ struct request_answered {
 /// The link accepts messages again, after it had rejected one.
 struct link_drained {};
 
-/// The link has closed, and the client is removed (Nacos `ClientDisconnectEvent`).
+/// The link has closed, and the client is removed.
 struct client_disconnected {
+  static constexpr const char* event = "ClientDisconnectEvent";
   change_reason why = change_reason::connection_closed;
 };
 
@@ -118,6 +119,7 @@ struct client_disconnected {
 
 /// The `push_engine` has a new view of a subscribed service.
 struct view_push {
+  static constexpr const char* event = "PushExecuteTask";
   service_view_ptr view;
   /// When the pushed change happened.
   steady_time changed_at{};

@@ -186,10 +186,10 @@ struct ask_peer {
 
 // --- to the children of a `distro_peer` ---
 
-/// Clients changed what they publish (Nacos `ClientEvent.ClientChangedEvent`). One message contains
-/// all changes that a client shard or connection client made in one batch. The peer receives the
-/// state at the time of sending.
+/// Clients changed what they publish. One message contains all changes that a client shard or
+/// connection client made in one batch. The peer receives the state at the time of sending.
 struct client_changed {
+  static constexpr const char* event = "ClientChangedEvent";
   std::shared_ptr<const std::vector<lease_ptr>> leases;
 };
 
@@ -200,6 +200,7 @@ struct link_state {
 
 /// Load everything that the peer holds, from this bucket on.
 struct begin_load {
+  static constexpr const char* event = "DistroLoadDataTask";
   std::uint32_t from_bucket = 0;
 };
 
@@ -221,6 +222,7 @@ struct sync_records {
 
 /// The view of the cluster has changed.
 struct cluster_changed {
+  static constexpr const char* event = "MembersChangeEvent";
   /// Other nodes have become responsible for clients.
   bool responsibility_changed = false;
   /// Nodes went down, or their connections were lost.

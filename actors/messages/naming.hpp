@@ -25,9 +25,9 @@ struct change_cause {
 
 // --- to a service ---
 
-/// A client publishes instances (Nacos `ClientRegisterServiceEvent`). `answer` is completed once
-/// queries return them.
+/// A client publishes instances. `answer` is completed once queries return them.
 struct client_register_service {
+  static constexpr const char* event = "ClientRegisterServiceEvent";
   publication_ptr what;
   change_cause cause;
   ticket_ptr answer = nullptr;
@@ -36,33 +36,38 @@ struct client_register_service {
   bool is_request = false;
 };
 
-/// A client no longer publishes what belongs to this lease (Nacos `ClientDeregisterServiceEvent`).
+/// A client no longer publishes what belongs to this lease.
 struct client_deregister_service {
+  static constexpr const char* event = "ClientDeregisterServiceEvent";
   lease_ptr lease;
   change_cause cause;
   ticket_ptr answer;
 };
 
-/// A client subscribes, or changes its selection of clusters (Nacos `ClientSubscribeServiceEvent`).
+/// A client subscribes, or changes its selection of clusters.
 struct client_subscribe_service {
+  static constexpr const char* event = "ClientSubscribeServiceEvent";
   subscriber_ptr who;
   ticket_ptr answer = nullptr;
 };
 
-/// A client unsubscribes (Nacos `ClientUnsubscribeServiceEvent`).
+/// A client unsubscribes.
 struct client_unsubscribe_service {
+  static constexpr const char* event = "ClientUnsubscribeServiceEvent";
   lease_ptr lease;
   change_cause cause;
   ticket_ptr answer = nullptr;
 };
 
-/// The stored settings of the service changed (Nacos `MetadataEvent.ServiceMetadataEvent`).
+/// The stored settings of the service changed.
 struct service_metadata_changed {
+  static constexpr const char* event = "ServiceMetadataEvent";
   ticket_ptr answer;
 };
 
-/// The overrides of the service's instances changed (Nacos `MetadataEvent.InstanceMetadataEvent`).
+/// The overrides of the service's instances changed.
 struct instance_metadata_changed {
+  static constexpr const char* event = "InstanceMetadataEvent";
   ticket_ptr answer;
 };
 

@@ -47,6 +47,10 @@ struct actor_status {
   children_report children;
 };
 
+/// Selects the members of numerous kinds that a caller may see. Null if the caller may read all
+/// namespaces.
+using member_filter = std::function<bool(const named_child&)>;
+
 /// Asks the `inspector` for a report on all actors, or on one.
 struct inspect {
   /// Only this actor, with its details.
@@ -59,9 +63,8 @@ struct inspect {
   std::optional<std::uint64_t> parent;
   std::size_t offset = 0;
   std::size_t limit = 1000;
-  /// Null if the caller may read all namespaces. Otherwise, it selects the members of numerous
-  /// kinds, and only these have details: those of other actors can name any service.
-  std::function<bool(const named_child&)> may_see;
+  /// With a filter, only its members have details: those of other actors can name any service.
+  member_filter may_see;
   /// Completed with `ec::none` and the JSON as text.
   ticket_ptr answer;
 };
@@ -71,8 +74,7 @@ struct inspect {
 struct outline_actors {
   /// Members of numerous kinds that were active last. They are asked how busy they are.
   std::vector<named_child> active;
-  /// Whether the caller may see a member of a numerous kind.
-  std::function<bool(const named_child&)> may_see;
+  member_filter may_see;
   /// Completed with `ec::none` and the JSON as text.
   ticket_ptr answer;
 };

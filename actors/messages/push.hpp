@@ -11,14 +11,15 @@
 /// Messages to the actors of `push/`.
 namespace nacre {
 
-/// A service changed in a way that matters to subscribers (Nacos
-/// `ServiceEvent.ServiceChangedEvent`).
+/// A service changed in a way that matters to subscribers.
 struct service_changed {
+  static constexpr const char* event = "ServiceChangedEvent";
   service_ref service;
 };
 
-/// A new subscriber needs the current state (Nacos `ServiceEvent.ServiceSubscribedEvent`).
+/// A new subscriber needs the current state.
 struct service_subscribed {
+  static constexpr const char* event = "ServiceSubscribedEvent";
   subscriber_ptr who;
 };
 
@@ -28,6 +29,7 @@ struct push_channel_restarted {};
 
 /// Sends a list to a 1.x client in a datagram.
 struct udp_push_task {
+  static constexpr const char* event = "PushExecuteTask";
   subscriber_ptr who;
   /// The selection of clusters that the list is for.
   std::string clusters;

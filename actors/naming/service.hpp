@@ -36,7 +36,6 @@ struct service_state : actor_state, numerous_tag {
   void on(const caf::tick_atom& msg);
 
   std::string key() const { return table->key()->full_name(); }
-  thread_counter& handled_by_all() const { return context->work.handled_by_services; }
   std::string summary() const;
   void details(json_writer& out) const;
 

@@ -5,10 +5,7 @@
 #include <set>
 #include <tuple>
 
-#include "actors/connections/connection_client.hpp"
-#include "actors/naming/service.hpp"
 #include "actors/node/node.hpp"
-#include "actors/xds/xds_stream.hpp"
 
 namespace nacre {
 
@@ -16,43 +13,36 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// An actor that does not respond within this time is listed without its summary.
+/// An actor that does not respond within this time is unresponsive.
 constexpr auto patience = 1s;
 
 /// Maximum number of members of a numerous kind in an outline.
 constexpr std::size_t members_max = 8;
 
-/// An outline shows members that failed since then, before others.
-constexpr auto recently = 10min;
+using condition = actor_row::condition;
 
-/// The messages of all members of a numerous kind since the start of the node.
+/// The messages of all actors of a kind since the start of the node.
 std::uint64_t handled_by_all(const work_part& node, const actor_kind& kind) {
-  if (&kind == &kind_of<xds_stream_state>)
-    return node.handled_by_xds_streams.total();
-  return (&kind == &kind_of<service_state> ? node.handled_by_services : node.handled_by_connections)
-    .total();
+  std::uint64_t sum = 0;
+  for (auto& x : node.messages.totals())
+    sum += &x.type->kind == &kind ? x.count : 0;
+  return sum;
 }
 
-/// The members that failed recently, then the busiest ones, up to the limit for each parent.
-std::vector<const actor_status*> most_interesting(std::vector<const actor_status*> members,
-                                                  steady_time now) {
-  auto interest = [now](const actor_status& x) {
+/// The members in trouble, then the busiest ones, up to the limit for each parent.
+void keep_most_interesting(std::vector<actor_row>& members, steady_time now) {
+  auto interest = [now](const actor_row& x) {
     auto seconds = 1 + static_cast<double>(x.age_ms) / 1e3;
-    return std::tuple(now - x.last_failure_at < recently,
-                      static_cast<double>(x.mailbox_length)
-                        + static_cast<double>(x.messages_handled) / seconds);
+    return std::tuple(x.urgency(now), static_cast<double>(x.mailbox_length)
+                                        + static_cast<double>(x.messages_handled) / seconds);
   };
-  std::stable_sort(members.begin(), members.end(),
-                   [&](auto* a, auto* b) { return interest(*a) > interest(*b); });
+  std::ranges::stable_sort(members, std::greater(), interest);
   std::map<std::uint64_t, std::size_t> listed;
-  std::erase_if(members, [&](auto* x) { return ++listed[x->parent] > members_max; });
-  return members;
+  std::erase_if(members, [&](auto& x) { return ++listed[x.parent] > members_max; });
 }
 
-bool matches(const named_child& x, const children_query& wanted) {
-  return (!wanted.id || *wanted.id == x.actor->id())
-         && (wanted.kind.empty() || wanted.kind == x.kind->name)
-         && x.key.find(wanted.key) != std::string::npos;
+bool is_visible(const named_child& x, const member_filter& may_see) {
+  return !may_see || !x.kind->is_numerous || may_see(x);
 }
 
 } // namespace
@@ -65,11 +55,15 @@ struct inspector_state::tree_walk {
   std::optional<std::uint64_t> parent;
   /// Supervisors that have not been asked yet.
   std::deque<listed> supervisors;
-  std::function<void()> at_end;
+  /// The ids of supervisors that have not answered.
+  std::set<std::uint64_t> silent;
+  std::function<void(const walk_ptr&)> at_end;
 
   std::map<std::string, std::size_t> by_kind;
   std::size_t matching = 0;
   std::vector<listed> rows;
+  /// Only in brief walks. Those that are stuck come first, then those that wait for a restart.
+  std::vector<listed> troubled;
 
   /// The children of a numerous kind that one supervisor has.
   struct group {
@@ -80,14 +74,18 @@ struct inspector_state::tree_walk {
   /// Only in outlines.
   std::vector<group> groups;
 
-  /// The root has no supervisor.
-  void add_root(const named_child& root) {
+  /// Adds an actor that no supervisor lists, if it is requested.
+  void add(const listed& x) {
+    if ((wanted.id && *wanted.id != x.id) || (parent && (*parent != x.parent || x.parent == 0))
+        || (!wanted.kind.empty() && wanted.kind != x.child.kind->name)
+        || x.child.key.find(wanted.key) == std::string::npos || !wanted.skipped.insert(x.id).second)
+      return;
     ++matching;
     if (wanted.offset > 0) {
       --wanted.offset;
     } else if (wanted.limit > 0) {
       --wanted.limit;
-      rows.push_back({root, 0});
+      rows.push_back(x);
     }
   }
 
@@ -102,16 +100,42 @@ void inspector_state::start(node_context_ptr ctx) {
 inspector_state::walk_ptr inspector_state::begin_walk() {
   auto walk = std::make_shared<tree_walk>();
   auto root = caf::actor_cast<caf::strong_actor_ptr>(context->work.root.get());
-  walk->supervisors.push_back({{root, &kind_of<node_state>, ""}, 0});
+  walk->supervisors.push_back({{root, &kind_of<node_state>, ""}, 0, root->id()});
+  ++walk->by_kind[node_state::name];
   return walk;
+}
+
+void inspector_state::walk_briefly(std::function<void(const walk_ptr&)> use) {
+  auto walk = begin_walk();
+  walk->wanted.limit = SIZE_MAX;
+  walk->wanted.in_brief = true;
+  walk->wanted.trouble = {context->clock.steady(), {}};
+  for (auto& [id, handler] : context->work.messages.running_for(patience))
+    walk->wanted.trouble->stuck.insert(id);
+  walk->add(walk->supervisors.front());
+  walk->at_end = [this, use = std::move(use)](const walk_ptr& done) {
+    auto stuck = context->work.messages.running_for(patience);
+    auto& troubled = done->troubled;
+    // A stuck actor may block the thread that its supervisor needs.
+    for (auto& [id, handler] : stuck)
+      if (!done->silent.empty() && std::ranges::count(troubled, id, &listed::id) == 0)
+        troubled.push_back({{nullptr, &handler.type->kind, ""}, 0, id});
+    std::ranges::stable_sort(troubled, std::greater(), [&](const listed& x) {
+      return std::pair(stuck.contains(x.id), !x.child.actor);
+    });
+    use(done);
+  };
+  walk_on(walk);
 }
 
 void inspector_state::walk_on(const walk_ptr& walk) {
   if (walk->supervisors.empty() || walk->is_found())
-    return walk->at_end();
+    return walk->at_end(walk);
   auto next = std::move(walk->supervisors.front());
   walk->supervisors.pop_front();
-  bool names_rows = !walk->parent || *walk->parent == next.child.actor->id();
+  if (walk->silent.contains(next.id))
+    return walk_on(walk);
+  bool names_rows = !walk->parent || *walk->parent == next.id;
   status_request request{false, walk->wanted};
   if (!names_rows)
     request.children.limit = 0;
@@ -123,191 +147,186 @@ void inspector_state::walk_on(const walk_ptr& walk) {
         take_children(*walk, next, std::move(status.children));
         walk_on(walk);
       },
-      [this, walk](const caf::error&) { walk_on(walk); });
+      [this, walk, id = next.id](const caf::error&) {
+        walk->silent.insert(id);
+        walk_on(walk);
+      });
 }
 
 void inspector_state::take_children(tree_walk& walk, const listed& supervisor,
                                     children_report report) {
-  auto parent = supervisor.child.actor->id();
+  auto parent = supervisor.id;
   for (auto& [kind, count] : report.by_kind)
     walk.by_kind[kind] += count;
   walk.matching += report.matching;
   walk.wanted.offset -= std::min(walk.wanted.offset, report.matching);
   walk.wanted.limit -= report.named.size();
   for (auto& x : report.named)
-    walk.rows.push_back({std::move(x), parent});
+    walk.rows.push_back({x, parent, x.actor->id()});
   for (auto& x : report.supervisors)
-    walk.supervisors.push_back({std::move(x), parent});
+    walk.supervisors.push_back({x, parent, x.actor->id()});
+  for (auto& x : report.troubled)
+    walk.troubled.push_back({x.child, parent, x.id, x.failures});
   for (auto& [kind, count] : report.numerous)
     walk.groups.push_back({parent, kind, count});
 }
 
+actor_row inspector_state::silent_row(const listed& who, bool has_timed_out) const {
+  actor_row row;
+  row.id = who.id;
+  row.kind = who.child.kind->name;
+  row.key = who.child.key;
+  row.parent = who.parent;
+  if (who.failures) {
+    row.restarts = who.failures->restarts;
+    row.last_failure = who.failures->last_failure;
+    row.last_failure_at = who.failures->last_failure_at;
+  }
+  auto stuck = context->work.messages.running_for(patience);
+  if (auto handler = stuck.find(who.id); handler != stuck.end())
+    row.set_silent(condition::unresponsive, handler->second);
+  else if (has_timed_out)
+    row.set_silent(condition::unresponsive);
+  else
+    row.set_silent(row.restarts > 0 ? condition::restarting : condition::ended);
+  return row;
+}
+
 template <class F>
 void inspector_state::ask(const listed& who, bool detailed, F use) {
-  auto finish = [use, who](actor_status status) {
-    status.parent = who.parent;
-    use(std::move(status));
+  if (!who.child.actor)
+    return use(silent_row(who, false));
+  auto finish = [use, parent = who.parent](actor_status status) {
+    status.parent = parent;
+    use(actor_row{std::move(status)});
   };
   status_request request;
   request.detailed = detailed;
   request.children.in_brief = true; // otherwise, a supervisor would visit all its children
-  if (who.child.actor->id() == self->id())
+  if (who.id == self->id())
     return finish(
       status_of(static_cast<inspector_actor::stateful_pointer<inspector_state>>(self), request));
   self->request(caf::actor_cast<status_actor>(who.child.actor), patience, std::move(request))
     .then([finish](actor_status& status) { finish(std::move(status)); },
-          [this, finish, who](const caf::error& err) {
-            actor_status status;
-            status.id = who.child.actor->id();
-            status.kind = who.child.kind->name;
-            status.key = who.child.key;
-            status.summary = "no response: " + self->system().render(err);
-            finish(std::move(status));
+          [this, use, who](const caf::error& err) {
+            use(silent_row(who, err == caf::sec::request_timeout));
           });
 }
 
 void inspector_state::on(const inspect& msg) {
-  auto walk = begin_walk();
-  walk->parent = msg.parent;
-  walk->wanted = {msg.kind, msg.key, msg.id, msg.offset, msg.id ? 1 : msg.limit};
-  if (msg.may_see)
-    walk->wanted.may_see = [may_see = msg.may_see](const actor_kind* kind, const std::string& key) {
-      return may_see({nullptr, kind, key});
+  walk_briefly([this, msg](const walk_ptr& brief) {
+    auto walk = begin_walk();
+    walk->silent = brief->silent;
+    walk->parent = msg.parent;
+    walk->wanted = {msg.kind, msg.key, msg.id, msg.offset, msg.id ? 1 : msg.limit};
+    if (msg.may_see)
+      walk->wanted.may_see = [may_see = msg.may_see](auto* kind, const std::string& key) {
+        return may_see({nullptr, kind, key});
+      };
+    for (auto& x : brief->troubled)
+      if (is_visible(x.child, msg.may_see))
+        walk->add(x);
+    walk->add(walk->supervisors.front());
+    walk->at_end = [this, msg](const walk_ptr& done) {
+      msg.id ? show_one(*done, msg) : show_list(done, msg);
     };
-  auto& root = walk->supervisors.front().child;
-  ++walk->by_kind[root.kind->name];
-  if (!walk->parent && matches(root, walk->wanted))
-    walk->add_root(root);
-  if (msg.id)
-    walk->at_end = [this, walk = std::weak_ptr<tree_walk>(walk), msg] {
-      show_one(walk.lock(), msg);
-    };
-  else
-    walk->at_end = [this, walk = std::weak_ptr<tree_walk>(walk), answer = msg.answer] {
-      gather(walk.lock(), answer);
-    };
-  walk_on(walk);
+    walk_on(walk);
+  });
 }
 
-void inspector_state::show_one(const walk_ptr& walk, const inspect& msg) {
-  if (walk->rows.empty())
-    return complete(msg.answer,
-                    {ec::no_such_actor, "no actor has the id " + std::to_string(*msg.id)});
-  auto& found = walk->rows.front();
+void inspector_state::show_one(const tree_walk& walk, const inspect& msg) {
+  outcome missing{ec::no_such_actor, "no actor has the id " + std::to_string(*msg.id)};
+  if (walk.rows.empty())
+    return complete(msg.answer, missing);
+  auto& found = walk.rows.front();
   ask(found, !msg.may_see || found.child.kind->is_numerous,
-      [this, answer = msg.answer](const actor_status& status) {
+      [this, msg, missing](const actor_row& x) {
         json_writer out;
-        write(out, status);
-        complete(answer, {ec::none, out.take()});
+        x.write(out, context->clock, !msg.may_see);
+        complete(msg.answer, x.state == condition::ended ? missing : outcome{ec::none, out.take()});
       });
 }
 
 void inspector_state::ask_all(const std::vector<listed>& rows,
-                              std::function<void(const std::vector<actor_status>&)> use) {
+                              std::function<void(std::vector<actor_row>)> use) {
   struct report {
-    std::vector<actor_status> rows;
+    std::vector<actor_row> rows;
     std::size_t missing;
-    std::function<void(const std::vector<actor_status>&)> use;
+    std::function<void(std::vector<actor_row>)> use;
   };
   if (rows.empty())
     return use({});
   auto gathered = std::make_shared<report>(
-    report{std::vector<actor_status>(rows.size()), rows.size(), std::move(use)});
+    report{std::vector<actor_row>(rows.size()), rows.size(), std::move(use)});
   for (std::size_t i = 0; i < rows.size(); ++i)
-    ask(rows[i], false, [gathered, i](actor_status status) {
-      gathered->rows[i] = std::move(status);
-      if (--gathered->missing == 0)
-        gathered->use(gathered->rows);
+    ask(rows[i], false, [gathered, i](actor_row row) {
+      gathered->rows[i] = std::move(row);
+      if (--gathered->missing > 0)
+        return;
+      std::erase_if(gathered->rows, [](auto& x) { return x.state == condition::ended; });
+      gathered->use(std::move(gathered->rows));
     });
 }
 
-/// Asks all actors of a search for their status, and writes the report after the last response.
-void inspector_state::gather(const walk_ptr& walk, const ticket_ptr& answer) {
-  ask_all(walk->rows, [this, walk, answer](const std::vector<actor_status>& rows) {
+void inspector_state::show_list(const walk_ptr& walk, const inspect& msg) {
+  ask_all(walk->rows, [this, walk, msg](std::vector<actor_row> rows) {
+    auto ended = walk->rows.size() - rows.size();
     json_writer out;
-    out.begin_object().field("count", walk->matching).key("kinds").begin_object();
+    out.begin_object().field("count", walk->matching - ended).key("kinds").begin_object();
     for (auto& [kind, count] : walk->by_kind)
       out.field(kind, count);
-    out.end_object().key("actors").begin_array();
-    for (auto& row : rows)
-      write(out, row);
-    out.end_array().end_object();
-    complete(answer, {ec::none, out.take()});
+    out.end_object();
+    write_rows(out, std::move(rows), !msg.may_see);
+    out.end_object();
+    complete(msg.answer, {ec::none, out.take()});
   });
 }
 
-void inspector_state::write(json_writer& out, const actor_status& x) const {
-  out.begin_object()
-    .field("id", x.id)
-    .field("kind", x.kind)
-    .field("key", x.key)
-    .field("parent", x.parent)
-    .field("summary", x.summary)
-    .field("mailboxLength", x.mailbox_length)
-    .field("messagesHandled", x.messages_handled)
-    .field("restarts", x.restarts)
-    .field("lastFailure", x.last_failure)
-    .key("lastFailureAt");
-  if (x.last_failure_at == never)
-    out.null();
-  else
-    out.integer(to_ms(context->clock.wall(x.last_failure_at)));
-  out.field("ageMs", x.age_ms);
-  if (!x.details.empty())
-    out.key("details").raw(x.details);
-  out.end_object();
+void inspector_state::write_rows(json_writer& out, std::vector<actor_row> rows,
+                                 bool sees_all) const {
+  std::ranges::stable_sort(rows, std::greater(),
+                           [now = context->clock.steady()](auto& x) { return x.urgency(now); });
+  out.key("actors").begin_array();
+  for (auto& x : rows)
+    x.write(out, context->clock, sees_all);
+  out.end_array();
 }
 
 void inspector_state::on(const outline_actors& msg) {
-  auto walk = begin_walk();
-  walk->wanted.limit = SIZE_MAX;
-  walk->wanted.in_brief = true;
-  auto& root = walk->supervisors.front().child;
-  ++walk->by_kind[root.kind->name];
-  walk->add_root(root);
-  walk->at_end = [this, walk = std::weak_ptr<tree_walk>(walk), msg] {
-    show_outline(walk.lock(), msg);
-  };
-  walk_on(walk);
-}
-
-void inspector_state::show_outline(const walk_ptr& walk, const outline_actors& msg) {
-  auto& rows = walk->rows;
-  std::erase_if(
-    rows, [&](const listed& x) { return x.child.kind->is_numerous && !msg.may_see(x.child); });
-  std::set<std::uint64_t> known;
-  for (auto& x : rows)
-    known.insert(x.child.actor->id());
-  for (auto& group : walk->groups)
-    for (auto& x : msg.active)
-      if (x.kind == group.kind && known.insert(x.actor->id()).second)
-        rows.push_back({x, group.parent});
-  ask_all(rows, [this, walk, answer = msg.answer](const std::vector<actor_status>& found) {
-    complete(answer, {ec::none, outline(*walk, found)});
+  walk_briefly([this, msg](const walk_ptr& walk) {
+    auto rows = walk->troubled;
+    rows.insert(rows.end(), walk->rows.begin(), walk->rows.end());
+    for (auto& group : walk->groups)
+      for (auto& x : msg.active)
+        if (x.kind == group.kind)
+          rows.push_back({x, group.parent, x.actor->id()});
+    std::set<std::uint64_t> known;
+    std::erase_if(rows, [&](const listed& x) {
+      return !is_visible(x.child, msg.may_see) || !known.insert(x.id).second;
+    });
+    ask_all(rows, [this, walk, msg](std::vector<actor_row> found) {
+      complete(msg.answer, {ec::none, outline(*walk, std::move(found), !msg.may_see)});
+    });
   });
 }
 
-/// @param found the status of each row
-std::string inspector_state::outline(const tree_walk& walk,
-                                     const std::vector<actor_status>& found) const {
-  json_writer out;
+std::string inspector_state::outline(const tree_walk& walk, std::vector<actor_row> found,
+                                     bool sees_all) const {
+  std::vector<actor_row> rows;
+  std::vector<actor_row> members;
+  for (auto& x : found) {
+    auto is_its_group = [&](auto& group) { return x.kind == group.kind->name; };
+    (std::ranges::any_of(walk.groups, is_its_group) ? members : rows).push_back(std::move(x));
+  }
+  keep_most_interesting(members, context->clock.steady());
+  rows.insert(rows.end(), members.begin(), members.end());
   std::size_t count = 0;
-  for (auto& [kind, members] : walk.by_kind)
-    count += members;
-  out.begin_object()
-    .field("at", to_ms(context->clock.wall()))
-    .field("count", count)
-    .key("actors")
-    .begin_array();
-  std::vector<const actor_status*> members;
-  for (std::size_t i = 0; i < found.size(); ++i)
-    if (!walk.rows[i].child.kind->is_numerous)
-      write(out, found[i]);
-    else if (found[i].messages_handled > 0) // otherwise, it has ended since then
-      members.push_back(&found[i]);
-  for (auto* x : most_interesting(std::move(members), context->clock.steady()))
-    write(out, *x);
-  out.end_array().key("groups").begin_array();
+  for (auto& [kind, of_kind] : walk.by_kind)
+    count += of_kind;
+  json_writer out;
+  out.begin_object().field("at", to_ms(context->clock.wall())).field("count", count);
+  write_rows(out, std::move(rows), sees_all);
+  out.key("groups").begin_array();
   for (auto& x : walk.groups)
     out.begin_object()
       .field("parent", x.parent)
@@ -355,9 +374,8 @@ caf::result<found_actor> inspector_state::on(const find_actor& msg) {
     return found_actor{root};
   auto promise = self->make_response_promise<found_actor>();
   walk->wanted = {"", "", msg.id, 0, 1};
-  walk->at_end = [promise, walk = std::weak_ptr<tree_walk>(walk)]() mutable {
-    auto ended = walk.lock();
-    auto& rows = ended->rows;
+  walk->at_end = [promise](const walk_ptr& done) mutable {
+    auto& rows = done->rows;
     promise.deliver(found_actor{rows.empty() ? nullptr : rows.front().child.actor});
   };
   walk_on(walk);

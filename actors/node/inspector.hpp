@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/actor_base.hpp"
+#include "actors/node/actor_row.hpp"
 
 namespace nacre {
 
@@ -9,6 +10,10 @@ namespace nacre {
 /// listed.
 struct inspector_state : actor_state {
   static constexpr const char* name = "inspector";
+  /// It must answer while another actor blocks the shared threads.
+  static constexpr bool has_own_thread = true;
+  /// Looking at the figures of messages doesn't change them.
+  static constexpr bool is_unmetered = true;
 
   explicit inspector_state(inspector_actor::pointer me) : self(me) {}
 
@@ -27,26 +32,30 @@ private:
   struct listed {
     named_child child;
     std::uint64_t parent = 0;
+    std::uint64_t id = 0;
+    /// Only for actors in trouble, whose `child.actor` may be null.
+    start_info_ptr failures = nullptr;
   };
 
   struct tree_walk;
   using walk_ptr = std::shared_ptr<tree_walk>;
 
   walk_ptr begin_walk();
+  /// Finds the actors in trouble, and all that aren't of a numerous kind.
+  void walk_briefly(std::function<void(const walk_ptr&)> use);
   /// Asks the next supervisor. Completes the search when there is none left, or enough was found.
   void walk_on(const walk_ptr& walk);
   void take_children(tree_walk& walk, const listed& supervisor, children_report report);
-  void gather(const walk_ptr& walk, const ticket_ptr& answer);
-  void show_one(const walk_ptr& walk, const inspect& msg);
-  /// Asks the actors of an outline, and writes the report after the last response.
-  void show_outline(const walk_ptr& walk, const outline_actors& msg);
-  std::string outline(const tree_walk& walk, const std::vector<actor_status>& found) const;
-  /// Passes the status of each row to `use`, after the last response.
-  void ask_all(const std::vector<listed>& rows,
-               std::function<void(const std::vector<actor_status>&)> use);
-  void write(json_writer& out, const actor_status& x) const;
-  /// Asks one actor. `use` gets its status, or only what is known without it if it does not
-  /// respond.
+  void show_list(const walk_ptr& walk, const inspect& msg);
+  void show_one(const tree_walk& walk, const inspect& msg);
+  std::string outline(const tree_walk& walk, std::vector<actor_row> found, bool sees_all) const;
+  /// Writes the field `actors`, with those in trouble first.
+  void write_rows(json_writer& out, std::vector<actor_row> rows, bool sees_all) const;
+  /// Calls `use` after the last response. Leaves out actors that have ended.
+  void ask_all(const std::vector<listed>& rows, std::function<void(std::vector<actor_row>)> use);
+  /// What is known about an actor without its answer.
+  actor_row silent_row(const listed& who, bool has_timed_out) const;
+  /// Asks one actor, and passes its row to `use`.
   template <class F>
   void ask(const listed& who, bool detailed, F use);
 

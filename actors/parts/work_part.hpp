@@ -5,8 +5,8 @@
 #include <string>
 
 #include "actors/base/cell.hpp"
+#include "actors/base/message_meter.hpp"
 #include "actors/base/stall_log.hpp"
-#include "actors/base/thread_counter.hpp"
 #include "actors/interfaces.hpp"
 #include "actors/tables/actor_loads.hpp"
 #include "actors/tables/chart_table.hpp"
@@ -41,10 +41,7 @@ struct work_part {
   /// Restarts of failed actors.
   std::atomic<std::uint64_t> restarts{0};
   cell<repeated_failure> keeps_failing;
-  /// Messages that all services, all clients of gRPC connections, and all xDS streams have handled.
-  thread_counter handled_by_services;
-  thread_counter handled_by_connections;
-  thread_counter handled_by_xds_streams;
+  message_meter messages;
 
   /// Empty while the node has no HTTP API.
   cell<answer_read> reads_for_nodes;

@@ -28,7 +28,6 @@ struct xds_stream_state : actor_state, numerous_tag {
   static std::string key_of(const xds_client& x);
   std::string summary() const;
   void details(json_writer& out) const;
-  thread_counter& handled_by_all() const { return context->work.handled_by_xds_streams; }
 
 private:
   struct subscription {

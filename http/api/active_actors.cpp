@@ -51,21 +51,22 @@ service_key_view service_in(std::string_view full_name) {
 
 } // namespace
 
-std::function<bool(const named_child&)> visible_members(const http_call& c) {
+member_filter visible_members(const http_call& c) {
   auto rights = rights_of(c);
-  return [rights, sees_all = rights.may_read_all_namespaces()](const named_child& x) {
-    return sees_all || (x.kind == &kind_of<service_state> && rights.may_read(service_in(x.key)));
+  if (rights.may_read_all_namespaces())
+    return nullptr;
+  return [rights](const named_child& x) {
+    return x.kind == &kind_of<service_state> && rights.may_read(service_in(x.key));
   };
 }
 
-std::vector<named_child> active_actors(const node_context& node,
-                                       const std::function<bool(const named_child&)>& may_see) {
+std::vector<named_child> active_actors(const node_context& node, const member_filter& may_see) {
   latest_actors<wall_time> services;
   node.naming.directory.for_each(
     [&](const service_ref& key, const service_actor& actor, const service_view_ptr& view) {
       if (!view || !services.admits(view->ref_time))
         return;
-      if (auto x = child_of<service_state>(actor, key->full_name()); may_see(x))
+      if (auto x = child_of<service_state>(actor, key->full_name()); !may_see || may_see(x))
         services.add(view->ref_time, std::move(x));
     });
   latest_actors<steady_time> connections;
@@ -74,7 +75,8 @@ std::vector<named_child> active_actors(const node_context& node,
     auto actor = x->actor.get();
     if (!actor || !connections.admits(at))
       return;
-    if (auto child = child_of<connection_client_state>(actor, x->info.id); may_see(child))
+    if (auto child = child_of<connection_client_state>(actor, x->info.id);
+        !may_see || may_see(child))
       connections.add(at, std::move(child));
   });
   std::vector<named_child> all;

@@ -15,14 +15,14 @@ namespace {
 
 inspect inspection_for(const http_call& c) {
   inspect request;
-  if (!rights_of(c).may_read_all_namespaces())
-    request.may_see = visible_members(c);
+  request.may_see = visible_members(c);
   return request;
 }
 
 std::optional<reply> list_actors(http_call& c) {
   auto request = inspection_for(c);
   request.kind = c.optional("kind");
+  std::ranges::replace(request.kind, '_', '-');
   request.key = c.optional("key");
   if (auto parent = c.optional("parent"); !parent.empty()) {
     auto id = parse_int64(parent);
@@ -45,6 +45,28 @@ std::optional<reply> show_tree(http_call& c) {
   request.answer = c.later(report_or_error);
   caf::anon_send(c.context().work.inspector.get(), std::move(request));
   return std::nullopt;
+}
+
+std::optional<reply> list_messages(http_call& c) {
+  auto micros = [](auto x) { return std::chrono::ceil<std::chrono::microseconds>(x).count(); };
+  auto& node = c.context();
+  json_writer out;
+  out.begin_object()
+    .field("at", to_ms(node.clock.wall()))
+    .field("uptimeMs", to_ms(node.clock.steady() - node.started.load()))
+    .key("messages")
+    .begin_array();
+  for (auto& x : node.work.messages.totals()) {
+    out.begin_object().field("kind", x.type->kind.name).field("message", x.type->name());
+    if (x.type->event)
+      out.field("event", x.type->event);
+    out.field("count", x.count)
+      .field("busyMicros", micros(x.busy))
+      .field("slowestMicros", micros(x.slowest))
+      .end_object();
+  }
+  out.end_array().end_object();
+  return json_reply(out.take());
 }
 
 std::string_view last_segment(const http_call& c) {
@@ -204,6 +226,9 @@ std::vector<api_call> actor_calls() {
      call_details{.shown_as = "/nacre/admin/actors/{id}"}},
     {get, "/nacre/admin/actors/tree", main_api, show_tree, own, needs_login(reveals::permitted),
      cost::report, "All actors of this node at a glance, with totals for services and connections"},
+    {get, "/nacre/admin/actors/messages", main_api, list_messages, own,
+     needs_login(reveals::nothing), cost::small,
+     "Count and time of each type of message, by kind of actor"},
     {get, "/nacre/admin/services/*/history", main_api, show_history, own, needs_naming, cost::small,
      "Recent changes of a service, with their causes",
      call_details{.service = service_in_path,

@@ -124,6 +124,7 @@ struct batch_ack {
 
 /// Asks for records that the sender lacks or has in an older version.
 struct client_verify_failed {
+  static constexpr const char* event = "ClientVerifyFailedEvent";
   std::vector<record_key> keys;
 
   auto fields() { return std::tie(keys); }
@@ -168,6 +169,7 @@ struct verify_request {
 
 /// All records in the buckets whose digests differ, including removed ones.
 struct verify_listing {
+  static constexpr const char* event = "DistroVerifyExecuteTask";
   std::vector<std::uint32_t> buckets;
   std::vector<record_summary> records;
 

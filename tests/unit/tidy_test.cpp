@@ -109,8 +109,8 @@ const std::vector<std::pair<std::string, names>> restricted = {
   {"#include <prometheus/", {"http/metrics"}},
   // Threads
   {"#include <thread>",
-   {"actors/caf", "net", "http", "grpc", "dns", "outbound/probe", "outbound/identity",
-    "outbound/sites", "cli/progress.cpp"}},
+   {"actors/base/message_meter.hpp", "actors/caf", "net", "http", "grpc", "dns", "outbound/probe",
+    "outbound/identity", "outbound/sites", "cli/progress.cpp"}},
   {"#include <mutex>",
    {"containers", "protocol/log_limiter.hpp", "logging", "actors", "net", "http", "grpc",
     "outbound/probe", "outbound/sites"}},

@@ -1,3 +1,4 @@
+#include "actors/naming/service.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "tests/kit/access.hpp"
 #include "tests/kit/http_api.hpp"
@@ -5,8 +6,10 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <future>
 #include <set>
 #include <string>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -45,13 +48,17 @@ void register_services(http_node& node, const std::string& prefix, int count) {
   node.settle();
 }
 
+struct throwing_sink final : datagram_sink {
+  void send(const std::string&, std::uint16_t, std::shared_ptr<const std::string>) override {
+    throw std::runtime_error("no route\nto secret");
+  }
+};
+
 } // namespace
 
 TEST_CASE("the tree of actors lists a few services, but counts all of them and their messages") {
   http_node node;
   register_services(node, "s", 40);
-  auto handled = node.context->work.handled_by_services.total();
-  CHECK(handled >= 40);
   actor_outline tree(node.done(http_method::get, tree_path));
   CHECK(tree.services.size() == 8);
   auto root = tree.document.root();
@@ -61,8 +68,7 @@ TEST_CASE("the tree of actors lists a few services, but counts all of them and t
   CHECK(groups[0]["kind"].string() == "service");
   CHECK(groups[0]["count"].number() == 40);
   CHECK(groups[0]["parent"].number() == tree.services[0]["parent"].number());
-  // Only some services get a message.
-  CHECK(groups[0]["messagesHandled"].number() == static_cast<double>(handled + 32));
+  CHECK(groups[0]["messagesHandled"].number() == 40);
 }
 
 TEST_CASE("the tree lists the services that changed last, and first those that failed") {
@@ -136,6 +142,86 @@ TEST_CASE("the history of a service names each reason with a fixed code and with
     CHECK(x["why"].string() == expected->why);
     CHECK(x["reason"].string() == expected->reason);
     ++expected;
+  }
+}
+
+TEST_CASE("messages are counted by kind and type, without those of the inspector") {
+  http_node node;
+  register_services(node, "s", 3);
+  auto before = node.done(http_method::get, "/nacre/admin/actors/messages");
+  CHECK(before.find(R"("kind":"service","message":"client_register_service",)"
+                    R"("event":"ClientRegisterServiceEvent","count":3,)")
+        != before.npos);
+  auto actors = node.done(http_method::get, "/nacre/admin/actors");
+  CHECK(node.done(http_method::get, "/nacre/admin/actors") == actors);
+  CHECK(node.done(http_method::get, "/nacre/admin/actors/messages") == before);
+}
+
+TEST_CASE("an actor that keeps throwing comes first, with what it threw") {
+  http_node node(with_access({}));
+  set_users(node.context->access.table, {{"nacos", {}}, {"ann", {}}});
+  node.context->push.datagrams = std::make_shared<throwing_sink>();
+  register_services(node, "s", 3);
+  node.subscribe("s0", "10.9.9.9");
+  node.advance(10s);
+  auto list = [&](const std::string& user, const std::string& rest) {
+    auto token = token_of(user, node.context->clock.wall());
+    auto target = "/nacre/admin/actors" + rest;
+    auto request = request_of(http_method::get, "GET", target);
+    request.access_token = token;
+    return actor_outline(body_of(node.ask(request)));
+  };
+  for (auto rest : {"?limit=1", "?kind=udp_push", "/tree"}) {
+    auto all = list("nacos", rest);
+    auto& first = all.others.at(0);
+    CHECK(first["kind"].string() == "udp-push");
+    CHECK(first["state"].string() == "restarting");
+    CHECK(first["restarts"].number() > 3);
+    CHECK(first["lastFailure"].string()->starts_with("exception: no route"));
+    CHECK(first["lastFailure"].string()->find('\n') == std::string::npos);
+    CHECK(list("ann", rest).others.at(0)["lastFailure"].string() == "exception");
+  }
+  CHECK(list("nacos", "?offset=1").others.at(0)["kind"].string() == "node");
+
+  node.context->push.datagrams = node.sink;
+  node.advance(6s);
+  auto recovered = list("nacos", "?kind=udp-push");
+  REQUIRE(recovered.others.size() == 1);
+  CHECK(recovered.others[0]["state"].string() == "running");
+}
+
+TEST_CASE("a stuck actor is named, also if it blocks the thread of its supervisor") {
+  http_node node;
+  register_services(node, "s", 3);
+  auto victim = node.context->naming.directory.find_actor(node.key("s2")->view());
+  auto& meter = node.context->work.messages;
+  std::promise<void> released;
+  std::jthread handler([&, done = released.get_future()] {
+    std::chrono::nanoseconds lasted{};
+    message_meter::measurement running(meter, type_of_message<service_state, time_jumped>,
+                                       victim.id(), lasted);
+    done.wait();
+  });
+  while (meter.running_for(1s).empty())
+    std::this_thread::sleep_for(50ms);
+  auto stalled = {caf::actor_cast<caf::actor>(victim),
+                  caf::actor_cast<caf::actor>(node.context->work.root.get())};
+  std::vector<std::string> answers;
+  for (auto& x : stalled) {
+    node.stall_actor(x);
+    auto sink = std::make_shared<keeping_sink>();
+    node.routes.handle(request_of(http_method::get, "GET", "/nacre/admin/actors?limit=1"), sink);
+    node.advance(3s);
+    answers.push_back(sink->kept.empty() ? "" : body_of(sink->kept[0]));
+  }
+  released.set_value();
+  for (auto& x : stalled)
+    node.resume_actor(x);
+  for (auto& text : answers) {
+    actor_outline list(text);
+    CHECK(list.services.at(0)["id"].number() == victim.id());
+    CHECK(list.services.at(0)["state"].string() == "unresponsive");
+    CHECK(list.services.at(0)["stuck"]["message"].string() == "time_jumped");
   }
 }
 
