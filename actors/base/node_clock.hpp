@@ -11,6 +11,7 @@ namespace nacre {
 struct clock_source {
   std::function<wall_time()> wall = wall_now;
   std::function<steady_time()> steady = steady_now;
+  std::function<std::chrono::microseconds()> precise_wall = precise_wall_now;
 };
 
 /// The clocks of one node. Thread-safe.
@@ -20,6 +21,9 @@ public:
 
   /// For display and for times in responses. It may jump.
   wall_time wall() const { return source_.wall(); }
+
+  /// The same for the steps of traces.
+  std::chrono::microseconds precise_wall() const { return source_.precise_wall(); }
 
   /// The wall clock at an earlier time of the steady clock.
   wall_time wall(steady_time then) const { return wall() - (steady() - then); }

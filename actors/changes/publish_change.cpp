@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/changes/state_publisher.hpp"
 #include "actors/naming/history_entries.hpp"
 #include "actors/naming/service.hpp"
 #include "config/visible_text.hpp"
@@ -14,12 +15,14 @@ namespace {
 /// Changes of one request that get their own log line.
 constexpr std::size_t changes_logged = 10;
 
+constexpr step_type commit_step{state_publisher_state::name, "RaftCommit", step_action::committed};
+
 /// One function for each kind of change.
 class publication_of_change {
 public:
   publication_of_change(caf::local_actor* publisher, const node_context_ptr& context,
-                        const ticket_ptr& answer, const std::string& by)
-    : publisher_(publisher), context_(context), answer_(answer), by_(by) {}
+                        const ticket_ptr& answer, const std::string& by, change_id commit = {})
+    : publisher_(publisher), context_(context), answer_(answer), by_(by), commit_(commit) {}
 
   // --- persistent instances ---
 
@@ -31,6 +34,8 @@ public:
                      instance_shown{service, client, x.now->cluster_name, x.unhealthy_since_ms});
     auto cause =
       x.checked ? change_cause{change_reason::probe} : change_cause{change_reason::request, by_};
+    cause.id = commit_;
+    trace(service);
     caf::anon_send(context_->shard(client),
                    apply_instance{service, client, *x.now, std::move(cause), answer_});
   }
@@ -40,8 +45,9 @@ public:
     auto service = ref_of(x.service);
     if (auto health = context_->naming.health_check.get())
       caf::anon_send(health, instance_taken{service, client});
+    trace(service);
     caf::anon_send(context_->shard(client),
-                   apply_removal{service, client, {change_reason::request, by_}, answer_});
+                   apply_removal{service, client, {change_reason::request, by_, commit_}, answer_});
   }
 
   // --- services ---
@@ -53,7 +59,7 @@ public:
     remember(service,
              override_changes_of(before, x.now, view ? view->publications : publication_set()));
     context_->naming.metadata.set_overrides(service, x.now);
-    notify(service, instance_metadata_changed{answer_});
+    notify(service, instance_metadata_changed{answer_, commit_});
   }
 
   void operator()(const replicated::metadata_changed& x) const {
@@ -65,8 +71,9 @@ public:
     }
     context_->naming.metadata.set_metadata(service, x.now);
     if (!x.now)
-      return notify(service, service_metadata_changed{answer_});
-    send_to_service(publisher_, context_, service, service_metadata_changed{answer_}, false);
+      return notify(service, service_metadata_changed{answer_, commit_});
+    send_to_service(publisher_, context_, service, service_metadata_changed{answer_, commit_},
+                    false);
   }
 
   void operator()(const replicated::service_removed& x) const {
@@ -75,7 +82,7 @@ public:
       remember(service, {{change_kind::deleted, ""}});
     context_->naming.metadata.set_overrides(service, nullptr);
     context_->naming.metadata.set_metadata(service, nullptr);
-    notify(service, delete_service{answer_});
+    notify(service, delete_service{answer_, commit_});
   }
 
   // --- namespaces, switches and users ---
@@ -182,8 +189,19 @@ private:
       complete(answer_);
   }
 
-  /// Records what an operator changed in the history of the service.
+  void trace(const service_ref& service, const std::vector<change>& changes = {}) const {
+    if (commit_.number == 0)
+      return;
+    trace_step step{&commit_step, context_->clock.precise_wall(), service->hash, commit_};
+    for (auto& x : changes)
+      add_to_step(step, x);
+    step.why = by_.empty() ? change_reason::override_ended : change_reason::request;
+    context_->naming.trace.add(std::move(step));
+  }
+
+  /// Records what an operator changed in the history and the trace of the service.
   void remember(const service_ref& service, std::vector<change> changes) const {
+    trace(service, changes);
     if (by_.empty()) // the history may have them from before a restart
       std::erase_if(changes, [&](const change& x) {
         return x.at_ms != 0
@@ -210,13 +228,16 @@ private:
   const node_context_ptr& context_;
   const ticket_ptr& answer_;
   const std::string& by_;
+  const change_id commit_;
 };
 
 } // namespace
 
 void publish_change(caf::local_actor* publisher, const node_context_ptr& context,
-                    const replicated::change& x, const ticket_ptr& answer, const std::string& by) {
-  std::visit(publication_of_change(publisher, context, answer, by), x);
+                    const replicated::change& x, const ticket_ptr& answer, const std::string& by,
+                    std::uint64_t raft_index) {
+  change_id commit{static_cast<std::int64_t>(raft_index)};
+  std::visit(publication_of_change(publisher, context, answer, by, commit), x);
 }
 
 } // namespace nacre

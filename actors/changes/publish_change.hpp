@@ -11,6 +11,7 @@ namespace nacre {
 /// @param by the operator's address. Empty if an override has ended, or if the change is not new,
 ///   for example after a restart
 void publish_change(caf::local_actor* publisher, const node_context_ptr& context,
-                    const replicated::change& x, const ticket_ptr& answer, const std::string& by);
+                    const replicated::change& x, const ticket_ptr& answer, const std::string& by,
+                    std::uint64_t raft_index = 0);
 
 } // namespace nacre

@@ -118,7 +118,7 @@ void state_publisher_state::publish_effect(entries_committed::effect& x,
   if (!stale.empty())
     stale.erase(subject_of(*x.change));
   auto answer = x.answer ? std::make_shared<caller_ticket>(std::move(x.answer), visible) : visible;
-  publish_change(self, context, *x.change, answer, x.by);
+  publish_change(self, context, *x.change, answer, x.by, x.index);
 }
 
 std::map<std::string, replicated::change> state_publisher_state::removals_of_everything() const {

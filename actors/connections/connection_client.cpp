@@ -83,9 +83,10 @@ void connection_client_state::on(publish_instances& msg) {
   auto x = make_publication(lease, std::move(msg.instances));
   auto before = std::exchange(known, x);
   auto answer = msg.answer;
-  if (send_publish(x, {change_reason::request, std::move(msg.by)}, std::move(msg.answer))) {
+  auto id = records->reserve();
+  if (send_publish(x, {change_reason::request, std::move(msg.by), id}, std::move(msg.answer))) {
     if (!before || !same_publication(*before, *x))
-      records->changed(x);
+      records->changed(x, id);
     if (moved_until)
       keep_moved(*x, context->clock.steady());
     return;
@@ -101,11 +102,15 @@ void connection_client_state::on(const withdraw_instances& msg) {
   auto i = connection->rows.publications.find(msg.service);
   if (i == connection->rows.publications.end())
     return complete(msg.answer); // already removed
-  auto lease = i->second->lease;
-  send_to_service(self, context, msg.service,
-                  client_deregister_service{lease, {change_reason::request, msg.by}, msg.answer});
+  send_withdrawal(i->second->lease, {change_reason::request, msg.by}, msg.answer);
   connection->rows.publications.erase(i);
-  records->ended(lease, record_state::removed);
+}
+
+void connection_client_state::send_withdrawal(const lease_ptr& lease, change_cause cause,
+                                              ticket_ptr answer) {
+  cause.id = records->ended(lease, record_state::removed, cause.why);
+  send_to_service(self, context, lease->service,
+                  client_deregister_service{lease, std::move(cause), std::move(answer)});
 }
 
 void connection_client_state::on(const subscribe_service& msg) {
@@ -297,11 +302,8 @@ void connection_client_state::on(const client_disconnected& msg) {
     return self->quit();
   }
   auto instances = instances_text(rows);
-  for (auto& [service, x] : rows.publications) {
-    send_to_service(self, context, service,
-                    client_deregister_service{x->lease, {msg.why}, nullptr});
-    records->ended(x->lease, record_state::removed, msg.why);
-  }
+  for (auto& [service, x] : rows.publications)
+    send_withdrawal(x->lease, {msg.why});
   for (auto& [service, x] : rows.subscriptions)
     send_to_service(self, context, service, client_unsubscribe_service{x->lease, {msg.why}});
   if (is_restart(origin))

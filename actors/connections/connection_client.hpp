@@ -49,6 +49,8 @@ struct connection_client_state : actor_state, numerous_tag {
 private:
   lease_ptr new_lease(const service_ref& service);
   bool send_publish(const publication_ptr& x, change_cause cause, ticket_ptr answer);
+  /// Ends a publication at its service and at the other nodes.
+  void send_withdrawal(const lease_ptr& lease, change_cause cause, ticket_ptr answer = nullptr);
   /// After a restart: sends everything again, because messages of the failed actor may be lost.
   void send_all_rows();
   /// Has all services compare their data with that of the connection, because messages from and to

@@ -126,10 +126,7 @@ void connection_client_state::remove_moved(steady_time now) {
     context->connections.table.remove(connection->info.id);
   for (auto& x : due) {
     publications.erase(x->lease->service);
-    send_to_service(
-      self, context, x->lease->service,
-      client_deregister_service{x->lease, {change_reason::connection_closed}, nullptr});
-    records->ended(x->lease, record_state::removed, change_reason::connection_closed);
+    send_withdrawal(x->lease, {change_reason::connection_closed});
   }
   if (!is_last)
     return arm_for_moved();

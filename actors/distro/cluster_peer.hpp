@@ -57,6 +57,8 @@ public:
 
   const std::string address;
   const std::string dial_address;
+  /// `address`, for the steps of traces.
+  const shared_text shared_address{address};
 
   cell<distro_peer_actor> actor;
   cell<distro_sync_actor> sync;

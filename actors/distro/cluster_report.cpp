@@ -19,11 +19,6 @@ std::int64_t lasting(steady_time since, steady_time now) {
   return since == never ? 0 : to_ms(now - since);
 }
 
-std::string_view to_string(record_state x) {
-  constexpr std::string_view names[] = {"healthy", "unhealthy", "lapsed", "removed"};
-  return names[static_cast<std::size_t>(x)];
-}
-
 /// Maximum number of instances listed per client. Further ones are only counted.
 constexpr std::size_t instances_shown_max = 10;
 

@@ -89,6 +89,11 @@ void distro_load_state::end(bool complete) {
   loading = false;
   logs::cluster.info("snapshot-{} from {}: {} records in {} ms", complete ? "loaded" : "incomplete",
                      peer->address, records, to_ms(context->clock.steady() - began));
+  if (complete || records > 0)
+    context->naming.trace.add({.type = &step_of<distro_load_state, begin_load, step_action::loaded>,
+                               .at = context->clock.precise_wall(),
+                               .peer = peer->shared_address,
+                               .count = static_cast<std::uint32_t>(records)});
   self->send(context->cluster->membership.get(), load_ended{peer->address, complete, position});
 }
 

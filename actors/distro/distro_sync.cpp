@@ -47,9 +47,11 @@ void distro_sync_state::on(const client_changed& msg) {
   if (!peer->open())
     return;
   auto now = context->clock.steady();
+  auto at = context->clock.precise_wall();
   // If the queue is full, changes are dropped. `distro_verify` will find them.
-  for (auto& lease : *msg.leases)
-    tasks->submit(lease, {}, now);
+  for (auto& x : *msg.records)
+    if (tasks->submit(x.lease, {}, now))
+      trace<client_changed, step_action::queued>(at, *x.lease, x.id);
   if (under_way)
     count(now); // the changes are sent after the current batch
   else
@@ -69,6 +71,8 @@ void distro_sync_state::on(const client_verify_failed& msg) {
       client->kind = kind;
       if (auto x = context->cluster->replicas.find(*client, service)) {
         tasks->submit_later(x->lease, {}, now, 0ms);
+        trace<client_verify_failed, step_action::requested>(context->clock.precise_wall(),
+                                                            *x->lease, {x->version, x->state});
         break;
       }
     }
@@ -88,6 +92,7 @@ void distro_sync_state::send_batch(steady_time now) {
   auto view = cluster.now();
   record_batch message;
   task_list taken;
+  std::vector<changed_record> included;
   for (std::size_t bytes = 0; taken.size() < batch_max && bytes < batch_bytes_max;) {
     auto due = tasks->take_due(now, 1);
     if (due.empty())
@@ -101,6 +106,7 @@ void distro_sync_state::send_batch(steady_time now) {
     if (x) {
       message.records.push_back(record_of(*view, *x, now));
       bytes += wire_bytes(message.records.back());
+      included.push_back({std::move(x->lease), {x->version, x->state}});
     }
     taken.push_back(std::move(due.front()));
   }
@@ -112,7 +118,11 @@ void distro_sync_state::send_batch(steady_time now) {
   bool is_sparse = std::exchange(last_sent, now) != now && taken.size() == 1;
   bool needs_ack = !is_sparse || now >= next_ack_needed;
   message.number = needs_ack ? ++last_number : record_batch::needs_no_ack;
+  auto at = context->clock.precise_wall(); // before the peer can have it
   bool is_sent = peer->send(view->incarnation(), std::move(message));
+  if (is_sent)
+    for (auto& x : included)
+      trace<distro_delay_task, step_action::sent>(at, *x.lease, x.id);
   if (needs_ack || !is_sent)
     under_way = batch{needs_ack ? last_number : ++last_number, now, std::move(taken)};
 }

@@ -9,8 +9,8 @@
 
 namespace nacre {
 
-/// State of a `distro_sync`. Sends changes to one peer (Nacos `DistroDelayTask`,
-/// `DistroSyncChangeTask`). A task only names the lease of a changed record. The peer receives the
+/// State of a `distro_sync`. Sends changes to one peer.
+/// A task only names the lease of a changed record. The peer receives the
 /// record as it is at the time of sending. Without a link, changes are dropped: `distro_verify`
 /// later finds what the peer missed.
 struct distro_sync_state : actor_state {
@@ -33,6 +33,7 @@ struct distro_sync_state : actor_state {
 private:
   /// Empty, because the key of the task contains everything.
   struct distro_delay_task {
+    static constexpr const char* event = "DistroDelayTask";
     void merge(distro_delay_task&&) {}
   };
 
@@ -49,6 +50,12 @@ private:
     steady_time sent{};
     task_list tasks;
   };
+
+  template <class Event, step_action Action>
+  void trace(std::chrono::microseconds at, const lease& of, change_id id) const {
+    context->naming.trace.add(step_of<distro_sync_state, Event, Action>, at, of, id,
+                              peer->shared_address);
+  }
 
   void send_due(steady_time now);
   void send_batch(steady_time now);

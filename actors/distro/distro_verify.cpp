@@ -93,7 +93,7 @@ void distro_verify_state::on(const verify_listing& msg) {
       for (auto& x : cluster.replicas.bucket(i))
         mine.emplace(key_of(x), x);
   client_verify_failed wanted;
-  auto lacking = std::make_shared<std::vector<lease_ptr>>();
+  auto lacking = std::make_shared<std::vector<changed_record>>();
   for (auto& theirs : msg.records) {
     auto i = mine.find(theirs.key);
     if (i == mine.end()) {
@@ -111,11 +111,14 @@ void distro_verify_state::on(const verify_listing& msg) {
     if (theirs.version >= x.version)
       wanted.keys.push_back(theirs.key);
     if (x.version >= theirs.version)
-      lacking->push_back(x.lease);
+      lacking->push_back({x.lease, {x.version, x.state}});
   }
   for (auto& [key, x] : mine)
     if (is_alive(x.state))
-      lacking->push_back(x.lease); // the peer does not know this record
+      lacking->push_back({x.lease, {x.version, x.state}}); // the peer does not know this record
+  for (auto& x : *lacking)
+    context->naming.trace.add(step_of<distro_verify_state, verify_listing, step_action::compared>,
+                              context->clock.precise_wall(), *x.lease, x.id, peer->shared_address);
   if (!lacking->empty())
     self->send(peer->sync.get(), client_changed{std::move(lacking)});
   if (!wanted.keys.empty())

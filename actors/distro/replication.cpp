@@ -21,16 +21,23 @@ bool replicator::replicates(const client_id& client) const {
   return node_.cluster != nullptr && client.kind != client_kind::persistent;
 }
 
-void replicator::changed(const publication_ptr& x) {
+change_id replicator::reserve() const {
+  if (!node_.cluster)
+    return {};
+  return {node_.clock.common.next(node_.clock.steady()), record_state::healthy};
+}
+
+change_id replicator::changed(const publication_ptr& x, change_id reserved) {
   auto& lease = x->lease;
   if (!replicates(lease->client))
-    return;
+    return {};
   auto now = node_.clock.steady();
-  auto version = node_.cluster->replicas.put_next(
-    {lease, 0, state_of(*x), x}, [&](auto before) { return node_.clock.common.next(now, before); });
+  auto version = node_.cluster->replicas.put_next({lease, 0, state_of(*x), x}, [&](auto before) {
+    return reserved.number > before ? reserved.number : node_.clock.common.next(now, before);
+  });
   if (is_connection(lease->client.kind))
     node_.cluster->registrations.add(*x, version, now);
-  announce(lease);
+  return announce(lease, {version, state_of(*x)});
 }
 
 void replicator::confirm(const publication_ptr& x) {
@@ -41,22 +48,22 @@ void replicator::confirm(const publication_ptr& x) {
     changed(x);
 }
 
-void replicator::health_changed(const publication_ptr& x) {
+change_id replicator::health_changed(const publication_ptr& x) {
   auto& lease = x->lease;
   if (!replicates(lease->client))
-    return;
+    return {};
   auto known = node_.cluster->replicas.find(lease->client, lease->service->view());
   if (!known)
     return changed(x);
   known->state = state_of(*x);
   known->what = x;
-  node_.cluster->replicas.put(std::move(*known));
-  announce(lease);
+  node_.cluster->replicas.put(*known);
+  return announce(lease, {known->version, known->state});
 }
 
-void replicator::ended(const lease_ptr& lease, record_state gone, change_reason why) {
+change_id replicator::ended(const lease_ptr& lease, record_state gone, change_reason why) {
   if (!replicates(lease->client))
-    return;
+    return {};
   auto& replicas = node_.cluster->replicas;
   auto now = node_.clock.steady();
   auto known = replicas.find(lease->client, lease->service->view());
@@ -64,17 +71,25 @@ void replicator::ended(const lease_ptr& lease, record_state gone, change_reason 
   if (gone == record_state::removed || !known)
     version = node_.clock.common.next(now, version);
   replicas.put({lease, version, gone, nullptr, known ? known->owner : nullptr, now, why});
-  announce(lease);
+  return announce(lease, {version, gone});
 }
 
-void replicator::announce(const lease_ptr& lease) {
-  wake();
-  changes_.push_back(lease);
+change_id replicator::current_id(const lease& x) const {
+  auto known = node_.cluster->replicas.find(x.client, x.service->view());
+  return known ? change_id{known->version, known->state} : change_id{};
 }
+
+change_id replicator::announce(const lease_ptr& lease, change_id id) {
+  wake();
+  changes_.push_back({lease, id});
+  return id;
+}
+
+void replicator::announce(const lease_ptr& lease) { announce(lease, current_id(*lease)); }
 
 void replicator::announce_to(const std::string& peer, const lease_ptr& lease) {
   wake();
-  for_one_[peer].push_back(lease);
+  for_one_[peer].push_back({lease, current_id(*lease)});
 }
 
 /// Schedules `flush` after the messages that are already in the mailbox, which belong to the same
@@ -85,9 +100,9 @@ void replicator::wake() {
 }
 
 void replicator::flush() {
-  auto share = [](std::vector<lease_ptr>& leases) {
+  auto share = [](std::vector<changed_record>& changes) {
     return client_changed{
-      std::make_shared<const std::vector<lease_ptr>>(std::exchange(leases, {}))};
+      std::make_shared<const std::vector<changed_record>>(std::exchange(changes, {}))};
   };
   if (!changes_.empty()) {
     auto message = share(changes_);
@@ -96,9 +111,9 @@ void replicator::flush() {
       if (peer->open())
         caf::anon_send(peer->sync.get(), message);
   }
-  for (auto& [address, leases] : std::exchange(for_one_, {}))
+  for (auto& [address, changes] : std::exchange(for_one_, {}))
     if (auto peer = node_.cluster->peers.find(address); peer && peer->open())
-      caf::anon_send(peer->sync.get(), share(leases));
+      caf::anon_send(peer->sync.get(), share(changes));
 }
 
 void dispatch_records(const node_context& context, const std::string& from,

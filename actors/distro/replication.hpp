@@ -20,18 +20,23 @@ public:
   replicator(caf::local_actor* self, node_context& node);
 
   /// The client published `x`. Increases the version of the record.
-  void changed(const publication_ptr& x);
+  /// @param reserved the result of `reserve`, if the caller needed the version earlier
+  change_id changed(const publication_ptr& x, change_id reserved = {});
+
+  /// The version for the next change of a connection.
+  change_id reserve() const;
 
   /// The client still publishes `x`. Restores the record if it has ended.
   void confirm(const publication_ptr& x);
 
   /// The health of the published instances changed. Keeps the version, because the client did not
   /// request this.
-  void health_changed(const publication_ptr& x);
+  change_id health_changed(const publication_ptr& x);
 
   /// The publication has ended. Increases the version if it was removed on request (`removed`), and
   /// keeps it if the client was lost (`lapsed`).
-  void ended(const lease_ptr& lease, record_state gone, change_reason why = change_reason::request);
+  change_id ended(const lease_ptr& lease, record_state gone,
+                  change_reason why = change_reason::request);
 
   /// Schedules sending a record to all peers.
   void announce(const lease_ptr& lease);
@@ -44,12 +49,14 @@ public:
 
 private:
   bool replicates(const client_id& client) const;
+  change_id announce(const lease_ptr& lease, change_id id);
+  change_id current_id(const lease& x) const;
   void wake();
 
   caf::local_actor* self_;
   node_context& node_;
-  std::vector<lease_ptr> changes_;
-  std::map<std::string, std::vector<lease_ptr>> for_one_;
+  std::vector<changed_record> changes_;
+  std::map<std::string, std::vector<changed_record>> for_one_;
 };
 
 /// Passes records from a peer to the client shards. `done` is released once queries return them.

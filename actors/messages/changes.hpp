@@ -42,6 +42,8 @@ struct entries_committed {
     ticket_ptr answer;
     /// The next effect is published only when this one is visible.
     bool is_step = false;
+    /// Of its entry in the Raft log. 0 for a part of the whole state.
+    std::uint64_t index = 0;
   };
   std::deque<effect> effects;
   /// These changes replace the whole state.

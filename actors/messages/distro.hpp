@@ -9,6 +9,7 @@
 #include "actors/base/local_message.hpp"
 #include "actors/base/ticket.hpp"
 #include "actors/tables/lease.hpp"
+#include "actors/tables/trace_ring.hpp"
 #include "protocol/wire/cluster_message.hpp"
 
 /// Messages between the actors of a node about its cluster.
@@ -186,11 +187,17 @@ struct ask_peer {
 
 // --- to the children of a `distro_peer` ---
 
+/// A record, and the change that made it due.
+struct changed_record {
+  lease_ptr lease;
+  change_id id;
+};
+
 /// Clients changed what they publish. One message contains all changes that a client shard or
 /// connection client made in one batch. The peer receives the state at the time of sending.
 struct client_changed {
   static constexpr const char* event = "ClientChangedEvent";
-  std::shared_ptr<const std::vector<lease_ptr>> leases;
+  std::shared_ptr<const std::vector<changed_record>> records;
 };
 
 /// The link to the peer has opened or closed.

@@ -10,6 +10,7 @@
 #include "actors/base/ticket.hpp"
 #include "actors/tables/history.hpp"
 #include "actors/tables/publication.hpp"
+#include "actors/tables/trace_ring.hpp"
 #include "protocol/access/read_rights.hpp"
 #include "protocol/model/instance.hpp"
 
@@ -21,6 +22,9 @@ struct change_cause {
   change_reason why = change_reason::request;
   /// Address of the caller; empty if it is the client itself.
   shared_text by = {};
+  change_id id = {};
+  /// `by` is the node that has sent the change.
+  bool is_from_peer = false;
 };
 
 // --- to a service ---
@@ -63,12 +67,14 @@ struct client_unsubscribe_service {
 struct service_metadata_changed {
   static constexpr const char* event = "ServiceMetadataEvent";
   ticket_ptr answer;
+  change_id commit = {};
 };
 
 /// The overrides of the service's instances changed.
 struct instance_metadata_changed {
   static constexpr const char* event = "InstanceMetadataEvent";
   ticket_ptr answer;
+  change_id commit = {};
 };
 
 /// The common time has jumped forward. Subscribers that came from another node may have ignored the
@@ -89,6 +95,7 @@ struct first_push_due {
 /// create it again.
 struct delete_service {
   ticket_ptr answer;
+  change_id commit = {};
 };
 
 /// The actor of a connection has failed, so messages from or to it may be lost. The service

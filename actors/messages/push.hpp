@@ -15,6 +15,8 @@ namespace nacre {
 struct service_changed {
   static constexpr const char* event = "ServiceChangedEvent";
   service_ref service;
+  /// `changed_at` of the new list.
+  wall_time list{};
 };
 
 /// A new subscriber needs the current state.

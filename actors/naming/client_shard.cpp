@@ -53,18 +53,15 @@ void client_shard_state::start(node_context_ptr ctx, std::size_t shard_index) {
 
 // --- the four places of a publication ---
 
-void client_shard_state::record(const publication_ptr& row, const publication_ptr& before,
-                                const stamp& as) {
-  switch (as.how) {
-    case stamp::kind::next:
-      return records->changed(row);
-    case stamp::kind::same:
-      if (before && before->healthy() != row->healthy())
-        records->health_changed(row);
-      return;
-    case stamp::kind::told:
-      context->cluster->replicas.put({row->lease, as.version, as.state, row, as.owner});
-  }
+change_id client_shard_state::record(const publication_ptr& row, const publication_ptr& before,
+                                     const stamp& as) {
+  if (as.how == stamp::kind::next)
+    return records->changed(row);
+  if (as.how == stamp::kind::same)
+    return before && before->healthy() != row->healthy() ? records->health_changed(row)
+                                                         : change_id{};
+  context->cluster->replicas.put({row->lease, as.version, as.state, row, as.owner});
+  return {as.version, as.state};
 }
 
 void client_shard_state::commit(const publication_ptr& row, const publication_ptr& before,
@@ -74,7 +71,8 @@ void client_shard_state::commit(const publication_ptr& row, const publication_pt
   bool new_lease = !before || before->lease != lease;
   if (new_lease && lease->client.kind == client_kind::ephemeral)
     context->naming.leases.insert(lease);
-  record(row, before, as);
+  if (auto id = record(row, before, as); id.number != 0)
+    cause.id = id;
   bool is_request = as.how == stamp::kind::next && lease->client.kind == client_kind::ephemeral;
   client_register_service event{row, std::move(cause), answer, is_request};
   if (send_to_service(self, context, lease->service, std::move(event), is_request))
@@ -83,20 +81,21 @@ void client_shard_state::commit(const publication_ptr& row, const publication_pt
   complete(answer, services_limit_reached(*context));
 }
 
-void client_shard_state::forget(const lease_ptr& lease, const stamp& as) {
+change_id client_shard_state::forget(const lease_ptr& lease, const stamp& as) {
   table.remove(lease->client, lease->service->view());
   context->naming.leases.erase(lease);
-  if (as.how == stamp::kind::told)
-    context->cluster->replicas.put(
-      {lease, as.version, as.state, nullptr, as.owner, context->clock.steady(), as.gone_why});
-  else
-    records->ended(lease,
-                   as.how == stamp::kind::next ? record_state::removed : record_state::lapsed);
+  if (as.how != stamp::kind::told)
+    return records->ended(lease, as.how == stamp::kind::next ? record_state::removed
+                                                             : record_state::lapsed);
+  context->cluster->replicas.put(
+    {lease, as.version, as.state, nullptr, as.owner, context->clock.steady(), as.gone_why});
+  return {as.version, as.state};
 }
 
 void client_shard_state::retract(const lease_ptr& lease, const stamp& as, change_cause cause,
                                  ticket_ptr answer) {
-  forget(lease, as);
+  if (auto id = forget(lease, as); id.number != 0)
+    cause.id = id;
   send_to_service(self, context, lease->service,
                   client_deregister_service{lease, std::move(cause), std::move(answer)});
 }

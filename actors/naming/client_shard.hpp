@@ -89,8 +89,8 @@ private:
   void retract(const lease_ptr& lease, const stamp& as, change_cause cause,
                ticket_ptr answer = nullptr);
   /// Like `retract`, for a publication that the service does not have.
-  void forget(const lease_ptr& lease, const stamp& as);
-  void record(const publication_ptr& row, const publication_ptr& before, const stamp& as);
+  change_id forget(const lease_ptr& lease, const stamp& as);
+  change_id record(const publication_ptr& row, const publication_ptr& before, const stamp& as);
 
   void ask_registry();
   void finish_recovery();

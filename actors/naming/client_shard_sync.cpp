@@ -11,10 +11,14 @@ using namespace std::chrono_literals;
 
 namespace {
 
+change_cause reported_by(const std::string& peer, change_reason why) {
+  return {.why = why, .by = peer, .is_from_peer = true};
+}
+
 /// Why a peer reports a change of health.
 change_cause health_cause(record_state state, const std::string& peer) {
-  return {state == record_state::healthy ? change_reason::beat : change_reason::beats_stopped,
-          peer};
+  return reported_by(peer, state == record_state::healthy ? change_reason::beat
+                                                          : change_reason::beats_stopped);
 }
 
 bool is_fresh(record_state state, milliseconds idle, milliseconds term) {
@@ -208,7 +212,7 @@ void client_shard_state::take_gone(const incoming_record& x, record_state state,
                                    change_reason why) {
   stamp told{stamp::kind::told, x.theirs.summary.version, state, x.owner, why};
   if (x.row)
-    return retract(x.row->lease, told, {told.gone_why, x.from});
+    return retract(x.row->lease, told, reported_by(x.from, told.gone_why));
   auto now = context->clock.steady();
   milliseconds idle(x.client.kind == client_kind::ephemeral ? x.theirs.idle_ms : 0);
   auto lease = make_lease(context->naming.directory.shared_key(x.service), x.client, now - idle);
@@ -250,7 +254,7 @@ void client_shard_state::take_alive(incoming_record& x, record_state state) {
   }
   if (x.row && same_publication(*x.row, *row))
     return cluster.replicas.put({lease, as.version, state, x.row, x.owner});
-  change_cause cause{change_reason::request, x.from};
+  auto cause = reported_by(x.from, change_reason::request);
   if (!cluster.serves())
     cause.why = change_reason::restart; // this node is still loading the cluster's data
   else if (beats && x.row && x.row->healthy() != row->healthy())

@@ -78,6 +78,18 @@ bool same_settings(const service_metadata& a, const service_metadata& b) {
 
 } // namespace
 
+void add_to_step(trace_step& step, const change& x) {
+  if (!step.what)
+    step.what = x.what;
+  if (step.what != x.what || x.about.empty() || x.what == change_kind::cluster_changed)
+    return;
+  auto comma = x.about.find(',');
+  if (step.count++ == 0)
+    step.instance = std::string_view(x.about).substr(0, comma);
+  for (; comma != std::string::npos; comma = x.about.find(',', comma + 1))
+    ++step.count;
+}
+
 change_kind kind_of_update(const instance& before, const instance& now) {
   if (before.healthy == now.healthy)
     return change_kind::updated;

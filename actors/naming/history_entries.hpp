@@ -7,6 +7,7 @@
 
 #include "actors/tables/history.hpp"
 #include "actors/tables/publication.hpp"
+#include "actors/tables/trace_ring.hpp"
 #include "protocol/model/service_metadata.hpp"
 
 /// Compares two states and returns the differences as entries for the history of a service. Pure
@@ -25,6 +26,9 @@ struct change {
 
   friend bool operator==(const change&, const change&) = default;
 };
+
+/// Adds an entry to a step of the trace, which names the first one and counts their instances.
+void add_to_step(trace_step& step, const change& x);
 
 /// Classifies a change of an instance. A change of its health takes precedence over all others.
 change_kind kind_of_update(const instance& before, const instance& now);

@@ -25,6 +25,13 @@ constexpr auto first_list_patience = 2s;
 /// start of applications.
 constexpr auto quick_return = 10s;
 
+/// Of Distro or Raft. A step for each of its records would push all others out of the trace.
+bool is_from_snapshot(const client_id& client, const change_cause& cause) {
+  return client.kind == client_kind::persistent
+           ? cause.id.number == 0
+           : cause.is_from_peer && cause.why == change_reason::restart;
+}
+
 } // namespace
 
 void service_state::start(node_context_ptr ctx, service_ref service) {
@@ -131,7 +138,7 @@ void service_state::finish_change(bool visible, const ticket_ptr& answer) {
   if (visible && !rebuild) {
     publish_view();
     if (!table->subscribers().empty())
-      self->send(context->push.engine.get(), service_changed{table->key()});
+      self->send(context->push.engine.get(), service_changed{table->key(), table->changed_at()});
   }
   complete_when_rebuilt(answer);
 }
@@ -203,22 +210,48 @@ void service_state::remember(change_kind what, const change_cause& cause, const 
     table->key(), {context->clock.wall(), who, cause.by, what, cause.why, std::move(about)});
 }
 
+template <class Event>
+trace_step service_state::applied_step(change_id id) const {
+  return {.type = &step_of<service_state, Event, step_action::applied>,
+          .at = context->clock.precise_wall(),
+          .service = table->key()->hash,
+          .change = id,
+          .list = table->changed_at()};
+}
+
+template <class Event>
+void service_state::trace_commit(change_id id) const {
+  if (id.number != 0)
+    context->naming.trace.add(applied_step<Event>(id));
+}
+
 void service_state::remember_change(const publication* before, const publication* now,
                                     const change_cause& cause) {
   auto& lease = (now ? now : before)->lease;
   if (cause.why == change_reason::repair)
     logs::clients.warn("list-repaired {}: it differed from what {} had registered",
                        table->key()->full_name(), lease->client.to_string());
+  auto step = now ? applied_step<client_register_service>(cause.id)
+                  : applied_step<client_deregister_service>(cause.id);
   if (is_connection(lease->client.kind)) { // only connections can publish several instances
     auto is_listed = [this](const instance& x) { return table->has_address_of(x); };
-    for (auto& x : instance_changes(before, now, is_listed))
+    for (auto& x : instance_changes(before, now, is_listed)) {
+      add_to_step(step, x);
       remember(x.what, cause, lease, std::move(x.about));
-    return;
+    }
+  } else {
+    step.what = !now      ? change_kind::removed
+                : !before ? change_kind::registered
+                          : kind_of_update(before->instances.front(), now->instances.front());
+    remember(*step.what, cause, lease);
   }
-  auto what = !now      ? change_kind::removed
-              : !before ? change_kind::registered
-                        : kind_of_update(before->instances.front(), now->instances.front());
-  remember(what, cause, lease);
+  if (is_from_snapshot(lease->client, cause))
+    return;
+  step.set_client(lease->client);
+  step.why = cause.why;
+  if (cause.is_from_peer)
+    step.peer = cause.by;
+  context->naming.trace.add(std::move(step));
 }
 
 void service_state::on(const client_register_service& msg) {
@@ -367,12 +400,16 @@ void service_state::on(const client_unsubscribe_service& msg) {
 }
 
 void service_state::on(const service_metadata_changed& msg) {
-  finish_change(load_stored(), msg.answer);
+  bool visible = load_stored();
+  trace_commit<service_metadata_changed>(msg.commit);
+  finish_change(visible, msg.answer);
   note_use();
 }
 
 void service_state::on(const instance_metadata_changed& msg) {
-  finish_change(load_stored(), msg.answer);
+  bool visible = load_stored();
+  trace_commit<instance_metadata_changed>(msg.commit);
+  finish_change(visible, msg.answer);
   note_use();
 }
 
@@ -384,6 +421,7 @@ void service_state::on(const delete_service& msg) {
     if (!rebuild)
       publish_view();
   }
+  trace_commit<service_metadata_changed>(msg.commit);
   finish_change(visible, msg.answer);
   note_use();
 }

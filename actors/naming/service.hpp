@@ -81,10 +81,15 @@ private:
   static share share_of(const service_view& view);
   /// Updates the counters after a change.
   void count(const service_view& view);
-  /// Adds the differences between two publications of a client to the history. Null means that the
-  /// client publishes nothing.
+  /// Adds the differences between two publications of a client to the history and the trace. Null
+  /// means that the client publishes nothing.
   void remember_change(const publication* before, const publication* now,
                        const change_cause& cause);
+  /// A step for the change that has just been applied to the table.
+  template <class Event>
+  trace_step applied_step(change_id id) const;
+  template <class Event>
+  void trace_commit(change_id id) const;
   void ask_silent_shards();
   void finish_rebuilding();
   /// Starts the time after which a service without publishers stops.

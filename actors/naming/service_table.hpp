@@ -93,6 +93,7 @@ public:
   bool listed() const { return view_->listed; }
   service_kind kind() const { return view_->kind; }
   std::uint64_t revision() const { return view_->revision; }
+  wall_time changed_at() const { return view_->changed_at; }
   /// Number of instances in all publications.
   std::size_t instances() const { return view_->instances; }
   const publication_set& publications() const { return view_->publications; }

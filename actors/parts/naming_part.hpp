@@ -14,6 +14,7 @@
 #include "actors/tables/lease.hpp"
 #include "actors/tables/metadata_store.hpp"
 #include "actors/tables/repetition_filter.hpp"
+#include "actors/tables/trace_ring.hpp"
 
 namespace nacre {
 
@@ -32,6 +33,7 @@ struct naming_part {
   lease_table leases;
   metadata_store metadata;
   history_book history;
+  trace_ring trace;
   change_ranking changes;
   snowflake_ids instance_ids;
   /// Finds out which refusals are logged already.

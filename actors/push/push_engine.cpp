@@ -45,6 +45,11 @@ void push_engine_state::on(const push_channel_restarted&) {
 }
 
 void push_engine_state::on(const service_changed& msg) {
+  context->naming.trace.add(
+    {.type = &step_of<push_engine_state, service_changed, step_action::notified>,
+     .at = context->clock.precise_wall(),
+     .service = msg.service->hash,
+     .list = msg.list});
   auto now = context->clock.steady();
   if (!tasks->submit(msg.service, {true, {}, now}, now))
     context->push.refused_subscribers.add(now, "too many pending pushes, last for "
@@ -83,16 +88,25 @@ void push_engine_state::push(const service_ref& service, const push_delay_task& 
   if (auto delay = empty_list_delay(*context, *view, ""); delay > milliseconds(0))
     return tasks->put_back(service, task, context->clock.steady(), delay);
   packets.clear();
+  trace_step step{.type = &step_of<push_engine_state, push_delay_task, step_action::pushed>,
+                  .at = context->clock.precise_wall(),
+                  .service = service->hash,
+                  .list = view->changed_at};
+  auto push_one = [&](const subscriber_ptr& who) {
+    step.count += push_to(*view, who, task.since) ? 1 : 0;
+  };
   if (task.to_all)
-    view->subscribers.for_each([&](const subscriber_ptr& who) { push_to(*view, who, task.since); });
+    view->subscribers.for_each(push_one);
   else
     for (auto& target : task.targets)
       if (auto who = view->subscribers.find(target))
-        push_to(*view, *who, task.since);
+        push_one(*who);
   packets.clear();
+  if (step.count > 0)
+    context->naming.trace.add(std::move(step));
 }
 
-void push_engine_state::push_to(const service_view& view, const subscriber_ptr& who,
+bool push_engine_state::push_to(const service_view& view, const subscriber_ptr& who,
                                 steady_time changed_at) {
   auto& client = who->lease->client;
   auto is_withheld = [&](auto& x) {
@@ -103,13 +117,19 @@ void push_engine_state::push_to(const service_view& view, const subscriber_ptr& 
     tasks->submit_later(view.key, {false, {client}, changed_at}, now, delay);
     timer.set(self, now + delay, now);
   };
-  if (std::ranges::all_of(who->clusters, is_withheld))
-    return try_again(doubt_check);
+  if (std::ranges::all_of(who->clusters, is_withheld)) {
+    try_again(doubt_check);
+    return false;
+  }
+  bool is_pushed = false;
   bool uses_grpc = client.kind == client_kind::connection;
   for (auto& clusters : who->clusters) {
     if (auto delay = empty_list_delay(*context, view, clusters); delay > milliseconds(0)) {
       try_again(delay);
-    } else if (!uses_grpc) {
+      continue;
+    }
+    is_pushed = true;
+    if (!uses_grpc) {
       auto message = packet(view, clusters);
       message.who = who;
       message.changed_at = changed_at;
@@ -118,6 +138,7 @@ void push_engine_state::push_to(const service_view& view, const subscriber_ptr& 
   }
   if (auto x = uses_grpc ? context->connections.table.find(client.ip) : nullptr)
     self->send(x->actor.get(), view_push{service_view_ptr(&view), changed_at});
+  return is_pushed;
 }
 
 const udp_push_task& push_engine_state::packet(const service_view& view,

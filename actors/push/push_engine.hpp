@@ -12,6 +12,7 @@ namespace nacre {
 
 /// A pending push of one service.
 struct push_delay_task {
+  static constexpr const char* event = "PushDelayTask";
   /// Push to all subscribers. Otherwise, only to `targets`.
   bool to_all = false;
   std::set<client_id> targets;
@@ -52,7 +53,8 @@ private:
   void run();
   void push(const service_ref& service, const push_delay_task& task);
   /// Postpones the push while the list is withheld from this subscriber, or has just become empty.
-  void push_to(const service_view& view, const subscriber_ptr& who, steady_time changed_at);
+  /// @returns whether anything was pushed now
+  bool push_to(const service_view& view, const subscriber_ptr& who, steady_time changed_at);
   /// The datagram for one selection of clusters, created once per push. Its `packet` is null if the
   /// list is too long.
   const udp_push_task& packet(const service_view& view, const std::string& clusters);

@@ -216,10 +216,10 @@ void store_state::apply(const raft::entry& x, entries_committed& out) {
   auto applied = state.apply(request, x.at.index);
   for_each_config_effect(applied, [this](auto& change) { keep_config(change); });
   for (auto& step : applied.steps)
-    out.effects.push_back({{}, std::move(step), request.by, nullptr, true});
+    out.effects.push_back({{}, std::move(step), request.by, nullptr, true, x.at.index});
   auto answer = writes.take_committed(request);
-  out.effects.push_back(
-    {std::move(applied.done), std::move(applied.change), std::move(request.by), std::move(answer)});
+  out.effects.push_back({std::move(applied.done), std::move(applied.change), std::move(request.by),
+                         std::move(answer), false, x.at.index});
 }
 
 // --- publishing ---

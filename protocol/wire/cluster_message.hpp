@@ -39,6 +39,11 @@ enum class record_state : std::uint8_t {
   removed,
 };
 
+inline std::string_view to_string(record_state x) {
+  constexpr std::string_view names[] = {"healthy", "unhealthy", "lapsed", "removed"};
+  return names[static_cast<std::size_t>(x)];
+}
+
 inline bool is_alive(record_state x) {
   return x == record_state::healthy || x == record_state::unhealthy;
 }

@@ -165,7 +165,8 @@ public:
   }
 
   clock_source clocks() {
-    return {[this] { return wall_at(1'700'000'000'000 + now_ms()); }, [this] { return now(); }};
+    auto wall = [this] { return wall_at(1'700'000'000'000 + now_ms()); };
+    return {wall, [this] { return now(); }, [wall] { return wall().time_since_epoch(); }};
   }
 
   ~node_fixture() {

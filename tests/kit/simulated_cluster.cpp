@@ -61,6 +61,7 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
   auto members = addresses(i, listed);
   clock_source clocks{[this, i] { return wall_at(epoch_ms + now_ms() + nodes[i].wall_offset_ms); },
                       [this, i] { return steady_of(i); }};
+  clocks.precise_wall = [wall = clocks.wall] { return wall().time_since_epoch(); };
   x.context = std::make_shared<node_context>(node_options, 2, std::move(clocks));
   if (x.time)
     x.context->clock.common.restore(*x.time, steady_of(i));
