@@ -122,8 +122,9 @@ void connection_client_state::on(const subscribe_service& msg) {
   if (known && clusters.front() != known->clusters.front())
     pushes->forget({msg.service, known->clusters.front()}); // dropped to make room
   auto lease = known ? known->lease : new_lease(msg.service);
-  subscriber_ptr x(new subscriber(lease, std::move(clusters), msg.app,
-                                  connection->info.client_version, connection->info.client_ip));
+  auto x = successor_of(known, new subscriber(lease, std::move(clusters), msg.app,
+                                              connection->info.client_version,
+                                              connection->info.client_ip));
   if (send_to_service(self, context, msg.service, client_subscribe_service{x, msg.answer}))
     connection->rows.subscriptions[msg.service] = x;
   else
@@ -141,8 +142,8 @@ void connection_client_state::on(const unsubscribe_service& msg) {
   std::erase(left, msg.clusters);
   if (!left.empty() && left.size() < known->clusters.size()) {
     pushes->forget({msg.service, msg.clusters});
-    i->second =
-      new subscriber(known->lease, std::move(left), known->app, known->agent, known->client_ip);
+    i->second = successor_of(known, new subscriber(known->lease, std::move(left), known->app,
+                                                   known->agent, known->client_ip));
     send_to_service(self, context, msg.service, client_subscribe_service{i->second, msg.answer});
     return;
   }
@@ -201,11 +202,15 @@ void connection_client_state::send_all_rows() {
 
 // --- pushes ---
 
+const subscriber* connection_client_state::subscription_of(const service_ref& service) const {
+  auto i = connection->rows.subscriptions.find(service);
+  return i == connection->rows.subscriptions.end() ? nullptr : i->second.get();
+}
+
 void connection_client_state::on(const view_push& msg) {
-  auto i = connection->rows.subscriptions.find(msg.view->key);
-  if (i == connection->rows.subscriptions.end())
+  auto* subscribed = subscription_of(msg.view->key);
+  if (!subscribed)
     return; // has unsubscribed since then
-  auto subscribed = i->second;
   for (auto& clusters : subscribed->clusters)
     if (pushes->is_news({msg.view->key, clusters}, msg.view->ref_time))
       push_view(*msg.view, clusters, msg.changed_at);
@@ -227,14 +232,17 @@ void connection_client_state::push_view(const service_view& view, const std::str
   }
   auto id = next_request_id();
   auto cache_millis = context->naming.metadata.switches()->default_push_cache_millis;
-  auto body =
-    request_body(id, "naming",
-                 list_for_grpc(&view, view.key->view(), {clusters, false, true}, cache_millis, {}));
+  list_id list;
+  auto body = request_body(
+    id, "naming",
+    list_for_grpc(&view, view.key->view(), {clusters, false, true}, cache_millis, {}, &list));
+  if (auto* who = subscription_of(view.key))
+    who->note_sent(clusters, list);
   if (!connection->link->send({"NotifySubscriberRequest", std::move(body)})) {
     pushes->blocked({view.key, clusters}, changed_at, now);
     return arm(now + context->options.connections.push_retry_delay);
   }
-  pushes->sent({view.key, clusters}, view.ref_time, id, changed_at, now);
+  pushes->sent({view.key, clusters}, view.ref_time, id, changed_at, now, list);
   ++context->push.sent;
   if (!view.has_instances())
     ++context->push.empty;
@@ -265,13 +273,15 @@ void connection_client_state::on(const request_answered& msg) {
                  config_push_answered{connection, msg.request_id});
     return;
   }
-  auto changed_at = pushes->answered(msg.request_id, msg.ok, now);
-  if (!changed_at) {
+  auto acked = pushes->answered(msg.request_id, msg.ok, now);
+  if (!acked) {
     if (auto due = pushes->next_due())
       arm(*due);
     return;
   }
-  context->push.count_acked(*changed_at, now);
+  context->push.count_acked(acked->changed_at, now);
+  if (auto* who = subscription_of(acked->key->service))
+    who->confirm(acked->key->clusters, acked->list, now);
 }
 
 void connection_client_state::on(const link_drained&) {

@@ -51,6 +51,8 @@ private:
   bool send_publish(const publication_ptr& x, change_cause cause, ticket_ptr answer);
   /// Ends a publication at its service and at the other nodes.
   void send_withdrawal(const lease_ptr& lease, change_cause cause, ticket_ptr answer = nullptr);
+  /// Null if there is none.
+  const subscriber* subscription_of(const service_ref& service) const;
   /// After a restart: sends everything again, because messages of the failed actor may be lost.
   void send_all_rows();
   /// Has all services compare their data with that of the connection, because messages from and to

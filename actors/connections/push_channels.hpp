@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "actors/base/clocks.hpp"
+#include "actors/tables/list_receipts.hpp"
 #include "protocol/model/service_key.hpp"
 
 namespace nacre {
@@ -43,7 +44,7 @@ public:
   /// Records that a list was sent as request `id`. Acknowledgements of older pushes of this channel
   /// are now ignored.
   void sent(const channel_key& key, wall_time ref_time, std::uint64_t id, steady_time changed_at,
-            steady_time now) {
+            steady_time now, list_id list = {}) {
     auto& x = channels_[key];
     waiting_.erase(x.request_id);
     if (ref_time > x.ref_time)
@@ -51,6 +52,7 @@ public:
     ++x.tries;
     x.is_blocked = false;
     x.ref_time = ref_time;
+    x.list = list;
     x.request_id = id;
     x.changed_at = changed_at;
     x.due = now + ack_timeout_;
@@ -71,17 +73,23 @@ public:
   /// Whether request `id` is the newest push of a channel and has no answer yet.
   bool is_waiting(std::uint64_t id) const { return waiting_.contains(id); }
 
-  /// @returns when the acknowledged change happened. Nothing if `id` is unknown, or if the client
+  struct acknowledged_push {
+    const channel_key* key;
+    list_id list;
+    steady_time changed_at;
+  };
+
+  /// @returns nothing if `id` is unknown, or if the client
   /// refused the push, which is then repeated
-  std::optional<steady_time> answered(std::uint64_t id, bool ok, steady_time now) {
+  std::optional<acknowledged_push> answered(std::uint64_t id, bool ok, steady_time now) {
     auto i = waiting_.find(id);
     if (i == waiting_.end())
       return std::nullopt;
-    auto& x = channels_[i->second];
+    auto& [key, x] = *channels_.find(i->second);
     waiting_.erase(i);
     x.request_id = 0;
     x.due = ok ? std::nullopt : std::optional(now + retry_delay(x.tries));
-    return ok ? std::optional(x.changed_at) : std::nullopt;
+    return ok ? std::optional(acknowledged_push{&key, x.list, x.changed_at}) : std::nullopt;
   }
 
   struct due_push {
@@ -154,6 +162,7 @@ public:
 private:
   struct channel {
     wall_time ref_time{};
+    list_id list;
     steady_time changed_at{};
     /// When the push has to be repeated, or counts as not acknowledged. Nothing if neither.
     std::optional<steady_time> due;

@@ -167,6 +167,8 @@ struct subscribe_client {
   std::string clusters;
   std::string app;
   std::string agent;
+  /// Of the list in the response, see `list_id`.
+  std::uint32_t digest = 0;
 };
 
 /// A service rejected this publication, so it must not stay in the table of the sender, which is a

@@ -44,6 +44,7 @@ struct udp_push_task {
   /// When the pushed change happened.
   steady_time changed_at{};
   bool empty = false;
+  list_id list = {};
 };
 
 /// A 1.x client acknowledged a datagram.

@@ -197,10 +197,12 @@ void client_shard_state::on(const subscribe_client& msg) {
     return; // the client's next query will try again
   lease_ptr lease =
     known ? known->lease : make_lease(context->naming.directory.shared_key(key), msg.client, now);
-  subscriber_ptr x(
-    new subscriber(lease, with_selection(known.get(), msg.clusters), msg.app, msg.agent));
+  auto x = successor_of(
+    known, new subscriber(lease, with_selection(known.get(), msg.clusters), msg.app, msg.agent));
   x->lease->renewed = now;
-  if (known && same_subscriber(*known, *x))
+  // Without a revision: a service without subscribers may have ended, and count from the start.
+  x->confirm(msg.clusters, {0, msg.digest}, now);
+  if (x == known)
     return;
   if (!send_to_service(self, context, lease->service, client_subscribe_service{x}))
     return (void)services_limit_reached(*context); // the next query will try again

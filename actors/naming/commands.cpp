@@ -29,16 +29,18 @@ void deregister_instance(const node_context& node, service_ref service, const in
 }
 
 void subscribe(const node_context& node, const service_key_view& service, client_id client,
-               std::string_view clusters, subscriber_info info) {
+               std::string_view clusters, subscriber_info info, list_id answered) {
   if (auto view = node.naming.directory.find(service))
     if (auto known = view->subscribers.find(client); known && (*known)->wants(clusters)) {
-      (*known)->lease->renewed = node.clock.steady();
+      auto now = node.clock.steady();
+      (*known)->lease->renewed = now;
+      (*known)->confirm(clusters, answered, now);
       return;
     }
   auto shard = node.shard(client);
   caf::anon_send(shard, subscribe_client{make_service_ref(service), std::move(client),
                                          std::string(clusters), std::move(info.app),
-                                         std::move(info.agent)});
+                                         std::move(info.agent), answered.digest});
 }
 
 } // namespace nacre::naming

@@ -40,7 +40,8 @@ struct subscriber_info {
 };
 
 /// Subscribes an ip:port client. Renewing a known subscription needs no message.
+/// @param answered the list that the client gets in the response
 void subscribe(const node_context& node, const service_key_view& service, client_id client,
-               std::string_view clusters, subscriber_info info);
+               std::string_view clusters, subscriber_info info, list_id answered = {});
 
 } // namespace nacre::naming

@@ -109,6 +109,7 @@ void push_engine_state::push(const service_ref& service, const push_delay_task& 
 bool push_engine_state::push_to(const service_view& view, const subscriber_ptr& who,
                                 steady_time changed_at) {
   auto& client = who->lease->client;
+  who->receipts.note_due(changed_at);
   auto is_withheld = [&](auto& x) {
     return why_withheld(*context, who->as_caller(), view.key->view(), &view, x) != obstacle::none;
   };
@@ -131,6 +132,7 @@ bool push_engine_state::push_to(const service_view& view, const subscriber_ptr& 
     is_pushed = true;
     if (!uses_grpc) {
       auto message = packet(view, clusters);
+      who->note_sent(clusters, message.list);
       message.who = who;
       message.changed_at = changed_at;
       self->send(context->push.udp.get(), std::move(message));
@@ -150,6 +152,7 @@ const udp_push_task& push_engine_state::packet(const service_view& view,
     i->second.clusters = clusters;
     i->second.list_ref_time = view.ref_time;
     i->second.packet_ref_time = next_packet_ref_time();
+    i->second.list = view.id_of(*list->array);
     i->second.empty = list->array->count == 0;
     i->second.packet = make_datagram(view, *list, cache_millis, i->second);
     if (!i->second.packet)

@@ -120,8 +120,10 @@ void udp_push_state::on(const udp_ack& msg) {
   if (!task && !is_probed(msg))
     return;
   context->push.targets.prove(msg.ip, now);
-  if (task)
+  if (task) {
     context->push.count_acked(task->changed_at, now);
+    task->who->confirm(task->clusters, task->list, now);
+  }
   release_to(msg.ip, now); // the timer releases those of other addresses
 }
 

@@ -50,6 +50,25 @@ std::vector<std::string> with_selection(const subscriber* known, const std::stri
   return clusters;
 }
 
+void subscriber::confirm(std::string_view wanted, list_id list, steady_time now) const {
+  if (auto i = selection_of(wanted); i < clusters.size() && list.digest != 0)
+    receipts.confirm(i, list, now);
+}
+
+void subscriber::note_sent(std::string_view wanted, list_id list) const {
+  if (auto i = selection_of(wanted); i < clusters.size())
+    receipts.note_sent(i, list);
+}
+
+subscriber_ptr successor_of(const subscriber_ptr& known, subscriber_ptr changed) {
+  if (known && same_subscriber(*known, *changed))
+    return known;
+  for (std::size_t i = 0; known && i < changed->clusters.size(); ++i)
+    if (known->wants(changed->clusters[i]))
+      changed->receipts.copy(i, known->receipts, known->selection_of(changed->clusters[i]));
+  return changed;
+}
+
 bool same_subscriber(const subscriber& a, const subscriber& b) {
   return a.lease == b.lease && a.clusters == b.clusters && a.app == b.app && a.agent == b.agent;
 }

@@ -10,6 +10,7 @@
 #include <boost/container/small_vector.hpp>
 
 #include "actors/tables/lease.hpp"
+#include "actors/tables/list_receipts.hpp"
 #include "containers/persistent_set.hpp"
 #include "protocol/model/instance.hpp"
 #include "protocol/nacos/warm_up_callers.hpp"
@@ -74,9 +75,15 @@ struct subscriber : boost::intrusive_ref_counter<subscriber, boost::thread_safe_
       agent(std::move(user_agent)),
       client_ip(std::move(ip_of_client)) {}
 
-  bool wants(std::string_view wanted) const {
-    return std::find(clusters.begin(), clusters.end(), wanted) != clusters.end();
+  /// Its position in `clusters`, or their number.
+  std::size_t selection_of(std::string_view wanted) const {
+    return static_cast<std::size_t>(std::ranges::find(clusters, wanted) - clusters.begin());
   }
+  bool wants(std::string_view wanted) const { return selection_of(wanted) < clusters.size(); }
+
+  /// The client has received this list. Does nothing if it has not subscribed to these clusters.
+  void confirm(std::string_view wanted, list_id list, steady_time now) const;
+  void note_sent(std::string_view wanted, list_id list) const;
 
   list_caller as_caller() const { return {is_connection(lease->client.kind), agent}; }
 
@@ -97,11 +104,16 @@ struct subscriber : boost::intrusive_ref_counter<subscriber, boost::thread_safe_
   const shared_text agent;
   /// Empty for an ip:port client, whose id contains its address.
   const short_text client_ip;
+  mutable list_receipts receipts{clusters.size()};
 };
 
 using subscriber_ptr = boost::intrusive_ptr<const subscriber>;
 
 bool same_subscriber(const subscriber& a, const subscriber& b);
+
+/// The object that replaces `known`, which may be null: `known` itself if nothing has changed,
+/// otherwise `changed` with its receipts.
+subscriber_ptr successor_of(const subscriber_ptr& known, subscriber_ptr changed);
 
 /// The cluster selections of `known`, which may be null, and `wanted`. Drops the oldest selection
 /// if there are too many.

@@ -14,6 +14,13 @@
 
 namespace nacre {
 
+std::uint32_t rendered_hosts::digest() const {
+  std::atomic_ref known(known_digest);
+  if (known == 0)
+    known = std::max(1U, static_cast<std::uint32_t>(keyed_hash(json.text)));
+  return known;
+}
+
 copy_filter::copy_filter(const service_facts& service) {
   if (service.copies > 0)
     service.publications.for_each([this](const publication_ptr& x) {

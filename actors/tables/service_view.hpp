@@ -50,6 +50,11 @@ struct rendered_hosts {
   shared_part json{"[]"};
   std::size_t count = 0;
   bool reaches_protection = false;
+  /// 0 until `digest` is called, which only subscribers need.
+  mutable std::uint32_t known_digest = 0;
+
+  /// For `list_id`. Thread-safe.
+  std::uint32_t digest() const;
 };
 
 using rendered_hosts_ptr = std::shared_ptr<const rendered_hosts>;
@@ -293,6 +298,14 @@ public:
   /// The list response for `wanted`. `cache_millis` is part of it.
   rendered_list_ptr rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
 
+  /// @param hosts of a list of this view
+  list_id id_of(const rendered_hosts& hosts) const {
+    return {static_cast<std::uint32_t>(revision), hosts.digest()};
+  }
+
+  /// The `hosts` array of the list for `wanted`.
+  rendered_hosts_ptr hosts_of(const instance_selection& wanted) const;
+
   /// The instances that an SDK would call, for DNS and xDS.
   const service_targets_ptr& targets() const;
 
@@ -348,7 +361,6 @@ private:
   selection_result select(const instance_selection& wanted, const source_choice* others) const;
   bool has_rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
   const std::vector<std::string>& cluster_names() const;
-  rendered_hosts_ptr hosts_of(const instance_selection& wanted) const;
 };
 
 using service_view_ptr = boost::intrusive_ptr<const service_view>;

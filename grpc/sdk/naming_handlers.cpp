@@ -174,22 +174,31 @@ void persistent_instance(const rpc_call& call, instance_request& request) {
                             std::move(cause), register_ticket(call));
 }
 
-/// `"serviceInfo":{…}` of a service. @param view null if it doesn't exist
-message_body list_of(const node_context& context, const service_key_view& key,
-                     const service_view* view, const instance_selection& wanted,
-                     std::int64_t cache_millis, wall_time least_ref_time = {}) {
-  if (!view || view->instances == 0)
-    context.bridges.missing.note(key);
-  return list_for_grpc(view, key, wanted, cache_millis,
-                       view ? least_ref_time : context.next_ref_time());
+/// Null if the client is no subscriber.
+const subscriber* subscriber_in(const service_view* view, const connection& client) {
+  if (!view || view->subscribed_connections == 0)
+    return nullptr;
+  auto found = view->subscribers.find(client_id{client.info.id, 0, client_kind::connection});
+  return found ? found->get() : nullptr;
 }
 
-/// A subscriber gets the time of the last change, as it would ignore a push that seems older.
-wall_time least_time_for(const connection& client, const service_view* view, wall_time of_others) {
-  bool is_subscribed =
-    view && of_others > view->ref_time
-    && view->subscribers.find(client_id{client.info.id, 0, client_kind::connection});
-  return is_subscribed ? wall_time() : of_others;
+/// `"serviceInfo":{…}` of a service. @param view null if it doesn't exist
+message_body list_of(const node_context& context, const connection& client,
+                     const service_key_view& key, const service_view* view,
+                     const instance_selection& wanted, std::int64_t cache_millis,
+                     wall_time least_ref_time = {}) {
+  if (!view || view->instances == 0)
+    context.bridges.missing.note(key);
+  auto* who = subscriber_in(view, client);
+  if (!who)
+    return list_for_grpc(view, key, wanted, cache_millis,
+                         view ? least_ref_time : context.next_ref_time());
+  // A subscriber gets the time of the last change, as it would ignore a push that seems older.
+  list_id id;
+  auto list = list_for_grpc(view, key, wanted, cache_millis, {}, &id);
+  if (!wanted.healthy_only)
+    who->confirm(wanted.clusters, id, context.clock.steady());
+  return list;
 }
 
 /// Stands for a withheld list where an error would stop the start of an application.
@@ -225,9 +234,8 @@ void query_service(const rpc_call& call, const list_request& request) {
   instance_selection wanted{request.clusters, request.healthy_only, true};
   if (view && view->is_slow_to_render(wanted, cache_millis) && call.may_defer())
     return call.defer(rpc_error::over_threshold);
-  call.reply(query_response,
-             success_body(list_of(node, request.key(), view.get(), wanted, cache_millis,
-                                  least_time_for(*call.client, view.get(), least_time))));
+  call.reply(query_response, success_body(list_of(node, *call.client, request.key(), view.get(),
+                                                  wanted, cache_millis, least_time)));
 }
 
 void subscribe_to_service(const rpc_call& call, list_request& request) {
@@ -242,7 +250,7 @@ void subscribe_to_service(const rpc_call& call, list_request& request) {
     auto why = why_withheld(*context, client->as_caller(), service->view(), view.get(), clusters);
     auto list = why != obstacle::none
                   ? placeholder_list(*context, service->view(), clusters, *client)
-                  : list_of(*context, service->view(), view.get(), {clusters, false, true},
+                  : list_of(*context, *client, service->view(), view.get(), {clusters, false, true},
                             context->naming.metadata.switches()->default_push_cache_millis);
     list.text.insert(0, "\"message\":\"success\",");
     return {subscribe_response, success_body(std::move(list))};

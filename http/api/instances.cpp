@@ -139,52 +139,65 @@ rendered_list_ptr substitute_list(const http_call& c, const service_key_view& ke
   c.refuse(result_code::server_error, withheld_list_text(why, c.context()), 503);
 }
 
+/// Where the caller gets UDP pushes, if it requests them and its agent supports them.
+std::optional<client_id> push_target(const http_call& c, std::string_view ip,
+                                     std::string_view port_text) {
+  auto port = parse_int32(port_text).value_or(0);
+  if (port <= 0 || port > 65535 || !qualifies_for_udp_push(c.agent(), *c.switches()))
+    return {};
+  boost::system::error_code ec;
+  auto address = plain_address(boost::asio::ip::make_address(std::string(ip), ec));
+  if (ec)
+    return {}; // not an address for datagrams, but the client polls anyway
+  auto target = address.to_string();
+  // A TCP connection from that address proves that the caller owns it.
+  if (target == c.request.remote_ip.str())
+    c.context().push.targets.prove(target, c.context().clock.steady());
+  else if (c.context().options.push.udp_caller_only)
+    return {};
+  return client_id{target, static_cast<std::uint16_t>(port)};
+}
+
+void subscribe_by_query(const http_call& c, const service_key_view& key, std::string_view clusters,
+                        const client_id& client, list_id answered = {}) {
+  std::string agent = shortened(c.agent(), 128);
+  make_valid_utf8(agent);
+  naming::subscribe(c.context(), key, client, clusters,
+                    {shortened(c.optional("app"), 128), std::move(agent)}, answered);
+}
+
 /// The response to a query for instances, also for a service that doesn't exist.
+/// @param subscribes the address to subscribe, even if the query is refused
 rendered_list_ptr list_of(const http_call& c, const service_key_view& key,
-                          const instance_selection& wanted) {
+                          const instance_selection& wanted,
+                          const std::optional<client_id>& subscribes = {}) {
   auto cache_millis = c.switches()->default_push_cache_millis;
   auto least_time = c.context().least_ref_time();
   auto view = c.context().naming.directory.find(key);
   if (!view || view->instances == 0)
     c.context().bridges.missing.note(key);
   list_caller caller{.agent = c.agent()};
-  if (auto why = why_withheld(c.context(), caller, key, view.get(), wanted.clusters);
-      why != obstacle::none)
+  auto why = why_withheld(c.context(), caller, key, view.get(), wanted.clusters);
+  bool is_slow = view && view->is_slow_to_render(wanted, cache_millis);
+  if (subscribes && (why != obstacle::none || is_slow))
+    subscribe_by_query(c, key, wanted.clusters, *subscribes);
+  if (why != obstacle::none)
     if (auto list = substitute_list(c, key, wanted.clusters, why))
       return list;
-  if (view && view->is_slow_to_render(wanted, cache_millis))
+  if (is_slow)
     c.defer();
-  if (view) {
-    auto list = view->rendered(wanted, cache_millis);
+  auto list = view ? view->rendered(wanted, cache_millis)
+                   : std::make_shared<const rendered_list>(
+                     render_list(key, wanted.clusters, std::make_shared<const rendered_hosts>(),
+                                 cache_millis, c.context().next_ref_time()));
+  if (subscribes) {
+    auto id = view ? view->id_of(*list->array) : list_id{0, list->array->digest()};
+    subscribe_by_query(c, key, wanted.clusters, *subscribes, wanted.healthy_only ? list_id() : id);
+  }
+  if (view)
     if (auto time = std::max(least_time, view->ref_time); time > list->ref_time)
       return std::make_shared<const rendered_list>(with_ref_time(*list, time));
-    return list;
-  }
-  return std::make_shared<const rendered_list>(
-    render_list(key, wanted.clusters, std::make_shared<const rendered_hosts>(), cache_millis,
-                c.context().next_ref_time()));
-}
-
-/// Subscribes the caller to UDP pushes if it requests them and its agent supports them.
-void subscribe_by_query(const http_call& c, const service_key_view& key, std::string_view clusters,
-                        std::string_view ip, std::string_view port_text) {
-  auto port = parse_int32(port_text).value_or(0);
-  if (port <= 0 || port > 65535 || !qualifies_for_udp_push(c.agent(), *c.switches()))
-    return;
-  boost::system::error_code ec;
-  auto address = plain_address(boost::asio::ip::make_address(std::string(ip), ec));
-  if (ec)
-    return; // not an address for datagrams, but the client polls anyway
-  auto target = address.to_string();
-  // A TCP connection from that address proves that the caller owns it.
-  if (target == c.request.remote_ip.str())
-    c.context().push.targets.prove(target, c.context().clock.steady());
-  else if (c.context().options.push.udp_caller_only)
-    return;
-  std::string agent = shortened(c.agent(), 128);
-  make_valid_utf8(agent);
-  naming::subscribe(c.context(), key, {target, static_cast<std::uint16_t>(port)}, clusters,
-                    {shortened(c.optional("app"), 128), std::move(agent)});
+  return list;
 }
 
 std::optional<reply> list_for_consumers_v1(http_call& c) {
@@ -192,8 +205,8 @@ std::optional<reply> list_for_consumers_v1(http_call& c) {
   service_key_view key{c.namespace_id(), c.v1_service.group, c.v1_service.name};
   auto clusters = c.optional("clusters");
   bool healthy_only = equals_ignore_case(c.optional("healthyOnly"), "true");
-  subscribe_by_query(c, key, clusters, c.optional("clientIP"), c.optional("udpPort"));
-  auto list = list_of(c, key, {clusters, healthy_only, true});
+  auto list = list_of(c, key, {clusters, healthy_only, true},
+                      push_target(c, c.optional("clientIP"), c.optional("udpPort")));
   reply x;
   x.content_type = application_json;
   x.shared = list->parts();
@@ -208,8 +221,8 @@ std::optional<reply> list_for_consumers_v2(http_call& c) {
              "Param 'serviceName' is illegal, serviceName is blank");
   auto key = c.service();
   auto clusters = c.text("clusterName", "");
-  subscribe_by_query(c, key->view(), clusters, c.text("ip", ""), c.text("port", ""));
-  auto list = list_of(c, key->view(), {clusters, c.flag("healthyOnly", false), true});
+  auto list = list_of(c, key->view(), {clusters, c.flag("healthyOnly", false), true},
+                      push_target(c, c.text("ip", ""), c.text("port", "")));
   auto x = result_reply(list, list->parts());
   x.long_part = &list->array->json;
   return x;
