@@ -38,6 +38,7 @@ void add_site_setup_commands(command_table& table);
 void add_status_command(command_table& table);
 void add_tool_commands(command_table& table);
 void add_top_command(command_table& table);
+void add_trace_command(command_table& table);
 void add_user_commands(command_table& table);
 void add_whoami_command(command_table& table);
 void add_why_command(command_table& table);

@@ -29,6 +29,7 @@ command_table all_commands(void (*add_more)(command_table&)) {
                    add_changes_command,
                    add_service_commands,
                    add_why_command,
+                   add_trace_command,
                    add_override_commands,
                    add_namespace_commands,
                    add_config_commands,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <string>
@@ -30,6 +31,10 @@ public:
   std::string send(const std::string& method, const std::string& path,
                    const fields& parameters = {}, const std::string& json = {});
 
+  void raise_timeout(std::chrono::milliseconds at_least) {
+    timeout_ = std::max(timeout_, at_least);
+  }
+
   /// Logs in if the context has a user. Requests do this themselves.
   void log_in();
 
@@ -50,7 +55,7 @@ private:
                   const std::string& json = {});
 
   server node_;
-  const std::chrono::milliseconds timeout_;
+  std::chrono::milliseconds timeout_;
   const std::string name_;
 };
 

@@ -5,6 +5,7 @@
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/confirm.hpp"
+#include "cli/offline_wait.hpp"
 #include "cli/service_name.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
@@ -99,13 +100,15 @@ struct remark {
   }
 };
 
+std::string preview_of(call& c, const std::string& method, fields parameters) {
+  parameters.emplace_back("preview", "true");
+  return c.node().send(method, path, parameters);
+}
+
 /// Looks at the effect first, and asks if no instance or no end would be left.
 void change(call& c, const std::string& method, fields parameters, const remark& more = {}) {
   if (!c.has("--yes")) {
-    auto preview = parameters;
-    preview.emplace_back("preview", "true");
-    auto json = c.node().send(method, path, preview);
-    json_answer answer(json);
+    json_answer answer(preview_of(c, method, parameters));
     if (auto names = emptied_services(answer.root()); !names.empty())
       confirm(names + " would have no available instance.\nContinue?",
               names + " would have no available instance; use --yes if you want this");
@@ -113,11 +116,17 @@ void change(call& c, const std::string& method, fields parameters, const remark&
       confirm_on_terminal("The existing override expires at " + time_text(end)
                           + ". Without --for, it will not expire.\nContinue?");
   }
+  std::optional<offline_wait> wait;
+  if (c.has("--wait"))
+    wait.emplace(c, json_answer(preview_of(c, method, parameters)).root());
   auto json = c.node().send(method, path, parameters);
   json_answer answer(json);
   if (answer.root()["services"].size() == 0)
     c.require_namespace();
   c.show(json, summary_of(answer.root()) + more.about(answer.root()));
+  c.out.flush();
+  if (wait)
+    wait->finish(answer.root());
 }
 
 void set(call& c, const target& x, const std::string& field, const std::string& value,
@@ -198,12 +207,16 @@ void add_override_commands(command_table& table) {
     {"--cluster", "NAME", "Only instances of this cluster of the service."},
     yes,
   };
+  auto offline_options = options;
+  offline_options.push_back({"--wait", "",
+                             "Wait until all subscribers have confirmed the new list. After "
+                             "--timeout, name the late ones and exit with status 10."});
   table.push_back(
     {.subject = subject,
      .name = "offline",
      .help = "Takes an instance offline. It stays registered, but consumers no longer get it.",
      .arguments = {service, instance},
-     .options = options,
+     .options = offline_options,
      .run = take_offline});
   table.push_back({.subject = subject,
                    .name = "online",

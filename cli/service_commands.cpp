@@ -1,5 +1,6 @@
 // The commands that list services, their instances and their subscribers.
 #include <algorithm>
+#include <map>
 #include <set>
 #include <sstream>
 
@@ -8,6 +9,7 @@
 #include "cli/command_table.hpp"
 #include "cli/pages.hpp"
 #include "cli/site_texts.hpp"
+#include "cli/traces.hpp"
 #include "cli/units.hpp"
 
 namespace nacre::cli {
@@ -111,11 +113,33 @@ std::vector<node_answer> incomplete_nodes(const std::string& pages) {
   return nodes;
 }
 
+/// Whether subscribers have the current list, by address, application and client. If several share
+/// these, a late one counts.
+std::map<text_table::cells, std::string> list_states(call& c) {
+  std::map<text_table::cells, std::string> states;
+  if (c.has("--output") && c["--output"] != "table")
+    return states;
+  try {
+    json_answer trace(joined_trace(c, "0"));
+    for (auto& x : trace.root()["subscribers"].elements())
+      states.try_emplace({cell(x["address"]), cell(x["app"]), cell(x["agent"])},
+                         x["current"].boolean() == true ? "current" : "late " + lateness(x));
+  } catch (const failure&) {
+    return {}; // an older release
+  }
+  return states;
+}
+
 void list_subscribers(call& c) {
-  text_table rows({"ADDRESS", "APPLICATION", "CLIENT"});
+  text_table rows({"ADDRESS", "APPLICATION", "CLIENT", "LIST"});
+  std::optional<std::map<text_table::cells, std::string>> states;
   auto json =
     read_pages(c.node(), "/v3/admin/ns/service/subscribers", c.service(), [&](const json_value& x) {
-      rows.add({cell(x["address"]), cell(x["appName"]), cell(x["agent"])});
+      if (!states)
+        states = list_states(c);
+      text_table::cells row = {cell(x["address"]), cell(x["appName"]), cell(x["agent"])};
+      row.push_back(states->try_emplace(row, "unknown").first->second);
+      rows.add(std::move(row));
     });
   if (!report_missing_nodes(c, incomplete_nodes(json)) && rows.size() == 0)
     c.node().get(instances_path, c.service()); // fails if there is no such service
@@ -140,7 +164,8 @@ void add_service_commands(command_table& table) {
                    .run = list_instances});
   table.push_back({.subject = subject,
                    .name = "subscribers",
-                   .help = "Lists the clients that are notified when a service changes.",
+                   .help = "Lists the clients that are notified when a service changes. Shows "
+                           "whether each has the current list.",
                    .arguments = {service},
                    .run = list_subscribers});
 }

@@ -119,23 +119,6 @@ void write(json_writer& out, const change_event& x) {
   out.end_object();
 }
 
-/// `/nacre/admin/services/{[namespace@@]group@@name}/history`
-service_ref service_in_path(const http_call& c) {
-  auto path = c.request.uri.substr(0, c.request.uri.rfind("/history"));
-  auto decoded = url_decoded(path.substr(path.rfind('/') + 1));
-  if (!decoded)
-    throw refusal{report_or_error({ec::illegal_value, "invalid escape in the path"})};
-  make_valid_utf8(*decoded);
-  std::string_view text = *decoded;
-  auto ns = c.namespace_id();
-  if (auto first = text.find("@@"); first != text.npos && text.find("@@", first + 2) != text.npos) {
-    ns = text.substr(0, first);
-    text = text.substr(first + 2);
-  }
-  auto parts = split_grouped_name(text);
-  return make_service_ref({ns, parts.group, parts.name});
-}
-
 std::optional<reply> show_history(http_call& c) {
   auto service = service_in_path(c);
   json_writer out;

@@ -1,5 +1,8 @@
 #include "http/api/admin_call.hpp"
 
+#include "http/server/api_call.hpp"
+#include "protocol/text/text.hpp"
+
 namespace nacre {
 
 reply report_or_error(const outcome& result) {
@@ -21,6 +24,23 @@ service_ref named_service(const http_call& c, std::string_view key) {
   if (text.find("@@") == std::string_view::npos)
     parts.group = c.optional("groupName", default_group);
   return make_service_ref({c.namespace_id(), parts.group, parts.name});
+}
+
+service_ref service_in_path(const http_call& c) {
+  auto last_segment = c.row->path.substr(c.row->path.rfind('/'));
+  auto path = c.request.uri.substr(0, c.request.uri.rfind(last_segment));
+  auto decoded = url_decoded(path.substr(path.rfind('/') + 1));
+  if (!decoded)
+    throw refusal{report_or_error({ec::illegal_value, "invalid escape in the path"})};
+  make_valid_utf8(*decoded);
+  std::string_view text = *decoded;
+  auto ns = c.namespace_id();
+  if (auto first = text.find("@@"); first != text.npos && text.find("@@", first + 2) != text.npos) {
+    ns = text.substr(0, first);
+    text = text.substr(first + 2);
+  }
+  auto parts = split_grouped_name(text);
+  return make_service_ref({ns, parts.group, parts.name});
 }
 
 } // namespace nacre

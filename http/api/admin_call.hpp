@@ -16,4 +16,7 @@ reply report_or_error(const outcome& result);
 /// if `key` is missing.
 service_ref named_service(const http_call& c, std::string_view key);
 
+/// The service in `/nacre/admin/services/{[namespace@@]group@@name}/…`.
+service_ref service_in_path(const http_call& c);
+
 } // namespace nacre

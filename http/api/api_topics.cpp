@@ -51,6 +51,7 @@ const std::vector<api_topic>& api_topics() {
     {"Joined sites", site_calls},
     {"Feeds for other sites", site_feed_calls},
     {"Actors", actor_calls},
+    {"Traces", trace_calls},
     {"Charts", chart_calls},
     {"Limits", limit_calls},
     {"Log levels", log_calls},

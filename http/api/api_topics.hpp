@@ -60,6 +60,7 @@ std::vector<api_call> bridge_calls();
 std::vector<api_call> site_calls();
 std::vector<api_call> site_feed_calls();
 std::vector<api_call> actor_calls();
+std::vector<api_call> trace_calls();
 std::vector<api_call> chart_calls();
 std::vector<api_call> limit_calls();
 std::vector<api_call> log_calls();

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/distro/read_survey.hpp"
 #include "http/server/router.hpp"
 #include "protocol/model/member_list.hpp"
 #include "protocol/text/text.hpp"
@@ -92,25 +91,30 @@ std::optional<reply> relay(http_call& c, std::string_view node) {
     if (peers.empty())
       return own_error(404, "no node has the address " + shortened(node, 256));
   }
-  auto query = query_of(c);
   auto nodes = std::make_shared<node_answers>();
   auto answer = c.later([nodes, wants_all](const outcome&) {
     return wants_all ? all_answers(*nodes) : only_answer(nodes);
   });
-  auto survey = std::make_shared<read_survey>(query, [nodes, answer](node_answers found) {
+  auto at_end = [nodes, answer](node_answers found) {
     *nodes = std::move(found);
     answer->complete({});
-  });
-  if (wants_all) {
-    auto self = c.own_address();
-    survey->expect(self);
-    c.routes->read(request_for_node(std::move(query)), [survey, self](read_answer x, milliseconds) {
-      survey->take(self, std::move(x));
-    });
-  }
-  if (cluster)
-    ask_peers(*cluster, peers, survey);
+  };
+  if (wants_all)
+    ask_all_nodes(c, at_end);
+  else
+    ask_peers(*cluster, peers, std::make_shared<read_survey>(query_of(c), at_end));
   return std::nullopt;
+}
+
+void ask_all_nodes(http_call& c, std::function<void(node_answers)> at_end) {
+  auto query = query_of(c);
+  auto survey = std::make_shared<read_survey>(query, std::move(at_end));
+  auto self = c.own_address();
+  survey->expect(self);
+  c.routes->read(request_for_node(std::move(query)),
+                 [survey, self](read_answer x, milliseconds) { survey->take(self, std::move(x)); });
+  if (auto& cluster = c.context().cluster)
+    ask_peers(*cluster, cluster->peers.all(), survey);
 }
 
 void answer_other_nodes(node_context& node, const router& routes) {

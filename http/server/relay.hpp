@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "actors/distro/read_survey.hpp"
 #include "http/server/http_call.hpp"
 
 /// Calls of the admin API that another node answers, or all nodes.
@@ -15,6 +16,10 @@ std::optional<reply> relay(http_call& c);
 
 /// The same for a node that the handler chooses.
 std::optional<reply> relay(http_call& c, std::string_view node);
+
+/// Sends the request to all nodes, also to this one.
+/// @param at_end receives their answers, on any thread
+void ask_all_nodes(http_call& c, std::function<void(std::vector<node_answer>)> at_end);
 
 /// Lets a node answer the calls that others relay to it. `routes` must exist until the node's
 /// actors have stopped.

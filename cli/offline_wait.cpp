@@ -1,0 +1,79 @@
+#include "cli/offline_wait.hpp"
+
+#include <iostream>
+
+#include "cli/progress.hpp"
+#include "cli/service_name.hpp"
+#include "cli/traces.hpp"
+#include "cli/units.hpp"
+#include "config/config_error.hpp"
+
+namespace nacre::cli {
+
+offline_wait::offline_wait(call& c, const json_value& preview) : call_(c) {
+  // A node needs several seconds to report that another one is silent.
+  c.node().raise_timeout(std::chrono::seconds(10));
+  for (auto& x : preview["services"].elements()) {
+    json_answer traces(traces_of(x));
+    watches_[service_name(x)].expect(answers_of_nodes(traces.root(), c.node().name()));
+  }
+}
+
+std::string offline_wait::traces_of(const json_value& service) {
+  return call_.node().get(
+    trace_path(cell(service["service"])),
+    {{"namespaceId", cell(service["namespaceId"])}, {"node", "all"}, {"limit", "0"}});
+}
+
+std::vector<std::string> offline_wait::missing_in(const json_value& service) {
+  std::vector<std::string> instances;
+  for (auto& x : service["instances"].elements())
+    instances.push_back(cell(x));
+  try {
+    json_answer traces(traces_of(service));
+    return watches_[service_name(service)].missing(
+      answers_of_nodes(traces.root(), call_.node().name()), instances);
+  } catch (const failure& x) {
+    return {std::string("Unknown: ") + x.what()};
+  }
+}
+
+void offline_wait::finish(const json_value& change) {
+  using clock = std::chrono::steady_clock;
+  auto deadline = clock::now() + call_.timeout();
+  std::vector<std::pair<json_value, std::vector<std::string>>> open;
+  for (auto& x : change["services"].elements())
+    open.push_back({x, {"Unknown: not checked in time"}});
+  for (progress waiting("waiting for the subscribers");;
+       waiting.wait(std::chrono::milliseconds(200))) {
+    for (auto& [service, missing] : open)
+      if (clock::now() < deadline)
+        missing = missing_in(service);
+    std::erase_if(open, [](auto& x) { return x.second.empty(); });
+    if (open.empty() || clock::now() >= deadline)
+      break;
+  }
+  std::size_t confirmed = 0;
+  for (auto& [name, watch] : watches_) {
+    confirmed += watch.confirmed();
+    if (watch.has_empty_list())
+      std::cerr << "warning: the list of " << printable(name)
+                << " is empty. The SDKs for Go, Python and Node.js ignore that by default, and "
+                   "keep calling the instance\n";
+  }
+  for (auto& [service, missing] : open)
+    for (auto& line : missing)
+      std::cerr << line << (watches_.size() > 1 ? ", in " + printable(service_name(service)) : "")
+                << '\n';
+  if (!open.empty())
+    throw failure("not all subscribers have confirmed the new list; the instance stays offline",
+                  exit_status::unhealthy);
+  std::cerr << (confirmed == 0 ? "All nodes have the new list. There are no subscribers."
+                : confirmed == 1
+                  ? "The only subscriber has the new list."
+                  : "All " + std::to_string(confirmed) + " subscribers have the new list.")
+            << "\nCalls can still arrive: Spring's load balancer caches instances for about 35 s, "
+               "and callers that don't subscribe to this cluster aren't covered.\n";
+}
+
+} // namespace nacre::cli

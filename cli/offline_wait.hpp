@@ -1,0 +1,28 @@
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "cli/offline_watch.hpp"
+
+namespace nacre::cli {
+
+/// `nacre offline --wait`, for any number of services.
+class offline_wait {
+public:
+  /// Call it before the change. @param preview the answer to its preview
+  offline_wait(call& c, const json_value& preview);
+
+  /// Returns when all subscribers have confirmed. Fails with their names after `--timeout`.
+  /// @param change the answer to the change
+  void finish(const json_value& change);
+
+private:
+  std::string traces_of(const json_value& service);
+  std::vector<std::string> missing_in(const json_value& service);
+
+  call& call_;
+  std::map<std::string, offline_watch> watches_;
+};
+
+} // namespace nacre::cli

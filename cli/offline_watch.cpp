@@ -1,0 +1,89 @@
+#include "cli/offline_watch.hpp"
+
+#include <algorithm>
+
+#include "cli/traces.hpp"
+#include "cli/units.hpp"
+#include "config/visible_text.hpp"
+
+namespace nacre::cli {
+
+namespace {
+
+/// The replicated time tells an override from an earlier one of the same instance.
+std::map<std::string, std::int64_t> offline_in(const json_value& trace) {
+  std::map<std::string, std::int64_t> all;
+  for (auto& x : trace["offline"].elements())
+    all[cell(x["instance"])] = integer(x["setAt"]);
+  return all;
+}
+
+std::string why_unknown(const node_answer& x) {
+  if (!x.problem.empty())
+    return x.problem == "Not Found" ? "its release has no traces" : x.problem;
+  auto listed = static_cast<std::int64_t>(x.answer["subscribers"].size());
+  return integer(x.answer["subscriberCount"]) > listed ? "too many subscribers" : "";
+}
+
+} // namespace
+
+offline_watch::application& offline_watch::application_of(const json_value& subscriber) {
+  auto& x = applications_[{cell(subscriber["address"]), cell(subscriber["app"])}];
+  x.name = subscriber_name(subscriber);
+  return x;
+}
+
+void offline_watch::expect(const std::vector<node_answer>& traces) {
+  for (auto& node : traces)
+    for (auto& x : node.answer["subscribers"].elements()) {
+      application_of(x).expected.insert(cell(x["client"]));
+      note(x, false);
+    }
+}
+
+void offline_watch::note(const json_value& subscriber, bool has_override) {
+  auto& x = application_of(subscriber);
+  auto id = cell(subscriber["client"]);
+  x.present.insert(id);
+  if (has_override && subscriber["current"].boolean() == true)
+    x.confirmed.insert(id);
+  if (x.confirmed.contains(id))
+    x.unconfirmed.erase(id);
+  else
+    x.unconfirmed.insert(id);
+  has_empty_list_ = has_empty_list_ || (has_override && subscriber["emptyList"]);
+}
+
+std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& traces,
+                                                const std::vector<std::string>& instances) {
+  std::vector<std::string> lines;
+  for (auto& [key, x] : applications_)
+    x.present.clear();
+  auto wanted = offline_in(traces.at(0).answer);
+  for (auto& node : traces) {
+    auto applied = offline_in(node.answer);
+    bool has_override = std::ranges::all_of(instances, [&](auto& x) {
+      return wanted.contains(x) && applied.contains(x) && applied[x] == wanted[x];
+    });
+    if (auto why = why_unknown(node); !why.empty())
+      lines.push_back(with_visible_characters("Unknown: " + node.node + " (" + why + ')'));
+    else if (!has_override)
+      lines.push_back(with_visible_characters("Late: " + node.node + " (lacks the override)"));
+    for (auto& x : node.answer["subscribers"].elements())
+      note(x, has_override);
+  }
+  confirmed_ = 0;
+  for (auto& entry : applications_) {
+    auto& x = entry.second;
+    auto needed = std::max<std::size_t>(x.expected.size(), 1);
+    if (std::ranges::any_of(x.present, [&](auto& id) { return x.unconfirmed.contains(id); }))
+      lines.push_back("Late: " + x.name);
+    else if (!x.unconfirmed.empty() && x.present.size() < needed)
+      lines.push_back("Unknown: " + x.name + " (disappeared before it confirmed)");
+    else
+      confirmed_ += std::max(needed, x.present.size());
+  }
+  return lines;
+}
+
+} // namespace nacre::cli

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "cli/all_nodes.hpp"
+
+namespace nacre::cli {
+
+/// Decides from the nodes' traces whether all subscribers of one service know that instances are
+/// offline. Sends nothing.
+class offline_watch {
+public:
+  /// Notes the subscribers before the change, as one that moves is briefly on no node.
+  void expect(const std::vector<node_answer>& traces);
+
+  /// @param traces first that of the node that has made the change
+  /// @param instances the changed overrides
+  /// @returns a line for each node and subscriber that is late or unknown
+  std::vector<std::string> missing(const std::vector<node_answer>& traces,
+                                   const std::vector<std::string>& instances);
+
+  /// The number of subscribers that have confirmed.
+  std::size_t confirmed() const { return confirmed_; }
+  bool has_empty_list() const { return has_empty_list_; }
+
+private:
+  /// The subscribers with one address and application. A connection gets a new id when it moves, so
+  /// they can only be counted.
+  struct application {
+    std::string name;
+    /// Client ids.
+    std::set<std::string> expected, unconfirmed, confirmed;
+    /// In the latest traces.
+    std::set<std::string> present;
+  };
+
+  application& application_of(const json_value& subscriber);
+  void note(const json_value& subscriber, bool has_override);
+
+  std::map<std::pair<std::string, std::string>, application> applications_;
+  std::size_t confirmed_ = 0;
+  bool has_empty_list_ = false;
+};
+
+} // namespace nacre::cli

@@ -1,0 +1,187 @@
+// The call that shows how the changes of a service went through the actors, and which subscribers
+// have its current list.
+#include <algorithm>
+#include <map>
+
+#include "http/api/admin_call.hpp"
+#include "http/api/api_topics.hpp"
+#include "http/api/trace_join.hpp"
+#include "http/server/internal_read.hpp"
+#include "http/server/relay.hpp"
+
+namespace nacre {
+
+namespace {
+
+constexpr std::int32_t traced_steps_max = 1'000;
+constexpr std::int32_t traced_changes_max = 200;
+constexpr std::size_t traced_subscribers_max = 20'000;
+
+void write_subject(json_writer& out, const trace_step& x) {
+  auto client = x.client.str() + (x.has_port ? ':' + std::to_string(x.port) : "");
+  if (!client.empty())
+    out.field("client", client);
+  if (x.what)
+    out.field("what", to_string(*x.what)).field("reason", to_string(x.why));
+  if (!x.instance.empty())
+    out.field("instance", x.instance.str()).field("instances", x.count);
+  else if (x.what && x.has_port)
+    out.field("instance", client).field("instances", 1);
+}
+
+void write_step(json_writer& out, const trace_step& x) {
+  out.begin_object()
+    .field("atMicros", x.at.count())
+    .field("actor", x.type->actor)
+    .field("event", x.type->event)
+    .field("action", to_string(x.type->action));
+  write_subject(out, x);
+  if (!x.peer.empty())
+    out.field("peer", x.peer.str());
+  if (x.type->action == step_action::pushed)
+    out.field("subscribers", x.count);
+  if (x.type->action == step_action::loaded)
+    out.field("what", "snapshot loaded").field("records", x.count);
+  // A text, because a version has more digits than JavaScript keeps.
+  if (x.change.state)
+    out.field("version", std::to_string(x.change.number))
+      .field("state", to_string(*x.change.state));
+  else if (x.change.number != 0)
+    out.field("commit", x.change.number);
+  if (x.list != wall_time())
+    out.field("list", to_ms(x.list));
+  out.end_object();
+}
+
+void write_steps(json_writer& out, const node_context& node, const service_key& service,
+                 std::size_t limit) {
+  auto found = node.naming.trace.find(service, limit);
+  auto lost_until = wall_time(std::chrono::ceil<milliseconds>(found.lost_until));
+  out.field("completeSince", to_ms(std::max(lost_until, node.clock.wall(node.started))))
+    .key("steps")
+    .begin_array();
+  for (auto& x : found.steps)
+    write_step(out, x);
+  out.end_array();
+}
+
+void write_offline(json_writer& out, const override_table_ptr& overrides) {
+  out.key("offline").begin_array();
+  if (overrides)
+    for (auto& [id, x] : *overrides)
+      if (!x->enabled)
+        out.begin_object().field("instance", id).field("setAt", x->set_ms).end_object();
+  out.end_array();
+}
+
+struct subscriber_standing {
+  const subscriber* who;
+  bool is_current = true;
+  bool has_empty_list = false;
+};
+
+/// The late ones first.
+std::vector<subscriber_standing> standings_in(const service_view& view) {
+  struct current_list {
+    std::uint32_t digest = 0;
+    bool is_empty = false;
+  };
+  std::map<std::string_view, current_list> lists;
+  std::vector<subscriber_standing> all;
+  view.subscribers.for_each([&](const subscriber_ptr& who) {
+    subscriber_standing x{who.get()};
+    for (std::size_t i = 0; i < who->clusters.size(); ++i) {
+      auto& list = lists[who->clusters[i]];
+      if (list.digest == 0) {
+        auto hosts = view.hosts_of({who->clusters[i]});
+        list = {hosts->digest(), hosts->count == 0 && view.empty_since(who->clusters[i])};
+      }
+      x.is_current = x.is_current && who->receipts.confirmed(i).digest == list.digest;
+      x.has_empty_list = x.has_empty_list || list.is_empty;
+    }
+    all.push_back(x);
+  });
+  std::ranges::stable_sort(all, {}, &subscriber_standing::is_current);
+  return all;
+}
+
+void write_standing(json_writer& out, const subscriber_standing& x, const node_clock& clock) {
+  auto& who = *x.who;
+  out.begin_object()
+    .field("client", who.lease->client.to_string())
+    .field("address", who.address())
+    .field("protocol", is_connection(who.lease->client.kind) ? "gRPC" : "UDP")
+    .field("app", who.app.str())
+    .field("agent", who.agent.str())
+    .field("current", x.is_current)
+    .key("confirmedAt");
+  auto confirmed = who.receipts.confirmed_at();
+  confirmed ? out.integer(to_ms(clock.wall(*confirmed))) : out.null();
+  if (auto now = clock.steady(); !x.is_current)
+    out.field("lateMs", to_ms(now - who.receipts.due_since().value_or(now)));
+  if (x.has_empty_list)
+    out.field("emptyList", true);
+  out.end_object();
+}
+
+std::string trace_of_node(const node_context& node, const service_key& service, std::size_t limit) {
+  auto view = node.naming.directory.find(service.view());
+  json_writer out;
+  out.begin_object()
+    .field("namespaceId", service.namespace_id)
+    .field("service", service.grouped_name())
+    .field("exists", view != nullptr);
+  write_steps(out, node, service, limit);
+  write_offline(out, view ? view->overrides : node.naming.metadata.overrides(service.view()));
+  auto standings = view ? standings_in(*view) : std::vector<subscriber_standing>();
+  out.field("subscriberCount", standings.size()).key("subscribers").begin_array();
+  for (std::size_t i = 0; i < std::min(standings.size(), traced_subscribers_max); ++i)
+    write_standing(out, standings[i], node.clock);
+  out.end_array().end_object();
+  return out.take();
+}
+
+/// The nodes get the same parameters when they are asked for their parts.
+bool joins_traces(const http_call& c) {
+  return c.optional("joined") == "true" && !(c.internal() && c.internal()->is_relayed);
+}
+
+call_cost cost_of_trace(const http_call& c) { return joins_traces(c) ? cost::survey : cost::scan; }
+
+std::optional<reply> show_trace(http_call& c) {
+  auto service = service_in_path(c);
+  auto limit = [&](std::int32_t usual, std::int32_t max) {
+    return static_cast<std::size_t>(std::clamp(c.int_or("limit", usual), 0, max));
+  };
+  if (c.optional("joined") != "true")
+    return json_reply(
+      trace_of_node(c.context(), *service, limit(traced_steps_max, traced_steps_max)));
+  if (!joins_traces(c))
+    return json_reply(trace_of_node(c.context(), *service, traced_steps_max));
+  auto changes = limit(10, traced_changes_max);
+  // The last answer may arrive in the actor of a peer, which must not wait for the join.
+  ask_all_nodes(c, [service, changes, env = c.env, ip = std::string(c.request.remote_ip),
+                    answer = c.later(report_or_error)](std::vector<node_answer> parts) {
+    auto join = [service, changes, answer, parts = std::move(parts)](const work_slot&) {
+      complete(answer, {ec::none, join_traces(*service, parts, changes)});
+    };
+    if (auto taken = env.enqueue(queue_kind::scan, ip, 0, std::move(join)); !taken.ok())
+      complete(answer, std::move(taken));
+  });
+  return std::nullopt;
+}
+
+} // namespace
+
+std::vector<api_call> trace_calls() {
+  return {
+    {http_method::get, "/nacre/admin/services/*/trace", main_api, show_trace, api_style::own,
+     needs_naming, cost_of_trace,
+     "How recent changes went through the actors, and which subscribers have the current list",
+     call_details{.service = service_in_path,
+                  .shown_as = "/nacre/admin/services/{group@@name}/trace",
+                  .parameters = "namespaceId, joined, limit"}},
+  };
+}
+
+} // namespace nacre

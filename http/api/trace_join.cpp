@@ -1,0 +1,136 @@
+#include "http/api/trace_join.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <map>
+
+#include "http/api/trace_changes.hpp"
+#include "protocol/text/json_writer.hpp"
+
+namespace nacre {
+
+namespace {
+
+std::int64_t integer_in(const json_value& x) {
+  return static_cast<std::int64_t>(x.number().value_or(0));
+}
+
+/// Steps and subscribers have no nested values, and no fractions.
+void copy_field(json_writer& out, std::string_view key, const json_value& x) {
+  if (auto text = x.string())
+    out.field(key, *text);
+  else if (auto flag = x.boolean())
+    out.field(key, *flag);
+  else if (x.number())
+    out.field(key, integer_in(x));
+  else if (x)
+    out.null_field(key);
+}
+
+void begin_copy(json_writer& out, std::string_view node, const json_value& object) {
+  out.begin_object().field("node", node);
+  for (auto& [key, x] : object.members())
+    copy_field(out, key, x);
+}
+
+std::string why_no_trace(const node_answer& x) {
+  if (!x.missing.empty() || x.answer.status == 200)
+    return x.missing;
+  return x.answer.status == 404 ? "its release has no traces"
+                                : "status " + std::to_string(x.answer.status);
+}
+
+void write_change(json_writer& out, const traced_change& change) {
+  auto start = change.front().at;
+  for (auto& x : change)
+    if (x.node == change.front().node)
+      start = std::min(start, x.at);
+  out.begin_object().field("atMicros", start);
+  auto title = std::ranges::find_if(change, [](auto& x) { return !x.is_merged && x.json["what"]; });
+  if (title == change.end())
+    out.field("what", "unchanged");
+  else
+    for (auto* key : {"what", "reason", "instance", "instances"})
+      copy_field(out, key, title->json[key]);
+  out.key("steps").begin_array();
+  for (auto& x : change) {
+    begin_copy(out, x.node, x.json);
+    out.field("offsetMicros", x.at - start);
+    if (x.is_merged)
+      out.field("merged", true);
+    out.end_object();
+  }
+  out.end_array().end_object();
+}
+
+void write_joined_subscribers(json_writer& out, const std::vector<peer_answer>& traces) {
+  auto is_current = [](const peer_answer& x) { return x.json["current"].boolean() == true; };
+  std::vector<peer_answer> all;
+  // SDKs that poll subscribe at each node that they ask, and need the list from only one.
+  std::map<std::string_view, std::size_t> polling;
+  std::int64_t count = 0;
+  for (auto& [node, trace] : traces) {
+    count += integer_in(trace["subscriberCount"]);
+    for (auto& x : trace["subscribers"].elements()) {
+      auto place =
+        x["protocol"].string() == "UDP"
+          ? polling.try_emplace(x["client"].string().value_or(""), all.size()).first->second
+          : all.size();
+      if (place == all.size()) {
+        all.push_back({node, x});
+        continue;
+      }
+      --count;
+      if (!is_current(all[place]))
+        all[place] = {node, x};
+    }
+  }
+  std::ranges::stable_sort(all, {}, is_current);
+  out.field("subscriberCount", count).key("subscribers").begin_array();
+  for (auto& x : all) {
+    begin_copy(out, x.node, x.json);
+    out.end_object();
+  }
+  out.end_array();
+}
+
+} // namespace
+
+std::string join_traces(const service_key& service, const std::vector<node_answer>& parts,
+                        std::size_t changes_max) {
+  std::map<std::string_view, const node_answer*> by_address;
+  for (auto& x : parts)
+    by_address[x.node] = &x;
+  json_writer out;
+  out.begin_object()
+    .field("namespaceId", service.namespace_id)
+    .field("service", service.grouped_name())
+    .key("nodes")
+    .begin_array();
+  std::deque<json_answer> documents;
+  std::vector<peer_answer> traces;
+  for (auto& [node, x] : by_address) {
+    out.begin_object().field("node", node);
+    if (auto why = why_no_trace(*x); !why.empty())
+      out.field("unknown", why);
+    else
+      traces.push_back({x->node, documents.emplace_back(x->answer.body).root()});
+    out.end_object();
+  }
+  bool exists = false;
+  std::int64_t complete_since = 0;
+  for (auto& x : traces) {
+    exists = exists || x.json["exists"].boolean() == true;
+    complete_since = std::max(complete_since, integer_in(x.json["completeSince"]));
+  }
+  out.end_array().field("exists", exists).field("completeSince", complete_since);
+  out.key("changes").begin_array();
+  for (auto& x : find_changes(traces, changes_max))
+    write_change(out, x);
+  out.end_array();
+  write_joined_subscribers(out, traces);
+  out.end_object();
+  return out.take();
+}
+
+} // namespace nacre
