@@ -14,12 +14,12 @@ namespace nacre {
 
 namespace {
 
-using step_action = import_step::action;
+using import_action = import_step::action;
 
 constexpr auto only_with_overwrite = "it exists and differs";
 
 void refuse_step(import_step& step, std::string why) {
-  step.what = step_action::refuse;
+  step.what = import_action::refuse;
   step.reason = std::move(why);
   step.changes.clear();
 }
@@ -39,7 +39,7 @@ public:
     if (known && known->name == x.name && known->description == x.description)
       return step;
     if (known && !terms_.overwrites)
-      return {step.kind, step.name, {}, step_action::skip, only_with_overwrite};
+      return {step.kind, step.name, {}, import_action::skip, only_with_overwrite};
     if (!terms_.may_add_namespaces)
       refuse_step(step, "only an administrator can import namespaces");
     else if (auto why = check_namespace(x.id, x.name))
@@ -73,7 +73,7 @@ public:
         && has_details(known, x.details))
       return step;
     if (known && !terms_.overwrites) {
-      step.what = step_action::skip;
+      step.what = import_action::skip;
       step.reason = !may_read          ? "it exists, and you have no permission to read it"
                     : has_same_content ? "it exists with other details"
                                        : only_with_overwrite;
@@ -129,7 +129,7 @@ private:
     propose x{std::move(what), terms_.by, nullptr};
     if (auto checked = check_change(node_, x); !checked.ok())
       return refuse_step(step, std::move(checked.text));
-    step.what = replaces ? step_action::replace : step_action::add;
+    step.what = replaces ? import_action::replace : import_action::add;
     step.changes.push_back(std::move(x.what));
   }
 
@@ -178,7 +178,7 @@ std::vector<import_step> plan_import(node_context& node, import_set set,
   auto count = node.configs.table.size();
   for (auto& [key, config] : set.configs) {
     auto& step = all.emplace_back(planner.plan(key, std::move(config)));
-    if (step.what == step_action::add && ++count > node.options.configs.entries_max)
+    if (step.what == import_action::add && ++count > node.options.configs.entries_max)
       refuse_step(step, "there would be more configurations than nacre.configs.max");
   }
   add_user_steps(all, node, set, terms.may_add_users);
