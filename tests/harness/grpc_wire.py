@@ -312,12 +312,13 @@ async def connect(port, host="127.0.0.1", **options):
     return (await asyncio.wait_for(made, LIMIT_S))[1]
 
 
-async def connect_sdk(port, version=SETUP["clientVersion"], **options):
+async def connect_sdk(port, version=SETUP["clientVersion"], app=None, **options):
     """A connection with check and setup behind it, as SDKs make it."""
     x = await connect(port, **options)
     await x.call("ServerCheckRequest", {})
     x.open_stream()
-    x.write("ConnectionSetupRequest", {**SETUP, "clientVersion": version})
+    labels = SETUP["labels"] | ({"AppName": app} if app else {})
+    x.write("ConnectionSetupRequest", {**SETUP, "clientVersion": version, "labels": labels})
     return x
 
 

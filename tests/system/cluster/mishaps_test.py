@@ -104,7 +104,8 @@ def test_an_actor_that_keeps_failing_is_an_error(run):
     node.start()
 
     def keeper():
-        return [x["id"] for x in node.get("/nacre/admin/actors", kind="change-keeper")["actors"]]
+        return [x["id"] for x in node.get("/nacre/admin/actors", kind="change-keeper")["actors"]
+                if x["state"] == "running"]
 
     def kill():
         (victim,) = keeper()

@@ -54,7 +54,9 @@ MORE = {
     "/configs/listener": {"Listening-Configs": f"{NAME}\2{GROUP}\2\2{SPACE}\1"},
 }
 # Parameters that select other work in the same row.
-SELECTORS = {"GET /v1/cs/configs": [{"exportV2": "true", "tenant": SPACE, "ids": ""}]}
+SELECTORS = {"GET /v1/cs/configs": [{"exportV2": "true", "tenant": SPACE, "ids": ""}],
+             f"GET /nacre/admin/services/{GROUP}@@{NAME}/trace":
+                 [{"namespaceId": SPACE, "joined": "true", "limit": 200}]}
 # The router refuses some long names for all of Nacos' calls, so the texts have a request of their own.
 NAMES = ("serviceName", "service", "dataId", "mcpName", "agentName", "key", "name", "username", "metadata", "clusters")
 TEXTS = ("content", "desc", "namespaceDesc", "reason", "message", "password", "text", "ids", "addresses")

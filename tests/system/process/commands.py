@@ -66,7 +66,7 @@ def test_commands_list_what_a_node_has(node):
     check_equal(len(json.loads(run(node, "instances", "shop", "-o", "json"))["data"]), 2, "JSON")
     check("is not found" in run(node, "instances", "unknown", status=3), "an unknown service is reported")
     run(node, "subscribers", "unknown", status=3)
-    check_equal(run(node, "subscribers", "shop").split(), "ADDRESS APPLICATION CLIENT".split(), "subscribers")
+    check_equal(run(node, "subscribers", "shop").split(), "ADDRESS APPLICATION CLIENT LIST".split(), "subscribers")
     check("public" in run(node, "namespaces"), "the public namespace is listed")
     check(run(node, "status").startswith("The node is healthy."), "the node is healthy")
     check("services" in run(node, "limits"), "limits")

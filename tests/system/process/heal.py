@@ -84,7 +84,7 @@ def kill_and_heal(node, clients, victim, serial):
 def successor(node, victim):
     return any(
         row["kind"] == victim["kind"] and row["key"] == victim["key"] and row["id"] != victim["id"]
-        and not row["summary"].startswith("no response")
+        and row["state"] == "running"
         for row in actors(node, kind=victim["kind"])
     )
 

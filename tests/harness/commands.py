@@ -1,0 +1,44 @@
+"""Commands of `nacre` that run next to a test."""
+
+import os
+import pathlib
+import subprocess
+import tempfile
+
+from tests.harness.checks import TIMEOUT_S, check, check_equal
+from tests.harness.processes import PROCESSES
+
+NOT_FOUND, UNHEALTHY = 3, 10
+
+
+class Command:
+    """Starts immediately, talks to `node`, and has a home folder of its own."""
+
+    def __init__(self, node, *words):
+        self.words = [str(x) for x in words]
+        self.home = pathlib.Path(tempfile.mkdtemp(prefix="command-", dir=node.folder))
+        with open(self.home / "output", "w") as output, open(self.home / "errors", "w") as errors:
+            self.process = PROCESSES.start(
+                [node.binary, *self.words, "--server", node.address], stdin=subprocess.DEVNULL, stdout=output,
+                stderr=errors, env={**os.environ, "HOME": str(self.home), "XDG_CONFIG_HOME": "", "TZ": "UTC"})
+
+    def __str__(self):
+        return f"nacre {' '.join(self.words)}\n{self.output()}{self.errors()}"
+
+    def output(self):
+        return (self.home / "output").read_text()
+
+    def errors(self):
+        return (self.home / "errors").read_text()
+
+    def lines_with(self, text):
+        """Those of the output and of the errors, as one text."""
+        return "\n".join(x for x in (self.output() + self.errors()).splitlines() if text in x)
+
+    def check_runs(self):
+        check(self.process.poll() is None, f"ended early with status {self.process.returncode}: {self}")
+
+    def ends(self, status=0):
+        """Waits longer than a command with `--timeout TIMEOUT_S`, which then reports its reason."""
+        check_equal(PROCESSES.wait(self.process, 2 * TIMEOUT_S), status, f"exit status of {self}")
+        return self
