@@ -21,7 +21,7 @@ const { metafile } = await build({
   entryNames: "[name]-[hash]",
   chunkNames: "[name]-[hash]",
   assetNames: "[name]-[hash]",
-  loader: { ".svg": "copy" },
+  loader: { ".svg": "copy", ".lazy.css": "file" },
   bundle: true,
   splitting: true,
   minify: true,

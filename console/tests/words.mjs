@@ -60,13 +60,17 @@ async function load(entry) {
   }
 }
 
-const { zh } = await load("words/zh.ts");
+const { zh: common } = await load("words/zh.ts");
+const { inspector } = await load("words/zh/inspector.ts");
+const zh = { ...common, ...inspector };
 const { terms } = await load("words/zh/terms.ts");
 const used = filesOf(source)
   .filter(x => /\.tsx?$/.test(x) && !x.includes("/src/words/"))
   .flatMap(textsOf);
 const complaints = [
-  ...used.filter(x => !(x.text in zh)).map(x => `${x.at}: no translation of "${x.text}"`),
+  ...used
+    .filter(x => !(x.text in (x.at.includes("/pages/inspector/") ? zh : common)))
+    .map(x => `${x.at}: no translation of "${x.text}"`),
   ...Object.keys(zh)
     .filter(x => !(x in terms) && !used.some(y => y.text === x))
     .map(x => `words/zh: nothing uses "${x}"`),

@@ -21,7 +21,7 @@ const pages: Record<string, () => Promise<Page>> = {
   namespaces: async () => (await import("./access/namespaces")).NamespacesPage,
   cluster: async () => (await import("./operation/cluster")).ClusterPage,
   node: async () => (await import("./operation/node")).NodePage,
-  actors: async () => (await import("./operation/actors")).ActorsPage,
+  actors: async () => (await import("./inspector/actors")).ActorsPage,
   bridges: async () => (await import("./operation/bridges")).BridgesPage,
   sites: async () => (await import("./operation/sites")).SitesPage,
   users: async () => (await import("./access/users")).UsersPage,

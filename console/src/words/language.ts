@@ -19,6 +19,11 @@ export async function loadWords(): Promise<void> {
   if (language === "zh") words = (await import("./zh")).zh;
 }
 
+/** For pages that load their own translations. */
+export function addWords(more: typeof words): void {
+  words = { ...words, ...more };
+}
+
 /**
  * Translates a text. Each text is written out at the call, because a test looks for them. A context
  * such as that of `"History|service"` gives one English word several translations.

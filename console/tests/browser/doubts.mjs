@@ -1,22 +1,8 @@
 /** Pages claim nothing that the answers of the nodes don't show. */
 import assert from "node:assert/strict";
 import { append, content, edit } from "./config-steps.mjs";
-import { ask, button, change, open, test } from "./kit.mjs";
+import { ask, button, change, open, rewrite, test } from "./kit.mjs";
 import { gateway, orders, staging } from "./sample.mjs";
-
-/** Lets `edit` change each part of the page that contains `path` before the page gets it. */
-const rewrite = (page, path, edit) =>
-  page.route(/admin\/live/, async route => {
-    const query = new URL(route.request().url()).searchParams;
-    if (query.has("revision")) return; // nothing changes later
-    const json = await route
-      .fetch()
-      .then(x => x.json())
-      .catch(() => undefined);
-    if (!json) return; // the test has closed its page
-    query.getAll("part").forEach((x, i) => x.includes(path) && edit(json.parts[i].answer));
-    await route.fulfill({ json });
-  });
 
 const setStatus = (page, fields) =>
   rewrite(page, "admin/status", x => x.nodes ?? Object.assign(x, fields));

@@ -172,6 +172,20 @@ export async function open(page, place, content = "h1") {
   await page.locator("main").locator(content).filter({ visible: true }).first().waitFor();
 }
 
+/** Lets `edit` change each part of the page that contains `path` before the page gets it. */
+export const rewrite = (page, path, edit) =>
+  page.route(/admin\/live/, async route => {
+    const query = new URL(route.request().url()).searchParams;
+    if (query.has("revision")) return; // nothing changes later
+    const json = await route
+      .fetch()
+      .then(x => x.json())
+      .catch(() => undefined);
+    if (!json) return; // the test has closed its page
+    query.getAll("part").forEach((x, i) => x.includes(path) && edit(json.parts[i].answer));
+    await route.fulfill({ json });
+  });
+
 /** Saves a picture if the test runs with `--screenshots`. */
 export async function keepPicture(page, name) {
   if (plan.pictures) await page.screenshot({ path: join(plan.pictures, `${name}.png`) });

@@ -39,6 +39,11 @@ export const pagesOf = namespace => {
       content: ".events li",
     },
     {
+      name: "service-trace",
+      place: `services/${orders.name}?${here}&tab=trace`,
+      content: "section.stack > p.faint",
+    },
+    {
       name: "service-subscribers",
       place: `services/${orders.name}?${here}&tab=subscribers`,
       content: "section.stack :is(p, table)",
@@ -99,6 +104,8 @@ export const pagesOf = namespace => {
     { name: "cluster", place: "cluster", content: ".figures" },
     { name: "node", place: "node", content: ".charts" },
     { name: "actors", place: "actors", content: ".actors li li" },
+    { name: "actors-list", place: "actors?tab=list", content: "table" },
+    { name: "actors-messages", place: "actors?tab=messages", content: "table" },
     { name: "users", place: "users", content: ".answer" },
     { name: "search", place: "search/order", content: "table" },
     { name: "missing", place: "nonsense", content: ".blank" },

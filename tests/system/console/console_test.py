@@ -21,7 +21,7 @@ SERVICES = 100_000
 # The page offers to rebalance so many clients of one node, but nodes don't do that by themselves.
 SDKS = 24
 SHORT = ("page ", "an instance is taken offline", "a change is published to all clients",
-         "syntax: a refusing namespace", "rollout: it reaches")
+         "syntax: a refusing namespace", "rollout: it reaches", "actors: those in trouble")
 CHANGES = ("instances", "services", "configurations", "syntax", "rollouts", "cluster", "bridges")
 DAILY_USE = ("conflicts", "rivals", "ai", "review", "access", "rights", "doubts")
 
@@ -64,7 +64,7 @@ def browse(run, site, parts, texts=(), **more):
 def browse_all(run):
     texts = run.options.texts
     closed = start_site(run.cluster(3, "closed"), has_logins=True, more_services=SERVICES)
-    parts = ["first-page", "looks", "texts", "navigation", *CHANGES, *DAILY_USE, "outage"]
+    parts = ["first-page", "looks", "texts", "navigation", *CHANGES, *DAILY_USE, "actors", "trace", "outage"]
     passed = browse(run, closed, parts, texts)
     PROCESSES.kill_all()
     return browse(run, start_site(run.cluster(3, "open"), has_logins=False), ["visits", *CHANGES], texts) and passed
@@ -91,7 +91,7 @@ def test(run):
     elif run.options.full:
         passed = browse_all(run)
     else:
-        parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts"]
+        parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts", "actors"]
         passed = browse(run, start_single(run), parts, run.options.texts or SHORT)
     check(passed, "tests in the browser")
 

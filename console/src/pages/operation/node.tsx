@@ -4,7 +4,15 @@ import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import type { Page } from "../../frame/frame";
 import { to } from "../../frame/place";
-import { AddressLink, Head, Section, shortNode, State, Terminal } from "../../parts/basics";
+import {
+  AddressLink,
+  ButtonLink,
+  Head,
+  Section,
+  shortNode,
+  State,
+  Terminal,
+} from "../../parts/basics";
 import { Meter } from "../../parts/signs";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
@@ -159,6 +167,7 @@ export const NodePage: Page = ({ place }) => {
       crumbs={[<a href={to("cluster")}>{t("Cluster")}</a>]}
       title={<code>{shortNode(address)}</code>}
       answer={answer}
+      actions={<ButtonLink href={to("actors", address)}>{t("Actors")}</ButtonLink>}
     />
   );
   if (!status.answer)

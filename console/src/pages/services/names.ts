@@ -47,3 +47,6 @@ export function personOf(by: string): string {
   const at = by.lastIndexOf("@");
   return (at > 0 ? by.slice(0, at) : by) || t("unknown");
 }
+
+/** What clients send if they don't know their application. */
+export const known = (text: string) => (text && text !== "unknown" && text !== "-" ? text : "–");

@@ -5,6 +5,7 @@ import { Head, optionsFor, quoted, Tabs, Terminal } from "../../parts/basics";
 import { Namespace, namespaceName } from "../../parts/namespace";
 import { MissingPage, Waiting } from "../../parts/waiting";
 import { plural, sentence, t } from "../../words/language";
+import { TracePart } from "../inspector/changes";
 import { ServiceAnswer } from "./answer";
 import type { ServiceRows, Why } from "./answers";
 import { Events } from "./events";
@@ -17,13 +18,14 @@ import { SettingsPart } from "./settings/part";
 import { subscriberCount, type SubscriberCounts } from "./subscriber-counts";
 import { SubscribersPart } from "./subscribers";
 
-const parts = ["instances", "history", "subscribers", "nodes", "settings"] as const;
+const parts = ["instances", "history", "trace", "subscribers", "nodes", "settings"] as const;
 type Part = (typeof parts)[number];
 
 /** The command that shows the same as a part. */
 const commands: Record<Part, string> = {
   instances: "instances",
   history: "why",
+  trace: "trace",
   subscribers: "subscribers",
   nodes: "diff",
   settings: "why",
@@ -65,6 +67,7 @@ export function ServicePage({ place }: { place: Place }) {
         tabs={[
           { id: "instances", title: t("Instances"), count: why.answer?.found },
           { id: "history", title: t("History|service") },
+          { id: "trace", title: t("Trace") },
           { id: "subscribers", title: t("Subscribers"), count: subscribers },
           { id: "nodes", title: t("Nodes") },
           { id: "settings", title: t("Settings") },
@@ -103,6 +106,8 @@ function ServicePart({
       );
     case "history":
       return <HistoryPart why={why} />;
+    case "trace":
+      return <TracePart service={service} />;
     case "subscribers":
       return <SubscribersPart service={service} place={place} />;
     case "nodes":

@@ -4,9 +4,11 @@ import { AddressLink, NodeLink } from "../../parts/basics";
 import { Pager, Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { phrase, t } from "../../words/language";
+import { Delivery } from "./delivery";
 import { useCalmRows, useFollowed } from "./hooks";
 import { joined } from "./joined";
-import { fieldsOf, type ServiceId } from "./names";
+import { fieldsOf, known, type ServiceId } from "./names";
+import { useTrace } from "./trace";
 
 interface Subscriber {
   address: string;
@@ -26,9 +28,6 @@ interface Subscribers {
 
 const pageSize = 100;
 
-/** What clients send if they don't know their application. */
-const known = (text: string) => (text && text !== "unknown" && text !== "-" ? text : "–");
-
 const keyOf = (x: Subscriber) => `${x.address} ${x.appName} ${x.agent}`;
 
 export function SubscribersPart({ service, place }: { service: ServiceId; place: Place }) {
@@ -38,11 +37,14 @@ export function SubscribersPart({ service, place }: { service: ServiceId; place:
     pageNo: page,
     pageSize,
   });
+  const trace = useTrace(service, 1);
   const rows = useCalmRows(list.answer?.pageItems ?? [], keyOf, list.question);
   if (!list.answer || list.refusal) return <Waiting of={list} />;
   const { totalCount, incomplete = [] } = list.answer;
   return (
     <section class="stack" aria-label={t("Subscribers")}>
+      {trace.answer ? <Delivery of={trace.answer} /> : <Waiting of={trace} />}
+      {trace.answer?.subscribers.some(x => !x.current) && <h2>{t("All subscribers")}</h2>}
       {incomplete.length > 0 && (
         <p class="warns">
           {phrase(

@@ -1,6 +1,13 @@
 /** Services, their instances, and the page of an address. */
 export const services: Readonly<Record<string, string>> = {
   Subscribers: "订阅者",
+  Trace: "轨迹",
+  "Late subscribers": "滞后的订阅者",
+  "All subscribers": "全部订阅者",
+  "late for {0}": "滞后 {0}",
+  "{0} of {1} subscribers have confirmed the current list.":
+    "{1} 个订阅者中有 {0} 个已确认最新列表。",
+  "The state of {0} and its subscribers is unknown: {1}.": "{0} 及其订阅者的状态未知：{1}。",
   subscriber: "个订阅者",
   "{0} name:": "{0} 名称：",
   "No {0} name: {1}.": "没有 {0} 名称：{1}。",

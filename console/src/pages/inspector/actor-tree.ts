@@ -1,18 +1,5 @@
 /** The actors of a node as a tree, with their messages per second. */
-
-export interface Actor {
-  id: number;
-  parent: number;
-  kind: string;
-  key: string;
-  summary: string;
-  messagesHandled: number;
-  mailboxLength: number;
-  restarts: number;
-  lastFailure: string;
-  lastFailureAt?: number | null;
-  ageMs: number;
-}
+import { isInTrouble, shortName, type Actor } from "./actor";
 
 /** All actors of one kind below the same parent, if there are too many to list. */
 interface Group {
@@ -39,28 +26,22 @@ export interface Part {
   name: string;
   /** Number of actors. */
   count: number;
-  handled: number;
   /** Messages per second. Unknown before the second answer. */
-  rate: number;
+  rate: number | undefined;
   children: Part[];
 }
 
 const keyOf = (x: Actor) => `actor ${x.id}`;
 const keyOfRest = (x: Group) => `rest ${x.parent} ${x.kind}`;
 
-/** Services are `namespace@@group@@name`, those of Dubbo have a package, and nodes the usual port. */
-const shortName = (key: string) =>
-  key
-    .split("@@")
-    .at(-1)!
-    .replace(/^(?:providers|consumers):(?:\w+\.)+/, "")
-    .replace(/:8848$/, "");
-
-/** Messages by the key of the part. */
+/** Messages by the key of the part, where they are known. */
 function handledBy(answer: ActorAnswer): Map<string, number> {
-  const result = new Map(answer.actors.map(x => [keyOf(x), x.messagesHandled]));
+  const result = new Map(
+    answer.actors.filter(x => !isInTrouble(x)).map(x => [keyOf(x), x.messagesHandled]),
+  );
   for (const x of answer.groups) {
     const listed = answer.actors.filter(y => y.parent === x.parent && y.kind === x.kind);
+    if (listed.some(isInTrouble)) continue;
     const known = listed.reduce((sum, y) => sum + y.messagesHandled, 0);
     result.set(keyOfRest(x), Math.max(0, x.messagesHandled - known));
   }
@@ -73,7 +54,9 @@ export function treeOf(answer: ActorAnswer, before: ActorAnswer | undefined): Pa
   const seconds = before ? (answer.at - before.at) / 1000 : 0;
   const rateOf = (key: string) => {
     const known = earlier?.get(key);
-    return known === undefined || seconds <= 0 ? 0 : Math.max(0, (now.get(key)! - known) / seconds);
+    return known === undefined || !now.has(key) || seconds <= 0
+      ? undefined
+      : Math.max(0, (now.get(key)! - known) / seconds);
   };
   const partOf = (x: Actor, above: string): Part => {
     const name = shortName(x.key);
@@ -83,7 +66,6 @@ export function treeOf(answer: ActorAnswer, before: ActorAnswer | undefined): Pa
       kind: x.kind,
       name: name === above ? "" : name,
       count: 1,
-      handled: x.messagesHandled,
       rate: rateOf(keyOf(x)),
       children: [
         ...answer.actors.filter(y => y.parent === x.id && y.id !== x.id).map(y => partOf(y, name)),
@@ -102,18 +84,21 @@ export function treeOf(answer: ActorAnswer, before: ActorAnswer | undefined): Pa
         kind: x.kind,
         name: "",
         count: x.count - listed,
-        handled: now.get(key)!,
         rate: rateOf(key),
         children: [],
       },
     ];
   };
   const ids = new Set(answer.actors.map(x => x.id));
-  const root = answer.actors.find(x => !ids.has(x.parent) || x.parent === x.id);
-  return root && partOf(root, "");
+  // The root is the oldest actor. A stuck one has no parent either if its supervisor is silent.
+  const [root, ...orphans] = answer.actors
+    .filter(x => !ids.has(x.parent) || x.parent === x.id)
+    .sort((a, b) => a.id - b.id)
+    .map(x => partOf(x, ""));
+  return root && { ...root, children: [...orphans, ...root.children] };
 }
 
 /** Messages per second of a part and everything below it. */
-export const busy = (x: Part): number => x.children.reduce((sum, y) => sum + busy(y), x.rate);
+export const busy = (x: Part): number => x.children.reduce((sum, y) => sum + busy(y), x.rate ?? 0);
 
 export const allParts = (x: Part): Part[] => [x, ...x.children.flatMap(allParts)];

@@ -1,0 +1,74 @@
+/** The actors of a node, and their messages. */
+import assert from "node:assert/strict";
+import { addTrouble } from "./inspector-answers.mjs";
+import { becomes, button, open, plan, test } from "./kit.mjs";
+import { strange, strangeService } from "./sample.mjs";
+
+const selected = page => page.getByRole("complementary", { name: "Selected actor" });
+const rows = page => page.locator("tbody tr");
+
+test("actors: those in trouble come first, with the reason and without numbers", async page => {
+  await addTrouble(page);
+  await open(page, "actors", "text=2 actors need attention");
+  const notices = await page.locator("main .notice").allInnerTexts();
+  assert.match(notices[0], /store-writer\s+Stuck on write_round for 12 sec/);
+  assert.ok(notices[1].includes(strange));
+  assert.equal(await page.getByText("No backlog").count(), 0);
+  const [root, ...blocks] = await page.locator(".actors button").allInnerTexts();
+  assert.match(root, /^node/);
+  assert.match(blocks.join(), /^store-writer\s+stuck,push-engine\s+restarting/);
+  assert.doesNotMatch(await selected(page).innerText(), /Messages|Queued|Uptime/);
+  await open(page, "actors?tab=list&kind=store-writer", "table");
+  assert.match(await rows(page).innerText(), /–\s+–\s+Stuck on/);
+});
+
+test("actors: a service is found by name, with its details", async page => {
+  await open(page, "actors", ".actors");
+  await page.getByLabel("Search actors").fill(strangeService.name);
+  await becomes(() => rows(page).count(), 1);
+  await button(rows(page), "service").click();
+  await selected(page)
+    .locator(".values")
+    .getByText(strangeService.instances[0].ip)
+    .first()
+    .waitFor();
+  await page.getByRole("link", { name: "View service" }).click();
+  await page.getByRole("heading", { name: strangeService.name, level: 1 }).waitFor();
+});
+
+test("actors: the search offers kinds, and stays when the node changes", async page => {
+  const [first, second, third] = plan.nodes;
+  await open(page, `node/${second}`, ".charts");
+  await page.locator("main").getByRole("link", { name: "Actors" }).click();
+  await page.getByLabel("Search actors").fill("distro_sy");
+  await button(page, "distro-sync 2").click();
+  const peers = async () => (await rows(page).locator("th div").allInnerTexts()).sort();
+  await becomes(peers, [first, third].sort());
+  await page.getByRole("combobox", { name: "Node" }).selectOption(third);
+  await becomes(peers, [first, second].sort());
+});
+
+test("actors: the list has pages", async page => {
+  await open(page, "actors?tab=list", "text=1–50 of");
+  await button(page, "Next").click();
+  await page.getByText(/^51–/).waitFor();
+});
+
+test("actors: messages have rates and Nacos' names, the busiest first", async page => {
+  await open(page, "actors?tab=messages", "table");
+  const shares = (await page.locator(".time-share").allInnerTexts()).map(x => parseFloat(x) || 0);
+  assert.ok(shares[0] > shares.at(-1));
+  await page.getByLabel("Search messages").fill("ClientRegisterServiceEvent");
+  await becomes(() => rows(page).filter({ hasNotText: "ClientRegisterServiceEvent" }).count(), 0);
+  await rows(page).first().locator("[data-label='Per second']").getByText(/\d/).waitFor();
+});
+
+test(
+  "actors: a phone scrolls to the details",
+  async page => {
+    await open(page, "actors", ".actors");
+    await page.locator(".actors li li button").first().click();
+    await becomes(async () => (await selected(page).boundingBox()).y < 900, true);
+  },
+  { width: 375 },
+);

@@ -1,0 +1,55 @@
+/** Answers about states that are hard to cause on a real node. */
+import { plan, rewrite } from "./kit.mjs";
+import { strange } from "./sample.mjs";
+
+/** A stalled disk, whose actor has a silent supervisor, and a handler that throws. */
+export function addTrouble(page, thrown = strange) {
+  const troubles = {
+    "store-writer": {
+      state: "unresponsive",
+      parent: 0,
+      stuck: { message: "write_round", forMs: 12_000 },
+    },
+    "push-engine": {
+      state: "restarting",
+      restarts: 3,
+      lastFailure: `exception: ${thrown}`,
+      lastFailureAt: Date.now(),
+    },
+  };
+  const place = x => Object.keys(troubles).reverse().indexOf(x.kind);
+  return rewrite(page, "admin/actors", answer => {
+    for (const x of answer.actors ?? [answer])
+      if (x.kind in troubles)
+        Object.assign(x, troubles[x.kind], { messagesHandled: 0, ageMs: 0, details: undefined });
+    answer.actors?.sort((a, b) => place(b) - place(a));
+  });
+}
+
+/** A sync to the first node is lost and repaired, and the third node is silent. */
+export function addRepair(page) {
+  const [first, second, third] = plan.nodes;
+  const steps = [
+    [0, second, "service", "ClientRegisterServiceEvent", "applied"],
+    [100, second, "distro-sync", "DistroDelayTask", "sent", first],
+    [200, second, "distro-sync", "DistroDelayTask", "sent", third],
+    [4_100_000, second, "distro-verify", "DistroVerifyExecuteTask", "compared", first],
+    [4_101_000, second, "distro-sync", "DistroDelayTask", "sent", first],
+    [4_102_000, first, "service", "ClientRegisterServiceEvent", "applied", second],
+  ].map(([offsetMicros, node, actor, event, action, peer]) => ({
+    offsetMicros,
+    node,
+    actor,
+    event,
+    action,
+    peer,
+  }));
+  return rewrite(page, "/trace", x =>
+    Object.assign(x, {
+      nodes: [{ node: first }, { node: second }, { node: third, unknown: "no answer" }],
+      changes: [
+        { atMicros: Date.now() * 1000, what: "registered", instance: "10.7.1.9:8080", steps },
+      ],
+    }),
+  );
+}
