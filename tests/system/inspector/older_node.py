@@ -1,6 +1,6 @@
 """A node of a release without traces."""
 
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import check_equal
 from tests.harness.commands import UNHEALTHY, Command
 from tests.system.inspector.site import FIRST, SERVICE, listed
 from tests.system.inspector.waits import GIVES_UP_S, offline, provided_cluster
