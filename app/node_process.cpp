@@ -414,6 +414,7 @@ void node_process::stop_actors() {
   context_->sites.config_mirror.set({});
   context_->store.raft.set({});
   context_->store.writer.set({});
+  context_->work.inspector.set({});
 }
 
 } // namespace nacre
