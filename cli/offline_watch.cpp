@@ -37,15 +37,31 @@ void offline_watch::expect(const std::vector<node_answer>& traces) {
   for (auto& node : traces)
     for (auto& x : node.answer["subscribers"].elements()) {
       application_of(x).expected.insert(cell(x["client"]));
-      note(x, false);
+      note(node.node, x, false);
     }
 }
 
-void offline_watch::note(const json_value& subscriber, bool has_override) {
+/// Java 2 ignores the response to the subscription after a move, and Java 1 that to the first poll
+/// after a push. So these need an acknowledgement, or a second response.
+bool offline_watch::application::has_taken_list(const std::string& node,
+                                                const json_value& subscriber) {
+  auto id = cell(subscriber["client"]);
+  bool may_ignore =
+    subscriber["protocol"].string() == "UDP" ? acknowledges_pushes : !expected.contains(id);
+  if (!may_ignore || subscriber["acknowledged"].boolean() == true)
+    return true;
+  constexpr std::int64_t rounding_ms = 500;
+  auto at = integer(subscriber["confirmedAt"]);
+  auto& by_node = answered_at[id];
+  return at > by_node.try_emplace(node, at).first->second + rounding_ms || by_node.size() > 1;
+}
+
+void offline_watch::note(const std::string& node, const json_value& subscriber, bool has_override) {
   auto& x = application_of(subscriber);
   auto id = cell(subscriber["client"]);
   x.present.insert(id);
-  if (has_override && subscriber["current"].boolean() == true)
+  x.acknowledges_pushes = x.acknowledges_pushes || subscriber["acknowledged"].boolean() == true;
+  if (has_override && subscriber["current"].boolean() == true && x.has_taken_list(node, subscriber))
     x.confirmed.insert(id);
   if (x.confirmed.contains(id))
     x.unconfirmed.erase(id);
@@ -70,7 +86,7 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
     else if (!has_override)
       lines.push_back(with_visible_characters("Late: " + node.node + " (lacks the override)"));
     for (auto& x : node.answer["subscribers"].elements())
-      note(x, has_override);
+      note(node.node, x, has_override);
   }
   confirmed_ = 0;
   for (auto& entry : applications_) {

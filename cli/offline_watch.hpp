@@ -35,10 +35,16 @@ private:
     std::set<std::string> expected, unconfirmed, confirmed;
     /// In the latest traces.
     std::set<std::string> present;
+    bool acknowledges_pushes = false;
+    /// By client and node: when a response that the SDK may have ignored had the new list.
+    std::map<std::string, std::map<std::string, std::int64_t>> answered_at;
+
+    /// Whether a subscriber that its node calls current has really taken the list.
+    bool has_taken_list(const std::string& node, const json_value& subscriber);
   };
 
   application& application_of(const json_value& subscriber);
-  void note(const json_value& subscriber, bool has_override);
+  void note(const std::string& node, const json_value& subscriber, bool has_override);
 
   std::map<std::pair<std::string, std::string>, application> applications_;
   std::size_t confirmed_ = 0;

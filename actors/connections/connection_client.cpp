@@ -281,7 +281,7 @@ void connection_client_state::on(const request_answered& msg) {
   }
   context->push.count_acked(acked->changed_at, now);
   if (auto* who = subscription_of(acked->key->service))
-    who->confirm(acked->key->clusters, acked->list, now);
+    who->confirm(acked->key->clusters, acked->list.acknowledged(), now);
 }
 
 void connection_client_state::on(const link_drained&) {

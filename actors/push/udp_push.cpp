@@ -122,7 +122,7 @@ void udp_push_state::on(const udp_ack& msg) {
   context->push.targets.prove(msg.ip, now);
   if (task) {
     context->push.count_acked(task->changed_at, now);
-    task->who->confirm(task->clusters, task->list, now);
+    task->who->confirm(task->clusters, task->list.acknowledged(), now);
   }
   release_to(msg.ip, now); // the timer releases those of other addresses
 }

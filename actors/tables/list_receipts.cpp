@@ -16,12 +16,16 @@ list_receipts::list_receipts(std::size_t selections)
 
 void list_receipts::confirm(std::size_t selection, list_id x, steady_time now) {
   auto known = at(selection).load();
-  while (!is_earlier_list(x, known))
-    if (at(selection).compare_exchange_weak(known, x)) {
-      confirmed_at_.store(seconds_of(now), std::memory_order_relaxed);
-      due_since_.store(0, std::memory_order_relaxed);
+  auto next = x;
+  do {
+    bool is_same = known.digest == x.digest;
+    if (is_earlier_list(x, known) && !is_same)
       return;
-    }
+    next = is_earlier_list(x, known) ? known : x;
+    next.is_acknowledged = x.is_acknowledged || (is_same && known.is_acknowledged);
+  } while (!at(selection).compare_exchange_weak(known, next));
+  confirmed_at_.store(seconds_of(now), std::memory_order_relaxed);
+  due_since_.store(0, std::memory_order_relaxed);
 }
 
 void list_receipts::note_sent(std::size_t selection, list_id x) {

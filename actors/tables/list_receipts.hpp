@@ -15,7 +15,11 @@ struct alignas(8) list_id {
   /// The low bits of the service's revision.
   std::uint32_t revision = 0;
   /// Equal for lists with the same instances. 0 stands for no list.
-  std::uint32_t digest = 0;
+  std::uint32_t digest : 31 = 0;
+  /// In a receipt: a push of this list was acknowledged. Otherwise, it was only in a response.
+  std::uint32_t is_acknowledged : 1 = 0;
+
+  list_id acknowledged() const { return {revision, digest, 1}; }
 };
 
 /// The list that a subscriber has confirmed for each of its selections of clusters. Thread-safe.

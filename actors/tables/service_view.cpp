@@ -17,7 +17,7 @@ namespace nacre {
 std::uint32_t rendered_hosts::digest() const {
   std::atomic_ref known(known_digest);
   if (known == 0)
-    known = std::max(1U, static_cast<std::uint32_t>(std::hash<std::string>()(json.text)));
+    known = std::max(1U, static_cast<std::uint32_t>(std::hash<std::string>()(json.text)) >> 1);
   return known;
 }
 

@@ -77,6 +77,7 @@ void write_offline(json_writer& out, const override_table_ptr& overrides) {
 struct subscriber_standing {
   const subscriber* who;
   bool is_current = true;
+  bool has_acknowledged = true;
   bool has_empty_list = false;
 };
 
@@ -96,7 +97,9 @@ std::vector<subscriber_standing> standings_in(const service_view& view) {
         auto hosts = view.hosts_of({who->clusters[i]});
         list = {hosts->digest(), hosts->count == 0 && view.empty_since(who->clusters[i])};
       }
-      x.is_current = x.is_current && who->receipts.confirmed(i).digest == list.digest;
+      auto receipt = who->receipts.confirmed(i);
+      x.is_current = x.is_current && receipt.digest == list.digest;
+      x.has_acknowledged = x.has_acknowledged && receipt.is_acknowledged;
       x.has_empty_list = x.has_empty_list || list.is_empty;
     }
     all.push_back(x);
@@ -114,6 +117,7 @@ void write_standing(json_writer& out, const subscriber_standing& x, const node_c
     .field("app", who.app.str())
     .field("agent", who.agent.str())
     .field("current", x.is_current)
+    .field("acknowledged", x.is_current && x.has_acknowledged)
     .key("confirmedAt");
   auto confirmed = who.receipts.confirmed_at();
   confirmed ? out.integer(to_ms(clock.wall(*confirmed))) : out.null();

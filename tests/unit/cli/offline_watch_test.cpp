@@ -12,7 +12,8 @@ namespace {
 std::string trace_with(std::string_view clients, int set_at = 2) {
   std::string rows;
   for (char x : clients)
-    rows += std::string(rows.empty() ? "" : ",") + R"({"address":"h","app":"shop","client":")"
+    rows += std::string(rows.empty() ? "" : ",")
+            + R"({"acknowledged":true,"address":"h","app":"shop","client":")"
             + std::to_string(x | 32) + R"(","current":)" + (x < 'a' ? "true}" : "false}");
   return R"({"offline":[{"instance":"i","setAt":)" + std::to_string(set_at)
          + R"(}],"subscribers":[)" + rows + "]}";
@@ -69,6 +70,28 @@ TEST_CASE("a subscriber that polls several nodes needs the list from one") {
 TEST_CASE("a node is not done if it is silent, or only has an earlier override") {
   CHECK(watched("").missing("", "", 2, "no answer") == "Unknown: n2 (no answer);");
   CHECK(watched("A").missing("", "A", 1) == "Late: n2 (lacks the override);Late: shop at h;");
+}
+
+TEST_CASE("a response counts only the second time if the SDK may have ignored the first") {
+  auto trace = [](const std::string& fields) {
+    return json_answer(R"({"subscribers":[{"current":true,)" + fields + "}]}");
+  };
+  auto responses_needed = [&](const std::string& before, const std::string& after) {
+    cli::offline_watch watch;
+    watch.expect({{"n", trace(before).root()}});
+    for (int i : {1, 1, 2})
+      if (watch
+            .missing(
+              {{"n", trace(after + R"(,"confirmedAt":)" + std::to_string(i * 1'000)).root()}}, {})
+            .empty())
+        return i;
+    return 0;
+  };
+  const std::string udp = R"("client":"a","protocol":"UDP")";
+  CHECK(responses_needed(udp, udp) == 1);
+  CHECK(responses_needed(udp + R"(,"acknowledged":true)", udp) == 2);
+  CHECK(responses_needed(R"("client":"a")", R"("client":"a")") == 1);
+  CHECK(responses_needed(R"("client":"a")", R"("client":"b")") == 2);
 }
 
 TEST_SUITE_END();
