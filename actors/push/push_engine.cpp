@@ -93,6 +93,7 @@ void push_engine_state::push(const service_ref& service, const push_delay_task& 
                   .service = service->hash,
                   .list = view->changed_at};
   auto push_one = [&](const subscriber_ptr& who) {
+    who->receipts.note_due(task.since);
     step.count += push_to(*view, who, task.since) ? 1 : 0;
   };
   if (task.to_all)
@@ -109,7 +110,6 @@ void push_engine_state::push(const service_ref& service, const push_delay_task& 
 bool push_engine_state::push_to(const service_view& view, const subscriber_ptr& who,
                                 steady_time changed_at) {
   auto& client = who->lease->client;
-  who->receipts.note_due(changed_at);
   auto is_withheld = [&](auto& x) {
     return why_withheld(*context, who->as_caller(), view.key->view(), &view, x) != obstacle::none;
   };

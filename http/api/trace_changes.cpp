@@ -33,12 +33,6 @@ bool changes_data(const reported_step& x) {
   return x.action == "committed" || x.action == "applied" || x.action == "loaded";
 }
 
-/// A record keeps its version while its health changes back and forth. So a node that applies the
-/// same id again starts another change.
-bool repeats(const traced_change& change, const reported_step& x) {
-  return x.json["version"] && std::ranges::count(change, x.node, &reported_step::node) > 0;
-}
-
 /// The time between `x` and the nearest step of the change, preferably on the same node.
 auto distance_to(const traced_change& change, const reported_step& x) {
   std::pair nearest(true, INT64_MAX);
@@ -53,15 +47,21 @@ std::vector<traced_change> group_by_id(step_list steps) {
   std::ranges::stable_sort(steps, {}, &reported_step::at);
   std::vector<traced_change> changes;
   std::map<std::string_view, std::vector<std::size_t>> with_id;
+  // A record keeps its version while its health changes back and forth. So a node joins only those
+  // changes of a version that began after its previous one.
+  std::map<std::pair<std::string_view, std::string_view>, std::size_t> first_joinable;
   for (auto& x : steps) {
     if (!changes_data(x))
       continue;
     auto& known = with_id[x.id];
-    if (x.id.empty() || known.empty() || repeats(changes[known.back()], x)) {
+    auto version = x.json["version"].string();
+    auto& joinable = first_joinable[{x.node, version.value_or("")}];
+    if (x.id.empty() || known.empty() || (version && known.back() < joinable)) {
       known.push_back(changes.size());
       changes.emplace_back();
     }
     changes[known.back()].push_back(x);
+    joinable = known.back() + 1;
   }
   for (auto& x : steps)
     if (auto& known = with_id[x.id]; !changes_data(x) && !x.id.empty() && !known.empty()) {

@@ -13,6 +13,7 @@ struct given_step {
   std::string action;
   std::string version;
   std::string peer = {};
+  std::string state = "healthy";
 };
 
 std::string trace_of(const std::vector<given_step>& steps) {
@@ -20,7 +21,7 @@ std::string trace_of(const std::vector<given_step>& steps) {
   for (auto& x : steps)
     text += std::string(text.empty() ? "" : ",") + R"({"client":"c","atMicros":)"
             + std::to_string(x.at) + R"(,"action":")" + x.action + R"(","version":")" + x.version
-            + R"(","peer":")" + x.peer + "\"}";
+            + R"(","peer":")" + x.peer + R"(","state":")" + x.state + "\"}";
   return R"({"steps":[)" + text + "]}";
 }
 
@@ -65,6 +66,13 @@ TEST_CASE("an instance that becomes healthy again is another change of the same 
 TEST_CASE("a repeated registration is no change, and one from an unknown node is") {
   CHECK(joined({{1, "queued", "1", "b"}, {2, "sent", "1", "b"}}, {{3, "applied", "2", "x"}})
         == "3 |");
+}
+
+TEST_CASE("a recovery is no step of a registration that its node got with a snapshot") {
+  CHECK(
+    joined({{1, "applied", "1"}, {50, "applied", "1", "", "unhealthy"}, {91, "applied", "1", "b"}},
+           {{51, "applied", "1", "a", "unhealthy"}, {90, "applied", "1"}})
+    == "1 |50 51 |90 91 |");
 }
 
 TEST_SUITE_END();
