@@ -10,13 +10,15 @@
 
 namespace nacre::cli {
 
-offline_wait::offline_wait(call& c, const json_value& preview) : call_(c) {
+offline_wait::offline_wait(call& c, const json_value& preview) try : call_(c) {
   // A node needs several seconds to report that another one is silent.
   c.node().raise_timeout(std::chrono::seconds(10));
   for (auto& x : preview["services"].elements()) {
     json_answer traces(traces_of(x));
     watches_[service_name(x)].expect(answers_of_nodes(traces.root(), c.node().name()));
   }
+} catch (const failure& x) {
+  throw failure(std::string(x.what()) + "; nothing was changed", x.status());
 }
 
 std::string offline_wait::traces_of(const json_value& service) {

@@ -34,21 +34,26 @@ offline_watch::application& offline_watch::application_of(const json_value& subs
 }
 
 void offline_watch::expect(const std::vector<node_answer>& traces) {
-  for (auto& node : traces)
+  for (auto& node : traces) {
+    if (!why_unknown(node).empty())
+      silent_before_.insert(node.node);
     for (auto& x : node.answer["subscribers"].elements()) {
-      application_of(x).expected.insert(cell(x["client"]));
-      note(node.node, x, false);
+      application_of(x).expected[cell(x["client"])] = integer(x["revision"]);
+      note(node.node, x);
     }
+  }
 }
 
-/// Java 2 ignores the response to the subscription after a move, and Java 1 that to the first poll
-/// after a push. So these need an acknowledgement, or a second response.
+/// SDKs don't take the list from every response: Java 2 ignores that to its subscription after a
+/// move, and Java 1 can ignore that to the first poll after a push.
 bool offline_watch::application::has_taken_list(const std::string& node,
                                                 const json_value& subscriber) {
   auto id = cell(subscriber["client"]);
-  bool may_ignore =
-    subscriber["protocol"].string() == "UDP" ? acknowledges_pushes : !expected.contains(id);
-  if (!may_ignore || subscriber["acknowledged"].boolean() == true)
+  if (subscriber["acknowledged"].boolean() == true)
+    return true;
+  if (subscriber["protocol"].string() != "UDP") // it needs no push if its list is unchanged
+    return expected.contains(id) && expected[id] == integer(subscriber["revision"]);
+  if (!acknowledges_pushes)
     return true;
   constexpr std::int64_t rounding_ms = 500;
   auto at = integer(subscriber["confirmedAt"]);
@@ -56,12 +61,17 @@ bool offline_watch::application::has_taken_list(const std::string& node,
   return at > by_node.try_emplace(node, at).first->second + rounding_ms || by_node.size() > 1;
 }
 
-void offline_watch::note(const std::string& node, const json_value& subscriber, bool has_override) {
+void offline_watch::note(const std::string& node, const json_value& subscriber) {
   auto& x = application_of(subscriber);
   auto id = cell(subscriber["client"]);
   x.present.insert(id);
   x.acknowledges_pushes = x.acknowledges_pushes || subscriber["acknowledged"].boolean() == true;
-  if (has_override && subscriber["current"].boolean() == true && x.has_taken_list(node, subscriber))
+  bool has_override = applied_since_.contains(node);
+  // The subscribers of a busy service are rarely current.
+  bool was_given_list = has_override
+                        && (subscriber["current"].boolean() == true
+                            || integer(subscriber["revision"]) >= applied_since_[node]);
+  if (was_given_list && x.has_taken_list(node, subscriber))
     x.confirmed.insert(id);
   if (x.confirmed.contains(id))
     x.unconfirmed.erase(id);
@@ -81,12 +91,20 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
     bool has_override = std::ranges::all_of(instances, [&](auto& x) {
       return wanted.contains(x) && applied.contains(x) && applied[x] == wanted[x];
     });
-    if (auto why = why_unknown(node); !why.empty())
+    if (has_override)
+      applied_since_.try_emplace(node.node,
+                                 std::max<std::int64_t>(integer(node.answer["revision"]), 1));
+    else
+      applied_since_.erase(node.node);
+    auto why = why_unknown(node);
+    if (why.empty() && silent_before_.contains(node.node))
+      why = "its subscribers were unknown before the change";
+    if (!why.empty())
       lines.push_back(with_visible_characters("Unknown: " + node.node + " (" + why + ')'));
     else if (!has_override)
       lines.push_back(with_visible_characters("Late: " + node.node + " (lacks the override)"));
     for (auto& x : node.answer["subscribers"].elements())
-      note(node.node, x, has_override);
+      note(node.node, x);
   }
   confirmed_ = 0;
   for (auto& entry : applications_) {

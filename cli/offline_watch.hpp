@@ -31,22 +31,28 @@ private:
   /// they can only be counted.
   struct application {
     std::string name;
+    /// The clients before the change, and the revisions that they had.
+    std::map<std::string, std::int64_t> expected;
     /// Client ids.
-    std::set<std::string> expected, unconfirmed, confirmed;
+    std::set<std::string> unconfirmed, confirmed;
     /// In the latest traces.
     std::set<std::string> present;
     bool acknowledges_pushes = false;
     /// By client and node: when a response that the SDK may have ignored had the new list.
     std::map<std::string, std::map<std::string, std::int64_t>> answered_at;
 
-    /// Whether a subscriber that its node calls current has really taken the list.
+    /// Whether a subscriber that was given the new list has really taken it.
     bool has_taken_list(const std::string& node, const json_value& subscriber);
   };
 
   application& application_of(const json_value& subscriber);
-  void note(const std::string& node, const json_value& subscriber, bool has_override);
+  void note(const std::string& node, const json_value& subscriber);
 
   std::map<std::pair<std::string, std::string>, application> applications_;
+  /// By node: the first revision that was seen with the override.
+  std::map<std::string, std::int64_t> applied_since_;
+  /// The nodes whose subscribers were unknown before the change.
+  std::set<std::string> silent_before_;
   std::size_t confirmed_ = 0;
   bool has_empty_list_ = false;
 };

@@ -79,6 +79,8 @@ struct subscriber_standing {
   bool is_current = true;
   bool has_acknowledged = true;
   bool has_empty_list = false;
+  /// Of the oldest list that it has confirmed. 0 while another one is on its way.
+  std::uint32_t revision = UINT32_MAX;
 };
 
 /// The late ones first.
@@ -100,6 +102,7 @@ std::vector<subscriber_standing> standings_in(const service_view& view) {
       auto receipt = who->receipts.confirmed(i);
       x.is_current = x.is_current && receipt.digest == list.digest;
       x.has_acknowledged = x.has_acknowledged && receipt.is_acknowledged;
+      x.revision = std::min(x.revision, receipt.digest == 0 ? 0 : receipt.revision);
       x.has_empty_list = x.has_empty_list || list.is_empty;
     }
     all.push_back(x);
@@ -117,7 +120,8 @@ void write_standing(json_writer& out, const subscriber_standing& x, const node_c
     .field("app", who.app.str())
     .field("agent", who.agent.str())
     .field("current", x.is_current)
-    .field("acknowledged", x.is_current && x.has_acknowledged)
+    .field("acknowledged", x.has_acknowledged)
+    .field("revision", x.revision)
     .key("confirmedAt");
   auto confirmed = who.receipts.confirmed_at();
   confirmed ? out.integer(to_ms(clock.wall(*confirmed))) : out.null();
@@ -134,7 +138,8 @@ std::string trace_of_node(const node_context& node, const service_key& service, 
   out.begin_object()
     .field("namespaceId", service.namespace_id)
     .field("service", service.grouped_name())
-    .field("exists", view != nullptr);
+    .field("exists", view != nullptr)
+    .field("revision", view ? static_cast<std::uint32_t>(view->revision) : 0);
   write_steps(out, node, service, limit);
   write_offline(out, view ? view->overrides : node.naming.metadata.overrides(service.view()));
   auto standings = view ? standings_in(*view) : std::vector<subscriber_standing>();

@@ -72,7 +72,7 @@ TEST_CASE("a node is not done if it is silent, or only has an earlier override")
   CHECK(watched("A").missing("", "A", 1) == "Late: n2 (lacks the override);Late: shop at h;");
 }
 
-TEST_CASE("a response counts only the second time if the SDK may have ignored the first") {
+TEST_CASE("a response doesn't count if the SDK may have ignored it") {
   auto trace = [](const std::string& fields) {
     return json_answer(R"({"subscribers":[{"current":true,)" + fields + "}]}");
   };
@@ -91,7 +91,26 @@ TEST_CASE("a response counts only the second time if the SDK may have ignored th
   CHECK(responses_needed(udp, udp) == 1);
   CHECK(responses_needed(udp + R"(,"acknowledged":true)", udp) == 2);
   CHECK(responses_needed(R"("client":"a")", R"("client":"a")") == 1);
-  CHECK(responses_needed(R"("client":"a")", R"("client":"b")") == 2);
+  CHECK(responses_needed(R"("client":"a")", R"("client":"a","revision":2)") == 0);
+  CHECK(responses_needed(R"("client":"a")", R"("client":"b")") == 0);
+}
+
+TEST_CASE("a node that was silent before the change may have lost subscribers") {
+  watched x("");
+  x.watch.expect({{"n2", {}, "no answer"}});
+  CHECK(x.missing("").starts_with("Unknown: n2"));
+}
+
+TEST_CASE("the subscriber of a busy service needs any list with the override") {
+  cli::offline_watch watch;
+  auto is_done = [&](int of_node, int confirmed) {
+    json_answer trace(R"({"revision":)" + std::to_string(of_node)
+                      + R"(,"subscribers":[{"acknowledged":true,"revision":)"
+                      + std::to_string(confirmed) + "}]}");
+    return watch.missing({{"n", trace.root()}}, {}).empty();
+  };
+  CHECK_FALSE(is_done(10, 9));
+  CHECK(is_done(15, 10));
 }
 
 TEST_SUITE_END();
