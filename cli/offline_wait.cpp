@@ -31,13 +31,20 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
   std::vector<std::string> instances;
   for (auto& x : service["instances"].elements())
     instances.push_back(cell(x));
+  auto& watch = watches_[service_name(service)];
+  std::string json;
   try {
-    json_answer traces(traces_of(service));
-    return watches_[service_name(service)].missing(
-      answers_of_nodes(traces.root(), call_.node().name()), instances);
+    json = traces_of(service);
   } catch (const failure& x) {
     return {std::string("Unknown: ") + x.what()};
   }
+  auto lines =
+    watch.missing(answers_of_nodes(json_answer(json).root(), call_.node().name()), instances);
+  if (watch.has_ended())
+    throw failure("the override in " + printable(service_name(service))
+                    + " has expired or was changed; the instance is no longer offline",
+                  exit_status::unhealthy);
+  return lines;
 }
 
 void offline_wait::finish(const json_value& change) {
@@ -59,9 +66,10 @@ void offline_wait::finish(const json_value& change) {
   for (auto& [name, watch] : watches_) {
     confirmed += watch.confirmed();
     if (watch.has_empty_list())
-      std::cerr << "warning: the list of " << printable(name)
-                << " is empty. The SDKs for Go, Python and Node.js ignore that by default, and "
-                   "keep calling the instance\n";
+      std::cerr
+        << "warning: the list of " << printable(name)
+        << " is empty. The SDKs for Go, Python, Node.js and Rust ignore that by default, and "
+           "keep calling the instance\n";
   }
   for (auto& [service, missing] : open)
     for (auto& line : missing)
@@ -76,6 +84,8 @@ void offline_wait::finish(const json_value& change) {
                   : "All " + std::to_string(confirmed) + " subscribers have the new list.")
             << "\nCalls can still arrive: Spring's load balancer caches instances for about 35 s, "
                "and callers that don't subscribe to this cluster aren't covered.\n";
+  if (!call_.has("--everywhere"))
+    std::cerr << "If the instance is in other services too, as with Dubbo, use --everywhere.\n";
 }
 
 } // namespace nacre::cli

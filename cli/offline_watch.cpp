@@ -86,11 +86,14 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
   for (auto& [key, x] : applications_)
     x.present.clear();
   auto wanted = offline_in(traces.at(0).answer);
+  has_ended_ = true;
   for (auto& node : traces) {
     auto applied = offline_in(node.answer);
     bool has_override = std::ranges::all_of(instances, [&](auto& x) {
       return wanted.contains(x) && applied.contains(x) && applied[x] == wanted[x];
     });
+    has_ended_ = has_ended_ && node.problem.empty()
+                 && !std::ranges::all_of(instances, [&](auto& x) { return applied.contains(x); });
     if (has_override)
       applied_since_.try_emplace(node.node,
                                  std::max<std::int64_t>(integer(node.answer["revision"]), 1));
@@ -106,6 +109,11 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
     for (auto& x : node.answer["subscribers"].elements())
       note(node.node, x);
   }
+  add_missing_subscribers(lines);
+  return lines;
+}
+
+void offline_watch::add_missing_subscribers(std::vector<std::string>& lines) {
   confirmed_ = 0;
   for (auto& entry : applications_) {
     auto& x = entry.second;
@@ -117,7 +125,6 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
     else
       confirmed_ += std::max(needed, x.present.size());
   }
-  return lines;
 }
 
 } // namespace nacre::cli

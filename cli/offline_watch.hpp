@@ -24,6 +24,8 @@ public:
 
   /// The number of subscribers that have confirmed.
   std::size_t confirmed() const { return confirmed_; }
+  /// Whether all nodes have answered, and none has the override.
+  bool has_ended() const { return has_ended_; }
   bool has_empty_list() const { return has_empty_list_; }
 
 private:
@@ -47,6 +49,7 @@ private:
 
   application& application_of(const json_value& subscriber);
   void note(const std::string& node, const json_value& subscriber);
+  void add_missing_subscribers(std::vector<std::string>& lines);
 
   std::map<std::pair<std::string, std::string>, application> applications_;
   /// By node: the first revision that was seen with the override.
@@ -54,6 +57,7 @@ private:
   /// The nodes whose subscribers were unknown before the change.
   std::set<std::string> silent_before_;
   std::size_t confirmed_ = 0;
+  bool has_ended_ = false;
   bool has_empty_list_ = false;
 };
 

@@ -1,5 +1,6 @@
 // The commands that take instances out of service, or change their weight.
 #include <algorithm>
+#include <set>
 #include <sstream>
 
 #include "cli/call.hpp"
@@ -105,20 +106,35 @@ std::string preview_of(call& c, const std::string& method, fields parameters) {
   return c.node().send(method, path, parameters);
 }
 
+/// Commands that run at the same time all expect that the others' instances remain.
+void require_remaining(call& c, const json_value& expected, const fields& parameters) {
+  json_answer now(preview_of(c, "PUT", parameters));
+  std::set<std::string> served;
+  for (auto& x : expected["services"].elements())
+    if (integer(x["availableAfter"]) > 0)
+      served.insert(service_name(x));
+  for (auto& x : now.root()["services"].elements())
+    if (integer(x["availableAfter"]) == 0 && served.contains(service_name(x)))
+      throw failure(printable(service_name(x))
+                      + " has lost its other instances in the meantime; the instance stays offline",
+                    exit_status::unhealthy);
+}
+
 /// Looks at the effect first, and asks if no instance or no end would be left.
 void change(call& c, const std::string& method, fields parameters, const remark& more = {}) {
+  auto preview = !c.has("--yes") || c.has("--wait") ? preview_of(c, method, parameters) : "";
+  json_answer expected(preview);
   if (!c.has("--yes")) {
-    json_answer answer(preview_of(c, method, parameters));
-    if (auto names = emptied_services(answer.root()); !names.empty())
+    if (auto names = emptied_services(expected.root()); !names.empty())
       confirm(names + " would have no available instance.\nContinue?",
               names + " would have no available instance; use --yes if you want this");
-    if (auto end = removed_end(answer.root()); end != 0)
+    if (auto end = removed_end(expected.root()); end != 0)
       confirm_on_terminal("The existing override expires at " + time_text(end)
                           + ". Without --for, it will not expire.\nContinue?");
   }
   std::optional<offline_wait> wait;
   if (c.has("--wait"))
-    wait.emplace(c, json_answer(preview_of(c, method, parameters)).root());
+    wait.emplace(c, expected.root());
   auto json = c.node().send(method, path, parameters);
   json_answer answer(json);
   if (answer.root()["services"].size() == 0)
@@ -127,6 +143,8 @@ void change(call& c, const std::string& method, fields parameters, const remark&
   c.out.flush();
   if (wait)
     wait->finish(answer.root());
+  if (wait && !c.has("--yes"))
+    require_remaining(c, expected.root(), parameters);
 }
 
 void set(call& c, const target& x, const std::string& field, const std::string& value,

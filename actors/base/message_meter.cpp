@@ -62,6 +62,11 @@ message_meter::measurement::~measurement() {
 
 std::vector<message_meter::total> message_meter::totals() const {
   std::vector<total> all(message_types);
+  // A stuck handler may never end.
+  for (auto& [actor, x] : running_for(std::chrono::seconds(1))) {
+    auto& sum = all[x.type->index];
+    sum = {x.type, 0, sum.busy + x.lasts, std::max<nanoseconds>(sum.slowest, x.lasts)};
+  }
   std::lock_guard guard(lock_);
   for (auto& [thread, figures] : threads_)
     for (auto& x : figures.by_type)

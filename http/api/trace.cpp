@@ -138,6 +138,8 @@ std::string trace_of_node(const node_context& node, const service_key& service, 
   out.begin_object()
     .field("namespaceId", service.namespace_id)
     .field("service", service.grouped_name())
+    .field("at", to_ms(node.clock.wall()))
+    .field("commit", node.store.published_index.load())
     .field("exists", view != nullptr)
     .field("revision", view ? static_cast<std::uint32_t>(view->revision) : 0);
   write_steps(out, node, service, limit);

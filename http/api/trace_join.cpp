@@ -40,6 +40,43 @@ std::string why_no_trace(const node_answer& x) {
                                 : "status " + std::to_string(x.answer.status);
 }
 
+/// The latest commit of the service that a healthy node must have by now.
+std::int64_t settled_commit(const json_value& trace) {
+  constexpr std::int64_t spreads_within_ms = 2'000;
+  std::int64_t latest = 0;
+  for (auto& x : trace["steps"].elements())
+    if (integer_in(x["atMicros"]) / 1'000 + spreads_within_ms < integer_in(trace["at"]))
+      latest = std::max(latest, integer_in(x["commit"]));
+  return latest;
+}
+
+/// Writes the field `nodes`. @returns the traces that can be trusted
+std::vector<peer_answer> write_nodes(json_writer& out, const std::vector<node_answer>& parts,
+                                     std::deque<json_answer>& documents) {
+  std::map<std::string, std::pair<json_value, std::string>> by_address;
+  std::int64_t commit = 0;
+  for (auto& x : parts) {
+    auto trace = documents.emplace_back(x.answer.body).root();
+    by_address[x.node] = {trace, why_no_trace(x)};
+    commit = std::max(commit, settled_commit(trace));
+  }
+  std::vector<peer_answer> traces;
+  out.key("nodes").begin_array();
+  for (auto& [node, part] : by_address) {
+    auto& [trace, why] = part;
+    out.begin_object().field("node", node);
+    if (!why.empty())
+      out.field("unknown", why);
+    else if (integer_in(trace["commit"]) < commit)
+      out.field("unknown", "it has not applied a committed change");
+    else
+      traces.push_back({node, trace});
+    out.end_object();
+  }
+  out.end_array();
+  return traces;
+}
+
 void write_change(json_writer& out, const traced_change& change) {
   auto start = change.front().at;
   for (auto& x : change)
@@ -98,32 +135,19 @@ void write_joined_subscribers(json_writer& out, const std::vector<peer_answer>& 
 
 std::string join_traces(const service_key& service, const std::vector<node_answer>& parts,
                         std::size_t changes_max) {
-  std::map<std::string_view, const node_answer*> by_address;
-  for (auto& x : parts)
-    by_address[x.node] = &x;
   json_writer out;
   out.begin_object()
     .field("namespaceId", service.namespace_id)
-    .field("service", service.grouped_name())
-    .key("nodes")
-    .begin_array();
+    .field("service", service.grouped_name());
   std::deque<json_answer> documents;
-  std::vector<peer_answer> traces;
-  for (auto& [node, x] : by_address) {
-    out.begin_object().field("node", node);
-    if (auto why = why_no_trace(*x); !why.empty())
-      out.field("unknown", why);
-    else
-      traces.push_back({x->node, documents.emplace_back(x->answer.body).root()});
-    out.end_object();
-  }
+  auto traces = write_nodes(out, parts, documents);
   bool exists = false;
   std::int64_t complete_since = 0;
   for (auto& x : traces) {
     exists = exists || x.json["exists"].boolean() == true;
     complete_since = std::max(complete_since, integer_in(x.json["completeSince"]));
   }
-  out.end_array().field("exists", exists).field("completeSince", complete_since);
+  out.field("exists", exists).field("completeSince", complete_since);
   out.key("changes").begin_array();
   for (auto& x : find_changes(traces, changes_max))
     write_change(out, x);

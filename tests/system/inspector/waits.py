@@ -123,3 +123,34 @@ def test_an_empty_list_has_a_warning(site):
     command = offline(node).ends()
     check("empty" in command.lines_with("warning:"), command)
     check_equal(subscriber.pushed(), [], "the list")
+
+
+def waiting_command(site):
+    """Without --yes. @returns the node, the subscriber that it waits for, and the command"""
+    node = site.node()
+    node.start()
+    site.provide(FIRST, SECOND)
+    subscriber = site.subscriber(node, "billing", acknowledges=False)
+    command = Command(node, "offline", SERVICE, SECOND, "--wait", "--timeout", TIMEOUT_S)
+    wait_for(lambda: listed(node) == [FIRST], "the override is applied")
+    return node, subscriber, command
+
+
+def test_the_wait_ends_with_its_override(site):
+    node, _, command = waiting_command(site)
+    Command(node, "online", SERVICE, SECOND).ends()
+    check("no longer offline" in command.ends(UNHEALTHY).errors(), command)
+
+
+def test_the_wait_fails_if_no_other_instance_remains(site):
+    node, subscriber, command = waiting_command(site)
+    Command(node, "offline", SERVICE, FIRST, "--yes").ends()
+    subscriber.connection.acknowledges = True
+    check("lost its other instances" in command.ends(UNHEALTHY).errors(), command)
+
+
+def test_the_instance_may_deregister_during_the_wait(site):
+    node, subscriber, command = waiting_command(site)
+    node.request("DELETE", "/nacos/v1/ns/instance", serviceName=SERVICE, ip=SECOND, port=8080)
+    subscriber.connection.acknowledges = True
+    command.ends()

@@ -204,6 +204,7 @@ TEST_CASE("a stuck actor is named, also if it blocks the thread of its superviso
   });
   while (meter.running_for(1s).empty())
     std::this_thread::sleep_for(50ms);
+  CHECK(std::ranges::any_of(meter.totals(), [](auto& x) { return x.count == 0 && x.busy >= 1s; }));
   auto stalled = {caf::actor_cast<caf::actor>(victim),
                   caf::actor_cast<caf::actor>(node.context->work.root.get())};
   std::vector<std::string> answers;
