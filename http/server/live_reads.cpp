@@ -19,6 +19,10 @@ constexpr milliseconds tick{100};
 /// How long a request waits for a change.
 constexpr milliseconds wait_max{25'000};
 
+/// How long one part may delay the first answers of the others, for example on a stalled disk.
+/// Longer than a read waits for another node, and shorter than the console waits for this one.
+constexpr milliseconds first_wait_max{7'000};
+
 /// Minimum time between two reads of a part, and between two answers to a page.
 constexpr milliseconds interval_min{1'000};
 
@@ -178,7 +182,7 @@ bool live_reads::add(const router& routes, live_request& x) {
   auto now = node_->clock.steady();
   page added;
   added.from = now;
-  added.until = now + wait_max;
+  added.until = now + (x.known ? wait_max : first_wait_max);
   if (x.known) {
     auto since = node_->clock.wall() - wall_time(milliseconds(x.known->at_ms));
     added.from += interval_min - std::clamp(since, milliseconds(0), interval_min);

@@ -29,8 +29,10 @@ def test_a_stalled_disk_comes_first(site):
             pool.submit(node.request, "POST", "/nacos/v1/cs/configs", dataId="app", group="G", content="text")
             rows = wait_for(stuck, "the writer is stuck")
             line = first_row(node)
+            page = node.get("/nacre/admin/live", part=["nacre/admin/changes", "nacre/admin/actors/tree"])
         finally:
             disk.thaw()
+    check("stuck" in page["parts"][1]["answer"]["actors"][0], "a part that needs the disk blocks no other")
     # Other actors may wait for the disk too.
     leading = {x["kind"]: x for x in itertools.takewhile(lambda x: "stuck" in x, rows)}
     check("store-writer" in leading and leading["store-writer"]["state"] == "unresponsive", rows)
