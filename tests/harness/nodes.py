@@ -98,7 +98,7 @@ class Node:
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=self.patience_s)
         login = {"accessToken": self.token} if self.token else {}
         try:
-            target = f"{path}?{urllib.parse.urlencode(parameters)}"
+            target = f"{path}?{urllib.parse.urlencode(parameters, doseq=True)}"
             connection.request(method, target, body, headers={**login, **(headers or {})})
             answer = connection.getresponse()
             return answer.status, text_of(answer.read())
