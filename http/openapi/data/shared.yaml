@@ -1,0 +1,39 @@
+# Parameters and schemas that several topics use.
+parameters:
+  namespaceId: {type: string, default: public, description: The ID of the namespace.}
+  groupName: {type: string, default: DEFAULT_GROUP, description: The group.}
+  serviceName: {type: string, example: shop, description: The name of the service.}
+  serviceName.grouped: {type: string, example: shop, description: "The service, as `name` or `group@@name`."}
+  service: {type: string, example: shop, description: "The service, as `name` or `group@@name`."}
+  ip: {type: string, example: 10.0.0.1, description: The address of the instance.}
+  port: {type: integer, example: 8080, description: The port of the instance.}
+  dataId: {type: string, example: app.yaml, description: The name of the configuration.}
+  group: {type: string, example: DEFAULT_GROUP, description: The group of the configuration.}
+  tenant: {type: string, description: The ID of the namespace. Empty means `public`.}
+  pageNo: {type: integer, default: 1, description: "The page, counted from 1."}
+  pageSize: {type: integer, default: 100, description: The number of items per page.}
+  offset: {type: integer, default: 0, description: How many items to skip.}
+  node:
+    type: string
+    in: query
+    description: >-
+      The `host:port` of the node that should answer. Reads also accept `all`, and then return only `nodes`,
+      with the answer of each.
+  consistency:
+    type: string
+    enum: [linearizable]
+    description: Waits until the node has all committed writes.
+
+schemas:
+  NodeAnswers:
+    type: array
+    description: The only field of a response to `node=all`.
+    items: {$ref: NodeAnswer}
+  NodeAnswer:
+    type: object
+    required: [node]
+    properties:
+      node: {type: string}
+      status: {type: integer, description: The HTTP status of its answer.}
+      answer: {nullable: true, description: Its response to the same request.}
+      error: {type: string, description: Why it has not answered.}
