@@ -1,8 +1,8 @@
 // Bundles the console: node build.mjs FOLDER
-// The folder gets index.html, the files it loads with hashes in their names, and licences.txt.
+// The folder gets the pages, the files they load with hashes in their names, and licences.txt.
 import { build } from "esbuild";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -14,57 +14,75 @@ if (!folder) {
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
-const { metafile } = await build({
-  absWorkingDir: here,
-  entryPoints: ["src/main.tsx", "src/styles/all.css", "src/logo.svg"],
-  outdir: resolve(folder),
-  entryNames: "[name]-[hash]",
-  chunkNames: "[name]-[hash]",
-  assetNames: "[name]-[hash]",
-  loader: { ".svg": "copy", ".lazy.css": "file" },
-  bundle: true,
-  splitting: true,
-  minify: true,
-  format: "esm",
-  target: ["chrome100", "firefox100", "safari15.4"],
-  charset: "utf8",
-  legalComments: "none", // licences.txt has the licences
-  metafile: true,
-});
 
-/** The name of the file that was built from `source`. */
-function builtFrom(source) {
-  const found = Object.entries(metafile.outputs).find(
-    ([name, x]) => x.entryPoint === source || (source.endsWith(".svg") && name.endsWith(".svg")),
-  );
-  return found[0].split("/").at(-1);
+/** Returns esbuild's description of the files that it has written. */
+async function bundle(entryPoints, options) {
+  const { metafile } = await build({
+    absWorkingDir: here,
+    entryPoints,
+    outdir: resolve(folder),
+    entryNames: "[name]-[hash]",
+    chunkNames: "[name]-[hash]",
+    assetNames: "[name]-[hash]",
+    loader: { ".svg": "copy", ".lazy.css": "file" },
+    bundle: true,
+    splitting: true,
+    minify: true,
+    format: "esm",
+    target: ["chrome100", "firefox100", "safari15.4"],
+    charset: "utf8",
+    legalComments: "none", // licences.txt has the licences
+    metafile: true,
+    ...options,
+  });
+  return metafile.outputs;
 }
+
+const viewer = "node_modules/swagger-ui-dist";
+const outputs = {
+  ...(await bundle(["src/main.tsx", "src/styles/all.css", "src/logo.svg"])),
+  // On its own, because shared code would split the console's first page into more files.
+  ...(await bundle(["src/reference/reference.tsx", "src/reference/reference.css"])),
+  ...(await bundle([`${viewer}/swagger-ui-bundle.js`, `${viewer}/swagger-ui.css`], {
+    loader: { ".js": "copy", ".css": "copy" },
+  })),
+};
+
+/** The file that was built or copied from `source`. */
+const outputOf = source =>
+  Object.keys(outputs).find(x => outputs[x].entryPoint === source) ??
+  Object.keys(outputs).find(x => source in outputs[x].inputs);
+
+/** The text of a page, with the names of the built files instead of marks like %src/main.tsx%. */
+const pageOf = (name, base) =>
+  readFileSync(join(here, "src", name), "utf8").replace(
+    /%(\w+\/[^%]+)%/g,
+    (_, source) => base + basename(outputOf(source)),
+  );
 
 /** The files that `name` needs before it can run. */
 function neededBy(name, found = new Set()) {
-  for (const x of metafile.outputs[name].imports)
+  for (const x of outputs[name].imports)
     if (x.kind === "import-statement" && !found.has(x.path)) neededBy(x.path, found.add(x.path));
   return found;
 }
 
-// The node replaces %BASE% with the folder of these files, seen from the page.
-let page = readFileSync(join(here, "src/index.html"), "utf8");
-const outputOf = source =>
-  Object.entries(metafile.outputs).find(([, x]) => x.entryPoint === source)[0];
 // The start page is loaded with the frame, instead of after it.
 const startPage = outputOf("src/pages/find/find.tsx");
 const early = [...neededBy(startPage, neededBy(outputOf("src/main.tsx"))), startPage].map(
-  x => `<link rel="modulepreload" href="%BASE%${x.split("/").at(-1)}" />`,
+  x => `<link rel="modulepreload" href="%BASE%${basename(x)}" />`,
 );
 
-page = page.replace("  </head>", `    ${early.join("\n    ")}\n  </head>`);
-for (const source of ["src/main.tsx", "src/styles/all.css", "src/logo.svg"])
-  page = page.replaceAll(`%${source}%`, `%BASE%${builtFrom(source)}`);
-writeFileSync(join(folder, "index.html"), page);
+// The node replaces %BASE% with the folder of these files, seen from the page.
+writeFileSync(
+  join(folder, "index.html"),
+  pageOf("index.html", "%BASE%").replace("  </head>", `    ${early.join("\n    ")}\n  </head>`),
+);
+writeFileSync(join(folder, "reference.html"), pageOf("reference.html", ""));
 
 /** The folders of the npm packages whose code is in the bundle. */
 const packages = new Set();
-for (const output of Object.values(metafile.outputs))
+for (const output of Object.values(outputs))
   for (const input of Object.keys(output.inputs)) {
     const found = /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(input);
     if (found) packages.add(found[0]);
