@@ -1,0 +1,102 @@
+# Overviews of configurations, and the syntax check.
+parameters:
+  text: {type: string, description: A part of the group or the name.}
+  inContent:
+    type: boolean
+    default: false
+    description: "Also looks for `text` in the content, description, keywords and application."
+  dataId.part: {type: string, description: "A part of the name, or a pattern with `*`."}
+  groupName.part: {type: string, description: "A part of the group, or a pattern with `*`."}
+  appName: {type: string, description: "A part of the application, or a pattern with `*`."}
+  tag: {type: string, description: "A part of a keyword, or a pattern with `*`."}
+  type: {type: string, description: Only configurations in this format.}
+  filters: [text, inContent, dataId.part, groupName.part, appName, tag, type]
+  sort:
+    type: string
+    enum: [changed, name]
+    default: changed
+    description: "Puts the latest change first, or sorts by name."
+  limit: {type: integer, default: 100, description: "How many items to return, up to 10000."}
+  limit.all: {type: integer, default: 10000, description: "How many items to return, up to 10000."}
+  config: {type: string, description: "Up to 100 configurations as `group@@dataId`, separated by commas."}
+  ip: {type: string, example: 10.0.0.1, description: The address of the clients.}
+  from: {type: string, example: public, description: The ID of the first namespace.}
+  to: {type: string, example: staging, description: The ID of the second namespace.}
+  content: {type: string, description: "The text to check. Without it, the stored content is checked."}
+  casMd5: {type: string, description: Has no effect here.}
+
+schemas:
+  ConfigOverviewList:
+    type: object
+    example:
+      {namespaceId: "public", total: 1, configs: [{groupName: "DEFAULT_GROUP", dataId: "app.yaml", type: "yaml",
+       description: "", md5: "197d526944db4366ead9cc80e5c23b7d", bytes: 11, modifiedBy: null, modifiedFrom: "127.0.0.1",
+       modifiedAt: 1798842999955, gray: [], id: "1", appName: "", tags: ""}], found: 1}
+    properties:
+      namespaceId: {type: string}
+      total: {type: integer, description: The number before the filters.}
+      found: {type: integer, description: The number after the filters.}
+      configs: {type: array, items: {$ref: ConfigOverview}}
+      nodes: {$ref: NodeAnswers}
+  ConfigOverview:
+    type: object
+    properties:
+      id: {type: string}
+      dataId: {type: string}
+      groupName: {type: string}
+      type: {type: string}
+      description: {type: string}
+      appName: {type: string}
+      tags: {type: string}
+      md5: {type: string, nullable: true}
+      bytes: {type: integer, format: int64, nullable: true}
+      modifiedBy: {type: string, nullable: true}
+      modifiedFrom: {type: string, nullable: true}
+      modifiedAt: {type: integer, format: int64, description: Milliseconds since 1970.}
+      gray: {type: array, items: {$ref: GrayOverview}}
+      line: {type: string}
+      lineNumber: {type: integer}
+  GrayOverview:
+    type: object
+    properties:
+      name: {type: string}
+      clients: {type: string}
+      rule: {type: string}
+
+operations:
+  - routes:
+      GET /nacre/admin/configs/list: listConfigs
+    parameters: [namespaceId.config, filters, sort, offset, limit]
+    unlisted: [tenant.forNamespaceId, group.noConfig]
+    returns: {$ref: ConfigOverviewList}
+
+  - routes:
+      GET /nacre/admin/configs/export: exportConfigs
+    parameters: [namespaceId.config, ids.configExport, filters]
+    unlisted: [tenant.forNamespaceId, group.noConfig]
+    listedAs: namespaceId, ids, and the filters of the list
+    responses:
+      "200":
+        description: A ZIP archive.
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+          application/json: {schema: {type: object, properties: {nodes: {$ref: NodeAnswers}}}}
+
+  - routes:
+      GET /nacre/admin/configs/listening: countConfigListeners
+    parameters: [namespaceId.config, config]
+    unlisted: [tenant.forNamespaceId, configNamesIgnored]
+
+  - routes:
+      GET /nacre/admin/configs/listened: listListenedConfigs
+    parameters: [ip!]
+
+  - routes:
+      GET /nacre/admin/configs/compare: compareConfigs
+    parameters: [from!, to!, offset, limit.all]
+
+  - routes:
+      POST /nacre/admin/configs/check: checkConfig
+    parameters: [configKeyAdmin, type.config, content]
+    unlisted: [configAliases, configDetails, configAuthor, casMd5]
+    returns: {type: object}

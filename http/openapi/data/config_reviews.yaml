@@ -1,0 +1,72 @@
+# The review of configurations, and their drafts.
+parameters:
+  exemptUsers: {type: string, description: "Up to 100 users who publish without a review, separated by commas."}
+  exemptGroups:
+    type: string
+    description: "Up to 100 groups of configurations that need no review, separated by commas."
+  state: {type: string, enum: [open, all], default: open, description: Whether closed drafts are listed too.}
+  action:
+    type: string
+    enum: [publish, rollout, remove]
+    default: publish
+    description: What happens after the approval.
+  content: {type: string, description: "The proposed text. Required, except for a removal."}
+  publishAt:
+    type: integer
+    format: int64
+    description: "When to publish, in milliseconds since 1970 and within 366 days. 0 means on approval."
+  betaIps:
+    type: string
+    description: "Proposes a beta version for the clients at these addresses, separated by commas."
+  grayName: {type: string, description: "The gray version to remove, with `action=remove`."}
+  beta: {type: boolean, description: A removal refuses it. Use `grayName=beta`.}
+  id: {type: integer, format: int64, example: 1, description: The number of the draft.}
+  digest: {type: string, example: DIGEST_OF_THE_COMPARISON, description: The `digest` that `compareDraft` returned.}
+  reason: {type: string, description: "Why the draft is rejected, in up to 256 characters."}
+
+operations:
+  - routes:
+      GET /nacre/admin/review: listReviews
+
+  - routes:
+      PUT /nacre/admin/review: enableReview
+    description: The status is 409 if authentication is off.
+    parameters: [namespaceId, exemptUsers, exemptGroups]
+    returns: {type: object}
+
+  - routes:
+      DELETE /nacre/admin/review: disableReview
+    parameters: [namespaceId]
+    returns: {type: object}
+
+  - routes:
+      GET /nacre/admin/drafts: listDrafts
+    parameters: [state, configScope]
+    unlisted: [group.forGroupName, tenant.noConfig]
+
+  - routes:
+      POST /nacre/admin/drafts: submitDraft
+    parameters: [configKeyAdmin, action, content, message.config, publishAt, type.config, betaIps, tag.configWrite,
+                 grayName, casMd5.config, force.config]
+    unlisted: [configDetails, configAliases, beta, grayRuleExp.refused, grayMatchRuleExp.refused]
+    returns: {type: object}
+
+  - routes:
+      GET /nacre/admin/drafts/comparison: compareDraft
+    parameters: [id!]
+
+  - routes:
+      POST /nacre/admin/drafts/approve: approveDraft
+    description: Without `publishAt`, the time in the draft applies.
+    parameters: [id!, digest!, publishAt]
+    returns: {type: object}
+
+  - routes:
+      POST /nacre/admin/drafts/reject: rejectDraft
+    parameters: [id!, reason]
+    returns: {type: object}
+
+  - routes:
+      POST /nacre/admin/drafts/withdraw: withdrawDraft
+    parameters: [id!]
+    returns: {type: object}

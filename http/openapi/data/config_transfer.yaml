@@ -1,0 +1,101 @@
+# Import, export and clone of configurations, and the import of SQL files.
+parameters:
+  file: {type: string, format: binary, description: "A ZIP archive, as an export makes it."}
+  overwrite: {type: boolean, default: false, description: Replaces existing configurations that differ.}
+
+schemas:
+  ConfigCopy:
+    type: object
+    properties:
+      configId: {type: integer, format: int64, description: The `id` of the source.}
+      targetDataId: {type: string, description: "The name of the copy, if it differs."}
+      targetGroupName: {type: string, description: "The group of the copy, if it differs."}
+      cfgId: {type: integer, format: int64, description: Another name for `configId`.}
+      dataId: {type: string, description: Another name for `targetDataId`.}
+      group: {type: string, description: Another name for `targetGroupName`.}
+  ImportRequest:
+    type: object
+    properties:
+      namespaces: {type: array, items: {$ref: ImportedNamespace}}
+      configs: {type: array, items: {$ref: ImportedConfig}}
+      users: {type: array, items: {$ref: ImportedUser}}
+      permissions: {type: array, items: {$ref: ImportedPermission}}
+  ImportedNamespace:
+    type: object
+    properties:
+      id: {type: string}
+      name: {type: string}
+      description: {type: string}
+  ImportedConfig:
+    type: object
+    properties:
+      namespaceId: {type: string}
+      groupName: {type: string}
+      dataId: {type: string}
+      content: {type: string}
+      encryptedDataKey: {type: string}
+      type: {type: string}
+      appName: {type: string}
+      desc: {type: string}
+      config_tags: {type: string}
+      use: {type: string}
+      effect: {type: string}
+      schema: {type: string}
+  ImportedUser:
+    type: object
+    properties:
+      name: {type: string}
+      passwordHash: {type: string}
+      roles: {type: array, items: {type: string}}
+  ImportedPermission:
+    type: object
+    properties:
+      role: {type: string}
+      resource: {type: string}
+      action: {type: string}
+
+operations:
+  - routes:
+      GET /v3/admin/cs/config/export: exportConfigsV3
+      GET /v3/console/cs/config/export2: exportConfigsConsoleV3
+    description: The filters apply only without `ids`.
+    parameters: [ids.configExport, configSearch]
+    responses:
+      "200":
+        description: A ZIP archive.
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+
+  - routes:
+      POST /v3/admin/cs/config/import: importConfigsV3
+      POST /v3/console/cs/config/import: importConfigsConsoleV3
+    description: A refused archive has the status 200 too, so check `code`, and `failData` in the report.
+    parameters: [file!, configNamespace, configTransfer, configAuthor]
+    returns: {type: object}
+
+  - routes:
+      POST /v3/admin/cs/config/clone: cloneConfigsV3
+      POST /v3/console/cs/config/clone: cloneConfigsConsoleV3
+    description: A refused clone can have the status 200 too, so check `code`, and `failData` in the report.
+    parameters: [configNamespace, configTransfer, configAuthor]
+    body:
+      application/json:
+        schema: {type: array, items: {$ref: ConfigCopy}}
+        example: [{configId: 1, targetDataId: copy.yaml}]
+    returns: {type: object}
+
+  - routes:
+      POST /nacre/admin/import: importData
+    description: Only administrators can upload an SQL file. The command `nacre import` sends JSON.
+    parameters: [preview.configs, overwrite, digest.configs]
+    body:
+      application/json:
+        schema: {$ref: ImportRequest}
+        example: {namespaces: [{id: staging, name: Staging, description: For tests}]}
+      multipart/form-data:
+        schema:
+          type: object
+          required: [file]
+          properties:
+            file: {type: string, format: binary, description: An SQL dump of the database of Nacos.}
+    returns: {type: object}
