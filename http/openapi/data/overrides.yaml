@@ -1,0 +1,35 @@
+# What operators set for instances.
+parameters:
+  limit: {type: integer, default: 1000, description: "How many overrides to return, at most 10000."}
+  target: [service.changed, everywhere, namespaceId.scope, instance!, cluster]
+  service.changed: {type: string, description: "The service, as `name` or `group@@name`. Needed without `everywhere`."}
+  instance: {type: string, example: "10.0.0.1:8080", description: "`ip:port`, or an address for all of its ports."}
+  cluster: {type: string, description: Only instances of this cluster.}
+  weight: {type: number, description: "The new weight, from 0 to 10000."}
+  metadata: {type: string, description: "The metadata to set, as a JSON object of strings."}
+  reason: {type: string, description: "A note for other operators, of at most 256 bytes."}
+  for: {type: string, description: "Ends the override after this time, such as `15m` or `7d`. At most `366d`."}
+  # These accept only lower case. They are in the query because Python writes `True` into forms.
+  everywhere: {type: boolean, in: query, default: false, description: Changes all services that have the instance.}
+  enabled: {type: boolean, in: query, description: "False takes the instance offline, and true brings it back."}
+  preview: {type: boolean, in: query, default: false, description: Only reports what would change.}
+
+operations:
+  - routes:
+      GET /nacre/admin/overrides: listOverrides
+    parameters: [service.only, offset, limit]
+    unlisted: [groupName, namespaceId]
+    returns: {type: object}
+  - routes:
+      PUT /nacre/admin/overrides: setOverrides
+    description: Needs at least one of `enabled`, `weight` and `metadata`.
+    parameters: [target, enabled, weight, metadata, reason, for, preview]
+    unlisted: [groupName]
+    listedAs: service or everywhere, namespaceId, instance, cluster, enabled, weight, metadata, reason, for, preview
+    returns: {type: object}
+  - routes:
+      DELETE /nacre/admin/overrides: removeOverrides
+    parameters: [target, preview]
+    unlisted: [groupName]
+    listedAs: service or everywhere, namespaceId, instance, cluster, preview
+    returns: {type: object}
