@@ -1,0 +1,142 @@
+# Actors, the history of services, and differences between nodes.
+parameters:
+  kind: {type: string, description: "Only actors of this kind, such as `service`."}
+  key: {type: string, description: Only actors whose key contains this text.}
+  parent: {type: integer, format: int64, description: Only the children of the actor with this ID.}
+  limit: {type: integer, default: 1000, description: "How many to list, at most 10,000."}
+  id: {type: integer, format: int64, in: path, example: 4, description: The ID of the actor.}
+
+schemas:
+  Actor:
+    type: object
+    properties:
+      id: {type: integer, format: int64}
+      kind: {type: string}
+      key: {type: string, description: Tells actors of one kind apart.}
+      parent: {type: integer, format: int64, description: "The ID of its parent, or 0."}
+      summary: {type: string}
+      mailboxLength: {type: integer, format: int64}
+      messagesHandled: {type: integer, format: int64}
+      restarts: {type: integer, format: int64}
+      lastFailure: {type: string}
+      lastFailureAt: {type: integer, format: int64, nullable: true}
+      ageMs: {type: integer, format: int64}
+      state: {type: string, description: "`running`, `unresponsive` or `restarting`."}
+      stuck:
+        type: object
+        description: Only while one message takes too long.
+        properties:
+          message: {type: string}
+          forMs: {type: integer, format: int64}
+      details: {description: Depends on the kind. Lists omit it.}
+      nodes: {$ref: NodeAnswers}
+    example:
+      {id: 4, kind: node, key: "", parent: 0, summary: "24 children, 0 restarts", mailboxLength: 0,
+       messagesHandled: 29, restarts: 0, lastFailure: "", lastFailureAt: null, ageMs: 3012, state: running}
+  ActorList:
+    type: object
+    properties:
+      count: {type: integer, format: int64, description: The matching actors of all pages.}
+      kinds: {type: object, additionalProperties: {type: integer}, description: The number of actors by kind.}
+      actors: {type: array, items: {$ref: Actor}}
+      nodes: {$ref: NodeAnswers}
+    example:
+      count: 1
+      kinds: {node: 1, service: 1}
+      actors:
+        - {id: 31, kind: service, key: "public@@DEFAULT_GROUP@@shop", parent: 19, state: running,
+           summary: "1 instances, 0 subscribers, revision 2", mailboxLength: 0, messagesHandled: 1, restarts: 0,
+           lastFailure: "", lastFailureAt: null, ageMs: 88}
+  ActorTree:
+    type: object
+    properties:
+      at: {type: integer, format: int64}
+      count: {type: integer, format: int64}
+      actors: {type: array, items: {$ref: Actor}}
+      groups: {type: array, items: {$ref: ActorGroup}}
+      nodes: {$ref: NodeAnswers}
+    example:
+      at: 1798842868261
+      count: 26
+      actors:
+        - {id: 4, kind: node, key: "", parent: 0, summary: "24 children, 0 restarts", mailboxLength: 0,
+           messagesHandled: 29, restarts: 0, lastFailure: "", lastFailureAt: null, ageMs: 3012, state: running}
+      groups: [{parent: 19, kind: service, count: 1, messagesHandled: 1}]
+  ActorGroup:
+    type: object
+    properties:
+      parent: {type: integer, format: int64}
+      kind: {type: string}
+      count: {type: integer, format: int64}
+      messagesHandled: {type: integer, format: int64, description: Includes actors that have stopped.}
+  ActorMessages:
+    type: object
+    properties:
+      at: {type: integer, format: int64}
+      uptimeMs: {type: integer, format: int64}
+      messages: {type: array, items: {$ref: ActorMessage}}
+      nodes: {$ref: NodeAnswers}
+    example:
+      at: 1798842868312
+      uptimeMs: 3065
+      messages: [{kind: store, message: tick, count: 12, busyMicros: 970, slowestMicros: 374}]
+  ActorMessage:
+    type: object
+    properties:
+      kind: {type: string, description: The kind of actor that handles it.}
+      message: {type: string}
+      event: {type: string, description: "Its name in Nacos, if it has one."}
+      count: {type: integer, format: int64}
+      busyMicros: {type: integer, format: int64}
+      slowestMicros: {type: integer, format: int64}
+  ServiceHistory:
+    type: object
+    properties:
+      namespaceId: {type: string}
+      service: {type: string}
+      events: {type: array, items: {$ref: ServiceEvent}}
+      nodes: {$ref: NodeAnswers}
+    example:
+      namespaceId: public
+      service: DEFAULT_GROUP@@shop
+      events:
+        - {at: 1798842868104, what: registered, why: request, reason: request, client: "10.0.0.1:8080#true",
+           instances: ["10.0.0.1:8080"]}
+  ServiceEvent:
+    type: object
+    properties:
+      at: {type: integer, format: int64}
+      what: {type: string}
+      why: {type: string, description: The reason as a stable code.}
+      reason: {type: string}
+      client: {type: string}
+      cluster: {type: string}
+      instances: {type: array, items: {type: string}}
+      by: {type: string, description: "Who sent or reported the change, if not the client."}
+
+operations:
+  - routes:
+      GET /nacre/admin/actors: listActors
+    parameters: [kind, key, parent, offset, limit]
+    returns: {$ref: ActorList}
+  - routes:
+      GET /nacre/admin/actors/{id}: getActor
+    parameters: [id!]
+    returns: {$ref: Actor}
+  - routes:
+      GET /nacre/admin/actors/tree: getActorTree
+    returns: {$ref: ActorTree}
+  - routes:
+      GET /nacre/admin/actors/messages: listActorMessages
+    returns: {$ref: ActorMessages}
+  - routes:
+      GET /nacre/admin/services/{service}/history: getServiceHistory
+    parameters: [service.path!, namespaceId]
+    returns: {$ref: ServiceHistory}
+  - routes:
+      GET /nacre/admin/cluster: getCluster
+  - routes:
+      GET /nacre/admin/cluster/diff: compareServiceOnNodes
+    parameters: [service!, groupName, namespaceId]
+  - routes:
+      GET /nacre/admin/cluster/differing: listDifferingServices

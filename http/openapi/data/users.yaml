@@ -1,0 +1,92 @@
+# Users, roles and permissions.
+parameters:
+  username: {type: string, example: alice, description: The name of the user.}
+  username.filter: {type: string, description: Only this user.}
+  username.part: {type: string, example: ali, description: A part of the name.}
+  username.holder: {type: string, description: "The user who loses the role. Without it, all users do."}
+  password: {type: string, format: password, description: "Required, except for names of LDAP or OIDC."}
+  newPassword: {type: string, format: password, example: my-new-password, description: The new password.}
+  role: {type: string, example: developers, description: The name of the role.}
+  role.filter: {type: string, description: Only this role.}
+  role.part: {type: string, example: dev, description: A part of the name.}
+  resource:
+    type: string
+    example: "public:*:*"
+    description: What the permission covers, as `namespace:group:type/name`. `*` matches any text.
+  action: {type: string, example: r, description: "`r` to read, `w` to write, or `rw`."}
+  resource.check: {type: string, description: The resource of the permission to look for.}
+  action.check: {type: string, description: "Its action: `r`, `w` or `rw`."}
+  search: {type: string, description: "With `blur`, `*` in a filter matches any text. With `accurate`, it doesn't."}
+  pageNo: {type: integer, example: 1, description: "The page, counted from 1."}
+  pageSize: {type: integer, example: 100, description: The number of items per page.}
+  pageNo.list: {type: integer, description: "The page, counted from 1."}
+  pageSize.list: {type: integer, description: The number of items per page.}
+
+operations:
+  - routes:
+      GET /v1/auth: listUsersAliasV1
+      GET /v1/auth/users: listUsersV1
+      GET /v3/auth/user/list: listUsersV3
+    parameters: [pageNo!, pageSize!, username.filter, search]
+  - routes:
+      GET /v1/auth/search: searchUsersAliasV1
+      GET /v1/auth/users/search: searchUsersV1
+      GET /v3/auth/user/search: searchUsersV3
+    parameters: [username.part!]
+    returns: {type: array, items: {type: string}}
+  - routes:
+      POST /v1/auth: createUserAliasV1
+      POST /v1/auth/users: createUserV1
+      POST /v3/auth/user: createUserV3
+    parameters: [username!, password]
+  - routes:
+      PUT /v1/auth: changePasswordAliasV1
+      PUT /v1/auth/users: changePasswordV1
+      PUT /v3/auth/user: changePasswordV3
+    parameters: [username!, newPassword!]
+    description: Only administrators may change the passwords of others.
+  - routes:
+      DELETE /v1/auth: deleteUserAliasV1
+      DELETE /v1/auth/users: deleteUserV1
+      DELETE /v3/auth/user: deleteUserV3
+      DELETE /nacre/admin/account-links: unlinkAccount
+    parameters: [username!]
+
+  - routes:
+      GET /v1/auth/roles: listRolesV1
+      GET /v3/auth/role/list: listRolesV3
+    parameters: [pageNo!, pageSize!, username.filter, role.filter, search]
+  - routes:
+      GET /v1/auth/roles/search: searchRolesV1
+      GET /v3/auth/role/search: searchRolesV3
+    parameters: [role.part!]
+    returns: {type: array, items: {type: string}}
+  - routes:
+      POST /v1/auth/roles: addRoleV1
+      POST /v3/auth/role: addRoleV3
+    parameters: [role!, username!]
+  - routes:
+      DELETE /v1/auth/roles: deleteRoleV1
+      DELETE /v3/auth/role: deleteRoleV3
+    parameters: [role!, username.holder]
+
+  - routes:
+      GET /v1/auth/permissions: listPermissionsV1
+    parameters: [search, pageNo.list, pageSize.list, role.filter, resource.check, action.check]
+    description: >-
+      With `search`, it needs `pageNo` and `pageSize`, and returns a page. Otherwise, it needs `role`, `resource`
+      and `action`, and returns a `Result` with a boolean.
+  - routes:
+      GET /v3/auth/permission/list: listPermissionsV3
+    parameters: [pageNo!, pageSize!, role.filter, search]
+  - routes:
+      GET /v3/auth/permission: checkPermissionV3
+    parameters: [role!, resource!, action!]
+    description: The resource must be spelled as it was granted. A granted `rw` counts for both actions.
+    returns: {type: boolean}
+  - routes:
+      POST /v1/auth/permissions: addPermissionV1
+      POST /v3/auth/permission: addPermissionV3
+      DELETE /v1/auth/permissions: deletePermissionV1
+      DELETE /v3/auth/permission: deletePermissionV3
+    parameters: [role!, resource!, action!]
