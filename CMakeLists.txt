@@ -203,7 +203,8 @@ nacre_library(import nacre_protocol Boost::headers ${YAML} ${ZIP})
 nacre_library(actors nacre_raft nacre_logging ${CAF_CORE} SQLite::SQLite3 Threads::Threads)
 nacre_library(net nacre_logging ${NGHTTP2} OpenSSL::SSL ZLIB::ZLIB Boost::headers
               Threads::Threads)
-nacre_library(http nacre_actors nacre_import nacre_net Boost::headers ${PROMETHEUS})
+add_subdirectory(http/openapi openapi)
+nacre_library(http nacre_actors nacre_import nacre_net nacre_openapi_data Boost::headers ${PROMETHEUS})
 nacre_library(cli nacre_import nacre_net CLI11::CLI11)
 nacre_library(dns nacre_actors nacre_net Boost::headers Threads::Threads)
 

@@ -13,7 +13,7 @@ endif()
 set(rare_code
     actors/access/ actors/ai/ actors/bridge/ actors/health/ actors/import/ actors/node/ actors/review/
     actors/sites/ actors/store/ actors/xds/
-    app/ cli/ client/ config/ http/api/ http/metrics/ http/status/ import/ outbound/
+    app/ cli/ client/ config/ http/api/ http/metrics/ http/openapi/ http/status/ import/ outbound/
     protocol/bridge/ protocol/identity/ protocol/import/ protocol/review/)
 # ...except for these files, which get -O2 like all unlisted code.
 set(frequent_code

@@ -4,9 +4,9 @@
 #include <unistd.h>
 
 #include "actors/caf/actor_threads.hpp"
+#include "app/commands.hpp"
 #include "app/node_log.hpp"
 #include "app/node_process.hpp"
-#include "app/store_commands.hpp"
 #include "cli/run.hpp"
 #include "config/load_options.hpp"
 #include "config/local_options.hpp"
@@ -16,6 +16,7 @@
 #include "net/choose_mode.hpp"
 #ifdef NACRE_TEST_HOOK
 #include "tests/kit/hook/kill_actor.hpp"
+#include "tests/kit/hook/undescribed.hpp"
 #endif
 
 extern "C" {
@@ -33,7 +34,10 @@ namespace {
 using namespace nacre;
 
 #ifdef NACRE_TEST_HOOK
-constexpr auto add_test_calls = add_kill_call;
+void add_test_calls(api_table& table) {
+  add_kill_call(table);
+  add_undescribed_call(table);
+}
 #else
 constexpr void (*add_test_calls)(api_table&) = nullptr;
 #endif
@@ -90,7 +94,7 @@ void run_node(loaded_options& loaded) {
 int main(int argc, char** argv) {
   choose_hash_key();
   try {
-    if (auto status = cli::run(argc, argv, cli::all_commands(add_store_commands)))
+    if (auto status = cli::run(argc, argv, cli::all_commands(add_app_commands)))
       return *status;
     auto loaded = load_options(argc, argv, process_environment());
     if (!loaded.answer.empty()) {

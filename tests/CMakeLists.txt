@@ -1,7 +1,7 @@
 # The programs of the unit tests. programs.cmake lists the tests that start real processes.
 include(groups.cmake)
 
-file(GLOB kit_sources CONFIGURE_DEPENDS kit/*.cpp)
+file(GLOB kit_sources CONFIGURE_DEPENDS kit/*.cpp kit/hook/undescribed.cpp)
 function(add_test_kit name)
   add_library(${name} STATIC main.cpp ${kit_sources})
   target_link_libraries(${name} PUBLIC nacre_http nacre_grpc nacre_dns nacre_outbound nacre_cli)
@@ -29,7 +29,8 @@ foreach(file ${unit_tests})
 endforeach()
 
 function(add_unit_program name)
-  add_executable(${name} ${ARGN} ../app/store_commands.cpp) # the tests of the command line need all commands
+  # The tests of the command line need all commands.
+  add_executable(${name} ${ARGN} ../app/commands.cpp ../app/store_commands.cpp)
   target_link_libraries(${name} PRIVATE nacre_test_kit protobuf::libprotobuf-lite)
 endfunction()
 

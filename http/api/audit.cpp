@@ -45,8 +45,7 @@ std::optional<reply> show_audit(http_call& c) {
 
 std::vector<api_call> audit_calls() {
   return {{http_method::get, "/nacre/admin/audit", main_api, show_audit, api_style::own,
-           needs_admin, cost::scan, "Who changed what on this node",
-           call_details{.parameters = "user, address, action, result, from, to, limit"}}};
+           needs_admin, cost::scan, "Who changed what on this node"}};
 }
 
 } // namespace nacre

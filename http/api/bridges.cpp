@@ -188,36 +188,31 @@ std::optional<reply> compare_both_sides(http_call& c) {
 std::vector<api_call> bridge_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr auto settings = "name, servers, username, password, caFile, certificateFile, keyFile";
-  constexpr call_details only_name{.parameters = "name"};
   return {
     {get, "/nacre/admin/bridges", main_api, list_bridges, own, needs_admin, cost::report,
      "The bridges to Nacos clusters, and what this node copies"},
     {post, "/nacre/admin/bridges", main_api, add_bridge, own, needs_admin, cost::small,
-     "Adds a bridge, or changes its settings", call_details{.parameters = settings}},
+     "Adds a bridge, or changes its settings"},
     {put, "/nacre/admin/bridges", main_api, pause_bridge, own, needs_admin, cost::small,
-     "Pauses or resumes a bridge", call_details{.parameters = "name, paused"}},
+     "Pauses or resumes a bridge"},
     {del, "/nacre/admin/bridges", main_api, remove_bridge, own, needs_admin, cost::small,
-     "Removes a bridge, with all copies on both sides", only_name},
+     "Removes a bridge, with all copies on both sides"},
     {post, "/nacre/admin/bridges/check", main_api, check_other_side, own, needs_admin, cost::survey,
-     "What a bridge would copy. Changes nothing", call_details{.parameters = settings}},
+     "What a bridge would copy. Changes nothing"},
     {post, "/nacre/admin/bridges/removals", main_api, accept_missing, own, needs_admin, cost::small,
      "Removes what waits because many instances or configurations are missing on one side",
-     call_details{.for_any_node = true, .parameters = "name, configurations, node"}},
+     call_details{.for_any_node = true}},
     {post, "/nacre/admin/bridges/configurations", main_api, resolve_conflict, own, needs_admin,
-     cost::small, "Decides which version of a configuration stays",
-     call_details{.parameters = "name, namespaceId, groupName, dataId, outdated"}},
+     cost::small, "Decides which version of a configuration stays"},
     {get, "/nacre/admin/bridges/clients", main_api, list_clients_of_nacos, own, needs_admin,
-     cost::survey, "The clients that still use Nacos", only_name},
+     cost::survey, "The clients that still use Nacos"},
     {post, "/nacre/admin/bridges/users", main_api, copy_users, own, needs_admin, cost::survey,
-     "Copies the users of Nacos with their passwords, roles and permissions",
-     call_details{.parameters = "name, username, password, dryRun, removalsId"}},
+     "Copies the users of Nacos with their passwords, roles and permissions"},
     {post, "/nacre/admin/bridges/instances", main_api, take_over_services, own, needs_admin,
      cost::survey, "Takes over the persistent instances of Nacos, and the settings of its services",
-     call_details{.for_any_node = true, .parameters = "name, complete, node"}},
+     call_details{.for_any_node = true}},
     {post, "/nacre/admin/bridges/comparison", main_api, compare_both_sides, own, needs_admin,
-     cost::small, "Compares both sides now",
-     call_details{.for_any_node = true, .parameters = "name, node"}},
+     cost::small, "Compares both sides now", call_details{.for_any_node = true}},
   };
 }
 

@@ -187,8 +187,7 @@ std::vector<api_call> change_calls() {
   return {
     {http_method::get, "/nacre/admin/changes", main_api, list_changes, api_style::own,
      needs_login(reveals::permitted), cost::scan,
-     "The latest changes that people have made, in all services and configurations",
-     call_details{.parameters = "limit, address, namespaceId"}},
+     "The latest changes that people have made, in all services and configurations"},
   };
 }
 

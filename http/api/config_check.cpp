@@ -56,9 +56,7 @@ void write_syntax_check(json_writer& out, const node_context& node, const config
 }
 
 std::vector<api_call> config_check_calls() {
-  constexpr call_details more{.config = named_config,
-                              .only_reads = true,
-                              .parameters = "namespaceId, groupName, dataId, type, content"};
+  constexpr call_details more{.config = named_config, .only_reads = true};
   return {{http_method::post, "/nacre/admin/configs/check", main_api, check_config, api_style::own,
            needs_config, cost::transfer,
            "Checks the syntax of a content, or of the stored one. Publishes nothing", more}};

@@ -269,8 +269,7 @@ std::vector<api_call> config_history_calls() {
   using enum api_style;
   constexpr auto one = uncached(named_config);
   constexpr auto all = uncached(all_in_namespace);
-  constexpr call_details change{.config = named_config,
-                                .parameters = "dataId, group, namespaceId, nid, message"};
+  constexpr call_details change{.config = named_config};
   constexpr auto list = "Lists changes of a configuration";
   constexpr auto show = "Shows a change of a configuration";
   constexpr auto compare = "Shows the versions before and after a change";

@@ -157,8 +157,7 @@ std::vector<api_call> config_listener_calls() {
   constexpr auto one = uncached(named_config);
   constexpr auto all = uncached(all_in_namespace);
   constexpr call_details cached{.config = named_config};
-  constexpr call_details by_key{.config = config_in_key,
-                                .parameters = "key, groupName, namespaceId"};
+  constexpr call_details by_key{.config = config_in_key};
   constexpr auto listeners = "Lists the clients that listen to a configuration";
   constexpr auto listened = "Lists the configurations that a client listens to";
   return {

@@ -258,28 +258,22 @@ std::vector<api_call> config_list_calls() {
   return {
     {get, "/nacre/admin/configs/list", main_api, list_with_lines, own,
      needs_login(reveals::permitted), cost::scan,
-     "Lists configurations, also by a string in their content",
-     call_details{.config = known,
-                  .parameters =
-                    "namespaceId, text, inContent, dataId, groupName, appName, tag, type, "
-                    "sort, offset, limit"}},
+     "Lists configurations, also by a string in their content", call_details{.config = known}},
     {get, "/nacre/admin/configs/export", main_api, export_listed, own,
      needs_login(reveals::permitted), cost::transfer,
      "Exports the configurations that the list finds",
-     call_details{.config = known,
-                  .headers = never_cached,
-                  .parameters = "namespaceId, ids, and the filters of the list"}},
+     call_details{.config = known, .headers = never_cached}},
     {get, "/nacre/admin/configs/listening", main_api, count_listening, own,
      needs_login(reveals::permitted), cost::small,
      "How many clients of this node listen to configurations, and how many have an old version",
-     call_details{.config = known, .parameters = "namespaceId, config"}},
+     call_details{.config = known}},
     {get, "/nacre/admin/configs/listened", main_api, list_listened_by, own,
      needs_login(reveals::permitted), cost::report,
      "Which configurations the clients at an address listen to on this node",
-     call_details{.config = known, .parameters = "ip"}},
+     call_details{.config = known}},
     {get, "/nacre/admin/configs/compare", main_api, compare_namespaces, own,
      needs_login(reveals::permitted), cost::scan, "Compares the configurations of two namespaces",
-     call_details{.config = known, .parameters = "from, to, offset, limit"}},
+     call_details{.config = known}},
   };
 }
 

@@ -194,12 +194,11 @@ std::vector<api_call> connection_calls() {
   constexpr auto spread = "Moves clients from nodes that have more than their share";
   return {
     {get, "/nacre/admin/connections", main_api, show_connections, own, needs_admin, cost::report,
-     "The gRPC clients of this node, and how many each node has. With ip, also their services",
-     call_details{.parameters = "ip, offset, limit"}},
+     "The gRPC clients of this node, and how many each node has. With ip, also their services"},
     {get, "/nacre/admin/connections/groups", main_api, show_connection_groups, own, needs_admin,
      cost::scan, "The gRPC clients of this node by application and version"},
     {post, "/nacre/admin/connections/move", main_api, move_connection, own, needs_admin,
-     cost::small, "Moves one client to another node", call_details{.parameters = "id, to"}},
+     cost::small, "Moves one client to another node"},
     {post, "/nacre/admin/connections/rebalance", main_api, rebalance, own, needs_admin, cost::small,
      "Spreads the clients evenly over the nodes"},
 

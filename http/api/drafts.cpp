@@ -302,27 +302,21 @@ std::vector<api_call> draft_calls() {
   using enum api_style;
   return {
     {get, "/nacre/admin/drafts", main_api, list_drafts, own, needs_login(reveals::personal),
-     cost::scan, "Lists drafts, the newest first",
-     call_details{.parameters = "state, namespaceId, groupName, dataId"}},
+     cost::scan, "Lists drafts, the newest first"},
     {post, "/nacre/admin/drafts", main_api, submit_draft, own, needs_config, cost::small,
      "Submits a new content, a rollout or a removal for review",
-     call_details{.config = named_config,
-                  .parameters = "namespaceId, groupName, dataId, action, content, message, "
-                                "publishAt, type, betaIps, tag, grayName, casMd5, force"}},
+     call_details{.config = named_config}},
     {get, "/nacre/admin/drafts/comparison", main_api, compare_draft, own,
      needs_login(reveals::personal), cost::scan,
      "A draft with the present and the proposed version, and its digest",
-     call_details{.headers = never_cached, .parameters = "id"}},
+     call_details{.headers = never_cached}},
     {post, "/nacre/admin/drafts/approve", main_api, approve_draft, own,
      needs_login(reveals::permitted), cost::small,
-     "Approves the draft of another user, and publishes it now or at its time",
-     call_details{.parameters = "id, digest, publishAt"}},
+     "Approves the draft of another user, and publishes it now or at its time"},
     {post, "/nacre/admin/drafts/reject", main_api, reject_draft, own,
-     needs_login(reveals::permitted), cost::small, "Rejects the draft of another user",
-     call_details{.parameters = "id, reason"}},
+     needs_login(reveals::permitted), cost::small, "Rejects the draft of another user"},
     {post, "/nacre/admin/drafts/withdraw", main_api, withdraw_draft, own,
-     needs_login(reveals::permitted), cost::small, "Withdraws a draft of the caller",
-     call_details{.parameters = "id"}},
+     needs_login(reveals::permitted), cost::small, "Withdraws a draft of the caller"},
   };
 }
 

@@ -54,10 +54,9 @@ std::vector<api_call> drain_calls() {
     {get, "/nacre/admin/drain", main_api, show_progress, own, needs_login(reveals::nothing),
      cost::small, "What a drained node waits for until it can be stopped"},
     {post, "/nacre/admin/drain", main_api, drain, own, needs_admin, cost::small,
-     "Takes this node out of service",
-     call_details{.for_any_node = true, .parameters = "force, node"}},
+     "Takes this node out of service", call_details{.for_any_node = true}},
     {del, "/nacre/admin/drain", main_api, undo, own, needs_admin, cost::small,
-     "Puts this node back into service", call_details{.for_any_node = true, .parameters = "node"}},
+     "Puts this node back into service", call_details{.for_any_node = true}},
   };
 }
 

@@ -128,7 +128,7 @@ std::vector<api_call> health_calls() {
      needs_login(reveals::nothing), cost::small, checkers},
 
     {get, "/nacre/admin/health", main_api, show_check_results, own, needs_login(reveals::permitted),
-     cost::report, results, call_details{.parameters = "service, dead_for, offset, limit"}},
+     cost::report, results},
   };
 }
 

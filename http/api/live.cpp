@@ -68,7 +68,7 @@ std::vector<api_call> live_calls() {
   return {{http_method::get, "/nacre/admin/live", main_api, follow, api_style::own,
            needs_login(reveals::permitted), cost::small,
            "Several reads in one request, which waits until one of them changes",
-           call_details{.direct = true, .headers = never_cached, .parameters = "part, revision"}}};
+           call_details{.direct = true, .headers = never_cached}}};
 }
 
 } // namespace nacre

@@ -92,7 +92,7 @@ std::vector<api_call> log_calls() {
     {get, "/nacre/admin/log", main_api, show_levels, own, needs_login(reveals::nothing),
      cost::small, "The level of each subject in the log"},
     {put, "/nacre/admin/log", main_api, set_levels, own, needs_admin, cost::small,
-     "Sets the level of a subject, or of all", call_details{.parameters = "subject, level"}},
+     "Sets the level of a subject, or of all"},
 
     {put, "/v1/ns/operator/log", main_api, set_logger_by_form, naming_v1, admin, cost::small, set},
     {put, "/v1/ns/ops/log", main_api, set_logger_by_form, naming_v1, admin, cost::small, set},

@@ -85,7 +85,7 @@ std::optional<reply> list_missing(http_call& c) {
 } // namespace
 
 std::vector<api_call> missing_config_calls() {
-  constexpr call_details more{.config = all_in_namespace, .parameters = "namespaceId"};
+  constexpr call_details more{.config = all_in_namespace};
   return {{http_method::get, "/nacre/admin/configs/missing", main_api, list_missing, api_style::own,
            needs_login(reveals::permitted), cost::report,
            "Configurations that clients wait for, but that don't exist", more}};

@@ -294,17 +294,13 @@ std::vector<api_call> override_calls() {
   constexpr auto path = "/nacre/admin/overrides";
   return {
     {get, path, main_api, show_overrides, own, needs_login(reveals::permitted), cost::report,
-     "Weights, metadata and states that operators set for instances",
-     call_details{.parameters = "service, offset, limit"}},
+     "Weights, metadata and states that operators set for instances"},
     {put, path, main_api, change_overrides, own, needs_naming, cost::batch,
      "Takes instances offline, or changes their weight or metadata",
-     call_details{.service = changed_service,
-                  .parameters = "service or everywhere, namespaceId, instance, cluster, enabled, "
-                                "weight, metadata, reason, for, preview"}},
+     call_details{.service = changed_service}},
     {del, path, main_api, change_overrides, own, needs_naming, cost::batch,
      "Gives instances back what their clients registered",
-     call_details{.service = changed_service,
-                  .parameters = "service or everywhere, namespaceId, instance, cluster, preview"}},
+     call_details{.service = changed_service}},
   };
 }
 

@@ -111,10 +111,9 @@ std::vector<api_call> review_calls() {
     {get, "/nacre/admin/review", main_api, list_reviews, own, needs_login(reveals::personal),
      cost::scan, "The namespaces that require a review, with their exemptions"},
     {put, "/nacre/admin/review", main_api, switch_review_on, own, needs_admin, cost::small,
-     "Requires a review in a namespace, or replaces its exemptions",
-     call_details{.parameters = "namespaceId, exemptUsers, exemptGroups"}},
+     "Requires a review in a namespace, or replaces its exemptions"},
     {del, "/nacre/admin/review", main_api, switch_review_off, own, needs_admin, cost::small,
-     "Switches the review of a namespace off", call_details{.parameters = "namespaceId"}},
+     "Switches the review of a namespace off"},
   };
 }
 

@@ -165,27 +165,20 @@ configs::publish proposed_rollout(const http_call& c, configs::publish_fields x)
 std::vector<api_call> rollout_calls() {
   using enum http_method;
   using enum api_style;
-  auto with = [](std::string_view parameters) {
-    return call_details{.config = named_config, .is_confirmed = true, .parameters = parameters};
-  };
+  constexpr call_details confirmed{.config = named_config, .is_confirmed = true};
   return {
     {get, "/nacre/admin/rollouts", main_api, list_rollouts, own, needs_login(reveals::permitted),
      cost::scan_if<may_match_many>, "Lists the open rollouts",
-     call_details{.config = named_config,
-                  .headers = never_cached,
-                  .parameters = "namespaceId, groupName, dataId"}},
+     call_details{.config = named_config, .headers = never_cached}},
     {post, "/nacre/admin/rollouts", main_api, start_rollout_call, own, needs_config, cost::small,
-     "Starts the rollout of a new content, for no client yet",
-     with("namespaceId, groupName, dataId, content, message, type, casMd5, force")},
+     "Starts the rollout of a new content, for no client yet", confirmed},
     {post, "/nacre/admin/rollouts/widen", main_api, widen_rollout_call, own, needs_config,
      cost::small, "Gives the content of a rollout to more addresses, or with `*` to all",
-     with("namespaceId, groupName, dataId, id, addresses")},
+     confirmed},
     {post, "/nacre/admin/rollouts/finish", main_api, finish_rollout_call, own, needs_config,
-     cost::batch, "Publishes the content of a rollout, and ends it",
-     with("namespaceId, groupName, dataId, id")},
+     cost::batch, "Publishes the content of a rollout, and ends it", confirmed},
     {post, "/nacre/admin/rollouts/stop", main_api, stop_rollout_call, own, needs_config,
-     cost::small, "Ends a rollout, so that its clients get the published content again",
-     with("namespaceId, groupName, dataId, id, reason")},
+     cost::small, "Ends a rollout, so that its clients get the published content again", confirmed},
   };
 }
 

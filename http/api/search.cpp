@@ -225,8 +225,7 @@ std::vector<api_call> search_calls() {
   return {
     {http_method::get, "/nacre/admin/search", main_api, search_names, api_style::own,
      needs_login(reveals::permitted), cost::scan,
-     "Services, configurations, IP addresses and namespaces whose name contains a string",
-     call_details{.parameters = "text, namespaceId, limit"}},
+     "Services, configurations, IP addresses and namespaces whose name contains a string"},
   };
 }
 

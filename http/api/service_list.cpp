@@ -220,16 +220,13 @@ std::vector<api_call> service_list_calls() {
   return {
     {get, "/nacre/admin/services", main_api, list_with_problems, own,
      needs_login(reveals::permitted), cost::scan,
-     "The services of a namespace, those with problems first",
-     call_details{.parameters = "namespaceId, text, only, sort, descending, offset, limit"}},
+     "The services of a namespace, those with problems first"},
     {get, "/nacre/admin/services/unavailable", main_api, list_outages, own,
      needs_login(reveals::permitted), cost::scan,
-     "The services of all namespaces that have no healthy instance online",
-     call_details{.parameters = "limit"}},
+     "The services of all namespaces that have no healthy instance online"},
     {get, "/nacre/admin/services/subscribers", main_api, count_subscribers, own,
      needs_login(reveals::permitted), cost::small,
-     "How many clients of this node have subscribed to each of these services",
-     call_details{.parameters = "namespaceId, service (up to 100 times)"}},
+     "How many clients of this node have subscribed to each of these services"},
   };
 }
 

@@ -189,18 +189,15 @@ std::vector<api_call> site_feed_calls() {
   return {
     {get, service_feed_path, main_api, feed_services, own, permitted, cost::if_slow(cost::feed),
      "The lists of usable instances that have changed since the cursor",
-     call_details{.basic_login = true, .parameters = "match, cursor"}},
+     call_details{.basic_login = true}},
     {get, standby_feed_path, main_api, feed_standby, own, needs_resource(standby_feed_path),
      cost::feed, "The users and groups of namespaces, for the check of a standby",
-     call_details{.basic_login = true, .parameters = "namespace, store"}},
+     call_details{.basic_login = true}},
     {get, config_feed_path, main_api, feed_listings, own, permitted, cost::feed,
-     "The data ids of groups, each with a hash of its version",
-     call_details{.basic_login = true, .parameters = "group, consistency"}},
+     "The data ids of groups, each with a hash of its version", call_details{.basic_login = true}},
     {get, content_feed_path, main_api, feed_versions, own, needs_config, cost::feed,
      "The current versions of configurations in one group",
-     call_details{.config = whole_group,
-                  .basic_login = true,
-                  .parameters = "namespaceId, groupName, dataId, skipMissing, consistency"}},
+     call_details{.config = whole_group, .basic_login = true}},
   };
 }
 

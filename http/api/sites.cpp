@@ -312,51 +312,40 @@ std::optional<reply> show_held_lists(http_call& c) {
 std::vector<api_call> site_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr call_details settings{.parameters =
-                                    "name, servers, services, networks, dubbo, order, "
-                                    "username, password, caFile, certificateFile, keyFile"};
-  constexpr call_details only_name{.parameters = "name"};
   return {
     {get, "/nacre/admin/sites", main_api, list_sites, own, needs_admin, cost::survey,
      "The followed sites and the mirrors, with their age on the worst node"},
     {post, "/nacre/admin/sites", main_api, add_site, own, needs_admin, cost::small,
-     "Follows a site, or changes the given settings", settings},
+     "Follows a site, or changes the given settings"},
     {del, "/nacre/admin/sites", main_api, remove_site, own, needs_admin, cost::small,
-     "Stops following a site, and drops its lists", only_name},
+     "Stops following a site, and drops its lists"},
     {post, "/nacre/admin/sites/preview", main_api, show_site_preview, own, needs_admin,
-     cost::survey, "What this site would get of another one. Changes nothing", settings},
+     cost::survey, "What this site would get of another one. Changes nothing"},
     {get, standby_check_path, main_api, check_standby, own, needs_admin, cost::survey,
-     "What would go wrong if this site took over from a followed one", only_name},
+     "What would go wrong if this site took over from a followed one"},
     {post, "/nacre/admin/sites/min", main_api, set_min, own, needs_admin, cost::small,
-     "Sets below how many instances callers also get other sites",
-     call_details{.parameters = "min, namespaceId, service, groupName"}},
+     "Sets below how many instances callers also get other sites"},
     {del, "/nacre/admin/sites/min", main_api, remove_min, own, needs_admin, cost::small,
-     "Removes such a rule", call_details{.parameters = "namespaceId, service, groupName"}},
+     "Removes such a rule"},
     {post, "/nacre/admin/sites/evacuation", main_api, evacuate_site, own, needs_admin, cost::small,
-     "Makes callers avoid this site, or a followed one",
-     call_details{.parameters = "name, reason"}},
+     "Makes callers avoid this site, or a followed one"},
     {del, "/nacre/admin/sites/evacuation", main_api, end_site_evacuation, own, needs_admin,
-     cost::small, "Ends an evacuation", only_name},
+     cost::small, "Ends an evacuation"},
     {get, "/nacre/admin/sites/evacuation/preview", main_api, show_evacuation_preview, own,
-     needs_admin, cost::scan, "Which services an evacuation would move",
-     call_details{.parameters = "name"}},
+     needs_admin, cost::scan, "Which services an evacuation would move"},
     {get, "/nacre/admin/sites/service", main_api, show_sites_of_service, own, needs_naming,
      cost::if_slow(cost::scan),
      "The instances that other sites have of a service, and which of them callers get",
-     call_details{.service = service_of_sites, .parameters = "service, groupName, namespaceId"}},
+     call_details{.service = service_of_sites}},
     {get, "/nacre/admin/sites/home", main_api, show_home, own, needs_config, cost::small,
-     "The site at which a group is changed",
-     call_details{.config = group_with_home, .parameters = "namespaceId, groupName, dataId"}},
+     "The site at which a group is changed", call_details{.config = group_with_home}},
     {post, "/nacre/admin/sites/home", main_api, move_home, own, needs_admin, cost::survey,
-     "Sets the home of a group, or with * of a whole namespace",
-     call_details{.parameters =
-                    "home, store, digest, keepsChanges, seenAt, namespaceId, groupName"}},
+     "Sets the home of a group, or with * of a whole namespace"},
     {get, "/nacre/admin/sites/home/preview", main_api, show_home_preview, own, needs_admin,
-     cost::survey, "How groups differ from those of another site, and what a move would drop",
-     call_details{.parameters = "home, namespaceId, groupName, waitedMs"}},
+     cost::survey, "How groups differ from those of another site, and what a move would drop"},
     {get, held_lists_path, main_api, show_held_lists, own, needs_admin, cost::scan,
-     "This node's lists of a followed site, for a node that has started during a network partition",
-     call_details{.parameters = "site, cursor"}},
+     "This node's lists of a followed site, for a node that has started during a network "
+     "partition"},
   };
 }
 

@@ -1,12 +1,14 @@
 // Pages for people who open the address of a node in a browser: the web console at `/` and the
-// context path, and a list of calls at /nacre/admin.
+// context path, a list of calls at /nacre/admin, and the OpenAPI document.
 #include <algorithm>
 
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/state.hpp"
 #include "http/api/web_console.hpp"
-#include "http/server/api_table.hpp"
+#include "http/openapi/descriptions.hpp"
+#include "http/openapi/document.hpp"
+#include "http/server/router.hpp"
 
 namespace nacre {
 
@@ -138,9 +140,7 @@ bool is_link(const api_call& x) { return x.method == http_method::get && x.more.
 reply admin_page() {
   std::string content = "<h1>nacre: what this node is doing</h1>\n<table>\n";
   for (auto& x : admin_calls()) {
-    std::string about(x.about);
-    if (!x.more.parameters.empty())
-      about.append(". Parameters: ").append(x.more.parameters);
+    auto about = openapi::summary_with_parameters(x);
     auto call = std::string(name_of(x.method)).append(" ").append(x.shown_path());
     content += is_link(x)
                  ? row(x.path, about)
@@ -159,11 +159,18 @@ std::optional<reply> list_admin_calls(http_call& c) {
     out.begin_object()
       .field("method", name_of(x.method))
       .field("path", x.shown_path())
-      .field("parameters", x.more.parameters)
+      .field("parameters", openapi::listed_parameters(x))
       .field("about", x.about)
       .end_object();
   out.end_array().end_object();
   return json_reply(out.take());
+}
+
+std::optional<reply> show_openapi(http_call& c) {
+  auto& http = c.context().options.http;
+  return json_reply(c.routes->port() == console_api
+                      ? openapi::document(console_calls(), "/", http.console_context_path)
+                      : openapi::document(all_calls(), "/", http.context_path));
 }
 
 /// The same page at several paths.
@@ -183,7 +190,10 @@ std::vector<api_call> start_pages() {
   // The context path without and with a final slash. The second also serves `/` of the port.
   auto calls = pages_at({"", "/", "/index.html"}, main_start_page);
   calls.push_back({http_method::get, "/nacre/admin", main_api, list_admin_calls, api_style::own,
-                   needs_login(reveals::nothing), cost::small, "Lists the calls of the admin API"});
+                   needs_login(reveals::nothing), cost::scan, "Lists the calls of the admin API"});
+  calls.push_back({http_method::get, "/nacre/admin/openapi.json", main_api, show_openapi,
+                   api_style::own, needs_login(reveals::nothing), cost::scan,
+                   "Describes all calls in OpenAPI 3"});
   return calls;
 }
 

@@ -170,9 +170,9 @@ std::vector<api_call> store_calls() {
     {get, "/nacre/admin/store/copy", main_api, copy_store, own, needs_admin, cost::scan,
      "A copy of the store, for nacre restore", call_details{.direct = true}},
     {post, "/nacre/admin/store/remove", main_api, remove_dead_member, own, needs_admin, cost::small,
-     "Removes a member that will not return", call_details{.parameters = "member"}},
+     "Removes a member that will not return"},
     {post, "/nacre/admin/store/transfer", main_api, transfer, own, needs_admin, cost::small,
-     "Makes another node the leader", call_details{.parameters = "to"}},
+     "Makes another node the leader"},
 
     {get, "/v1/ns/raft/leader", main_api, show_leader, naming_v1, needs_login(reveals::nothing),
      cost::small, "Shows the leader"},

@@ -190,8 +190,7 @@ std::vector<api_call> trace_calls() {
      needs_naming, cost_of_trace,
      "How recent changes went through the actors, and which subscribers have the current list",
      call_details{.service = service_in_path,
-                  .shown_as = "/nacre/admin/services/{group@@name}/trace",
-                  .parameters = "namespaceId, joined, limit"}},
+                  .shown_as = "/nacre/admin/services/{group@@name}/trace"}},
   };
 }
 

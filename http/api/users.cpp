@@ -122,8 +122,7 @@ std::vector<api_call> user_calls() {
     {del, "/v3/auth/user", user_api, delete_user, result, needs_admin, cost::small, remove},
 
     {del, "/nacre/admin/account-links", user_api, unlink_account, own, needs_admin, cost::small,
-     "Lets another account of LDAP or OIDC take over a name",
-     call_details{.parameters = "username"}},
+     "Lets another account of LDAP or OIDC take over a name"},
   };
 }
 

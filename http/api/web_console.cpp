@@ -20,11 +20,13 @@ constexpr std::string_view folder_mark = "%BASE%";
 /// Tells the page whether it can read data before it knows its user.
 constexpr std::string_view authentication_mark = "%AUTHENTICATION%";
 
-/// The page may only load what this node serves, and no other page may contain it.
-constexpr std::string_view page_policy =
-  "Content-Security-Policy: default-src 'none'; script-src 'self'; style-src 'self'; "
-  "img-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'self'; "
-  "frame-ancestors 'none'\r\n";
+/// A page may only load what this node serves, and no other page may contain it.
+std::string page_policy(std::string_view styles) {
+  return "Content-Security-Policy: default-src 'none'; script-src 'self'; style-src "
+         + std::string(styles)
+         + "; img-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'self'; "
+           "frame-ancestors 'none'\r\n";
+}
 
 bool takes_gzip(const http_call& c) { return names_encoding(c.request.accept_encoding, "gzip"); }
 
@@ -81,6 +83,8 @@ reply head_for(const http_call& c, std::string_view path, std::string_view hash)
 std::optional<reply> send_file(http_call& c) {
   auto& file = find_file(c, c.row->path);
   auto x = head_for(c, file.path, file.hash);
+  if (file.path.ends_with(".html")) // the API reference, whose viewer sets inline styles
+    x.more_headers += page_policy("'self' 'unsafe-inline'");
   if (x.status == 304)
     return x;
   if (takes_gzip(c))
@@ -102,7 +106,7 @@ std::optional<reply> console_page(const http_call& c, std::string_view folder) {
     text.replace(at, authentication_mark.size(),
                  c.context().access.table.is_enabled() ? "on" : "off");
   auto x = head_for(c, page_path, hex_md5(text));
-  x.more_headers += page_policy;
+  x.more_headers += page_policy("'self'");
   if (x.status != 304)
     x.body = takes_gzip(c) ? gzip_packed(text) : std::move(text);
   return x;

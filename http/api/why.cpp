@@ -230,8 +230,7 @@ std::vector<api_call> why_calls() {
     {http_method::get, "/nacre/admin/why", main_api, explain_instances, api_style::own,
      needs_naming, cost::cluster,
      "Where an instance is, why consumers see it as they do, and what happened to it",
-     call_details{.service = explained_service,
-                  .parameters = "service, instance, groupName, namespaceId"}},
+     call_details{.service = explained_service}},
   };
 }
 

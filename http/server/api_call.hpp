@@ -55,8 +55,6 @@ struct call_details {
   std::string_view headers{};
   /// The path for the reference, with names instead of `*`.
   std::string_view shown_as{};
-  /// Names of the parameters, for the reference.
-  std::string_view parameters{};
   /// The path under which metrics count the call, if it has several.
   std::string_view counted_as{};
 };
@@ -109,6 +107,12 @@ struct api_call {
 
   bool is_v3() const { return path.starts_with("/v3/"); }
   bool is_naming() const { return style == api_style::naming_v1 || style == api_style::naming; }
+  /// Whether `node` can name another node.
+  bool can_be_relayed() const {
+    return (is_read(method) || more.for_any_node) && path.starts_with("/nacre/admin/");
+  }
+  /// Whether it can wait for all acknowledged changes.
+  bool can_be_confirmed() const { return is_naming() || more.config; }
   dialect speaks() const;
   /// The permission that callers need.
   access_action action() const {

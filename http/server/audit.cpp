@@ -62,6 +62,7 @@ audited audited_before_handler(const http_request& x, const protection& needed) 
 }
 
 audited_call audited_request(const http_call& c) {
+  parameters::watch not_by_handler(c.params, nullptr);
   auto& log = c.context().audit;
   return log && c.audit != audited::nothing ? audited_call(log, c.audit, text_of(c))
                                             : audited_call();

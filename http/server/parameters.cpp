@@ -231,6 +231,8 @@ std::optional<std::string> parameters::joined(std::string_view key) const {
 
 std::vector<std::string_view> parameters::all(std::string_view key) const {
   std::vector<std::string_view> result;
+  if (!first(key))
+    return result;
   for (auto& x : entries_)
     if (key_of(x) == key)
       result.push_back(value_of(x));

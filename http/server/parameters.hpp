@@ -5,11 +5,14 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <boost/container/small_vector.hpp>
 
 namespace nacre {
+
+struct api_call;
 
 /// The parameters of a request: first those of the query, then those of the form in the body, as a
 /// servlet container merges them. All are UTF-8: invalid bytes are replaced by U+FFFD.
@@ -50,6 +53,23 @@ public:
   /// All values of `key`, in the order of the request.
   std::vector<std::string_view> all(std::string_view key) const;
 
+  /// Tests set it before any request, to compare what handlers read with their descriptions.
+  static inline void (*on_read)(const api_call& row, std::string_view key) = nullptr;
+
+  /// While it exists, `on_read` learns of each look-up for this row. Null: of none.
+  class watch {
+  public:
+    watch(const parameters& of, const api_call* row)
+      : of_(of), before_(std::exchange(of.watched_, on_read ? row : nullptr)) {}
+    watch(const watch&) = delete;
+    watch& operator=(const watch&) = delete;
+    ~watch() { of_.watched_ = before_; }
+
+  private:
+    const parameters& of_;
+    const api_call* const before_;
+  };
+
 private:
   struct entry {
     std::uint32_t key_begin, key_size, value_begin, value_size;
@@ -66,6 +86,8 @@ private:
   }
   /// The first parameter with this key, or null.
   const entry* first(std::string_view key) const {
+    if (watched_) [[unlikely]]
+      on_read(*watched_, key);
     std::size_t number = first_of_bucket_[bucket_of(key)];
     return number == 0 ? nullptr : search(key, number - 1);
   }
@@ -93,6 +115,7 @@ private:
   std::size_t invalid_bytes_ = 0;
   /// The first entry of each bucket, counted from 1. 0 if it has none.
   std::array<std::uint16_t, buckets> first_of_bucket_{};
+  mutable const api_call* watched_ = nullptr;
 };
 
 } // namespace nacre

@@ -68,8 +68,7 @@ reply all_answers(const node_answers& nodes) {
 } // namespace
 
 bool names_other_node(const http_call& c) {
-  bool can_ask = is_read(c.request.method) || c.row->more.for_any_node;
-  if (!can_ask || !c.row->path.starts_with(own_api) || (c.internal() && c.internal()->is_relayed))
+  if (!c.row->can_be_relayed() || (c.internal() && c.internal()->is_relayed))
     return false;
   auto node = c.optional("node");
   if (node == "all" && !is_read(c.request.method))

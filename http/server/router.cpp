@@ -63,6 +63,11 @@ bool wants_confirmation(const http_call& c) {
          || (is_read(c.request.method) && c.optional("consistency") == "linearizable");
 }
 
+std::optional<reply> run_handler(http_call& c) {
+  parameters::watch reads(c.params, c.row);
+  return c.row->handle(c);
+}
+
 call_cost cost_of(const http_call& c, bool is_for_other_node) {
   if (is_for_other_node)
     return cost::survey; // the nodes that answer apply the row's cost
@@ -171,7 +176,7 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
     return own_error(400, "this call only answers requests that are sent to the node itself");
   if (is_relayed)
     made.confirmed = true; // the nodes that answer take this step
-  if (!made.confirmed && (found.is_naming() || found.more.config) && wants_confirmation(c)) {
+  if (!made.confirmed && found.can_be_confirmed() && wants_confirmation(c)) {
     auto memory = bodies().take(c.request.remote_ip, c.request.size());
     if (!memory)
       return done_reply(c.speaks, {ec::unavailable, "too many requests wait for a confirmation"});
@@ -193,7 +198,7 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
   if (c.audit != audited::nothing && !c.internal() && found.needs.what != protection::kind::open)
     c.audit = audited::everything;
   try {
-    auto answer = is_relayed ? relay(c) : found.handle(c);
+    auto answer = is_relayed ? relay(c) : run_handler(c);
     return answer ? std::move(answer) : c.end();
   } catch (const deferred_call&) {
     return enqueue(c, made, costs.queue);

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "app/store_commands.hpp"
+#include "app/commands.hpp"
 #include "cli/failure.hpp"
 
 TEST_SUITE_BEGIN("cli");
@@ -13,7 +13,7 @@ using namespace nacre::cli;
 
 namespace {
 
-const command_table table = all_commands(nacre::add_store_commands);
+const command_table table = all_commands(nacre::add_app_commands);
 
 std::string command_in(const words& line) {
   auto* found = find_command(table, with_list(table, line));

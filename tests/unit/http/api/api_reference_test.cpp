@@ -1,3 +1,4 @@
+#include "http/openapi/descriptions.hpp"
 #include "http/server/api_table.hpp"
 #include "tests/kit/repository.hpp"
 
@@ -18,25 +19,6 @@ using namespace nacre;
 
 namespace {
 
-std::string text_of(const protection& needs) {
-  switch (needs.what) {
-    case protection::kind::open:
-      return "nothing";
-    case protection::kind::login:
-      return "login";
-    case protection::kind::naming:
-      return "the service";
-    case protection::kind::config:
-      return "the configuration";
-    case protection::kind::ai:
-      return "the MCP server or agent";
-    case protection::kind::fixed:
-      return '`' + std::string(needs.resource) + '`';
-    default:
-      return "administrator";
-  }
-}
-
 /// Calls that do the same for callers with the same permission.
 struct line {
   std::string about;
@@ -47,12 +29,10 @@ struct line {
 std::string table_of(const api_topic& topic) {
   std::vector<line> lines;
   for (auto& x : topic.calls()) {
-    std::string about(x.about);
-    if (!x.more.parameters.empty())
-      about.append(". Parameters: ").append(x.more.parameters);
+    auto about = openapi::summary_with_parameters(x);
     auto call = '`' + std::string(name_of(x.method)) + ' ' + std::string(x.shown_path()) + '`';
-    auto needs =
-      text_of(x.needs) + (x.needs.shows == reveals::all_names ? "; shows all names" : "");
+    auto needs = openapi::permission_text(x.needs)
+                 + (x.needs.shows == reveals::all_names ? "; shows all names" : "");
     auto same = [&](const line& other) { return other.about == about && other.needs == needs; };
     if (auto i = std::find_if(lines.begin(), lines.end(), same); i != lines.end())
       i->calls += "<br>" + call;
@@ -81,7 +61,7 @@ TEST_CASE("docs/http-api.md lists all calls") {
   const std::string path = test::repository() / "docs/http-api.md";
   std::ifstream in(path);
   std::string page{std::istreambuf_iterator<char>(in), {}};
-  auto begin = page.find("\n## ");
+  auto begin = page.find("\n## Instances\n");
   REQUIRE(begin != page.npos);
   if (std::getenv("UPDATE_DOCS"))
     std::ofstream(path) << page.substr(0, begin) << reference();
