@@ -49,7 +49,9 @@ tree form_of(const std::vector<parameter>& fields) {
 void add_request(tree& out, const api_call& row, const tree& fields) {
   bool takes_form = !is_read(row.method) && row.method != http_method::del && !fields["body"];
   std::vector<parameter> form;
-  for (auto& x : descriptions::get().parameters_of(row))
+  auto all = descriptions::get().parameters_of(row);
+  std::erase_if(all, [](auto& x) { return (*x.schema)["hidden"].text() == "true"; });
+  for (auto& x : all)
     if (auto& place = (*x.schema)["in"]; !place && takes_form)
       form.push_back(x);
     else
@@ -110,7 +112,8 @@ tree responses_of(const api_call& row, const tree& fields) {
                       : row.speaks() == dialect::result ? "ErrorResult"
                                                         : "ErrorV1";
   tree all;
-  all.open("200").set("description", "Success.").set("content", success_content(row, fields));
+  if (!fields["responses"]["302"])
+    all.open("200").set("description", "Success.").set("content", success_content(row, fields));
   all.open("default").set("$ref", "#/components/responses/" + error);
   for (auto& x : fields["responses"].children())
     all.set(x.key(), x);

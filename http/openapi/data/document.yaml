@@ -13,7 +13,7 @@ document:
     securitySchemes:
       bearer: {type: http, scheme: bearer, description: The `accessToken` of a login.}
       accessToken: {type: apiKey, in: header, name: accessToken, description: "The same token, as Nacos' SDKs send it."}
-      basic: {type: http, scheme: basic, description: Only for Prometheus.}
+      basic: {type: http, scheme: basic, description: Only for Prometheus and other sites.}
     responses:
       ErrorV1:
         description: An error of API v1. Most are plain text, sometimes without a content type.
@@ -21,7 +21,7 @@ document:
           text/plain: {schema: {type: string}, example: "Param 'serviceName' is required."}
           application/json: {schema: {anyOf: [{$ref: ServerError}, {$ref: RestResult}]}}
       ErrorResult:
-        description: An error of API v2 or v3. The check of names answers with plain text.
+        description: An error of API v2 or v3. A few are plain text, such as those about invalid names.
         content:
           application/json:
             schema: {anyOf: [{$ref: Result}, {$ref: ServerError}]}
