@@ -18,7 +18,7 @@ parameters:
     description: The MD5 of the version that the other one should replace.
   dryRun: {type: boolean, default: false, description: Only shows what would change.}
   removalsId: {type: string, description: The value from a dry run. It confirms the removals that were shown.}
-  removalsId.unused: {type: string, description: Has no effect in this call.}
+  removalsId.unused: {type: string, hidden: true, description: Has no effect in this call.}
   complete: {type: boolean, default: false, description: Changes nothing unless everything can be read from Nacos.}
 
 operations:

@@ -11,7 +11,7 @@ parameters:
     in: header
     description: "How many milliseconds to wait, from 10000 to 600000. Without it, the answer comes at once."
   Long-Pulling-Timeout-No-Hangup: {type: string, in: header, description: "With `true`, the answer comes at once."}
-  tag: {type: string, description: Has no effect here. Use the header `Vipserver-Tag`.}
+  tag: {type: string, hidden: true, description: Has no effect here. Use the header `Vipserver-Tag`.}
   ip: {type: string, example: 10.0.0.1, description: The address of the client.}
   key: {type: string, example: app.yaml, description: "The configuration, as `dataId` or `group@@dataId`."}
 

@@ -23,7 +23,7 @@ parameters:
   from: {type: string, example: public, description: The ID of the first namespace.}
   to: {type: string, example: staging, description: The ID of the second namespace.}
   content: {type: string, description: "The text to check. Without it, the stored content is checked."}
-  casMd5: {type: string, description: Has no effect here.}
+  casMd5: {type: string, hidden: true, description: Has no effect here.}
 
 schemas:
   ConfigOverviewList:

@@ -8,7 +8,7 @@ parameters:
   namespaceId.new: {type: string, example: dev, description: "The new ID. If it is empty, the node makes a UUID."}
   customNamespaceId: {type: string, description: "The new ID. Without it, the node makes a UUID."}
   customNamespaceId.alias: {type: string, description: "Can be sent instead of `namespaceId`, and takes precedence."}
-  customNamespaceId.ignored: {type: string, description: Has no effect. An ID can't be changed.}
+  customNamespaceId.ignored: {type: string, hidden: true, description: Has no effect. An ID can't be changed.}
   customNamespaceId.checked: {type: string, description: The ID for `checkNamespaceIdExist`.}
   namespaceId.checked: {type: string, description: The ID to check.}
   namespaceId.shown: {type: string, description: The ID for `show=all`. Omit it for the public namespace.}

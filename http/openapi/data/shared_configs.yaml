@@ -14,10 +14,10 @@ parameters:
   configKeyAdmin: [namespaceId.config, groupName.config!, dataId!]
 
   # Calls about a whole namespace read these along with it.
-  tenant.noConfig: {type: string, description: Has no effect here.}
-  dataId.noConfig: {type: string, description: Has no effect here.}
-  group.noConfig: {type: string, description: Has no effect here.}
-  groupName.noConfig: {type: string, description: Has no effect here.}
+  tenant.noConfig: {type: string, hidden: true, description: Has no effect here.}
+  dataId.noConfig: {type: string, hidden: true, description: Has no effect here.}
+  group.noConfig: {type: string, hidden: true, description: Has no effect here.}
+  groupName.noConfig: {type: string, hidden: true, description: Has no effect here.}
   configNamesIgnored: [dataId.noConfig, group.noConfig, groupName.noConfig]
 
   namespaceId.configOnly: {type: string, description: "Only those in this namespace. Without it, those in all."}
@@ -31,6 +31,7 @@ parameters:
   desc.config: {type: string, description: A description for people.}
   config_tags.config: {type: string, description: "Keywords for searches, separated by commas."}
   configTags.config: {type: string, description: "Keywords for searches, separated by commas."}
+  configTags.alias: {type: string, hidden: true, description: Another name for `config_tags`.}
   use.config: {type: string, description: A note on what the configuration is for.}
   effect.config: {type: string, description: A note on what a change affects.}
   schema.config: {type: string, description: A note on the structure of the content. It is only stored.}
@@ -43,7 +44,7 @@ parameters:
     default: false
     description: Accepts a content with a syntax error in a namespace that refuses those.
   srcUser.config: {type: string, description: "The author for the history, if nobody is logged in."}
-  src_user.config: {type: string, description: Another name for `srcUser`.}
+  src_user.config: {type: string, hidden: true, description: Another name for `srcUser`.}
   configAuthor: [srcUser.config, src_user.config]
   casMd5.configHeader:
     type: string
@@ -61,7 +62,7 @@ parameters:
     type: string
     in: header
     description: "The tag of the client, which gets the version for this tag if there is one."
-  configVersion: [content.config!, type.config, configDetails, configTags.config, message.config, force.config,
+  configVersion: [content.config!, type.config, configDetails, configTags.alias, message.config, force.config,
                   configAuthor, casMd5.configHeader]
   configPublish: [configVersion, tag.configWrite, betaIps.configHeader]
   grayRuleExp.refused: {type: string, description: "Must be empty, because this call can't select clients by labels."}
@@ -74,11 +75,11 @@ parameters:
   groupName.configSearch: {type: string, description: Only configurations whose group matches.}
   appName.configSearch: {type: string, description: Searches only for configurations of this application.}
   configTags.configSearch: {type: string, description: "Searches for any of these keywords, separated by commas."}
-  config_tags.configSearch: {type: string, description: Another name for `configTags`.}
+  config_tags.configSearch: {type: string, hidden: true, description: Another name for `configTags`.}
   type.configSearch: {type: string, description: "Searches for any of these formats, separated by commas."}
   types.configSearch: {type: string, description: Another name for `type`.}
   configDetail: {type: string, description: "Searches for contents that match this pattern, such as `*timeout*`."}
-  config_detail: {type: string, description: Another name for `configDetail`.}
+  config_detail: {type: string, hidden: true, description: Another name for `configDetail`.}
   configFilters: [appName.configSearch, configTags.configSearch, config_tags.configSearch, type.configSearch,
                   types.configSearch, configDetail, config_detail]
   configSearch: [namespaceId.config, dataId.configSearch, groupName.configSearch, search.configs, configFilters,
