@@ -92,7 +92,8 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
     bool has_override = std::ranges::all_of(instances, [&](auto& x) {
       return wanted.contains(x) && applied.contains(x) && applied[x] == wanted[x];
     });
-    has_ended_ = has_ended_ && node.problem.empty()
+    bool has_loaded = integer(node.answer["commit"]) > 0;
+    has_ended_ = has_ended_ && has_loaded
                  && !std::ranges::all_of(instances, [&](auto& x) { return applied.contains(x); });
     if (has_override)
       applied_since_.try_emplace(node.node,

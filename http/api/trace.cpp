@@ -139,7 +139,7 @@ std::string trace_of_node(const node_context& node, const service_key& service, 
     .field("namespaceId", service.namespace_id)
     .field("service", service.grouped_name())
     .field("at", to_ms(node.clock.wall()))
-    .field("commit", node.store.published_index.load())
+    .field("commit", node.store.is_shown ? node.store.published_index.load() : 0)
     .field("exists", view != nullptr)
     .field("revision", view ? static_cast<std::uint32_t>(view->revision) : 0);
   write_steps(out, node, service, limit);

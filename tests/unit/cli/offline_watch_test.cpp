@@ -113,4 +113,12 @@ TEST_CASE("the subscriber of a busy service needs any list with the override") {
   CHECK(is_done(15, 10));
 }
 
+TEST_CASE("an override has not ended just because the nodes are starting") {
+  cli::offline_watch watch;
+  watch.missing({{"n", json_answer(R"({"commit":0})").root()}}, {"i"});
+  CHECK_FALSE(watch.has_ended());
+  watch.missing({{"n", json_answer(R"({"commit":5})").root()}}, {"i"});
+  CHECK(watch.has_ended());
+}
+
 TEST_SUITE_END();
