@@ -212,7 +212,8 @@ bool live_reads::is_ready(const page& x, steady_time now, bool at_tick) const {
   bool is_reading = false;
   for (std::size_t i = 0; i < x.parts.size(); ++i) {
     auto& part = *x.parts[i];
-    if (x.known.empty() && part.count < x.counts[i])
+    bool is_stalled = part.is_reading && now - part.began >= first_wait_max;
+    if (x.known.empty() && part.count < x.counts[i] && !is_stalled)
       return false;
     has_changed = has_changed || x.known.empty() || (part.json && part.hash != x.known[i]);
     is_reading = is_reading || part.is_reading;
