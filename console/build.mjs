@@ -4,6 +4,7 @@ import { build } from "esbuild";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { viewerNotices } from "./licences/viewer.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const folder = process.argv[2];
@@ -42,7 +43,11 @@ const viewer = "node_modules/swagger-ui-dist";
 const outputs = {
   ...(await bundle(["src/main.tsx", "src/styles/all.css", "src/logo.svg"])),
   // On its own, because shared code would split the console's first page into more files.
-  ...(await bundle(["src/reference/reference.tsx", "src/reference/reference.css"])),
+  // The reference is only in English.
+  ...(await bundle(["src/reference/reference.ts", "src/reference/reference.css"], {
+    splitting: false,
+    external: ["./zh"],
+  })),
   ...(await bundle([`${viewer}/swagger-ui-bundle.js`, `${viewer}/swagger-ui.css`], {
     loader: { ".js": "copy", ".css": "copy" },
   })),
@@ -95,7 +100,8 @@ const licences = [...packages].sort().map(name => {
   if (!file || !existsSync(join(place, file)))
     throw new Error(`${relative(here, place)} has no file with its licence`);
   const text = readFileSync(join(place, file), "utf8").trim();
-  return `${about.name} ${about.version} (${about.license})\n\n${text}\n`;
+  const more = name === viewer ? `\n${viewerNotices()}` : "";
+  return `${about.name} ${about.version} (${about.license})\n\n${text}\n${more}`;
 });
 writeFileSync(
   join(folder, "licences.txt"),

@@ -31,7 +31,7 @@ export default tseslint.config(
     },
   },
   {
-    files: ["*.mjs", "*.js", "tests/**/*.mjs"],
+    files: ["*.mjs", "*.js", "licences/*.mjs", "tests/**/*.mjs"],
     languageOptions: {
       globals: Object.fromEntries(
         [

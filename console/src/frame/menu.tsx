@@ -21,6 +21,7 @@ const pictures: Record<string, string> = {
   drafts: "M5 2.500h7l3.500 3.500v11.500H5ZM7.500 11.500l2 2 3.500-4.500",
   ai: "M5 6.500h10v8H5ZM10 6.500v-3M8 10h.500M11.500 10h.500M3 9.500v2.500M17 9.500v2.500",
   namespaces: "M3 3.500h6v6H3ZM11 3.500h6v6h-6ZM3 11.500h6v6H3ZM11 11.500h6v6h-6Z",
+  reference: "M7 5.500 2.500 10 7 14.500M13 5.500l4.500 4.500-4.500 4.500",
   clients: "M3 5h14v8H3ZM7.500 16.500h5M10 13v3.500",
   cluster:
     "M10 2.500a2.200 2.200 0 1 0 0 4.400 2.200 2.200 0 0 0 0-4.400ZM4.500 12.500a2.200 2.200 0 1 0 0 4.400 2.200 2.200 0 0 0 0-4.400ZM15.500 12.500a2.200 2.200 0 1 0 0 4.400 2.200 2.200 0 0 0 0-4.400ZM9 6.700l-3.400 6M11 6.700l3.400 6M6.700 14.700h6.600",
@@ -52,6 +53,7 @@ export const menu = (): [string, Entry[]][] => [
       { page: "ai", name: t("MCP and agents"), picture: "ai" },
       { page: "clients", name: t("Clients"), picture: "clients", isForAdmins: true },
       { page: "namespaces", name: t("Namespaces"), picture: "namespaces" },
+      { page: "reference", name: t("API reference"), picture: "reference" },
     ],
   ],
   [

@@ -7,6 +7,7 @@ import type { Page } from "../frame/frame";
 import { Head } from "../parts/basics";
 import { MissingPage, Waiting } from "../parts/waiting";
 import { t } from "../words/language";
+import { ReferencePage } from "./reference";
 
 const pages: Record<string, () => Promise<Page>> = {
   "": async () => (await import("./find/find")).FindPage,
@@ -27,6 +28,7 @@ const pages: Record<string, () => Promise<Page>> = {
   users: async () => (await import("./access/users")).UsersPage,
   login: async () => (await import("../frame/login-page")).LoginPage,
   audit: async () => (await import("./access/audit")).AuditPage,
+  reference: () => Promise.resolve(ReferencePage),
 };
 
 const UnknownPage: Page = () => (

@@ -113,7 +113,7 @@ function watch(context, node) {
 async function replaceFiles(context) {
   const fileOf = url => join(plan.console, new URL(url).pathname.split("/").at(-1) || "index.html");
   await context.route(
-    url => /^\/nacos\/[^/]*$/.test(url.pathname) && existsSync(fileOf(url)),
+    url => /^\/(nacos|registry)\/[^/]*$/.test(url.pathname) && existsSync(fileOf(url)),
     async route => {
       const file = fileOf(route.request().url());
       // The headers of the page forbid many things.

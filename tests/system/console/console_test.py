@@ -21,9 +21,9 @@ SERVICES = 100_000
 # The page offers to rebalance so many clients of one node, but nodes don't do that by themselves.
 SDKS = 24
 SHORT = ("page ", "an instance is taken offline", "a change is published to all clients",
-         "syntax: a refusing namespace", "rollout: it reaches", "actors: those in trouble")
+         "syntax: a refusing namespace", "rollout: it reaches", "actors: those in trouble", "reference: a call")
 CHANGES = ("instances", "services", "configurations", "syntax", "rollouts", "cluster", "bridges")
-DAILY_USE = ("conflicts", "rivals", "ai", "review", "access", "rights", "doubts")
+DAILY_USE = ("conflicts", "rivals", "ai", "review", "access", "rights", "doubts", "reference")
 
 
 def start_site(nodes, has_logins, more_services=0, settings=()):
@@ -91,7 +91,8 @@ def test(run):
     elif run.options.full:
         passed = browse_all(run)
     else:
-        parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts", "actors"]
+        parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts", "actors",
+                 "reference"]
         passed = browse(run, start_single(run), parts, run.options.texts or SHORT)
     check(passed, "tests in the browser")
 

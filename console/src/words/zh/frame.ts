@@ -12,6 +12,7 @@ export const frame: Readonly<Record<string, string>> = {
   Actors: "Actor",
   "Access control": "权限",
   Users: "用户",
+  "API reference": "API 参考",
   "Audit log": "审计日志",
   Menu: "菜单",
   Theme: "主题",

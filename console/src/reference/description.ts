@@ -1,0 +1,81 @@
+/** Adapts the node's OpenAPI document to this page. */
+
+interface Schema {
+  type?: string;
+  description?: string;
+  default?: unknown;
+  example?: unknown;
+  required?: string[];
+  properties?: Record<string, Schema>;
+}
+
+interface Parameter {
+  description?: string;
+  required?: boolean;
+  example?: unknown;
+  schema?: Schema;
+}
+
+interface Operation {
+  parameters?: Parameter[];
+  requestBody?: { content: Record<string, { schema?: Schema }> };
+  security?: unknown;
+}
+
+export interface Description {
+  info: { description: string };
+  servers: { url: string }[];
+  security?: unknown;
+  components: { securitySchemes?: unknown };
+  paths: Record<string, Record<string, Operation>>;
+}
+
+/** Such as `/nacos`. Both ports have the login below it. */
+export function contextPathOf({ paths }: Description): string {
+  const login = "/v3/auth/user/login";
+  const found = Object.keys(paths).find(x => x.endsWith(login));
+  return found?.slice(0, -login.length) ?? "";
+}
+
+function remark(label: string, value: unknown): string {
+  if (value === undefined || value === "") return "";
+  return ` ${label}: \`${typeof value === "string" ? value : JSON.stringify(value)}\``;
+}
+
+/** The viewer would send both. Even a default does harm: an update would reset the stored value. */
+function moveValuesToText(field: Parameter | Schema, schema: Schema): void {
+  field.description =
+    (field.description ?? "") +
+    remark("Default", schema.default) +
+    remark("Example", field.example ?? schema.example);
+  delete field.example;
+  delete schema.example;
+  delete schema.default;
+}
+
+function clearForm({ properties = {}, required = [] }: Schema): void {
+  for (const [name, field] of Object.entries(properties)) {
+    if (!required.includes(name)) moveValuesToText(field, field);
+    // Without an example, the viewer makes up "string" or 0.
+    field.example ??= field.default ?? (field.type === "array" ? [] : "");
+  }
+}
+
+function clearOptionalFields({ parameters = [], requestBody }: Operation): void {
+  for (const x of parameters) if (!x.required) moveValuesToText(x, x.schema ?? {});
+  for (const [type, { schema }] of Object.entries(requestBody?.content ?? {}))
+    if (schema && type.includes("form")) clearForm(schema);
+}
+
+export function adapt(description: Description): void {
+  description.info.description +=
+    "\n\n**Try it out** sends real calls to this node, with your login of the console.";
+  description.servers = [{ url: location.origin }];
+  // The viewer would offer a second login.
+  delete description.security;
+  delete description.components.securitySchemes;
+  for (const operation of Object.values(description.paths).flatMap(x => Object.values(x))) {
+    delete operation.security;
+    clearOptionalFields(operation);
+  }
+}
