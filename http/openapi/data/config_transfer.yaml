@@ -89,13 +89,14 @@ operations:
     description: Only administrators can upload an SQL file. The command `nacre import` sends JSON.
     parameters: [preview.configs, overwrite, digest.configs]
     body:
-      application/json:
-        schema: {$ref: ImportRequest}
-        example: {namespaces: [{id: staging, name: Staging, description: For tests}]}
+      # With JSON first, the generated Java client doesn't compile.
       multipart/form-data:
         schema:
           type: object
           required: [file]
           properties:
             file: {type: string, format: binary, description: An SQL dump of the database of Nacos.}
+      application/json:
+        schema: {$ref: ImportRequest}
+        example: {namespaces: [{id: staging, name: Staging, description: For tests}]}
     returns: {type: object}

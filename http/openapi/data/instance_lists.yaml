@@ -26,7 +26,7 @@ schemas:
       instanceId: {type: string}
       ip: {type: string}
       port: {type: integer}
-      weight: {type: number, description: Its share of the calls.}
+      weight: {type: number, description: "Its share of the calls. The string `NaN` if it was registered so."}
       healthy: {type: boolean}
       enabled: {type: boolean, description: Whether consumers get it.}
       ephemeral: {type: boolean, description: Whether it needs heartbeats or a connection to stay registered.}

@@ -4,16 +4,18 @@ Without an option, all scenarios use one node. `--restarts` plays the first step
 restarts the node, plays every second step, and so on. Clients of ephemeral instances come back after
 a restart, and repeat their requests. `--nodes` sends the steps of a scenario to the nodes of a cluster
 in turn: a GET is repeated until its answer is right, and a write is sent once its node knows the
-earlier ones. A scenario ends before a step that can't hold with these options."""
+earlier ones. A scenario ends before a step that can't hold with these options.
+
+All answers must also agree with the OpenAPI document."""
 
 import base64
 import concurrent.futures
 import pathlib
 
-from tests.harness import program
+from tests.harness import openapi, program
 from tests.harness.checks import check
 from tests.system.process.access import read_secret
-from tests.system.recorded import replay_auth
+from tests.system.recorded import answers, replay_auth
 from tests.system.recorded.scenarios import (
     ConfigScenario,
     Scenario,
@@ -30,9 +32,12 @@ def side_by_side(scenarios, play):
         list(pool.map(lambda x: x.in_time(play), scenarios))
 
 
-def play_on_one(node, scenarios):
+def play_on_one(node, scenarios, test_node):
+    node.binary = str(test_node or node.binary)
     node.start()
     side_by_side(scenarios, lambda x: x.play_all(node))
+    if test_node:
+        openapi.check_nothing_undescribed(node)
     node.stop()
 
 
@@ -123,8 +128,9 @@ def test(run):
         play_on_cluster(run.cluster(options.nodes), scenarios)
     else:
         scenarios = [kind(x) for x in files_of(options.files)]
-        play_on_one(run.node(), scenarios)
+        play_on_one(run.node(), scenarios, options.test_node)
     report(scenarios)
+    openapi.Document(openapi.printed_document(run.nacre)).check_answers(answers.ANSWERS)
 
 
 def add_options(parser):
@@ -132,6 +138,8 @@ def add_options(parser):
     ways.add_argument("--restarts", choices=("stop", "kill"), help="end the node between steps with SIGTERM or SIGKILL")
     ways.add_argument("--nodes", type=int, metavar="COUNT", help="use a cluster")
     ways.add_argument("--auth", action="store_true", help="the scenarios have logins. Each folder gets its own node")
+    ways.add_argument("--test-node", type=program.absolute, metavar="PROGRAM",
+                      help="use this node, which knows whether handlers read parameters without a description")
     parser.add_argument("--config", action="store_true", help="the scenarios are about configurations")
     parser.add_argument("files", nargs="+", type=pathlib.Path, metavar="FILE_OR_FOLDER")
 

@@ -18,6 +18,7 @@ import secrets
 import time
 import urllib.parse
 
+from tests.system.recorded import answers
 from tests.system.recorded.replay import check
 
 TOKEN_KEY = b"only-for-the-recorded-scenarios-0"
@@ -74,6 +75,7 @@ def call(address, request):
         connection.request(request["method"], path, data, headers)
         answer = connection.getresponse()
         body = answer.read().decode(errors="replace")
+        answers.keep(request, answer.status, answer.getheader("Content-Type"), body)
         return answer.status, answer.getheader("Content-Type"), body, answer.headers
     finally:
         connection.close()

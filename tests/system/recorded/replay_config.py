@@ -20,6 +20,8 @@ import urllib.parse
 import urllib.request
 import zipfile
 
+from tests.system.recorded import answers
+
 BOUNDARY = "form-boundary"
 # Values that differ between servers.
 OWN_VALUES = {
@@ -105,6 +107,7 @@ def call(address, request):
         with zipfile.ZipFile(io.BytesIO(content)) as archive:
             response["zip"] = {x: archive.read(x).decode() for x in archive.namelist()}
     response["text"] = content.decode(errors="replace")
+    answers.keep(request, status, received.get("Content-Type"), response["text"])
     try:
         response["json"] = json.loads(response["text"])
     except ValueError:

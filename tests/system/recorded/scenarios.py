@@ -4,7 +4,7 @@ import json
 import time
 
 from tests.harness.checks import wait_for
-from tests.system.recorded import replay, replay_config
+from tests.system.recorded import answers, replay, replay_config
 
 # Shorter waits gave the recorded server time to catch up. Longer ones let a timeout of an instance pass.
 CATCH_UP_WAIT_S = 2
@@ -79,7 +79,9 @@ class Scenario:
                 break
 
     def differences(self, step, node):
-        return replay.check(step, *replay.call(f"http://{node.address}", step["request"]))
+        answer = replay.call(f"http://{node.address}", step["request"])
+        answers.keep(step["request"], *answer)
+        return replay.check(step, *answer)
 
     def play(self, number, node, timeout_s=0.0, also=""):
         """A GET is repeated for `timeout_s` until its answer is right."""

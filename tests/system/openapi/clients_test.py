@@ -1,0 +1,47 @@
+"""A validator accepts the OpenAPI document, and generated clients do the tour of docs/http-api.md."""
+
+import sys
+
+from tests.harness import cases, program
+from tests.harness.openapi import printed_document
+from tests.harness.peers import java
+from tests.system.openapi import tools, world
+
+
+def play_tour(run, *command, **options):
+    node = world.start_with_login(run.node())
+    tools.execute(*command, f"http://{node.address}", world.PASSWORD, **options)
+    node.stop()
+
+
+def test_validator(run):
+    tools.execute(run.options.tools / "openapi-spec-validator", "-", input=run.options.document)
+
+
+def test_python(run):
+    environment = {"PYTHONPATH": str(run.options.clients["python"])}
+    play_tour(run, run.options.tools / "python", tools.HERE / "clients/tour.py", env=environment)
+
+
+def test_java(run):
+    command = ["java", *java.jvm_options(run.new_folder("java")), "-cp", "classes:lib/*"]
+    play_tour(run, *command, tools.HERE / "clients/Tour.java", cwd=run.options.clients["java"])
+
+
+def chosen(options):
+    return cases.cases_of(sys.modules[__name__], names=options.names)
+
+
+def install(options):
+    options.tools = tools.python_tools(options.downloads)
+    options.document = printed_document(options.nacre)
+    languages = [name for name, case in (("python", test_python), ("java", test_java)) if case in chosen(options)]
+    options.clients = {x: tools.client(options.downloads, x, options.document) for x in languages}
+
+
+def test(run):
+    cases.run_cases(chosen(run.options), lambda case: case(run))
+
+
+if __name__ == "__main__":
+    program.main(test, __doc__, cases.add_names, install)

@@ -1,0 +1,20 @@
+"""The answers with a status from 500 on that are intended. Any other is a fault."""
+
+import re
+
+# The status, and patterns for the route and the body. A row with 500 needs proof that Nacos answers so too.
+INTENDED = (
+    # `casMd5` doesn't match: see the recordings `cas.json` and `admin-cas.json`.
+    (500, r"POST /nacos/v1/cs/configs", r"^false$"),
+    (500, r"POST /nacos/v(2|3/admin|3/console)/cs/config", r'"code":20005\b'),
+    (501, r"PUT /nacos/v3/admin/core/cluster/lookup", r"can't be changed at run time"),
+    # These tests have no Nacos for a bridge.
+    (503, r"POST /nacre/admin/bridges/users", r"Connection refused"),
+)
+
+
+def is_fault(method, path, status, text):
+    return status >= 500 and not any(
+        status == its_status and re.fullmatch(route, f"{method} {path}") and re.search(body, text)
+        for its_status, route, body in INTENDED
+    )
