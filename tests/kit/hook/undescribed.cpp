@@ -21,7 +21,8 @@ std::string route_of(const api_call& row) {
 
 void note_read(const api_call& row, std::string_view key) {
   std::lock_guard guard(read_keys_lock);
-  read_keys[route_of(row)].emplace(key);
+  if (!key.empty()) // stands for "no second name"
+    read_keys[route_of(row)].emplace(key);
 }
 
 std::optional<reply> list_undescribed(http_call&) { return text_reply(undescribed_parameters()); }
