@@ -122,6 +122,16 @@ tree responses_of(const api_call& row, const tree& fields) {
 
 // --- operations ---
 
+std::string needs_sentence(const api_call& row) {
+  using kind = protection::kind;
+  if (row.needs.what == kind::open || row.needs.what == kind::login)
+    return row.needs.what == kind::open ? "Needs no login." : "Needs a login.";
+  if (row.needs.what == kind::admin)
+    return "Needs the administrator role.";
+  std::string action = row.action() == access_action::read ? "read" : "write";
+  return "Needs " + action + " permission for " + permission_text(row.needs) + '.';
+}
+
 tree operation_object(const api_call& row, const operation& x, std::string_view topic) {
   auto& fields = *x.fields;
   auto text = fields["description"] ? fields["description"].text() + "\n\n" : "";
@@ -129,7 +139,7 @@ tree operation_object(const api_call& row, const operation& x, std::string_view 
   out.open("tags").append(tree(topic));
   out.set("operationId", x.id)
     .set("summary", row.about)
-    .set("description", text + "Needs: " + permission_text(row.needs) + '.');
+    .set("description", text + needs_sentence(row));
   if (row.needs.what == protection::kind::open)
     out.set("security", tree::literal("[]"));
   else if (row.more.basic_login)

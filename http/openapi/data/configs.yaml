@@ -84,7 +84,7 @@ operations:
   - routes:
       DELETE /v3/admin/cs/config/batch: deleteConfigsV3
       DELETE /v3/console/cs/config/batchDelete: deleteConfigsConsoleV3
-    description: The namespace only selects the permission that the call needs. It doesn't limit `ids`.
+    description: The IDs can be in any namespace. Those that the caller may not write are skipped without an error.
     parameters: [ids!, configNamespace, configAuthor]
     returns: {type: boolean}
     example: true

@@ -6,7 +6,7 @@ document:
     description: |-
       The HTTP API of nacre, a service registry and configuration store that is compatible with Nacos.
 
-      If authentication is enabled, call `loginV3`, and send its `accessToken` as a bearer token.
+      If authentication is enabled, log in with `POST /v3/auth/user/login`, and send its `accessToken` as a bearer token.
       Fields of a form can also be sent in the query. Responses can get new fields in any release.
   security: [{bearer: []}, {accessToken: []}]
   components:

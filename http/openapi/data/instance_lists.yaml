@@ -134,7 +134,9 @@ operations:
     returns: {$ref: InstanceList}
   - routes:
       GET /v3/client/ns/instance/list: listInstancesClientV3
-    description: The list includes unhealthy instances. It is empty for an unknown service.
+    description: >-
+      Lists only the cluster `DEFAULT` unless you name others, while v1 and v2 list all. The list includes unhealthy
+      instances, and is empty for an unknown service.
     parameters: [serviceV2, clusterName.client, udpPort.starting]
     returns: {type: array, items: {$ref: Instance}}
     example:

@@ -89,13 +89,17 @@ operations:
 
   - routes:
       PUT /v1/ns/instance: updateInstanceV1
-    description: An omitted weight or state is reset to its default.
+    description: >-
+      Sets an override, which also applies to later registrations of this address. Its metadata is added to the
+      registered one. An omitted `weight` or `enabled` is reset, so an offline instance gets calls again.
     parameters: [instanceV1]
     returns: ok
   - routes:
       PUT /v2/ns/instance: updateInstanceV2
       PUT /v3/admin/ns/instance: updateInstanceV3
-    description: An omitted weight or state is reset to its default.
+    description: >-
+      Sets an override, which also applies to later registrations of this address. Its metadata is added to the
+      registered one. An omitted `weight` or `enabled` is reset, so an offline instance gets calls again.
     parameters: [instanceV2]
     returns: ok
   - routes:
@@ -111,20 +115,26 @@ operations:
     example: ok
   - routes:
       PUT /v3/admin/ns/instance/partial: patchInstanceV3
-    description: Omitted metadata stays as it is, but an omitted weight or state is reset to its default.
+    description: >-
+      An omitted `weight` or `enabled` is reset, so an offline instance gets calls again. To change only one value,
+      use `PATCH /v1/ns/instance`.
     parameters: [instanceV2]
     returns: ok
 
   - routes:
       DELETE /v1/ns/instance: deregisterInstanceV1
-    description: Without `ephemeral`, it finds an instance of either kind. Weight, state and metadata have no effect.
+    description: >-
+      Also succeeds if there is no such instance. A running SDK keeps its instance, so stop it or set `enabled=false`
+      with an update. Without `ephemeral`, it finds either kind. Weight, state and metadata have no effect.
     parameters: [instanceV1]
     returns: ok
   - routes:
       DELETE /v2/ns/instance: deregisterInstanceV2
       DELETE /v3/admin/ns/instance: deregisterInstanceV3
       DELETE /v3/client/ns/instance: deregisterInstanceClientV3
-    description: Without `ephemeral`, it finds an instance of either kind. Weight, state and metadata have no effect.
+    description: >-
+      Also succeeds if there is no such instance. A running SDK keeps its instance, so stop it or set `enabled=false`
+      with an update. Without `ephemeral`, it finds either kind. Weight, state and metadata have no effect.
     parameters: [instanceV2]
     returns: ok
 

@@ -76,6 +76,7 @@ operations:
     returns: {type: boolean, example: true}
   - routes:
       DELETE /v1/console/namespaces: deleteNamespaceV1
+    description: Its configurations and services stay.
     parameters: [namespaceId.given!]
     envelope: none
     returns: {type: boolean, example: true}
@@ -102,12 +103,14 @@ operations:
       PUT /v2/console/namespace: updateNamespaceV2
       PUT /v3/admin/core/namespace: updateNamespaceV3
       PUT /v3/console/core/namespace: updateNamespaceConsoleV3
+    description: An omitted description is erased.
     parameters: [namespaceId.given!, namespaceName!, namespaceDesc, customNamespaceId.ignored]
     returns: {type: boolean, example: true}
   - routes:
       DELETE /v2/console/namespace: deleteNamespaceV2
       DELETE /v3/admin/core/namespace: deleteNamespaceV3
       DELETE /v3/console/core/namespace: deleteNamespaceConsoleV3
+    description: Its configurations and services stay.
     parameters: [namespaceId.given!]
     returns: {type: boolean, example: true}
   - routes:

@@ -24,20 +24,27 @@ parameters:
 operations:
   - routes:
       POST /v1/ns/service: createServiceV1
+    description: >-
+      You don't need this call to register instances. The new service is persistent, and refuses ephemeral instances.
     parameters: [serviceV1, protectThreshold, metadata, selector]
     returns: ok
   - routes:
       POST /v2/ns/service: createServiceV2
       POST /v3/admin/ns/service: createServiceV3
+    description: >-
+      You don't need this call to register instances. Without `ephemeral=true`, the new service is persistent, and
+      refuses ephemeral instances.
     parameters: [serviceV2, protectThreshold, metadata, selector, ephemeral]
     returns: ok
   - routes:
       PUT /v1/ns/service: updateServiceV1
+    description: Omitted settings are reset, also the metadata.
     parameters: [serviceV1, protectThreshold.given!, metadata, selector]
     returns: ok
   - routes:
       PUT /v2/ns/service: updateServiceV2
       PUT /v3/admin/ns/service: updateServiceV3
+    description: Omitted settings are reset, also the metadata.
     parameters: [serviceV2, protectThreshold, metadata, selector]
     returns: ok
   - routes:

@@ -5,7 +5,7 @@ parameters:
   tenant.forNamespaceId: {type: string, description: Another name for `namespaceId`.}
   groupName.config: {type: string, example: DEFAULT_GROUP, description: The group of the configuration.}
   groupName.forGroup: {type: string, description: Another name for `group`.}
-  group.forGroupName: {type: string, description: Another name for `groupName`.}
+  group.forGroupName: {type: string, description: "Replaces `groupName`, even if it is empty."}
   configAliases: [group.forGroupName, tenant.forNamespaceId]
   configNamespace: [namespaceId.config, tenant.forNamespaceId]
   configKeyV1: [dataId!, group!, tenant, groupName.forGroup, namespaceId.forTenant]
@@ -43,20 +43,21 @@ parameters:
     type: boolean
     default: false
     description: Accepts a content with a syntax error in a namespace that refuses those.
-  srcUser.config: {type: string, description: "The author for the history, if nobody is logged in."}
+  srcUser.config: {type: string, description: "The author for the history, if nobody is logged in. Also `src_user`."}
   src_user.config: {type: string, hidden: true, description: Another name for `srcUser`.}
   configAuthor: [srcUser.config, src_user.config]
   casMd5.configHeader:
     type: string
     in: header
-    description: Makes the change only if the present content has this MD5.
+    description: Makes the change only if the configuration has this MD5 or doesn't exist. Ignored in a form.
   casMd5.config:
     type: string
     description: Makes the change only if the present content has this MD5. Can also be a header.
   betaIps.configHeader:
     type: string
     in: header
-    description: "Makes it the beta version for the clients at these addresses, separated by commas."
+    description: "Makes it the beta version for the clients at these comma-separated addresses. In a form, it is ignored,
+      and all clients get the content."
   tag.configWrite: {type: string, description: Changes only the version for clients with this tag.}
   Vipserver-Tag:
     type: string

@@ -12,7 +12,8 @@ parameters:
   resource:
     type: string
     example: "public:*:*"
-    description: What the permission covers, as `namespace:group:type/name`. `*` matches any text.
+    description: What the permission covers, as `namespace:group:type/name`. The type is `naming`, `config` or `ai`.
+      `*` matches any text.
   action: {type: string, example: r, description: "`r` to read, `w` to write, or `rw`."}
   resource.check: {type: string, description: The resource of the permission to look for.}
   action.check: {type: string, description: "Its action: `r`, `w` or `rw`."}
