@@ -1,6 +1,8 @@
 // Pages for people who open the address of a node in a browser: the web console at `/` and the
 // context path, a list of calls at /nacre/admin, and the OpenAPI document.
 #include <algorithm>
+#include <map>
+#include <mutex>
 
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
@@ -167,10 +169,18 @@ std::optional<reply> list_admin_calls(http_call& c) {
 }
 
 std::optional<reply> show_openapi(http_call& c) {
+  static std::mutex lock;
+  static std::map<std::pair<bool, std::string>, std::string> documents;
+  bool is_console = c.routes->port() == console_api;
   auto& http = c.context().options.http;
-  return json_reply(c.routes->port() == console_api
-                      ? openapi::document(console_calls(), "/", http.console_context_path)
-                      : openapi::document(all_calls(), "/", http.context_path));
+  auto& context_path = is_console ? http.console_context_path : http.context_path;
+  std::lock_guard guard(lock);
+  auto& text = documents[{is_console, context_path}];
+  if (text.empty())
+    text = openapi::document(is_console ? console_calls() : all_calls(), "/", context_path);
+  auto answer = json_reply("");
+  answer.shared[0] = text;
+  return answer;
 }
 
 /// The same page at several paths.

@@ -2,6 +2,10 @@
 parameters:
   file: {type: string, format: binary, description: "A ZIP archive, as an export makes it."}
   overwrite: {type: boolean, default: false, description: Replaces existing configurations that differ.}
+  namespaceId.audited: {type: string, hidden: true, description: Only copied to the audit log.}
+  tenant.audited: {type: string, hidden: true, description: Only copied to the audit log.}
+  namespace.audited: {type: string, hidden: true, description: Only copied to the audit log.}
+  policy.audited: {type: string, hidden: true, description: Only copied to the audit log.}
 
 schemas:
   ConfigCopy:
@@ -88,6 +92,7 @@ operations:
       POST /nacre/admin/import: importData
     description: Only administrators can upload an SQL file. The command `nacre import` sends JSON.
     parameters: [preview.configs, overwrite, digest.configs]
+    unlisted: [namespaceId.audited, tenant.audited, namespace.audited, policy.audited]
     body:
       # With JSON first, the generated Java client doesn't compile.
       multipart/form-data:

@@ -21,7 +21,7 @@ document:
           text/plain: {schema: {type: string}, example: "Param 'serviceName' is required."}
           application/json: {schema: {anyOf: [{$ref: ServerError}, {$ref: RestResult}]}}
       ErrorResult:
-        description: An error of API v2 or v3. A few are plain text, such as those about invalid names.
+        description: An error of API v2 or v3. A few are plain text, such as those about names, and may lack a content type.
         content:
           application/json:
             schema: {anyOf: [{$ref: Result}, {$ref: ServerError}]}

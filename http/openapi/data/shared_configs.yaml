@@ -35,7 +35,8 @@ parameters:
   use.config: {type: string, description: A note on what the configuration is for.}
   effect.config: {type: string, description: A note on what a change affects.}
   schema.config: {type: string, description: A note on the structure of the content. It is only stored.}
-  encryptedDataKey.config: {type: string, description: "The encrypted key, if the client has encrypted the content."}
+  encryptedDataKey.config: {type: string, description: "The encrypted key, if the client has encrypted the content.
+    Without it, a stored key is erased."}
   configDetails: [appName.config, desc.config, config_tags.config, use.config, effect.config, schema.config,
                   encryptedDataKey.config]
   message.config: {type: string, description: Why the change is made. The history shows it.}
@@ -102,7 +103,8 @@ parameters:
     type: boolean
     default: false
     in: query
-    description: "Makes an import or a clone return its plan and a `digest`, and change nothing."
+    description: "Makes an import or a clone return its plan and a `digest`, and change nothing.
+      A plain publish ignores it, and publishes."
   digest.configs:
     type: string
     in: query
