@@ -12,7 +12,7 @@ export interface Call {
 /** A proxy has its own name for the context path. The node serves `/nacre` below it too. */
 function reachablePath(path: string, contextPath: string): string {
   const folder = urlOf("").pathname;
-  return folder + path.slice(path.startsWith(`${contextPath}/`) ? contextPath.length + 1 : 1);
+  return folder + path.slice(`${path}/`.startsWith(`${contextPath}/`) ? contextPath.length + 1 : 1);
 }
 
 export function prepareCall(call: Call, contextPath: string): Call {
