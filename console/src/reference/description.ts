@@ -5,13 +5,11 @@ interface Schema {
   description?: string;
   default?: unknown;
   example?: unknown;
-  required?: string[];
   properties?: Record<string, Schema>;
 }
 
 interface Parameter {
   description?: string;
-  required?: boolean;
   example?: unknown;
   schema?: Schema;
 }
@@ -42,7 +40,7 @@ function remark(label: string, value: unknown): string {
   return ` ${label}: \`${typeof value === "string" ? value : JSON.stringify(value)}\``;
 }
 
-/** The viewer would send both. Even a default does harm: an update would reset the stored value. */
+/** The viewer would send both. An example may name real data, and a default may reset a value. */
 function moveValuesToText(field: Parameter | Schema, schema: Schema): void {
   field.description =
     (field.description ?? "") +
@@ -53,16 +51,16 @@ function moveValuesToText(field: Parameter | Schema, schema: Schema): void {
   delete schema.default;
 }
 
-function clearForm({ properties = {}, required = [] }: Schema): void {
-  for (const [name, field] of Object.entries(properties)) {
-    if (!required.includes(name)) moveValuesToText(field, field);
+function clearForm({ properties = {} }: Schema): void {
+  for (const field of Object.values(properties)) {
+    moveValuesToText(field, field);
     // Without an example, the viewer makes up "string" or 0.
-    field.example ??= field.default ?? (field.type === "array" ? [] : "");
+    field.example = field.type === "array" ? [] : "";
   }
 }
 
-function clearOptionalFields({ parameters = [], requestBody }: Operation): void {
-  for (const x of parameters) if (!x.required) moveValuesToText(x, x.schema ?? {});
+function clearFields({ parameters = [], requestBody }: Operation): void {
+  for (const x of parameters) moveValuesToText(x, x.schema ?? {});
   for (const [type, { schema }] of Object.entries(requestBody?.content ?? {}))
     if (schema && type.includes("form")) clearForm(schema);
 }
@@ -76,6 +74,6 @@ export function adapt(description: Description): void {
   delete description.components.securitySchemes;
   for (const operation of Object.values(description.paths).flatMap(x => Object.values(x))) {
     delete operation.security;
-    clearOptionalFields(operation);
+    clearFields(operation);
   }
 }

@@ -41,6 +41,29 @@ export const omitEmptyFields = ({ React }: Viewer) => ({
   },
 });
 
+interface TextField {
+  /** The name of the parameter. */
+  description?: string;
+  value?: string;
+  disabled?: boolean;
+  onChange(value: string): void;
+}
+
+/** An input would turn the line breaks of a configuration into spaces. */
+export const multilineContent = ({ React }: Viewer) => ({
+  wrapComponents: {
+    JsonSchema_string: (original: unknown) => (x: TextField) =>
+      x.description === "content"
+        ? React.createElement("textarea", {
+            placeholder: x.description,
+            value: x.value ?? "",
+            disabled: x.disabled,
+            onChange: (e: { target: HTMLTextAreaElement }) => x.onChange(e.target.value),
+          })
+        : React.createElement(original, x),
+  },
+});
+
 const searched = [["method"], ["path"], ["operation", "summary"], ["operation", "operationId"]];
 
 /** The topics with their calls that contain all words of `text`. */

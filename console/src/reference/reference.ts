@@ -3,7 +3,7 @@ import type { Me } from "../api/me";
 import { get } from "../api/node";
 import { applyTheme } from "../frame/theme";
 import { adapt, contextPathOf, type Description } from "./description";
-import { omitEmptyFields, search, type Viewer } from "./plugins";
+import { multilineContent, omitEmptyFields, search, type Viewer } from "./plugins";
 import { prepareCall, type Call } from "./requests";
 
 declare const SwaggerUIBundle: (options: object) => Viewer;
@@ -23,7 +23,7 @@ function show(description: Description): void {
     docExpansion: "none",
     defaultModelsExpandDepth: -1,
     displayRequestDuration: true,
-    plugins: [omitEmptyFields, search],
+    plugins: [multilineContent, omitEmptyFields, search],
     requestInterceptor: (call: Call) => prepareCall(call, contextPath),
   });
   const field = document.querySelector<HTMLInputElement>("header input")!;

@@ -52,7 +52,7 @@ test("reference: a call sends only what the user has entered", async page => {
 
   const path = "v3/admin/cs/config";
   const key = { dataId: "reference.txt", groupName: "DEFAULT_GROUP" };
-  const form = { ...key, content: "tried" };
+  const form = { ...key, content: "# two\nlines" };
   const publish = await tryOut(page, "post", `/nacos/${path}`);
   assert.deepEqual((await execute(publish, form)).postDataJSON(), form);
   await becomes(content(key.dataId, "public", key.groupName), form.content);
@@ -64,6 +64,8 @@ test("reference: a call sends only what the user has entered", async page => {
   assert.deepEqual(Object.fromEntries(new URL(read.url()).searchParams), key);
   if (plan.admin) assert.ok(!(await page.content()).includes(await tokenOf(plan.admin)));
   await keepPicture(page, "reference");
+  const removal = await tryOut(page, "delete", `/nacos/${path}/batch`);
+  assert.equal(await removal.getByPlaceholder("ids", { exact: true }).inputValue(), "");
   await ask(path, key, { method: "DELETE" });
 });
 
