@@ -6,7 +6,7 @@ document:
     description: |-
       The HTTP API of nacre, a service registry and configuration store that is compatible with Nacos.
 
-      If authentication is enabled, log in with `POST /v3/auth/user/login`, and send its `accessToken` as a bearer token.
+      If authentication is enabled, log in with `POST /v3/auth/user/login`, and use its `accessToken` as a bearer token.
       Fields of a form can also be sent in the query. Responses can get new fields in any release.
   security: [{bearer: []}, {accessToken: []}]
   components:
@@ -21,7 +21,7 @@ document:
           text/plain: {schema: {type: string}, example: "Param 'serviceName' is required."}
           application/json: {schema: {anyOf: [{$ref: ServerError}, {$ref: RestResult}]}}
       ErrorResult:
-        description: An error of API v2 or v3. A few are plain text, such as those about names, and may lack a content type.
+        description: An error of API v2 or v3. A few are plain text, and those about names have no content type.
         content:
           application/json:
             schema: {anyOf: [{$ref: Result}, {$ref: ServerError}]}

@@ -128,7 +128,8 @@ def test_wrong_answers_are_noticed(run):
         (201, "application/json", '{"code":0}'),
         (400, "application/json", "{}"),
     ):
-        check(document.contradictions(document.operations[route], openapi.Exchange(*route, *answer)), f"{answer} passes")
+        found = document.contradictions(document.operations[route], openapi.Exchange(*route, *answer))
+        check(found, f"{answer} passes")
 
 
 def test_served_document_needs_a_login(run):
@@ -167,8 +168,8 @@ def test_console_port_describes_only_its_calls(run):
 
 
 def add_options(parser):
-    parser.add_argument("--test-node", type=program.absolute, metavar="PROGRAM",
-                        default=program.ROOT / "build/release/tests/nacre_test_node", help="nacre with routes for tests")
+    parser.add_argument("--test-node", type=program.absolute, metavar="PROGRAM", help="nacre with routes for tests",
+                        default=program.ROOT / "build/release/tests/nacre_test_node")
     parser.add_argument("--verbose", action="store_true", help="print the answer to each example")
     cases.add_names(parser)
 

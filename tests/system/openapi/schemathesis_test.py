@@ -11,8 +11,8 @@ from tests.system.openapi import tools, world
 
 # These drain the node, or make it call others.
 LEFT_OUT = re.compile(r"POST /nacre/admin/(drain|(bridges|sites)(/preview)?)")
-CHECKS = ("status_code_conformance", "content_type_conformance", "response_headers_conformance",
-          "response_schema_conformance", "no_fault_of_the_server", "still_logged_in")
+CHECKS = ("status_code_conformance", "response_headers_conformance", "body_conforms", "no_fault_of_the_server",
+          "still_logged_in")
 
 
 def write_document(run, node):
@@ -34,7 +34,7 @@ def fuzz(run, node):
                f"--header=Authorization: Bearer {node.token}", "--generation-with-security-parameters=false",
                f"--seed={options.seed}", f"--max-examples={options.examples}", f"--phases={options.phases}",
                f"--checks={','.join(CHECKS)}", f"--request-timeout={TIMEOUT_S}", "--max-redirects=0", "--mode=all",
-               "--generation-database=none", "--no-shrink", "--suppress-health-check=all"]
+               "--generation-database=none", "--no-shrink", "--suppress-health-check=all", "--warnings=off"]
     environment = {"PYTHONPATH": str(program.ROOT), "PYTHONHASHSEED": "0", "PYTHONUTF8": "1", "COLUMNS": "120",
                    "SCHEMATHESIS_HOOKS": "tests.system.openapi.schemathesis_hooks",
                    "FUZZED_NODE": url, "FUZZED_TOKEN": node.token}
@@ -59,8 +59,8 @@ def test(run):
 
 
 def add_options(parser):
-    parser.add_argument("--test-node", type=program.absolute, metavar="PROGRAM",
-                        default=program.ROOT / "build/release/tests/nacre_test_node", help="nacre with routes for tests")
+    parser.add_argument("--test-node", type=program.absolute, metavar="PROGRAM", help="nacre with routes for tests",
+                        default=program.ROOT / "build/release/tests/nacre_test_node")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--examples", type=int, default=15, metavar="COUNT", help="random requests for each operation")
     parser.add_argument("--phases", default="examples,fuzzing", help="those of Schemathesis (default: %(default)s)")
