@@ -57,8 +57,8 @@ parameters:
   betaIps.configHeader:
     type: string
     in: header
-    description: "Makes it the beta version for the clients at these comma-separated addresses. In a form, it is ignored,
-      and all clients get the content."
+    description: "Makes it the beta version for the clients at these comma-separated addresses. In a form, it is
+      ignored, and all clients get the content."
   tag.configWrite: {type: string, description: Changes only the version for clients with this tag.}
   Vipserver-Tag:
     type: string
