@@ -67,7 +67,7 @@ function clearFields({ parameters = [], requestBody }: Operation): void {
 
 export function adapt(description: Description): void {
   description.info.description +=
-    "\n\n**Try it out** sends real calls to this node, with your login of the console.";
+    "\n\n**Try it out** sends real calls to this node, with your console login.";
   description.servers = [{ url: location.origin }];
   // The viewer would offer a second login.
   delete description.security;

@@ -53,16 +53,21 @@ operations:
 
   - routes:
       GET /nacre/admin/drafts/comparison: compareDraft
+    description: >-
+      The caller must be allowed to read the configuration.
     parameters: [id!]
 
   - routes:
       POST /nacre/admin/drafts/approve: approveDraft
-    description: Without `publishAt`, the time in the draft applies.
+    description: >-
+      Without `publishAt`, the time in the draft applies. The caller must be allowed to write the configuration.
     parameters: [id!, digest!, publishAt]
     returns: {type: object}
 
   - routes:
       POST /nacre/admin/drafts/reject: rejectDraft
+    description: >-
+      The caller must be allowed to write the configuration.
     parameters: [id!, reason]
     returns: {type: object}
 

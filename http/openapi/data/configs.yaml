@@ -84,7 +84,9 @@ operations:
   - routes:
       DELETE /v3/admin/cs/config/batch: deleteConfigsV3
       DELETE /v3/console/cs/config/batchDelete: deleteConfigsConsoleV3
-    description: The IDs can be in any namespace. Those that the caller may not write are skipped without an error.
+    description: >-
+      The IDs can be in any namespace. Those that the caller may not write are skipped without an error. The caller
+      also needs write permission for all configurations in `namespaceId`.
     parameters: [ids!, configNamespace, configAuthor]
     returns: {type: boolean}
     example: true

@@ -42,7 +42,8 @@ operations:
   - routes:
       POST /v1/cs/configs: publishConfigV1
     description: >-
-      Details that the request lacks stay as they are. A wrong `casMd5` gives `false` with the status 500.
+      Details that the request lacks stay as they are,
+      except `encryptedDataKey`. A wrong `casMd5` gives `false` with the status 500.
       `import=true` and `clone=true` take the bodies of `importConfigsV3` and `cloneConfigsV3` instead of the form.
     parameters: [configKeyV1, configPublish, import, clone, configTransfer]
     responses:

@@ -90,16 +90,18 @@ operations:
   - routes:
       PUT /v1/ns/instance: updateInstanceV1
     description: >-
-      Sets an override, which also applies to later registrations of this address. Its metadata is added to the
-      registered one. An omitted `weight` or `enabled` is reset, so an offline instance gets calls again.
+      Replaces the override, which by default outlives the instance by about a minute. Its metadata is added to the
+      registered metadata, and that of earlier updates is erased. An omitted `weight` becomes 1 and an omitted
+      `enabled` true, so an offline instance gets calls again.
     parameters: [instanceV1]
     returns: ok
   - routes:
       PUT /v2/ns/instance: updateInstanceV2
       PUT /v3/admin/ns/instance: updateInstanceV3
     description: >-
-      Sets an override, which also applies to later registrations of this address. Its metadata is added to the
-      registered one. An omitted `weight` or `enabled` is reset, so an offline instance gets calls again.
+      Replaces the override, which by default outlives the instance by about a minute. Its metadata is added to the
+      registered metadata, and that of earlier updates is erased. An omitted `weight` becomes 1 and an omitted
+      `enabled` true, so an offline instance gets calls again.
     parameters: [instanceV2]
     returns: ok
   - routes:
@@ -116,8 +118,8 @@ operations:
   - routes:
       PUT /v3/admin/ns/instance/partial: patchInstanceV3
     description: >-
-      An omitted `weight` or `enabled` is reset, so an offline instance gets calls again. To change only one value,
-      use `PATCH /v1/ns/instance`.
+      Omitted metadata stays as it is. An omitted `weight` or `enabled` is reset, so an offline instance gets calls
+      again. To change only one value, use `PATCH /v1/ns/instance`.
     parameters: [instanceV2]
     returns: ok
 

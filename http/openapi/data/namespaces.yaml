@@ -70,7 +70,8 @@ operations:
     returns: {type: boolean, example: true}
   - routes:
       PUT /v1/console/namespaces: updateNamespaceV1
-    description: Returns false if the namespace can't be changed.
+    description: >-
+      Returns false if the namespace can't be changed. An omitted description is erased.
     parameters: [namespace!, namespaceShowName!, namespaceDesc]
     envelope: none
     returns: {type: boolean, example: true}

@@ -9,10 +9,9 @@ parameters:
   metadata: {type: string, description: "The metadata to set, as a JSON object of strings."}
   reason: {type: string, description: "A note for other operators, of at most 256 bytes."}
   for: {type: string, description: "Ends the override after this time, such as `15m` or `7d`. At most `366d`."}
-  # These accept only lower case. They are in the query because Python writes `True` into forms.
-  everywhere: {type: boolean, in: query, default: false, description: Changes all services that have the instance.}
-  enabled: {type: boolean, in: query, description: "False takes the instance offline, and true brings it back."}
-  preview: {type: boolean, in: query, default: false, description: Only reports what would change.}
+  everywhere: {type: boolean, default: false, description: Changes all services that have the instance.}
+  enabled: {type: boolean, description: "False takes the instance offline, and true brings it back."}
+  preview: {type: boolean, default: false, description: Only reports what would change.}
 
 operations:
   - routes:

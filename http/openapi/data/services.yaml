@@ -38,13 +38,13 @@ operations:
     returns: ok
   - routes:
       PUT /v1/ns/service: updateServiceV1
-    description: Omitted settings are reset, also the metadata.
+    description: Omitted settings are reset, including the metadata.
     parameters: [serviceV1, protectThreshold.given!, metadata, selector]
     returns: ok
   - routes:
       PUT /v2/ns/service: updateServiceV2
       PUT /v3/admin/ns/service: updateServiceV3
-    description: Omitted settings are reset, also the metadata.
+    description: Omitted settings are reset, including the metadata.
     parameters: [serviceV2, protectThreshold, metadata, selector]
     returns: ok
   - routes:

@@ -44,13 +44,14 @@ parameters:
     type: boolean
     default: false
     description: Accepts a content with a syntax error in a namespace that refuses those.
-  srcUser.config: {type: string, description: "The author for the history, if nobody is logged in. Also `src_user`."}
+  srcUser.config: {type: string, description: "The author for the history, if nobody is logged in.
+    `src_user` is another name for it."}
   src_user.config: {type: string, hidden: true, description: Another name for `srcUser`.}
   configAuthor: [srcUser.config, src_user.config]
   casMd5.configHeader:
     type: string
     in: header
-    description: Makes the change only if the configuration has this MD5 or doesn't exist. Ignored in a form.
+    description: Makes the change only if the configuration has this MD5 or doesn't exist. Works only as a header.
   casMd5.config:
     type: string
     description: Makes the change only if the present content has this MD5. Can also be a header.

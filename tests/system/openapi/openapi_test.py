@@ -90,6 +90,7 @@ def test_every_operation_with_its_examples(run):
     check(not faults, "\n".join(["examples that don't work:", *faults]))
     document.check_answers(exchanges)
     openapi.check_nothing_undescribed(node)
+    check(node.get("/nacre/admin/me")["admin"], "the login is lost")
     node.stop()
 
 
@@ -158,6 +159,7 @@ def test_served_document_has_the_context_path(run):
 def test_console_port_describes_only_its_calls(run):
     node, port = run.node(), PORTS.take()
     node.start(settings=[f"nacos.console.port={port}"])
+    node.get(SERVED)  # the main port's document must not be reused
     node.port = port
     document = openapi.Document(json.dumps(node.get(SERVED)))
     routes = {x["operationId"]: route for route, x in document.operations.items()}
