@@ -10,7 +10,7 @@ namespace nacre::cli {
 
 namespace {
 
-/// The replicated time tells an override from an earlier one of the same instance.
+/// Maps offline instances to the timestamps that identify their overrides on all nodes.
 std::map<std::string, std::int64_t> offline_in(const json_value& trace) {
   std::map<std::string, std::int64_t> all;
   for (auto& x : trace["offline"].elements())
@@ -44,8 +44,8 @@ void offline_watch::expect(const std::vector<node_answer>& traces) {
   }
 }
 
-/// SDKs don't take the list from every response: Java 2 ignores that to its subscription after a
-/// move, and Java 1 can ignore that to the first poll after a push.
+/// Java 2 ignores the response when it subscribes again after a move. Java 1 may ignore the first
+/// poll after a push.
 bool offline_watch::application::has_taken_list(const std::string& node,
                                                 const json_value& subscriber) {
   auto id = cell(subscriber["client"]);

@@ -4,7 +4,7 @@
 
 #include "cli/call.hpp"
 
-/// What the commands that read traces have in common.
+/// Helpers for commands that read traces.
 namespace nacre::cli {
 
 /// @param service `group@@name`

@@ -79,7 +79,7 @@ public:
     nanoseconds slowest{};
   };
 
-  /// Of the messages that have occurred, the longest busy time first.
+  /// The totals for each message type seen so far, busiest first.
   std::vector<total> totals() const;
 
   struct running_handler {

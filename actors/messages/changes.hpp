@@ -42,7 +42,7 @@ struct entries_committed {
     ticket_ptr answer;
     /// The next effect is published only when this one is visible.
     bool is_step = false;
-    /// Of its entry in the Raft log. 0 for a part of the whole state.
+    /// The Raft log index, or 0 if the effect comes from a snapshot.
     std::uint64_t index = 0;
   };
   std::deque<effect> effects;

@@ -167,7 +167,7 @@ struct subscribe_client {
   std::string clusters;
   std::string app;
   std::string agent;
-  /// Of the list in the response, see `list_id`.
+  /// The digest of the list in the response. See `list_id`.
   std::uint32_t digest = 0;
 };
 

@@ -25,7 +25,7 @@ constexpr auto first_list_patience = 2s;
 /// start of applications.
 constexpr auto quick_return = 10s;
 
-/// Of Distro or Raft. A step for each of its records would push all others out of the trace.
+/// Records from a Distro or Raft snapshot aren't traced, because they would fill the ring.
 bool is_from_snapshot(const client_id& client, const change_cause& cause) {
   return client.kind == client_kind::persistent
            ? cause.id.number == 0

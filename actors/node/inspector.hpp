@@ -53,7 +53,7 @@ private:
   void write_rows(json_writer& out, std::vector<actor_row> rows, bool sees_all) const;
   /// Calls `use` after the last response. Leaves out actors that have ended.
   void ask_all(const std::vector<listed>& rows, std::function<void(std::vector<actor_row>)> use);
-  /// What is known about an actor without its answer.
+  /// Builds the row for an actor that hasn't responded.
   actor_row silent_row(const listed& who, bool has_timed_out) const;
   /// Asks one actor, and passes its row to `use`.
   template <class F>

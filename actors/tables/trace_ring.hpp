@@ -60,7 +60,7 @@ private:
   std::uint8_t size_ = 0;
 };
 
-/// What one actor has done with a change.
+/// One actor's step in handling a change.
 struct trace_step {
   const step_type* type = nullptr;
   /// Since 1970.

@@ -79,7 +79,7 @@ struct subscriber_standing {
   bool is_current = true;
   bool has_acknowledged = true;
   bool has_empty_list = false;
-  /// Of the oldest list that it has confirmed. 0 while another one is on its way.
+  /// The lowest confirmed revision among its selections, or 0 while a new list is unconfirmed.
   std::uint32_t revision = UINT32_MAX;
 };
 

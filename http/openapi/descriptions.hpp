@@ -8,7 +8,7 @@
 #include "http/openapi/tree.hpp"
 #include "http/server/api_call.hpp"
 
-/// What the files of `data/` say about the calls. README.md has their format.
+/// The API descriptions from `data/`. README.md explains their format.
 namespace nacre::openapi {
 
 struct parameter {
@@ -63,7 +63,7 @@ std::string_view listed_parameters(const api_call& row);
 /// The row's summary, followed by these names.
 std::string summary_with_parameters(const api_call& row);
 
-/// What a caller needs if authentication is enabled, in Markdown.
+/// The required login or permission, as Markdown.
 std::string permission_text(const protection& needs);
 
 } // namespace nacre::openapi
