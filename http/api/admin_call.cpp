@@ -1,5 +1,6 @@
 #include "http/api/admin_call.hpp"
 
+#include "config/parse_boolean.hpp"
 #include "http/server/api_call.hpp"
 #include "protocol/text/text.hpp"
 
@@ -15,6 +16,18 @@ reply report_or_error(const outcome& result) {
 }
 
 void refuse_parameter(std::string_view why) { throw refusal{own_error(400, why)}; }
+
+std::optional<bool> optional_flag(const http_call& c, std::string_view key) {
+  auto text = c.optional(key);
+  auto value = parse_boolean(text);
+  if (!value && !text.empty())
+    refuse_parameter(std::string(key) + " must be true or false");
+  return value;
+}
+
+bool read_flag(const http_call& c, std::string_view key) {
+  return optional_flag(c, key).value_or(false);
+}
 
 service_ref named_service(const http_call& c, std::string_view key) {
   auto text = c.optional(key);

@@ -111,16 +111,16 @@ std::optional<reply> remove_bridge(http_call& c) {
 }
 
 std::optional<reply> pause_bridge(http_call& c) {
-  auto paused = c.optional("paused");
-  if (paused != "true" && paused != "false")
+  auto paused = optional_flag(c, "paused");
+  if (!paused)
     refuse_parameter("paused must be true or false");
-  return change(c, bridges::pause_link{std::string(c.optional("name")), paused == "true"});
+  return change(c, bridges::pause_link{std::string(c.optional("name")), *paused});
 }
 
 std::optional<reply> accept_missing(http_call& c) {
   std::string name(c.optional("name"));
   auto& bridges = c.context().bridges;
-  if (c.optional("configurations") == "true")
+  if (read_flag(c, "configurations"))
     caf::anon_send(bridges.configs.get(), accept_removals{name});
   caf::anon_send(bridges.services.get(), accept_removals{name, c.later(report_or_error)});
   return std::nullopt;
@@ -167,13 +167,12 @@ std::optional<reply> copy_users(http_call& c) {
   link.username = c.optional("username", "nacos");
   link.password = c.params.find("password").value_or("");
   using enum survey_nacos::kind;
-  return start_survey(c, c.optional("dryRun") == "true" ? preview_users : users, std::move(link));
+  return start_survey(c, read_flag(c, "dryRun") ? preview_users : users, std::move(link));
 }
 
 std::optional<reply> take_over_services(http_call& c) {
   using enum survey_nacos::kind;
-  return start_survey(c, c.optional("complete") == "true" ? take_over : take_over_anyway,
-                      named_link(c));
+  return start_survey(c, read_flag(c, "complete") ? take_over : take_over_anyway, named_link(c));
 }
 
 std::optional<reply> compare_both_sides(http_call& c) {

@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "config/config_error.hpp"
+#include "config/parse_boolean.hpp"
 #include "http/api/access_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/config_search.hpp"
@@ -363,10 +364,10 @@ transfer_memory reserve_transfer(const http_call& c, std::size_t configs, std::s
 }
 
 bool strict_flag(const http_call& c, const std::string& name) {
-  auto text = c.optional(name, "false");
-  if (text != "true" && text != "false")
+  auto value = parse_boolean(c.optional(name, "false"));
+  if (!value)
     refuse_value(c, name + " must be true or false");
-  return text == "true";
+  return *value;
 }
 
 std::optional<std::string_view> uploaded_file(const http_call& c) {

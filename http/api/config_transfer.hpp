@@ -16,7 +16,7 @@ using transfer_memory = std::shared_ptr<address_budget::share>;
 /// address, so the largest ones run alone.
 transfer_memory reserve_transfer(const http_call& c, std::size_t configs, std::size_t bytes);
 
-/// Refuses values other than `true` and `false`: `preview=1` must not change anything.
+/// Like `read_flag`, but refuses in the form of Nacos' calls.
 bool strict_flag(const http_call& c, const std::string& name);
 
 /// The first file of a multipart form.

@@ -40,15 +40,7 @@ std::optional<reply> show_overrides(http_call& c) {
 
 // --- reading a change ---
 
-/// Refuses other texts: `preview=1` must not change anything.
-std::optional<bool> read_flag(const http_call& c, std::string_view key) {
-  auto text = c.optional(key);
-  if (!text.empty() && text != "true" && text != "false")
-    refuse_parameter(std::string(key) + " must be true or false");
-  return text.empty() ? std::nullopt : std::optional(text == "true");
-}
-
-bool is_everywhere(const http_call& c) { return read_flag(c, "everywhere").value_or(false); }
+bool is_everywhere(const http_call& c) { return read_flag(c, "everywhere"); }
 
 /// The service that callers need a permission for.
 service_ref changed_service(const http_call& c) {
@@ -78,7 +70,7 @@ void read_values(const http_call& c, override_wish& wish) {
     if (!wish.weight || !(*wish.weight >= 0 && *wish.weight <= 10'000))
       refuse_parameter("weight must be a number from 0 to 10000");
   }
-  wish.enabled = read_flag(c, "enabled");
+  wish.enabled = optional_flag(c, "enabled");
   if (auto text = c.optional("metadata"); !text.empty()) {
     wish.metadata = parse_metadata(text);
     if (!wish.metadata)
@@ -268,7 +260,7 @@ std::optional<reply> change_overrides(http_call& c) {
   x.wish = read_wish(c);
   x.namespace_id = changed_service(c)->namespace_id;
   x.by = c.asked_by();
-  x.is_preview = read_flag(c, "preview").value_or(false);
+  x.is_preview = read_flag(c, "preview");
   if (x.is_preview)
     c.audit = audited::refusals;
   x.answer = c.later(report_or_error);

@@ -165,7 +165,7 @@ std::optional<reply> feed_versions(http_call& c) {
       write_version(out, *i, {}, nullptr);
     else if (auto content = read_content(node, entry->formal))
       write_version(out, *i, entry->formal, content.get());
-    else if (c.optional("skipMissing") == "true")
+    else if (read_flag(c, "skipMissing"))
       write_missing_version(out, *i);
     else if (i != wanted.begin()) // an older follower accepts a shorter page
       break;

@@ -142,10 +142,8 @@ followed_site read_site(const http_call& c) {
       *value = limited_text(c, key, site_text_bytes_max);
   if (c.params.find("username") || c.params.find("password"))
     x.password = c.params.find("password").value_or("").substr(0, site_text_bytes_max);
-  if (auto dubbo = c.optional("dubbo"); dubbo == "true" || dubbo == "false")
-    x.dubbo = dubbo == "true";
-  else if (!dubbo.empty())
-    refuse_parameter("dubbo must be true or false");
+  if (auto dubbo = optional_flag(c, "dubbo"))
+    x.dubbo = *dubbo;
   check_site(x);
   return x;
 }
@@ -274,7 +272,7 @@ std::optional<reply> move_home(http_call& c) {
                     limited_text(c, "digest", 64)};
   if (x.home != this_site && x.store.empty())
     refuse_parameter("store is required. Take it from /nacre/admin/sites/home/preview");
-  bool keeps_changes = c.optional("keepsChanges") == "true";
+  bool keeps_changes = read_flag(c, "keepsChanges");
   if (!keeps_changes && !x.group.is_whole_namespace()
       && !members_understand(wire_level::moves, c.context().cluster))
     return change_sites(c, std::move(x));

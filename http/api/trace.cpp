@@ -154,7 +154,7 @@ std::string trace_of_node(const node_context& node, const service_key& service, 
 
 /// The nodes get the same parameters when they are asked for their parts.
 bool joins_traces(const http_call& c) {
-  return c.optional("joined") == "true" && !(c.internal() && c.internal()->is_relayed);
+  return read_flag(c, "joined") && !(c.internal() && c.internal()->is_relayed);
 }
 
 call_cost cost_of_trace(const http_call& c) { return joins_traces(c) ? cost::survey : cost::scan; }
@@ -164,7 +164,7 @@ std::optional<reply> show_trace(http_call& c) {
   auto limit = [&](std::int32_t usual, std::int32_t max) {
     return static_cast<std::size_t>(std::clamp(c.int_or("limit", usual), 0, max));
   };
-  if (c.optional("joined") != "true")
+  if (!read_flag(c, "joined"))
     return json_reply(
       trace_of_node(c.context(), *service, limit(traced_steps_max, traced_steps_max)));
   if (!joins_traces(c))

@@ -315,7 +315,7 @@ TEST_CASE("a preview changes nothing, and its digest protects what has changed s
   auto digest = preview();
   node.publish("other", "content=unseen");
   node.import_zip(archive, digest, 409);
-  node.import_zip(archive, "&preview=1", 400);
+  node.import_zip(archive, "&preview=ture", 400);
   CHECK(node.content("other") == "unseen");
   CHECK_FALSE(node.find("new"));
   node.import_zip(archive, preview());

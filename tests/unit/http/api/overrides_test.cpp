@@ -124,6 +124,16 @@ TEST_CASE("a change without an end reports that an earlier end is removed") {
   CHECK(change("weight=5") == std::pair(0.0, 0.0));
 }
 
+TEST_CASE("a boolean has the same meaning in each spelling") {
+  http_node node;
+  register_persistent(node, "shop", "10.0.0.1");
+  const std::string change = "service=shop&instance=10.0.0.1:80&enabled=False&preview=";
+  for (auto* word : {"true", "True", "1", "yes"})
+    CHECK(node.ask(put, path + change + word).body.starts_with(R"({"preview":true)"));
+  for (auto* word : {"", "False", "0", "no"})
+    CHECK(node.ask(put, path + change + word).body.starts_with(R"({"preview":false)"));
+}
+
 TEST_CASE("changes that make no sense are refused with a reason") {
   http_node node;
   register_persistent(node, "shop", "10.0.0.1");
@@ -136,9 +146,9 @@ TEST_CASE("changes that make no sense are refused with a reason") {
   CHECK(refusal("instance=10.0.0.1:80&enabled=false")
         == "400 either specify a service, or set everywhere=true");
   CHECK(refusal(shop) == "400 set enabled, weight or metadata");
-  CHECK(refusal(shop + "&enabled=no") == "400 enabled must be true or false");
-  CHECK(refusal(shop + "&enabled=false&preview=1") == "400 preview must be true or false");
-  CHECK(refusal(shop + "&enabled=false&everywhere=1") == "400 everywhere must be true or false");
+  CHECK(refusal(shop + "&enabled=flase") == "400 enabled must be true or false");
+  CHECK(refusal(shop + "&enabled=false&preview=ture") == "400 preview must be true or false");
+  CHECK(refusal(shop + "&enabled=false&everywhere=2") == "400 everywhere must be true or false");
   CHECK(refusal(shop + "&weight=-1") == "400 weight must be a number from 0 to 10000");
   CHECK(refusal(shop + "&weight=nan") == "400 weight must be a number from 0 to 10000");
   for (auto span : {"0s", "-1h", "soon", "367d"})
