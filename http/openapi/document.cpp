@@ -46,19 +46,13 @@ tree form_of(const std::vector<parameter>& fields) {
     .set("content", tree().set(type, tree().set("schema", schema)));
 }
 
-/// Generated Python clients write `True` into forms, but `true` into queries. Some of nacre's own
-/// calls take everything except `true` for false.
-bool fits_into_form(const api_call& row, const parameter& x) {
-  return row.style != api_style::own || (*x.schema)["type"].text() != "boolean";
-}
-
 void add_request(tree& out, const api_call& row, const tree& fields) {
   bool takes_form = !is_read(row.method) && row.method != http_method::del && !fields["body"];
   std::vector<parameter> form;
   auto all = descriptions::get().parameters_of(row);
   std::erase_if(all, [](auto& x) { return (*x.schema)["hidden"].text() == "true"; });
   for (auto& x : all)
-    if (auto& place = (*x.schema)["in"]; !place && takes_form && fits_into_form(row, x))
+    if (auto& place = (*x.schema)["in"]; !place && takes_form)
       form.push_back(x);
     else
       out.open("parameters").append(parameter_object(x, place ? place.text() : "query"));

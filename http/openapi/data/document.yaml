@@ -7,7 +7,7 @@ document:
       The HTTP API of nacre, a service registry and configuration store that is compatible with Nacos.
 
       If authentication is enabled, log in with `POST /v3/auth/user/login`, and use its `accessToken` as a bearer token.
-      Fields of a form can also be sent in the query. Write `true` and `false` in lower case.
+      Fields of a form can also be sent in the query.
       Responses can get new fields in any release.
   security: [{bearer: []}, {accessToken: []}]
   components:

@@ -34,10 +34,6 @@ TEST_CASE("the document has the given calls, below the context path") {
   auto paths = document.root()["paths"];
   CHECK(paths["/x/v3/auth/user/login"]["post"]["operationId"].string() == "loginV3");
   CHECK(paths["/nacre/admin/actors"]["get"]["summary"].string() == "Actors of this node");
-  CHECK_MESSAGE(
-    paths["/nacre/admin/sites/home"]["post"]["parameters"].elements().at(0)["name"].string()
-      == "keepsChanges",
-    "a boolean goes into the query");
   CHECK_FALSE(paths["/x/v1/ns/instance"].is_object());
 }
 
