@@ -19,9 +19,9 @@ constexpr milliseconds tick{100};
 /// How long a request waits for a change.
 constexpr milliseconds wait_max{25'000};
 
-/// How long one part may delay the first answers of the others, for example on a stalled disk.
-/// Longer than a read waits for another node, and shorter than the console waits for this one.
-constexpr milliseconds first_wait_max{7'000};
+/// How long the answer of a part may be overdue, for example on a stalled disk. Pages then get an
+/// error for it. Longer than a read waits for another node, and shorter than the console waits.
+constexpr milliseconds overdue_max{7'000};
 
 /// Minimum time between two reads of a part, and between two answers to a page.
 constexpr milliseconds interval_min{1'000};
@@ -43,6 +43,9 @@ constexpr std::size_t shown_bytes_max = 64 * 1024 * 1024;
 constexpr std::size_t page_answer_bytes_max = 24 * 1024 * 1024;
 
 constexpr std::size_t hash_chars = 10;
+
+/// Too short to be the hash of an answer.
+constexpr std::string_view stalled_hash = "1";
 
 constexpr std::string_view unchanged = R"({"unchanged":true})";
 
@@ -104,11 +107,20 @@ struct live_reads::part {
   std::uint64_t count = 0;
   steady_time began{};
   /// When it may be read again.
-  steady_time due = never;
+  steady_time due{};
   /// Null before the first answer.
   shared_json json;
   address_budget::share memory;
   std::string hash;
+
+  bool is_stalled(steady_time now) const { return now >= due + overdue_max; }
+
+  /// Empty before the first answer.
+  std::string_view hash_at(steady_time now) const { return is_stalled(now) ? stalled_hash : hash; }
+
+  bool differs_from(std::string_view known, steady_time now) const {
+    return !hash_at(now).empty() && hash_at(now) != known;
+  }
 };
 
 /// A request that waits.
@@ -182,7 +194,7 @@ bool live_reads::add(const router& routes, live_request& x) {
   auto now = node_->clock.steady();
   page added;
   added.from = now;
-  added.until = now + (x.known ? wait_max : first_wait_max);
+  added.until = now + wait_max;
   if (x.known) {
     auto since = node_->clock.wall() - wall_time(milliseconds(x.known->at_ms));
     added.from += interval_min - std::clamp(since, milliseconds(0), interval_min);
@@ -193,8 +205,10 @@ bool live_reads::add(const router& routes, live_request& x) {
   for (auto& wanted : x.parts) {
     auto& request = wanted.read;
     auto& entry = parts_[wanted.audience + '\n' + request.path + '?' + request.query];
-    if (!entry)
+    if (!entry) {
       entry = std::make_shared<part>();
+      entry->due = now;
+    }
     entry->request = std::move(request);
     added.counts.push_back(entry->count + (entry->due <= now ? 1 : 0));
     added.parts.push_back(entry);
@@ -212,24 +226,24 @@ bool live_reads::is_ready(const page& x, steady_time now, bool at_tick) const {
   bool is_reading = false;
   for (std::size_t i = 0; i < x.parts.size(); ++i) {
     auto& part = *x.parts[i];
-    bool is_stalled = part.is_reading && now - part.began >= first_wait_max;
-    if (x.known.empty() && part.count < x.counts[i] && !is_stalled)
+    if (x.known.empty() && part.count < x.counts[i] && !part.is_stalled(now))
       return false;
-    has_changed = has_changed || x.known.empty() || (part.json && part.hash != x.known[i]);
+    has_changed = has_changed || x.known.empty() || part.differs_from(x.known[i], now);
     is_reading = is_reading || part.is_reading;
   }
   // One answer with all changes is better than several.
   return has_changed && now >= x.from && (x.known.empty() || at_tick || !is_reading);
 }
 
-live_reads::page_answer live_reads::answer_for(page& x) const {
+live_reads::page_answer live_reads::answer_for(page& x, steady_time now) const {
   static const auto late = failure("there is no answer yet");
   page_answer result{{to_ms(node_->clock.wall()), {}}, {}, std::move(x.answer)};
   for (std::size_t i = 0; i < x.parts.size(); ++i) {
     auto& part = *x.parts[i];
-    bool is_known = !x.known.empty() && (!part.json || part.hash == x.known[i]);
-    result.parts.push_back(is_known ? nullptr : part.json ? part.json : late);
-    result.revision.hashes.push_back(is_known ? x.known[i] : part.hash);
+    bool is_known = !x.known.empty() && !part.differs_from(x.known[i], now);
+    auto& json = part.json && !part.is_stalled(now) ? part.json : late;
+    result.parts.push_back(is_known ? nullptr : json);
+    result.revision.hashes.emplace_back(is_known ? x.known[i] : part.hash_at(now));
   }
   return result;
 }
@@ -239,7 +253,7 @@ std::list<live_reads::page_answer> live_reads::take_ready(bool at_tick) {
   auto now = node_->clock.steady();
   for (auto i = pages_.begin(); i != pages_.end();)
     if (is_ready(*i, now, at_tick)) {
-      ready.push_back(answer_for(*i));
+      ready.push_back(answer_for(*i, now));
       i = pages_.erase(i);
     } else {
       ++i;
@@ -297,8 +311,9 @@ void live_reads::take(const std::shared_ptr<part>& x, const read_answer& answer,
     return;
   x->is_reading = false;
   ++x->count;
-  x->due = std::min(x->began + std::max(interval_min, work * interval_per_work),
-                    node_->clock.steady() + read_pause_max);
+  auto now = node_->clock.steady();
+  x->due = std::clamp<steady_time>(x->began + std::max(interval_min, work * interval_per_work), now,
+                                   now + read_pause_max);
   // The previous answer is freed without the lock.
   x->json.swap(json);
   std::swap(x->memory, memory);

@@ -72,7 +72,7 @@ private:
   std::list<page_answer> take_ready(bool at_tick);
   std::vector<due_read> take_due();
   bool is_ready(const page& x, steady_time now, bool at_tick) const;
-  page_answer answer_for(page& x) const;
+  page_answer answer_for(page& x, steady_time now) const;
   void read(due_read x);
   /// @param x null if no page shows the part any more
   /// @param address of the client for whom it was read

@@ -148,6 +148,28 @@ TEST_CASE("parts that are answered later are waited for") {
   CHECK(first->parts() == R"({"status":200,"answer":0},{"status":200,"answer":7})");
 }
 
+TEST_CASE("a stalled part is an error until it answers, and delays other parts only once") {
+  live_node node;
+  const std::string parts = "part=nacre/admin/value?name%3Da&part=nacre/admin/later";
+  const std::string error = R"({"status":503,"answer":{"error":"there is no answer yet"}})";
+  auto waiting = node.ask(parts);
+  SUBCASE("in its first read") {}
+  SUBCASE("after an answer") {
+    node.what.waiting.back()->complete({});
+    waiting = node.ask(parts, waiting->revision());
+  }
+  node.advance(6s);
+  CHECK_FALSE(waiting->answer);
+  node.advance(3s);
+  CHECK(waiting->parts().ends_with(error));
+  CHECK(node.ask(parts)->parts() == R"({"status":200,"answer":0},)" + error);
+  auto next = node.ask(parts, waiting->revision());
+  node.advance(10s);
+  CHECK_FALSE(next->answer);
+  node.what.waiting.back()->complete({});
+  CHECK(next->parts() == R"({"unchanged":true},{"status":200,"answer":7})");
+}
+
 TEST_CASE("with a revision, a page gets only what has changed, a second after its last answer") {
   live_node node;
   auto first = node.ask(a_and_b);
