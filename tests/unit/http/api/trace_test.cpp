@@ -38,10 +38,10 @@ struct traced_node : http_node {
     return trace().root()["subscribers"].elements().at(0)["current"].boolean() == true;
   }
 
-  void poll() {
+  void poll(const std::string& more = "") {
     context->push.targets.prove("10.9.9.9", now());
     ask(http_method::get,
-        "/nacos/v1/ns/instance/list?serviceName=s&clusters=a&clientIP=10.9.9.9&udpPort=5000",
+        "/nacos/v1/ns/instance/list?serviceName=s&clusters=a&clientIP=10.9.9.9&udpPort=5000" + more,
         "Nacos-Java-Client:v1.4.8");
     settle();
   }
@@ -95,6 +95,8 @@ TEST_CASE("a poll or an acknowledgement confirms a list, and other clusters make
   CHECK(node.is_current());
   node.change("port=1&clusterName=a");
   CHECK_FALSE(node.is_current());
+  node.poll("&healthyOnly=true");
+  CHECK_FALSE_MESSAGE(node.is_current(), "that is not the subscribed list");
   node.poll();
   CHECK(node.is_current());
   node.change("port=2&clusterName=b");
