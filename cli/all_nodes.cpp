@@ -28,7 +28,7 @@ std::vector<node_answer> answers_of_nodes(const json_value& response, const std:
     return {{asked, response}};
   std::vector<node_answer> answers;
   for (auto& x : response["nodes"].elements())
-    answers.push_back({cell(x["node"]), x["answer"], problem_of(x)});
+    answers.push_back({cell(x["node"]), x["answer"], problem_of(x), integer(x["status"])});
   return answers;
 }
 

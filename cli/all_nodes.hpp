@@ -14,6 +14,8 @@ struct node_answer {
   json_value answer;
   /// Why there is no answer. Empty if there is one.
   std::string problem = {};
+  /// The node's HTTP status, or 0 if it is unknown.
+  std::int64_t status = 0;
 };
 
 /// The answers in a response. A node with an older release only answers for itself.

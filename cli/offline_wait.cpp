@@ -47,7 +47,7 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
   return lines;
 }
 
-void offline_wait::finish(const json_value& change) {
+std::vector<std::string> offline_wait::await_subscribers(const json_value& change) {
   using clock = std::chrono::steady_clock;
   auto deadline = clock::now() + call_.timeout();
   std::vector<std::pair<json_value, std::vector<std::string>>> open;
@@ -62,6 +62,16 @@ void offline_wait::finish(const json_value& change) {
     if (open.empty() || clock::now() >= deadline)
       break;
   }
+  std::vector<std::string> lines;
+  for (auto& [service, missing] : open)
+    for (auto& line : missing)
+      lines.push_back(line
+                      + (watches_.size() > 1 ? ", in " + printable(service_name(service)) : ""));
+  return lines;
+}
+
+void offline_wait::finish(const json_value& change) {
+  auto missing = await_subscribers(change);
   std::size_t confirmed = 0;
   for (auto& [name, watch] : watches_) {
     confirmed += watch.confirmed();
@@ -71,11 +81,9 @@ void offline_wait::finish(const json_value& change) {
         << " is empty. The SDKs for Go, Python, Node.js and Rust ignore that by default, and "
            "keep calling the instance\n";
   }
-  for (auto& [service, missing] : open)
-    for (auto& line : missing)
-      std::cerr << line << (watches_.size() > 1 ? ", in " + printable(service_name(service)) : "")
-                << '\n';
-  if (!open.empty())
+  for (auto& line : missing)
+    std::cerr << line << '\n';
+  if (!missing.empty())
     throw failure("not all subscribers have confirmed the new list; the instance stays offline",
                   exit_status::unhealthy);
   std::cerr << (confirmed == 0 ? "All nodes have the new list. There are no subscribers."

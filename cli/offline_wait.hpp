@@ -20,6 +20,8 @@ public:
 private:
   std::string traces_of(const json_value& service);
   std::vector<std::string> missing_in(const json_value& service);
+  /// @returns a line for each node or subscriber that has not confirmed in time
+  std::vector<std::string> await_subscribers(const json_value& change);
 
   call& call_;
   std::map<std::string, offline_watch> watches_;

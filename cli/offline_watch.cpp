@@ -20,7 +20,7 @@ std::map<std::string, std::int64_t> offline_in(const json_value& trace) {
 
 std::string why_unknown(const node_answer& x) {
   if (!x.problem.empty())
-    return x.problem == "Not Found" ? "its release has no traces" : x.problem;
+    return x.status == 404 ? "its release has no traces" : x.problem;
   auto listed = static_cast<std::int64_t>(x.answer["subscribers"].size());
   return integer(x.answer["subscriberCount"]) > listed ? "too many subscribers" : "";
 }

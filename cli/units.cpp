@@ -46,8 +46,4 @@ std::string bytes_text(std::int64_t bytes) {
   return decimal_text(value, unit == 0 || value >= 100 ? 0 : 1) + ' ' + units[unit];
 }
 
-std::int64_t integer(const json_value& x) {
-  return static_cast<std::int64_t>(x.number().value_or(0));
-}
-
 } // namespace nacre::cli

@@ -23,7 +23,4 @@ std::string decimal_text(double x, int places);
 /// `1.5 GB`.
 std::string bytes_text(std::int64_t bytes);
 
-/// An integer in JSON, or 0.
-std::int64_t integer(const json_value& x);
-
 } // namespace nacre::cli

@@ -79,8 +79,7 @@ public:
     steady_time changed_at;
   };
 
-  /// @returns nothing if `id` is unknown, or if the client
-  /// refused the push, which is then repeated
+  /// @returns nothing if `id` is unknown, or if the client refused the push, which is then repeated
   std::optional<acknowledged_push> answered(std::uint64_t id, bool ok, steady_time now) {
     auto i = waiting_.find(id);
     if (i == waiting_.end())

@@ -9,10 +9,9 @@
 
 namespace nacre {
 
-/// State of a `distro_sync`. Sends changes to one peer.
-/// A task only names the lease of a changed record. The peer receives the
-/// record as it is at the time of sending. Without a link, changes are dropped: `distro_verify`
-/// later finds what the peer missed.
+/// State of a `distro_sync`. Sends changes to one peer. A task only names the lease of a changed
+/// record. The peer receives the record as it is at the time of sending. Without a link, changes
+/// are dropped: `distro_verify` later finds what the peer missed.
 struct distro_sync_state : actor_state {
   static constexpr const char* name = "distro-sync";
 

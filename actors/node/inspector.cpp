@@ -74,11 +74,16 @@ struct inspector_state::tree_walk {
   /// Only in outlines.
   std::vector<group> groups;
 
+  bool is_requested(const listed& x) const {
+    bool has_id = !wanted.id || *wanted.id == x.id;
+    bool has_parent = !parent || (*parent == x.parent && x.parent != 0);
+    bool has_kind = wanted.kind.empty() || wanted.kind == x.child.kind->name;
+    return has_id && has_parent && has_kind && x.child.key.find(wanted.key) != std::string::npos;
+  }
+
   /// Adds an actor that no supervisor lists, if it is requested.
   void add(const listed& x) {
-    if ((wanted.id && *wanted.id != x.id) || (parent && (*parent != x.parent || x.parent == 0))
-        || (!wanted.kind.empty() && wanted.kind != x.child.kind->name)
-        || x.child.key.find(wanted.key) == std::string::npos || !wanted.skipped.insert(x.id).second)
+    if (!is_requested(x) || !wanted.skipped.insert(x.id).second)
       return;
     ++matching;
     if (wanted.offset > 0) {

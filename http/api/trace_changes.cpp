@@ -17,14 +17,11 @@ step_list read_steps(const std::vector<peer_answer>& traces) {
   for (auto& trace : traces)
     for (auto& x : trace.json["steps"].elements()) {
       auto text = [&](auto* key) { return x[key].string().value_or(""); };
-      auto number = [&](auto* key) {
-        return static_cast<std::int64_t>(x[key].number().value_or(0));
-      };
       auto id = x["commit"].scalar_text().value_or("");
       if (x["version"])
         id.append(text("version")).append(text("state")).append(text("client"));
       all.push_back({x, trace.node, text("action"), text("peer"), text("client"), std::move(id),
-                     number("atMicros"), number("list"), all.size()});
+                     integer(x["atMicros"]), integer(x["list"]), all.size()});
     }
   return all;
 }

@@ -11,10 +11,6 @@ namespace nacre {
 
 namespace {
 
-std::int64_t integer_in(const json_value& x) {
-  return static_cast<std::int64_t>(x.number().value_or(0));
-}
-
 /// Steps and subscribers have no nested values, and no fractions.
 void copy_field(json_writer& out, std::string_view key, const json_value& x) {
   if (auto text = x.string())
@@ -22,7 +18,7 @@ void copy_field(json_writer& out, std::string_view key, const json_value& x) {
   else if (auto flag = x.boolean())
     out.field(key, *flag);
   else if (x.number())
-    out.field(key, integer_in(x));
+    out.field(key, integer(x));
   else if (x)
     out.null_field(key);
 }
@@ -45,8 +41,8 @@ std::int64_t settled_commit(const json_value& trace) {
   constexpr std::int64_t spreads_within_ms = 2'000;
   std::int64_t latest = 0;
   for (auto& x : trace["steps"].elements())
-    if (integer_in(x["atMicros"]) / 1'000 + spreads_within_ms < integer_in(trace["at"]))
-      latest = std::max(latest, integer_in(x["commit"]));
+    if (integer(x["atMicros"]) / 1'000 + spreads_within_ms < integer(trace["at"]))
+      latest = std::max(latest, integer(x["commit"]));
   return latest;
 }
 
@@ -67,7 +63,7 @@ std::vector<peer_answer> write_nodes(json_writer& out, const std::vector<node_an
     out.begin_object().field("node", node);
     if (!why.empty())
       out.field("unknown", why);
-    else if (integer_in(trace["commit"]) < commit)
+    else if (integer(trace["commit"]) < commit)
       out.field("unknown", "it has not applied a committed change");
     else
       traces.push_back({node, trace});
@@ -107,7 +103,7 @@ void write_joined_subscribers(json_writer& out, const std::vector<peer_answer>& 
   std::map<std::string_view, std::size_t> polling;
   std::int64_t count = 0;
   for (auto& [node, trace] : traces) {
-    count += integer_in(trace["subscriberCount"]);
+    count += integer(trace["subscriberCount"]);
     for (auto& x : trace["subscribers"].elements()) {
       auto place =
         x["protocol"].string() == "UDP"
@@ -145,7 +141,7 @@ std::string join_traces(const service_key& service, const std::vector<node_answe
   std::int64_t complete_since = 0;
   for (auto& x : traces) {
     exists = exists || x.json["exists"].boolean() == true;
-    complete_since = std::max(complete_since, integer_in(x.json["completeSince"]));
+    complete_since = std::max(complete_since, integer(x.json["completeSince"]));
   }
   out.field("exists", exists).field("completeSince", complete_since);
   out.key("changes").begin_array();
