@@ -117,13 +117,16 @@ def naming_request(kind: str, service: str, **more: object) -> bytes:
 
 
 def registration(fleet: Fleet, number: int, weight: int) -> bytes:
+    return registration_in(fleet.service(number), fleet.ip(number), weight, fleet.metadata)
+
+
+def registration_in(service: str, ip: str, weight: int, metadata: Mapping[str, str]) -> bytes:
     instance = {
-        "ip": fleet.ip(number), "port": 8080, "weight": weight, "metadata": fleet.metadata,
+        "ip": ip, "port": 8080, "weight": weight, "metadata": metadata,
         "healthy": True, "enabled": True, "ephemeral": True, "clusterName": "DEFAULT",
         "instanceHeartBeatInterval": 5000, "instanceHeartBeatTimeOut": 15000,
         "ipDeleteTimeout": 30000, "instanceIdGenerator": "simple"}
-    return naming_request("InstanceRequest", fleet.service(number), type="registerInstance",
-                          instance=instance)
+    return naming_request("InstanceRequest", service, type="registerInstance", instance=instance)
 
 
 def registrations(fleet: Fleet, client: int, clients: int, weights: tuple[int, ...] = (2,)
