@@ -98,7 +98,7 @@ void distro_sync_state::send_batch(steady_time now) {
     if (due.empty())
       break;
     auto& lease = due.front().first;
-    auto x = cluster.replicas.find(lease->client, lease->service->view());
+    auto x = cluster.replicas.find(*lease);
     if (x && must_wait(*x, now)) {
       tasks->submit_later(lease, {}, now, x->gone_since + lapse_delay - now);
       continue;

@@ -43,7 +43,7 @@ change_id replicator::changed(const publication_ptr& x, change_id reserved) {
 void replicator::confirm(const publication_ptr& x) {
   if (!replicates(x->lease->client))
     return;
-  auto known = node_.cluster->replicas.find(x->lease->client, x->lease->service->view());
+  auto known = node_.cluster->replicas.find(*x->lease);
   if (!known || !known->what)
     changed(x);
 }
@@ -52,7 +52,7 @@ change_id replicator::health_changed(const publication_ptr& x) {
   auto& lease = x->lease;
   if (!replicates(lease->client))
     return {};
-  auto known = node_.cluster->replicas.find(lease->client, lease->service->view());
+  auto known = node_.cluster->replicas.find(*lease);
   if (!known)
     return changed(x);
   known->state = state_of(*x);
@@ -66,7 +66,7 @@ change_id replicator::ended(const lease_ptr& lease, record_state gone, change_re
     return {};
   auto& replicas = node_.cluster->replicas;
   auto now = node_.clock.steady();
-  auto known = replicas.find(lease->client, lease->service->view());
+  auto known = replicas.find(*lease);
   auto version = known ? known->version : 0;
   if (gone == record_state::removed || !known)
     version = node_.clock.common.next(now, version);
@@ -75,7 +75,7 @@ change_id replicator::ended(const lease_ptr& lease, record_state gone, change_re
 }
 
 change_id replicator::current_id(const lease& x) const {
-  auto known = node_.cluster->replicas.find(x.client, x.service->view());
+  auto known = node_.cluster->replicas.find(x);
   return known ? change_id{known->version, known->state} : change_id{};
 }
 

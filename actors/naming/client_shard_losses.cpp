@@ -108,7 +108,7 @@ void client_shard_state::on(const connection_superseded& msg) {
   if (deferred(msg))
     return;
   auto& cluster = *context->cluster;
-  auto x = cluster.replicas.find(msg.lease->client, msg.lease->service->view());
+  auto x = cluster.replicas.find(*msg.lease);
   if (x && x->owner && is_alive(x->state) && cluster.now()->is_down(*x->owner))
     drop_replaced(*x);
 }
@@ -161,11 +161,13 @@ void client_shard_state::drop_some() {
       dropping.reset();
       break;
     }
-    for (auto& x : cluster.replicas.bucket(dropping->bucket)) {
+    auto is_remote_connection = [&](const replica& x) {
       ++seen;
-      if (x.owner && is_alive(x.state) && takes_part(x.lease->client) && drop_if_orphaned(x))
+      return x.owner && is_alive(x.state) && takes_part(x.lease->client);
+    };
+    for (auto& x : cluster.replicas.bucket(dropping->bucket, is_remote_connection))
+      if (drop_if_orphaned(x))
         ++dropping->dropped;
-    }
   }
   count_clients();
 }

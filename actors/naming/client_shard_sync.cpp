@@ -273,7 +273,7 @@ void client_shard_state::set_health(const publication_ptr& row, record_state sta
 // --- records, rows and lists ---
 
 void client_shard_state::on(const check_record& msg) {
-  auto x = context->cluster->replicas.find(msg.lease->client, msg.lease->service->view());
+  auto x = context->cluster->replicas.find(*msg.lease);
   if (!x || recovery)
     return;
   reconcile_row(*x, change_reason::repair);
@@ -316,7 +316,7 @@ void client_shard_state::reconcile_records() {
   });
   std::vector<publication_ptr> unknown;
   table.for_each_publication([&](const publication_ptr& x) {
-    if (!cluster.replicas.find(x->lease->client, x->lease->service->view()))
+    if (!cluster.replicas.find(*x->lease))
       unknown.push_back(x);
   });
   for (auto& x : unknown)

@@ -61,21 +61,27 @@ std::uint64_t replica_table::digest_of(const replica& x) {
     .value();
 }
 
+std::optional<replica> replica_table::copy_of(const key& x) const {
+  auto& p = parts_[bucket_of(x.client)];
+  std::lock_guard guard(p.lock);
+  const replica* known = p.find(x);
+  return known ? std::optional(*known) : std::nullopt;
+}
+
 std::optional<replica> replica_table::find(const client_id& client,
                                            const service_key_view& service) const {
-  auto& p = parts_[bucket_of(client)];
-  std::lock_guard guard(p.lock);
-  auto i = p.records.find(key{client, service});
-  return i == p.records.end() ? std::nullopt : std::optional(i->second.what);
+  return copy_of({client, service});
 }
+
+std::optional<replica> replica_table::find(const lease& x) const { return copy_of(x); }
 
 void replica_table::put(replica x) {
   bool gone = !is_alive(x.state);
   {
     auto& p = parts_[bucket_of(x.lease->client)];
     std::lock_guard guard(p.lock);
-    auto i = p.records.find(x.lease);
-    put(p, i, std::move(x));
+    auto* known = p.find(*x.lease);
+    put(p, known, std::move(x));
   }
   if (gone)
     sweep(never, forgotten_with_each);
@@ -84,12 +90,12 @@ void replica_table::put(replica x) {
 void replica_table::raise_version(const lease_ptr& lease, std::int64_t version) {
   auto& p = parts_[bucket_of(lease->client)];
   std::lock_guard guard(p.lock);
-  auto i = p.records.find(lease);
-  if (i == p.records.end() || !is_alive(i->second.what.state) || i->second.what.version >= version)
+  auto* known = p.find(*lease);
+  if (!known || !is_alive(known->state) || known->version >= version)
     return;
-  auto x = i->second.what;
+  auto x = static_cast<const replica&>(*known);
   x.version = version;
-  put(p, i, std::move(x));
+  put(p, known, std::move(x));
 }
 
 void replica_table::put_if_newer(replica x) {
@@ -97,48 +103,36 @@ void replica_table::put_if_newer(replica x) {
   {
     auto& p = parts_[bucket_of(x.lease->client)];
     std::lock_guard guard(p.lock);
-    auto i = p.records.find(x.lease);
-    if (i == p.records.end() || i->second.what.version < x.version)
-      put(p, i, std::move(x));
+    auto* known = p.find(*x.lease);
+    if (!known || known->version < x.version)
+      put(p, known, std::move(x));
   }
   if (gone)
     sweep(never, forgotten_with_each);
 }
 
-void replica_table::put(part& p, record_map::iterator i, replica x) {
-  auto digest = digest_of(x);
-  auto living = is_alive(x.state);
-  if (!living) {
+void replica_table::put(part& p, entry* known, replica x) {
+  if (is_alive(x.state)) {
+    ++alive_;
+  } else {
     std::lock_guard guard(tombstones_lock_);
     tombstones_.push_back({x.lease, x.gone_since});
   }
-  if (i != p.records.end()) {
-    p.digest ^= i->second.digest;
-    alive_ -= is_alive(i->second.what.state) ? 1 : 0;
-    --size_;
-    // The key of the map is the lease. Remove the old one, so that it doesn't stay in memory.
-    if (i->first != x.lease)
-      i = (p.records.erase(i), p.records.end());
-  }
-  p.digest ^= digest;
-  alive_ += living ? 1 : 0;
-  ++size_;
-  if (i != p.records.end()) {
-    i->second = {std::move(x), digest};
+  if (known) {
+    p.digest ^= known->digest;
+    alive_ -= is_alive(known->state) ? 1 : 0;
+    static_cast<replica&>(*known) = std::move(x);
   } else {
-    auto lease = x.lease;
-    p.records.emplace(std::move(lease), entry{std::move(x), digest});
+    known = new entry(std::move(x));
+    p.records.put(known);
+    ++size_;
   }
+  known->digest = digest_of(*known);
+  p.digest ^= known->digest;
 }
 
 std::vector<replica> replica_table::bucket(std::size_t index) const {
-  auto& p = parts_[index];
-  std::vector<replica> copy;
-  std::lock_guard guard(p.lock);
-  copy.reserve(p.records.size());
-  for (auto& [lease, x] : p.records)
-    copy.push_back(x.what);
-  return copy;
+  return bucket(index, [](const replica&) { return true; });
 }
 
 std::vector<std::uint64_t> replica_table::digests() const {
@@ -169,13 +163,10 @@ void replica_table::sweep(steady_time limit, std::size_t at_most) {
       return;
     auto& p = parts_[bucket_of(oldest->lease->client)];
     std::lock_guard guard(p.lock);
-    auto i = p.records.find(oldest->lease);
-    if (i == p.records.end())
-      continue;
-    auto& x = i->second.what;
-    if (is_alive(x.state) || x.gone_since != oldest->since)
+    auto* known = p.find(*oldest->lease);
+    if (!known || is_alive(known->state) || known->gone_since != oldest->since)
       continue; // registered again since then
-    p.records.erase(i);
+    p.records.erase(*known);
     --size_;
   }
 }

@@ -7,11 +7,11 @@
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <unordered_map>
 #include <vector>
 
 #include "actors/tables/history.hpp"
 #include "actors/tables/publication.hpp"
+#include "containers/pointer_set.hpp"
 #include "protocol/wire/cluster_message.hpp"
 
 namespace nacre {
@@ -62,6 +62,9 @@ public:
 
   std::optional<replica> find(const client_id& client, const service_key_view& service) const;
 
+  /// The record with the client and service of `x`. It may have another lease.
+  std::optional<replica> find(const lease& x) const;
+
   /// Adds a record or replaces the one of the same client and service.
   void put(replica x);
 
@@ -71,9 +74,9 @@ public:
   std::int64_t put_next(replica x, F next) {
     auto& p = parts_[bucket_of(x.lease->client)];
     std::lock_guard guard(p.lock);
-    auto i = p.records.find(x.lease);
-    auto version = x.version = next(i == p.records.end() ? 0 : i->second.what.version);
-    put(p, i, std::move(x));
+    auto* known = p.find(*x.lease);
+    auto version = x.version = next(known ? known->version : 0);
+    put(p, known, std::move(x));
     return version;
   }
 
@@ -84,6 +87,22 @@ public:
   void put_if_newer(replica x);
 
   std::vector<replica> bucket(std::size_t index) const;
+
+  /// The matching records of a bucket. @param is_wanted runs under a lock
+  template <class Filter>
+  std::vector<replica> bucket(std::size_t index, Filter is_wanted) const {
+    auto& p = parts_[index];
+    std::vector<replica> found;
+    std::lock_guard guard(p.lock);
+    // Records and leases are spread over the memory, so waiting for them one by one is slow.
+    p.records.each([](auto& x) { __builtin_prefetch(x.get()); });
+    p.records.each([](auto& x) { __builtin_prefetch(&x->lease->renewed); });
+    p.records.each([&](auto& x) {
+      if (const replica& record = *x; is_wanted(record))
+        found.push_back(record);
+    });
+    return found;
+  }
 
   /// The digest of each bucket.
   std::vector<std::uint64_t> digests() const;
@@ -102,43 +121,40 @@ public:
   std::size_t size() const { return size_; }
 
 private:
-  struct key {
-    const client_id& client;
-    service_key_view service;
-  };
-
-  struct hasher {
-    using is_transparent = void;
-    std::size_t operator()(const key& x) const { return x.client.hash() * 31 + x.service.hash(); }
-    std::size_t operator()(const lease_ptr& x) const {
-      return (*this)(key{x->client, x->service->view()});
-    }
-  };
-
-  struct equal {
-    using is_transparent = void;
-    static key of(const lease_ptr& x) { return {x->client, x->service->view()}; }
-    static key of(const key& x) { return x; }
-    template <class A, class B>
-    bool operator()(const A& a, const B& b) const {
-      auto x = of(a);
-      auto y = of(b);
-      return x.client == y.client && x.service == y.service;
-    }
-  };
-
-  struct entry {
-    replica what;
+  struct entry : replica, boost::intrusive_ref_counter<entry, boost::thread_unsafe_counter> {
+    explicit entry(replica x) : replica(std::move(x)) {}
     /// Its share of the bucket's digest. 0 for a tombstone.
     std::uint64_t digest = 0;
   };
 
-  using record_map = std::unordered_map<lease_ptr, entry, hasher, equal>;
+  struct key {
+    key(const client_id& who, const service_key_view& name) : client(who), service(name) {}
+    key(const lease& x) : client(x.client), service(*x.service) {}
+    key(const entry& x) : key(*x.lease) {}
+
+    const client_id& client;
+    hashed_service_key service;
+  };
+
+  struct hasher {
+    std::size_t operator()(const key& x) const { return x.client.hash() * 31 + x.service.hash; }
+  };
+
+  struct equal {
+    bool operator()(const key& a, const key& b) const {
+      return a.client == b.client && a.service.view == b.service.view;
+    }
+  };
 
   struct part {
     mutable std::mutex lock;
-    record_map records;
+    pointer_set<entry, hasher, equal> records;
     std::uint64_t digest = 0;
+
+    entry* find(const key& x) const {
+      auto* found = records.find(x, hasher()(x));
+      return found ? found->get() : nullptr;
+    }
   };
 
   struct tombstone {
@@ -147,8 +163,9 @@ private:
   };
 
   static std::uint64_t digest_of(const replica& x);
-  /// Replaces the record at `i`, or adds one if `i` is the end. The caller has locked `p`.
-  void put(part& p, record_map::iterator i, replica x);
+  std::optional<replica> copy_of(const key& x) const;
+  /// Replaces `known`, or adds a record if that is null. The caller has locked `p`.
+  void put(part& p, entry* known, replica x);
   /// Removes and returns the oldest tombstone if it has to be dropped.
   std::optional<tombstone> take_tombstone(steady_time limit);
 
