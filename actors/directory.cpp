@@ -32,6 +32,14 @@ service_actor directory::find_actor(const service_key_view& name) const {
   return i == part.services.end() ? service_actor{} : i->second.actor;
 }
 
+void directory::note_change(const service_key& key, const service_view* before,
+                            const service_view* now) {
+  auto sum = [](const service_view* x) {
+    return x ? x->publications.checksum() + x->hidden.checksum() : 0;
+  };
+  sums_.replace(key, sum(before), sum(now));
+}
+
 void directory::publish(const service_view_ptr& view) {
   auto key = view->key->view();
   auto& part = stripe_of(view->key->hash);
@@ -44,6 +52,7 @@ void directory::publish(const service_view_ptr& view) {
       return;
     auto& known = i->second;
     old = std::exchange(known.view, view);
+    note_change(*view->key, old.get(), view.get());
     if (known.stamp == 0 ? view->instances > 0 : view->own_revision != old->own_revision) {
       known.stamp = ++last_stamp_;
       known.unlink();

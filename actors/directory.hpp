@@ -16,6 +16,7 @@
 #include "actors/base/fetch_max.hpp"
 #include "actors/interfaces.hpp"
 #include "actors/tables/host_names.hpp"
+#include "actors/tables/publication_sums.hpp"
 #include "actors/tables/service_view.hpp"
 
 namespace nacre {
@@ -79,6 +80,7 @@ public:
     if (i == part.services.end() || !condition())
       return false;
     fetch_max(last_dropped_stamp_, i->second.stamp);
+    note_change(*i->first, i->second.view.get(), nullptr);
     part.services.erase(i);
     ++part.version;
     --size_;
@@ -127,6 +129,9 @@ public:
 
   /// Number of services. Takes no lock.
   std::size_t size() const { return size_; }
+
+  /// Covers the listed and hidden publications of all views.
+  const publication_sums& sums() const { return sums_; }
 
   // --- changes, for sites that follow this one ---
 
@@ -240,11 +245,14 @@ private:
   /// The next names of the range: a limited number, so that other threads don't wait for the lock.
   std::vector<service_ref> read_on(const name_range& range, name_cursor& at) const;
 
+  /// @param before, now may be null
+  void note_change(const service_key& key, const service_view* before, const service_view* now);
   void list(const service_ref& key);
   void unlist(const service_key_view& key);
 
   std::vector<stripe> stripes_{stripes_count};
   std::atomic<std::size_t> size_{0};
+  publication_sums sums_;
   /// Raised under the lock of a stripe, so a reader of it finds all stamps up to it.
   std::atomic<std::uint64_t> last_stamp_{0};
   std::atomic<std::uint64_t> last_dropped_stamp_{0};

@@ -75,6 +75,10 @@ private:
   block* block_ = nullptr;
 };
 
+struct no_checksum {
+  std::uint32_t operator()(const auto&) const { return 0; }
+};
+
 /// An immutable sorted set. `with` and `without` return a new version, which shares most of its
 /// memory with the old one. Any thread can read a version without a lock.
 ///
@@ -82,7 +86,7 @@ private:
 /// as long as the square root of the size, so filling a set does not take quadratic time.
 ///
 /// `Key` is a function object from an item to its key; keys are ordered by `<`.
-template <class Item, class Key>
+template <class Item, class Key, class Checksum = no_checksum>
 class persistent_set {
   using chunk = shared_array<Item>; // never empty
 
@@ -94,6 +98,8 @@ class persistent_set {
 public:
   std::size_t size() const { return size_; }
   bool empty() const { return size_ == 0; }
+  /// The sum of the `Checksum`s of all items.
+  std::uint32_t checksum() const { return checksum_; }
 
   /// Where the item of a key is, or would be inserted. Valid for sets with the same items.
   struct place {
@@ -139,17 +145,18 @@ public:
   /// This set with `item` at a known place.
   persistent_set with(const place& where, Item item) const {
     auto size = size_ + (where.taken ? 0 : 1);
+    auto sum = checksum_ + Checksum{}(item) - (where.taken ? Checksum{}(*at(where)) : 0);
     auto old = empty() ? chunk() : chunks_[where.chunk];
     chunk changed[] = {old.spliced(where.item, where.taken ? 1 : 0, {&item, 1}), {}};
     auto& items = changed[0];
     if (items.size() <= chunk_items_max(size_))
-      return {chunks_.spliced(where.chunk, empty() ? 0 : 1, {changed, 1}), size};
+      return {chunks_.spliced(where.chunk, empty() ? 0 : 1, {changed, 1}), size, sum};
     // Split a full chunk in half. If keys are added in rising order, keep it full instead.
     bool at_end = where.item == old.size();
     auto half = at_end ? items.size() - 1 : items.size() - items.size() / 2;
     changed[1] = items.part(half, items.size());
     changed[0] = items.part(0, half);
-    return {chunks_.spliced(where.chunk, 1, changed), size};
+    return {chunks_.spliced(where.chunk, 1, changed), size, sum};
   }
 
   /// This set without the item of `key`. Copies nothing if there is none.
@@ -159,7 +166,8 @@ public:
     if (!where.taken)
       return *this;
     auto items = chunks_[where.chunk].spliced(where.item, 1, {});
-    return {chunks_.spliced(where.chunk, 1, {&items, items.empty() ? 0u : 1u}), size_ - 1};
+    return {chunks_.spliced(where.chunk, 1, {&items, items.empty() ? 0u : 1u}), size_ - 1,
+            checksum_ - Checksum{}(*at(where))};
   }
 
   /// Calls `f` with each item, in the order of the keys.
@@ -173,8 +181,8 @@ public:
   persistent_set() = default;
 
 private:
-  persistent_set(shared_array<chunk> chunks, std::size_t size)
-    : chunks_(std::move(chunks)), size_(size) {}
+  persistent_set(shared_array<chunk> chunks, std::uint32_t size, std::uint32_t sum)
+    : chunks_(std::move(chunks)), size_(size), checksum_(sum) {}
 
   /// The chunk that holds `key`, or would hold it. The set must not be empty.
   template <class K>
@@ -193,7 +201,8 @@ private:
   }
 
   shared_array<chunk> chunks_;
-  std::size_t size_ = 0;
+  std::uint32_t size_ = 0;
+  std::uint32_t checksum_ = 0;
 };
 
 } // namespace nacre

@@ -23,7 +23,7 @@ void check_own_connection(const node_context& node, const lease& x, const public
 
 bool may_have_ended(const node_context& node, const cluster_view& view, const replica& x,
                     steady_time now) {
-  if (!is_alive(x.state))
+  if (!is_alive(x.state) || x.lease->client.kind == client_kind::connection)
     return false;
   return x.owner ? view.is_down(*x.owner)
                  : idle_of(*x.lease, now) > silence_limit(*x.lease, node.options.cluster);
@@ -54,11 +54,16 @@ void record_check::step(const node_context& node, milliseconds elapsed) {
   auto ms = static_cast<std::size_t>(to_ms(elapsed));
   auto pass = std::max(node.options.cluster.verify_interval, elapsed);
   auto due = 1 + buckets * ms / static_cast<std::size_t>(to_ms(pass));
-  for (std::size_t seen = 0; due > 0 && seen < records_per_ms * ms; --due) {
-    for (auto& x : cluster.replicas.bucket(bucket_)) {
+  auto differing = cluster.replicas.sums().differences(node.naming.directory.sums());
+  std::size_t seen = 0;
+  auto is_suspect = [&, lists_differ = differing.any()](const replica& x) {
+    ++seen;
+    return (lists_differ && differing[publication_sums::group_of(*x.lease->service)])
+           || may_have_ended(node, *view, x, now);
+  };
+  for (; due > 0 && seen < records_per_ms * ms; --due) {
+    for (auto& x : cluster.replicas.bucket(bucket_, is_suspect))
       check(node, *view, x, now);
-      ++seen;
-    }
     bucket_ = (bucket_ + 1) % buckets;
   }
 }

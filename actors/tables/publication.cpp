@@ -18,6 +18,15 @@ bool same_publication(const publication& a, const publication& b) {
                        b.instances.end(), same_instance);
 }
 
+std::uint32_t publication_checksum::operator()(const publication_ptr& x) const {
+  if (!x || !x->ephemeral())
+    return 0;
+  // Sums of plain addresses would often be equal, because the allocator spaces them evenly.
+  constexpr std::uint64_t factor = 0xD6E8FEB86659FD93ULL;
+  auto bits = reinterpret_cast<std::uintptr_t>(x.get()) * factor;
+  return static_cast<std::uint32_t>((bits ^ bits >> 32) * factor >> 32);
+}
+
 publication_addresses::publication_addresses(const publication& x) {
   for (auto& one : x.instances)
     known_.insert(address_of(one));

@@ -127,7 +127,13 @@ struct key_by_client {
   }
 };
 
-using publication_set = persistent_set<publication_ptr, key_by_client>;
+/// Identifies the object, not its content. 0 for null, and for persistent publications, which have
+/// no Distro record.
+struct publication_checksum {
+  std::uint32_t operator()(const publication_ptr& x) const;
+};
+
+using publication_set = persistent_set<publication_ptr, key_by_client, publication_checksum>;
 using subscriber_set = persistent_set<subscriber_ptr, key_by_client>;
 
 } // namespace nacre

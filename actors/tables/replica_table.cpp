@@ -118,6 +118,11 @@ void replica_table::put(part& p, entry* known, replica x) {
     std::lock_guard guard(tombstones_lock_);
     tombstones_.push_back({x.lease, x.gone_since});
   }
+  // A service keeps its old object after a repeated registration, and the sums must stay equal.
+  if (known && known->what && x.what && same_publication(*known->what, *x.what))
+    x.what = known->what;
+  publication_checksum checksum;
+  sums_.replace(*x.lease->service, known ? checksum(known->what) : 0, checksum(x.what));
   if (known) {
     p.digest ^= known->digest;
     alive_ -= is_alive(known->state) ? 1 : 0;

@@ -11,6 +11,7 @@
 
 #include "actors/tables/history.hpp"
 #include "actors/tables/publication.hpp"
+#include "actors/tables/publication_sums.hpp"
 #include "containers/pointer_set.hpp"
 #include "protocol/wire/cluster_message.hpp"
 
@@ -119,6 +120,7 @@ public:
 
   std::size_t alive() const { return alive_; }
   std::size_t size() const { return size_; }
+  const publication_sums& sums() const { return sums_; }
 
 private:
   struct entry : replica, boost::intrusive_ref_counter<entry, boost::thread_unsafe_counter> {
@@ -173,6 +175,7 @@ private:
   std::array<part, buckets_count> parts_;
   std::atomic<std::size_t> alive_{0};
   std::atomic<std::size_t> size_{0};
+  publication_sums sums_;
   /// May be locked while a bucket is locked, but not the reverse.
   std::mutex tombstones_lock_;
   /// Oldest first. Some of these publications may have been registered again.

@@ -88,6 +88,25 @@ TEST_CASE("a node at its limit of services takes those of other nodes, but no ne
   CHECK(x.all_show("new", ""));
 }
 
+TEST_CASE("records and lists have the same sums once all changes have arrived") {
+  two_instances x;
+  x.register_both();
+  x.register_instance(0, "persistent", "3.3.3.3", {}, false);
+  SUBCASE("clients register the same again") {
+    x.register_instance(1, "s", "1.1.1.1");
+    x.publish(x.provider, "s", "2.2.2.2");
+  }
+  SUBCASE("a client changes its instance") { x.publish(x.provider, "s", "4.4.4.4"); }
+  SUBCASE("a client leaves") { x.disconnect(x.provider); }
+  SUBCASE("the service fails") { caf::anon_send_exit(x.service(1), caf::exit_reason::kill); }
+  x.run(3s);
+  for (auto& node : x.nodes) {
+    auto& of_lists = node.context->naming.directory.sums();
+    CHECK(of_lists.differences(node.context->cluster->replicas.sums()).none());
+    CHECK(of_lists.differences({}).count() == 1);
+  }
+}
+
 TEST_CASE("a list that has lost instances is repaired") {
   two_instances x;
   x.register_both();
