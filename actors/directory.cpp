@@ -38,6 +38,8 @@ void directory::note_change(const service_key& key, const service_view* before,
     return x ? x->publications.checksum() + x->hidden.checksum() : 0;
   };
   sums_.replace(key, sum(before), sum(now));
+  if ((before && before->has_ephemeral_instances()) != (now && now->has_ephemeral_instances()))
+    ++ephemeral_version_;
 }
 
 void directory::publish(const service_view_ptr& view) {

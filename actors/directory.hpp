@@ -127,6 +127,9 @@ public:
   /// `host_names` show that.
   std::uint64_t version() const;
 
+  /// Changes whenever `has_ephemeral_instances` changes for a service.
+  std::uint64_t ephemeral_version() const { return ephemeral_version_; }
+
   /// Number of services. Takes no lock.
   std::size_t size() const { return size_; }
 
@@ -253,6 +256,7 @@ private:
   std::vector<stripe> stripes_{stripes_count};
   std::atomic<std::size_t> size_{0};
   publication_sums sums_;
+  std::atomic<std::uint64_t> ephemeral_version_{0};
   /// Raised under the lock of a stripe, so a reader of it finds all stamps up to it.
   std::atomic<std::uint64_t> last_stamp_{0};
   std::atomic<std::uint64_t> last_dropped_stamp_{0};

@@ -21,10 +21,6 @@ std::size_t saved_bytes(const service_key& x) {
   return x.namespace_id.size() + x.group.size() + x.name.size() + overhead;
 }
 
-bool has_ephemeral_instances(const service_view& x) {
-  return x.has_instances() && x.kind != service_kind::persistent;
-}
-
 /// Whether callers may still hold the last instances of a service.
 bool must_stay(const node_context& node, const service_key_view& key) {
   auto view = node.naming.directory.find(key);
@@ -33,7 +29,7 @@ bool must_stay(const node_context& node, const service_key_view& key) {
   bool has_just_lost_contact =
     view && view->has_removals && !view->was_deregistered && view->kind == service_kind::ephemeral
     && node.next_ref_time() - view->changed_at < node.options.cleaning.empty_service_expired;
-  return (view && has_ephemeral_instances(*view)) || has_just_lost_contact
+  return (view && view->has_ephemeral_instances()) || has_just_lost_contact
          || why_no_empty_list(node, view.get()) != obstacle::none
          || is_awaited(node, key, view.get());
 }
@@ -47,11 +43,13 @@ void remembered_services::restore(node_context& node, std::string bytes) {
 }
 
 bool remembered_services::update(const node_context& node) {
+  auto& all = node.naming.directory;
+  auto version = all.ephemeral_version();
+  if (matching_version_ == version)
+    return false;
   std::vector<service_ref> unknown;
   std::size_t present = 0;
-  for (auto& view : node.naming.directory.listed_views()) {
-    if (!has_ephemeral_instances(*view))
-      continue;
+  for (auto& view : all.views_if([](auto& x) { return x.has_ephemeral_instances(); })) {
     if (services_.contains(view->key))
       ++present;
     else
@@ -59,6 +57,8 @@ bool remembered_services::update(const node_context& node) {
   }
   auto may_go = [&](const service_ref& x) { return !must_stay(node, x->view()); };
   bool has_forgotten = present < services_.size() && std::erase_if(services_, may_go) > 0;
+  if (present == services_.size())
+    matching_version_ = version;
   bool has_added = !unknown.empty() && add(unknown);
   return has_forgotten || has_added;
 }

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,6 +32,8 @@ private:
   bool add(const std::vector<service_ref>& more);
 
   service_set services_;
+  /// The `ephemeral_version` of the last update that left no service waiting for its removal.
+  std::optional<std::uint64_t> matching_version_;
   bool is_full_ = false;
 };
 

@@ -287,6 +287,9 @@ public:
   /// The number of instances of other sites that callers get.
   std::size_t foreign_instances() const { return foreign ? foreign->added.size() : 0; }
   bool has_instances() const { return instances > 0 || foreign_instances() > 0; }
+  bool has_ephemeral_instances() const {
+    return has_instances() && kind != service_kind::persistent;
+  }
   /// Whether any instance, in any state, is in one of these clusters.
   bool has_instances_in(std::string_view clusters) const;
   /// Whether fuzzy watches report the service.
