@@ -1,5 +1,7 @@
 #include "actors/naming/address_index.hpp"
 
+#include <algorithm>
+
 #include "containers/keyed_hash.hpp"
 
 namespace nacre {
@@ -27,6 +29,20 @@ bool address_index::contains(const instance& x) const {
   auto key = index_key(x);
   auto first = entries_.lower_bound({key, nullptr});
   return first != entries_.end() && first->first == key;
+}
+
+std::vector<const publication*> address_index::sharing_address(const publication& x) const {
+  std::set<std::uint64_t> keys;
+  for (auto& one : x.instances)
+    keys.insert(index_key(one));
+  std::vector<const publication*> found;
+  for (auto key : keys)
+    for (auto i = entries_.lower_bound({key, nullptr}); i != entries_.end() && i->first == key; ++i)
+      found.push_back(i->second);
+  std::sort(found.begin(), found.end(),
+            [](auto* a, auto* b) { return a->lease->client < b->lease->client; });
+  found.erase(std::unique(found.begin(), found.end()), found.end());
+  return found;
 }
 
 } // namespace nacre

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include "actors/tables/publication.hpp"
 
@@ -17,6 +18,9 @@ public:
   void replace(const publication* before, const publication* now);
 
   bool contains(const instance& x) const;
+
+  /// The publications that have an address of `x`, sorted by client.
+  std::vector<const publication*> sharing_address(const publication& x) const;
 
 private:
   /// The hash of each address, and who publishes it.

@@ -280,12 +280,10 @@ void service_state::notify_moved(const publication& x, bool removed) {
   };
   if (is_moved(x.lease->client))
     return;
-  publication_addresses addresses(x);
-  table->publications().for_each([&](const publication_ptr& y) {
-    if (y->lease->client.kind == client_kind::connection && addresses.meet(*y))
+  for (auto* y : table->sharing_address(x))
+    if (y->lease->client.kind == client_kind::connection)
       if (auto old = is_moved(y->lease->client))
         self->send(old->actor.get(), registered_elsewhere{y->lease, removed});
-  });
 }
 
 void service_state::end_superseded(const publication& x) {
@@ -294,6 +292,10 @@ void service_state::end_superseded(const publication& x) {
   auto& cluster = *context->cluster;
   auto view = cluster.now();
   if (!view->some_owner_is_down())
+    return;
+  auto others = table->sharing_address(x);
+  std::erase(others, &x);
+  if (others.empty())
     return;
   auto record = [&](const client_id& of) {
     return cluster.replicas.find(of, table->key()->view());
@@ -304,15 +306,15 @@ void service_state::end_superseded(const publication& x) {
   // A connection to this node stores its record after it has sent `x`.
   auto version = own && own->what.get() == &x ? own->version : INT64_MAX;
   publication_addresses addresses(x);
-  table->publications().for_each([&](const publication_ptr& y) {
+  for (auto* y : others) {
     auto& client = y->lease->client;
     bool is_same_kind = client.is_bridge() == x.lease->client.is_bridge();
     if (client.kind != client_kind::remote_connection || !is_same_kind || !addresses.cover_most(*y))
-      return;
+      continue;
     if (auto old = record(client);
         old && old->version < version && old->owner && view->is_down(*old->owner))
       self->send(context->shard(client), connection_superseded{y->lease});
-  });
+  }
 }
 
 /// Persistent instances are committed by the whole cluster. They take precedence over ephemeral

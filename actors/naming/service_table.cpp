@@ -231,12 +231,29 @@ publication_ptr service_table::withdraw(const client_id& client, wall_time now, 
   return gone;
 }
 
-bool service_table::has_address_of(const instance& x) {
+const address_index* service_table::addresses() {
   constexpr std::size_t scanned_max = 64;
   if (!addresses_ && view_->instances > scanned_max)
     addresses_ = std::make_unique<address_index>(view_->publications);
-  return addresses_ ? addresses_->contains(x)
-                    : view_->find_instance(x.ip, x.port, x.cluster_name).has_value();
+  return addresses_.get();
+}
+
+bool service_table::has_address_of(const instance& x) {
+  auto* index = addresses();
+  return index ? index->contains(x)
+               : view_->find_instance(x.ip, x.port, x.cluster_name).has_value();
+}
+
+std::vector<const publication*> service_table::sharing_address(const publication& x) {
+  if (auto* index = addresses())
+    return index->sharing_address(x);
+  std::vector<const publication*> found;
+  publication_addresses wanted(x);
+  view_->publications.for_each([&](const publication_ptr& y) {
+    if (wanted.meet(*y))
+      found.push_back(y.get());
+  });
+  return found;
 }
 
 bool service_table::subscribe(const subscriber_ptr& x) {

@@ -90,6 +90,9 @@ public:
   /// Whether any client publishes an instance with the same IP, port and cluster.
   bool has_address_of(const instance& x);
 
+  /// The publications that have an address of `x`, sorted by client. Valid until the next change.
+  std::vector<const publication*> sharing_address(const publication& x);
+
   bool listed() const { return view_->listed; }
   service_kind kind() const { return view_->kind; }
   std::uint64_t revision() const { return view_->revision; }
@@ -108,6 +111,8 @@ public:
 private:
   /// A view that may be changed: a copy of the current one if that is published.
   service_view& change();
+  /// Null while the service is so small that a scan is faster.
+  const address_index* addresses();
   /// Adds the publication of a client that has none.
   static void add(service_view& to, const publication_ptr& x);
   /// Call this after a change at this site.

@@ -188,6 +188,25 @@ TEST_CASE("a registration that a moved client has replaced doesn't return with i
   CHECK(x.all_show("s", ""));
 }
 
+TEST_CASE("in a large service, a returning client replaces only its own registration") {
+  two_instances x;
+  constexpr std::size_t clients = 80;
+  std::vector<simulated_cluster::client> lost;
+  for (std::size_t i = 0; i < clients; ++i)
+    x.publish(lost.emplace_back(x.connect(0)), "s", "2.2.2." + std::to_string(i));
+  x.run(2s);
+  x.crash(0);
+  x.run(3s);
+  auto moved = x.connect(1);
+  x.publish(moved, "s", "2.2.2.7");
+  x.run(100ms);
+  for (std::size_t i : {1, 2}) {
+    CHECK(x.view(i)->publications.size() == clients);
+    CHECK_FALSE(
+      x.view(i)->publication_of({lost[7].connection->info.id, 0, client_kind::remote_connection}));
+  }
+}
+
 TEST_CASE("an earlier registration of the same address doesn't replace that of a crashed node") {
   two_instances x;
   auto earlier = x.connect(1);
