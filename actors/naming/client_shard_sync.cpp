@@ -229,7 +229,7 @@ void client_shard_state::take_alive(incoming_record& x, record_state state) {
   auto now = context->clock.steady();
   auto lease = x.row ? x.row->lease : nullptr;
   if (!lease) {
-    lease = make_lease(context->naming.directory.shared_key(x.service), x.client,
+    lease = make_lease(context->naming.directory.shared_key(x.service), table.shared_id(x.client),
                        now - milliseconds(x.theirs.idle_ms),
                        beats ? lease_terms_of(instances.front().metadata) : lease_terms());
     lease->term_starts = now; // counts if this node is or becomes responsible

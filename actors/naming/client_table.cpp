@@ -9,42 +9,39 @@ using namespace std::chrono_literals;
 
 namespace {
 
-// A client's items are sorted by service.
+/// @returns where the item of this service is or belongs, and whether it is there
 template <class Items>
-auto position(Items& items, const service_key_view& service) {
-  return std::lower_bound(
-    items.begin(), items.end(), service,
-    [](auto& x, const service_key_view& key) { return x->lease->service->view() < key; });
-}
-
-template <class Items, class Position>
-bool holds(const Items& items, Position i, const service_key_view& service) {
-  return i != items.end() && (*i)->lease->service->view() == service;
+auto position(Items& items, const hashed_service_key& service) {
+  auto i = std::partition_point(items.begin(), items.end(),
+                                [&](auto& x) { return x.first < service.hash; });
+  for (; i != items.end() && i->first == service.hash; ++i)
+    if (i->second->lease->service->view() == service.view)
+      return std::pair(i, true);
+  return std::pair(i, false);
 }
 
 template <class Items>
 auto find_in(const Items& items, const service_key_view& service) {
-  auto i = position(items, service);
-  using item = std::remove_cvref_t<decltype(*i)>;
-  return holds(items, i, service) ? *i : item{};
+  auto [i, is_there] = position(items, hashed_service_key(service));
+  return is_there ? i->second : nullptr;
 }
 
 /// @returns what was there before, null if nothing.
 template <class Items, class Item>
 Item put_into(Items& items, const Item& x) {
-  auto service = x->lease->service->view();
-  auto i = position(items, service);
-  if (holds(items, i, service))
-    return std::exchange(*i, x);
-  items.insert(i, x);
+  hashed_service_key service(*x->lease->service);
+  auto [i, is_there] = position(items, service);
+  if (is_there)
+    return std::exchange(i->second, x);
+  items.emplace(i, service.hash, x);
   return nullptr;
 }
 
 template <class Items>
 auto take_from(Items& items, const service_key_view& service) {
-  typename Items::value_type taken;
-  if (auto i = position(items, service); holds(items, i, service)) {
-    taken = std::move(*i);
+  typename Items::value_type::second_type taken;
+  if (auto [i, is_there] = position(items, hashed_service_key(service)); is_there) {
+    taken = std::move(i->second);
     items.erase(i);
   }
   return taken;
@@ -63,7 +60,7 @@ client_table::lists& client_table::widen(const client_id& client) {
     return i->second;
   if (auto* known = find_sole(client)) {
     auto sole = *known;
-    i->second.publications.push_back(sole);
+    put_into(i->second.publications, sole);
     sole_.erase(*sole);
   } else {
     count(client, 1);
@@ -93,6 +90,11 @@ subscriber_ptr client_table::find_subscription(const client_id& client,
                                                const service_key_view& service) const {
   auto* other = find_other(client);
   return other ? find_in(other->subscriptions, service) : nullptr;
+}
+
+const client_id& client_table::shared_id(const client_id& client) const {
+  auto i = others_.empty() ? others_.end() : others_.find(client);
+  return i == others_.end() ? client : i->first;
 }
 
 void client_table::schedule_publisher(const lease_ptr& x, steady_time due, steady_time now) {

@@ -76,6 +76,9 @@ public:
 
   subscriber_ptr find_subscription(const client_id& client, const service_key_view& service) const;
 
+  /// An equal id. It shares its text with the client's publications, if it has several.
+  const client_id& shared_id(const client_id& client) const;
+
   /// Adds or replaces.
   void put(const publication_ptr& x, steady_time now);
   void put(const subscriber_ptr& x, steady_time now);
@@ -134,7 +137,8 @@ public:
     }
     for (std::size_t seen = 0; at.bucket < at.buckets && seen < clients; ++at.bucket, ++seen)
       for (auto i = others_.begin(at.bucket); i != others_.end(at.bucket); ++i, ++seen)
-        std::for_each(i->second.publications.begin(), i->second.publications.end(), see);
+        for (auto& [hash, x] : i->second.publications)
+          see(x);
     return at.bucket < at.buckets;
   }
 
@@ -143,7 +147,8 @@ public:
   void for_each_publication(F f) const {
     sole_.each(f);
     for (auto& [client, of_it] : others_)
-      std::for_each(of_it.publications.begin(), of_it.publications.end(), f);
+      for (auto& [hash, x] : of_it.publications)
+        f(x);
   }
 
   std::size_t clients() const { return sole_.size() + others_.size(); }
@@ -153,10 +158,14 @@ public:
   std::size_t subscriptions() const { return subscriptions_; }
 
 private:
-  /// Both are sorted by service, as a client may subscribe to thousands.
+  /// Sorted by the hash of the service, as a client may have thousands. A search then reads no
+  /// item that doesn't match.
+  template <class Item>
+  using by_service = std::vector<std::pair<std::size_t, Item>>;
+
   struct lists {
-    std::vector<publication_ptr> publications;
-    std::vector<subscriber_ptr> subscriptions;
+    by_service<publication_ptr> publications;
+    by_service<subscriber_ptr> subscriptions;
   };
 
   using other_clients = std::unordered_map<client_id, lists, client_id_hash>;
