@@ -62,21 +62,12 @@ void distro_sync_state::on(const client_verify_failed& msg) {
   if (!peer->open())
     return;
   auto now = context->clock.steady();
-  for (auto& key : msg.keys) {
-    auto client = client_of(key);
-    if (!client)
-      continue;
-    service_key_view service{key.namespace_id, key.group, key.service};
-    for (auto kind : {client->kind, client_kind::connection}) {
-      client->kind = kind;
-      if (auto x = context->cluster->replicas.find(*client, service)) {
-        tasks->submit_later(x->lease, {}, now, 0ms);
-        trace<client_verify_failed, step_action::requested>(context->clock.precise_wall(),
-                                                            *x->lease, {x->version, x->state});
-        break;
-      }
+  for (auto& key : msg.keys)
+    if (auto x = find_record(context->cluster->replicas, key)) {
+      tasks->submit_later(x->lease, {}, now, 0ms);
+      trace<client_verify_failed, step_action::requested>(context->clock.precise_wall(), *x->lease,
+                                                          {x->version, x->state});
     }
-  }
   send_due(now);
 }
 

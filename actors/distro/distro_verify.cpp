@@ -1,6 +1,8 @@
 #include "actors/distro/distro_verify.hpp"
 
-#include <map>
+#include <algorithm>
+#include <iterator>
+#include <set>
 
 #include "actors/distro/replication.hpp"
 
@@ -87,22 +89,22 @@ void distro_verify_state::send_listing() {
 
 void distro_verify_state::on(const verify_listing& msg) {
   auto& cluster = *context->cluster;
-  std::map<record_key, replica> mine;
-  for (auto i : msg.buckets)
+  std::vector<replica> own;
+  for (auto i : std::set(msg.buckets.begin(), msg.buckets.end()))
     if (i < replica_table::buckets_count)
-      for (auto& x : cluster.replicas.bucket(i))
-        mine.emplace(key_of(x), x);
+      std::ranges::move(cluster.replicas.bucket(i), std::back_inserter(own));
+  std::vector<const lease*> listed;
   client_verify_failed wanted;
   auto lacking = std::make_shared<std::vector<changed_record>>();
   for (auto& theirs : msg.records) {
-    auto i = mine.find(theirs.key);
-    if (i == mine.end()) {
+    auto mine = find_record(cluster.replicas, theirs.key);
+    if (!mine) {
       if (is_alive(theirs.state))
         wanted.keys.push_back(theirs.key);
       continue;
     }
-    auto x = std::move(i->second);
-    mine.erase(i);
+    auto& x = *mine;
+    listed.push_back(x.lease.get());
     bool differs = x.version != theirs.version || x.state != theirs.state;
     if (!differs || (!is_alive(x.state) && !is_alive(theirs.state)))
       continue;
@@ -113,8 +115,9 @@ void distro_verify_state::on(const verify_listing& msg) {
     if (x.version >= theirs.version)
       lacking->push_back({x.lease, {x.version, x.state}});
   }
-  for (auto& [key, x] : mine)
-    if (is_alive(x.state))
+  std::ranges::sort(listed);
+  for (auto& x : own)
+    if (is_alive(x.state) && !std::ranges::binary_search(listed, x.lease.get()))
       lacking->push_back({x.lease, {x.version, x.state}}); // the peer does not know this record
   for (auto& x : *lacking)
     context->naming.trace.add(step_of<distro_verify_state, verify_listing, step_action::compared>,

@@ -139,6 +139,17 @@ record_key key_of(const replica& x) {
           service.group, service.name};
 }
 
+std::optional<replica> find_record(const replica_table& all, const record_key& key) {
+  auto client = client_of(key);
+  if (!client)
+    return std::nullopt;
+  service_key_view service{key.namespace_id, key.group, key.service};
+  if (auto found = all.find(*client, service); found || !key.connection)
+    return found;
+  client->kind = client_kind::connection; // a key doesn't name the node of the connection
+  return all.find(*client, service);
+}
+
 instance_record record_of(const cluster_view& cluster, const replica& x, steady_time now) {
   instance_record record;
   record.summary = {key_of(x), x.version, x.state};

@@ -67,6 +67,8 @@ void dispatch_records(const node_context& context, const std::string& from,
 
 record_key key_of(const replica& x);
 
+std::optional<replica> find_record(const replica_table& all, const record_key& key);
+
 instance_record record_of(const cluster_view& cluster, const replica& x, steady_time now);
 
 /// Why a record from a peer was removed or has lapsed.
