@@ -9,7 +9,7 @@ from tests.harness.checks import Unavailable, check
 from tests.harness.downloads import installed
 from tests.harness.program import ROOT, absolute
 
-PREVIOUS = "868c8a72"
+PREVIOUS = "9ac4bbdc"
 
 
 def built(downloads, commit, command, product):

@@ -1,4 +1,4 @@
-"""Rollouts in an upgrade. The previous release would never end one, so they need all members."""
+"""A rollout that the previous release starts, and this one finishes."""
 
 import asyncio
 import json
@@ -11,8 +11,6 @@ from tests.system.cluster.member import FAILURES
 KEY = "namespaceId=public&groupName=agreed&dataId=rolled-out"
 ROLLOUTS = "/nacre/admin/rollouts"
 CONFIG = "/nacos/v1/cs/configs?group=agreed&dataId=rolled-out"
-# Distinguishes this refusal from the 503 of an election.
-NOT_UPGRADED = b"update all nodes first"
 
 
 class UpgradedRollouts:
@@ -35,24 +33,20 @@ class UpgradedRollouts:
                 return None
             await asyncio.sleep(PAUSE_S)
 
-    async def publish(self):
-        await self.expect(self.scene.nodes[0], "POST", f"{CONFIG}&content=old", 200)
-
-    async def check_refused(self):
-        for pod in self.scene.nodes:
-            if pod.program == str(self.scene.options.nacre):
-                await self.expect(pod, "POST", f"{ROLLOUTS}?{KEY}&content=early", 503, NOT_UPGRADED)
-
     async def start(self):
         first, second, _ = self.scene.nodes
+        await self.expect(first, "POST", f"{CONFIG}&content=old", 200)
         if body := await self.expect(first, "POST", f"{ROLLOUTS}?{KEY}&content=new", 200):
             self.id = json.loads(body)["id"]
             await self.expect(second, "POST", f"{ROLLOUTS}/widen?{KEY}&id={self.id}&addresses=14.1.0.1", 200)
 
-    async def finish(self):
+    async def check_running(self):
         for pod in self.scene.nodes:
             await self.expect(pod, "GET", f"{ROLLOUTS}?{KEY}", 200, b'"addresses":["14.1.0.1"]')
             await self.expect(pod, "GET", CONFIG, 200, b"old")
+
+    async def finish(self):
+        await self.check_running()
         await self.expect(self.scene.nodes[-1], "POST", f"{ROLLOUTS}/finish?{KEY}&id={self.id}", 200)
         for pod in self.scene.nodes:
             await self.expect(pod, "GET", CONFIG, 200, b"new")
