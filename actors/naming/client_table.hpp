@@ -174,7 +174,7 @@ private:
   static constexpr milliseconds check_interval_max{5'000};
 
   /// Maximum number of leases that one call of `due` checks, and returns.
-  static constexpr std::size_t looks_max = 500;
+  static constexpr std::size_t looks_max = 2'500;
   static constexpr std::size_t lapses_max = 250;
 
   const publication_ptr* find_sole(const client_id& client) const {

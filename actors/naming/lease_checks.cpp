@@ -27,6 +27,12 @@ bool lease_checks::has_due(steady_time now) {
 }
 
 lease_ptr lease_checks::take() {
+  // Waiting for the memory of a lease takes longer than checking it.
+  constexpr std::size_t ahead = 16;
+  if (due_.size() > ahead) {
+    __builtin_prefetch(due_[ahead].get());
+    __builtin_prefetch(&due_[ahead]->responsible_elsewhere);
+  }
   auto lease = std::move(due_.front());
   due_.pop_front();
   return lease;
