@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <functional>
 #include <limits>
+#include <list>
+#include <map>
 #include <optional>
 #include <unordered_map>
 #include <utility>
@@ -56,9 +58,8 @@ public:
   std::vector<std::pair<Key, Task>>
   take_due(steady_time now, std::size_t tasks_max = std::numeric_limits<std::size_t>::max()) {
     std::vector<std::pair<Key, Task>> due;
-    while (due.size() < tasks_max && !order_.empty() && order_.front().due <= now) {
-      auto key = order_.front().key;
-      pop();
+    while (due.size() < tasks_max && !order_.empty() && order_.begin()->first <= now) {
+      auto key = pop();
       auto i = keys_.find(key);
       if (i == keys_.end())
         continue;
@@ -68,7 +69,7 @@ public:
         x.task.reset();
         --pending_;
         x.quiet_from = now + window_;
-        push({forget_at(x.quiet_from), i->first});
+        order_[forget_at(x.quiet_from)].push_back(i->first);
       } else if (!x.task && x.quiet_from <= now) {
         keys_.erase(i);
       }
@@ -78,7 +79,7 @@ public:
 
   /// When to call `take_due` again. Nothing if there is nothing to wait for.
   std::optional<steady_time> next_due() const {
-    return order_.empty() ? std::nullopt : std::optional(order_.front().due);
+    return order_.empty() ? std::nullopt : std::optional(order_.begin()->first);
   }
 
   std::size_t pending() const { return pending_; }
@@ -90,12 +91,6 @@ private:
     steady_time quiet_from{};
   };
 
-  struct moment {
-    steady_time due;
-    Key key;
-    bool operator<(const moment& other) const { return due > other.due; }
-  };
-
   using map = std::unordered_map<Key, entry, Hash, Equal>;
 
   bool add(typename map::iterator i, const Key& key, Task task, steady_time due) {
@@ -103,7 +98,7 @@ private:
       i->second.task->merge(std::move(task));
       if (due < i->second.due) {
         i->second.due = due;
-        push({due, key});
+        order_[due].push_back(key);
       }
       return true;
     }
@@ -113,7 +108,7 @@ private:
     x.task = std::move(task);
     x.due = due;
     ++pending_;
-    push({due, key});
+    order_[due].push_back(key);
     return true;
   }
 
@@ -125,22 +120,21 @@ private:
     return late.count() > 0 ? quiet_from - late + window_ : quiet_from;
   }
 
-  void push(moment x) {
-    order_.push_back(std::move(x));
-    std::push_heap(order_.begin(), order_.end());
-  }
-
-  void pop() {
-    std::pop_heap(order_.begin(), order_.end());
-    order_.pop_back();
+  Key pop() {
+    auto& keys = order_.begin()->second;
+    auto key = std::move(keys.front());
+    keys.pop_front();
+    if (keys.empty())
+      order_.erase(order_.begin());
+    return key;
   }
 
   milliseconds window_;
   std::size_t tasks_max_;
   std::size_t pending_ = 0;
   map keys_;
-  /// A heap, sorted by time. `take_due` ignores entries that are outdated.
-  std::vector<moment> order_;
+  /// Under load, many keys share a time. `take_due` ignores entries that are outdated.
+  std::map<steady_time, std::list<Key>> order_;
 };
 
 } // namespace nacre

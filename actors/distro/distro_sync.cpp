@@ -82,6 +82,7 @@ void distro_sync_state::send_batch(steady_time now) {
   auto& cluster = *context->cluster;
   auto view = cluster.now();
   record_batch message;
+  message.records.reserve(std::min(tasks->pending(), batch_max));
   task_list taken;
   std::vector<changed_record> included;
   for (std::size_t bytes = 0; taken.size() < batch_max && bytes < batch_bytes_max;) {
