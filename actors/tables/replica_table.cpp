@@ -124,7 +124,7 @@ void replica_table::put(part& p, entry* known, replica x) {
   publication_checksum checksum;
   sums_.replace(*x.lease->service, known ? checksum(known->what) : 0, checksum(x.what));
   if (known) {
-    p.digest ^= known->digest;
+    p.digest ^= digest_of(*known);
     alive_ -= is_alive(known->state) ? 1 : 0;
     static_cast<replica&>(*known) = std::move(x);
   } else {
@@ -132,8 +132,7 @@ void replica_table::put(part& p, entry* known, replica x) {
     p.records.put(known);
     ++size_;
   }
-  known->digest = digest_of(*known);
-  p.digest ^= known->digest;
+  p.digest ^= digest_of(*known);
 }
 
 std::vector<replica> replica_table::bucket(std::size_t index) const {

@@ -125,8 +125,6 @@ public:
 private:
   struct entry : replica, boost::intrusive_ref_counter<entry, boost::thread_unsafe_counter> {
     explicit entry(replica x) : replica(std::move(x)) {}
-    /// Its share of the bucket's digest. 0 for a tombstone.
-    std::uint64_t digest = 0;
   };
 
   struct key {
@@ -164,6 +162,7 @@ private:
     steady_time since;
   };
 
+  /// A record's share of the digest of its bucket. 0 for a tombstone.
   static std::uint64_t digest_of(const replica& x);
   std::optional<replica> copy_of(const key& x) const;
   /// Replaces `known`, or adds a record if that is null. The caller has locked `p`.
