@@ -43,6 +43,7 @@ using service_actor = caf::typed_actor<
   caf::reacts_to<time_jumped>,
   caf::reacts_to<shard_asks_rows>,
   caf::reacts_to<verify_connection>,
+  caf::reacts_to<client_moved>,
   caf::reacts_to<shard_gives_rows>,
   // INTERNAL
   caf::reacts_to<release_first_lists>,

@@ -92,7 +92,6 @@ private:
   void outlast_client();
   void end_subscriptions();
   void keep_moved(const publication& x, steady_time now);
-  bool is_published_elsewhere(const publication& x) const;
   void arm_for_moved();
   /// Removes instances that need not be kept any longer. Stops the actor after the last one.
   void remove_moved(steady_time now);

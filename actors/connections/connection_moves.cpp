@@ -74,26 +74,8 @@ void connection_client_state::keep_moved(const publication& x, steady_time now) 
   // After a long pause of this node, the others have already removed the instances.
   auto latest =
     connection->active.load() + std::max(terms.silent_clients_after, terms.dead_clients_after);
-  kept_until[x.lease->service] =
-    std::min(latest, now + (is_published_elsewhere(x) ? overlap : terms.dead_clients_after));
-}
-
-/// The client may register at the other node before this one notices that its connection has
-/// closed.
-bool connection_client_state::is_published_elsewhere(const publication& x) const {
-  auto view = context->naming.directory.find(x.lease->service->view());
-  if (!view)
-    return false;
-  publication_addresses addresses(x);
-  bool found = false;
-  view->publications.for_each([&](const publication_ptr& y) {
-    auto& client = y->lease->client;
-    if (found || y->lease == x.lease || !is_connection(client.kind) || !addresses.meet(*y))
-      return;
-    auto here = context->connections.table.find(client.ip);
-    found = !here || !here->moved;
-  });
-  return found;
+  kept_until[x.lease->service] = std::min(latest, now + terms.dead_clients_after);
+  send_to_service(self, context, x.lease->service, client_moved{&x});
 }
 
 void connection_client_state::on(const registered_elsewhere& msg) {

@@ -104,6 +104,13 @@ struct verify_connection {
   std::string connection_id;
 };
 
+/// A client has left its connection to this node for another one. The service sends
+/// `registered_elsewhere` if the new registration has arrived first.
+struct client_moved {
+  /// The publication of the old connection.
+  publication_ptr what;
+};
+
 // --- to the service registry ---
 
 /// A service was spawned and needs a supervisor.

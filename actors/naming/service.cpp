@@ -268,22 +268,31 @@ void service_state::on(const client_register_service& msg) {
   }
 }
 
+connection_ptr service_state::moved_connection(const publication& x) const {
+  auto& client = x.lease->client;
+  auto known =
+    client.kind == client_kind::connection ? context->connections.table.find(client.ip) : nullptr;
+  return known && known->moved ? known : nullptr;
+}
+
+void service_state::on(const client_moved& msg) {
+  auto is_successor = [this](const publication* x) {
+    return is_connection(x->lease->client.kind) && !moved_connection(*x);
+  };
+  auto old = moved_connection(*msg.what);
+  if (old && std::ranges::any_of(table->sharing_address(*msg.what), is_successor))
+    self->send(old->actor.get(), registered_elsewhere{msg.what->lease});
+}
+
 /// A client that was asked to move has registered `x` over its new connection, or removed it there.
 /// Notifies its old connection, if that was to this node.
 void service_state::notify_moved(const publication& x, bool removed) {
-  auto& connections = context->connections.table;
-  if (!connections.has_moved() || !is_connection(x.lease->client.kind))
-    return;
-  auto is_moved = [&](const client_id& client) {
-    auto known = connections.find(client.ip);
-    return known && known->moved ? known : nullptr;
-  };
-  if (is_moved(x.lease->client))
+  if (!context->connections.table.has_moved() || !is_connection(x.lease->client.kind)
+      || moved_connection(x))
     return;
   for (auto* y : table->sharing_address(x))
-    if (y->lease->client.kind == client_kind::connection)
-      if (auto old = is_moved(y->lease->client))
-        self->send(old->actor.get(), registered_elsewhere{y->lease, removed});
+    if (auto old = moved_connection(*y))
+      self->send(old->actor.get(), registered_elsewhere{y->lease, removed});
 }
 
 void service_state::end_superseded(const publication& x) {

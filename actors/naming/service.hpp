@@ -32,6 +32,7 @@ struct service_state : actor_state, numerous_tag {
   void on(const first_push_due& msg);
   void on(const shard_asks_rows& msg);
   void on(const verify_connection& msg);
+  void on(const client_moved& msg);
   void on(const shard_gives_rows& msg);
   void on(const caf::tick_atom& msg);
 
@@ -56,6 +57,8 @@ private:
   bool show_hidden();
   /// Notifies the owner of a publication that this service rejects it.
   void refuse(const publication_ptr& x);
+  /// Null unless `x` belongs to a connection to this node whose client has moved.
+  connection_ptr moved_connection(const publication& x) const;
   void notify_moved(const publication& x, bool removed);
   /// A client has registered or deregistered `x`. Removes earlier registrations of the same
   /// instances at nodes that are down.
