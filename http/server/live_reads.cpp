@@ -107,13 +107,17 @@ struct live_reads::part {
   std::uint64_t count = 0;
   steady_time began{};
   /// When it may be read again.
-  steady_time due{};
+  steady_time due = never;
+  /// Since when the next answer is awaited. After a pause of the node, this is later than `due`.
+  std::optional<steady_time> awaited_since;
   /// Null before the first answer.
   shared_json json;
   address_budget::share memory;
   std::string hash;
 
-  bool is_stalled(steady_time now) const { return now >= due + overdue_max; }
+  bool is_stalled(steady_time now) const {
+    return awaited_since && now - *awaited_since >= overdue_max;
+  }
 
   /// Empty before the first answer.
   std::string_view hash_at(steady_time now) const { return is_stalled(now) ? stalled_hash : hash; }
@@ -205,10 +209,8 @@ bool live_reads::add(const router& routes, live_request& x) {
   for (auto& wanted : x.parts) {
     auto& request = wanted.read;
     auto& entry = parts_[wanted.audience + '\n' + request.path + '?' + request.query];
-    if (!entry) {
+    if (!entry)
       entry = std::make_shared<part>();
-      entry->due = now;
-    }
     entry->request = std::move(request);
     added.counts.push_back(entry->count + (entry->due <= now ? 1 : 0));
     added.parts.push_back(entry);
@@ -273,6 +275,8 @@ std::vector<live_reads::due_read> live_reads::take_due() {
       i = parts_.erase(i);
       continue;
     }
+    if (is_due && !x->awaited_since)
+      x->awaited_since = now;
     if (is_due && reading_ < reads_max && !node_->stopping) {
       x->is_reading = true;
       x->began = now;
@@ -311,9 +315,9 @@ void live_reads::take(const std::shared_ptr<part>& x, const read_answer& answer,
     return;
   x->is_reading = false;
   ++x->count;
-  auto now = node_->clock.steady();
-  x->due = std::clamp<steady_time>(x->began + std::max(interval_min, work * interval_per_work), now,
-                                   now + read_pause_max);
+  x->awaited_since.reset();
+  x->due = std::min(x->began + std::max(interval_min, work * interval_per_work),
+                    node_->clock.steady() + read_pause_max);
   // The previous answer is freed without the lock.
   x->json.swap(json);
   std::swap(x->memory, memory);

@@ -170,6 +170,14 @@ TEST_CASE("a stalled part is an error until it answers, and delays other parts o
   CHECK(next->parts() == R"({"unchanged":true},{"status":200,"answer":7})");
 }
 
+TEST_CASE("a pause of the node makes no part stalled") {
+  live_node node;
+  auto next = node.ask(a_and_b, node.ask(a_and_b)->revision());
+  node.sched.clock().advance_time(9s);
+  node.advance(1s);
+  CHECK_FALSE(next->answer);
+}
+
 TEST_CASE("with a revision, a page gets only what has changed, a second after its last answer") {
   live_node node;
   auto first = node.ask(a_and_b);
