@@ -12,12 +12,13 @@ from bench.http_load import METADATA, Fleet, HttpLoad
 CONNECTIONS = 32
 IN_PROGRESS = 4  # requests per connection
 PER_SERVICE = 10  # instances that are registered over HTTP
+AFTER_STEP_S = 1 / 3  # so that the three steps of the gRPC load include as much rest as other loads
 
 
-def cpu_us_of(nodes: Cluster, load: Callable[[], object]) -> float:
+def cpu_us_of(nodes: Cluster, load: Callable[[], object], after_s: float = 1) -> float:
     before = nodes.cpu_us()
     load()
-    time.sleep(1)  # replication counts too
+    time.sleep(after_s)  # replication counts too
     return nodes.cpu_us() - before
 
 
@@ -44,16 +45,16 @@ def grpc_figures(nodes: Cluster, services: int) -> dict[str, float]:
             grpc_load.load(server, clients, requests, 600, IN_PROGRESS)
             nodes.await_list(wanted[-1], CONNECTIONS, version)
 
-        return cpu_us_of(nodes, send) / CONNECTIONS
+        return cpu_us_of(nodes, send, AFTER_STEP_S) / CONNECTIONS
 
     def close() -> None:
         for x in clients:
             x.socket.close()
-        for name in names[::100]:
+        for name in names[::50]:
             nodes.await_list(name, 0)
 
     first, change = register(names, "first"), register(changed, "second")
-    end = cpu_us_of(nodes, close) / CONNECTIONS
+    end = cpu_us_of(nodes, close, AFTER_STEP_S) / CONNECTIONS
     return {"gRPC registration, µs": first / services, "its change, µs": change / len(changed),
             "its removal when the connection ends, µs": end / services,
             "these three together, µs per request": (first + change + end) / (services + len(changed))}
@@ -66,12 +67,13 @@ def bulk(nodes: Cluster, options: argparse.Namespace) -> dict[str, float]:
     figures = {"HTTP registration, µs": cpu_us_of(nodes, registrations.run_all) / registrations.answers}
     nodes.await_list(last_service, PER_SERVICE)
     figures["memory of the largest node, MB"] = nodes.memory_mb()
-    figures["at rest, millicores"] = cpu_us_of(nodes, lambda: time.sleep(options.seconds - 1)) / options.seconds / 1e3
+    figures["at rest, millicores"] = cpu_us_of(nodes, lambda: None, options.seconds) / options.seconds / 1e3
     figures["until all nodes list an instance, ms"] = statistics.median(spread_ms(nodes, f"new-{x}") for x in range(100))
     figures["heartbeat, µs"] = cpu_us_of(nodes, beats.run_all) / beats.answers
     figures |= grpc_figures(nodes, options.grpc_services)
     nodes.nodes[-1].kill()
     began = time.monotonic()
     nodes.start(nodes.nodes[-1:])
-    nodes.await_list(last_service, PER_SERVICE)
+    for number in range(0, fleet.services, 100):
+        nodes.await_list(fleet.service(number), PER_SERVICE)
     return figures | {"until a killed node has its data again, s": time.monotonic() - began}

@@ -39,12 +39,17 @@ async def join_all(count: int, join_one: Callable[[int], Awaitable[Connection]])
     return clients
 
 
-def finish(nodes: Cluster, fleet: Fleet, clients: list[Connection]) -> None:
+async def finish(nodes: Cluster, fleet: Fleet, clients: list[Connection]) -> None:
+    """Lists show an address only once, so a registration that was not replaced appears only at the end."""
     check(not any(x.lost.done() for x in clients), "a client has lost its connection")
-    for number in range(fleet.services):
-        nodes.await_list(fleet.service(number), fleet.instances // fleet.services)
+    services = [fleet.service(x) for x in range(fleet.services)]
+    for service in services:
+        nodes.await_list(service, fleet.instances // fleet.services)
     for x in clients:
         x.reset()
+    await asyncio.gather(*(x.lost for x in clients))
+    for service in services:
+        nodes.await_list(service, 0)
 
 
 async def send_health_checks(clients: list[Connection]) -> None:
@@ -76,10 +81,10 @@ async def site(nodes: Cluster, options: argparse.Namespace) -> dict[str, float]:
         old.close()
     await asyncio.sleep(1)
     figures = {"site at rest, millicores": (after_rest - at_start) / options.seconds / 1e3,
-               "site in a deployment, ms per replaced client": (nodes.cpu_us() - after_rest) / fleet.services / 1e3,
+               "site in a deployment, millicores": (nodes.cpu_us() - after_rest) / (options.seconds + 1) / 1e3,
                "site: memory of the largest node, MB": nodes.memory_mb()}
     health_checks.cancel()
-    finish(nodes, fleet, clients)
+    await finish(nodes, fleet, clients)
     return figures
 
 
@@ -93,5 +98,5 @@ async def return_after_kill(nodes: Cluster, fleet: Fleet) -> dict[str, float]:
     clients = await join_all(fleet.instances, lambda x: join(others[x // fleet.services % 2], fleet, x))
     await asyncio.sleep(1)
     cpu_us = (nodes.cpu_us() - before) / fleet.instances
-    finish(nodes, fleet, clients)
+    await finish(nodes, fleet, clients)
     return {f"client that returns to a service of {fleet.instances // fleet.services:,}, µs": cpu_us}
