@@ -824,6 +824,25 @@ TEST_CASE("instances of a client that was asked to move stay until it registers 
   CHECK(x.shown("s") == "");
 }
 
+TEST_CASE("a client that moves may register again before its old connection closes") {
+  connection_fixture x;
+  auto old = x.connect("1");
+  x.publish(old, "s", {"10.0.0.1"});
+  x.publish(old, "not repeated", {"10.0.0.1"});
+  x.settle();
+  caf::anon_send(old.connection->actor.get(), reset_connection{});
+  auto next = x.connect("2");
+  x.publish(next, "s", {"10.0.0.1"});
+  x.publish(next, "not repeated", {"10.0.0.2"});
+  x.settle();
+  x.lose(old);
+  x.advance(4s);
+  x.lose(next);
+  x.settle();
+  CHECK(x.shown("s") == "");
+  CHECK(x.shown("not repeated") == "10.0.0.1+");
+}
+
 TEST_CASE("a client that was asked to move and never returns loses its instances") {
   connection_fixture x;
   auto client = x.connect("1");
