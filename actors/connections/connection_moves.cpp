@@ -84,7 +84,7 @@ void connection_client_state::on(const registered_elsewhere& msg) {
     return;
   auto now = context->clock.steady();
   until->second = std::min(until->second, msg.removed ? now : now + overlap);
-  arm_for_moved();
+  arm(until->second);
 }
 
 void connection_client_state::arm_for_moved() {
