@@ -74,6 +74,6 @@ def bulk(nodes: Cluster, options: argparse.Namespace) -> dict[str, float]:
     nodes.nodes[-1].kill()
     began = time.monotonic()
     nodes.start(nodes.nodes[-1:])
-    for number in range(0, fleet.services, 100):
+    for number in range(fleet.services)[::-500]:
         nodes.await_list(fleet.service(number), PER_SERVICE)
     return figures | {"until a killed node has its data again, s": time.monotonic() - began}

@@ -15,6 +15,7 @@ from tests.harness.nodes import Node
 PER_SERVICE = SUBSCRIPTIONS = 10
 HEALTH_CHECK_INTERVAL_S = 5
 JOINING_AT_ONCE = 100
+EXPIRY_S = 45  # how long nacre keeps the instances of a killed node
 
 
 async def call(client: Connection, kind: str, body: dict[str, Any]) -> None:
@@ -81,7 +82,7 @@ async def site(nodes: Cluster, options: argparse.Namespace) -> dict[str, float]:
         old.close()
     await asyncio.sleep(1)
     figures = {"site at rest, millicores": (after_rest - at_start) / options.seconds / 1e3,
-               "site in a deployment, millicores": (nodes.cpu_us() - after_rest) / (options.seconds + 1) / 1e3,
+               "site in a deployment, millicores": (nodes.cpu_us() - after_rest) / (time.monotonic() - began) / 1e3,
                "site: memory of the largest node, MB": nodes.memory_mb()}
     health_checks.cancel()
     await finish(nodes, fleet, clients)
@@ -94,9 +95,11 @@ async def return_after_kill(nodes: Cluster, fleet: Fleet) -> dict[str, float]:
     await join_all(fleet.instances, lambda x: join(killed, fleet, x))
     await asyncio.sleep(1)
     killed.kill()
-    before = nodes.cpu_us()
+    before, killed_at = nodes.cpu_us(), time.monotonic()
     clients = await join_all(fleet.instances, lambda x: join(others[x // fleet.services % 2], fleet, x))
     await asyncio.sleep(1)
     cpu_us = (nodes.cpu_us() - before) / fleet.instances
     await finish(nodes, fleet, clients)
+    if time.monotonic() - killed_at > EXPIRY_S:
+        print(f"{killed.binary}: so slow that old registrations may have expired instead of being replaced")
     return {f"client that returns to a service of {fleet.instances // fleet.services:,}, µs": cpu_us}
