@@ -1,10 +1,9 @@
 """Three nodes of a registry, which share the first core."""
 
-import os
 import time
 from typing import Any
 
-from bench.server import CORES, SETTINGS, Server
+from bench.server import SETTINGS, Server, on_first_core
 from tests.harness.checks import check, eventually
 from tests.harness.nodes import Node, cluster
 from tests.harness.processes import PROCESSES
@@ -25,10 +24,9 @@ class Cluster:
         return bool(node.is_ready())
 
     def start(self, nodes: list[Node]) -> None:
-        os.sched_setaffinity(0, {CORES[0]})  # the nodes inherit it
-        for node in nodes:
-            self.launch(node)
-        os.sched_setaffinity(0, {CORES[-1]})
+        with on_first_core():
+            for node in nodes:
+                self.launch(node)
         eventually(lambda: all(map(self.is_ready, nodes)), TIMEOUT_S, "the nodes are ready")
 
     def close(self) -> None:

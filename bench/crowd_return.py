@@ -14,7 +14,7 @@ from typing import Any
 
 from bench.figures import say, say_waits
 from bench.http_load import Fleet
-from bench.server import CORES, ROOT, Server
+from bench.server import ROOT, Server, on_first_core
 from tests.harness import program
 from tests.harness.checks import check, check_equal, eventually
 from tests.harness.nodes import Node, cluster
@@ -62,11 +62,10 @@ def start_nodes(run: Any, binary: str) -> list[Node]:
     settings = [f"{tls}.enableTls=true", f"{tls}.certChainFile={certificate}", f"{tls}.certPrivateKey={key}",
                 "nacos.core.auth.enabled=true"]
     nodes: list[Node] = cluster(binary, run.new_folder("nodes"), [run.log("node") for _ in range(3)])
-    os.sched_setaffinity(0, {CORES[0]})  # the nodes inherit it
-    for node in nodes:
-        node.environment["OPENSSL_CONF"] = os.devnull
-        node.launch(settings=settings)
-    os.sched_setaffinity(0, {CORES[-1]})
+    with on_first_core():
+        for node in nodes:
+            node.environment["OPENSSL_CONF"] = os.devnull
+            node.launch(settings=settings)
     for node in nodes:
         node.await_ready()
     subprocess.run([binary, "password", "nacos", "--port", str(nodes[0].port), "--data-dir", nodes[0].folder / "node-data-1"],

@@ -16,7 +16,7 @@ from typing import Any
 
 from bench.grpc_load import Client, registration
 from bench.http_load import Fleet
-from bench.server import CORES, ROOT, SETTINGS, Server
+from bench.server import ROOT, SETTINGS, Server, on_first_core
 from tests.harness import program
 from tests.harness.nodes import Node, cluster
 from tests.harness.peers import etcd
@@ -31,9 +31,8 @@ class Group:
     """The nodes of one cluster, all on the first core, and the number of changes that they got."""
 
     def __init__(self, name: str, start: Callable[[], list[Any]]) -> None:
-        os.sched_setaffinity(0, {CORES[0]})  # the nodes inherit it
-        self.name, self.nodes, self.changes = name, start(), 0
-        os.sched_setaffinity(0, {CORES[-1]})
+        with on_first_core():
+            self.name, self.nodes, self.changes = name, start(), 0
         self.servers = [Server(name, x.process.pid, x.port) for x in self.nodes]
         self.clients: list[Client] = []
 

@@ -58,14 +58,21 @@ class Server:
 
 
 @contextmanager
+def on_first_core() -> Iterator[None]:
+    """Processes that start in this block inherit the first core. The caller continues on the last one."""
+    os.sched_setaffinity(0, {CORES[0]})
+    yield
+    os.sched_setaffinity(0, {CORES[-1]})
+
+
+@contextmanager
 def running(program: str, name: str = "nacre", settings: Sequence[str] = ()) -> Iterator[Server]:
     """Runs a standalone node without data."""
     with tempfile.TemporaryDirectory() as folder:
         node = Node(os.path.abspath(program), folder, sys.stderr)
         node.options = ["--mode", "standalone", "--server-ip", "127.0.0.1", "--log-level", "error"]
-        os.sched_setaffinity(0, {CORES[0]})  # the node inherits it
-        node.launch(settings=[*SETTINGS, *settings])
-        os.sched_setaffinity(0, {CORES[-1]})
+        with on_first_core():
+            node.launch(settings=[*SETTINGS, *settings])
         try:
             ready_ms = await_ready(node)
             yield Server(name, node.process.pid, node.port, ready_ms)
