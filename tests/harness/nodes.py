@@ -1,6 +1,5 @@
 """Real nacre nodes, alone or as a cluster."""
 
-import http.client
 import io
 import json
 import os
@@ -11,6 +10,7 @@ import subprocess
 import urllib.parse
 import zipfile
 
+from tests.harness import web
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
@@ -33,12 +33,11 @@ class Node:
     # For its start, its stop, and each request.
     patience_s = TIMEOUT_S
 
-    def __init__(self, binary, folder, log):
+    def __init__(self, binary, folder, log, ip="127.0.0.1", port=None):
         self.binary = binary
         self.folder = pathlib.Path(folder)
         self.log = log
-        self.port = PORTS.take()
-        self.address = f"127.0.0.1:{self.port}"
+        self.ip, self.port = ip, port or PORTS.take()
         self.starts = 0
         self.process = None
         # A command that runs the program, such as a profiler.
@@ -50,6 +49,12 @@ class Node:
         self.environment = {}
         # Sent with each request if the node has authentication.
         self.token = ""
+        # Requests trust it if the node has TLS.
+        self.certificate = None
+
+    @property
+    def address(self):
+        return f"{self.ip}:{self.port}"
 
     def start(self, same_data=False, settings=()):
         """Starts it, without any data of an earlier run unless told; returns when it is ready.
@@ -93,17 +98,14 @@ class Node:
     def stop(self):
         check_equal(PROCESSES.end(self.process, signal.SIGTERM, self.patience_s), 0, "exit status of the node")
 
+    def send(self, method, target, headers=None, body=None):
+        login = {"accessToken": self.token} if self.token else {}
+        return web.send(self.address, method, target, login | (headers or {}), body, self.patience_s, self.certificate)
+
     def request(self, method, path, headers=None, body=None, **parameters):
         """@returns status and text"""
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=self.patience_s)
-        login = {"accessToken": self.token} if self.token else {}
-        try:
-            target = f"{path}?{urllib.parse.urlencode(parameters, doseq=True)}"
-            connection.request(method, target, body, headers={**login, **(headers or {})})
-            answer = connection.getresponse()
-            return answer.status, text_of(answer.read())
-        finally:
-            connection.close()
+        answer = self.send(method, f"{path}?{urllib.parse.urlencode(parameters, doseq=True)}", headers, body)
+        return answer.status, text_of(answer.body)
 
     def send_form(self, method, path, headers=None, **fields):
         """Like `request`, with the parameters in the body. @returns status and text"""

@@ -2,12 +2,10 @@
 program, as in an upgrade, then by the same one. No call of an SDK may fail, and nothing that a client
 registered or published may be missing."""
 
-import http.client
 import json
 import secrets
 import threading
 import time
-import urllib.parse
 
 from tests.clients.sdks import kits
 from tests.clients.sdks.clients import Client
@@ -32,19 +30,8 @@ class Member(Node):
     """A node with an address of its own, because SDKs that are moved tell servers apart by it."""
 
     def __init__(self, run, number, port, program):
-        super().__init__(program, run.new_folder(f"node-{number}"), run.log(f"node-{number}"))
-        self.ip, self.port = f"127.0.1.{number}", port
-        self.address = f"{self.ip}:{port}"
-
-    def request(self, method, path, headers=None, **parameters):
-        connection = http.client.HTTPConnection(self.ip, self.port, timeout=self.patience_s)
-        try:
-            target = f"{path}?{urllib.parse.urlencode(parameters)}"
-            connection.request(method, target, headers=headers or {})
-            answer = connection.getresponse()
-            return answer.status, answer.read().decode()
-        finally:
-            connection.close()
+        name = f"node-{number}"
+        super().__init__(program, run.new_folder(name), run.log(name), f"127.0.1.{number}", port)
 
     def listed(self):
         hosts = self.get("/nacos/v1/ns/instance/list", serviceName=SERVICE, groupName=GROUP)["hosts"]

@@ -1,6 +1,6 @@
 """etcd with its default settings, alone or as a cluster."""
 
-from tests.harness.peers import web
+from tests.harness import web
 from tests.harness.peers.peer import Peer
 from tests.harness.ports import PORTS
 from tests.harness.program import require

@@ -6,9 +6,10 @@ import shutil
 import subprocess
 import urllib.parse
 
+from tests.harness import web
 from tests.harness.checks import check
 from tests.harness.downloads import installed
-from tests.harness.peers import java, web
+from tests.harness.peers import java
 from tests.harness.peers.peer import TIMEOUT_S, Peer
 from tests.harness.ports import PORTS
 from tests.harness.program import require

@@ -2,8 +2,8 @@
 
 import json
 
+from tests.harness import web
 from tests.harness.checks import check
-from tests.harness.peers import web
 
 
 class NacosApi:

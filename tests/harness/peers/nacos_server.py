@@ -8,8 +8,9 @@ import shlex
 import shutil
 import subprocess
 
+from tests.harness import web
 from tests.harness.downloads import installed
-from tests.harness.peers import java, web
+from tests.harness.peers import java
 from tests.harness.peers.nacos_api import NacosApi
 from tests.harness.peers.peer import TIMEOUT_S, Peer
 from tests.harness.ports import PORTS

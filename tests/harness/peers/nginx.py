@@ -3,8 +3,8 @@
 import os
 import pathlib
 
+from tests.harness import web
 from tests.harness.checks import Unavailable
-from tests.harness.peers import web
 from tests.harness.peers.peer import Peer
 from tests.harness.ports import PORTS
 from tests.harness.program import require

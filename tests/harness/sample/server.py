@@ -1,10 +1,10 @@
 """A client of the HTTP API on the main port of nacre or Nacos 3."""
 
-import http.client
 import json
 import urllib.parse
 
-from tests.harness.checks import TIMEOUT_S, check, wait_for
+from tests.harness import web
+from tests.harness.checks import check, wait_for
 
 BUSY = 503
 FORM = {"Content-Type": "application/x-www-form-urlencoded;charset=UTF-8"}
@@ -20,16 +20,9 @@ class Server:
         """@returns status and text"""
         headers = {**({"accessToken": self.token} if self.token else {}), **(headers or {})}
         fields = urllib.parse.urlencode(form)
-        connection = http.client.HTTPConnection(self.address, timeout=TIMEOUT_S)
-        try:
-            if method in ("POST", "PUT"):
-                connection.request(method, f"/nacos/{path}", fields, {**headers, **FORM})
-            else:
-                connection.request(method, f"/nacos/{path}?{fields}", headers=headers)
-            answer = connection.getresponse()
-            return answer.status, answer.read().decode()
-        finally:
-            connection.close()
+        if method in ("POST", "PUT"):
+            return web.send(self.address, method, f"/nacos/{path}", {**headers, **FORM}, fields).status_and_text()
+        return web.send(self.address, method, f"/nacos/{path}?{fields}", headers).status_and_text()
 
     def read(self, path, **query):
         """The data of an answer of version 3, or None if the server returns an error."""

@@ -4,7 +4,6 @@ import subprocess
 import time
 
 from tests.harness.checks import Failed, check, eventually
-from tests.harness.nodes import Node
 from tests.harness.proxy import Proxy
 from tests.system.process.access import AUTH_ON, log_in, set_password
 
@@ -14,13 +13,6 @@ UNHEALTHY = 10
 READY = "applications can move in either direction"
 # Heartbeats are not the subject, so instances stay without them.
 TERMS = '{"preserved.heart.beat.timeout":"3600000","preserved.ip.delete.timeout":"7200000"}'
-
-
-class RunningServer(Node):
-    """A server that this test has not started."""
-
-    def __init__(self, port):
-        self.port, self.token = port, ""
 
 
 def shown(server, service="shop"):
@@ -35,7 +27,8 @@ class Site:
         self.nacre = run.nacre
         self.nodes = run.cluster()
         self.has_login = not nacos_port
-        self.nacos = RunningServer(nacos_port) if nacos_port else run.node("nacos")
+        self.nacos = run.node("nacos")
+        self.nacos.port = nacos_port or self.nacos.port
         self.link = Proxy(self.nacos.port, grpc=True)
         self.last = 0
 

@@ -12,7 +12,6 @@ import resource
 import socket
 import sys
 import time
-import urllib.parse
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Failed, Unavailable, check, check_equal, eventually, throughout, wait_for
@@ -121,28 +120,15 @@ def test_an_actor_that_keeps_failing_is_an_error(run):
     node.stop()
 
 
-def serve_at(node, ip):
-    """Requests of the test go to this address of the loopback network."""
-
-    def request(method, path, **parameters):
-        with contextlib.closing(http.client.HTTPConnection(ip, node.port, timeout=node.patience_s)) as connection:
-            connection.request(method, f"{path}?{urllib.parse.urlencode(parameters)}")
-            answer = connection.getresponse()
-            return answer.status, answer.read().decode()
-
-    node.request = request
-    node.options += ["--set", f"nacre.http.address={ip}"]
-
-
 def test_a_wrong_name_server_does_not_shrink_the_group(run):
     nodes = run.cluster()
     first, second, third = nodes
     members = [f"member{number}:{first.port}" for number in (1, 2, 3)]
     for number, node in enumerate(nodes, 1):
-        node.port = first.port
+        node.ip, node.port = f"127.0.0.1{number}", first.port
         node.options = ["--mode", "cluster", "--members", ",".join(members), "--server-ip", f"member{number}"]
-        serve_at(node, f"127.0.0.1{number}")
-        run.names.give(f"member{number}", f"127.0.0.1{number}")
+        node.options += ["--set", f"nacre.http.address={node.ip}"]
+        run.names.give(f"member{number}", node.ip)
     start(nodes)
     wait_for(lambda: not first.problem_names() and not second.problem_names(), "all nodes vote")
     third.stop()

@@ -2,7 +2,6 @@
 for Nacos' image use: Compose files, Kubernetes manifests, the Helm chart and the operator.
 examples.json has the values."""
 
-import http.client
 import json
 import os
 import pathlib
@@ -10,6 +9,7 @@ import re
 import signal
 import socket
 
+from tests.harness import web
 from tests.harness.cases import add_names
 from tests.harness.checks import check, check_equal, eventually
 from tests.harness.network import Network
@@ -28,13 +28,7 @@ READINESS = "/nacos/v1/console/health/readiness"
 
 def request(address, port, method, path):
     """@returns status and text"""
-    connection = http.client.HTTPConnection(address, port, timeout=TIMEOUT_S)
-    try:
-        connection.request(method, path)
-        answer = connection.getresponse()
-        return answer.status, answer.read().decode()
-    finally:
-        connection.close()
+    return web.send(f"{address}:{port}", method, path).status_and_text()
 
 
 def has_several_users():

@@ -9,8 +9,9 @@ import socket
 import subprocess
 import threading
 
+from tests.harness import web
 from tests.harness.checks import TIMEOUT_S, check
-from tests.harness.peers import java, web
+from tests.harness.peers import java
 from tests.harness.peers.peer import Peer
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES

@@ -1,7 +1,6 @@
 """The nodes of one case, each on a host of its own, and what operators and clients do with them."""
 
 import collections
-import http.client
 import os
 import random
 import re
@@ -9,14 +8,13 @@ import secrets
 import subprocess
 import threading
 import time
-import urllib.parse
 
 from tests.harness.bit_rot import flip_bits
 from tests.harness.cases import run_cases
 from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal, wait_for
 from tests.harness.disks import MIB, Disks
 from tests.harness.network import Network
-from tests.harness.nodes import Node, text_of
+from tests.harness.nodes import Node
 from tests.harness.program import require
 
 CONFIGS = "/nacos/v1/cs/configs"
@@ -48,9 +46,8 @@ def await_answer(ask, is_final, what, within_s=TIMEOUT_S, pause_s=0.1):
 
 class Machine(Node):
     def __init__(self, run, name, host):
-        super().__init__(run.nacre, run.new_folder(name), run.log(name))
+        super().__init__(run.nacre, run.new_folder(name), run.log(name), host.address)
         self.name, self.host = name[-1], host
-        self.address = f"{host.address}:{self.port}"
         self.starts = 1
 
     @property
@@ -62,15 +59,6 @@ class Machine(Node):
 
     def start(self, same_data=True, settings=()):
         super().start(same_data, settings)
-
-    def request(self, method, path, headers=None, body=None, **parameters):
-        connection = http.client.HTTPConnection(self.address, timeout=self.patience_s)
-        try:
-            connection.request(method, f"{path}?{urllib.parse.urlencode(parameters)}", body, headers or {})
-            answer = connection.getresponse()
-            return answer.status, text_of(answer.read())
-        finally:
-            connection.close()
 
     def has_logged(self, text):
         with open(self.log.name, errors="replace") as file:

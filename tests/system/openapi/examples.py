@@ -1,10 +1,10 @@
 """Makes requests from nothing but the document: each has the required parameters, with their examples."""
 
-import http.client
 import json
 import urllib.parse
 
-from tests.harness.checks import TIMEOUT_S, Failed
+from tests.harness import web
+from tests.harness.checks import Failed
 from tests.harness.openapi import Exchange
 
 FORM = "application/x-www-form-urlencoded"
@@ -68,11 +68,6 @@ class Examples:
         target = f"{path}?{urllib.parse.urlencode(self.parameters(operation, 'query') | more, doseq=True)}"
         headers, body = self.body(operation)
         headers |= {"Authorization": f"Bearer {node.token}", **self.parameters(operation, "header")}
-        connection = http.client.HTTPConnection(node.address, timeout=TIMEOUT_S)
-        try:
-            connection.request(method, target, body.encode(), headers)
-            answer = connection.getresponse()
-            text = answer.read().decode(errors="replace")
-            return Exchange(method, target, answer.status, answer.getheader("Content-Type"), text)
-        finally:
-            connection.close()
+        answer = web.send(node.address, method, target, headers, body.encode())
+        text = answer.body.decode(errors="replace")
+        return Exchange(method, target, answer.status, answer.headers["Content-Type"], text)

@@ -1,7 +1,6 @@
 """A new Debian system in a folder, and the checks of an installed nacre that all packages share."""
 
 import contextlib
-import http.client
 import os
 import platform
 import shlex
@@ -11,6 +10,7 @@ import socket
 import subprocess
 import urllib.parse
 
+from tests.harness import web
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
@@ -127,10 +127,8 @@ class Machine:
 
     def request(self, method, path, **parameters):
         """@returns status and text"""
-        with contextlib.closing(http.client.HTTPConnection(self.address, self.port, timeout=TIMEOUT_S)) as connection:
-            connection.request(method, f"{path}?{urllib.parse.urlencode(parameters)}")
-            answer = connection.getresponse()
-            return answer.status, answer.read().decode()
+        target = f"{path}?{urllib.parse.urlencode(parameters)}"
+        return web.send(f"{self.address}:{self.port}", method, target).status_and_text()
 
 
 def check_unit(machine):

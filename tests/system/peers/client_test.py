@@ -7,9 +7,10 @@ import secrets
 import subprocess
 import sys
 
+from tests.harness import web
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal, wait_for
-from tests.harness.peers import nacos, web
+from tests.harness.peers import nacos
 from tests.harness.processes import PROCESSES, kill_descendants
 from tests.harness.program import ROOT, absolute, main
 

@@ -6,9 +6,10 @@ import random
 import re
 import subprocess
 
+from tests.harness import web
 from tests.harness.checks import TIMEOUT_S, check, check_equal
 from tests.harness.downloads import installed
-from tests.harness.peers import java, web
+from tests.harness.peers import java
 from tests.harness.program import ROOT, main, require
 
 JUDGE = pathlib.Path(__file__).resolve().parent / "spring_judge"

@@ -1,11 +1,9 @@
 """A tour of all features for which the program uses a library or the system."""
 
-import http.client
 import io
 import json
 import os
 import shutil
-import ssl
 import subprocess
 import zipfile
 
@@ -63,11 +61,7 @@ def with_bzip2(archive):
 
 
 def export(node):
-    connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
-    connection.request("GET", f"{CONFIGS}?exportV2=true&ids=")
-    archive = connection.getresponse().read()
-    connection.close()
-    return archive
+    return node.send("GET", f"{CONFIGS}?exportV2=true&ids=").body
 
 
 def delete_and_import(node, archive):
@@ -125,7 +119,8 @@ def use_tls(place):
         subprocess.run(["openssl", "pkcs12", "-export", *options, "-inkey", key, "-in", certificate, "-passout",
                         "pass:secret", "-out", store], check=True)
         node.launch(settings=[f"server.ssl.key-store={store}", "server.ssl.key-store-password=secret"])
-        wait_for(lambda node=node: is_ready_with_tls(node, certificate), f"TLS with the {name} key store")
+        node.ip, node.certificate = "localhost", certificate
+        wait_for(node.is_ready, f"TLS with the {name} key store")
         status = ("status", "--server", f"https://localhost:{node.port}")
         check_equal(place.command(*status, environment={"SSL_CERT_FILE": str(certificate)})[0], 0, "SSL_CERT_FILE")
         if "chroot" in place.runner:
@@ -140,14 +135,6 @@ def check_authorities(place, status, certificate):
     shutil.copy(certificate, bundle)
     check_equal(place.command(*status)[0], 0, "the authorities of Red Hat")
     os.unlink(bundle)
-
-
-def is_ready_with_tls(node, certificate):
-    check(node.process.poll() is None, f"the node ended with status {node.process.returncode}")
-    connection = http.client.HTTPSConnection("localhost", node.port, timeout=TIMEOUT_S,
-                                             context=ssl.create_default_context(cafile=certificate))
-    connection.request("GET", "/nacos/v1/console/health/readiness")
-    return connection.getresponse().status == 200
 
 
 def check_a_database(place, port, password):

@@ -2,7 +2,6 @@
 
 import asyncio
 import gzip
-import http.client
 import json
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal
@@ -32,13 +31,9 @@ def fill(node, instances=200, service="shop"):
 
 def load(node, target, **headers):
     """@returns the content encoding and the body"""
-    connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
-    connection.request("GET", target, headers={key.replace("_", "-"): x for key, x in headers.items()})
-    answer = connection.getresponse()
+    answer = node.send("GET", target, {key.replace("_", "-"): x for key, x in headers.items()})
     check_equal(answer.status, 200, target)
-    result = answer.getheader("Content-Encoding"), answer.read()
-    connection.close()
-    return result
+    return answer.headers["Content-Encoding"], answer.body
 
 
 def refusals(node):
@@ -86,10 +81,8 @@ def test_caches_learn_which_headers_decide_about_compression(node):
     node.start()
     fill(node)
     for headers in ({}, {"Accept-Encoding": "gzip"}, {"Accept-Encoding": "gzip", "Client-Version": "1.0"}):
-        connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
-        connection.request("GET", QUERIES[0], headers=headers)
-        check_equal(connection.getresponse().getheader("Vary"), "Accept-Encoding, User-Agent, Client-Version", headers)
-        connection.close()
+        answer = node.send("GET", QUERIES[0], headers)
+        check_equal(answer.headers["Vary"], "Accept-Encoding, User-Agent, Client-Version", headers)
 
 
 async def read_all(node, takes_gzip):

@@ -213,11 +213,7 @@ def slow_reader(node):
     """@returns a connection whose answer, 8 MB, stays on its way"""
     form = {"serviceName": "long", "ip": "10.0.0.1", "port": 80,
             "metadata": json.dumps({"k": "x" * 8_000_000})}
-    writer = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
-    writer.request("POST", "/nacos/v1/ns/instance", urllib.parse.urlencode(form),
-                   {"Content-Type": "application/x-www-form-urlencoded"})
-    check_equal(writer.getresponse().read(), b"ok", "a long instance")
-    writer.close()
+    check_equal(node.send_form("POST", "/nacos/v1/ns/instance", **form)[1], "ok", "a long instance")
     reader = socket.create_connection(("127.0.0.1", node.port))
     reader.sendall(b"GET /nacos/v1/ns/instance/list?serviceName=long HTTP/1.1\r\nHost: x\r\n\r\n")
     check_equal(reader.recv(12), b"HTTP/1.1 200", "a long list")

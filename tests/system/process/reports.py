@@ -1,6 +1,5 @@
 """Faults that users met in registries, as they met them: each test plays the report on a real node."""
 
-import http.client
 import json
 import pathlib
 import socket
@@ -109,20 +108,17 @@ def test_both_families_are_served(node):
 def test_a_configured_user_gets_a_token_while_authentication_is_off(node):
     node.start()
     for path in ("/nacos/v1/auth/login", "/nacos/v1/auth/users/login", "/nacos/v3/auth/user/login"):
-        connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
         form = urllib.parse.urlencode({"password": "p"})
         headers = {"Content-Type": "application/x-www-form-urlencoded"}
-        connection.request("POST", f"{path}?username=u", form, headers)
-        answer = connection.getresponse()
+        answer = node.send("POST", f"{path}?username=u", headers, form)
         check_equal(answer.status, 200, path)
         check_equal(
-            json.loads(answer.read()),
+            json.loads(answer.body),
             {"accessToken": "AUTH_DISABLED", "tokenTtl": 60, "globalAdmin": True,
              "username": "u"},
             path,
         )
-        check_equal(answer.getheader("Authorization"), "Bearer AUTH_DISABLED", path)
-        connection.close()
+        check_equal(answer.headers["Authorization"], "Bearer AUTH_DISABLED", path)
         check_equal(node.request("POST", path)[0], 403, f"{path} without a user")
 
 

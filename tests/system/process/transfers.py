@@ -1,12 +1,11 @@
 """Imports and clones of configurations."""
 
 import concurrent.futures
-import http.client
 import io
 import json
 import zipfile
 
-from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.checks import check, check_equal, wait_for
 
 CONFIGS = "/nacos/v1/cs/configs"
 # With this key, the content of an encrypted configuration can be decrypted.
@@ -40,12 +39,7 @@ def packed(contents):
 
 
 def exported(node, form):
-    connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
-    try:
-        connection.request("GET", f"{CONFIGS}?{form}=true&ids=&tenant=")
-        return connection.getresponse().read()
-    finally:
-        connection.close()
+    return node.send("GET", f"{CONFIGS}?{form}=true&ids=&tenant=").body
 
 
 def report_in(answer):

@@ -1,11 +1,10 @@
 """The syntax check on each way that a content can take. `prod` refuses broken contents, and `test` only warns."""
 
-import http.client
 import json
 import pathlib
 import re
 
-from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.checks import check, check_equal, wait_for
 from tests.system.guards.inputs import CLONE, IMPORT, archive
 from tests.system.guards.requests import CONFIGS, FORM, JSON, KIB, MULTIPART, form, multipart
 from tests.system.publishing.command import GROUP, ROLLOUTS, Command, add_namespaces, history, key
@@ -24,14 +23,9 @@ PADDING = "# a comment\n" * (6 * KIB)
 
 def ask(node, path, body, content_type=FORM, token=None, **headers):
     """@returns status, text and warning"""
-    connection = http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)
-    login = {"accessToken": token or node.token} if node.token else {}
-    try:
-        connection.request("POST", path, body, {"Content-Type": content_type, **login, **headers})
-        answer = connection.getresponse()
-        return answer.status, answer.read().decode(), answer.getheader("Nacre-Warning")
-    finally:
-        connection.close()
+    login = {"accessToken": token} if token else {}
+    answer = node.send("POST", path, {"Content-Type": content_type, **login, **headers}, body)
+    return *answer.status_and_text(), answer.headers["Nacre-Warning"]
 
 
 def post(node, path, data_id, namespace="prod", token=None, headers=None, **more):

@@ -11,13 +11,13 @@ accept    other statuses that are right, whatever the body
 import base64
 import hashlib
 import hmac
-import http.client
 import json
 import re
 import secrets
 import time
 import urllib.parse
 
+from tests.harness import web
 from tests.system.recorded import answers
 from tests.system.recorded.replay import check
 
@@ -70,15 +70,10 @@ def call(address, request):
         headers["Content-Type"] = "application/x-www-form-urlencoded"
     elif parameters:
         path += f"?{parameters}"
-    connection = http.client.HTTPConnection(address, timeout=30)
-    try:
-        connection.request(request["method"], path, data, headers)
-        answer = connection.getresponse()
-        body = answer.read().decode(errors="replace")
-        answers.keep(request, answer.status, answer.getheader("Content-Type"), body)
-        return answer.status, answer.getheader("Content-Type"), body, answer.headers
-    finally:
-        connection.close()
+    answer = web.send(address, request["method"], path, headers, data, timeout_s=30)
+    kind, body = answer.headers["Content-Type"], answer.body.decode(errors="replace")
+    answers.keep(request, answer.status, kind, body)
+    return answer.status, kind, body, answer.headers
 
 
 def value_at(body, path):

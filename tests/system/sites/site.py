@@ -1,16 +1,12 @@
 """A site as its operators and clients use it: with logins and TLS, on this host or on hosts of its own."""
 
-import http.client
 import json
 import os
 import secrets
-import ssl
 import subprocess
-import urllib.parse
 
-from tests.harness import nodes as plain_nodes
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
-from tests.harness.nodes import SHORT_WARM_UP
+from tests.harness.nodes import SHORT_WARM_UP, Node
 from tests.harness.sample.frameworks import LASTING
 
 PASSWORD = "a-long-password"
@@ -24,31 +20,11 @@ def on_host(host):
     return ["nsenter", f"--net=/proc/{os.getpid()}/fd/{host.namespace}"]
 
 
-class SiteNode(plain_nodes.Node):
+class SiteNode(Node):
     def __init__(self, run, name, host, certificate, port=None):
-        super().__init__(run.nacre, run.new_folder(name), run.log(name))
-        self.port = port or self.port
-        self.ip = host.address if host else "127.0.0.1"
-        self.address = f"{self.ip}:{self.port}"
+        super().__init__(run.nacre, run.new_folder(name), run.log(name), host.address if host else "127.0.0.1", port)
         self.runner = on_host(host) if host else []
         self.certificate = certificate
-
-    def request(self, method, path, headers=None, body=None, **parameters):
-        if self.certificate:
-            context = ssl.create_default_context(cafile=self.certificate)
-            connection = http.client.HTTPSConnection(self.ip, self.port, timeout=TIMEOUT_S, context=context)
-        else:
-            connection = http.client.HTTPConnection(self.ip, self.port, timeout=TIMEOUT_S)
-        login = {"accessToken": self.token} if self.token else {}
-        try:
-            target = f"{path}?{urllib.parse.urlencode(parameters, doseq=True)}"
-            connection.request(method, target, body, headers={**login, **(headers or {})})
-            answer = connection.getresponse()
-            return answer.status, answer.read().decode()
-        except ssl.SSLEOFError as error:  # the node has stopped
-            raise ConnectionError(error) from error
-        finally:
-            connection.close()
 
 
 class Site:
