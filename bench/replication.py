@@ -18,7 +18,7 @@ from bench.grpc_load import Client, registration
 from bench.http_load import Fleet
 from bench.server import ROOT, SETTINGS, Server, on_first_core
 from tests.harness import program
-from tests.harness.nodes import Node, cluster
+from tests.harness.nodes import Node, cluster, start_all
 from tests.harness.peers import etcd
 from tests.harness.processes import PROCESSES
 
@@ -52,10 +52,7 @@ class Group:
 def start_nacre(run: Any, binary: str, count: int, settings: Sequence[str] = ()) -> list[Node]:
     folder, logs = run.new_folder("nodes"), [run.log("node") for _ in range(count)]
     nodes = cluster(binary, folder, logs) if count > 1 else [Node(binary, folder, logs[0])]
-    for node in nodes:
-        node.launch(settings=[*SETTINGS, *settings])
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes, settings=[*SETTINGS, *settings])
     return list(nodes)
 
 

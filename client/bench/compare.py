@@ -16,7 +16,7 @@ from bench.grpc_load import Client, load, registration, registrations
 from bench.http_load import Fleet
 from bench.server import ROOT, SETTINGS, running, stop_on_signals
 from tests.harness.checks import Failed, eventually
-from tests.harness.nodes import Node, cluster
+from tests.harness.nodes import Node, cluster, start_all
 from tests.harness.processes import PROCESSES, memory_kib
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -146,9 +146,7 @@ def compare_failover(program: str, clients: Clients, rounds: int) -> None:
         stack.callback(PROCESSES.kill_all)
         for node in nodes:
             node.options += ["--log-level", "error"]
-            node.launch(settings=SETTINGS[:1])
-        for node in nodes:
-            node.await_ready()
+        start_all(nodes, settings=SETTINGS[:1])
         port = 8000
         for _ in range(rounds):
             for name, command in clients.items():

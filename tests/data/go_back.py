@@ -6,9 +6,10 @@ of them, or shows something else."""
 
 from tests.harness import program
 from tests.harness.checks import Failed, check, wait_for
+from tests.harness.nodes import start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.releases import add_previous, install_previous
-from tests.system.process.old_data import DATA, contains, start_together, stored_folders, unpack
+from tests.system.process.old_data import DATA, contains, stored_folders, unpack
 
 INSTANCE = "/nacos/v1/ns/instance"
 V3 = "/nacos/v3/admin/ns/instance"
@@ -86,7 +87,7 @@ def start(nodes, binary, name):
     for node in nodes:
         node.binary = binary
     # By default, the history is deleted after 30 days.
-    start_together(nodes, ["nacos.config.retention.days=0"] if has_configs(name) else [])
+    start_all(nodes, same_data=True, settings=["nacos.config.retention.days=0"] if has_configs(name) else [])
 
 
 def go_back(nodes, options, name, change):

@@ -151,12 +151,22 @@ def cluster(binary, folder, logs):
         home = pathlib.Path(folder) / f"node-{number}"
         home.mkdir()
         nodes.append(Node(binary, home, log))
-    members = ",".join(node.address for node in nodes)
+    return list_together(*nodes)
+
+
+def list_together(*nodes):
+    """Makes them members of one cluster from their next start on."""
+    members = ",".join(x.address for x in nodes)
     secret = secrets.token_hex(16)
     for node in nodes:
-        node.options = ["--mode", "cluster", "--members", members, "--server-ip", "127.0.0.1"]
-        node.environment = {
-            "NACOS_AUTH_IDENTITY_KEY": "nacre-peer",
-            "NACOS_AUTH_IDENTITY_VALUE": secret,
-        }
-    return nodes
+        node.options = ["--mode", "cluster", "--members", members, "--server-ip", node.ip]
+        node.environment = {"NACOS_AUTH_IDENTITY_KEY": "nacre-peer", "NACOS_AUTH_IDENTITY_VALUE": secret}
+    return list(nodes)
+
+
+def start_all(nodes, **how):
+    """Like `Node.start`. A member of a cluster only gets ready together with others."""
+    for node in nodes:
+        node.launch(**how)
+    for node in nodes:
+        node.await_ready()

@@ -13,6 +13,7 @@ from pathlib import Path
 from tests.clients.sdks import kits
 from tests.harness.checks import TIMEOUT_S, check_equal, wait_for
 from tests.harness.network import become_a_host
+from tests.harness.nodes import start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.report import Report
@@ -54,10 +55,7 @@ def has_permissions(node):
 
 def start_cluster(nodes, settings, password):
     """@param password of the administrator, and of a user who may use the AI registry and services"""
-    for node in nodes:
-        node.launch(settings=settings)
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes, settings=settings)
     first = nodes[0]
     wait_for(lambda: set_password(first, "nacos", password)[0] == 0, "there is an administrator")
     first.token = log_in(first, "nacos", password)

@@ -9,6 +9,7 @@ from pathlib import Path
 from tests.clients.sdks import kits
 from tests.harness.checks import Unavailable, check, check_equal, eventually
 from tests.harness.network import become_a_host
+from tests.harness.nodes import start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 
@@ -135,10 +136,7 @@ def install(options):
 def test(run):
     become_a_host()
     nodes = run.cluster()
-    for node in nodes:
-        node.launch()
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes)
     for kit, own in zip(run.options.kits, nodes):
         client = Client(run, kit, own, "zone=a,app=web")
         watches(client, own, nodes[2], f"app{kit.version}")

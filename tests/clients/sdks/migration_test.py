@@ -9,6 +9,7 @@ from tests.clients.sdks.clients import Client
 from tests.clients.sdks.upgrade_test import GROUP, SERVICE, Watch, install, words
 from tests.harness.checks import check, wait_for
 from tests.harness.network import become_a_host
+from tests.harness.nodes import start_all
 from tests.harness.program import absolute, main
 
 # How long the lists are watched after each move.
@@ -63,10 +64,7 @@ def test(run):
     old, new = run.cluster(name="old"), run.cluster(name="new")
     for x in old:
         x.binary = run.options.previous or x.binary
-    for x in old + new:
-        x.launch()
-    for x in old + new:
-        x.await_ready()
+    start_all(old + new)
     applications = [Application(run, kit, n) for n, kit in enumerate(run.options.kits, 1)]
     for x in applications:
         x.start_on(old)

@@ -8,6 +8,7 @@ from tests.clients.sdks.clients import Client
 from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
 from tests.harness.commands import UNHEALTHY, Command
 from tests.harness.network import become_a_host
+from tests.harness.nodes import start_all
 from tests.harness.program import main
 from tests.harness.report import Report
 
@@ -24,10 +25,7 @@ class Scene:
     def __init__(self, run, kit):
         self.nodes = run.cluster(name=kit.folder.name)
         self.online = [f"127.0.7.{x}" for x in range(1, 5)]
-        for x in self.nodes:
-            x.launch()
-        for x in self.nodes:
-            x.await_ready()
+        start_all(self.nodes)
         for ip in self.online:
             answer = self.nodes[0].request("POST", "/nacos/v1/ns/instance", serviceName="orders", ip=ip, port=8080,
                                            metadata=LONG_LIFE)

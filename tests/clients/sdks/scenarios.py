@@ -9,6 +9,7 @@ import time
 from tests.clients.sdks.clients import STARTS, Client
 from tests.clients.sdks.watch import MOVED_WITHIN_S, Watch
 from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal, eventually, wait_for
+from tests.harness.nodes import start_all
 from tests.harness.proxy import Proxy
 
 PUSH_WITHIN_S = 1.0
@@ -121,10 +122,7 @@ class Case:
 
     def start_nodes(self):
         with STARTS:
-            for node in self.nodes:
-                node.launch()
-            for node in self.nodes:
-                node.await_ready()
+            start_all(self.nodes)
 
     def stop(self):
         for client in self.clients:
@@ -369,10 +367,7 @@ def operators_word_holds(case):
         wait_for(lambda n=node: n.hosts(SHOP) == [weighed.host()], "the weight is shown")
     for node in case.nodes:
         node.kill()
-    for node in case.nodes:
-        node.launch(same_data=True)
-    for node in case.nodes:
-        node.await_ready()
+    start_all(case.nodes, same_data=True)
     for node in case.nodes:
         eventually(
             lambda n=node: n.hosts(SHOP) == [weighed.host()], 60,

@@ -3,7 +3,6 @@ program, as in an upgrade, then by the same one. No call of an SDK may fail, and
 registered or published may be missing."""
 
 import json
-import secrets
 import threading
 import time
 
@@ -11,7 +10,7 @@ from tests.clients.sdks import kits
 from tests.clients.sdks.clients import Client
 from tests.harness.checks import Failed, Unavailable, check, eventually, wait_for
 from tests.harness.network import become_a_host
-from tests.harness.nodes import Node
+from tests.harness.nodes import Node, list_together, start_all
 from tests.harness.ports import PORTS
 from tests.harness.program import main
 from tests.harness.releases import add_previous, install_previous
@@ -53,14 +52,9 @@ class Member(Node):
 
 def make_members(run, program):
     port = PORTS.take()
-    members = [Member(run, number, port, program) for number in (1, 2, 3)]
-    secret = secrets.token_hex(16)
+    members = list_together(*(Member(run, number, port, program) for number in (1, 2, 3)))
     for x in members:
-        x.options = ["--mode", "cluster", "--members", ",".join(y.address for y in members)]
-        x.options += ["--server-ip", x.ip, "--set", f"nacre.http.address={x.ip}"]
-        x.environment = {
-            "NACOS_AUTH_IDENTITY_KEY": "nacre-peer", "NACOS_AUTH_IDENTITY_VALUE": secret,
-        }
+        x.options += ["--set", f"nacre.http.address={x.ip}"]
     return members
 
 
@@ -213,10 +207,7 @@ def play(run):
     options = run.options
     first = options.previous if "upgrade" in options.steps else options.nacre
     members = make_members(run, first)
-    for x in members:
-        x.launch()
-    for x in members:
-        x.await_ready()
+    start_all(members)
     users = [User(run, kit, n, members) for n, kit in enumerate(options.kits, 1)]
     for x in users:
         x.register()

@@ -1,6 +1,7 @@
 """etcd with its default settings, alone or as a cluster."""
 
 from tests.harness import web
+from tests.harness.nodes import start_all
 from tests.harness.peers.peer import Peer
 from tests.harness.ports import PORTS
 from tests.harness.program import require
@@ -9,10 +10,7 @@ from tests.harness.program import require
 def start(run, count):
     ports = [PORTS.take() for _ in range(count)]
     members = [Etcd(run, x, ports) for x in ports]
-    for x in members:
-        x.launch()
-    for x in members:
-        x.await_ready()
+    start_all(members)
     return members
 
 

@@ -6,6 +6,7 @@ import os
 import secrets
 
 from tests.harness.checks import Unavailable, check
+from tests.harness.nodes import start_all
 from tests.harness.peers import nacos_server
 from tests.harness.peers.nacos_api import NacosApi
 
@@ -51,9 +52,7 @@ def start_cluster(run, count=3, auth=None, properties=None):
     members = [nacos_server.Nacos(run, f"nacos-{x + 1}", command, password, properties) for x in range(count)]
     for member in members:
         member.members = members
-        member.launch()
-    for member in members:
-        member.await_ready()
+    start_all(members)
     if password:
         members[0].create_admin()
         for member in members:

@@ -3,6 +3,7 @@
 import secrets
 
 from tests.harness.checks import wait_for
+from tests.harness.nodes import start_all
 from tests.harness.sample import comparison, loader, mall
 from tests.harness.sample.server import Server
 
@@ -21,10 +22,7 @@ class Site:
 
     def start(self):
         """Loads the sample into the first node, and waits until all nodes return it."""
-        for node in self.nodes:
-            node.launch(settings=self.settings)
-        for node in self.nodes:
-            node.await_ready()
+        start_all(self.nodes, settings=self.settings)
         if self.has_logins:
             self.add_admin()
             self.passwords |= loader.load_users(self.servers[0], self.sample)

@@ -6,8 +6,21 @@ import os
 import random
 
 from tests.harness.checks import check, check_equal, wait_for
-from tests.system.ai.registry import (A2A, MCP, agent, card, data_of, direct, leftovers, listed, ports, server,
-                                      store_agent, store_server)
+from tests.harness.nodes import start_all
+from tests.system.ai.registry import (
+    A2A,
+    MCP,
+    agent,
+    card,
+    data_of,
+    direct,
+    leftovers,
+    listed,
+    ports,
+    server,
+    store_agent,
+    store_server,
+)
 
 WRITERS, STEPS = 9, 40
 NAMES = [f"name-{x}" for x in range(5)]
@@ -103,10 +116,7 @@ def play(nodes, seed):
 
 def started_cluster(run):
     nodes = run.cluster()
-    for node in nodes:
-        node.launch()
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes)
     for node in nodes:
         catch_up(node)
         wait_for(lambda: node.get("/nacre/admin/status")["healthy"], "the members know each other")

@@ -16,6 +16,7 @@ import time
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Failed, Unavailable, check, check_equal, eventually, throughout, wait_for
 from tests.harness.disks import MIB, Disks
+from tests.harness.nodes import start_all
 from tests.harness.program import absolute, main
 from tests.system.cluster.names import Names
 from tests.system.guards.sdk import Sdk, start_loop
@@ -28,13 +29,6 @@ WITH_ADMIN = [AUTH_ON, "nacre.auth.admin-password=admin password"]
 
 def register(node, service, headers=None):
     return node.request("POST", "/nacos/v1/ns/instance", headers, serviceName=service, ip="10.0.0.1", port=80)[0]
-
-
-def start(nodes, same_data=False, settings=()):
-    for node in nodes:
-        node.launch(same_data, settings)
-    for node in nodes:
-        node.await_ready()
 
 
 def test_a_log_that_nobody_reads_stops_no_caller(run):
@@ -129,16 +123,16 @@ def test_a_wrong_name_server_does_not_shrink_the_group(run):
         node.options = ["--mode", "cluster", "--members", ",".join(members), "--server-ip", f"member{number}"]
         node.options += ["--set", f"nacre.http.address={node.ip}"]
         run.names.give(f"member{number}", node.ip)
-    start(nodes)
+    start_all(nodes)
     wait_for(lambda: not first.problem_names() and not second.problem_names(), "all nodes vote")
     third.stop()
     run.names.give("member3", "127.0.0.12")
     second.stop()
-    start([second], same_data=True)
+    start_all([second], same_data=True)
     for node in (first, second):
         wait_for(lambda x=node: "an old address" in x.request("GET", "/nacre/admin/cluster")[1], "the node has dialled")
     run.names.give("member3", "127.0.0.13")
-    start([third], same_data=True)
+    start_all([third], same_data=True)
     for node in nodes:
         listed = [x["address"] for x in node.get("/nacre/admin/cluster")["members"] if x["listed"]]
         check_equal(sorted(listed), members, "the listed members")
@@ -158,7 +152,7 @@ def token_of(node, user, password):
 
 def start_with_user(nodes):
     """@returns the tokens of the administrator and of the user"""
-    start(nodes, settings=WITH_ADMIN)
+    start_all(nodes, settings=WITH_ADMIN)
     admin = token_of(nodes[0], "nacos", "admin password")
     change(nodes[0], admin, "POST", "user", username="shop", password="old")
     change(nodes[0], admin, "POST", "role", username="shop", role="shop")
@@ -188,7 +182,7 @@ def test_an_old_password_gets_no_lasting_token_from_an_outdated_node(run):
     for node in others:
         node.kill()
     time.sleep(2)  # tokens are dated in seconds
-    start([outdated], True, WITH_ADMIN)
+    start_all([outdated], same_data=True, settings=WITH_ADMIN)
     late = token_of(outdated, "shop", "old")
 
     def use(node):
@@ -196,7 +190,7 @@ def test_an_old_password_gets_no_lasting_token_from_an_outdated_node(run):
         return node.request("GET", "/nacre/admin/namespaces", bearer(late))[0]
 
     check_equal(use(outdated), 200, "the token while the node is alone")
-    start(others, True, WITH_ADMIN)
+    start_all(others, same_data=True, settings=WITH_ADMIN)
     for node in nodes:
         token_of(node, "shop", "new")
         wait_for(lambda x=node: use(x) == 403, "the token is refused")
@@ -233,7 +227,7 @@ def test_the_status_names_the_only_node_without_an_administrator(run):
     check_equal(odd.request("POST", "/nacos/v1/cs/configs", dataId="a", group="G", content="1")[0], 200, "a publish")
     odd.stop()
     asked = others[0]
-    start(others, settings=WITH_ADMIN)
+    start_all(others, settings=WITH_ADMIN)
     asked.token = token_of(asked, "nacos", "admin password")
     odd.options = as_member
     odd.launch(True, [AUTH_ON])  # its data keeps it in a cluster of its own
@@ -266,7 +260,7 @@ def test_nodes_with_other_options_for_authentication_are_reported(run):
     old, new = (base64.b64encode(x * 32).decode() for x in (b"a", b"b"))
     key, previous = "nacos.core.auth.plugin.nacos.token.secret.key", "nacre.auth.previous-token-secret-key"
     *_, odd = nodes = run.cluster()
-    start(nodes, settings=[*WITH_ADMIN, f"{key}={old}", f"{previous}={new}"])
+    start_all(nodes, settings=[*WITH_ADMIN, f"{key}={old}", f"{previous}={new}"])
 
     def reported(node):
         local = dict([read_secret(node, "local-credential").split(": ")])
@@ -285,7 +279,7 @@ def test_nodes_with_other_options_for_authentication_are_reported(run):
         ([*WITH_ADMIN, f"{key}={new}", f"{previous}={old}"], set()),  # a step of the documented rotation
     ):
         odd.stop()
-        start([odd], True, settings)
+        start_all([odd], same_data=True, settings=settings)
         for node in nodes:
             wait_for(lambda x=node, wanted=expected: reported(x) == wanted, f"the problems are {expected}")
     for node in nodes:
@@ -296,7 +290,7 @@ def test_an_open_console_port_of_one_node_is_reported_although_the_switches_are_
     settings = [*WITH_ADMIN, "nacos.core.auth.console.enabled=false"]
     closed, odd = run.cluster(2)
     closed.launch(settings=settings)
-    start([odd], settings=[*settings, f"nacos.console.port={odd.port + 1}"])
+    start_all([odd], settings=[*settings, f"nacos.console.port={odd.port + 1}"])
     closed.token = read_secret(closed, "local-credential").split()[-1]
     wait_for(lambda: "auth-differs" in closed.problem_names(), "the status has the open node")
     for node in (closed, odd):

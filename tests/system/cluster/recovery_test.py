@@ -6,6 +6,7 @@ import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
+from tests.harness.nodes import start_all
 from tests.harness.program import main
 
 CONFIGS = "/nacos/v1/cs/configs"
@@ -15,10 +16,8 @@ CHANGES = 30
 
 
 def start(nodes, same_data=True):
-    for x in nodes:
-        x.launch(same_data, ["nacre.cluster.rejoin-patience-ms=1000"])  # nodes wait this long for absent ones
-    for x in nodes:
-        x.await_ready()
+    # Nodes wait this long for absent ones.
+    start_all(nodes, same_data=same_data, settings=["nacre.cluster.rejoin-patience-ms=1000"])
 
 
 def kill(nodes):

@@ -12,7 +12,7 @@ import time
 from tests.harness import dns_wire as dns
 from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.linux import leave_the_machines_network
-from tests.harness.nodes import SHORT_WARM_UP
+from tests.harness.nodes import SHORT_WARM_UP, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main, require
 from tests.system.discovery import consumers, tools
@@ -161,10 +161,7 @@ def lose_all_nodes(site, followers):
                 if isinstance(x, consumers.Resolver):
                     client.sendto(dns.query("shop.nacos"), (x.ip, x.port))
             time.sleep(1)
-    for node in site.nodes:
-        node.launch(same_data=True)
-    for node in site.nodes:
-        node.await_ready()
+    start_all(site.nodes, same_data=True)
     began = time.monotonic()
     for ip in sorted(site.instances):  # as providers do
         site.register(ip, *site.registered[ip])

@@ -2,6 +2,7 @@
 
 from tests.harness.checks import check, check_equal, eventually
 from tests.harness.linux import leave_the_machines_network
+from tests.harness.nodes import start_all
 from tests.harness.program import main, require
 from tests.system.cluster.names import Names
 from tests.system.discovery.consumers import NODES, Consumer, address_in, dig
@@ -28,10 +29,7 @@ class ParentZone(Consumer):
 
 
 def start(nodes, **how):
-    for node in nodes:
-        node.launch(**how)
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes, **how)
     for ip in INSTANCES:
         register(nodes[0], "shop", ip)
 

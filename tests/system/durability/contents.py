@@ -5,6 +5,7 @@ import time
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
 from tests.harness.disks import MIB
+from tests.harness.nodes import list_together
 from tests.system.durability import callers
 from tests.system.durability.site import (
     CONFIGS,
@@ -17,7 +18,6 @@ from tests.system.durability.site import (
     await_contents,
     await_leader,
     check_contents,
-    list_together,
     outcomes,
     replace_in_turn,
     start,

@@ -1,6 +1,7 @@
 """Empty nodes form no group that would answer "does not exist" for the data of another one."""
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
+from tests.harness.nodes import list_together
 from tests.harness.processes import PROCESSES
 from tests.system.durability.site import (
     FOUNDING_S,
@@ -8,7 +9,6 @@ from tests.system.durability.site import (
     await_contents,
     await_leader,
     check_no_configurations,
-    list_together,
     publish_everywhere,
     start,
 )

@@ -4,7 +4,6 @@ import collections
 import os
 import random
 import re
-import secrets
 import subprocess
 import threading
 import time
@@ -14,7 +13,7 @@ from tests.harness.cases import run_cases
 from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal, wait_for
 from tests.harness.disks import MIB, Disks
 from tests.harness.network import Network
-from tests.harness.nodes import Node
+from tests.harness.nodes import Node, list_together, start_all
 from tests.harness.program import require
 
 CONFIGS = "/nacos/v1/cs/configs"
@@ -239,21 +238,8 @@ def run_on_sites(run, cases, at_a_time):
         run_cases(cases, play, at_a_time)
 
 
-def list_together(*nodes):
-    """Makes them members of one cluster from their next start on."""
-    members = ",".join(x.address for x in nodes)
-    secret = secrets.token_hex(16)
-    for node in nodes:
-        node.options = ["--mode", "cluster", "--members", members, "--server-ip", node.host.address]
-        node.environment = {"NACOS_AUTH_IDENTITY_KEY": "nacre-peer", "NACOS_AUTH_IDENTITY_VALUE": secret}
-    return nodes
-
-
 def start(*nodes, settings=()):
-    for node in nodes:
-        node.launch(settings=settings)
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes, settings=settings)
 
 
 def await_leader(*nodes):

@@ -3,7 +3,8 @@
 import time
 
 from tests.harness.checks import check, eventually
-from tests.system.durability.site import CONTENT_BYTES, add_stock, check_contents, list_together
+from tests.harness.nodes import list_together
+from tests.system.durability.site import CONTENT_BYTES, add_stock, check_contents
 
 STOCK_BYTES = 200_000_000
 PATIENCE_S = 900

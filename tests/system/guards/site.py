@@ -9,7 +9,7 @@ import threading
 import time
 
 from tests.harness.checks import check, check_equal, wait_for
-from tests.harness.nodes import Node
+from tests.harness.nodes import Node, list_together, start_all
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.system.guards.requests import CONFIGS, INSTANCE, KIB, MIB, PATIENCE_S, Request, form
 from tests.system.guards.sdk import Sdk
@@ -139,14 +139,8 @@ class Site:
 
     def cluster(self, count):
         """Only the first node has a token for its requests."""
-        nodes = [self.node() for _ in range(count)]
-        for node in nodes:
-            node.options = ["--mode", "cluster", "--server-ip", "127.0.0.1", "--members",
-                            ",".join(x.address for x in nodes)]
-            node.environment = {"NACOS_AUTH_IDENTITY_KEY": "peer", "NACOS_AUTH_IDENTITY_VALUE": "guards-" * 5}
-            node.launch(settings=[AUTH_ON])
-        for node in nodes:
-            node.await_ready()
+        nodes = list_together(*(self.node() for _ in range(count)))
+        start_all(nodes, settings=[AUTH_ON])
         nodes[0].create_administrator()
         return nodes
 

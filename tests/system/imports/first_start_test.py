@@ -12,6 +12,7 @@ import time
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
 from tests.harness.grpc_wire import connect, connect_sdk
+from tests.harness.nodes import start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.system.imports.sql_files import AUTH_ON, configs_sql, content, scaffold, write
@@ -142,10 +143,7 @@ def test_a_first_pod_refuses_grpc_clients_until_it_has_its_users(run):
 
 def test_a_node_that_joins_an_empty_cluster_never_imports(run):
     nodes = run.cluster()
-    for node in nodes:
-        node.launch()
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes)
     nodes[0].stop()
     nodes[0].start(settings=[setting_for(run)])
     nodes[1].stop()

@@ -5,6 +5,7 @@ import pathlib
 import re
 
 from tests.harness.checks import Unavailable, check, check_equal, eventually
+from tests.harness.nodes import start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import Run
 from tests.system.logins.certificates import Authority
@@ -45,9 +46,7 @@ class Site:
                          *settings]
         for node in self.nodes:
             node.patience_s = TIMEOUT_S
-            node.launch(settings=self.settings)
-        for node in self.nodes:
-            node.await_ready()
+        start_all(self.nodes, settings=self.settings)
         first = self.nodes[0]
         form = {"code": access.read_secret(first, "first-admin-code"), "password": ADMIN_PASSWORD}
         eventually(lambda: first.request("POST", "/nacos/v1/auth/users/admin", **form)[0] == 200, TIMEOUT_S,

@@ -5,6 +5,7 @@ import itertools
 import secrets
 
 from tests.harness.checks import TIMEOUT_S, eventually, wait_for
+from tests.harness.nodes import start_all
 from tests.harness.peers import nacos
 from tests.harness.proxy import Proxy
 from tests.system.migration import old_data
@@ -21,10 +22,7 @@ SETTLED_S = 300
 
 def start_like(nodes, old, token_key=None):
     """Starts nacre with the administrator of the Nacos server `old`, and by default with its key for tokens."""
-    for node in nodes:
-        node.launch(settings=[AUTH_ON, f"{TOKEN_KEY}={token_key or old.properties[TOKEN_KEY]}"])
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes, settings=[AUTH_ON, f"{TOKEN_KEY}={token_key or old.properties[TOKEN_KEY]}"])
     wait_for(lambda: set_password(nodes[0], old.user, old.password)[0] == 0, "nacre has an administrator")
     for node in nodes:
         node.token = log_in(nodes[0], old.user, old.password)
@@ -75,10 +73,7 @@ class Site:
         self.operator.await_output("status", "no connection to Nacos")
 
     def launch_nacos(self):
-        for server in self.old:
-            server.launch()
-        for server in self.old:
-            server.await_ready()
+        start_all(self.old)
 
     def start_nacos_again(self):
         self.launch_nacos()

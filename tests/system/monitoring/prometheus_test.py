@@ -9,6 +9,7 @@ import re
 from tests.harness import program
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.linux import system_call
+from tests.harness.nodes import start_all
 from tests.system.monitoring.prometheus import DEPLOY, RULES, Prometheus
 from tests.system.process.sdk_clients import SdkClients
 
@@ -123,10 +124,7 @@ def test(run):
     program.require("prometheus", "promtool")
     nodes = run.cluster()
     with small_disk(nodes[0].folder) as disk:
-        for node in nodes:
-            node.launch()
-        for node in nodes:
-            node.await_ready()
+        start_all(nodes)
         play(Prometheus(run.new_folder("prometheus"), nodes, run.log("prometheus")), nodes, disk)
 
 

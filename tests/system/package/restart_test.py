@@ -8,6 +8,7 @@ import threading
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
+from tests.harness.nodes import start_all
 from tests.harness.ports import PORTS
 from tests.harness.program import ROOT, main
 
@@ -30,10 +31,7 @@ def upgrade(run, port, command=("echo", RESTARTED), properties=""):
 
 def cluster(run, count):
     nodes = run.cluster(count)
-    for node in nodes:
-        node.launch(settings=SETTINGS)
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes, settings=SETTINGS)
     return nodes
 
 

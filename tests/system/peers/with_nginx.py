@@ -6,6 +6,7 @@ import re
 
 from tests.harness import grpc_wire
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
+from tests.harness.nodes import start_all
 from tests.harness.peers import nginx
 from tests.harness.program import ROOT
 from tests.harness.sample.site import Site
@@ -17,10 +18,7 @@ SERVICE = "shop"
 
 def test_http_and_grpc_clients_work_through_nginx(run):
     nodes = run.cluster()
-    for node in nodes:
-        node.launch()
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes)
     proxy = nginx.start(run, nodes)
 
     publish(proxy, "app.yaml", "name: 订单")

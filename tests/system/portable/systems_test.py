@@ -10,6 +10,7 @@ import sys
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal, wait_for
 from tests.harness.linux import has_own_network
+from tests.harness.nodes import start_all
 from tests.harness.processes import memory_kib
 from tests.harness.program import ROOT, absolute, main, require
 from tests.system.cluster.names import replace_files
@@ -150,9 +151,7 @@ def test_a_cluster_of_both_architectures(systems):
         for node in nodes:
             node.binary, node.runner = ((str(systems.options.arm64), ["qemu-aarch64"]) if node in on_arm64
                                         else (systems.run.nacre, []))
-            node.launch(same_data=True)
-        for node in nodes:
-            node.await_ready()
+        start_all(nodes, same_data=True)
         if nodes[0] in on_arm64:
             uses.store_things(nodes[0])
         for node in nodes:

@@ -5,7 +5,7 @@ import threading
 import time
 
 from tests.harness.checks import check, check_equal, eventually, wait_for
-from tests.harness.nodes import cluster
+from tests.harness.nodes import cluster, start_all
 from tests.system.process.sdk_clients import SdkClients
 from tests.system.process.timed import timed
 
@@ -111,10 +111,7 @@ def test_killing_any_actor_loses_nothing(node):
 @timed
 def test_killing_any_actor_of_a_cluster_loses_nothing(node):
     nodes = cluster(node.binary, node.folder, [node.log] * 3)
-    for each in nodes:
-        each.launch()
-    for each in nodes:
-        each.await_ready()
+    start_all(nodes)
     first = nodes[0]
     fill(first)
     with SdkClients(first.port + 1000, "grpc", CLIENTS) as clients:

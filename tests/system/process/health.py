@@ -13,7 +13,7 @@ import threading
 import time
 
 from tests.harness.checks import Unavailable, check, check_equal, eventually, wait_for
-from tests.harness.nodes import cluster
+from tests.harness.nodes import cluster, start_all
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES, is_sanitized, memory_kib
 from tests.harness.program import ROOT, SKIPPED
@@ -141,9 +141,7 @@ def start_cluster(node):
     nodes = cluster(node.binary, node.folder, [node.log] * 3)
     for x in nodes:
         x.unprobed = ""
-        x.launch(settings=["nacre.health.allowed-networks=127.0.0.0/8"])
-    for x in nodes:
-        x.await_ready()
+    start_all(nodes, settings=["nacre.health.allowed-networks=127.0.0.0/8"])
     return nodes
 
 

@@ -9,7 +9,7 @@ import threading
 import time
 
 from tests.harness.checks import check, wait_for
-from tests.harness.nodes import Node, cluster
+from tests.harness.nodes import Node, cluster, start_all
 
 DATA = pathlib.Path(__file__).resolve().parents[2] / "data"
 
@@ -146,14 +146,6 @@ def identity_provider(folder):
             server.shutdown()
 
 
-def start_together(nodes, settings=()):
-    """Members that all start on old data first look for one that still runs."""
-    for node in nodes:
-        node.launch(same_data=True, settings=settings)
-    for node in nodes:
-        wait_for(node.is_ready, "the node is ready")
-
-
 def check_folders(nodes, folder):
     """Starts each node on its data folder."""
     for node, stored in zip(nodes, stored_folders(folder)):
@@ -162,7 +154,7 @@ def check_folders(nodes, folder):
         if (folder / "protected.json").exists():
             # By default, the history is deleted after 30 days.
             settings += ["nacos.core.auth.enabled=true", "nacos.config.retention.days=0"]
-        start_together(nodes, settings)
+        start_all(nodes, same_data=True, settings=settings)
         for node in nodes:
             check_answers(node, folder)
         check_changes(nodes[0], folder)

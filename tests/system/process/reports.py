@@ -8,9 +8,8 @@ import time
 import urllib.parse
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.nodes import cluster
+from tests.harness.nodes import cluster, start_all
 from tests.harness.processes import PROCESSES
-from tests.system.process.old_data import start_together
 from tests.system.process.sdk_clients import SdkClients
 from tests.system.process.timed import timed
 from tests.system.process.udp_push import Subscriber
@@ -195,7 +194,7 @@ def test_connections_of_one_program_are_one_subscriber(node):
 
 def test_subscribers_of_all_nodes_are_listed(node):
     nodes = cluster(node.binary, node.folder, [node.log] * 3)
-    start_together(nodes)
+    start_all(nodes, same_data=True)
     subscribers = [Subscriber(x, "s", acknowledges=False) for x in nodes]
     ports = [x.port for x in subscribers]
     first = nodes[0]
@@ -258,7 +257,7 @@ def test_snowflake_ids_have_a_worker_of_their_own(node):
     node.start(settings=("nacos.core.snowflake.worker-id=77",))
     check_equal(snowflake_worker(node, "s"), 77, "the worker that was configured")
     nodes = cluster(node.binary, node.folder, [node.log] * 3)
-    start_together(nodes)
+    start_all(nodes, same_data=True)
     workers = [snowflake_worker(x, f"s{i}") for i, x in enumerate(nodes)]
     check_equal(len(set(workers)), 3, f"different workers: {workers}")
     for x in nodes:

@@ -10,12 +10,23 @@ import time
 from tests.clients.sdks.kits import install_usable
 from tests.harness.checks import SLOWNESS, Unavailable, check, check_equal, eventually, wait_for
 from tests.harness.network import ROUTER, Network
+from tests.harness.nodes import start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT, main, require
 from tests.system.guides.guides_test import blocks_of
 from tests.system.publishing.command import (
-    NAMESPACE, PUBLISHED, REFUSED, STOPPED, Command, add_namespaces, await_addresses, await_end, key,
-    named_addresses, open_rollout)
+    NAMESPACE,
+    PUBLISHED,
+    REFUSED,
+    STOPPED,
+    Command,
+    add_namespaces,
+    await_addresses,
+    await_end,
+    key,
+    named_addresses,
+    open_rollout,
+)
 from tests.system.publishing.shops import DATA_ID, GoShop, SpringShop
 
 COUNTS = {SpringShop: 3, GoShop: 5}
@@ -65,10 +76,7 @@ class App:
 class Site:
     def __init__(self, run, network):
         self.nodes = run.cluster()
-        for node in self.nodes:
-            node.launch()
-        for node in self.nodes:
-            node.await_ready()
+        start_all(self.nodes)
         # Commands talk to this node.
         self.node = self.nodes[0]
         for node in self.nodes:

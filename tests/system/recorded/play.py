@@ -14,6 +14,7 @@ import pathlib
 
 from tests.harness import openapi, program
 from tests.harness.checks import check
+from tests.harness.nodes import start_all
 from tests.system.process.access import read_secret
 from tests.system.recorded import answers, replay_auth
 from tests.system.recorded.scenarios import (
@@ -53,10 +54,7 @@ def play_with_restarts(node, scenarios, how):
 
 
 def play_on_cluster(nodes, scenarios):
-    for node in nodes:
-        node.launch()
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes)
     for node in nodes:
         await_earlier_writes(node, nodes)  # a node can be ready without a leader
     side_by_side(scenarios, lambda x: x.play_round(nodes))

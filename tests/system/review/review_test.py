@@ -12,6 +12,7 @@ import urllib.request
 
 from tests.harness import program
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.nodes import start_all
 from tests.harness.processes import PROCESSES
 from tests.system.process import access, commands
 
@@ -34,10 +35,7 @@ class Site:
         self.home = nodes[0]
 
     def start(self, nodes, same_data=True):
-        for node in nodes:
-            node.launch(same_data, SETTINGS)
-        for node in nodes:
-            node.await_ready()
+        start_all(nodes, same_data=same_data, settings=SETTINGS)
 
     def ask(self, node, user, method, path, **form):
         """Tries again while the cluster has no leader. @returns status and text"""

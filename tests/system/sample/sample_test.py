@@ -7,6 +7,7 @@ import subprocess
 import threading
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.nodes import start_all
 from tests.harness.program import main
 from tests.harness.sample import mall
 from tests.harness.sample.loader import config_key
@@ -21,10 +22,7 @@ def command(node, *words):
 
 
 def start_again(site):
-    for node in site.nodes:
-        node.launch(same_data=True, settings=site.settings)
-    for node in site.nodes:
-        node.await_ready()
+    start_all(site.nodes, same_data=True, settings=site.settings)
     site.await_sample(site.sample.stored_part())
 
 

@@ -2,11 +2,10 @@
 
 import json
 import os
-import secrets
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
-from tests.harness.nodes import SHORT_WARM_UP, Node
+from tests.harness.nodes import SHORT_WARM_UP, Node, list_together
 from tests.harness.sample.frameworks import LASTING
 
 PASSWORD = "a-long-password"
@@ -42,7 +41,7 @@ class Site:
         if is_secure:
             self.make_secure()
         if len(self.nodes) > 1:
-            self.make_cluster()
+            list_together(*self.nodes)
         if nodes:
             self.use_node(0)
 
@@ -56,13 +55,6 @@ class Site:
         self.settings += ["nacos.core.auth.enabled=true", f"server.ssl.certificate={self.certificate}",
                           f"server.ssl.certificate-private-key={key}", f"{grpc}.enableTls=true",
                           f"{grpc}.certChainFile={self.certificate}", f"{grpc}.certPrivateKey={key}"]
-
-    def make_cluster(self):
-        members = ",".join(x.address for x in self.nodes)
-        identity = {"NACOS_AUTH_IDENTITY_KEY": "nacre-peer", "NACOS_AUTH_IDENTITY_VALUE": secrets.token_hex(16)}
-        for x in self.nodes:
-            x.options = ["--mode", "cluster", "--members", members, "--server-ip", x.ip]
-            x.environment = identity
 
     # --- nodes ---
 
