@@ -6,12 +6,11 @@ of them, or shows something else."""
 
 from tests.harness import program
 from tests.harness.checks import Failed, check, wait_for
-from tests.harness.nodes import start_all
+from tests.harness.nodes import INSTANCE, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.releases import add_previous, install_previous
 from tests.system.process.old_data import DATA, contains, stored_folders, unpack
 
-INSTANCE = "/nacos/v1/ns/instance"
 V3 = "/nacos/v3/admin/ns/instance"
 CONFIG = "/nacos/v1/cs/configs"
 OVERRIDES = "/nacre/admin/overrides"

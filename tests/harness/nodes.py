@@ -4,6 +4,7 @@ import io
 import json
 import os
 import pathlib
+import re
 import secrets
 import signal
 import subprocess
@@ -15,6 +16,8 @@ from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 
+CONFIGS, INSTANCE, METRICS = "/nacos/v1/cs/configs", "/nacos/v1/ns/instance", "/nacos/actuator/prometheus"
+AUTH_ON = "nacos.core.auth.enabled=true"
 # For tests of DNS, xDS and sites that wait for the end of the warm-up: see `Node.await_warm_up`.
 SHORT_WARM_UP = "nacre.push.warm-up-ms=500"
 
@@ -56,6 +59,11 @@ class Node:
     def address(self):
         return f"{self.ip}:{self.port}"
 
+    @property
+    def data(self):
+        """The data folder of its latest start."""
+        return self.folder / f"node-data-{self.starts}"
+
     def start(self, same_data=False, settings=()):
         """Starts it, without any data of an earlier run unless told; returns when it is ready.
         `settings` are texts `key=value`."""
@@ -64,8 +72,7 @@ class Node:
 
     def launch(self, same_data=False, settings=(), **process):
         self.starts += not same_data
-        data = self.folder / f"node-data-{self.starts}"
-        command = [*self.runner, self.binary, "--port", str(self.port), "--data-dir", str(data), *self.options]
+        command = [*self.runner, self.binary, "--port", str(self.port), "--data-dir", str(self.data), *self.options]
         command += ["--set", f"nacre.health.denied-networks={self.unprobed}"]
         for setting in settings:
             command += ["--set", setting]
@@ -98,6 +105,11 @@ class Node:
     def stop(self):
         check_equal(PROCESSES.end(self.process, signal.SIGTERM, self.patience_s), 0, "exit status of the node")
 
+    def log_text(self):
+        return pathlib.Path(self.log.name).read_text(errors="replace")
+
+    # --- requests ---
+
     def send(self, method, target, headers=None, body=None):
         login = {"accessToken": self.token} if self.token else {}
         return web.send(self.address, method, target, login | (headers or {}), body, self.patience_s, self.certificate)
@@ -120,10 +132,24 @@ class Node:
     def problem_names(self):
         return [x["name"] for x in self.get("/nacre/admin/status")["problems"]]
 
+    def metric(self, series):
+        """A name without labels stands for its first series."""
+        found = re.search(rf"^{re.escape(series)}(?:{{.*}})? (\S+)$", self.request("GET", METRICS)[1], re.MULTILINE)
+        check(found, f"{self.address} has no metric {series}")
+        return float(found[1])
+
+    def publish(self, data_id, content, group="G", namespace="", **more):
+        answer = self.send_form("POST", CONFIGS, dataId=data_id, group=group, tenant=namespace, content=content, **more)
+        check_equal(answer, (200, "true"), f"the publish of {data_id}")
+
+    def register(self, service, ip, port=8080, **more):
+        answer = self.request("POST", INSTANCE, serviceName=service, ip=ip, port=port, **more)
+        check_equal(answer, (200, "ok"), f"the registration of {ip} in {service}")
+
     def write(self, method, x, **changes):
         """POST, PUT or DELETE of an instance."""
         form = {**x.form(), **changes}
-        answer = self.request(method, "/nacos/v1/ns/instance", **form)
+        answer = self.request(method, INSTANCE, **form)
         check_equal(answer, (200, "ok"), f"{method} {form}")
 
     def hosts(self, x, namespace="public"):

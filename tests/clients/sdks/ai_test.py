@@ -13,11 +13,11 @@ from pathlib import Path
 from tests.clients.sdks import kits
 from tests.harness.checks import TIMEOUT_S, check_equal, wait_for
 from tests.harness.network import become_a_host
-from tests.harness.nodes import start_all
+from tests.harness.nodes import AUTH_ON, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.report import Report
-from tests.system.process.access import AUTH_ON, log_in, set_password
+from tests.system.process.access import log_in, set_password
 
 HERE = Path(__file__).resolve().parent
 DRIVER_TIMEOUT_S = 400

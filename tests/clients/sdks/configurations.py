@@ -58,8 +58,7 @@ def stored(node, key):
 
 
 def publish(node, key, content):
-    answer = node.request("POST", "/nacos/v1/cs/configs", **key.command(), content=content)
-    check_equal(answer, (200, "true"), f"answer to the publication of {key} over HTTP")
+    node.publish(key.id, content, key.group)
 
 
 def remove(node, key, _content):

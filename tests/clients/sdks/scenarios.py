@@ -3,7 +3,6 @@
 import contextlib
 import dataclasses
 import json
-import pathlib
 import time
 
 from tests.clients.sdks.clients import STARTS, Client
@@ -816,7 +815,7 @@ def start_with_administrator(node):
     with STARTS:
         node.kill()
         node.start(settings=["nacos.core.auth.enabled=true"])
-        code = node.folder / f"node-data-{node.starts}" / "first-admin-code"
+        code = node.data / "first-admin-code"
         wait_for(code.exists, "the code for the first administrator")
         name, password = ADMIN
         post_auth(node, "users/admin", code=code.read_text().strip(), password=password)
@@ -864,7 +863,7 @@ def does_what_its_user_may(case):
     check(not line.get("answer"), f"a client without a user sees {line}")
     # Some repeat what was refused all the time.
     for_a_while(10, lambda: check_listed(node, [SHOP], "list after refused registrations"))
-    log = pathlib.Path(node.log.name).read_text(errors="replace")
+    log = node.log_text()
     check_equal(log.count("registration-refused"), 1, "log lines about refused registrations")
 
 

@@ -39,7 +39,7 @@ class Site:
         return self.servers[node].as_user(name, self.passwords[name])
 
     def add_admin(self):
-        code_file = data_folder(self.nodes[0]) / "first-admin-code"
+        code_file = self.nodes[0].data / "first-admin-code"
         code = wait_for(lambda: code_file.exists() and code_file.read_text().strip(),
                         "the node has written the code for its first administrator")
         self.passwords[ADMIN] = secrets.token_hex(8)
@@ -47,7 +47,3 @@ class Site:
         self.servers = [self.as_user(ADMIN, x) for x in range(len(self.nodes))]
         for node, server in zip(self.nodes, self.servers):
             node.token = server.token
-
-
-def data_folder(node):
-    return node.folder / f"node-data-{node.starts}"

@@ -3,9 +3,24 @@
 import concurrent.futures
 
 from tests.harness.checks import check, check_equal
-from tests.system.ai.registry import (MCP, agent, as_sdk, card, data_of, direct, leftovers, ports, ref, register,
-                                      server, started, store_agent, store_server)
-from tests.system.process.access import AUTH_ON, log_in, set_password
+from tests.harness.nodes import AUTH_ON
+from tests.system.ai.registry import (
+    MCP,
+    agent,
+    as_sdk,
+    card,
+    data_of,
+    direct,
+    leftovers,
+    ports,
+    ref,
+    register,
+    server,
+    started,
+    store_agent,
+    store_server,
+)
+from tests.system.process.access import log_in, set_password
 
 
 def check_an_sdk_takes_the_name(node, name):

@@ -3,8 +3,8 @@
 import json
 
 from tests.harness.checks import check, check_equal
+from tests.harness.nodes import AUTH_ON
 from tests.system.ai.registry import started
-from tests.system.process.access import AUTH_ON
 
 REASONS = {
     "client/ai/skills": "no skills",

@@ -7,10 +7,10 @@ import re
 import urllib.parse
 
 from tests.harness.checks import NeedsPlainBuild, check, check_equal
+from tests.harness.nodes import CONFIGS
 from tests.harness.processes import is_sanitized
 from tests.system.ai.registry import A2A, MCP, as_sdk, card, data_of, ref, register, store_agent, store_server
 
-CONFIGS = "/nacos/v1/cs/configs"
 RESIDENT_BYTES_MAX = 300_000_000
 
 
@@ -38,10 +38,6 @@ def check_refused(node, ask, reason):
     print(f"  {reason}: {used_s:.2f} s of CPU time, at most {peak / 1e6:.0f} MB resident")
     check(used_s < 1 and peak < RESIDENT_BYTES_MAX, "the refusal needs too much")
     register(node, "still-served", 1)
-
-
-def publish(node, name, content):
-    check_equal(node.send_form("POST", CONFIGS, dataId=name, group="G", content=content), (200, "true"), "a publish")
 
 
 def test_a_long_path_is_not_repeated_for_many_addresses(run):
@@ -77,7 +73,7 @@ def test_cards_and_lists_have_a_limit(run):
 
 def test_a_live_answer_does_not_repeat_a_long_part(run):
     node = limited_node(run)
-    publish(node, "long", "x" * 9_000_000)
+    node.publish("long", "x" * 9_000_000)
     part = "part=" + urllib.parse.quote("v3/admin/cs/config?dataId=long&groupName=G")
 
     def follow(_=None):
@@ -93,7 +89,7 @@ def test_a_live_answer_does_not_repeat_a_long_part(run):
 
 def test_a_search_has_a_short_text(run):
     node = limited_node(run)
-    publish(node, "a", "a" * 9_000_000)
+    node.publish("a", "a" * 9_000_000)
     searches = (lambda x: node.request("GET", "/nacre/admin/configs/list", inContent="true", text=x),
                 lambda x: node.request("GET", "/nacos/v3/admin/cs/config/list", configDetail=f"*{x}*"))
     for search in searches:

@@ -68,9 +68,7 @@ def ports(details, side="backendEndpoints"):
 def register(node, service, port, group="G"):
     """An instance that stays without heartbeats."""
     terms = '{"preserved.heart.beat.timeout":"900000","preserved.ip.delete.timeout":"900000"}'
-    answer = node.request("POST", "/nacos/v1/ns/instance", serviceName=service, groupName=group, ip="127.0.0.8",
-                          port=port, metadata=terms)
-    check_equal(answer, (200, "ok"), "a registration")
+    node.register(service, "127.0.0.8", port, groupName=group, metadata=terms)
 
 
 def leftovers(node):

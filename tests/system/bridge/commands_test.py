@@ -3,10 +3,10 @@
 import concurrent.futures
 
 from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import CONFIGS
 from tests.harness.program import main
 from tests.system.bridge.site import HEALED_S, READY, SETTLED_S, UNHEALTHY, Site, shown
 
-CONFIGS = "/nacos/v1/cs/configs"
 KEY = {"dataId": "app.yaml", "group": "DEFAULT_GROUP"}
 PERSISTENT = {"serviceName": "database", "ip": "10.1.9.9", "port": 3306, "ephemeral": "false"}
 

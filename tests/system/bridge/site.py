@@ -4,8 +4,9 @@ import subprocess
 import time
 
 from tests.harness.checks import Failed, check, eventually
+from tests.harness.nodes import AUTH_ON
 from tests.harness.proxy import Proxy
-from tests.system.process.access import AUTH_ON, log_in, set_password
+from tests.system.process.access import log_in, set_password
 
 SETTLED_S = 30
 HEALED_S = 150

@@ -16,12 +16,12 @@ import time
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Failed, Unavailable, check, check_equal, eventually, throughout, wait_for
 from tests.harness.disks import MIB, Disks
-from tests.harness.nodes import start_all
+from tests.harness.nodes import AUTH_ON, start_all
 from tests.harness.program import absolute, main
 from tests.system.cluster.names import Names
 from tests.system.guards.sdk import Sdk, start_loop
 from tests.system.logins.site_of_company import bearer
-from tests.system.process.access import AUTH_ON, log_in, read_secret
+from tests.system.process.access import log_in, read_secret
 
 READINESS = "/nacos/v1/console/health/readiness"
 WITH_ADMIN = [AUTH_ON, "nacre.auth.admin-password=admin password"]

@@ -6,10 +6,9 @@ import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
-from tests.harness.nodes import start_all
+from tests.harness.nodes import CONFIGS, start_all
 from tests.harness.program import main
 
-CONFIGS = "/nacos/v1/cs/configs"
 READINESS = "/nacos/v1/console/health/readiness"
 # More than the log entries that the elections of the other nodes add.
 CHANGES = 30

@@ -17,7 +17,7 @@ from tests.harness.processes import PROCESSES
 from tests.harness.program import main, require
 from tests.system.discovery import consumers, tools
 from tests.system.discovery.guide import examples
-from tests.system.discovery.instances import metric, register
+from tests.system.discovery.instances import register
 from tests.system.peers.steps import command
 
 WEIGHTS = {"127.0.1.1": 0.5, "127.0.1.2": 1, "127.0.1.3": 1, "127.0.1.4": 2.5}
@@ -80,7 +80,7 @@ class Site:
                     print(f"{x.name} differs in {sorted((seen or set()) ^ self.instances)[:10]}")
 
     def xds_responses(self):
-        return [metric(x, "nacre_xds_responses_total") for x in self.nodes]
+        return [x.metric("nacre_xds_responses_total") for x in self.nodes]
 
 
 @contextlib.contextmanager
@@ -198,7 +198,7 @@ def test(run):
     site.await_lists(servers)
     with steady_calls(clients, "with 300 instances"):
         check_steady_lists(site, servers)
-    check_equal([metric(x, "nacre_xds_rejections_total") for x in site.nodes], [0] * 3, "rejected responses")
+    check_equal([x.metric("nacre_xds_rejections_total") for x in site.nodes], [0] * 3, "rejected responses")
 
 
 if __name__ == "__main__":

@@ -3,8 +3,7 @@
 import asyncio
 
 from tests.harness.cases import cases_of, run_cases
-from tests.harness.nodes import SHORT_WARM_UP
-from tests.system.process.access import AUTH_ON
+from tests.harness.nodes import AUTH_ON, SHORT_WARM_UP
 
 
 def start(node, *settings):

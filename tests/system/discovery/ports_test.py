@@ -1,7 +1,6 @@
 """The ports for DNS and xDS of a real node: sockets, access, bad input and limits."""
 
 import asyncio
-import pathlib
 import socket
 import ssl
 import struct
@@ -12,13 +11,14 @@ from tests.harness import xds_wire as xds
 from tests.harness.cases import add_names
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, wait_for
 from tests.harness.grpc_wire import field
+from tests.harness.nodes import AUTH_ON
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import main
-from tests.system.discovery.instances import metric, register
+from tests.system.discovery.instances import register
 from tests.system.discovery.lone_node import run_module, start
 from tests.system.logins.certificates import Authority
 from tests.system.peers.steps import attempt, command
-from tests.system.process.access import AUTH_ON, log_in, set_password
+from tests.system.process.access import log_in, set_password
 
 INVALID_ARGUMENT, PERMISSION_DENIED, RESOURCE_EXHAUSTED, UNIMPLEMENTED, UNAVAILABLE = 3, 7, 8, 12, 14
 
@@ -30,10 +30,6 @@ def connect(node, source="127.0.0.1"):
 def listens(port):
     with socket.socket() as probe:
         return probe.connect_ex(("127.0.0.1", port)) == 0
-
-
-def log_of(node):
-    return pathlib.Path(node.log.name).read_text()
 
 
 async def watch(node, *names, **options):
@@ -80,7 +76,7 @@ async def test_dns_over_tcp_takes_many_queries_in_any_pieces(node):
         client.shutdown(socket.SHUT_WR)
         seen = [(x.number, len(x.records), x.is_truncated) for x in iter(lambda: dns.read_framed(file), None)]
         check_equal(seen, [(x, 200, False) for x in range(1000)], "responses")
-    check_equal(metric(node, 'nacre_dns_cut_responses_total{transport="udp"}'), 1, "cut responses")
+    check_equal(node.metric('nacre_dns_cut_responses_total{transport="udp"}'), 1, "cut responses")
 
 
 async def test_dns_closes_connections_with_nonsense_or_without_queries(node):
@@ -94,7 +90,7 @@ async def test_dns_closes_connections_with_nonsense_or_without_queries(node):
 async def test_one_address_cannot_take_all_connections_of_dns(node):
     start(node, "nacre.dns.connections-max=20")
     held = [connect(node, "127.0.0.9") for _ in range(25)]
-    wait_for(lambda: "DNS connection limit reached" in log_of(node), "the limit is logged")
+    wait_for(lambda: "DNS connection limit reached" in node.log_text(), "the limit is logged")
     check("DNS connections" in (limits := command(node, "limits")), limits)
     with connect(node) as client, client.makefile("rb") as file:
         client.sendall(dns.framed(dns.query("shop.nacos")))
@@ -121,7 +117,7 @@ async def test_authentication_hides_all_namespaces_except_listed_ones(node):
     start(node, AUTH_ON)
     check_equal(dns.ask(node.dns, "shop.nacos").code, dns.REFUSED, "DNS")
     check_equal(await (await watch(node, "shop")).status(), PERMISSION_DENIED, "xDS")
-    check("discovery-shows-nothing" in log_of(node), "the log has a warning")
+    check("discovery-shows-nothing" in node.log_text(), "the log has a warning")
     set_password(node, "nacos", "administrator")
     node.token = log_in(node, "nacos", "administrator")
     check_equal(node.problem_names(), ["discovery-shows-nothing"], "problems")
@@ -158,8 +154,8 @@ async def test_operators_see_xds_clients_and_host_names(node):
     await stream.response()
     stream.request(xds.ENDPOINTS, "shop", "shpo", error="I don't\nlike it")
     await asyncio.sleep(0)
-    wait_for(lambda: "I don't like it" in log_of(node), "the rejection is logged")
-    check_equal(metric(node, "nacre_xds_rejections_total"), 1, "rejections")
+    wait_for(lambda: "I don't like it" in node.log_text(), "the rejection is logged")
+    check_equal(node.metric("nacre_xds_rejections_total"), 1, "rejections")
     check("xDS wire" in (text := command(node, "subscribers", "shop")) and "test-node" in text, text)
     check("test-node" in (text := command(node, "actors", "--kind", "xds-stream")), text)
     (actor,) = node.get("/nacre/admin/actors", kind="xds-stream")["actors"]
@@ -217,7 +213,7 @@ async def test_bad_requests_and_limits_of_xds(node):
         stream = await xds.open_stream(node.xds)
         send(stream)
         check_equal(await stream.status(), wanted, f"the status after {what}")
-        wait_for(lambda: metric(node, "nacre_xds_streams") == 1, "the stream is removed")
+        wait_for(lambda: node.metric("nacre_xds_streams") == 1, "the stream is removed")
     delta = await xds.open_stream(node.xds, xds.AGGREGATED.replace(b"Stream", b"Delta"))
     check_equal(await delta.status(), UNIMPLEMENTED, "delta xDS")
     await (await watch(node, "shop")).response()

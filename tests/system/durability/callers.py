@@ -4,7 +4,8 @@ import asyncio
 
 from tests.harness.checks import check_equal
 from tests.harness.grpc_wire import CallFailed, connect_sdk
-from tests.system.durability.site import CONFIGS, GROUP, REFUSALS
+from tests.harness.nodes import CONFIGS
+from tests.system.durability.site import GROUP, REFUSALS
 
 MCP = "/nacos/v3/admin/ai/mcp"
 MCP_NAME, MCP_DESCRIPTION = "weather", "Forecasts"

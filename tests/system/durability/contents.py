@@ -5,10 +5,9 @@ import time
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
 from tests.harness.disks import MIB
-from tests.harness.nodes import list_together
+from tests.harness.nodes import CONFIGS, list_together
 from tests.system.durability import callers
 from tests.system.durability.site import (
-    CONFIGS,
     GROUP,
     REFUSALS,
     SMALLEST_STOCK,

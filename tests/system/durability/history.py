@@ -5,7 +5,8 @@ import shutil
 
 from tests.harness.checks import check, check_equal
 from tests.harness.disks import MIB
-from tests.system.durability.site import CONFIGS, GROUP, await_answer, check_contents, content_of
+from tests.harness.nodes import CONFIGS
+from tests.system.durability.site import GROUP, await_answer, check_contents, content_of
 
 DISK_BYTES = 128 * MIB
 LARGE_BYTES = 4_000_000

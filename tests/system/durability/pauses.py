@@ -13,8 +13,9 @@ import urllib.parse
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.grpc_wire import CallFailed, connect_sdk
 from tests.harness.linux import held_thread
+from tests.harness.nodes import CONFIGS
 from tests.system.durability.callers import SUCCESS
-from tests.system.durability.site import CONFIGS, GROUP, await_leader, publish_everywhere, start
+from tests.system.durability.site import GROUP, await_leader, publish_everywhere, start
 
 PAUSE_S = 7
 # The gap that a node takes for a pause.

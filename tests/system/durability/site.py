@@ -3,7 +3,6 @@
 import collections
 import os
 import random
-import re
 import subprocess
 import threading
 import time
@@ -13,10 +12,9 @@ from tests.harness.cases import run_cases
 from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal, wait_for
 from tests.harness.disks import MIB, Disks
 from tests.harness.network import Network
-from tests.harness.nodes import Node, list_together, start_all
+from tests.harness.nodes import CONFIGS, Node, list_together, start_all
 from tests.harness.program import require
 
-CONFIGS = "/nacos/v1/cs/configs"
 GROUP = "DEFAULT_GROUP"
 CONTENT_BYTES = 80_000
 # With this many contents, the log has been replaced by a snapshot, so that a new node must fetch them.
@@ -49,10 +47,6 @@ class Machine(Node):
         self.name, self.host = name[-1], host
         self.starts = 1
 
-    @property
-    def data(self):
-        return self.folder / f"node-data-{self.starts}"
-
     def launch(self, same_data=True, settings=()):
         super().launch(same_data, settings, preexec_fn=self.host.enter)
 
@@ -60,8 +54,7 @@ class Machine(Node):
         super().start(same_data, settings)
 
     def has_logged(self, text):
-        with open(self.log.name, errors="replace") as file:
-            return text in file.read()
+        return text in self.log_text()
 
     def store(self):
         return self.get("/nacre/admin/store")
@@ -85,12 +78,6 @@ class Machine(Node):
         draft = self.folder / "cluster.conf.new"
         draft.write_text("".join(f"{x.address}\n" for x in nodes))
         draft.rename(self.folder / "cluster.conf")
-
-    def metric(self, name):
-        text = self.request("GET", "/nacos/actuator/prometheus")[1]
-        found = re.search(rf"^{name}(?:{{.*}})? (\S+)$", text, re.MULTILINE)
-        check(found, f"{self.name} has no metric {name}")
-        return float(found[1])
 
     # --- commands ---
 

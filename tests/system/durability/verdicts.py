@@ -7,9 +7,9 @@ import time
 from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.disks import MIB
 from tests.harness.grpc_wire import connect_sdk
+from tests.harness.nodes import CONFIGS
 from tests.system.durability.callers import wrong_answers_about
 from tests.system.durability.site import (
-    CONFIGS,
     GROUP,
     UNHEALTHY,
     await_answer,

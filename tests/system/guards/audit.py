@@ -5,10 +5,10 @@ import re
 import time
 
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.nodes import AUTH_ON
 from tests.harness.program import ROOT
 from tests.system.guards import inputs
 from tests.system.guards.requests import KIB, MULTIPART, Request, form, multipart
-from tests.system.process.access import AUTH_ON, data_folder
 
 # 8 KiB, and the fields that each entry has.
 ENTRY_MAX = 9 * KIB
@@ -72,7 +72,7 @@ def test_an_entry_is_short(site):
             "namespace": long, "groupName": long, "serviceName": long, "type": "registerInstance",
             "instance": {"ip": long, "port": 1, "clusterName": long}})
     await_change(node, "change-last")
-    lines = [x for file in data_folder(node).glob("audit*") for x in file.read_bytes().splitlines()]
+    lines = [x for file in node.data.glob("audit*") for x in file.read_bytes().splitlines()]
     check(sum(CAPACITY in json.loads(x)["action"] for x in lines) >= 3, "the requests are not recorded")
     check(max(map(len, lines)) <= ENTRY_MAX, f"an entry has {max(map(len, lines))} bytes")
 
@@ -90,7 +90,7 @@ def check_flood(site, settings, count, starts=1):
             is_long = number < count * 0.9  # short ones use up the rest of the room
             refuse(node, f"refusal-{start}-{number}", fields if is_long else (), f"127.0.3.{number % 50 + 1}")
     await_change(node, "change-last")
-    text = "".join(x.read_text() for x in data_folder(node).glob("audit*"))
+    text = "".join(x.read_text() for x in node.data.glob("audit*"))
     check_equal([x for x in changes if x in text], changes, "the changes in the files")
     check_equal(names_in(listed(node, result="ok")), [*changes, "change-last"], "recorded changes")
 
@@ -109,7 +109,7 @@ def test_strangers_displace_no_entry_of_a_single_file(site):
 
 def test_refusals_beyond_their_share_are_found_in_order(site):
     node = site.start("nacre.audit.file-bytes-max=262144")
-    overflow = data_folder(node) / "audit.refused.log"
+    overflow = node.data / "audit.refused.log"
     fields = dict.fromkeys(("groupName", "serviceName", "dataId", "group", "tenant", "reason"), "x" * 250)
     sent = []
 

@@ -4,7 +4,8 @@ import contextlib
 import threading
 
 from tests.harness.grpc_wire import registration
-from tests.system.guards.requests import INSTANCE, Request, has_answer
+from tests.harness.nodes import INSTANCE
+from tests.system.guards.requests import Request, has_answer
 from tests.system.guards.sdk import Sdk, envelope, message
 
 SERVICE, SOURCE = "bystanders", "127.0.0.2"

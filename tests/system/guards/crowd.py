@@ -7,8 +7,9 @@ import struct
 
 from tests.harness.checks import SLOWNESS, Failed, check_equal, wait_for
 from tests.harness.grpc_wire import registration, subscription
+from tests.harness.nodes import CONFIGS
 from tests.system.guards.budgets import waiting_polls
-from tests.system.guards.requests import CONFIGS, PATIENCE_S, Request, answer_on, form, has_answer, long_poll
+from tests.system.guards.requests import PATIENCE_S, Request, answer_on, form, has_answer, long_poll
 from tests.system.guards.sdk import PlainConnection, envelope, message, on_loop, outcome_of
 from tests.system.guards.stopwatch import Stopwatch
 

@@ -8,7 +8,8 @@ import zlib
 
 from tests.harness import xds_wire
 from tests.harness.grpc_wire import field
-from tests.system.guards.requests import CONFIGS, INSTANCE, JSON, KIB, MIB, MULTIPART, Request, form, multipart
+from tests.harness.nodes import CONFIGS, INSTANCE
+from tests.system.guards.requests import JSON, KIB, MIB, MULTIPART, Request, form, multipart
 from tests.system.guards.sdk import header
 
 # Each leaves room for the rest of its request.

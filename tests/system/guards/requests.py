@@ -8,7 +8,7 @@ import urllib.parse
 from dataclasses import dataclass, field
 
 from tests.harness.checks import TIMEOUT_S
-from tests.harness.nodes import text_of
+from tests.harness.nodes import CONFIGS, text_of
 
 KIB, MIB = 1 << 10, 1 << 20
 # A request may wait behind many expensive ones. This only ends a test that would hang.
@@ -16,7 +16,6 @@ PATIENCE_S = 3 * TIMEOUT_S
 FORM, JSON = "application/x-www-form-urlencoded", "application/json"
 BOUNDARY = b"--end-of-a-field"
 MULTIPART = f"multipart/form-data; boundary={BOUNDARY[2:].decode()}"
-CONFIGS, INSTANCE = "/nacos/v1/cs/configs", "/nacos/v1/ns/instance"
 
 
 def form(**fields):

@@ -5,7 +5,8 @@ import time
 
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.grpc_wire import registration, subscription
-from tests.system.guards.requests import CONFIGS, Request, form
+from tests.harness.nodes import CONFIGS
+from tests.system.guards.requests import Request, form
 from tests.system.guards.site import password_of
 
 USER, RESOURCE, NEW_PASSWORD = "app", "public:*:*", "another password"

@@ -9,11 +9,11 @@ import threading
 import time
 
 from tests.harness.checks import check, check_equal, wait_for
-from tests.harness.nodes import Node, list_together, start_all
+from tests.harness.nodes import AUTH_ON, INSTANCE, Node, list_together, start_all
 from tests.harness.processes import is_sanitized, memory_kib
-from tests.system.guards.requests import CONFIGS, INSTANCE, KIB, MIB, PATIENCE_S, Request, form
+from tests.system.guards.requests import KIB, MIB, PATIENCE_S, Request, form
 from tests.system.guards.sdk import Sdk
-from tests.system.process.access import AUTH_ON, set_password
+from tests.system.process.access import set_password
 
 # A faulty node is killed before it endangers the machine.
 KILLED_AT = 2200 * MIB
@@ -91,9 +91,6 @@ class GuardedNode(Node):
             self.manage("POST", "role", username=name, role=name)
             self.manage("POST", "permission", role=name, resource=resource, action=action)
         return self.log_in(name)
-
-    def publish(self, data_id, content, group="G", namespace="public"):
-        self.change("POST", CONFIGS, dataId=data_id, group=group, tenant=namespace, content=content)
 
     def register(self, service, ip, removed_after_ms=900_000):
         terms = (f"preserved.heart.beat.interval=500,preserved.heart.beat.timeout={removed_after_ms},"

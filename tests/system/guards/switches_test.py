@@ -19,7 +19,6 @@ from tests.system.guards.rows import CONSOLE, MAIN, Row, Switches, grpc_types, h
 from tests.system.guards.sdk import start_loop
 from tests.system.guards.site import play
 from tests.system.logins.every_call_test import GROUP, HIDDEN, NAME, NAMED, SPACE, USUAL, fill
-from tests.system.process.access import data_folder
 
 COMBINATIONS = [Switches(*x) for x in itertools.product((False, True), repeat=3)] + [
     Switches(True, None, None), Switches(False, None, None), Switches(True, None, False), Switches(False, True, None)]
@@ -205,7 +204,7 @@ def test_every_row_on_every_port(site):
     faults = ""
     for switches in COMBINATIONS:
         node = site.node()
-        shutil.copytree(data_folder(first), data_folder(node))
+        shutil.copytree(first.data, node.data)
         node.start(same_data=True, settings=switches.settings())
         node.token = first.token
         faults += sweep_node(site, node, switches, tokens)

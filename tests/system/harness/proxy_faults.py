@@ -9,12 +9,12 @@ import urllib.parse
 
 from tests.harness import grpc_wire, wire
 from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal, eventually
+from tests.harness.nodes import CONFIGS
 from tests.harness.proxy import GRPC_OFFSET, Proxy
 
 # A busy machine can only make a silence longer, so this short wait never fails a test wrongly.
 SILENCE_S = 0.2
 FOR_EVER_S = 3600
-CONFIGS = "/nacos/v1/cs/configs"
 KEY = {"dataId": "app", "group": "G"}
 CONFIG = f"{CONFIGS}?{urllib.parse.urlencode(KEY)}"
 

@@ -60,5 +60,5 @@ class Node(nodes.Node):
 
     def bad_log_lines(self):
         """Lines that tell of failures inside, or that a client has smuggled in."""
-        lines = Path(self.log.name).read_text(errors="replace").splitlines()
+        lines = self.log_text().splitlines()
         return [x for x in lines if FAILURES.search(x) or not LOG_LINE.match(x)]

@@ -10,10 +10,11 @@ import zipfile
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
+from tests.harness.nodes import AUTH_ON, CONFIGS
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import main
-from tests.system.process.access import AUTH_ON, log_in, set_password
-from tests.system.process.transfers import CONFIGS, add_namespace, details, exported, publish, query, report_in
+from tests.system.process.access import log_in, set_password
+from tests.system.process.transfers import add_namespace, details, exported, query, report_in
 
 MIB = 1 << 20
 INVALID_METADATA, UNREADABLE, EMPTY = 100002, 100004, 100005
@@ -197,7 +198,7 @@ def test_sixteen_small_archives_at_the_limit(node):
 
 
 def test_a_clone_with_many_copies_of_a_long_content(node):
-    publish(node, "a", "x" * MIB)
+    node.publish("a", "x" * MIB)
     status, text = clone(node, copies(node, "a", 3000))
     check_peak(node, ONE_REQUEST_MIB)
     check_equal((status, query(node, "copy0")[0]), (400, 404), text[:200])
@@ -205,13 +206,13 @@ def test_a_clone_with_many_copies_of_a_long_content(node):
 
 def test_a_clone_with_many_ids_in_an_item_with_many_members(node):
     """A search for the names of each copy would take minutes."""
-    publish(node, "a", "x")
+    node.publish("a", "x")
     item = {"cfgId": ",".join([str(details(node, "a")["id"])] * 50_000), **dict.fromkeys(map(str, range(500_000)), 0)}
     check_equal(clone(node, [item])[0], 200, "the status")
 
 
 def test_sixteen_clones_at_the_limit(node):
-    publish(node, "a", "x" * MIB)
+    node.publish("a", "x" * MIB)
     items = copies(node, "a", 60)
     check_simultaneous(node, lambda: clone(node, items))
 
@@ -240,7 +241,7 @@ def test_fifty_thousand_configurations_are_imported_exported_and_cloned(node):
 def test_an_export_with_long_schemas_is_imported(node):
     schemas = {f"c{n}": line * (32_000 // len(line)) for n, line in enumerate(['{"a": 1}\n', "中", "\t\n"] * 20)}
     for name, schema in schemas.items():
-        publish(node, name, "1", schema=schema)
+        node.publish(name, "1", schema=schema)
     add_namespace(node, "imported")
     check_equal(report_in(send(node, exported(node, "exportV2"), namespace="imported"))["succCount"], 60, "imported files")
     for name in schemas:

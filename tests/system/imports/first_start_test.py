@@ -12,17 +12,16 @@ import time
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
 from tests.harness.grpc_wire import connect, connect_sdk
-from tests.harness.nodes import start_all
+from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
-from tests.system.imports.sql_files import AUTH_ON, configs_sql, content, scaffold, write
+from tests.system.imports.sql_files import configs_sql, content, scaffold, write
 from tests.system.process.access import log_in
 
 COUNT = 3000
 LONG = "long: " + "x" * 600_000
 # The first and the last one that are written.
 WATCHED = {"0.yml": "number: 0", "zz.yml": LONG}
-CONFIGS = "/nacos/v1/cs/configs"
 
 
 def setting_for(run):

@@ -9,10 +9,10 @@ import zipfile
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.nodes import AUTH_ON, CONFIGS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.system.imports.sql_files import (
-    AUTH_ON,
     DEV,
     HASH,
     configs_sql,
@@ -27,24 +27,13 @@ from tests.system.imports.sql_files import (
     upload,
     write,
 )
-from tests.system.process.access import data_folder, log_in
-
-CONFIGS = "/nacos/v1/cs/configs"
-
-
-def publish(node, name, text, namespace="", group="DEFAULT_GROUP"):
-    check_equal(node.request("POST", CONFIGS, dataId=name, group=group, tenant=namespace, content=text), (200, "true"), name)
-
-
-def log_of(node):
-    with open(node.log.name, encoding="utf-8") as log:
-        return log.read()
+from tests.system.process.access import log_in
 
 
 def fails_to_start(node, *settings, same_data=False):
     node.launch(same_data, settings)
     check_equal(PROCESSES.wait(node.process, TIMEOUT_S), 1, "exit status of the node")
-    return log_of(node).splitlines()[-1]
+    return node.log_text().splitlines()[-1]
 
 
 # --- the command ---
@@ -73,7 +62,7 @@ def test_an_sql_file_gives_namespaces_configurations_and_users(node):
 def test_only_overwrite_replaces_and_never_a_password(node):
     node.start()
     nacre(node, "import", "-", "--yes", stdin=scaffold().encode())
-    nacre(node, "password", "febs", "--port", node.port, "--data-dir", data_folder(node), stdin=b"better\n")
+    nacre(node, "password", "febs", "--port", node.port, "--data-dir", node.data, stdin=b"better\n")
     changed = scaffold("port: 1").encode()
     has(nacre(node, "import", "-", "--yes", stdin=changed), "2 to skip", "--overwrite")
     check_equal(content(node, "app.yml"), "port: 8080\r\n", "without the option")
@@ -190,14 +179,14 @@ def test_a_second_administrator_can_be_removed(node):
 
 def test_a_change_after_the_preview_is_not_overwritten(node):
     node.start()
-    publish(node, "a.yml", "first")
+    node.publish("a.yml", "first", "DEFAULT_GROUP")
     body = '{"configs":[{"groupName":"DEFAULT_GROUP","dataId":"a.yml","content":"imported"}]}'
 
     def send(**parameters):
         return node.request("POST", "/nacre/admin/import", {"Content-Type": "application/json"}, body, overwrite="true", **parameters)
 
     digest = send(preview="true")[1].split('"')[3]
-    publish(node, "a.yml", "second")
+    node.publish("a.yml", "second", "DEFAULT_GROUP")
     check_equal((send(digest=digest)[0], content(node, "a.yml")), (409, "second"), "the import")
 
 
@@ -307,17 +296,17 @@ def test_the_first_start_imports_once(node):
     node.start(settings=settings)
     node.token = log_in(node, "febs", "nacos")
     check_equal((content(node, "app.yml"), content(node, "db", DEV, "SHOP")), ("port: 8080\r\n", "later"), "contents")
-    has(log_of(node), "shop.sql: it is left out", "import-done 2 configurations")
-    check("admin-missing" not in log_of(node), "the log asks for an administrator")
+    has(node.log_text(), "shop.sql: it is left out", "import-done 2 configurations")
+    check("admin-missing" not in node.log_text(), "the log asks for an administrator")
     node.request("DELETE", CONFIGS, dataId="app.yml", group="DEFAULT_GROUP")
-    nacre(node, "backup", "copy.db", "--data-dir", data_folder(node))
+    nacre(node, "backup", "copy.db", "--data-dir", node.data)
     node.kill()
     shutil.rmtree(later)
     node.start(True, settings)
     check_equal(content(node, "app.yml"), 404, "after a restart")
     node.stop()
     node.starts += 1
-    nacre(node, "restore", "copy.db", "--data-dir", data_folder(node))
+    nacre(node, "restore", "copy.db", "--data-dir", node.data)
     node.start(True, settings)
     check_equal((content(node, "app.yml"), content(node, "db", DEV, "SHOP")), (404, "later"), "after a restore")
 
@@ -325,14 +314,14 @@ def test_the_first_start_imports_once(node):
 def test_an_existing_empty_store_never_imports(node):
     setting = f"nacre.import.initial={write(node.folder / 'init', {'app.yml': 'a: 1'})}"
     node.start()
-    nacre(node, "backup", "empty.db", "--data-dir", data_folder(node))
+    nacre(node, "backup", "empty.db", "--data-dir", node.data)
     node.stop()
     node.start(True, [setting])
     check_equal(content(node, "app.yml"), 404, "after a restart")
     node.stop()
     node.start(settings=[setting])
     node.stop()
-    nacre(node, "restore", "empty.db", "--replace", "--data-dir", data_folder(node))
+    nacre(node, "restore", "empty.db", "--replace", "--data-dir", node.data)
     node.start(True, [setting])
     check_equal(content(node, "app.yml"), 404, "after a restore over an import")
 
@@ -409,14 +398,14 @@ def test_a_new_store_takes_over_the_copies_of_nacos(node):
     check_equal([content(node, "app.yml"), content(node, "b", DEV, "G"), content(node, "cipher-c", group="G")],
                 ["\ufeffchanged: true", "b", 404], "contents")
     has(problems(node)["nacos-data-unused"], "cipher-c", "订单.yml")
-    publish(node, "cipher-c", "c", group="G")
+    node.publish("cipher-c", "c", group="G")
     check("cipher-c" not in problems(node)["nacos-data-unused"], "the status names a published one")
     node.stop()
-    write(data_folder(node), {"config-data/DEFAULT_GROUP/app.yml": "after the way back"})
+    write(node.data, {"config-data/DEFAULT_GROUP/app.yml": "after the way back"})
     node.start(True)
     has(problems(node)["nacos-data-unused"], "Nacos has run")
     has(nacre(node, "status"), "--overwrite")
-    nacre(node, "import", data_folder(node), "--overwrite", "--yes", status=10)
+    nacre(node, "import", node.data, "--overwrite", "--yes", status=10)
     check_equal(content(node, "app.yml"), "after the way back", "the content after the remedy")
     node.stop()
     write(node.folder / "node-data-2", {"derby-data/log/x": "x"})
@@ -441,7 +430,7 @@ def test_a_variable_or_a_file_gives_the_first_password(node):
     node.start(settings=[AUTH_ON, "nacre.import.initial=nacos.sql"])
     check(isinstance(log_in(node, "nacos", "chosen-one"), str), "the variable wins over the file")
     node.stop()
-    check("chosen-one" not in log_of(node), "the log has the password")
+    check("chosen-one" not in node.log_text(), "the log has the password")
     node.environment = {}
     has(fails_to_start(node, "nacre.auth.admin-password-file=absent"), "absent")
 
@@ -461,7 +450,7 @@ def test_missing_configurations_have_a_likely_cause(node):
         "optional": [("app", "DEFAULT_GROUP", "", ""), ("app.yml", "DEFAULT_GROUP", md5, "")],
     }
     nacre(node, "namespaces", "add", "dev-id", "dev")
-    publish(node, "db", "x", "dev-id", "SHOP2")
+    node.publish("db", "x", "SHOP2", "dev-id")
     with concurrent.futures.ThreadPoolExecutor(len(wanted)) as pool:
         for configs in wanted.values():
             lines = "".join("\2".join(x) + "\1" for x in configs)

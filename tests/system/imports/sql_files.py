@@ -5,6 +5,7 @@ import os
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal
+from tests.harness.nodes import AUTH_ON
 from tests.system.process.access import log_in
 
 DEV = "8c2f1a56-3d7e-4b19-9a60-5e4d2c7b0f13"
@@ -12,7 +13,6 @@ DEV = "8c2f1a56-3d7e-4b19-9a60-5e4d2c7b0f13"
 HASH = "$2a$10$abcdefghijklmnopqrstuu3KWNuWLhBnmgYfnzONPueahDuedC/lu"
 PUBLISHED_HASH = "$2a$10$EuWPZHzz32dJN7jexM34MOeYirDdFAZm2kuWj7VEOJhhZkDrxfvUu"
 IMPORT = "/nacre/admin/import"
-AUTH_ON = "nacos.core.auth.enabled=true"
 
 
 def has(text, *parts):

@@ -38,9 +38,7 @@ def listed(node, service=SERVICE):
 
 
 def register(node, ip, service=SERVICE, **more):
-    answer = node.request("POST", "/nacos/v1/ns/instance", serviceName=service, ip=ip, port=8080, metadata=LONG_LIFE,
-                          **more)
-    check_equal(answer, (200, "ok"), f"the registration of {ip}")
+    node.register(service, ip, metadata=LONG_LIFE, **more)
 
 
 def log_in(node, user):

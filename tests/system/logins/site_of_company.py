@@ -5,7 +5,7 @@ import pathlib
 import re
 
 from tests.harness.checks import Unavailable, check, check_equal, eventually
-from tests.harness.nodes import start_all
+from tests.harness.nodes import AUTH_ON, METRICS, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import Run
 from tests.system.logins.certificates import Authority
@@ -14,7 +14,6 @@ from tests.system.process import access, commands
 TIMEOUT_S = 120
 ADMIN_PASSWORD = "password-of-the-local-administrator"
 THIS_HOST = "IP:127.0.0.1"
-METRICS = "/nacos/actuator/prometheus"
 
 
 def bearer(token):
@@ -42,7 +41,7 @@ class Site:
         """Replaces the nodes by new ones. @returns them"""
         self.stop()
         self.nodes = self.run.cluster(count, "node") if count > 1 else [self.run.node("node")]
-        self.settings = [access.AUTH_ON, f"nacre.auth.trust-file={self.authority.file}", "nacre.log.level=debug",
+        self.settings = [AUTH_ON, f"nacre.auth.trust-file={self.authority.file}", "nacre.log.level=debug",
                          *settings]
         for node in self.nodes:
             node.patience_s = TIMEOUT_S

@@ -1,6 +1,7 @@
 """All that a server has, read through its HTTP API without the bridge."""
 
-from tests.system.peers.steps import CONFIGS, own_metadata
+from tests.harness.nodes import CONFIGS
+from tests.system.peers.steps import own_metadata
 
 
 def either(item, *names):

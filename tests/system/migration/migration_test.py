@@ -2,7 +2,6 @@
 
 import itertools
 import os
-import pathlib
 import signal
 import time
 
@@ -10,6 +9,7 @@ from tests.clients.apps import stacks
 from tests.clients.sdks import kits
 from tests.harness.checks import Unavailable, check, check_equal, eventually, throughout, wait_for
 from tests.harness.network import become_a_host
+from tests.harness.nodes import CONFIGS, INSTANCE
 from tests.harness.peers import haproxy, nacos, peer
 from tests.harness.program import main, require
 from tests.system.migration import balancer, empty_store, old_data
@@ -19,7 +19,7 @@ from tests.system.migration.commands import UNHEALTHY
 from tests.system.migration.draining_pair import DrainingPair
 from tests.system.migration.inventory import differences, inventory
 from tests.system.migration.moving_site import BRIDGE_PERMISSIONS, SETTLED_S, Site, await_permission
-from tests.system.peers.steps import CONFIGS, INSTANCE, deregister, ports_of, publish, register
+from tests.system.peers.steps import deregister, ports_of, publish, register
 
 # Longer than Nacos waits for a silent connection.
 FROZEN_S = 40
@@ -164,7 +164,7 @@ def return_one_application_of_each_pair(site):
 
 def be_silent(site):
     def lost_connections():
-        return sum(pathlib.Path(x.log.name).read_text().count("bridge-disconnected") for x in site.new)
+        return sum(x.log_text().count("bridge-disconnected") for x in site.new)
 
     before = lost_connections()
     time.sleep(site.run.options.silence)

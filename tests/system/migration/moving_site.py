@@ -5,14 +5,14 @@ import itertools
 import secrets
 
 from tests.harness.checks import TIMEOUT_S, eventually, wait_for
-from tests.harness.nodes import start_all
+from tests.harness.nodes import AUTH_ON, INSTANCE, start_all
 from tests.harness.peers import nacos
 from tests.harness.proxy import Proxy
 from tests.system.migration import old_data
 from tests.system.migration.admin import Admin, version_of
 from tests.system.migration.commands import Operator
-from tests.system.peers.steps import INSTANCE, content_of, ports_of, publish, register
-from tests.system.process.access import AUTH_ON, log_in, set_password
+from tests.system.peers.steps import content_of, ports_of, publish, register
+from tests.system.process.access import log_in, set_password
 
 TOKEN_KEY = "nacos.core.auth.plugin.nacos.token.secret.key"
 BRIDGE_PERMISSIONS = (("*:*:*", "rw"), ("*", "r"))

@@ -3,8 +3,9 @@
 import json
 
 from tests.harness.checks import wait_for
+from tests.harness.nodes import CONFIGS, INSTANCE
 from tests.system.migration.applications import Listener
-from tests.system.peers.steps import CONFIGS, INSTANCE, WITHOUT_HEARTBEATS, publish, register
+from tests.system.peers.steps import WITHOUT_HEARTBEATS, publish, register
 
 NAMESPACE = "5c1f0a9e-7b3d-4e62-9a41-d08f6c2b7e15"
 # Nobody has created it.

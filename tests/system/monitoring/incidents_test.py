@@ -8,11 +8,11 @@ import threading
 
 from tests.harness.checks import check, check_equal, eventually, throughout, wait_for
 from tests.harness.network import ROUTER
+from tests.harness.nodes import INSTANCE
 from tests.harness.program import main, require
 from tests.system.durability.site import COMMAND_PATIENCE_S, UNHEALTHY, await_leader, run_on_sites, start
 from tests.system.monitoring.prometheus import Prometheus
 
-INSTANCE = "/nacos/v1/ns/instance"
 PAYMENT = {"serviceName": "payment", "ip": "10.0.0.1", "port": 80}
 AUTH_ON = ["nacos.core.auth.enabled=true"]
 # So that the tests don't wait a minute for the end of an empty service.

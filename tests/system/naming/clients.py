@@ -7,10 +7,10 @@ import threading
 
 from tests.harness.checks import check_equal
 from tests.harness.grpc_wire import connect_sdk, registration, subscription
+from tests.harness.nodes import INSTANCE
 from tests.harness.proxy import GRPC_OFFSET
 from tests.system.durability.site import await_answer
 
-INSTANCE = "/nacos/v1/ns/instance"
 PORT = 8080
 # More often than SDKs do, so that a busy machine doesn't make an instance unhealthy.
 BEAT_INTERVAL_S = 3

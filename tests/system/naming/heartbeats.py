@@ -5,8 +5,16 @@ import json
 import time
 
 from tests.harness.checks import check, wait_for
-from tests.system.naming.clients import INSTANCE
-from tests.system.naming.site import MARGIN_S, POLL_S, await_none, await_state, check_none_for, other_lists, start_together
+from tests.harness.nodes import INSTANCE
+from tests.system.naming.site import (
+    MARGIN_S,
+    POLL_S,
+    await_none,
+    await_state,
+    check_none_for,
+    other_lists,
+    start_together,
+)
 
 SERVICE = "shop"
 UNHEALTHY_AFTER_S, GONE_AFTER_S = 15, 30

@@ -9,11 +9,11 @@ import time
 
 from tests.harness.checks import TIMEOUT_S, NeedsPlainBuild, Unavailable, check, check_equal
 from tests.harness.linux import system_call, write_text
-from tests.harness.nodes import Node
+from tests.harness.nodes import INSTANCE, Node
 from tests.harness.processes import is_emulated, is_sanitized
 from tests.system.durability.site import Machine, Site, await_answer, await_leader, start
 from tests.system.linearizable.clock import Clock
-from tests.system.naming.clients import INSTANCE, PORT, Heartbeats, Sdk
+from tests.system.naming.clients import PORT, Heartbeats, Sdk
 
 CLONE_NEWTIME = 0x80
 # What a busy machine may add to a promised time.

@@ -15,6 +15,7 @@ import threading
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Failed, Unavailable, check, check_equal, wait_for
 from tests.harness.network import Network
+from tests.harness.nodes import CONFIGS
 from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT, absolute, main
 from tests.system.cluster.names import replace_files
@@ -22,7 +23,6 @@ from tests.system.guides.guides_test import DOCUMENTED, blocks_in
 from tests.system.package.booted import BootedMachine, new_system
 from tests.system.package.machine import DATA, PROPERTIES, VERSIONS, check_life_of_deb, execute, make_deb
 
-CONFIGS = "/nacos/v1/cs/configs"
 APP = {"dataId": "app.yaml", "group": "G"}
 PASSWORD, SECRET = "a-password", "the secret of this test"
 

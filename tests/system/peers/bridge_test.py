@@ -10,13 +10,14 @@ import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal, throughout, wait_for
+from tests.harness.nodes import CONFIGS
 from tests.harness.peers import nacos
 from tests.harness.peers.nacos_api import NacosApi
 from tests.harness.program import main
 from tests.system.migration.admin import Admin, version_of
 from tests.system.migration.commands import Operator, problems_in
 from tests.system.migration.moving_site import BRIDGE_PERMISSIONS, await_permission, start_like
-from tests.system.peers.steps import CONFIGS, await_values, content_of, deregister, register, values_of
+from tests.system.peers.steps import await_values, content_of, deregister, register, values_of
 
 PORT = 8001
 GROUP = "DEFAULT_GROUP"

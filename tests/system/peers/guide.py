@@ -5,9 +5,10 @@ import re
 import subprocess
 
 from tests.harness.checks import check_equal
+from tests.harness.nodes import AUTH_ON
 from tests.harness.peers.peer import TIMEOUT_S
 from tests.harness.program import ROOT
-from tests.system.process.access import AUTH_ON, log_in, set_password
+from tests.system.process.access import log_in, set_password
 
 
 class Guide:

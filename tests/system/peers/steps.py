@@ -5,10 +5,9 @@ import secrets
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal, eventually
-from tests.system.process.access import AUTH_ON, log_in, set_password
+from tests.harness.nodes import AUTH_ON, CONFIGS, INSTANCE
+from tests.system.process.access import log_in, set_password
 
-CONFIGS = "/nacos/v1/cs/configs"
-INSTANCE = "/nacos/v1/ns/instance"
 # Heartbeats are not the subject, so instances stay without them.
 WITHOUT_HEARTBEATS = json.dumps({"preserved.heart.beat.timeout": "3600000", "preserved.ip.delete.timeout": "3600000"})
 # Over HTTP, the bridge marks its copies in their metadata, and gives them settings for heartbeats.

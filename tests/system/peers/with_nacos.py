@@ -4,8 +4,9 @@ import contextlib
 import secrets
 
 from tests.harness.checks import TIMEOUT_S, check, eventually
+from tests.harness.nodes import CONFIGS, INSTANCE
 from tests.harness.peers import nacos
-from tests.system.peers.steps import CONFIGS, INSTANCE, command, content_of, ports_of, publish, register
+from tests.system.peers.steps import command, content_of, ports_of, publish, register
 
 PORT_IN_NACOS, PORT_IN_NACRE = 8001, 8002
 

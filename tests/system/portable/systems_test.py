@@ -10,7 +10,7 @@ import sys
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal, wait_for
 from tests.harness.linux import has_own_network
-from tests.harness.nodes import start_all
+from tests.harness.nodes import INSTANCE, start_all
 from tests.harness.processes import memory_kib
 from tests.harness.program import ROOT, absolute, main, require
 from tests.system.cluster.names import replace_files
@@ -156,8 +156,8 @@ def test_a_cluster_of_both_architectures(systems):
             uses.store_things(nodes[0])
         for node in nodes:
             uses.check_things(node)
-        check_equal(nodes[1].request("POST", uses.INSTANCE, serviceName="a", ip="10.0.0.2", port=1), (200, "ok"), "a")
-        wait_for(lambda: nodes[0].get(f"{uses.INSTANCE}/list", serviceName="a")["hosts"], "Distro replicates")
+        check_equal(nodes[1].request("POST", INSTANCE, serviceName="a", ip="10.0.0.2", port=1), (200, "ok"), "a")
+        wait_for(lambda: nodes[0].get(f"{INSTANCE}/list", serviceName="a")["hosts"], "Distro replicates")
         for node in nodes:
             node.kill()
 

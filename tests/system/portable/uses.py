@@ -8,12 +8,10 @@ import subprocess
 import zipfile
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.nodes import Node, cluster
+from tests.harness.nodes import CONFIGS, INSTANCE, Node, cluster
 from tests.system.process import health
 
 DOMAIN = "test"
-CONFIGS = "/nacos/v1/cs/configs"
-INSTANCE = "/nacos/v1/ns/instance"
 
 
 class Place:
@@ -87,7 +85,7 @@ def use_one_node(place):
     check(status == 0 and text.startswith("The node is healthy."), text)
     status, text = place.command("status", "--server", f"unknown.invalid:{node.port}")
     check(status > 0 and "unknown.invalid" in text, f"a name that nobody knows: {status} {text}")
-    data = node.folder / f"node-data-{node.starts}"
+    data = node.data
     status, text = place.command("password", "nacos", "--port", node.port, "--data-dir", data, text_in="a secret")
     check_equal((status, text), (0, "administrator created: nacos\n"), "a password")
     node.stop()

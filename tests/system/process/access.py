@@ -11,26 +11,20 @@ import subprocess
 import termios
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.nodes import Node
+from tests.harness.nodes import AUTH_ON, Node
 from tests.harness.processes import PROCESSES
-
-AUTH_ON = "nacos.core.auth.enabled=true"
-
-
-def data_folder(node):
-    return node.folder / f"node-data-{node.starts}"
 
 
 def read_secret(node, name):
     """The text of a file that only its owner may read."""
-    file = data_folder(node) / name
+    file = node.data / name
     wait_for(lambda: file.exists() and file.read_text(), f"there is a file {name}")
     check_equal(stat.S_IMODE(file.stat().st_mode), 0o600, f"permissions of {name}")
     return file.read_text().strip()
 
 
 def command_of(node, user):
-    return [node.binary, "password", user, "--port", str(node.port), "--data-dir", str(data_folder(node))]
+    return [node.binary, "password", user, "--port", str(node.port), "--data-dir", str(node.data)]
 
 
 def set_password(node, user, password):
@@ -67,7 +61,7 @@ def test_passwords_are_set_through_the_running_node(node):
     node.start(settings=[AUTH_ON])
     read_secret(node, "first-admin-code")
     check_equal(set_password(node, "nacos", "first"), (0, "administrator created: nacos\n"), "first password")
-    code_file = data_folder(node) / "first-admin-code"
+    code_file = node.data / "first-admin-code"
     wait_for(lambda: not code_file.exists(), "the code is removed")
     token = log_in(node, "nacos", "first")
     bearer = {"Authorization": f"Bearer {token}"}
@@ -109,7 +103,7 @@ def test_commands_find_their_node_among_those_with_the_same_port(node):
 
 def test_the_first_administrator_can_be_created_as_soon_as_the_node_is_ready(node):
     node.start(settings=[AUTH_ON])
-    code = (data_folder(node) / "first-admin-code").read_text().strip()
+    code = (node.data / "first-admin-code").read_text().strip()
     status, text = node.request("POST", "/nacos/v1/auth/users/admin", code=code, password="first")
     check_equal(status, 200, text)
 
@@ -201,7 +195,7 @@ def test_no_secret_is_shown(node):
     node.request("GET", "/nacos/v1/ns/instance/list", serviceName="s", username="ann", password=other)
 
     seen = answers_of(node, bearer)
-    store = data_folder(node)
+    store = node.data
     shown = subprocess.run([node.binary, "store", "show", store], capture_output=True, check=True, timeout=TIMEOUT_S)
     seen["nacre store show"] = shown.stdout + shown.stderr
     node.stop()
@@ -209,8 +203,7 @@ def test_no_secret_is_shown(node):
     hashes = {x for text in stored.values() for x in re.findall(rb"\$2[aby]\$10\$[./A-Za-z0-9]{53}", text)}
     check(len(hashes) >= 3, "the store contains hashes of passwords")
     hidden |= {f"hash {i}": x.decode() for i, x in enumerate(hashes)}
-    node.log.seek(0)
-    seen["the log"] = node.log.read().encode()
+    seen["the log"] = node.log_text().encode()
     seen |= {str(file): text for file, text in stored.items() if file.stat().st_mode & 0o077 or file.suffix == ".log"}
     leaks = [f"{name} in {place}" for place, text in seen.items() for name, secret in hidden.items()
              if secret.encode() in text]

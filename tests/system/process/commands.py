@@ -7,10 +7,8 @@ import stat
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.nodes import cluster
+from tests.harness.nodes import AUTH_ON, cluster
 from tests.harness.processes import PROCESSES
-
-AUTH_ON = "nacos.core.auth.enabled=true"
 
 
 def run(node, *words, text=None, status=0, server=True):
@@ -36,9 +34,7 @@ def await_lines(node, count, *words):
 
 def register(node, service, ip, **more):
     """Persistent, as the instance would become unhealthy without heartbeats."""
-    answer = node.request("POST", "/nacos/v1/ns/instance", serviceName=service, ip=ip, port=80, ephemeral="false",
-                          **more)
-    check_equal(answer, (200, "ok"), f"registration of {ip}")
+    node.register(service, ip, 80, ephemeral="false", **more)
 
 
 def test_completion_warns_of_an_unknown_shell(node):
@@ -124,7 +120,7 @@ def test_commands_need_no_login_on_the_machine_of_the_node(node):
 
     # Other machines need a user.
     address = f"http://{node.address}"
-    credential = node.folder / f"node-data-{node.starts}" / "local-credential"
+    credential = node.data / "local-credential"
     credential.rename(node.folder / "hidden")
     check("needs a login" in run(node, "services", status=1), "the secret of the node can't be read")
     run(node, "context", "add", "test", address, "--user", "ann", text="ann-secret\n", server=False)

@@ -5,12 +5,11 @@ import json
 import zipfile
 
 from tests.harness.checks import check, check_equal, wait_for
-from tests.harness.nodes import Node
+from tests.harness.nodes import CONFIGS, Node
 from tests.harness.ports import PORTS
 from tests.system.process import old_data
 from tests.system.process.commands import register, run
 
-CONFIGS = "/nacos/v1/cs/configs"
 HISTORY_LIMIT = "nacre.configs.history-total-bytes"
 
 
@@ -67,7 +66,7 @@ def history_use(node):
 def test_the_history_has_a_limit_that_spares_what_an_earlier_release_wrote(node):
     folder = old_data.unpack(old_data.DATA / "store-3-lone.tar.xz", node.folder)
     lone = Node(node.binary, folder, node.log)
-    (folder / "data").rename(lone.folder / f"node-data-{lone.starts}")
+    (folder / "data").rename(lone.data)
     settings = ["nacos.config.retention.days=0", f"{HISTORY_LIMIT}=200000"]
     lone.start(same_data=True, settings=settings)
 

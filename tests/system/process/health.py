@@ -13,7 +13,7 @@ import threading
 import time
 
 from tests.harness.checks import Unavailable, check, check_equal, eventually, wait_for
-from tests.harness.nodes import cluster, start_all
+from tests.harness.nodes import INSTANCE, cluster, start_all
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES, is_sanitized, memory_kib
 from tests.harness.program import ROOT, SKIPPED
@@ -21,7 +21,6 @@ from tests.system.process.sdk_clients import SdkClients
 from tests.system.process.timed import timed
 from tests.system.process.udp_push import Subscriber
 
-INSTANCE = "/nacos/v1/ns/instance"
 CLUSTER = "/nacos/v1/ns/cluster"
 HEALTH = "/nacre/admin/health"
 ASKS_HTTP = {"type": "HTTP", "path": "/"}
@@ -84,9 +83,7 @@ def for_ever(connection):
 
 
 def put(node, service, port, ip="127.0.0.1", cluster="DEFAULT"):
-    answer = node.request("POST", INSTANCE, serviceName=service, ip=ip, port=port,
-                          ephemeral="false", clusterName=cluster)
-    check_equal(answer, (200, "ok"), f"{service} registered")
+    node.register(service, ip, port, ephemeral="false", clusterName=cluster)
 
 
 def configure(node, service, checker, cluster="DEFAULT"):

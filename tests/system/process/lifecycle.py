@@ -69,7 +69,7 @@ def test_a_client_that_connects_just_before_the_stop_gets_an_answer(node):
         x.connect()
     node.process.send_signal(signal.SIGTERM)
     node.process.send_signal(signal.SIGCONT)
-    wait_for(lambda: "node-stopping" in log_of(node), "the node stops")
+    wait_for(lambda: "node-stopping" in node.log_text(), "the node stops")
     for x in clients:
         x.request("GET", "/nacos/v1/ns/instance/list?serviceName=s")
     statuses = {x.getresponse().status for x in clients}
@@ -80,9 +80,8 @@ def test_a_client_that_connects_just_before_the_stop_gets_an_answer(node):
 def test_the_log_names_the_address_that_is_listened_on(node):
     node.start(settings=["nacre.http.address=127.0.0.1"])
     node.stop()
-    node.log.seek(0)
     serves = f"node-started http://127.0.0.1:{node.port}/nacos and gRPC on {node.port + 1000}, standalone"
-    check(serves in node.log.read(), serves)
+    check(serves in node.log_text(), serves)
 
 
 def start_and_fail(node, *options, folder=None):
@@ -114,28 +113,23 @@ def test_a_bad_option_is_one_clear_line(node):
         check(text.startswith("nacre: ") and text.count("\n") == 1, f"{options}: {text!r}")
 
 
-def log_of(node):
-    node.log.seek(0)
-    return node.log.read()
-
-
 def test_a_node_whose_name_does_not_resolve_waits_until_it_is_stopped(node):
     """The label is too long for a DNS request, so the test asks no name server."""
     name = "n" * 64
     node.environment = {"NACOS_AUTH_IDENTITY_KEY": "x-node", "NACOS_AUTH_IDENTITY_VALUE": "x" * 24}
     node.options = ["--members", f"{name}:{node.port},127.0.0.1:1"]
     node.launch()
-    wait_for(lambda: "own-name-unresolved" in log_of(node), "a log line with the reason")
+    wait_for(lambda: "own-name-unresolved" in node.log_text(), "a log line with the reason")
     time.sleep(1.5)  # further attempts are not logged
     node.stop()
-    check_equal(log_of(node).count("own-name-unresolved"), 1, "log lines")
+    check_equal(node.log_text().count("own-name-unresolved"), 1, "log lines")
 
 
 def test_members_without_a_secret_leave_a_node_standalone(node):
     node.options = ["--members", f"127.0.0.1:{node.port},127.0.0.1:1"]
     node.start()
     check_equal(node.get("/nacre/admin/cluster")["mode"], "standalone", "the mode")
-    wait_for(lambda: "members-ignored" in log_of(node), "the log explains it")
+    wait_for(lambda: "members-ignored" in node.log_text(), "the log explains it")
     check_equal(problems_of(node), [("members-ignored", "error")], "problems")
 
 
@@ -187,8 +181,7 @@ def test_a_node_that_gets_too_few_threads_ends(node):
             node.stop()
         else:
             check_equal(node.process.returncode, 1, f"exit status with {threads} threads")
-    node.log.seek(0)
-    check("nacre: can't start a thread: " in node.log.read(), "the error names the cause")
+    check("nacre: can't start a thread: " in node.log_text(), "the error names the cause")
 
 
 def test_a_folder_that_was_there_stays_as_open_as_it_is(node):
@@ -205,8 +198,7 @@ def test_a_folder_that_was_there_stays_as_open_as_it_is(node):
     folder = node.folder / "node-data-2"
     check_equal(stat.filemode(folder.stat().st_mode), "drwx------", "a new folder")
     node.stop()
-    node.log.seek(0)
-    check_equal(node.log.read().count("data-folder-readable-by-others"), 1, "warnings")
+    check_equal(node.log_text().count("data-folder-readable-by-others"), 1, "warnings")
 
 
 def slow_reader(node):
@@ -290,4 +282,4 @@ def test_a_node_stops_in_order_when_its_terminal_is_closed(node):
     node.await_ready()
     os.close(terminal)
     check_equal(PROCESSES.wait(node.process, TIMEOUT_S), 0, "exit status")
-    check(f"node-stopping on signal {int(signal.SIGHUP)}" in log_of(node), "the log has the reason")
+    check(f"node-stopping on signal {int(signal.SIGHUP)}" in node.log_text(), "the log has the reason")

@@ -32,8 +32,7 @@ def test_a_full_disk_for_logs_does_not_stop_a_node(node):
     full = node.folder / "full"
     full.symlink_to("/dev/full")
     node.start(settings=["nacre.log.file=/dev/full", f"nacre.log.access-file={full}"])
-    node.log.seek(0)
-    wait_for(lambda: node.log.seek(0) == 0 and "log-file-failed" in node.log.read(), "the log reports it")
+    wait_for(lambda: "log-file-failed" in node.log_text(), "the log reports it")
     check(node.is_ready(), "the node is ready")
     node.stop()
 

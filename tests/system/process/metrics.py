@@ -4,10 +4,8 @@ import json
 import re
 
 from tests.harness.checks import check_equal, wait_for
-from tests.harness.nodes import Node
+from tests.harness.nodes import METRICS, Node
 from tests.harness.program import ROOT
-
-METRICS = "/nacos/actuator/prometheus"
 
 
 def families(node):

@@ -12,10 +12,9 @@ import time
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.processes import is_sanitized, memory_kib
-from tests.system.process.lifecycle import log_of
 from tests.system.process.programs import write_program
 from tests.system.process.store import run_task, sound
-from tests.system.process.transfers import publish, query
+from tests.system.process.transfers import query
 
 COPY = "/nacre/admin/store/copy"
 MB = 1024 * 1024
@@ -29,7 +28,7 @@ def content(number, version):
 
 def fill(node, megabytes, version=0):
     for number in range(megabytes):
-        publish(node, f"c{number}", content(number, version))
+        node.publish(f"c{number}", content(number, version))
 
 
 def start_download(node):
@@ -146,7 +145,7 @@ def test_a_download_fails_before_it_fills_the_disk(node):
     check_equal(files_of_copies(node), [], "what the node keeps")
     file = node.folder / "part"
     file.write_bytes(check_incomplete(download))
-    check(re.search("store-copy-failed.*no room", log_of(node)), "the log has the reason")
+    check(re.search("store-copy-failed.*no room", node.log_text()), "the log has the reason")
     check_equal(run_task(node, "store", "check", str(file))[0], 1, "the check of the part")
 
 

@@ -149,7 +149,7 @@ def identity_provider(folder):
 def check_folders(nodes, folder):
     """Starts each node on its data folder."""
     for node, stored in zip(nodes, stored_folders(folder)):
-        stored.rename(node.folder / f"node-data-{node.starts}")
+        stored.rename(node.data)
     with identity_provider(folder) as settings:
         if (folder / "protected.json").exists():
             # By default, the history is deleted after 30 days.

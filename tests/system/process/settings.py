@@ -4,7 +4,7 @@ import socket
 
 from tests.harness.checks import check, check_equal
 from tests.harness.ports import PORTS
-from tests.system.process.lifecycle import log_of, start_and_fail
+from tests.system.process.lifecycle import start_and_fail
 
 AUTH = "nacos.core.auth.enabled=true"
 TOKEN_KEY = "a2V5IG9mIHRoZSB0ZXN0cyBvZiBzZXR0aW5ncywgMzIgYnl0ZXM="
@@ -100,18 +100,18 @@ def test_settings_in_java_opt_that_need_more_stop_the_start(node):
         node.environment = {"JAVA_OPT": options}
         node.launch()
         check_equal(node.process.wait(node.patience_s), 1, f"exit status with {options}")
-        check(wanted in log_of(node), f"the error for {options}")
+        check(wanted in node.log_text(), f"the error for {options}")
 
 
 def test_settings_for_the_image_of_nacos_3_warn_of_the_open_console(node):
     def warns(variables):
         node.environment = {"NACOS_CONSOLE_PORT": str(PORTS.take()), **variables}
-        before = log_of(node).count("console-open")
+        before = node.log_text().count("console-open")
         node.start()
         status = node.get("/nacre/admin/status")
         node.stop()
         in_status = [x["severity"] for x in status["problems"] if x["name"] == "console-open"] == ["warning"]
-        check_equal(log_of(node).count("console-open") - before, int(in_status), "lines in the log")
+        check_equal(node.log_text().count("console-open") - before, int(in_status), "lines in the log")
         return in_status
 
     check(warns(SECRETS), "no warning with the secrets")

@@ -12,16 +12,14 @@ import threading
 import time
 
 from tests.harness.checks import SLOWNESS, TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.nodes import Node
-from tests.system.process.lifecycle import log_of, start_and_fail
+from tests.harness.nodes import INSTANCE, Node
+from tests.system.process.lifecycle import start_and_fail
 from tests.system.process.programs import write_program
 from tests.system.process.timed import timed
 
 # How often the node is killed while clients write.
 KILLS = int(os.environ.get("KILLS", "15"))
 WRITERS = 4
-
-INSTANCE = "/nacos/v1/ns/instance"
 
 
 def ask(node, method, path, expected="ok", **parameters):
@@ -129,7 +127,7 @@ def test_no_acknowledged_write_is_lost_by_kill_9(node):
 def test_a_folder_that_cant_be_used_is_one_clear_line(node):
     node.start()
     ask(node, "POST", INSTANCE, **persistent("kept", "10.0.0.1"))
-    folder = node.folder / f"node-data-{node.starts}"
+    folder = node.data
     file = folder / "store.db"
     port = ("--port", str(node.port))
     text = start_and_fail(node, *port, folder=folder)
@@ -210,7 +208,7 @@ def test_a_new_node_starts_with_a_full_disk(node):
     readiness = node.request("GET", "/nacos/v1/console/health/readiness")
     check_equal(readiness[0], 200, "readiness")
     check("can't write to its disk" in readiness[1], readiness[1])
-    wait_for(lambda: "store-disk-failed" in log_of(node), "the log reports it")
+    wait_for(lambda: "store-disk-failed" in node.log_text(), "the log reports it")
     make_room()
     wait_for(
         lambda: node.request("POST", INSTANCE, **persistent("kept", "10.0.0.2"))[0] == 200,
@@ -235,7 +233,7 @@ def test_a_copy_of_the_store_is_taken_and_brought_back(node):
         ask(node, "POST", INSTANCE, **persistent("kept", f"10.0.1.{number}"))
     ask(node, "PUT", INSTANCE, **persistent("kept", "10.0.1.7", weight=7))
     before = sorted(str(host) for host in node.get(f"{INSTANCE}/list", serviceName="kept")["hosts"])
-    folder, port = str(node.folder / f"node-data-{node.starts}"), str(node.port)
+    folder, port = str(node.data), str(node.port)
     copies = [f"{folder}-running", f"{folder}-stopped"]
     check_equal(
         run_task(node, "backup", copies[0], "--data-dir", folder, "--port", port),
@@ -325,7 +323,7 @@ def test_show_prints_the_store_of_a_running_node(node):
     node.start()
     ask(node, "POST", INSTANCE, **persistent("kept", "10.0.0.1"))
     ask(node, "PUT", INSTANCE, **persistent("kept", "10.0.0.1", weight=7))
-    folder = node.folder / f"node-data-{node.starts}"
+    folder = node.data
     copy = node.folder / "copy"
     check_equal(run_task(node, "backup", str(copy), "--data-dir", str(folder))[0], 0, "backup")
 
@@ -349,7 +347,7 @@ def test_a_copy_is_of_the_folder_that_was_named(node):
     (node.folder / "written").mkdir()
     written = Node(node.binary, node.folder / "written", node.log)
     written.start()
-    data, stop, acknowledged = written.folder / f"node-data-{written.starts}", [], [0] * WRITERS
+    data, stop, acknowledged = written.data, [], [0] * WRITERS
     # Of each writer. In a slow build, the store would grow during a copy, and make the next one slower still.
     addresses = 600 if SLOWNESS > 1 else 256 * 256
 
@@ -387,7 +385,7 @@ def test_a_copy_is_of_the_folder_that_was_named(node):
 def test_a_copy_that_fails_leaves_nothing(node):
     node.start()
     node.stop()
-    folder = node.folder / f"node-data-{node.starts}"
+    folder = node.data
     with open(folder / "store.db", "r+b") as file:
         file.seek(4_096)
         file.write(bytes(4_096))
@@ -403,7 +401,7 @@ def test_no_restore_destroys_a_store(node):
     for number in range(3):
         ask(node, "POST", INSTANCE, **persistent("kept", f"10.0.0.{number}"))
         copy = node.folder / f"copy-{number}"
-        folder = str(node.folder / f"node-data-{node.starts}")
+        folder = str(node.data)
         check_equal(run_task(node, "backup", str(copy), "--data-dir", folder)[0], 0, "backup")
     node.stop()
     restored = node.folder / "restored"

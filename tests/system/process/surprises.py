@@ -5,9 +5,10 @@ import pty
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.nodes import AUTH_ON
 from tests.harness.processes import PROCESSES
 from tests.harness.proxy import Proxy
-from tests.system.process.commands import AUTH_ON, register, run
+from tests.system.process.commands import register, run
 
 
 def run_on_terminal(node, *words, answer):
@@ -206,7 +207,7 @@ def test_a_removed_user_takes_their_permissions_along(node):
 
 
 def local_credential(node):
-    name, value = (node.folder / f"node-data-{node.starts}" / "local-credential").read_text().strip().split(": ", 1)
+    name, value = (node.data / "local-credential").read_text().strip().split(": ", 1)
     return {name: value}
 
 

@@ -6,15 +6,10 @@ import json
 import zipfile
 
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.nodes import CONFIGS
 
-CONFIGS = "/nacos/v1/cs/configs"
 # With this key, the content of an encrypted configuration can be decrypted.
 KEY = "a+b/c=d=="
-
-
-def publish(node, name, content, **more):
-    answer = node.send_form("POST", CONFIGS, dataId=name, group="G", content=content, **more)
-    check_equal(answer, (200, "true"), f"a publish of {name}")
 
 
 def query(node, name, namespace=""):
@@ -72,7 +67,7 @@ def import_with_a_rival(node, policy):
     with concurrent.futures.ThreadPoolExecutor(1) as pool:
         running = pool.submit(imported, node, packed(dict.fromkeys(names, "imported")), policy)
         wait_for(lambda: query(node, names[0])[0] == 200, "the import starts")
-        publish(node, rival, "published")
+        node.publish(rival, "published")
         report = running.result()
     check_equal(query(node, rival), (200, "published"), "the acknowledged content")
     return rival, names, report
@@ -96,7 +91,7 @@ def test_an_import_aborts_at_what_is_published_while_it_runs(node):
 def test_only_a_clone_that_overwrites_replaces_its_own_copies(node):
     node.start()
     for name in "ab":
-        publish(node, name, name)
+        node.publish(name, name)
     for policy, content, written in (("SKIP", "a", 1), ("ABORT", "a", 1), ("OVERWRITE", "b", 2)):
         report = cloned(node, [("a", policy), ("b", policy)], policy, "public")
         check_equal((query(node, policy), report["succCount"]), ((200, content), written), policy)
@@ -106,7 +101,7 @@ def test_many_long_contents_are_imported_and_cloned(node):
     node.start()
     contents = {f"c{n}": f"{n:03}" * (100_000 if n % 5 else 1) for n in range(50)}
     for name, content in contents.items():
-        publish(node, name, content)
+        node.publish(name, content)
     for namespace in ("imported", "cloned"):
         add_namespace(node, namespace)
     reports = {"imported": imported(node, exported(node, "exportV2"), "ABORT", "imported"),
@@ -119,7 +114,7 @@ def test_many_long_contents_are_imported_and_cloned(node):
 
 def test_both_formats_of_an_export_have_the_key_of_an_encrypted_content(node):
     node.start()
-    publish(node, "cipher-aes-db.yaml", "c2VjcmV0", encryptedDataKey=KEY, appName="shop")
+    node.publish("cipher-aes-db.yaml", "c2VjcmV0", encryptedDataKey=KEY, appName="shop")
     for form in ("exportV2", "export"):
         add_namespace(node, form)
         imported(node, exported(node, form), "OVERWRITE", form)
@@ -130,7 +125,7 @@ def test_both_formats_of_an_export_have_the_key_of_an_encrypted_content(node):
 def test_an_import_without_a_key_keeps_it_only_for_the_same_content(node):
     """Earlier releases exported encrypted contents without keys, and Nacos exports them as plain text."""
     node.start()
-    publish(node, "cipher-aes-db", "c2VjcmV0", encryptedDataKey=KEY)
+    node.publish("cipher-aes-db", "c2VjcmV0", encryptedDataKey=KEY)
     for content, key in (("c2VjcmV0", KEY), ("plain text", "")):
         imported(node, packed({"cipher-aes-db": content}), "OVERWRITE")
         check_equal(details(node, "cipher-aes-db")["encryptedDataKey"] or "", key, f"the key of {content}")

@@ -58,10 +58,7 @@ def ordered(datagram):
 
 
 def register(node, service, ip, metadata):
-    form = {"serviceName": service, "ip": ip, "port": 80}
-    if metadata:
-        form["metadata"] = json.dumps(metadata)
-    check_equal(node.request("POST", "/nacos/v1/ns/instance", **form), (200, "ok"), "register")
+    node.register(service, ip, 80, **({"metadata": json.dumps(metadata)} if metadata else {}))
 
 
 def play(node, name):

@@ -2,14 +2,12 @@
 
 import asyncio
 import json
-import pathlib
 import time
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.grpc_wire import subscription
 from tests.harness.nodes import SHORT_WARM_UP
 from tests.system.discovery.instances import register
-from tests.system.process.access import data_folder
 from tests.system.process.commands import run
 from tests.system.process.sdk_clients import connect_and_await_setup
 
@@ -55,7 +53,7 @@ def targets(node, path=""):
 
 
 def remembers(node, service):
-    file = data_folder(node) / "services"
+    file = node.data / "services"
     return file.exists() and service.encode() in file.read_bytes()
 
 
@@ -70,7 +68,7 @@ def stop_with_a_service(node):
 
 
 def await_log(node, event):
-    wait_for(lambda: event in pathlib.Path(node.log.name).read_text(), f"the log has {event}")
+    wait_for(lambda: event in node.log_text(), f"the log has {event}")
 
 
 async def subscribe(node, service, agent=UNKNOWN):
@@ -143,7 +141,7 @@ def test_remembered_services_that_do_not_return_are_forgotten(node):
 
 def test_a_node_that_has_lost_its_remembered_services_answers_as_nacos(node):
     stop_with_a_service(node)
-    file = data_folder(node) / "services"
+    file = node.data / "services"
     saved = file.read_bytes()
     for content in (None, b"", saved[:-1], saved.replace(b"shop", b"cart"), b"garbage" * 100):
         file.unlink() if content is None else file.write_bytes(content)
@@ -157,7 +155,7 @@ def test_a_node_that_has_lost_its_remembered_services_answers_as_nacos(node):
 
 def test_a_node_serves_while_it_cannot_save_remembered_services(node):
     stop_with_a_service(node)
-    obstacle = data_folder(node) / "services.new"
+    obstacle = node.data / "services.new"
     obstacle.mkdir()
     node.start(same_data=True)
     register(node, "cart", "10.0.0.2")

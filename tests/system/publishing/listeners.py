@@ -7,7 +7,8 @@ import threading
 
 from tests.harness.checks import Failed, check_equal, wait_for
 from tests.harness.grpc_wire import SETUP, CallFailed, field
-from tests.system.guards.requests import CONFIGS, Request, answer_on, form
+from tests.harness.nodes import CONFIGS
+from tests.system.guards.requests import Request, answer_on, form
 from tests.system.guards.sdk import PlainConnection, Sdk, envelope, message, on_loop
 from tests.system.publishing.command import GROUP, NAMESPACE
 

@@ -1,12 +1,12 @@
 """The syntax check on each way that a content can take. `prod` refuses broken contents, and `test` only warns."""
 
 import json
-import pathlib
 import re
 
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.nodes import CONFIGS
 from tests.system.guards.inputs import CLONE, IMPORT, archive
-from tests.system.guards.requests import CONFIGS, FORM, JSON, KIB, MULTIPART, form, multipart
+from tests.system.guards.requests import FORM, JSON, KIB, MULTIPART, form, multipart
 from tests.system.publishing.command import GROUP, ROLLOUTS, Command, add_namespaces, history, key
 
 REFUSING = "nacre.configs.refuse-broken=staging,prod"
@@ -57,10 +57,6 @@ def findings(node):
     return {result: int(float(count)) for result, count in series if float(count)}
 
 
-def log_of(node):
-    return pathlib.Path(node.log.name).read_text(errors="replace")
-
-
 def check_refusal(answer, what):
     status, text, _ = answer
     check(status == 400 and MISTAKE in text and "force=true" in text and SECRET not in text, f"{what}: {status} {text}")
@@ -78,8 +74,8 @@ def test_by_default_each_api_only_warns(site):
         check(way == GRPC or f"{data_id} {MISTAKE}" in (warning or "") and SECRET not in warning, f"{way}: {warning}")
         check(stored(node, data_id) == BROKEN + padding, f"{way}: another content is stored")
     check_equal(findings(node), {"accepted": len(ways)}, "the metric")
-    wait_for(lambda: re.search(r"config-broken .*app-0\.yaml.*line 3", log_of(node)), "the log has the mistake")
-    check(SECRET not in log_of(node), "the log quotes a value")
+    wait_for(lambda: re.search(r"config-broken .*app-0\.yaml.*line 3", node.log_text()), "the log has the mistake")
+    check(SECRET not in node.log_text(), "the log quotes a value")
 
 
 def test_a_namespace_refuses_in_each_api_unless_forced(site):
@@ -102,8 +98,8 @@ def test_a_namespace_refuses_in_each_api_unless_forced(site):
                 if x.get("user") == "nacos" and x.get("parameters", {}).get("force") == "true"}
 
     wait_for(lambda: forced() == {f"app-{x}.yaml" for x in range(len(ways))}, "the audit log has each use of force")
-    wait_for(lambda: "config-broken" in log_of(node), "the log has the mistake")
-    check(SECRET not in log_of(node) + json.dumps(node.get("/nacre/admin/audit")), "a log quotes a value")
+    wait_for(lambda: "config-broken" in node.log_text(), "the log has the mistake")
+    check(SECRET not in node.log_text() + json.dumps(node.get("/nacre/admin/audit")), "a log quotes a value")
 
 
 def test_the_extension_or_else_the_type_chooses_the_format(site):

@@ -12,14 +12,13 @@ import urllib.request
 
 from tests.harness import program
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.nodes import start_all
+from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
 from tests.harness.processes import PROCESSES
 from tests.system.process import access, commands
 
 DELAY_S = 15
-SETTINGS = [access.AUTH_ON]
+SETTINGS = [AUTH_ON]
 DRAFTS = "/nacre/admin/drafts"
-CONFIGS = "/nacos/v1/cs/configs"
 USERS = ("ann", "bob", "dubbo")
 BUSY = 503
 
@@ -218,7 +217,7 @@ def restore_a_backup(site, restored):
     approval = site.submit(site.home, "saved", "from the backup")
     file = str(restored.folder / "backup.db")
     commands.run(site.home, "backup", file, "--context", "nacos", server=False)
-    commands.run(restored, "restore", file, "--data-dir", str(access.data_folder(restored)), server=False)
+    commands.run(restored, "restore", file, "--data-dir", str(restored.data), server=False)
     site.start([restored])
     site.check_refusals([restored])
     site.send(restored, "bob", "POST", f"{DRAFTS}/approve", **approval)

@@ -12,11 +12,11 @@ from tests.harness.program import main
 from tests.harness.sample import mall
 from tests.harness.sample.loader import config_key
 from tests.harness.sample.server import BUSY
-from tests.harness.sample.site import Site, data_folder
+from tests.harness.sample.site import Site
 
 
 def command(node, *words):
-    done = subprocess.run([node.binary, *words, "--data-dir", data_folder(node)], stdin=subprocess.DEVNULL,
+    done = subprocess.run([node.binary, *words, "--data-dir", node.data], stdin=subprocess.DEVNULL,
                           capture_output=True, text=True, timeout=TIMEOUT_S, check=False)
     check_equal(done.returncode, 0, f"exit status of {words}: {done.stdout}{done.stderr}")
 
@@ -38,7 +38,7 @@ def restore(site, file):
     command(first, "backup", file, "--port", str(first.port))
     for node in site.nodes:
         node.kill()
-        data_folder(node).rename(node.folder / "lost")
+        node.data.rename(node.folder / "lost")
     command(site.nodes[-1], "restore", file)
     start_again(site)
 

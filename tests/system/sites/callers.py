@@ -4,19 +4,18 @@ import json
 
 from tests.harness import dns_wire
 from tests.harness.checks import check, check_equal, eventually, wait_for
+from tests.harness.nodes import INSTANCE
 from tests.harness.ports import PORTS
 from tests.harness.sample.frameworks import LASTING
 from tests.system.sites.services import FOLLOW_PROD, check_text, joined
-from tests.system.sites.site import INSTANCE, Site
+from tests.system.sites.site import Site
 
 PROD = ("-n", "prod")
 MCP = "/nacos/v3/admin/ai/mcp"
 
 
 def register(site, service, ip, **more):
-    answer = site.nodes[0].request("POST", INSTANCE, serviceName=service, ip=ip, port=8080, namespaceId="prod",
-                                   metadata=json.dumps(LASTING), **more)
-    check_equal(answer, (200, "ok"), f"the registration of {ip}")
+    site.nodes[0].register(service, ip, namespaceId="prod", metadata=json.dumps(LASTING), **more)
 
 
 def ips_in(site, service, clusters):

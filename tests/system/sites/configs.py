@@ -7,9 +7,9 @@ import shutil
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.nodes import CONFIGS
 from tests.harness.processes import PROCESSES
 from tests.system.sites.services import FOLLOW_PROD, check_text, joined
-from tests.system.sites.site import CONFIGS
 
 HOME_EAST = ("sites", "home", "east", "-n", "prod", "--yes")
 KEY = {"dataId": "a.yaml", "group": "DEFAULT_GROUP", "tenant": "prod"}

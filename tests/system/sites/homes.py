@@ -6,8 +6,9 @@ import itertools
 import threading
 
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.nodes import CONFIGS
 from tests.system.sites.services import check_text, joined
-from tests.system.sites.site import CONFIGS, Site
+from tests.system.sites.site import Site
 
 # A mirror then lags for longer than the commands take.
 SLOW = ["nacre.sites.interval-ms=3000"]

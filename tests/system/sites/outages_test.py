@@ -7,11 +7,11 @@ import time
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import check, check_equal, eventually
+from tests.harness.nodes import INSTANCE
 from tests.harness.program import main
 from tests.system.cluster.names import replace_files
 from tests.system.process.warm_up import await_remembered
 from tests.system.sites.services import FOLLOW_PROD, check_text, joined
-from tests.system.sites.site import INSTANCE
 
 OWN, FOREIGN = ["10.2.0.1"], ["10.1.0.1"]
 

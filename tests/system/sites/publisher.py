@@ -10,7 +10,7 @@ import time
 import urllib.parse
 
 from tests.harness.checks import TIMEOUT_S, check, wait_for
-from tests.system.sites.site import CONFIGS
+from tests.harness.nodes import CONFIGS
 
 PORT = 8848
 NAMESPACE = "prod"

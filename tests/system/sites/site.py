@@ -5,11 +5,10 @@ import os
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
-from tests.harness.nodes import SHORT_WARM_UP, Node, list_together
+from tests.harness.nodes import CONFIGS, INSTANCE, SHORT_WARM_UP, Node, list_together
 from tests.harness.sample.frameworks import LASTING
 
 PASSWORD = "a-long-password"
-INSTANCE, CONFIGS = "/nacos/v1/ns/instance", "/nacos/v1/cs/configs"
 # Longer than it takes a site to become stale, and current again.
 RECOVERY_S = 120
 
@@ -147,8 +146,7 @@ class Site:
         return set(self.nodes[0].problem_names())
 
     def metric(self, series, node=0):
-        lines = self.nodes[node].request("GET", "/nacos/actuator/prometheus")[1].splitlines()
-        return next(float(x.rsplit(" ", 1)[1]) for x in lines if x.startswith(series + " "))
+        return self.nodes[node].metric(series)
 
     # --- clients ---
 

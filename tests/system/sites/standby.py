@@ -8,9 +8,10 @@ import threading
 import time
 
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.nodes import INSTANCE
 from tests.system.sites.callers import register
 from tests.system.sites.services import FOLLOW_PROD, check_text, joined
-from tests.system.sites.site import INSTANCE, PASSWORD, Site
+from tests.system.sites.site import PASSWORD, Site
 
 FEED = "/nacre/sites/standby"
 BOTH_NETWORKS = "10.2.0.0/16,10.1.0.0/16"

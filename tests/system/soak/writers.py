@@ -13,8 +13,8 @@ import threading
 import time
 
 from tests.harness.checks import TIMEOUT_S
+from tests.harness.nodes import CONFIGS, INSTANCE
 from tests.system.sites.publisher import NAMESPACE
-from tests.system.sites.site import CONFIGS, INSTANCE
 from tests.system.soak.application import GROUP, Application
 
 REMOVED_SHARE = 0.1
