@@ -1,4 +1,4 @@
-"""Commands of `nacre` that run next to a test."""
+"""Commands of `nacre` that talk to a node."""
 
 import os
 import pathlib
@@ -42,3 +42,14 @@ class Command:
         """Waits longer than a command with `--timeout TIMEOUT_S`, which then reports its reason."""
         check_equal(PROCESSES.wait(self.process, 2 * TIMEOUT_S), status, f"exit status of {self}")
         return self
+
+
+def run(node, *words, text="", status=0, server=True):
+    """Waits for the command, and checks its exit status. @returns its output, or its one line with the error"""
+    done = node.execute(*words, *(["--server", node.port] if server else []), typed=text)
+    check_equal(done.returncode, status, f"exit status of {words}: {done.stdout}{done.stderr}")
+    if status in (0, UNHEALTHY):
+        return done.stdout
+    check_equal(done.stderr.count("\n"), 1, f"lines of the error: {done.stderr}")
+    check(done.stderr.startswith("nacre: "), done.stderr)
+    return done.stderr

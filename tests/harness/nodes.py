@@ -7,16 +7,18 @@ import pathlib
 import re
 import secrets
 import signal
+import stat
 import subprocess
 import urllib.parse
 import zipfile
 
 from tests.harness import web
-from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
+from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 
 CONFIGS, INSTANCE, METRICS = "/nacos/v1/cs/configs", "/nacos/v1/ns/instance", "/nacos/actuator/prometheus"
+FORM = {"Content-Type": "application/x-www-form-urlencoded"}
 AUTH_ON = "nacos.core.auth.enabled=true"
 # For tests of DNS, xDS and sites that wait for the end of the warm-up: see `Node.await_warm_up`.
 SHORT_WARM_UP = "nacre.push.warm-up-ms=500"
@@ -121,8 +123,7 @@ class Node:
 
     def send_form(self, method, path, headers=None, **fields):
         """Like `request`, with the parameters in the body. @returns status and text"""
-        form = {"Content-Type": "application/x-www-form-urlencoded", **(headers or {})}
-        return self.request(method, path, form, body=urllib.parse.urlencode(fields))
+        return self.request(method, path, FORM | (headers or {}), body=urllib.parse.urlencode(fields))
 
     def get(self, path, **parameters):
         status, text = self.request("GET", path, **parameters)
@@ -168,6 +169,42 @@ class Node:
     def history(self, x):
         """What the node says it did and why: for the log of a test that failed."""
         return self.request("GET", f"/nacre/admin/services/{x.grouped_name()}/history")[1]
+
+    # --- commands ---
+
+    def execute(self, *words, typed="", timeout_s=TIMEOUT_S, **process):
+        """Runs its program with its folder as the home folder. @returns the finished process"""
+        environment = {**os.environ, "HOME": str(self.folder), "XDG_CONFIG_HOME": "", "TZ": "UTC"}
+        return subprocess.run([self.binary, *map(str, words)], input=typed, env=environment, cwd=self.folder,
+                              capture_output=True, text=True, errors="replace", timeout=timeout_s, **process)
+
+    def attempt(self, *words, **how):
+        """Like `execute`. @returns the exit status and all output"""
+        done = self.execute(*words, **how)
+        return done.returncode, done.stdout + done.stderr
+
+    # --- logins ---
+
+    def read_secret(self, name):
+        """The text of a file in its data folder that only the owner may read."""
+        file = self.data / name
+        wait_for(lambda: file.exists() and file.read_text(), f"there is a file {name}")
+        check_equal(stat.S_IMODE(file.stat().st_mode), 0o600, f"permissions of {name}")
+        return file.read_text().strip()
+
+    def set_password(self, user, password):
+        """The first user becomes the administrator. @returns the exit status and all output"""
+        return self.attempt("password", user, "--port", self.port, "--data-dir", self.data, typed=f"{password}\n")
+
+    def log_in(self, user, password):
+        """Sends no token, because its user would count instead. @returns a token, or the status of a refusal"""
+        form = urllib.parse.urlencode({"username": user, "password": password})
+        answer = web.send(self.address, "POST", "/nacos/v1/auth/login", FORM, form, self.patience_s, self.certificate)
+        return json.loads(answer.body)["accessToken"] if answer.status == 200 else answer.status
+
+    def await_login(self, user, password):
+        """A new user may not have reached this node yet. @returns a token"""
+        return wait_for(lambda: isinstance(x := self.log_in(user, password), str) and x, f"{user} logs in")
 
 
 def cluster(binary, folder, logs):

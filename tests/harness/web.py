@@ -41,3 +41,7 @@ def request(address, method, path, headers=None, **parameters):
         headers = {"Content-Type": "application/x-www-form-urlencoded;charset=UTF-8", **(headers or {})}
         return send(address, method, path, headers, form).status_and_text()
     return send(address, method, f"{path}?{form}", headers).status_and_text()
+
+
+def bearer(token):
+    return {"Authorization": f"Bearer {token}"}

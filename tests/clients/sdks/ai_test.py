@@ -17,7 +17,6 @@ from tests.harness.nodes import AUTH_ON, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.report import Report
-from tests.system.process.access import log_in, set_password
 
 HERE = Path(__file__).resolve().parent
 DRIVER_TIMEOUT_S = 400
@@ -57,8 +56,8 @@ def start_cluster(nodes, settings, password):
     """@param password of the administrator, and of a user who may use the AI registry and services"""
     start_all(nodes, settings=settings)
     first = nodes[0]
-    wait_for(lambda: set_password(first, "nacos", password)[0] == 0, "there is an administrator")
-    first.token = log_in(first, "nacos", password)
+    wait_for(lambda: first.set_password("nacos", password)[0] == 0, "there is an administrator")
+    first.token = first.log_in("nacos", password)
     must(first, "POST", "/nacos/v3/auth/user", username=USER, password=password)
     must(first, "POST", "/nacos/v3/auth/role", username=USER, role=USER)
     for resource in RESOURCES:

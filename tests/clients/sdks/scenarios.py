@@ -815,10 +815,8 @@ def start_with_administrator(node):
     with STARTS:
         node.kill()
         node.start(settings=["nacos.core.auth.enabled=true"])
-        code = node.data / "first-admin-code"
-        wait_for(code.exists, "the code for the first administrator")
         name, password = ADMIN
-        post_auth(node, "users/admin", code=code.read_text().strip(), password=password)
+        post_auth(node, "users/admin", code=node.read_secret("first-admin-code"), password=password)
         # The node has just started, and first needs a key for tokens.
         login = wait_for(
             lambda: post_auth(node, "users/login", username=name, password=password),

@@ -2,7 +2,6 @@
 
 import secrets
 
-from tests.harness.checks import wait_for
 from tests.harness.nodes import start_all
 from tests.harness.sample import comparison, loader, mall
 from tests.harness.sample.server import Server
@@ -39,9 +38,7 @@ class Site:
         return self.servers[node].as_user(name, self.passwords[name])
 
     def add_admin(self):
-        code_file = self.nodes[0].data / "first-admin-code"
-        code = wait_for(lambda: code_file.exists() and code_file.read_text().strip(),
-                        "the node has written the code for its first administrator")
+        code = self.nodes[0].read_secret("first-admin-code")
         self.passwords[ADMIN] = secrets.token_hex(8)
         self.servers[0].change("POST", "v3/auth/user/admin", code=code, password=self.passwords[ADMIN])
         self.servers = [self.as_user(ADMIN, x) for x in range(len(self.nodes))]

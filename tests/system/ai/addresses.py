@@ -20,7 +20,6 @@ from tests.system.ai.registry import (
     store_agent,
     store_server,
 )
-from tests.system.process.access import log_in, set_password
 
 
 def check_an_sdk_takes_the_name(node, name):
@@ -34,8 +33,8 @@ def check_an_sdk_takes_the_name(node, name):
 
 def with_administrator(run):
     node = started(run, AUTH_ON)
-    set_password(node, "nacos", "administrator")
-    node.token = log_in(node, "nacos", "administrator")
+    node.set_password("nacos", "administrator")
+    node.token = node.log_in("nacos", "administrator")
     return node
 
 
@@ -94,7 +93,7 @@ def test_no_two_releases_share_a_service(run):
                        ("permission", {"role": "r", "resource": "public:*:ai/pay", "action": "rw"})):
         data_of(node.request("POST", f"/nacos/v3/auth/{what}", **form))
     administrator, node.token = node.token, ""  # a login returns the token that it gets
-    node.token = log_in(node, "team", "team")
+    node.token = node.log_in("team", "team")
     data_of(store_server(node, "POST", "pay", "eu::1", endpoint=direct(8002)))
     check_equal(ports(server(node, "pay")), [8002], "its own address")
     theirs = {"type": "REF", "data": {"groupName": "mcp-endpoints", "serviceName": "pay::eu::1"}}

@@ -1,12 +1,10 @@
 """nacre and Nacos with a proxy between them, and what the tests of a bridge do with both."""
 
-import subprocess
 import time
 
 from tests.harness.checks import Failed, check, eventually
 from tests.harness.nodes import AUTH_ON
 from tests.harness.proxy import Proxy
-from tests.system.process.access import log_in, set_password
 
 SETTLED_S = 30
 HEALED_S = 150
@@ -25,7 +23,6 @@ class Site:
     """Three nodes of nacre, and Nacos. Without `nacos_port`, another nacre with authentication plays Nacos."""
 
     def __init__(self, run, nacos_port=None):
-        self.nacre = run.nacre
         self.nodes = run.cluster()
         self.has_login = not nacos_port
         self.nacos = run.node("nacos")
@@ -38,20 +35,16 @@ class Site:
             node.launch()
         if self.has_login:
             self.nacos.start(settings=[AUTH_ON])
-            check(set_password(self.nacos, "nacos", "first")[0] == 0, "the administrator of Nacos")
-            self.nacos.token = log_in(self.nacos, "nacos", "first")
+            check(self.nacos.set_password("nacos", "first")[0] == 0, "the administrator of Nacos")
+            self.nacos.token = self.nacos.log_in("nacos", "first")
         for node in self.nodes:
             node.await_ready()
 
     # --- the operator ---
 
-    def command(self, *words, node=0, text=None):
+    def command(self, *words, node=0, text=""):
         """@returns exit status and output"""
-        run = subprocess.run(
-            [self.nacre, *words, "--server", f"http://{self.nodes[node].address}"],
-            input=text, capture_output=True, text=True, timeout=60, check=False,
-        )
-        return run.returncode, run.stdout + run.stderr
+        return self.nodes[node].attempt(*words, "--server", f"http://{self.nodes[node].address}", typed=text)
 
     def add_bridge(self):
         words = ["bridge", "add", self.link.url]

@@ -18,10 +18,9 @@ from tests.harness.checks import Failed, Unavailable, check, check_equal, eventu
 from tests.harness.disks import MIB, Disks
 from tests.harness.nodes import AUTH_ON, start_all
 from tests.harness.program import absolute, main
+from tests.harness.web import bearer
 from tests.system.cluster.names import Names
 from tests.system.guards.sdk import Sdk, start_loop
-from tests.system.logins.site_of_company import bearer
-from tests.system.process.access import log_in, read_secret
 
 READINESS = "/nacos/v1/console/health/readiness"
 WITH_ADMIN = [AUTH_ON, "nacre.auth.admin-password=admin password"]
@@ -145,19 +144,14 @@ def change(node, admin, method, what, **fields):
     check_equal(answer[0], 200, f"{method} {what}: {answer[1]}")
 
 
-def token_of(node, user, password):
-    wait_for(lambda: isinstance(log_in(node, user, password), str), f"{user} can log in")
-    return log_in(node, user, password)
-
-
 def start_with_user(nodes):
     """@returns the tokens of the administrator and of the user"""
     start_all(nodes, settings=WITH_ADMIN)
-    admin = token_of(nodes[0], "nacos", "admin password")
+    admin = nodes[0].await_login("nacos", "admin password")
     change(nodes[0], admin, "POST", "user", username="shop", password="old")
     change(nodes[0], admin, "POST", "role", username="shop", role="shop")
     change(nodes[0], admin, "POST", "permission", role="shop", resource="public:*:*", action="rw")
-    user = token_of(nodes[0], "shop", "old")
+    user = nodes[0].await_login("shop", "old")
     for node in nodes:
         wait_for(lambda x=node: register(x, "orders", bearer(user)) == 200, "each node knows the user")
     return admin, user
@@ -183,7 +177,7 @@ def test_an_old_password_gets_no_lasting_token_from_an_outdated_node(run):
         node.kill()
     time.sleep(2)  # tokens are dated in seconds
     start_all([outdated], same_data=True, settings=WITH_ADMIN)
-    late = token_of(outdated, "shop", "old")
+    late = outdated.await_login("shop", "old")
 
     def use(node):
         """Needs no permission. A node that starts alone may not know that its last change is committed."""
@@ -192,7 +186,7 @@ def test_an_old_password_gets_no_lasting_token_from_an_outdated_node(run):
     check_equal(use(outdated), 200, "the token while the node is alone")
     start_all(others, same_data=True, settings=WITH_ADMIN)
     for node in nodes:
-        token_of(node, "shop", "new")
+        node.await_login("shop", "new")
         wait_for(lambda x=node: use(x) == 403, "the token is refused")
     for node in nodes:
         node.stop()
@@ -213,7 +207,7 @@ def test_a_node_without_data_does_not_deny_users(run):
     except Failed as failed:
         refusal = str(failed)
     check("Server is starting" in refusal, f"a gRPC client is sent to another node: {refusal}")
-    local = dict([read_secret(empty, "local-credential").split(": ")])
+    local = dict([empty.read_secret("local-credential").split(": ")])
     users = empty.request("GET", "/nacos/v3/auth/user/list", local, pageNo=1, pageSize=9)
     check_equal(users[0], 503, "the list of users")
     for node in (keeper, empty):
@@ -228,7 +222,7 @@ def test_the_status_names_the_only_node_without_an_administrator(run):
     odd.stop()
     asked = others[0]
     start_all(others, settings=WITH_ADMIN)
-    asked.token = token_of(asked, "nacos", "admin password")
+    asked.token = asked.await_login("nacos", "admin password")
     odd.options = as_member
     odd.launch(True, [AUTH_ON])  # its data keeps it in a cluster of its own
 
@@ -263,7 +257,7 @@ def test_nodes_with_other_options_for_authentication_are_reported(run):
     start_all(nodes, settings=[*WITH_ADMIN, f"{key}={old}", f"{previous}={new}"])
 
     def reported(node):
-        local = dict([read_secret(node, "local-credential").split(": ")])
+        local = dict([node.read_secret("local-credential").split(": ")])
         status = json.loads(node.request("GET", "/nacre/admin/status", local)[1])
         return {(x["name"], x["node"], x["severity"]) for x in status["problems"] if x["name"] != "link-refused"}
 
@@ -291,7 +285,7 @@ def test_an_open_console_port_of_one_node_is_reported_although_the_switches_are_
     closed, odd = run.cluster(2)
     closed.launch(settings=settings)
     start_all([odd], settings=[*settings, f"nacos.console.port={odd.port + 1}"])
-    closed.token = read_secret(closed, "local-credential").split()[-1]
+    closed.token = closed.read_secret("local-credential").split()[-1]
     wait_for(lambda: "auth-differs" in closed.problem_names(), "the status has the open node")
     for node in (closed, odd):
         node.stop()

@@ -18,7 +18,6 @@ from tests.system.discovery.instances import register
 from tests.system.discovery.lone_node import run_module, start
 from tests.system.logins.certificates import Authority
 from tests.system.peers.steps import attempt, command
-from tests.system.process.access import log_in, set_password
 
 INVALID_ARGUMENT, PERMISSION_DENIED, RESOURCE_EXHAUSTED, UNIMPLEMENTED, UNAVAILABLE = 3, 7, 8, 12, 14
 
@@ -118,14 +117,14 @@ async def test_authentication_hides_all_namespaces_except_listed_ones(node):
     check_equal(dns.ask(node.dns, "shop.nacos").code, dns.REFUSED, "DNS")
     check_equal(await (await watch(node, "shop")).status(), PERMISSION_DENIED, "xDS")
     check("discovery-shows-nothing" in node.log_text(), "the log has a warning")
-    set_password(node, "nacos", "administrator")
-    node.token = log_in(node, "nacos", "administrator")
+    node.set_password("nacos", "administrator")
+    node.token = node.log_in("nacos", "administrator")
     check_equal(node.problem_names(), ["discovery-shows-nothing"], "problems")
     node.token = None
     node.stop()
     start(node, AUTH_ON, "nacre.discovery.namespaces=prod")
-    set_password(node, "nacos", "administrator")
-    node.token = log_in(node, "nacos", "administrator")
+    node.set_password("nacos", "administrator")
+    node.token = node.log_in("nacos", "administrator")
     node.await_warm_up()
     for namespace in ("public", "prod"):
         register(node, "shop", "10.0.0.1", namespaceId=namespace)

@@ -1,7 +1,6 @@
 """The nodes of one case, each on a host of its own, and what operators and clients do with them."""
 
 import collections
-import os
 import random
 import subprocess
 import threading
@@ -83,11 +82,7 @@ class Machine(Node):
 
     def command(self, *words):
         """@returns the exit status and all output"""
-        environment = {**os.environ, "HOME": str(self.folder), "XDG_CONFIG_HOME": ""}
-        done = subprocess.run([self.binary, *words], env=environment, cwd=self.folder, stdin=subprocess.DEVNULL,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace",
-                              timeout=COMMAND_PATIENCE_S, check=False)
-        return done.returncode, done.stdout
+        return self.attempt(*words, timeout_s=COMMAND_PATIENCE_S)
 
     def succeed(self, *words):
         status, text = self.command(*words)

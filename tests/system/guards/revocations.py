@@ -77,14 +77,14 @@ def test_a_new_password_holds_pushes_back(site):
     app = Application(site)
     app.node.manage("PUT", "user", username=USER, newPassword=NEW_PASSWORD)
     app.check_silence()
-    app.check_return({"accessToken": app.node.log_in(USER, NEW_PASSWORD)})
+    app.check_return({"accessToken": app.node.token_of(USER, NEW_PASSWORD)})
 
 
 def test_a_health_check_with_a_valid_token_resumes_pushes(site):
     app = Application(site)
     app.node.manage("PUT", "user", username=USER, newPassword=NEW_PASSWORD)
     app.check_silence()
-    app.check_return({"accessToken": app.node.log_in(USER, NEW_PASSWORD)}, ("HealthCheckRequest", {}))
+    app.check_return({"accessToken": app.node.token_of(USER, NEW_PASSWORD)}, ("HealthCheckRequest", {}))
 
 
 def test_a_new_password_holds_pushes_back_from_a_client_without_tokens(site):
@@ -101,7 +101,7 @@ def test_a_new_user_of_the_same_name_inherits_no_connection(site):
     app.node.manage("POST", "role", username=USER, role="successor")
     app.node.manage("POST", "permission", role="successor", resource=RESOURCE, action="rw")
     app.check_silence()
-    app.check_return({"accessToken": app.node.log_in(USER)})
+    app.check_return({"accessToken": app.node.token_of(USER)})
 
 
 def test_a_removed_permission_holds_pushes_back(site):
@@ -118,7 +118,7 @@ def test_an_expired_token_changes_nothing(site):
     node.stop()  # the administrator keeps a token that lasts
     node.start(same_data=True, settings=["nacos.core.auth.enabled=true",
                                          "nacos.core.auth.plugin.nacos.token.expire.seconds=8"])
-    sdk = follow_everything(site.sdk(node, node.log_in(USER)))
+    sdk = follow_everything(site.sdk(node, node.token_of(USER)))
     wait_for(lambda: time.sleep(0.2) or sdk.try_to_call(*ANY_REQUEST)["errorCode"] == 403, "the token expires")
     make_news(node)
     await_news(sdk)
@@ -131,7 +131,7 @@ def test_a_token_does_not_fit_the_next_user_with_its_name(site):
     node.add_user(USER)
     for number in range(8):
         node.manage("PUT", "user", username=USER, newPassword=f"password-{number}")
-    token = node.log_in(USER, "password-7")
+    token = node.token_of(USER, "password-7")
     node.manage("DELETE", "user", username=USER)
     node.add_user(USER, RESOURCE)
     request = Request("POST", CONFIGS, form(dataId="a", group="G", content="x"))
@@ -144,4 +144,4 @@ def test_a_token_fits_another_site_with_the_same_key_and_user(site):
     for node in (home, standby):
         node.add_user(USER, RESOURCE)
     request = Request("POST", CONFIGS, form(dataId="a", group="G", content="x"))
-    wait_for(lambda: request.send(standby.port, home.log_in(USER))[0] == 200, "the other site accepts a new token")
+    wait_for(lambda: request.send(standby.port, home.token_of(USER))[0] == 200, "the other site accepts a new token")

@@ -2,18 +2,15 @@
 
 import contextlib
 import functools
-import json
 import pathlib
-import subprocess
 import threading
 import time
 
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, INSTANCE, Node, list_together, start_all
 from tests.harness.processes import is_sanitized, memory_kib
-from tests.system.guards.requests import KIB, MIB, PATIENCE_S, Request, form
+from tests.system.guards.requests import KIB, MIB, PATIENCE_S
 from tests.system.guards.sdk import Sdk
-from tests.system.process.access import set_password
 
 # A faulty node is killed before it endangers the machine.
 KILLED_AT = 2200 * MIB
@@ -65,17 +62,11 @@ class GuardedNode(Node):
             check(self.peak() < most, f"{self.peak() // MIB} MiB for {what}, and not less than {most // MIB}")
 
     def create_administrator(self):
-        wait_for(lambda: set_password(self, "nacos", password_of("nacos"))[0] == 0, "the administrator is created")
-        self.token = self.log_in("nacos")
+        wait_for(lambda: self.set_password("nacos", password_of("nacos"))[0] == 0, "the administrator is created")
+        self.token = self.token_of("nacos")
 
-    def log_in(self, user, password=None):
-        login = Request("POST", "/nacos/v1/auth/login", form(username=user, password=password or password_of(user)))
-
-        def token():
-            status, text = login.send(self.port)  # without the token of the administrator, which would count instead
-            return status == 200 and json.loads(text)["accessToken"]
-
-        return wait_for(token, f"{user} logs in")
+    def token_of(self, user, password=None):
+        return self.await_login(user, password or password_of(user))
 
     def change(self, method, path, **fields):
         status, text = self.send_form(method, path, **fields)
@@ -90,7 +81,7 @@ class GuardedNode(Node):
         if resource:
             self.manage("POST", "role", username=name, role=name)
             self.manage("POST", "permission", role=name, resource=resource, action=action)
-        return self.log_in(name)
+        return self.token_of(name)
 
     def register(self, service, ip, removed_after_ms=900_000):
         terms = (f"preserved.heart.beat.interval=500,preserved.heart.beat.timeout={removed_after_ms},"
@@ -100,8 +91,7 @@ class GuardedNode(Node):
 
     def command(self, *words):
         """Runs the command line without a login. @returns its output"""
-        done = subprocess.run([self.binary, *words, "--server", self.address, "--timeout", str(PATIENCE_S)],
-                              stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+        done = self.execute(*words, "--server", self.address, "--timeout", PATIENCE_S, timeout_s=None)
         check_equal(done.returncode, 0, f"nacre {' '.join(words)}: {done.stderr}{done.stdout[:1000]}")
         return done.stdout
 

@@ -13,7 +13,6 @@ from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, CONFIGS
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import main
-from tests.system.process.access import log_in, set_password
 from tests.system.process.transfers import add_namespace, details, exported, query, report_in
 
 MIB = 1 << 20
@@ -268,9 +267,9 @@ def test_an_archive_above_half_the_share_of_an_address_is_imported(node):
 def test_an_import_is_audited_once_with_its_user(node):
     node.kill()
     node.start(settings=[AUTH_ON])
-    set_password(node, "nacos", "administrator")
+    node.set_password("nacos", "administrator")
     report_in(send(node, packed([("G/a", "1")]), username="nacos", password="administrator"))
-    node.token = log_in(node, "nacos", "administrator")
+    node.token = node.log_in("nacos", "administrator")
     add_namespace(node, "later")
     wait_for(lambda: "later" in node.request("GET", "/nacre/admin/audit")[1], "the audit log has a later entry")
     entries = [x for x in node.get("/nacre/admin/audit")["entries"] if CONFIGS in json.dumps(x)]

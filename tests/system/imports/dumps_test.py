@@ -14,7 +14,6 @@ from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main, require
 from tests.system.imports.sql_files import HASH, content, nacre
-from tests.system.process.access import log_in
 from tests.system.process.health import MariaDb
 
 PIECES = ["'", "''", '"', "`", "\\", "\\\\", "\\'", "\\n", "\\N", "\\.", "\n\\.\n", "\n", "\r\n", "\r", "\t", "\x1a", "\b", "\x7f", ";", ";\n",
@@ -65,7 +64,7 @@ def check_dump(run, name, dump, contents):
     check(f"his_config_info is left out (rows: {len(contents)})" in report, f"{name}: {report[-500:]}")
     wrong = [x for x, wanted in contents.items() if content(node, x) != wanted]
     check_equal(wrong, [], f"{name}: other contents")
-    check(isinstance(log_in(node, "o'brien", "s3cret"), str), f"{name}: the login")
+    check(isinstance(node.log_in("o'brien", "s3cret"), str), f"{name}: the login")
     node.stop()
     run.close_logs([node.log])
     print(f"{name}: {len(contents)} contents in {len(dump)} bytes")

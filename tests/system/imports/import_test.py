@@ -27,7 +27,6 @@ from tests.system.imports.sql_files import (
     upload,
     write,
 )
-from tests.system.process.access import log_in
 
 
 def fails_to_start(node, *settings, same_data=False):
@@ -45,12 +44,12 @@ def test_an_sql_file_gives_namespaces_configurations_and_users(node):
     preview = nacre(node, "import", "nacos.sql", status=1)
     has(preview, "DEFAULT_GROUP@@app.yml", "febs", "published", "his_config_info", "8 to add", "--yes")
     check("$2a$" not in preview, "a hash is shown")
-    check_equal(log_in(node, "shop", "s3cret"), 403, "a login after the preview")
+    check_equal(node.log_in("shop", "s3cret"), 403, "a login after the preview")
     has(nacre(node, "import", "nacos.sql", "--yes"), "imported 2 configurations, 1 namespace, 1 permission, 2 roles, 2 users")
-    shop = log_in(node, "shop", "s3cret")
+    shop = node.log_in("shop", "s3cret")
     check_equal((content(node, "db", DEV, "SHOP", accessToken=shop), content(node, "app.yml", accessToken=shop)),
                 ("密码=a;b", 403), "what the application may read")
-    node.token = log_in(node, "febs", "nacos")
+    node.token = node.log_in("febs", "nacos")
     check_equal(content(node, "app.yml"), "port: 8080\r\n", "the content")
     found = node.get("/nacos/v3/admin/cs/config", namespaceId=DEV, groupName="SHOP", dataId="db")["data"]
     check_equal([found[x] for x in ("type", "desc", "appName", "configTags")], ["properties", "数据库", "shop", "a,b"], "details")
@@ -71,7 +70,7 @@ def test_only_overwrite_replaces_and_never_a_password(node):
     check("password-published" not in problems(node), "the warning stays")
     node.stop()
     node.start(True, [AUTH_ON])
-    check_equal([log_in(node, "febs", x) == 403 for x in ("nacos", "better")], [True, False], "refused logins")
+    check_equal([node.log_in("febs", x) == 403 for x in ("nacos", "better")], [True, False], "refused logins")
 
 
 def test_a_file_that_cannot_be_read_changes_nothing(node):
@@ -97,7 +96,7 @@ def test_an_import_passes_the_checks_of_a_publish(node):
 
 def test_permissions_and_reviews_apply(node):
     node.start(settings=[AUTH_ON, "nacre.auth.admin-password=secret"])
-    node.token = log_in(node, "nacos", "secret")
+    node.token = node.log_in("nacos", "secret")
     users = insert("users", "username, password", [("ann", HASH)]) + insert("roles", "username, role", [("ann", "team")])
     nacre(node, "import", "-", "--yes", stdin=(users + insert("permissions", "role, resource, action", [("team", ":*:*", "rw")])).encode())
     nacre(node, "context", "add", "ann", node.address, "--user", "ann", stdin=b"s3cret\n")
@@ -110,7 +109,7 @@ def test_permissions_and_reviews_apply(node):
     other = users.replace("ann", "bob") + insert("permissions", "role, resource, action", [("team", "prod:*:*", "r")])
     has(nacre(node, "import", "-", "--yes", stdin=other.encode(), status=10), "exists with other permissions")
     node.token = ""
-    check_equal(content(node, "app.yml", accessToken=log_in(node, "bob", "s3cret")), 403, "what bob may read")
+    check_equal(content(node, "app.yml", accessToken=node.log_in("bob", "s3cret")), 403, "what bob may read")
 
 
 def test_only_an_administrator_uploads_sql_and_others_use_the_command(node):
@@ -283,7 +282,7 @@ def test_users_that_are_left_out_get_advice_that_works(node):
         folder = write(node.folder / name.removesuffix(".sql"), {"nacos.sql": scaffold(), name: text})
         has(nacre(node, "import", folder, status=1), f"{name}: it is left out, with its users", "Join the SQL files")
     nacre(node, "import", "-", "--yes", stdin=f"USE nacos; {scaffold()} {password}".encode())
-    check(isinstance(log_in(node, "febs", "s3cret"), str), "the new password works")
+    check(isinstance(node.log_in("febs", "s3cret"), str), "the new password works")
 
 
 # --- the first start ---
@@ -294,7 +293,7 @@ def test_the_first_start_imports_once(node):
     later = write(node.folder / "later files", {"db": "later"})
     settings = [AUTH_ON, f"nacre.import.initial={init}, {later} -n {DEV} -g SHOP"]
     node.start(settings=settings)
-    node.token = log_in(node, "febs", "nacos")
+    node.token = node.log_in("febs", "nacos")
     check_equal((content(node, "app.yml"), content(node, "db", DEV, "SHOP")), ("port: 8080\r\n", "later"), "contents")
     has(node.log_text(), "shop.sql: it is left out", "import-done 2 configurations")
     check("admin-missing" not in node.log_text(), "the log asks for an administrator")
@@ -420,15 +419,15 @@ def test_a_variable_or_a_file_gives_the_first_password(node):
     node.stop()
     write(node.folder, {"password": "\ufeffnacos\r\n", "nacos.sql": scaffold().replace("febs", "nacos")})
     node.start(True, [AUTH_ON, "nacre.auth.admin-password-file=password"])
-    node.token = log_in(node, "nacos", "nacos")
+    node.token = node.log_in("nacos", "nacos")
     wait_for(lambda: "password-published" in problems(node), "the status warns")
     node.stop()
     node.token, node.environment = "", {"NACRE_AUTH_ADMIN_PASSWORD": "chosen-one"}
     node.start(True, [AUTH_ON])
-    check_equal(log_in(node, "nacos", "chosen-one"), 403, "the variable with an existing administrator")
+    check_equal(node.log_in("nacos", "chosen-one"), 403, "the variable with an existing administrator")
     node.stop()
     node.start(settings=[AUTH_ON, "nacre.import.initial=nacos.sql"])
-    check(isinstance(log_in(node, "nacos", "chosen-one"), str), "the variable wins over the file")
+    check(isinstance(node.log_in("nacos", "chosen-one"), str), "the variable wins over the file")
     node.stop()
     check("chosen-one" not in node.log_text(), "the log has the password")
     node.environment = {}

@@ -6,7 +6,6 @@ import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal
 from tests.harness.nodes import AUTH_ON
-from tests.system.process.access import log_in
 
 DEV = "8c2f1a56-3d7e-4b19-9a60-5e4d2c7b0f13"
 # The hashes of `s3cret`, and of the password in Nacos' schema files.
@@ -86,12 +85,12 @@ def upload(node, sql, **parameters):
 def start_with_users(node, *settings):
     """The users `rw` and `w` have this permission for all namespaces, and `guest` has none. @returns tokens by user"""
     node.start(settings=[AUTH_ON, "nacre.auth.admin-password=s3cret", *settings])
-    node.token = log_in(node, "nacos", "s3cret")
+    node.token = node.log_in("nacos", "s3cret")
     names = ("guest", "rw", "w")
     send_json(node, {"users": [{"name": x, "passwordHash": HASH, "roles": [x]} for x in names],
                      "permissions": [{"role": x, "resource": "*:*:*", "action": x} for x in names[1:]]})
     node.token = ""
-    return {x: log_in(node, x, "s3cret") for x in ("nacos", *names)}
+    return {x: node.log_in(x, "s3cret") for x in ("nacos", *names)}
 
 
 def content(node, name, namespace="", group="DEFAULT_GROUP", **login):

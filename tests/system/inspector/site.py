@@ -42,13 +42,7 @@ def register(node, ip, service=SERVICE, **more):
 
 
 def log_in(node, user):
-    node.token = ""
-
-    def token():
-        status, text = node.send_form("POST", "/nacos/v1/auth/login", username=user, password=PASSWORD)
-        return status == 200 and json.loads(text)["accessToken"]
-
-    node.token = wait_for(token, f"{user} logs in")
+    node.token = node.await_login(user, PASSWORD)
 
 
 def crash(node, kind, key, restarts):

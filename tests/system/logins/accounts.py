@@ -3,10 +3,10 @@
 import json
 
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.web import bearer
 from tests.system.logins import ldap_logins, oidc_logins
 from tests.system.logins.ldap_server import password_of
-from tests.system.logins.site_of_company import bearer, caller, refusal
-from tests.system.process.access import log_in
+from tests.system.logins.site_of_company import caller, refusal
 
 DRAFTS = "/nacre/admin/drafts"
 
@@ -43,11 +43,11 @@ def test_an_entry_of_ldap_with_two_names_is_one_author(site):
     require_review(site, "reviewers")
     site.command("users", "add", "ldap:d.miller")
     site.command("users", "allow", "ldap:d.miller", "own:*:*", "r")
-    first, second = (log_in(node, x, password_of("dora")) for x in ("dora", "d.miller"))
+    first, second = (node.log_in(x, password_of("dora")) for x in ("dora", "d.miller"))
     check_equal([len(caller(node, x)["permissions"]) for x in (first, second)], [2, 2], "permissions of both names")
     draft = submit(node, first, "x")
     check_equal(decide(node, second, "approve", draft), 403, "an approval under the other name")
-    check_equal(decide(node, log_in(node, "Bob", password_of("Bob")), "approve", draft), 200, "one by another user")
+    check_equal(decide(node, node.log_in("Bob", password_of("Bob")), "approve", draft), 200, "one by another user")
 
 
 def test_a_renamed_account_stays_the_author(site):

@@ -10,10 +10,10 @@ from tests.harness import grpc_wire
 from tests.harness.cases import cases_of, run_cases
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.program import ROOT, main
+from tests.harness.web import bearer
 from tests.system.ai.registry import card, data_of, direct, store_agent, store_server
 from tests.system.logins.permissions import error_of
-from tests.system.logins.site_of_company import bearer, play
-from tests.system.process.access import log_in
+from tests.system.logins.site_of_company import play
 
 # All names contain the word, and all addresses the network. Requests only contain the names that start with `named`.
 HIDDEN = re.compile(r"\S{0,30}(?:hidden|127\.77\.)\S{0,30}")
@@ -119,7 +119,7 @@ def test_no_call_shows_another_namespace(site):
         actor_ids = [x["id"] for x in node.get("/nacre/admin/actors")["actors"]]
         check(HIDDEN.search(node.request("GET", "/nacre/admin/actors")[1]), "an administrator sees nothing")
         node.token = ""
-        token = log_in(node, "visitor", "visitor")
+        token = node.log_in("visitor", "visitor")
         leaks = await asyncio.to_thread(lambda: sorted(set(leaks_over_http(node, console, token, actor_ids))))
         return leaks + await leaks_over_grpc(node, token)
 
@@ -133,7 +133,7 @@ def test_lists_show_what_a_user_may_read(site):
     for user in ("ann", "bob"):
         site.manage("POST", "user", username=user, password=user)
         site.manage("POST", "role", username=user, role="team")
-        tokens[user] = log_in(node, user, user)
+        tokens[user] = node.log_in(user, user)
     node.token = site.admin
     fill(node, SPACE)
     site.manage("POST", "permission", role="team", resource=f"{SPACE}:{GROUP}:*", action="r")

@@ -6,11 +6,11 @@ import concurrent.futures
 from tests.harness import grpc_wire
 from tests.harness.checks import check, check_equal
 from tests.harness.ports import PORTS
+from tests.harness.web import bearer
 from tests.system.logins.certificates import Authority
 from tests.system.logins.ldap_server import BASE, ODD_NAME, READER_PASSWORD, LdapServer, dn_of, password_of
 from tests.system.logins.permissions import check_permissions, error_of
-from tests.system.logins.site_of_company import THIS_HOST, bearer, caller, refusal
-from tests.system.process.access import log_in
+from tests.system.logins.site_of_company import THIS_HOST, caller, refusal
 from tests.system.process.programs import write_program
 
 
@@ -20,23 +20,23 @@ def start_server(site, identity=None, name="slapd", rules=""):
 
 def name_after_login(node, user, password=None):
     """Or the status, if the login fails."""
-    token = log_in(node, user, password_of(user) if password is None else password)
+    token = node.log_in(user, password_of(user) if password is None else password)
     return caller(node, token)["user"] if isinstance(token, str) else token
 
 
 def test_local_users_have_their_permissions_next_to_ldap(site):
     nodes = site.start(start_server(site).settings(), 3)
     site.manage("POST", "user", username="shop", password="local")
-    check_permissions(site, log_in(nodes[0], "shop", "local"), "shop", "shop")
+    check_permissions(site, nodes[0].log_in("shop", "local"), "shop", "shop")
 
 
 def test_users_of_ldap_have_the_permissions_of_their_groups(site):
     nodes = site.start(start_server(site).settings(), 3)
-    token = log_in(nodes[1], "alice", password_of("alice"))
+    token = nodes[1].log_in("alice", password_of("alice"))
     check_equal(caller(nodes[1], token)["groups"], ["developers", "staff"], "groups")
     site.command("users", "add", "group:developers")
     check_permissions(site, token, "ldap:alice", "group:developers")
-    root = log_in(nodes[2], "root", password_of("root"))
+    root = nodes[2].log_in("root", password_of("root"))
     check_equal(nodes[0].request("GET", "/nacre/admin/audit", bearer(root), node=nodes[1].address)[0], 200,
                 "a relayed request of a member of the administrators' group")
     site.check_hidden(READER_PASSWORD, password_of("alice"), token)
@@ -84,13 +84,13 @@ def test_a_password_of_ldap_can_be_sent_with_each_request(site):
 def test_a_user_of_ldap_cannot_take_over_a_local_user(site):
     [node] = site.start([*start_server(site).settings(), "nacre.auth.ldap.admin-group="])
     check_equal(name_after_login(node, "nacos"), 403, "the local name with the password of the server")
-    token = log_in(node, "ldap:nacos", password_of("nacos"))
+    token = node.log_in("ldap:nacos", password_of("nacos"))
     check_equal([caller(node, token)[x] for x in ("user", "admin")], ["ldap:nacos", False], "the user of the server")
     for name, wanted in (("nacos", 403), ("ldap:nacos", 400)):
         answer = node.request("PUT", "/nacos/v3/auth/user", bearer(token), username=name, newPassword="x")
         check_equal(answer[0], wanted, f"a new password for {name}")
     site.manage("POST", "user", username="group:staff")
-    check_equal(log_in(node, "group:staff", "x"), 403, "the login of a group")
+    check_equal(node.log_in("group:staff", "x"), 403, "the login of a group")
     site.restart("nacos.core.auth.system.type=nacos")
     check(refusal(node, token), "the token is valid without LDAP")
 
@@ -98,11 +98,11 @@ def test_a_user_of_ldap_cannot_take_over_a_local_user(site):
 def test_local_users_log_in_while_ldap_hangs_or_is_down(site):
     server = start_server(site)
     [node] = site.start(server.settings())
-    token = log_in(node, "alice", password_of("alice"))
+    token = node.log_in("alice", password_of("alice"))
     site.manage("POST", "user", username="shop", password="local")
     server.pause()
     with concurrent.futures.ThreadPoolExecutor(12) as threads:
-        logins = [threads.submit(log_in, node, f"user-{i}", "x") for i in range(12)]
+        logins = [threads.submit(node.log_in, f"user-{i}", "x") for i in range(12)]
         # Logins that wait for a free connection give up first.
         check_equal(next(concurrent.futures.as_completed(logins)).result(), 503, "a waiting login")
         check_equal(name_after_login(node, "shop", "local"), "shop", "a local user")
@@ -155,7 +155,7 @@ def test_groups_of_ldap_are_compared_as_the_directory_does(site):
                          f"nacre.auth.ldap.admin-group=CN=posix, OU=Groups,{BASE}",
                          "nacos.core.auth.ldap.case.sensitive=false"])
     check_equal([name_after_login(node, x) for x in ("dora", "alice")], ["ldap:dora", 403], "the required group")
-    check_equal([caller(node, log_in(node, x, password_of(x)))["admin"] for x in ("bob", "dora")], [True, False],
+    check_equal([caller(node, node.log_in(x, password_of(x)))["admin"] for x in ("bob", "dora")], [True, False],
                 "administrators by the DN of a POSIX group")
 
 
@@ -196,6 +196,6 @@ exec unshare --user --map-root-user --mount sh -c '
   mount -t tmpfs none /usr/lib/locale && exec {node.binary} "$@"' sh "$@"
 """.encode())
     site.restart()
-    token = log_in(node, "alice", password_of("alice"))
+    token = node.log_in("alice", password_of("alice"))
     check_equal([len(caller(node, token)["permissions"]), name_after_login(node, "émile")], [1, "ldap:Émile"],
                 "the permissions of Équipe, and the login of émile")

@@ -4,7 +4,6 @@ from tests.harness.checks import check, check_equal
 from tests.system.logins.ldap_logins import name_after_login, start_server
 from tests.system.logins.ldap_server import BASE, READER, dn_of, password_of
 from tests.system.logins.site_of_company import caller
-from tests.system.process.access import log_in
 
 PATTERN = [f"nacos.plugin.auth.ldap.user-dn=uid={{0}},ou=people,{BASE}", "nacos.plugin.auth.ldap.password="]
 ANONYMOUS = ["nacos.plugin.auth.ldap.user-dn=", "nacos.plugin.auth.ldap.password="]
@@ -26,7 +25,7 @@ def start(site, server, settings, *names):
 
 def rights(site, name, owner=None):
     """@returns what nacre calls the user after a login, and the namespaces of the user's permissions"""
-    token = log_in(site.nodes[0], name, password_of(owner or name))
+    token = site.nodes[0].log_in(name, password_of(owner or name))
     check(isinstance(token, str), f"the login of {name}: {token}")
     # Links are committed before this.
     site.manage("POST", "user", username="later", password="x")
@@ -70,7 +69,7 @@ def test_a_second_name_does_not_give_the_groups_of_another_person(site):
                   "objectClass: posixGroup\ncn: own\ngidNumber: 2\nmemberUid: d.miller")
     for settings, of_alias in (([], True), (PATTERN, False)):
         node = start(site, server, [*settings, "nacre.auth.ldap.admin-group=posix"])
-        guest, dora = (caller(node, log_in(node, x, password_of(x))) for x in ("guest", "dora"))
+        guest, dora = (caller(node, node.log_in(x, password_of(x))) for x in ("guest", "dora"))
         check_equal([guest["admin"], guest["groups"]], [False, []], f"the guest with {settings}")
         check_equal("own" in dora["groups"], of_alias, f"the group of Dora's alias with {settings}")
 

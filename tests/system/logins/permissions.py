@@ -7,7 +7,8 @@ import time
 
 from tests.harness import grpc_wire
 from tests.harness.checks import check, check_equal, eventually
-from tests.system.logins.site_of_company import TIMEOUT_S, bearer, caller
+from tests.harness.web import bearer
+from tests.system.logins.site_of_company import TIMEOUT_S, caller
 
 SERVICES, CONFIGS = "public:DEFAULT_GROUP:naming/mine*", "public:DEFAULT_GROUP:config/mine*"
 INSTANCE, CONFIG = "/nacos/v1/ns/instance", "/nacos/v1/cs/configs"

@@ -4,20 +4,18 @@ import json
 import pathlib
 import re
 
+from tests.harness import commands
+from tests.harness.admin_answers import answers_of
 from tests.harness.checks import Unavailable, check, check_equal, eventually
 from tests.harness.nodes import AUTH_ON, METRICS, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import Run
+from tests.harness.web import bearer
 from tests.system.logins.certificates import Authority
-from tests.system.process import access, commands
 
 TIMEOUT_S = 120
 ADMIN_PASSWORD = "password-of-the-local-administrator"
 THIS_HOST = "IP:127.0.0.1"
-
-
-def bearer(token):
-    return {"Authorization": f"Bearer {token}"}
 
 
 def caller(node, token):
@@ -47,7 +45,7 @@ class Site:
             node.patience_s = TIMEOUT_S
         start_all(self.nodes, settings=self.settings)
         first = self.nodes[0]
-        form = {"code": access.read_secret(first, "first-admin-code"), "password": ADMIN_PASSWORD}
+        form = {"code": first.read_secret("first-admin-code"), "password": ADMIN_PASSWORD}
         eventually(lambda: first.request("POST", "/nacos/v1/auth/users/admin", **form)[0] == 200, TIMEOUT_S,
                    "the administrator is created")
         for node in self.nodes:
@@ -68,7 +66,7 @@ class Site:
 
     @staticmethod
     def log_in_admin(node):
-        return access.log_in(node, "nacos", ADMIN_PASSWORD)
+        return node.log_in("nacos", ADMIN_PASSWORD)
 
     def manage(self, method, what, **form):
         status, text = self.nodes[0].request(method, f"/nacos/v3/auth/{what}", bearer(self.admin), **form)
@@ -99,7 +97,7 @@ class Site:
 
     def check_hidden(self, *secrets):
         """Neither logs, data folders nor the answers for administrators contain the secrets."""
-        seen = access.answers_of(self.nodes[0], bearer(self.admin))
+        seen = answers_of(self.nodes[0], bearer(self.admin))
         files = [*self.log_files(), *(x for node in self.nodes for x in node.folder.rglob("*"))]
         seen |= {str(x): x.read_bytes() for x in files if x.is_file()}
         leaks = [f"{x} in {place}" for place, text in seen.items() for x in secrets if x.encode() in text]

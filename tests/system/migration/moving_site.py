@@ -12,7 +12,6 @@ from tests.system.migration import old_data
 from tests.system.migration.admin import Admin, version_of
 from tests.system.migration.commands import Operator
 from tests.system.peers.steps import content_of, ports_of, publish, register
-from tests.system.process.access import log_in, set_password
 
 TOKEN_KEY = "nacos.core.auth.plugin.nacos.token.secret.key"
 BRIDGE_PERMISSIONS = (("*:*:*", "rw"), ("*", "r"))
@@ -23,9 +22,9 @@ SETTLED_S = 300
 def start_like(nodes, old, token_key=None):
     """Starts nacre with the administrator of the Nacos server `old`, and by default with its key for tokens."""
     start_all(nodes, settings=[AUTH_ON, f"{TOKEN_KEY}={token_key or old.properties[TOKEN_KEY]}"])
-    wait_for(lambda: set_password(nodes[0], old.user, old.password)[0] == 0, "nacre has an administrator")
+    wait_for(lambda: nodes[0].set_password(old.user, old.password)[0] == 0, "nacre has an administrator")
     for node in nodes:
-        node.token = log_in(nodes[0], old.user, old.password)
+        node.token = nodes[0].log_in(old.user, old.password)
 
 
 def await_permission(server, user):

@@ -3,7 +3,6 @@ locked-out application, and that maintenance raises no alert."""
 
 import contextlib
 import http.client
-import subprocess
 import threading
 
 from tests.harness.checks import check, check_equal, eventually, throughout, wait_for
@@ -35,10 +34,10 @@ def watched_cluster(site, is_hasty, settings=()):
 def operate(node, *words, status=0):
     """Runs a command on the machine of the node. @returns its output"""
     where = ["--data-dir", node.data, "--port"] if words[0] == "password" else ["--server"]
-    done = subprocess.run([node.binary, *words, *where, str(node.port)], preexec_fn=node.host.enter, text=True,
-                          input="admin password\n", capture_output=True, timeout=COMMAND_PATIENCE_S, check=False)
-    check(status in (None, done.returncode), f"{words} exits with {done.returncode}: {done.stdout}{done.stderr}")
-    return done.stdout + done.stderr
+    seen, output = node.attempt(*words, *where, node.port, typed="admin password\n", timeout_s=COMMAND_PATIENCE_S,
+                                preexec_fn=node.host.enter)
+    check(status in (None, seen), f"{words} exits with {seen}: {output}")
+    return output
 
 
 def restart(node, settings=()):

@@ -8,7 +8,6 @@ from tests.harness.checks import check_equal
 from tests.harness.nodes import AUTH_ON
 from tests.harness.peers.peer import TIMEOUT_S
 from tests.harness.program import ROOT
-from tests.system.process.access import log_in, set_password
 
 
 class Guide:
@@ -31,8 +30,8 @@ class Guide:
         node.options = ["--config", str(file)]
         # The time that a login takes is not the subject.
         node.start(settings=["nacos.plugin.auth.ldap.timeout=60000", "nacre.auth.oidc.timeout-ms=60000"])
-        check_equal(set_password(node, "nacos", "administrator")[0], 0, "exit status of nacre password")
-        return log_in(node, "nacos", "administrator")
+        check_equal(node.set_password("nacos", "administrator")[0], 0, "exit status of nacre password")
+        return node.log_in("nacos", "administrator")
 
     def type(self, commands, node=None, environment=None):
         """Runs them in a shell, where `sudo nacre` reaches this node."""

@@ -2,11 +2,9 @@
 
 import json
 import secrets
-import subprocess
 
 from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal, eventually
 from tests.harness.nodes import AUTH_ON, CONFIGS, INSTANCE
-from tests.system.process.access import log_in, set_password
 
 # Heartbeats are not the subject, so instances stay without them.
 WITHOUT_HEARTBEATS = json.dumps({"preserved.heart.beat.timeout": "3600000", "preserved.ip.delete.timeout": "3600000"})
@@ -16,9 +14,7 @@ KEYS_OF_COPIES = ("nacre.", "preserved.")
 
 def attempt(node, *words, typed=""):
     """Runs a command of nacre. @returns its exit status and all its output"""
-    done = subprocess.run([node.binary, *words, "--server", f"http://{node.address}"], input=typed,
-                          capture_output=True, text=True, timeout=2 * TIMEOUT_S, check=False)
-    return done.returncode, done.stdout + done.stderr
+    return node.attempt(*words, "--server", f"http://{node.address}", typed=typed, timeout_s=2 * TIMEOUT_S)
 
 
 def command(node, *words, typed=""):
@@ -33,9 +29,9 @@ def start_with_logins(run, settings):
     node = run.node()
     node.start(settings=[AUTH_ON, "nacre.log.level=info,auth=debug", *settings])
     password = secrets.token_hex(16)
-    status, output = set_password(node, "nacos", password)
+    status, output = node.set_password("nacos", password)
     check_equal(status, 0, f"exit status of nacre password: {output}")
-    return node, log_in(node, "nacos", password)
+    return node, node.log_in("nacos", password)
 
 
 def allow_group(node, admin_token, group, namespace):

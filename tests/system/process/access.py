@@ -1,47 +1,26 @@
 """Passwords, codes and other secrets: how operators use them, and that nobody else sees them."""
 
-import json
 import os
 import pathlib
 import pty
 import re
 import secrets
-import stat
 import subprocess
 import termios
 
+from tests.harness.admin_answers import answers_of
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, Node
 from tests.harness.processes import PROCESSES
-
-
-def read_secret(node, name):
-    """The text of a file that only its owner may read."""
-    file = node.data / name
-    wait_for(lambda: file.exists() and file.read_text(), f"there is a file {name}")
-    check_equal(stat.S_IMODE(file.stat().st_mode), 0o600, f"permissions of {name}")
-    return file.read_text().strip()
 
 
 def command_of(node, user):
     return [node.binary, "password", user, "--port", str(node.port), "--data-dir", str(node.data)]
 
 
-def set_password(node, user, password):
-    """@returns exit status and output"""
-    run = subprocess.run(command_of(node, user), input=password + "\n", capture_output=True, text=True,
-                         timeout=TIMEOUT_S)
-    return run.returncode, run.stdout + run.stderr
-
-
-def log_in(node, user, password):
-    status, text = node.request("POST", "/nacos/v1/auth/login", username=user, password=password)
-    return json.loads(text)["accessToken"] if status == 200 else status
-
-
 def test_a_password_can_come_from_a_file_of_windows(node):
     node.start(settings=[AUTH_ON])
-    read_secret(node, "first-admin-code")
+    node.read_secret("first-admin-code")
 
     def status_of(command, content):
         return subprocess.run(command, input=content, capture_output=True, timeout=TIMEOUT_S).returncode
@@ -51,31 +30,31 @@ def test_a_password_can_come_from_a_file_of_windows(node):
         add = [node.binary, "users", "add", f"user-{number}", "--server", str(node.port)]
         for user, command in (("nacos", command_of(node, "nacos")), (f"user-{number}", add)):
             check_equal(status_of(command, text.encode()), 0, f"exit status for {user} with {text!r}")
-            check(isinstance(log_in(node, user, password), str), f"the login of {user} after {text!r}")
+            check(isinstance(node.log_in(user, password), str), f"the login of {user} after {text!r}")
     for content in ("\ufeff\r\n".encode(), "other\r\n".encode("utf-16")):
         check(status_of(command_of(node, "nacos"), content) != 0, f"{content} is refused")
-    check(isinstance(log_in(node, "nacos", " a b "), str), "the password stays")
+    check(isinstance(node.log_in("nacos", " a b "), str), "the password stays")
 
 
 def test_passwords_are_set_through_the_running_node(node):
     node.start(settings=[AUTH_ON])
-    read_secret(node, "first-admin-code")
-    check_equal(set_password(node, "nacos", "first"), (0, "administrator created: nacos\n"), "first password")
+    node.read_secret("first-admin-code")
+    check_equal(node.set_password("nacos", "first"), (0, "administrator created: nacos\n"), "first password")
     code_file = node.data / "first-admin-code"
     wait_for(lambda: not code_file.exists(), "the code is removed")
-    token = log_in(node, "nacos", "first")
+    token = node.log_in("nacos", "first")
     bearer = {"Authorization": f"Bearer {token}"}
     check_equal(node.request("GET", "/nacre/admin/store", bearer)[0], 200, "status with the token")
 
-    check_equal(set_password(node, "nacos", "second"), (0, "password changed: nacos\n"), "lost password")
-    check_equal(log_in(node, "nacos", "first"), 403, "login with the old password")
-    check(isinstance(log_in(node, "nacos", "second"), str), "a login with the new password")
+    check_equal(node.set_password("nacos", "second"), (0, "password changed: nacos\n"), "lost password")
+    check_equal(node.log_in("nacos", "first"), 403, "login with the old password")
+    check(isinstance(node.log_in("nacos", "second"), str), "a login with the new password")
     check_equal(node.request("GET", "/nacre/admin/store", bearer)[0], 403, "status with the old token")
     for user, password, reason in (("ann", "x", "user ann not exist!"), ("nacos", " ", "password is blank")):
-        status, text = set_password(node, user, password)
+        status, text = node.set_password(user, password)
         check(status == 1 and reason in text, f"exit status {status}: {text}")
 
-    name, value = read_secret(node, "local-credential").split(": ")
+    name, value = node.read_secret("local-credential").split(": ")
     check_equal(node.request("GET", "/nacre/admin/store", {name: value})[0], 200, "status with the credential")
     node.stop()
     node.start(same_data=True, settings=[AUTH_ON])
@@ -129,7 +108,7 @@ def test_a_terminal_does_not_show_the_new_password(node):
     os.close(terminal)
     check_equal(status, 0, f"exit status with {output}")
     check(b"unseen" not in output, f"the password is in {output}")
-    check(isinstance(log_in(node, "nacos", "unseen"), str), "a login with the new password")
+    check(isinstance(node.log_in("nacos", "unseen"), str), "a login with the new password")
 
 
 def test_passwords_can_be_set_with_tls(node):
@@ -141,7 +120,7 @@ def test_passwords_can_be_set_with_tls(node):
     files = {"SERVER_SSL_CERTIFICATE": str(certificate), "SERVER_SSL_CERTIFICATE_PRIVATE_KEY": str(key)}
     node.environment = files
     node.launch(settings=["server.ssl.client-auth=need", f"server.ssl.trust-certificate={certificate}"])
-    read_secret(node, "local-credential")
+    node.read_secret("local-credential")
     run = wait_for(lambda: run_with_tls(node, files), "the password is set")
     check_equal(run.stdout, "administrator created: nacos\n", "output")
 
@@ -157,26 +136,12 @@ def run_with_tls(node, files):
     return run
 
 
-def answers_of(node, headers):
-    """The answers of all calls that show something to an administrator, by path. A copy of the store
-    contains its secrets, as a backup must."""
-    listed = json.loads(node.request("GET", "/nacre/admin", headers)[1])["endpoints"]
-    paths = [x["path"] for x in listed if x["method"] == "GET" and x["path"] != "/nacre/admin/store/copy"]
-    actors = json.loads(node.request("GET", "/nacre/admin/actors", headers)[1])["actors"]
-    paths = [path for path in paths if "{" not in path] + [f"/nacre/admin/actors/{x['id']}" for x in actors]
-    paths += ["/nacos/v1/auth/users?search=accurate&pageNo=1&pageSize=100", "/nacos/v1/console/server/state",
-              "/nacos/v1/ns/operator/metrics", "/nacos/actuator/prometheus", "/nacos/v1/core/cluster/nodes"]
-    answers = {path: node.request("GET", path, headers) for path in paths}
-    check(all(status < 500 for status, _ in answers.values()), str(answers))
-    return {f"the answer of {path}": text.encode() for path, (_, text) in answers.items()}
-
-
 def test_no_secret_is_shown(node):
     token_key = secrets.token_hex(32)
     node.environment = {"NACOS_AUTH_TOKEN": token_key}
     node.start(settings=[AUTH_ON, "nacre.log-level=trace"])
-    hidden = {"code": read_secret(node, "first-admin-code"), "token key": token_key}
-    hidden["credential"] = read_secret(node, "local-credential").split()[-1]
+    hidden = {"code": node.read_secret("first-admin-code"), "token key": token_key}
+    hidden["credential"] = node.read_secret("local-credential").split()[-1]
     passwords = [f"password-{secrets.token_hex(8)}" for _ in range(5)]
     first, second, other, wrong, last = passwords
     hidden |= {f"password {i}": password for i, password in enumerate(passwords)}
@@ -187,10 +152,10 @@ def test_no_secret_is_shown(node):
     check_equal(answer[0], 200, f"status of {answer}")
     answer = node.request("POST", users, bearer, username="ann", password=other)
     check_equal(answer[0], 200, f"status of {answer}")
-    check_equal(set_password(node, "nacos", second)[0], 0, "exit status")
-    check_equal(log_in(node, "ann", wrong), 403, "login with a wrong password")
+    check_equal(node.set_password("nacos", second)[0], 0, "exit status")
+    check_equal(node.log_in("ann", wrong), 403, "login with a wrong password")
     node.request("PUT", users, username="ann", newPassword=last)  # without a login
-    hidden["token"] = log_in(node, "ann", other)
+    hidden["token"] = node.log_in("ann", other)
     node.request("GET", "/nacos/v1/ns/instance/list", serviceName="s", accessToken=hidden["token"])
     node.request("GET", "/nacos/v1/ns/instance/list", serviceName="s", username="ann", password=other)
 

@@ -7,22 +7,9 @@ import stat
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.commands import run
 from tests.harness.nodes import AUTH_ON, cluster
 from tests.harness.processes import PROCESSES
-
-
-def run(node, *words, text=None, status=0, server=True):
-    """Runs a command with a home folder of its own. @returns its output"""
-    command = [node.binary, *words] + (["--server", str(node.port)] if server else [])
-    environment = {**os.environ, "HOME": str(node.folder), "XDG_CONFIG_HOME": "", "TZ": "UTC"}
-    done = subprocess.run(command, input=text, env=environment, cwd=node.folder, capture_output=True,
-                          text=True, timeout=TIMEOUT_S)
-    check_equal(done.returncode, status, f"exit status of {words}: {done.stdout}{done.stderr}")
-    if status in (0, 10):
-        return done.stdout
-    check_equal(done.stderr.count("\n"), 1, f"lines of the error: {done.stderr}")
-    check(done.stderr.startswith("nacre: "), done.stderr)
-    return done.stderr
 
 
 def await_lines(node, count, *words):
@@ -172,12 +159,12 @@ def test_commands_show_a_cluster(node):
 
 
 def is_healthy(node, *options):
-    done = subprocess.run([node.binary, "status", *options, "--server", str(node.port)], capture_output=True, text=True)
+    done = node.execute("status", *options, "--server", node.port)
     return done.stdout if done.returncode == 0 else None
 
 
 def unhealthy_report(node, missing):
-    done = subprocess.run([node.binary, "status", "--server", str(node.port)], capture_output=True, text=True)
+    done = node.execute("status", "--server", node.port)
     return done.stdout if done.returncode == 10 and f"error: {missing.address}" in done.stdout else None
 
 

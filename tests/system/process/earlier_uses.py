@@ -5,10 +5,11 @@ import json
 import zipfile
 
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.commands import run
 from tests.harness.nodes import CONFIGS, Node
 from tests.harness.ports import PORTS
 from tests.system.process import old_data
-from tests.system.process.commands import register, run
+from tests.system.process.commands import register
 
 HISTORY_LIMIT = "nacre.configs.history-total-bytes"
 

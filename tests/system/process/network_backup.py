@@ -13,7 +13,7 @@ import time
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.system.process.programs import write_program
-from tests.system.process.store import run_task, sound
+from tests.system.process.store import sound
 from tests.system.process.transfers import query
 
 COPY = "/nacre/admin/store/copy"
@@ -52,7 +52,7 @@ def check_incomplete(download):
 
 
 def back_up(node, file):
-    return run_task(node, "backup", str(file), "--server", node.address)
+    return node.attempt("backup", str(file), "--server", node.address)
 
 
 def files_of_copies(node):
@@ -126,7 +126,7 @@ def test_slow_downloads_have_the_store_as_it_was_at_their_start(node):
             answers = [database.execute(f"PRAGMA {x}").fetchone()[0] for x in ("integrity_check", "journal_mode")]
         check_equal(answers, ["ok", "delete"], "a sound database in a single file")
         node.starts += 1
-        code, said = run_task(node, "restore", str(file), "--data-dir", f"node-data-{node.starts}")
+        code, said = node.attempt("restore", str(file), "--data-dir", f"node-data-{node.starts}")
         check_equal(code, 0, said)
         node.start(same_data=True)
         for number in range(count):
@@ -146,7 +146,7 @@ def test_a_download_fails_before_it_fills_the_disk(node):
     file = node.folder / "part"
     file.write_bytes(check_incomplete(download))
     check(re.search("store-copy-failed.*no room", node.log_text()), "the log has the reason")
-    check_equal(run_task(node, "store", "check", str(file))[0], 1, "the check of the part")
+    check_equal(node.attempt("store", "check", str(file))[0], 1, "the check of the part")
 
 
 def test_only_a_few_downloads_run_at_the_same_time(node):

@@ -62,12 +62,6 @@ def without_ended(answer):
     return {**answer, "overrides": left, "found": len(left)}
 
 
-def log_in(node, user, password):
-    path = "/nacos/v1/auth/login"
-    status, text = node.request("POST", path, username=user, password=password)
-    return status == 200 and json.loads(text)["accessToken"]
-
-
 def applies(request):
     """Some answers are only right before or after the time of a scheduled draft."""
     now = time.time() * 1000
@@ -75,12 +69,8 @@ def applies(request):
 
 
 def tokens_at(node, folder):
-    node.token = ""  # a login with a token returns the user of that token
     protected = read(folder / "protected.json")
-    tokens = {
-        user: wait_for(lambda: log_in(node, user, password), f"{folder.name}: {user} logs in")
-        for user, password in protected.get("passwords", {}).items()
-    }
+    tokens = {user: node.await_login(user, password) for user, password in protected.get("passwords", {}).items()}
     return tokens | protected.get("company", {}).get("tokens", {})
 
 

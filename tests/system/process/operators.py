@@ -4,8 +4,9 @@ import json
 import time
 
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.commands import run
 from tests.harness.nodes import cluster
-from tests.system.process.commands import await_lines, is_healthy, register, run
+from tests.system.process.commands import await_lines, is_healthy, register
 
 
 def consumers_get(node, service):

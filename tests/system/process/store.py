@@ -7,11 +7,10 @@ import random
 import re
 import resource
 import sqlite3
-import subprocess
 import threading
 import time
 
-from tests.harness.checks import SLOWNESS, TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.harness.nodes import INSTANCE, Node
 from tests.system.process.lifecycle import start_and_fail
 from tests.system.process.programs import write_program
@@ -217,15 +216,6 @@ def test_a_new_node_starts_with_a_full_disk(node):
     check_equal(hosts_of(node, "kept"), ["10.0.0.2"], "persistent instances")
 
 
-def run_task(node, *words):
-    """Another run of the program, for the node's folder: its exit code and what it said."""
-    done = subprocess.run(
-        [node.binary, *words], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-        timeout=TIMEOUT_S, check=False, cwd=node.folder,
-    )
-    return done.returncode, done.stdout
-
-
 def test_a_copy_of_the_store_is_taken_and_brought_back(node):
     """Of a node that runs and of one that is stopped; both are whole, and `sqlite3` reads them."""
     node.start()
@@ -236,36 +226,36 @@ def test_a_copy_of_the_store_is_taken_and_brought_back(node):
     folder, port = str(node.data), str(node.port)
     copies = [f"{folder}-running", f"{folder}-stopped"]
     check_equal(
-        run_task(node, "backup", copies[0], "--data-dir", folder, "--port", port),
+        node.attempt("backup", copies[0], "--data-dir", folder, "--port", port),
         (0, f"written: {copies[0]}\n"), "backup of a running node",
     )
-    code, said = run_task(node, "store", "check", folder)
+    code, said = node.attempt("store", "check", folder)
     check(code == 0 and "200 instances" in said, f"check of a running node: {said}")
     node.stop()
-    check_equal(run_task(node, "backup", copies[1], "--data-dir", folder)[0], 0, "backup")
-    code, said = run_task(node, "backup", copies[1], "--data-dir", folder)
+    check_equal(node.attempt("backup", copies[1], "--data-dir", folder)[0], 0, "backup")
+    code, said = node.attempt("backup", copies[1], "--data-dir", folder)
     check(code == 1 and "already exists" in said, f"a second backup: {said}")
-    code, said = run_task(node, "store", "check", folder)
+    code, said = node.attempt("store", "check", folder)
     check(code == 0 and "200 instances" in said and "sound" in said, f"check: {said}")
     for copy in copies:
         with sqlite3.connect(f"file:{copy}?mode=ro", uri=True) as database:
             entries = database.execute("SELECT count(*) FROM log").fetchone()[0]
         check(entries > 200, f"{entries} entries in {copy}")
-        code, said = run_task(node, "restore", copy, "--data-dir", folder)
+        code, said = node.attempt("restore", copy, "--data-dir", folder)
         check(code == 1 and "already has a store" in said, f"restore over a store: {said}")
-        code, said = run_task(node, "restore", copy, "--replace", "--data-dir", folder)
+        code, said = node.attempt("restore", copy, "--replace", "--data-dir", folder)
         check(code == 0, f"restore: {said}")
         node.start(same_data=True)
         hosts = node.get(f"{INSTANCE}/list", serviceName="kept")["hosts"]
         check_equal(sorted(str(host) for host in hosts), before, f"what {copy} brought back")
         ask(node, "POST", INSTANCE, **persistent("kept", "10.0.2.1"))
-        code, said = run_task(node, "restore", copy, "--replace", "--data-dir", folder)
+        code, said = node.attempt("restore", copy, "--replace", "--data-dir", folder)
         check(code == 1 and "another process uses it" in said, f"restore under a node: {said}")
         node.stop()
     with open(copies[0], "r+b") as file:  # a damaged copy brings nothing back, and takes nothing
         file.seek(9_000)
         file.write(bytes(20_000))
-    code, said = run_task(node, "restore", copies[0], "--replace", "--data-dir", folder)
+    code, said = node.attempt("restore", copies[0], "--replace", "--data-dir", folder)
     check(code == 1, f"restore of a damaged copy: {said}")
     node.start(same_data=True)
     check_equal(len(hosts_of(node, "kept")), 201, "what is there after a restore that failed")
@@ -273,7 +263,7 @@ def test_a_copy_of_the_store_is_taken_and_brought_back(node):
 
 def sound(node, copy):
     """What `store check` says of a copy."""
-    code, said = run_task(node, "store", "check", str(copy))
+    code, said = node.attempt("store", "check", str(copy))
     check(code == 0 and said.startswith(f"{copy}: "), f"check of {copy}: {said}")
     return said.removeprefix(f"{copy}: ")
 
@@ -282,21 +272,21 @@ def test_the_port_is_enough_for_a_copy(node):
     """Without a data folder that was named, or one where the command runs, the node is asked."""
     copy = node.folder / "copy"
     port = ("--port", str(node.port))
-    code, said = run_task(node, "backup", str(copy), *port)
+    code, said = node.attempt("backup", str(copy), *port)
     check(code == 1 and said.startswith("nacre: there is no store in data, and ")
           and "Connection refused" in said, f"backup without a node: {said}")
     node.start()
     ask(node, "POST", INSTANCE, **persistent("kept", "10.0.0.1"))
-    code, said = run_task(node, "backup", str(copy), *port, "--data-dir", "none")
+    code, said = node.attempt("backup", str(copy), *port, "--data-dir", "none")
     check_equal((code, said), (1, "nacre: there is no store in none\n"), "a folder that was named")
     check_equal([x.name for x in node.folder.glob("copy*")], [], "what is left of failures")
-    check_equal(run_task(node, "backup", str(copy), *port), (0, f"written: {copy}\n"), "backup")
+    check_equal(node.attempt("backup", str(copy), *port), (0, f"written: {copy}\n"), "backup")
     check(" 1 instances" in sound(node, copy), sound(node, copy))
-    code, said = run_task(node, "restore", str(copy))  # to ./data
+    code, said = node.attempt("restore", str(copy))  # to ./data
     check_equal(code, 0, f"restore: {said}")
     ask(node, "POST", INSTANCE, **persistent("kept", "10.0.0.2"))
     other = node.folder / "other"
-    check_equal(run_task(node, "backup", str(other), *port)[0], 0, "backup next to ./data")
+    check_equal(node.attempt("backup", str(other), *port)[0], 0, "backup next to ./data")
     check(" 2 instances" in sound(node, other), "a port that was named takes precedence over ./data")
 
 
@@ -306,13 +296,13 @@ def test_configurations_that_are_only_in_the_log_are_restored(node):
     node.start()
     for content in ("old", "new"):
         ask(node, "POST", configs, "true", content=content, **key)
-    check_equal(run_task(node, "backup", str(copy), "--port", str(node.port))[0], 0, "backup")
+    check_equal(node.attempt("backup", str(copy), "--port", str(node.port))[0], 0, "backup")
     node.stop()
     database = sqlite3.connect(copy)
     database.executescript("DELETE FROM config; DELETE FROM config_history; DELETE FROM config_history_size")
     database.close()
     node.starts += 1
-    code, said = run_task(node, "restore", str(copy), "--data-dir", f"node-data-{node.starts}")
+    code, said = node.attempt("restore", str(copy), "--data-dir", f"node-data-{node.starts}")
     check_equal(code, 0, f"restore: {said}")
     node.start(same_data=True)
     ask(node, "GET", configs, "new", **key)
@@ -325,13 +315,13 @@ def test_show_prints_the_store_of_a_running_node(node):
     ask(node, "PUT", INSTANCE, **persistent("kept", "10.0.0.1", weight=7))
     folder = node.data
     copy = node.folder / "copy"
-    check_equal(run_task(node, "backup", str(copy), "--data-dir", str(folder))[0], 0, "backup")
+    check_equal(node.attempt("backup", str(copy), "--data-dir", str(folder))[0], 0, "backup")
 
     def store_files():
         return sorted(x.name for x in folder.glob("store*"))
 
     before = store_files()
-    shown = [json.loads(run_task(node, "store", "show", str(x))[1]) for x in (folder, copy)]
+    shown = [json.loads(node.attempt("store", "show", str(x))[1]) for x in (folder, copy)]
     check_equal(store_files(), before, "the files of the node")
     check_equal(shown[0], shown[1], "the same in a folder and its copy")
     (service,) = shown[0]["services"]
@@ -365,8 +355,7 @@ def test_a_copy_is_of_the_folder_that_was_named(node):
         for number in range(5):
             before, registered = sum(acknowledged), sum(min(x, addresses) for x in acknowledged)
             copy = written.folder / f"copy-{number}"
-            code, said = run_task(node, "backup", str(copy), "--data-dir", str(data), "--port",
-                                  str(node.port))
+            code, said = node.attempt("backup", str(copy), "--data-dir", str(data), "--port", str(node.port))
             check_equal((code, said), (0, f"written: {copy}\n"), "backup")
             instances = int(re.search(r"(\d+) instances", sound(node, copy))[1])
             check(instances >= registered, f"{instances} of {registered} instances are in the copy")
@@ -376,9 +365,9 @@ def test_a_copy_is_of_the_folder_that_was_named(node):
         for writer in writers:
             writer.join()
     last = written.folder / "last"
-    check_equal(run_task(node, "backup", str(last), "--data-dir", str(data))[0], 0, "backup")
+    check_equal(node.attempt("backup", str(last), "--data-dir", str(data))[0], 0, "backup")
     written.stop()
-    check_equal(sound(node, last), run_task(node, "store", "check", str(data))[1].removeprefix(
+    check_equal(sound(node, last), node.attempt("store", "check", str(data))[1].removeprefix(
         f"{data}: "), "the copy and the store that it is of")
 
 
@@ -390,7 +379,7 @@ def test_a_copy_that_fails_leaves_nothing(node):
         file.seek(4_096)
         file.write(bytes(4_096))
     copy = node.folder / "copy"
-    code, said = run_task(node, "backup", str(copy), "--data-dir", str(folder))
+    code, said = node.attempt("backup", str(copy), "--data-dir", str(folder))
     check(code == 1 and said.startswith(f"nacre: {folder}/store.db can't be used: "), said)
     check_equal([x.name for x in node.folder.glob("copy*")], [], "what is left of the copy")
 
@@ -402,19 +391,19 @@ def test_no_restore_destroys_a_store(node):
         ask(node, "POST", INSTANCE, **persistent("kept", f"10.0.0.{number}"))
         copy = node.folder / f"copy-{number}"
         folder = str(node.data)
-        check_equal(run_task(node, "backup", str(copy), "--data-dir", folder)[0], 0, "backup")
+        check_equal(node.attempt("backup", str(copy), "--data-dir", folder)[0], 0, "backup")
     node.stop()
     restored = node.folder / "restored"
     for number in range(3):
-        code, said = run_task(node, "restore", str(node.folder / f"copy-{number}"), "--replace",
-                              "--data-dir", str(restored))
+        code, said = node.attempt("restore", str(node.folder / f"copy-{number}"), "--replace",
+                                  "--data-dir", str(restored))
         check_equal(code, 0, f"restore: {said}")
     aside = sorted(x.name for x in restored.iterdir() if x.is_dir())
     check_equal(aside, ["store.replaced-1", "store.replaced-2"], "what was replaced")
     for number, folder in enumerate([restored / x for x in aside] + [restored], 1):
-        said = run_task(node, "store", "check", str(folder))[1]
+        said = node.attempt("store", "check", str(folder))[1]
         check(f" {number} instances" in said, f"{folder}: {said}")
     bad = node.folder / "bad"
     bad.write_text("no store" * 1_000)
-    code, said = run_task(node, "restore", str(bad), "--data-dir", str(node.folder / "new"))
+    code, said = node.attempt("restore", str(bad), "--data-dir", str(node.folder / "new"))
     check_equal((code, said), (1, f"nacre: {bad} can't be used: file is not a database\n"), "error")

@@ -5,10 +5,11 @@ import pty
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.commands import run
 from tests.harness.nodes import AUTH_ON
 from tests.harness.processes import PROCESSES
 from tests.harness.proxy import Proxy
-from tests.system.process.commands import register, run
+from tests.system.process.commands import register
 
 
 def run_on_terminal(node, *words, answer):

@@ -15,7 +15,6 @@ import pathlib
 from tests.harness import openapi, program
 from tests.harness.checks import check
 from tests.harness.nodes import start_all
-from tests.system.process.access import read_secret
 from tests.system.recorded import answers, replay_auth
 from tests.system.recorded.scenarios import (
     ConfigScenario,
@@ -76,7 +75,7 @@ def play_with_logins(node, files):
     key = base64.b64encode(replay_auth.TOKEN_KEY).decode()
     node.options = ["--set", f"nacos.core.auth.plugin.nacos.token.secret.key={key}"]
     node.start(settings=AUTH_SETTINGS["auth"])
-    code = read_secret(node, "first-admin-code")
+    code = node.read_secret("first-admin-code")
     scenarios = [replay_auth.Scenario(x, code) for x in files]
     fresh = [x for x in scenarios if x.content.get("fresh")]
     for x in fresh:

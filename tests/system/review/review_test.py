@@ -10,11 +10,10 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-from tests.harness import program
+from tests.harness import commands, program
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
 from tests.harness.processes import PROCESSES
-from tests.system.process import access, commands
 
 DELAY_S = 15
 SETTINGS = [AUTH_ON]
@@ -51,11 +50,10 @@ class Site:
         return text
 
     def log_in(self, user):
-        token = wait_for(lambda: isinstance(x := access.log_in(self.home, user, "secret"), str) and x, "a login")
-        self.logins[user] = {"accessToken": token}
+        self.logins[user] = {"accessToken": self.home.await_login(user, "secret")}
 
     def add_users(self):
-        code = access.read_secret(self.home, "first-admin-code")
+        code = self.home.read_secret("first-admin-code")
         self.send(self.home, "", "POST", "/nacos/v1/auth/users/admin", code=code, password="secret")
         self.log_in("nacos")
         self.send(self.home, "nacos", "POST", "/nacos/v3/console/core/namespace", customNamespaceId="prod",

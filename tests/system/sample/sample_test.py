@@ -3,10 +3,10 @@ backup was restored. Then two users change the same configuration at the same ti
 
 import concurrent.futures
 import hashlib
-import subprocess
 import threading
 
-from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness import commands
+from tests.harness.checks import check, wait_for
 from tests.harness.nodes import start_all
 from tests.harness.program import main
 from tests.harness.sample import mall
@@ -16,9 +16,7 @@ from tests.harness.sample.site import Site
 
 
 def command(node, *words):
-    done = subprocess.run([node.binary, *words, "--data-dir", node.data], stdin=subprocess.DEVNULL,
-                          capture_output=True, text=True, timeout=TIMEOUT_S, check=False)
-    check_equal(done.returncode, 0, f"exit status of {words}: {done.stdout}{done.stderr}")
+    commands.run(node, *words, "--data-dir", node.data, server=False)
 
 
 def start_again(site):

@@ -34,8 +34,7 @@ class Publisher:
 
     def __init__(self, sites):
         self.sites = collections.deque(sites)
-        self.tokens = {x: wait_for(lambda x=x: x.log_in(x.nodes[0], *USER), f"the publisher logs in at {x.name}")
-                       for x in sites}
+        self.tokens = {x: x.nodes[0].await_login(*USER) for x in sites}
         self.acknowledged, self.excused = [], set()
         self.large_left = 0
         # Held during each publish. A check holds it to see the sites at rest.

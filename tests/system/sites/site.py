@@ -84,19 +84,12 @@ class Site:
 
     def add_admin(self):
         first = self.nodes[0]
-        file = first.folder / f"node-data-{first.starts}/first-admin-code"
-        code = wait_for(lambda: file.exists() and file.read_text().strip(), "the code for the administrator")
+        code = first.read_secret("first-admin-code")
         first.token = ""
         wait_for(lambda: first.send_form("POST", "/nacos/v1/auth/users/admin", code=code, password=PASSWORD)[0] == 200,
                  "the administrator is created")
         for x in self.nodes:
-            x.token = ""
-            x.token = wait_for(lambda x=x: self.log_in(x, "nacos", PASSWORD), "the administrator logs in")
-
-    @staticmethod
-    def log_in(node, user, password):
-        status, text = node.send_form("POST", "/nacos/v1/auth/login", username=user, password=password)
-        return status == 200 and json.loads(text)["accessToken"]
+            x.token = x.await_login("nacos", PASSWORD)
 
     # --- operators ---
 

@@ -75,7 +75,7 @@ def test_each_remedy_ends_its_finding_and_then_tokens_work_at_the_standby(run):
         site.settings.append(key)
         site.restart(site.nodes[0])
         site.nodes[0].token = ""
-        site.nodes[0].token = site.log_in(site.nodes[0], "nacos", PASSWORD)
+        site.nodes[0].token = site.nodes[0].log_in("nacos", PASSWORD)
         site.use_node(0)
     register(east, "pay", "10.1.0.1", clusterName="SH")
     register(west, "pay", "10.2.0.1", clusterName="SH")
@@ -93,7 +93,7 @@ def test_each_remedy_ends_its_finding_and_then_tokens_work_at_the_standby(run):
     check_text(west.type("sites", "check", "east"), "This site can take over from east.")
 
     wait_for(lambda: time.time() > created + 1, "the user is older than new tokens")
-    login = {"accessToken": east.log_in(east.nodes[0], "shop", PASSWORD)}
+    login = {"accessToken": east.nodes[0].log_in("shop", PASSWORD)}
     check_equal(request_as(west, login, "POST", INSTANCE, serviceName="moved", namespaceId="prod", ip="10.1.0.9", port=1),
                 (200, "ok"), "a registration with a token of east")
     east.await_ips("moved", "10.1.0.9")
