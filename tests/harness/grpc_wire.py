@@ -317,9 +317,12 @@ async def connect_sdk(port, version=SETUP["clientVersion"], app=None, **options)
     x = await connect(port, **options)
     await x.call("ServerCheckRequest", {})
     x.open_stream()
-    labels = SETUP["labels"] | ({"AppName": app} if app else {})
-    x.write("ConnectionSetupRequest", {**SETUP, "clientVersion": version, "labels": labels})
+    x.write("ConnectionSetupRequest", setup(version, app))
     return x
+
+
+def setup(version, app):
+    return {**SETUP, "clientVersion": version, "labels": SETUP["labels"] | ({"AppName": app} if app else {})}
 
 
 def registration(service, ip, port=8080, kind="registerInstance"):

@@ -18,9 +18,9 @@ from tests.harness.checks import Failed, Unavailable, check, check_equal, eventu
 from tests.harness.disks import MIB, Disks
 from tests.harness.nodes import AUTH_ON, start_all
 from tests.harness.program import absolute, main
+from tests.harness.sdk import Sdk
 from tests.harness.web import bearer
 from tests.system.cluster.names import Names
-from tests.system.guards.sdk import Sdk, start_loop
 
 READINESS = "/nacos/v1/console/health/readiness"
 WITH_ADMIN = [AUTH_ON, "nacre.auth.admin-password=admin password"]
@@ -294,7 +294,6 @@ def test_an_open_console_port_of_one_node_is_reported_although_the_switches_are_
 def test(run):
     run.names = Names(run.folder)
     with Disks(run.folder) as run.disks:
-        start_loop()
         run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(run))
 
 

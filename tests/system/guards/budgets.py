@@ -6,8 +6,8 @@ import time
 from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.grpc_wire import registration, subscription
 from tests.harness.nodes import CONFIGS
+from tests.harness.sdk import RESOURCE_EXHAUSTED, Sdk, envelope, message, on_loop, outcome_of
 from tests.system.guards.requests import KIB, MIB, Request, answer_on, has_answer, long_poll
-from tests.system.guards.sdk import RESOURCE_EXHAUSTED, Sdk, envelope, message, on_loop, outcome_of
 
 SHARE = 64 * MIB
 GREEDY, OTHER = "127.0.2.1", "127.0.2.100"

@@ -5,9 +5,9 @@ import signal
 import time
 
 from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
+from tests.harness.sdk import PlainConnection, Sdk, await_all, connect, envelope, message, on_loop, outcome_of
 from tests.system.guards.bystanders import Bystanders
 from tests.system.guards.inputs import MESSAGE, VALUES, numbers
-from tests.system.guards.sdk import PlainConnection, Sdk, await_all, connect, envelope, message, on_loop, outcome_of
 
 SILENCE_S = 5
 LOAD_S = 2.5 * SILENCE_S

@@ -5,8 +5,8 @@ import threading
 
 from tests.harness.grpc_wire import registration
 from tests.harness.nodes import INSTANCE
+from tests.harness.sdk import Sdk, envelope, message
 from tests.system.guards.requests import Request, has_answer
-from tests.system.guards.sdk import Sdk, envelope, message
 
 SERVICE, SOURCE = "bystanders", "127.0.0.2"
 CONNECTED = [f"10.1.0.{x}" for x in range(1, 5)]

@@ -14,12 +14,12 @@ from tests.harness.linux import has_own_network
 from tests.harness.nodes import SHORT_WARM_UP
 from tests.harness.not_judged import not_judged
 from tests.harness.ports import PORTS
+from tests.harness.sdk import PATIENCE_S, PlainConnection
 from tests.system.ai.registry import card, direct, ref, store_agent, store_server
 from tests.system.guards.bystanders import Bystanders
 from tests.system.guards.calls import AWAITED, INSTANCE, REFERRING, all_calls
 from tests.system.guards.crowd import PROMPT_PUSHES, Late, Watcher, add_listeners, call_all
-from tests.system.guards.requests import JSON, PATIENCE_S
-from tests.system.guards.sdk import PlainConnection
+from tests.system.guards.requests import JSON
 from tests.system.guards.site import Site
 from tests.system.guards.stopwatch import Stopwatch, cpu_s, is_working
 from tests.system.logins.every_call_test import GROUP, NAME, SPACE

@@ -8,9 +8,9 @@ import struct
 from tests.harness.checks import SLOWNESS, Failed, check_equal, wait_for
 from tests.harness.grpc_wire import registration, subscription
 from tests.harness.nodes import CONFIGS
+from tests.harness.sdk import PATIENCE_S, PlainConnection, envelope, message, on_loop, outcome_of
 from tests.system.guards.budgets import waiting_polls
-from tests.system.guards.requests import PATIENCE_S, Request, answer_on, form, has_answer, long_poll
-from tests.system.guards.sdk import PlainConnection, envelope, message, on_loop, outcome_of
+from tests.system.guards.requests import Request, answer_on, form, has_answer, long_poll
 from tests.system.guards.stopwatch import Stopwatch
 
 LISTENERS, LISTENED_EACH = 1000, 20

@@ -4,15 +4,23 @@ users may see, revoked logins, scans, and the limit of JSON values."""
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main
 from tests.system.guards import (
-    audit, budgets, busy_node, json_values, long_requests, privacy, ref_times, revocations, scans, strangers)
-from tests.system.guards.sdk import start_loop
+    audit,
+    budgets,
+    busy_node,
+    json_values,
+    long_requests,
+    privacy,
+    ref_times,
+    revocations,
+    scans,
+    strangers,
+)
 from tests.system.guards.site import play
 
 AT_A_TIME = 2
 
 
 def test(run):
-    start_loop()
     cases = cases_of(busy_node, budgets, long_requests, audit, privacy, revocations, ref_times, scans, strangers,
                      json_values, names=run.options.names)
     run_cases(cases, lambda case: play(run, case), AT_A_TIME)

@@ -5,9 +5,10 @@ import time
 
 from tests.harness.checks import NeedsPlainBuild, check, check_equal, eventually
 from tests.harness.nodes import CONFIGS, INSTANCE, SHORT_WARM_UP
+from tests.harness.sdk import PATIENCE_S
 from tests.system.ai.registry import A2A, MCP, agent, card, data_of, direct, listed, server, store_agent, store_server
 from tests.system.guards import inputs
-from tests.system.guards.requests import MIB, PATIENCE_S
+from tests.system.guards.requests import MIB
 
 VALUES_MAX = 600_000
 INSTANCES = 100_000

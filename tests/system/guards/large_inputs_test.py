@@ -13,11 +13,7 @@ import time
 from tests.harness import xds_wire
 from tests.harness.checks import Failed, check
 from tests.harness.program import main
-from tests.system.guards import inputs, syntax_checks
-from tests.system.guards.bystanders import Bystanders
-from tests.system.guards.costs import MB, PEAK_MAX, TABLES, play_tables
-from tests.system.guards.requests import MIB, Request, form
-from tests.system.guards.sdk import (
+from tests.harness.sdk import (
     RESOURCE_EXHAUSTED,
     Sdk,
     XdsConnection,
@@ -27,8 +23,11 @@ from tests.system.guards.sdk import (
     message,
     on_loop,
     outcome_of,
-    start_loop,
 )
+from tests.system.guards import inputs, syntax_checks
+from tests.system.guards.bystanders import Bystanders
+from tests.system.guards.costs import MB, PEAK_MAX, TABLES, play_tables
+from tests.system.guards.requests import MIB, Request, form
 from tests.system.guards.site import Site
 
 # Each sender has an address of its own, so that together they can use all of the node's budget.
@@ -192,7 +191,6 @@ def add_options(parser):
 
 
 def test(run):
-    start_loop()
     trial = Trial(run)
     names = run.options.names
     if not names or not all(x.startswith(TABLES) for x in names):  # it takes long to make the inputs

@@ -7,12 +7,10 @@ import socket
 import urllib.parse
 from dataclasses import dataclass, field
 
-from tests.harness.checks import TIMEOUT_S
 from tests.harness.nodes import CONFIGS, text_of
+from tests.harness.sdk import PATIENCE_S
 
 KIB, MIB = 1 << 10, 1 << 20
-# A request may wait behind many expensive ones. This only ends a test that would hang.
-PATIENCE_S = 3 * TIMEOUT_S
 FORM, JSON = "application/x-www-form-urlencoded", "application/json"
 BOUNDARY = b"--end-of-a-field"
 MULTIPART = f"multipart/form-data; boundary={BOUNDARY[2:].decode()}"

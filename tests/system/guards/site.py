@@ -9,8 +9,8 @@ import time
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, INSTANCE, Node, list_together, start_all
 from tests.harness.processes import is_sanitized, memory_kib
-from tests.system.guards.requests import KIB, MIB, PATIENCE_S
-from tests.system.guards.sdk import Sdk
+from tests.harness.sdk import PATIENCE_S, Sdk
+from tests.system.guards.requests import KIB, MIB
 
 # A faulty node is killed before it endangers the machine.
 KILLED_AT = 2200 * MIB

@@ -14,9 +14,8 @@ from tests.harness.checks import check, wait_for
 from tests.harness.grpc_wire import registration, subscription
 from tests.harness.nodes import text_of
 from tests.harness.program import main
-from tests.system.guards.requests import PATIENCE_S
+from tests.harness.sdk import PATIENCE_S
 from tests.system.guards.rows import CONSOLE, MAIN, Row, Switches, grpc_types, http_rows
-from tests.system.guards.sdk import start_loop
 from tests.system.guards.site import play
 from tests.system.logins.every_call_test import GROUP, HIDDEN, NAME, NAMED, SPACE, USUAL, fill
 
@@ -245,7 +244,6 @@ def test_relays_to_other_nodes(site):
 
 
 def test(run):
-    start_loop()
     run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: play(run, case), at_a_time=2)
 
 

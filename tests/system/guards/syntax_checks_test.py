@@ -3,12 +3,10 @@
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main
 from tests.system.guards import syntax_checks
-from tests.system.guards.sdk import start_loop
 from tests.system.guards.site import play
 
 
 def test(run):
-    start_loop()
     run_cases(cases_of(syntax_checks, names=run.options.names), lambda case: play(run, case))
 
 

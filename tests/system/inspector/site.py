@@ -1,12 +1,10 @@
 """The nodes and clients of one case."""
 
-import asyncio
 import json
 import socket
-import threading
 
-from tests.harness import grpc_wire
-from tests.harness.checks import check_equal, wait_for
+from tests.harness.checks import wait_for
+from tests.harness.sdk import NamingSdk
 
 SERVICE = "orders"
 FIRST, SECOND = "127.0.7.1", "127.0.7.2"
@@ -59,36 +57,6 @@ def crash(node, kind, key, restarts):
     return wait_for(restarting, f"{kind} is listed as restarting")
 
 
-class Sdk:
-    """A gRPC connection. One that doesn't acknowledge pushes looks frozen to its node."""
-
-    def __init__(self, loop, node, **options):
-        self.loop, self.token = loop, node.token
-        self.connection = self.run(grpc_wire.connect_sdk(node.port + 1000, **options))
-        wait_for(lambda: self.ask("HealthCheckRequest", {})["resultCode"] == 200, "the connection is set up")
-
-    def run(self, coroutine):
-        return asyncio.run_coroutine_threadsafe(coroutine, self.loop).result()
-
-    def ask(self, kind, body):
-        return self.run(self.connection.call(kind, {**body, "headers": {"accessToken": self.token}}))[1]
-
-    def call(self, kind, body):
-        answer = self.ask(kind, body)
-        check_equal(answer["resultCode"], 200, answer)
-
-    def register(self, ip, service=SERVICE):
-        self.call("InstanceRequest", grpc_wire.registration(service, ip))
-
-    def pushed(self):
-        """The addresses in the last push."""
-        lists = [x["serviceInfo"] for kind, x in self.connection.requests if kind == "NotifySubscriberRequest"]
-        return ips_of(lists[-1]) if lists else None
-
-    def close(self):
-        self.loop.call_soon_threadsafe(self.connection.close)
-
-
 class UdpSubscriber:
     """A 1.x client that acknowledges no push, as behind a firewall."""
 
@@ -110,8 +78,6 @@ class Site:
     def __init__(self, run, disks, name):
         self.run, self.disks, self.name = run, disks, name
         self.nodes, self.clients = [], []
-        self.loop = asyncio.new_event_loop()
-        threading.Thread(target=self.loop.run_forever, daemon=True).start()
 
     def node(self):
         """A standalone one that isn't started yet."""
@@ -142,12 +108,12 @@ class Site:
         wait_for(lambda: all(set(ips) <= set(listed(x, service)) for x in self.nodes), "all nodes list the instances")
 
     def sdk(self, node, **options):
-        self.clients.append(Sdk(self.loop, node, **options))
+        self.clients.append(NamingSdk(node, **options))
         return self.clients[-1]
 
     def subscriber(self, node, app, acknowledges=True, service=SERVICE, **more):
         sdk = self.sdk(node, app=app, acknowledges=acknowledges)
-        sdk.call("SubscribeServiceRequest", {**grpc_wire.subscription(service), **more})
+        sdk.subscribe(service, **more)
         wait_for(lambda: sdk.pushed() is not None, f"{app} gets its first push")
         return sdk
 
@@ -161,4 +127,3 @@ class Site:
         for x in self.nodes:
             if x.runs():
                 x.kill()
-        self.loop.call_soon_threadsafe(self.loop.stop)

@@ -85,7 +85,7 @@ def test_a_lost_sync_shows_as_a_repair_by_verify(site):
     def unsent_service():
         attempt = next(attempts)
         failed = crash(owner, "distro-sync", peer.address, attempt)
-        sdk.register(FIRST, service := f"lost-{attempt}")
+        sdk.register(service := f"lost-{attempt}", FIRST)
         wait_for(lambda: any(x["action"] == "sent" for x in owner.get(trace_path(service))["steps"]),
                  "the third node gets the change")
         rows = owner.get(ACTORS, kind="distro-sync", key=peer.address)["actors"]
@@ -119,7 +119,7 @@ def test_a_registration_over_http_is_traced(site):
 def test_a_registration_over_grpc_and_its_end_are_traced(site):
     first, owner, _ = subscribed_cluster(site)
     sdk = site.sdk(owner)
-    sdk.register(SECOND)
+    sdk.register(SERVICE, SECOND)
     await_change(first, SECOND, REGISTER, lambda _: distro_ways(site, owner.address, REGISTER))
     sdk.close()
     await_change(first, SECOND, DEREGISTER, lambda _: distro_ways(site, owner.address, DEREGISTER))
@@ -140,7 +140,7 @@ def test_a_snapshot_is_one_step(site):
     restarted.kill()
     ips = [f"127.0.7.{x}" for x in range(1, 6)]
     for ip in ips:
-        site.sdk(first).register(ip)
+        site.sdk(first).register(SERVICE, ip)
     wait_for(lambda: listed(site.nodes[1]) == ips, "both running nodes have the instances")
     restarted.start(same_data=True)
     wait_for(lambda: listed(restarted) == ips, "the node has the instances")

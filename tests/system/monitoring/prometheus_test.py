@@ -10,8 +10,8 @@ from tests.harness import program
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.linux import system_call
 from tests.harness.nodes import start_all
+from tests.harness.sdk_clients import SdkClients
 from tests.system.monitoring.prometheus import DEPLOY, RULES, Prometheus
-from tests.system.process.sdk_clients import SdkClients
 
 DISK_BYTES = 48 << 20
 # These panels are empty if nothing is wrong, or without TLS.
@@ -45,7 +45,7 @@ def fill(disk):
 
 def use(node):
     """A client gets a push after another one has registered an instance."""
-    with SdkClients(node.port + 1000, "s", 2) as clients:
+    with SdkClients(node, "s", 2) as clients:
         wait_for(lambda: len(clients.pushed()[0] or ()) == 2, "a client gets a push")
 
 

@@ -11,9 +11,10 @@ from tests.harness.checks import TIMEOUT_S, NeedsPlainBuild, Unavailable, check,
 from tests.harness.linux import system_call, write_text
 from tests.harness.nodes import INSTANCE, Node
 from tests.harness.processes import is_emulated, is_sanitized
+from tests.harness.sdk import NamingSdk
 from tests.system.durability.site import Machine, Site, await_answer, await_leader, start
 from tests.system.linearizable.clock import Clock
-from tests.system.naming.clients import PORT, Heartbeats, Sdk
+from tests.system.naming.clients import PORT, Heartbeats
 
 CLONE_NEWTIME = 0x80
 # What a busy machine may add to a promised time.
@@ -122,7 +123,7 @@ class NamingSite(Site):
         return clock
 
     def sdk(self, node):
-        return self.at_end.enter_context(contextlib.closing(Sdk(node)))
+        return self.at_end.enter_context(contextlib.closing(NamingSdk(node)))
 
     def heartbeats(self, service, nodes_by_ip):
         """Registers each instance at its node, and sends heartbeats there until the case ends."""

@@ -6,7 +6,7 @@ import time
 
 from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.nodes import cluster, start_all
-from tests.system.process.sdk_clients import SdkClients
+from tests.harness.sdk_clients import SdkClients
 from tests.system.process.timed import timed
 
 SERVICES = 40
@@ -102,7 +102,7 @@ def victims_of(node, kinds):
 def test_killing_any_actor_loses_nothing(node):
     node.start()
     fill(node)
-    with SdkClients(node.port + 1000, "grpc", CLIENTS) as clients:
+    with SdkClients(node, "grpc", CLIENTS) as clients:
         for serial, victim in enumerate(victims_of(node, KINDS_ALONE)):
             kill_and_heal(node, clients, victim, serial)
     node.stop()
@@ -114,7 +114,7 @@ def test_killing_any_actor_of_a_cluster_loses_nothing(node):
     start_all(nodes)
     first = nodes[0]
     fill(first)
-    with SdkClients(first.port + 1000, "grpc", CLIENTS) as clients:
+    with SdkClients(first, "grpc", CLIENTS) as clients:
         victims = victims_of(first, KINDS_IN_CLUSTER)
         for serial, victim in enumerate(victims):
             kill_and_heal(first, clients, victim, serial)

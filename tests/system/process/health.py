@@ -17,7 +17,7 @@ from tests.harness.nodes import INSTANCE, cluster, start_all
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES, is_sanitized, memory_kib
 from tests.harness.program import ROOT, SKIPPED
-from tests.system.process.sdk_clients import SdkClients
+from tests.harness.sdk_clients import SdkClients
 from tests.system.process.timed import timed
 from tests.system.process.udp_push import Subscriber
 
@@ -166,7 +166,7 @@ def test_all_hear_of_it_within_two_intervals(node):
     put(nodes[0], "s", target.port)
     owner = owner_of(nodes, "s")
     with contextlib.ExitStack() as stack:
-        over_grpc = [stack.enter_context(SdkClients(x.port + 1000, "s", 1, registers=False))
+        over_grpc = [stack.enter_context(SdkClients(x, "s", 1, registers=False))
                      for x in nodes]
         for healthy in (False, True):
             over_udp = [Subscriber(x, "s", acknowledges=True) for x in nodes]

@@ -7,7 +7,7 @@ import json
 from tests.harness.checks import TIMEOUT_S, check, check_equal
 from tests.harness.grpc_wire import subscription
 from tests.harness.nodes import CONFIGS
-from tests.system.process.sdk_clients import connect_and_await_setup
+from tests.harness.sdk_clients import connect_and_await_setup
 
 CONTENT = "".join(f'键{n}: "a\\b"\r\n' for n in range(20_000))
 QUERIES = (

@@ -18,8 +18,9 @@ import urllib.parse
 
 from tests.harness.checks import TIMEOUT_S, NeedsPlainBuild, check, check_equal, eventually, wait_for
 from tests.harness.processes import PROCESSES, is_emulated, is_sanitized
+from tests.harness.sdk import awaited
+from tests.harness.sdk_clients import SdkClients
 from tests.system.process.programs import write_program
-from tests.system.process.sdk_clients import SdkClients
 from tests.system.process.timed import timed
 
 
@@ -225,11 +226,11 @@ def test_a_node_that_stops_serves_sdks_until_it_sends_them_away(node):
     """Also while somebody takes his time to read an answer of HTTP."""
     node.start(settings=["nacos.naming.service.metadata.length=9000000",
                          "nacre.http.body-bytes-max=9000000"])
-    with SdkClients(node.port + 1000, "s", 1) as clients:
+    with SdkClients(node, "s", 1) as clients:
         with slow_reader(node):
             node.process.send_signal(signal.SIGTERM)
             eventually(lambda: is_refused(node.port), 2, "HTTP takes nobody any more")
-            kind, body = clients.run(clients.clients[0].call("HealthCheckRequest", {}))
+            kind, body = awaited(clients.clients[0].connection.call("HealthCheckRequest", {}))
             check_equal(kind, "HealthCheckResponse", body)
             check_equal(clients.lost(), 0, "streams that ended before HTTP did")
         check_equal(PROCESSES.wait(node.process, TIMEOUT_S), 0, "exit status")

@@ -3,7 +3,7 @@
 import json
 
 from tests.harness.checks import check, check_equal, wait_for
-from tests.system.process.sdk_clients import SdkClients
+from tests.harness.sdk_clients import SdkClients
 
 JSON = "nacre.log.format=json"
 
@@ -16,7 +16,7 @@ def test_events_and_requests_are_in_files_of_their_own(node):
     logs = node.folder / "logs"
     node.start(settings=[JSON, f"nacre.log.file={logs}/nacre.log", f"nacre.log.access-file={logs}/access.log"])
     node.request("POST", "/nacos/v1/ns/instance", serviceName="a\"\n", ip="1.1.1.1", port=80, password="hidden")
-    with SdkClients(node.port + 1000, "shop", 1):
+    with SdkClients(node, "shop", 1):
         pass
     node.stop()
     events = [x["event"] for x in lines_of(logs / "nacre.log")]

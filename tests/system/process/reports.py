@@ -10,7 +10,7 @@ import urllib.parse
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import cluster, start_all
 from tests.harness.processes import PROCESSES
-from tests.system.process.sdk_clients import SdkClients
+from tests.harness.sdk_clients import SdkClients
 from tests.system.process.timed import timed
 from tests.system.process.udp_push import Subscriber
 
@@ -183,7 +183,7 @@ def test_multipart_names_need_no_quotes(node):
 
 def test_connections_of_one_program_are_one_subscriber(node):
     node.start()
-    with SdkClients(node.port + 1000, "shop", 3):
+    with SdkClients(node, "shop", 3):
         wait_for(lambda: node.get(f"{NS}/service/subscribers", serviceName="shop")["count"], "it is listed")
         for path in (f"{NS}/service/subscribers", "/nacos/v3/admin/ns/service/subscribers"):
             answer = node.get(path, serviceName="shop", pageNo=1, pageSize=10)

@@ -8,8 +8,8 @@ from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.commands import run
 from tests.harness.grpc_wire import subscription
 from tests.harness.nodes import SHORT_WARM_UP
+from tests.harness.sdk_clients import connect_and_await_setup
 from tests.system.discovery.instances import register
-from tests.system.process.sdk_clients import connect_and_await_setup
 
 JAVA_1, GO, UNKNOWN = "Nacos-Java-Client:v1.4.6", "Nacos-Go-Client:v2.3.5", "Nacos-Wire:v1"
 EMPTY, UNNAMED, OUTDATED = "Nacos' empty list", "a list without a name", "an outdated list"

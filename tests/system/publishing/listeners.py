@@ -8,8 +8,8 @@ import threading
 from tests.harness.checks import Failed, check_equal, wait_for
 from tests.harness.grpc_wire import SETUP, CallFailed, field
 from tests.harness.nodes import CONFIGS
+from tests.harness.sdk import PlainConnection, Sdk, envelope, message, on_loop
 from tests.system.guards.requests import Request, answer_on, form
-from tests.system.guards.sdk import PlainConnection, Sdk, envelope, message, on_loop
 from tests.system.publishing.command import GROUP, NAMESPACE
 
 

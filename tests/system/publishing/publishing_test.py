@@ -2,7 +2,6 @@
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main
-from tests.system.guards.sdk import start_loop
 from tests.system.guards.site import play
 from tests.system.publishing import rollouts, syntax
 
@@ -11,7 +10,6 @@ AT_A_TIME = 4
 
 
 def test(run):
-    start_loop()
     run_cases(cases_of(rollouts, syntax, names=run.options.names), lambda case: play(run, case), AT_A_TIME)
 
 

@@ -1,4 +1,4 @@
-"""gRPC clients with long and compressed messages, and with logins in the envelope."""
+"""Blocking gRPC clients. They can send long and compressed messages, and logins in the envelope."""
 
 import asyncio
 import collections
@@ -9,10 +9,11 @@ import threading
 import time
 
 from tests.harness import grpc_wire
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import TIMEOUT_S, check, check_equal
 from tests.harness.grpc_wire import ACK, DATA, END_HEADERS, END_STREAM, HEADERS, CallFailed, field, frame
-from tests.system.guards.requests import PATIENCE_S
 
+# A request may wait behind many expensive ones. This only ends a test that would hang.
+PATIENCE_S = 3 * TIMEOUT_S
 FRAME_BYTES, FIRST_WINDOW, WINDOW_SETTING = 16_384, 65_535, 4
 SENDS_GZIP = b"\x00\x0dgrpc-encoding\x04gzip"
 RESOURCE_EXHAUSTED = 8
@@ -20,11 +21,7 @@ NOT_SET_UP = 301
 
 # All connections live on this loop, so that they answer the node while a test waits for something else.
 LOOP = asyncio.new_event_loop()
-
-
-def start_loop():
-    """Not during the import: a thread that exists before the test enters its own network stays outside."""
-    threading.Thread(target=LOOP.run_forever, daemon=True).start()
+THREAD, STARTING = threading.Thread(target=LOOP.run_forever, daemon=True), threading.Lock()
 
 
 def on_loop(function, *arguments):
@@ -34,11 +31,12 @@ def on_loop(function, *arguments):
     return awaited(call())
 
 
-def awaited(awaitable):
-    async def wait():
-        return await asyncio.wait_for(awaitable, PATIENCE_S)
-
-    return asyncio.run_coroutine_threadsafe(wait(), LOOP).result()
+def awaited(awaitable, within_s=PATIENCE_S):
+    # Not during the import: a thread that exists before the test enters its own network stays outside.
+    with STARTING:
+        if not THREAD.is_alive():
+            THREAD.start()
+    return asyncio.run_coroutine_threadsafe(asyncio.wait_for(awaitable, within_s), LOOP).result()
 
 
 def header(name, value):
@@ -134,8 +132,8 @@ class XdsConnection(Connection):
             self.calls[stream].set_result(("DiscoveryResponse", {"errorCode": 0}))
 
 
-def connect(port, source="127.0.0.1", kind=Connection):
-    return awaited(LOOP.create_connection(kind, "127.0.0.1", port, local_addr=(source, 0)))[1]
+def connect(port, source=None, kind=Connection, ip="127.0.0.1"):
+    return awaited(LOOP.create_connection(kind, ip, port, local_addr=source and (source, 0)))[1]
 
 
 def outcome_of(answer):
@@ -157,18 +155,19 @@ def await_all(answers):
 class Sdk:
     """One connection. It never connects or registers again by itself."""
 
-    def __init__(self, node, token="", source="127.0.0.1", version="Nacos-Java-Client:v3.0.3", set_up=True,
-                 kind=Connection):
+    def __init__(self, node, token="", source=None, version="Nacos-Java-Client:v3.0.3", set_up=True, kind=Connection,
+                 app=None):
         self.login = {"accessToken": token} if token else {}
-        self.connection = connect(node.port + 1000, source, kind)
+        self.patience_s = node.patience_s
+        self.connection = connect(node.port + 1000, source, kind, node.ip)
         self.call("ServerCheckRequest", {})
         on_loop(self.connection.open_stream)
         if set_up:
-            on_loop(self.connection.write, "ConnectionSetupRequest", {**grpc_wire.SETUP, "clientVersion": version})
+            on_loop(self.connection.write, "ConnectionSetupRequest", grpc_wire.setup(version, app))
             self.await_setup()
 
     def await_setup(self):
-        deadline = time.monotonic() + PATIENCE_S
+        deadline = time.monotonic() + self.patience_s
         while self.outcome(message(envelope("HealthCheckRequest", {}))) != ("error", 0):
             check(time.monotonic() < deadline and not self.has_ended(), "the connection is not set up")
             time.sleep(0.01)
@@ -180,7 +179,8 @@ class Sdk:
         return outcome_of(self.begin(data))
 
     def try_to_call(self, kind, body, login=None):
-        return awaited(self.begin(message(envelope(kind, body, self.login if login is None else login))))[1]
+        request = message(envelope(kind, body, self.login if login is None else login))
+        return awaited(self.begin(request), self.patience_s)[1]
 
     def call(self, kind, body):
         answer = self.try_to_call(kind, body)
@@ -200,3 +200,29 @@ class Sdk:
 
     def close(self):
         on_loop(self.connection.reset)
+
+
+class NamingSdk(Sdk):
+    """It has the login of the node's requests. One that doesn't acknowledge pushes looks frozen."""
+
+    def __init__(self, node, app=None, acknowledges=True):
+        super().__init__(node, node.token, version=grpc_wire.SETUP["clientVersion"], kind=PlainConnection, app=app)
+        self.connection.acknowledges = acknowledges
+
+    def register(self, service, ip, **fields):
+        body = grpc_wire.registration(service, ip)
+        body["instance"].update(fields)
+        self.call("InstanceRequest", body)
+
+    def deregister(self, service, ip):
+        self.call("InstanceRequest", grpc_wire.registration(service, ip, kind="deregisterInstance"))
+
+    def subscribe(self, service, **more):
+        return self.call("SubscribeServiceRequest", grpc_wire.subscription(service) | more)["serviceInfo"]
+
+    def pushes(self):
+        return [body["serviceInfo"] for kind, body in self.received() if kind == "NotifySubscriberRequest"]
+
+    def pushed(self):
+        """The addresses in the last push, or None."""
+        return sorted(x["ip"] for x in lists[-1]["hosts"]) if (lists := self.pushes()) else None
