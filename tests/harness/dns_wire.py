@@ -7,11 +7,25 @@ from tests.harness.checks import TIMEOUT_S
 
 A, AAAA, SRV = 1, 28, 33
 NOERROR, SERVFAIL, NXDOMAIN, REFUSED = 0, 2, 3, 5
+ANSWER, NAME_OF_QUESTION, TTL_S = 0x8580, 0xC00C, 5
 
 
 def query(name, kind=A, number=1):
     labels = b"".join(bytes([len(x)]) + x for x in name.encode().split(b"."))
     return struct.pack(">6H", number, 0x0100, 1, 0, 0, 0) + labels + struct.pack(">BHH", 0, kind, 1)
+
+
+def answer(message, address_of):
+    """What a name server returns for a query. `address_of(name)` is an IPv4 address, or None."""
+    labels, at = [], 12
+    while size := message[at]:
+        labels.append(message[at + 1:at + 1 + size].decode().lower())
+        at += 1 + size
+    address, record = address_of(".".join(labels)), b""
+    if address and int.from_bytes(message[at + 1:at + 3]) == A:
+        record = struct.pack(">HHHIH", NAME_OF_QUESTION, A, 1, TTL_S, 4) + socket.inet_aton(address)
+    head = struct.pack(">5H", ANSWER | (NOERROR if address else NXDOMAIN), 1, bool(record), 0, 0)
+    return message[:2] + head + message[12:at + 5] + record
 
 
 class Response:

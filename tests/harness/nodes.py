@@ -125,6 +125,11 @@ class Node:
         """Like `request`, with the parameters in the body. @returns status and text"""
         return self.request(method, path, FORM | (headers or {}), body=urllib.parse.urlencode(fields))
 
+    def import_archive(self, archive, **parameters):
+        """@returns status and text"""
+        return self.request("POST", CONFIGS, {"Content-Type": web.MULTIPART}, web.multipart(file=archive),
+                            **parameters, **{"import": "true"})
+
     def get(self, path, **parameters):
         status, text = self.request("GET", path, **parameters)
         check(status == 200, f"GET {path} {parameters}: {status} {text}")

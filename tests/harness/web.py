@@ -7,6 +7,9 @@ import urllib.parse
 
 from tests.harness.checks import TIMEOUT_S
 
+BOUNDARY = b"--end-of-a-field"
+MULTIPART = f"multipart/form-data; boundary={BOUNDARY[2:].decode()}"
+
 
 class Answer(typing.NamedTuple):
     status: int
@@ -45,3 +48,13 @@ def request(address, method, path, headers=None, **parameters):
 
 def bearer(token):
     return {"Authorization": f"Bearer {token}"}
+
+
+def multipart(**fields):
+    """The field `file` is sent as a file."""
+    parts = []
+    for name, value in fields.items():
+        file_name = '; filename="configs.zip"' if name == "file" else ""
+        head = f'\r\nContent-Disposition: form-data; name="{name}"{file_name}\r\n\r\n'
+        parts += [BOUNDARY, head.encode(), value if isinstance(value, bytes) else value.encode(), b"\r\n"]
+    return b"".join([*parts, BOUNDARY, b"--\r\n"])

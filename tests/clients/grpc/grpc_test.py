@@ -10,6 +10,7 @@ import time
 from tests.clients.grpc import h2spec_cases, stacks
 from tests.clients.grpc.frame_relay import PING, FrameRelay
 from tests.clients.sdks.kits import install_usable
+from tests.harness.certificates import make_certificate
 from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal
 from tests.harness.network import become_a_host
 from tests.harness.processes import PROCESSES
@@ -187,15 +188,8 @@ def try_strangers(run, identity, report):
 def make_identity(folder):
     """@returns files: a certificate for this host that vouches for itself, and its key"""
     identity = folder / "certificate.pem", folder / "key.pem"
-    kind = ["-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
-    names = "subjectAltName=DNS:localhost,IP:127.0.0.1"
-    extensions = ["-addext", names, "-addext", "basicConstraints=critical,CA:FALSE"]
-    files = ["-out", str(identity[0]), "-keyout", str(identity[1])]
-    subprocess.run(
-        ["openssl", "req", *kind, "-days", "90", "-subj", "/CN=localhost", *extensions, *files],
-        check=True,
-        capture_output=True,
-    )
+    make_certificate("localhost", *identity, "-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1",
+                     "-addext", "basicConstraints=critical,CA:FALSE", days=90)
     return identity
 
 

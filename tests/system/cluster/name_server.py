@@ -2,14 +2,10 @@
 it."""
 
 import asyncio
-import socket
-import struct
 
+from tests.harness import dns_wire
 from tests.harness.network import ROUTER
 
-TYPE_A, CLASS_IN = 1, 1
-ANSWER, NOT_FOUND = 0x8580, 3
-TTL_S = 5
 RESOLVER = f"nameserver {ROUTER}\noptions timeout:1 attempts:2 ndots:5\n"
 
 
@@ -26,18 +22,4 @@ class NameServer(asyncio.DatagramProtocol):
         self.transport = transport
 
     def datagram_received(self, data, addr):
-        """Answers a query, which has one question."""
-        labels, place = [], 12
-        while size := data[place]:
-            labels.append(data[place + 1 : place + 1 + size].decode().lower())
-            place += 1 + size
-        question = data[12 : place + 5]
-        kind = struct.unpack(">H", question[-4:-2])[0]
-        address = self.addresses.get(".".join(labels))
-        records = b""
-        if address and kind == TYPE_A:
-            records = struct.pack(">HHHIH", 0xC00C, TYPE_A, CLASS_IN, TTL_S, 4)
-            records += socket.inet_aton(address)
-        flags = ANSWER | (0 if address else NOT_FOUND)
-        header = data[:2] + struct.pack(">HHHHH", flags, 1, 1 if records else 0, 0, 0)
-        self.transport.sendto(header + question + records, addr)
+        self.transport.sendto(dns_wire.answer(data, self.addresses.get), addr)

@@ -9,6 +9,7 @@ import sys
 from tests.harness import dns_wire as dns
 from tests.harness import xds_wire as xds
 from tests.harness.cases import add_names
+from tests.harness.certificates import Authority
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, wait_for
 from tests.harness.grpc_wire import field
 from tests.harness.nodes import AUTH_ON
@@ -16,7 +17,6 @@ from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import main
 from tests.system.discovery.instances import register
 from tests.system.discovery.lone_node import run_module, start
-from tests.system.logins.certificates import Authority
 from tests.system.peers.steps import attempt, command
 
 INVALID_ARGUMENT, PERMISSION_DENIED, RESOURCE_EXHAUSTED, UNIMPLEMENTED, UNAVAILABLE = 3, 7, 8, 12, 14

@@ -7,8 +7,9 @@ import time
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON
 from tests.harness.program import ROOT
+from tests.harness.web import MULTIPART, multipart
 from tests.system.guards import inputs
-from tests.system.guards.requests import KIB, MULTIPART, Request, form, multipart
+from tests.system.guards.requests import KIB, Request, form
 
 # 8 KiB, and the fields that each entry has.
 ENTRY_MAX = 9 * KIB

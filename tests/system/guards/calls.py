@@ -6,10 +6,11 @@ import urllib.parse
 
 from tests.harness.grpc_wire import CallFailed
 from tests.harness.sdk import PlainConnection, Sdk, envelope, message, on_loop
+from tests.harness.web import MULTIPART, multipart
 from tests.system.ai.registry import as_text, card, direct
 from tests.system.guards import inputs
 from tests.system.guards.crowd import LISTENERS_IP, reset, sent
-from tests.system.guards.requests import JSON, KIB, MIB, MULTIPART, Request, answer_on, has_answer, multipart
+from tests.system.guards.requests import JSON, KIB, MIB, Request, answer_on, has_answer
 from tests.system.guards.rows import grpc_types, http_rows
 from tests.system.logins.every_call_test import GROUP, NAME, NAMED, SPACE, USUAL
 

@@ -10,7 +10,8 @@ from tests.harness import xds_wire
 from tests.harness.grpc_wire import field
 from tests.harness.nodes import CONFIGS, INSTANCE
 from tests.harness.sdk import header
-from tests.system.guards.requests import JSON, KIB, MIB, MULTIPART, Request, form, multipart
+from tests.harness.web import MULTIPART, multipart
+from tests.system.guards.requests import JSON, KIB, MIB, Request, form
 
 # Each leaves room for the rest of its request.
 BODY, MESSAGE, SHORT = 32 * MIB - 4 * KIB, 10 * MIB - 4 * KIB, 60 * KIB

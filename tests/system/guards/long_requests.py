@@ -6,8 +6,9 @@ import json
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import CONFIGS, INSTANCE
 from tests.harness.sdk import RESOURCE_EXHAUSTED, envelope, message
+from tests.harness.web import MULTIPART, multipart
 from tests.system.guards.inputs import BODY, CLONE, LOGIN, MCP, MESSAGE, SERVICE, entries, gzip_bomb, numbers
-from tests.system.guards.requests import JSON, KIB, MIB, MULTIPART, Request, form, multipart
+from tests.system.guards.requests import JSON, KIB, MIB, Request, form
 from tests.system.guards.site import password_of
 
 LONG = 65 * KIB

@@ -4,8 +4,9 @@ import hashlib
 import json
 
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.web import MULTIPART, multipart
 from tests.system.guards.inputs import archive
-from tests.system.guards.requests import MULTIPART, Request, long_poll, multipart
+from tests.system.guards.requests import Request, long_poll
 
 LISTS_BY_ADDRESS = ("/nacos/v3/admin/cs/listener", "/nacos/v1/cs/listener", "/nacos/v3/console/cs/config/listener/ip",
                     "/nacos/v1/cs/communication/watcherConfigs")

@@ -12,22 +12,10 @@ from tests.harness.sdk import PATIENCE_S
 
 KIB, MIB = 1 << 10, 1 << 20
 FORM, JSON = "application/x-www-form-urlencoded", "application/json"
-BOUNDARY = b"--end-of-a-field"
-MULTIPART = f"multipart/form-data; boundary={BOUNDARY[2:].decode()}"
 
 
 def form(**fields):
     return urllib.parse.urlencode(fields).encode()
-
-
-def multipart(**fields):
-    """The field `file` is sent as a file."""
-    parts = []
-    for name, value in fields.items():
-        file_name = '; filename="configs.zip"' if name == "file" else ""
-        head = f'\r\nContent-Disposition: form-data; name="{name}"{file_name}\r\n\r\n'
-        parts += [BOUNDARY, head.encode(), value if isinstance(value, bytes) else value.encode(), b"\r\n"]
-    return b"".join([*parts, BOUNDARY, b"--\r\n"])
 
 
 @dataclass

@@ -8,11 +8,12 @@ from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.harness.grpc_wire import registration
 from tests.harness.nodes import CONFIGS, INSTANCE
 from tests.harness.sdk import PlainConnection, envelope, message, on_loop, outcome_of
+from tests.harness.web import MULTIPART, multipart
 from tests.system.ai.registry import card
 from tests.system.guards import inputs
 from tests.system.guards.busy_node import paused
 from tests.system.guards.crowd import LISTENERS_IP, PROMPT_PUSHES, Watcher, add_listeners, call_all, sent
-from tests.system.guards.requests import JSON, MULTIPART, Request, answer_on, form, has_answer, multipart
+from tests.system.guards.requests import JSON, Request, answer_on, form, has_answer
 from tests.system.guards.stopwatch import Stopwatch, cpu_s
 
 STATUS = Request("GET", "/nacre/admin/status")

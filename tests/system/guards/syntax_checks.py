@@ -8,11 +8,12 @@ import time
 from tests.harness.checks import SLOWNESS, check, check_equal
 from tests.harness.nodes import CONFIGS, INSTANCE
 from tests.harness.sdk import PlainConnection
+from tests.harness.web import MULTIPART, multipart
 from tests.system.guards.bystanders import Bystanders
 from tests.system.guards.costs import MB, PEAK_MAX
 from tests.system.guards.crowd import PROMPT_PUSHES, Watcher
 from tests.system.guards.inputs import MESSAGE, repeated
-from tests.system.guards.requests import KIB, MIB, MULTIPART, Request, multipart
+from tests.system.guards.requests import KIB, MIB, Request
 from tests.system.guards.stopwatch import Stopwatch, cpu_s
 
 CHECK = "/nacre/admin/configs/check"

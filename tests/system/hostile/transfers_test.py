@@ -51,8 +51,7 @@ def send_form(node, body, **parameters):
 
 
 def send(node, archive, **parameters):
-    head = b'--part\r\nContent-Disposition: form-data; name="file"; filename="a.zip"\r\n\r\n'
-    return send_form(node, head + archive + b"\r\n--part--\r\n", **parameters)
+    return node.import_archive(archive, policy="OVERWRITE", **parameters)
 
 
 def clone(node, items, **parameters):

@@ -4,10 +4,10 @@ import asyncio
 import concurrent.futures
 
 from tests.harness import grpc_wire
+from tests.harness.certificates import Authority
 from tests.harness.checks import check, check_equal
 from tests.harness.ports import PORTS
 from tests.harness.web import bearer
-from tests.system.logins.certificates import Authority
 from tests.system.logins.ldap_server import BASE, ODD_NAME, READER_PASSWORD, LdapServer, dn_of, password_of
 from tests.system.logins.permissions import check_permissions, error_of
 from tests.system.logins.site_of_company import THIS_HOST, caller, refusal

@@ -13,11 +13,11 @@ import threading
 import time
 import urllib.parse
 
+from tests.harness.certificates import Authority
 from tests.harness.checks import check, check_equal, eventually
 from tests.harness.ports import PORTS
 from tests.harness.web import bearer
 from tests.system.console import browser
-from tests.system.logins.certificates import Authority
 from tests.system.logins.permissions import check_permissions
 from tests.system.logins.provider import SECRET, Key, Provider, encoded, unsigned
 from tests.system.logins.site_of_company import THIS_HOST, TIMEOUT_S, caller, refusal

@@ -6,12 +6,12 @@ import re
 
 from tests.harness import commands
 from tests.harness.admin_answers import answers_of
+from tests.harness.certificates import Authority
 from tests.harness.checks import Unavailable, check, check_equal, eventually
 from tests.harness.nodes import AUTH_ON, METRICS, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import Run
 from tests.harness.web import bearer
-from tests.system.logins.certificates import Authority
 
 TIMEOUT_S = 120
 ADMIN_PASSWORD = "password-of-the-local-administrator"

@@ -1,23 +1,9 @@
 """A DNS server on loopback, for a test with a network of its own."""
 
 import socket
-import struct
 import threading
 
-TYPE_A = 1
-ANSWER, NO_SUCH_NAME = 0x8180, 0x8183
-NAME_OF_QUESTION = 0xC00C
-
-
-def answer(query, domain):
-    end = query.index(0, 12)
-    question = query[12:end + 5]
-    is_known = query[12:end].endswith(domain)
-    records = b""
-    if is_known and int.from_bytes(query[end + 1:end + 3]) == TYPE_A:
-        records = struct.pack("!HHHIH", NAME_OF_QUESTION, TYPE_A, 1, 60, 4) + socket.inet_aton("127.0.0.1")
-    head = struct.pack("!5H", ANSWER if is_known else NO_SUCH_NAME, 1, bool(records), 0, 0)
-    return query[:2] + head + question + records
+from tests.harness import dns_wire
 
 
 def serve_names(domain):
@@ -33,7 +19,7 @@ def serve_names(domain):
             if b"silent" in query:
                 ignored.append(query)
             else:
-                server.sendto(answer(query, domain.encode()), client)
+                server.sendto(dns_wire.answer(query, lambda x: "127.0.0.1" if x.endswith(domain) else None), client)
 
     threading.Thread(target=serve, daemon=True).start()
     return ignored

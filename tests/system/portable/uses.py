@@ -64,9 +64,7 @@ def export(node):
 
 def delete_and_import(node, archive):
     node.request("DELETE", CONFIGS, dataId="shop.yaml", group="G")
-    body = b'--b\r\nContent-Disposition: form-data; name="file"; filename="a.zip"\r\n\r\n' + archive + b"\r\n--b--\r\n"
-    _, text = node.request("POST", CONFIGS, {"Content-Type": "multipart/form-data; boundary=b"}, body,
-                           **{"import": "true"})
+    _, text = node.import_archive(archive)
     check_equal(json.loads(text)["data"]["succCount"], 1, f"imported configurations in {text}")
 
 

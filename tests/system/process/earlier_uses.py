@@ -51,10 +51,7 @@ def test_an_import_takes_missing_and_unknown_types_from_the_names(node):
             files.writestr(f"G/{name}", "a: 1")
         files.writestr(".metadata.yml", "metadata:\n- {dataId: a.yaml, group: G}\n"
                        "- {dataId: b.yaml, group: G, type: yaml.}\n- {dataId: c.yaml, group: G, type: text}\n")
-    body = (b'--end\r\nContent-Disposition: form-data; name="file"; filename="a.zip"\r\n\r\n' + archive.getvalue()
-            + b"\r\n--end--\r\n")
-    _, text = node.request("POST", CONFIGS, {"Content-Type": "multipart/form-data; boundary=end"}, body,
-                           **{"import": "true"})
+    _, text = node.import_archive(archive.getvalue())
     check_equal([x["dataId"] for x in json.loads(text)["data"].get("warningData", [])], ["a.yaml", "b.yaml"], text)
     check_equal([x["type"] for x in node.get("/nacre/admin/configs/list", sort="name")["configs"]],
                 ["yaml", "yaml", "text"], "the types")

@@ -43,9 +43,7 @@ def report_in(answer):
 
 
 def imported(node, archive, policy, namespace="public"):
-    body = b'--part\r\nContent-Disposition: form-data; name="file"; filename="a.zip"\r\n\r\n%s\r\n--part--\r\n' % archive
-    return report_in(node.request("POST", CONFIGS, {"Content-Type": "multipart/form-data; boundary=part"}, body,
-                                  policy=policy, namespace=namespace, **{"import": "true"}))
+    return report_in(node.import_archive(archive, policy=policy, namespace=namespace))
 
 
 def cloned(node, names, policy, namespace):

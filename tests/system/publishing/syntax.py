@@ -5,8 +5,9 @@ import re
 
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import CONFIGS
+from tests.harness.web import MULTIPART, multipart
 from tests.system.guards.inputs import CLONE, IMPORT, archive
-from tests.system.guards.requests import FORM, JSON, KIB, MULTIPART, form, multipart
+from tests.system.guards.requests import FORM, JSON, KIB, form
 from tests.system.publishing.command import GROUP, ROLLOUTS, Command, add_namespaces, history, key
 
 REFUSING = "nacre.configs.refuse-broken=staging,prod"

@@ -20,9 +20,9 @@ import urllib.parse
 import urllib.request
 import zipfile
 
+from tests.harness.web import MULTIPART, multipart
 from tests.system.recorded import answers
 
-BOUNDARY = "form-boundary"
 # Values that differ between servers.
 OWN_VALUES = {
     "createTime",
@@ -58,13 +58,7 @@ def form_with_file(fields, entries):
     with zipfile.ZipFile(file, "w") as archive:
         for name, text in entries.items():
             archive.writestr(name, text)
-    parts = [(f'name="{name}"', str(value).encode()) for name, value in fields.items()]
-    parts.append(('name="file"; filename="a.zip"', file.getvalue()))
-    body = b""
-    for about, value in parts:
-        head = f"--{BOUNDARY}\r\nContent-Disposition: form-data; {about}\r\n\r\n"
-        body += head.encode() + value + b"\r\n"
-    return body + f"--{BOUNDARY}--\r\n".encode()
+    return multipart(**{name: str(x) for name, x in fields.items()}, file=file.getvalue())
 
 
 def encode(request):
@@ -74,7 +68,7 @@ def encode(request):
     how = request.get("body", "form" if request["method"] == "POST" else "query")
     if "zip" in request:
         body = form_with_file(request["params"], request["zip"])
-        headers["Content-Type"] = f"multipart/form-data; boundary={BOUNDARY}"
+        headers["Content-Type"] = MULTIPART
     elif how == "form":
         body = form.encode()
         headers.setdefault("Content-Type", "application/x-www-form-urlencoded")

@@ -4,6 +4,7 @@ import json
 import os
 import subprocess
 
+from tests.harness.certificates import make_certificate
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually, wait_for
 from tests.harness.nodes import CONFIGS, INSTANCE, SHORT_WARM_UP, Node, list_together
 from tests.harness.sample.frameworks import LASTING
@@ -47,9 +48,7 @@ class Site:
     def make_secure(self):
         key = self.folder / "key.pem"
         names = ",".join(f"IP:{ip}" for ip in {x.ip for x in self.nodes})
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes",
-                        "-days", "90", "-subj", f"/CN={self.name}", "-addext", f"subjectAltName={names}",
-                        "-keyout", key, "-out", self.certificate], check=True, capture_output=True)
+        make_certificate(self.name, self.certificate, key, "-addext", f"subjectAltName={names}", days=90)
         grpc = "nacos.remote.server.rpc.tls"
         self.settings += ["nacos.core.auth.enabled=true", f"server.ssl.certificate={self.certificate}",
                           f"server.ssl.certificate-private-key={key}", f"{grpc}.enableTls=true",
