@@ -4,12 +4,12 @@ The older version is the previous release, or `--from`. It can open only formats
 change is made on a copy of the data next to this file. The test fails if the old version refuses any
 of them, or shows something else."""
 
+from tests.data.folders import DATA, contains, stored_folders, unpack
 from tests.harness import program
 from tests.harness.checks import Failed, check, wait_for
 from tests.harness.nodes import INSTANCE, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.releases import add_previous, install_previous
-from tests.system.process.old_data import DATA, contains, stored_folders, unpack
 
 V3 = "/nacos/v3/admin/ns/instance"
 CONFIG = "/nacos/v1/cs/configs"

@@ -9,6 +9,7 @@ import secrets
 import signal
 import stat
 import subprocess
+import time
 import urllib.parse
 import zipfile
 
@@ -109,6 +110,17 @@ class Node:
 
     def log_text(self):
         return pathlib.Path(self.log.name).read_text(errors="replace")
+
+    def cpu_s(self):
+        # The id that clock_getcpuclockid returns. /proc only has whole ticks.
+        return time.clock_gettime(~self.process.pid << 3 | 2)
+
+    def remembers(self, service):
+        file = self.data / "services"
+        return file.exists() and service.encode() in file.read_bytes()
+
+    def await_remembered(self, service):
+        wait_for(lambda: self.remembers(service), f"the node has saved the name {service}")
 
     # --- requests ---
 

@@ -1,7 +1,6 @@
 """Inputs within their limits whose product is too much: for the AI registry, live reads and searches."""
 
 import concurrent.futures
-import os
 import pathlib
 import re
 import urllib.parse
@@ -23,17 +22,12 @@ def limited_node(run):
     return node
 
 
-def cpu_seconds(node):
-    fields = pathlib.Path(f"/proc/{node.process.pid}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-
 def check_refused(node, ask, reason):
     """`ask` returns a status and a text."""
-    before = cpu_seconds(node)
+    before = node.cpu_s()
     status, text = ask()
     check(status == 400 and reason in text, f"{status} {text[:300]}")
-    used_s = cpu_seconds(node) - before
+    used_s = node.cpu_s() - before
     peak = int(re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{node.process.pid}/status").read_text())[1]) * 1024
     print(f"  {reason}: {used_s:.2f} s of CPU time, at most {peak / 1e6:.0f} MB resident")
     check(used_s < 1 and peak < RESIDENT_BYTES_MAX, "the refusal needs too much")
@@ -94,6 +88,6 @@ def test_a_search_has_a_short_text(run):
                 lambda x: node.request("GET", "/nacos/v3/admin/cs/config/list", configDetail=f"*{x}*"))
     for search in searches:
         check_refused(node, lambda: search("a" * 10_000 + "ba"), "at most 256 bytes")
-        before = cpu_seconds(node)
+        before = node.cpu_s()
         check_equal(search("a" * 250 + "ba")[0], 200, "status of the longest search")
-        check(cpu_seconds(node) - before < 1, "the longest search takes more than a second of CPU time")
+        check(node.cpu_s() - before < 1, "the longest search takes more than a second of CPU time")

@@ -7,7 +7,7 @@ import time
 from tests.harness.checks import check, eventually
 from tests.harness.program import main
 from tests.system.bridge.site import HEALED_S, READY, SETTLED_S, Site, shown
-from tests.system.process.store import on_full_disk
+from tests.system.process.programs import on_full_disk
 
 
 def a_node_is_killed(site, wanted):

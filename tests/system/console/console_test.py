@@ -4,18 +4,18 @@ console/tests/browser/.
 Without --full, it opens each page of a single node, and changes a few things. With --screenshots, it only
 saves pictures of all pages. It is skipped without chromium or npm."""
 
-import signal
 import time
 
 from tests.harness.checks import check
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.sample import mall
-from tests.harness.sample.site import ADMIN, Site
+from tests.harness.sample.site import Site
 from tests.system.console import browser, other_site, own_features
 from tests.system.console.many_services import register_many
-from tests.system.console.names import REFUSING, names_of
+from tests.system.console.names import REFUSING
 from tests.system.console.sdks import connect_sdks
+from tests.system.console.visit import browse
 
 SERVICES = 100_000
 # The page offers to rebalance so many clients of one node, but nodes don't do that by themselves.
@@ -39,26 +39,6 @@ def start_site(nodes, has_logins, more_services=0, settings=()):
         own_features.add_history(site)
     connect_sdks(nodes, SDKS, mall.STRANGE)
     return site
-
-
-def browse(run, site, parts, texts=(), **more):
-    def follow_order(action, number):
-        node = site.nodes[int(number)]
-        if action == "kill":
-            node.kill()
-        elif action in ("freeze", "thaw"):
-            node.process.send_signal(signal.SIGSTOP if action == "freeze" else signal.SIGCONT)
-        else:
-            node.launch(same_data=True, settings=site.settings)
-
-    plan = {
-        "nodes": [x.address for x in site.nodes],
-        "admin": ADMIN if site.has_logins else "",
-        "passwords": site.passwords,
-        "sample": names_of(site.sample),
-        **more,
-    }
-    return browser.browse(run, parts, plan, texts, follow_order)
 
 
 def browse_all(run):

@@ -14,11 +14,11 @@ import threading
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal, wait_for
+from tests.harness.guides import blocks_in
 from tests.harness.network import Network
 from tests.harness.program import main, require
 from tests.system.container.container import NACOS_ID, START, Container
 from tests.system.container.container_test import OPTIONS, READINESS, STARTUP, has_several_users, request
-from tests.system.guides.guides_test import blocks_in
 
 CONFIG = "/nacos/v1/cs/configs?dataId=db&group=G"
 SECRET = {"NACOS_AUTH_IDENTITY_KEY": "x-node", "NACOS_AUTH_IDENTITY_VALUE": "a secret for this test"}

@@ -12,7 +12,7 @@ from tests.system.guards import inputs
 from tests.system.guards.crowd import LISTENERS_IP, reset, sent
 from tests.system.guards.requests import JSON, KIB, MIB, Request, answer_on, has_answer
 from tests.system.guards.rows import grpc_types, http_rows
-from tests.system.logins.every_call_test import GROUP, NAME, NAMED, SPACE, USUAL
+from tests.system.logins.namespaces import GROUP, NAME, NAMED, SPACE, USUAL
 
 # The missing configuration for which all listeners wait.
 AWAITED = "awaited"

@@ -21,8 +21,8 @@ from tests.system.guards.calls import AWAITED, INSTANCE, REFERRING, all_calls
 from tests.system.guards.crowd import PROMPT_PUSHES, Late, Watcher, add_listeners, call_all
 from tests.system.guards.requests import JSON
 from tests.system.guards.site import Site
-from tests.system.guards.stopwatch import Stopwatch, cpu_s, is_working
-from tests.system.logins.every_call_test import GROUP, NAME, SPACE
+from tests.system.guards.stopwatch import Stopwatch, is_working
+from tests.system.logins.namespaces import GROUP, NAME, SPACE
 
 TABLES = "tables"
 GUEST, ANYBODY = "guest", "no authentication"
@@ -117,10 +117,10 @@ class Rounds:
         full, self.stage = self.prepared(), stage
         node = full.node
         node.forget_peak()
-        resident, used_s = node.resident(), cpu_s(node)
+        resident, used_s = node.resident(), node.cpu_s()
         load(node, full.token)
         rests = full.comes_to_rest()
-        peak, used_s = node.peak(), cpu_s(node) - used_s
+        peak, used_s = node.peak(), node.cpu_s() - used_s
         self.peak = max(self.peak, peak)
         check(peak < PEAK_MAX or not node.judges_memory, f"{peak // MB} MB")
         if not rests:

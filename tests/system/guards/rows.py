@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 
 from tests.harness.program import ROOT
-from tests.system.logins.every_call_test import GRPC_TYPES, variants
+from tests.system.logins.namespaces import GRPC_TYPES, variants
 
 MAIN, CONSOLE = "main port", "console port"
 USER_MANAGEMENT = ("Users", "Roles", "Permissions")

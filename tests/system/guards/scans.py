@@ -14,7 +14,7 @@ from tests.system.guards import inputs
 from tests.system.guards.busy_node import paused
 from tests.system.guards.crowd import LISTENERS_IP, PROMPT_PUSHES, Watcher, add_listeners, call_all, sent
 from tests.system.guards.requests import JSON, Request, answer_on, form, has_answer
-from tests.system.guards.stopwatch import Stopwatch, cpu_s
+from tests.system.guards.stopwatch import Stopwatch
 
 STATUS = Request("GET", "/nacre/admin/status")
 STRANGER = "127.0.4.1"
@@ -55,10 +55,10 @@ def test_a_slow_import_holds_up_no_backup_and_no_list(site):
     node = site.start()
     node.register("shop", "10.0.0.1")
     node.publish("app", "text")
-    before = cpu_s(node)
+    before = node.cpu_s()
     uploads = [site.closing(inputs.sql_upload(x).begin(node.port, node.token, STRANGER))
                for x in (inputs.sql_with_many_assignments(), inputs.sql_with_many_tenants())]
-    wait_for(lambda: cpu_s(node) - before > 0.3 or all(map(has_answer, uploads)), "the node reads the files")
+    wait_for(lambda: node.cpu_s() - before > 0.3 or all(map(has_answer, uploads)), "the node reads the files")
     for target in ("/nacre/admin/store/copy", *SERVICE_LISTS, "/nacre/admin/configs/list", f"{inputs.MCP}/list",
                    "/nacre/admin/audit", "/nacre/admin/limits"):
         with Request("GET", target).begin(node.port, node.token) as sock:

@@ -8,11 +8,6 @@ import time
 from tests.harness.fair_clock import waits
 
 
-def cpu_s(node):
-    # The id that clock_getcpuclockid returns. /proc only has whole ticks.
-    return time.clock_gettime(~node.process.pid << 3 | 2)
-
-
 def is_working(node):
     """Whether a thread runs, or waits for a processor or the disk."""
     for thread in pathlib.Path(f"/proc/{node.process.pid}/task").iterdir():

@@ -17,7 +17,7 @@ from tests.harness.program import main
 from tests.harness.sdk import PATIENCE_S
 from tests.system.guards.rows import CONSOLE, MAIN, Row, Switches, grpc_types, http_rows
 from tests.system.guards.site import play
-from tests.system.logins.every_call_test import GROUP, HIDDEN, NAME, NAMED, SPACE, USUAL, fill
+from tests.system.logins.namespaces import GROUP, HIDDEN, NAME, NAMED, SPACE, USUAL, fill
 
 COMBINATIONS = [Switches(*x) for x in itertools.product((False, True), repeat=3)] + [
     Switches(True, None, None), Switches(False, None, None), Switches(True, None, False), Switches(False, True, None)]

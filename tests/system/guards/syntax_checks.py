@@ -14,7 +14,7 @@ from tests.system.guards.costs import MB, PEAK_MAX
 from tests.system.guards.crowd import PROMPT_PUSHES, Watcher
 from tests.system.guards.inputs import MESSAGE, repeated
 from tests.system.guards.requests import KIB, MIB, Request
-from tests.system.guards.stopwatch import Stopwatch, cpu_s
+from tests.system.guards.stopwatch import Stopwatch
 
 CHECK = "/nacre/admin/configs/check"
 LONGEST, LONGEST_UNQUEUED = 10 * MIB, 64 * KIB
@@ -125,9 +125,9 @@ def test_no_short_content_holds_up_an_io_thread(site):
     node = site.start_open()
     faults = []
     for extension, name, make in worst_contents(LONGEST_UNQUEUED):
-        request, before = request_for(CONFIGS, f"a.{extension}", make()), cpu_s(node)
+        request, before = request_for(CONFIGS, f"a.{extension}", make()), node.cpu_s()
         check_equal(request.send(node.port), (200, "true"), name)
-        if (used_s := cpu_s(node) - before) > 0.1 * SLOWNESS and node.judges_memory:
+        if (used_s := node.cpu_s() - before) > 0.1 * SLOWNESS and node.judges_memory:
             faults.append(f"{extension}, {name}: {used_s:.2f} s")
     check_equal(faults, [], "contents that need much CPU time")
 

@@ -14,7 +14,6 @@ In a block with output, each command starts with `$ `, and the lines after it ar
 any text, and each number for any other. A block without prompts has only commands, unless its language is `json` or
 `properties`. With --show, the output is printed, to write it into a page."""
 
-import collections
 import concurrent.futures
 import os
 import pathlib
@@ -25,17 +24,15 @@ import subprocess
 import time
 
 from tests.harness.checks import check
+from tests.harness.guides import DOCUMENTED, blocks_of, matches
 from tests.harness.network import Network
 from tests.harness.program import ROOT, main, require
 from tests.harness.report import Report
 
 COMMANDS = pathlib.Path(__file__).resolve().with_name("commands")
-# The pages use these addresses for their machines.
-DOCUMENTED = "10.0.0."
 PORT, OTHER_PORT = ":8848", ":18848"
 CRON = re.compile(r"^0 3 \* \* \* root ")
 PROMPT = "$ "
-DATA_LANGUAGES = ("json", "properties")
 # These depend on what a node has learned from the others, so they are repeated until the output is right.
 REPEATABLE = ("nacre status", "nacre why", "nacre instances", "nacre connections", "nacre diff", "nacre drain")
 GUIDES = ("first-cluster.md", "services.md", "backup.md", "upgrading.md", "troubleshooting.md", "security.md")
@@ -116,31 +113,6 @@ def commands_of(block):
         here = re.search(r"<<'?(\w+)'?", line)
         end = here[1] if here else None
     return commands
-
-
-def matches(output, expected):
-    """Whether the output has the documented words. Their order may differ, as any node can be the leader."""
-
-    def words(text):
-        return collections.Counter(re.sub(r"\d+", "0", text).split())
-
-    wanted = words(re.sub(r"\S*…\S*", "", expected))
-    seen = words(output)
-    return not wanted - seen and ("…" in expected or seen == wanted)
-
-
-def blocks_of(text):
-    """The blocks of a page that have commands, each with the comment before it."""
-    for found in re.finditer(r"(?:<!-- ([^>]*) -->\s*)?^```(\w*)\n(.*?)^```$", text, re.DOTALL | re.MULTILINE):
-        if found[2] not in DATA_LANGUAGES:
-            yield found[1] or "", found[3]
-
-
-def blocks_in(page, heading):
-    """The blocks with commands in one section of a page, for the tests that have its tools."""
-    section = re.search(rf"^#+ {heading}\n(.*?)(?=^##|\Z)", (ROOT / "docs" / page).read_text(), re.S | re.M)
-    check(section, f"{page} has no section {heading}")
-    return [block for _, block in blocks_of(section[1])]
 
 
 class Tester:

@@ -13,7 +13,7 @@ from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, CONFIGS
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import main
-from tests.system.process.transfers import add_namespace, details, exported, query, report_in
+from tests.system.process.configs import add_namespace, details, exported, query, report_in
 
 MIB = 1 << 20
 INVALID_METADATA, UNREADABLE, EMPTY = 100002, 100004, 100005

@@ -10,11 +10,11 @@ import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, wait_for
+from tests.harness.peers.mariadb import MariaDb
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main, require
 from tests.system.imports.sql_files import HASH, content, nacre
-from tests.system.process.health import MariaDb
 
 PIECES = ["'", "''", '"', "`", "\\", "\\\\", "\\'", "\\n", "\\N", "\\.", "\n\\.\n", "\n", "\r\n", "\r", "\t", "\x1a", "\b", "\x7f", ";", ";\n",
           "-- ", "#", "/*", "*/", "/*!40101 x */", "$$", "$a$", "\\%", "\\_", "%", "),(", "NULL", "0x41", " ", "\u00a0", "\ufeff", "密码", "😀",

@@ -14,8 +14,17 @@ from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.harness.processes import PROCESSES, memory_kib
 from tests.harness.program import main
 from tests.harness.report import Report
-from tests.system.ai.oversized import cpu_seconds
-from tests.system.imports.sql_files import configs_sql, content, has, insert, nacre, send_json, start_with_users, upload, write
+from tests.system.imports.sql_files import (
+    configs_sql,
+    content,
+    has,
+    insert,
+    nacre,
+    send_json,
+    start_with_users,
+    upload,
+    write,
+)
 
 COUNT, WRITERS = 10_000, 32
 MEMORY_MAX_KIB = 200 * 1000
@@ -167,10 +176,10 @@ def check_hostile(run, name, body, wanted_status, wanted_text):
 def check_stop(run):
     node = run.node()
     node.start()
-    idle = cpu_seconds(node)
+    idle = node.cpu_s()
     with concurrent.futures.ThreadPoolExecutor() as pool:
         answer = pool.submit(upload, node, endless_updates())
-        wait_for(lambda: cpu_seconds(node) > idle + 1, "the node reads the file")
+        wait_for(lambda: node.cpu_s() > idle + 1, "the node reads the file")
         node.stop()
         check_equal(answer.result()[0], 503, "the status of the upload")
 

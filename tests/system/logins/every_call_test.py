@@ -11,19 +11,20 @@ from tests.harness.cases import cases_of, run_cases
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.program import ROOT, main
 from tests.harness.web import bearer
-from tests.system.ai.registry import card, data_of, direct, store_agent, store_server
+from tests.system.logins.namespaces import (
+    GROUP,
+    GRPC_TYPES,
+    HIDDEN,
+    NAME,
+    NAMED,
+    ROLLOUTS,
+    SPACE,
+    USUAL,
+    fill,
+    variants,
+)
 from tests.system.logins.permissions import error_of
 from tests.system.logins.site_of_company import play
-
-# All names contain the word, and all addresses the network. Requests only contain the names that start with `named`.
-HIDDEN = re.compile(r"\S{0,30}(?:hidden|127\.77\.)\S{0,30}")
-SPACE, GROUP, NAME = "named-space", "named-group", "named-thing"
-NAMED = {"namespaceId": SPACE, "tenant": SPACE, "from": SPACE, "to": SPACE, "groupName": GROUP, "group": GROUP,
-         "serviceName": NAME, "service": NAME, "dataId": NAME, "mcpName": NAME, "agentName": NAME, "config": NAME}
-USUAL = {"pageNo": 1, "pageSize": 100, "search": "blur", "text": "i", "id": 1, "nid": 1, "state": "all",
-         "inContent": "true", "ip": "127.0.0.1", "onlyStatus": "false", "withInstances": "true"}
-ROLLOUTS = "/nacre/admin/rollouts"
-GRPC_TYPES = re.compile(r'"(\w+Request)"')
 
 
 def rows():
@@ -31,39 +32,6 @@ def rows():
     for line in (ROOT / "docs/http-api.md").read_text(encoding="utf-8").splitlines():
         for method, path in re.findall(r"`([A-Z]+) (/[^`]*)`", line.rpartition(" | ")[2]):
             yield method, path if path.startswith("/nacre") else f"/nacos{path}", "shows all names" in line
-
-
-def fill(node, space):
-    """Gives the namespace one of everything."""
-    ids = {"namespaceId": space}
-    steps = [("POST", "/nacos/v1/console/namespaces", {"customNamespaceId": space, "namespaceName": "hidden-title"})]
-    for group, name in ((GROUP, NAME), ("hidden-group", "hidden-thing")):
-        service = {**ids, "groupName": group, "serviceName": name, "service": name}
-        steps += [
-            ("POST", "/nacos/v1/ns/instance", {**service, "ip": "127.77.0.1", "port": 1, "ephemeral": "false",
-                                               "metadata": '{"key":"hidden-value"}'}),
-            ("PUT", "/nacre/admin/overrides", {**service, "instance": "127.77.0.1:1", "weight": 2, "reason": "hidden"}),
-            ("POST", "/nacos/v1/cs/configs", {"tenant": space, "group": group, "dataId": name, "content": "hidden"}),
-            ("POST", ROLLOUTS, {**ids, "groupName": group, "dataId": name, "content": "hidden 2", "message": "hidden"}),
-        ]
-    for method, path, form in steps:
-        status, text = node.request(method, path, **form)
-        check_equal(status, 200, f"{method} {path}: {text}")
-        if path == ROLLOUTS:
-            widened = node.request("POST", f"{ROLLOUTS}/widen", **form, **json.loads(text), addresses="127.77.0.4")
-            check_equal(widened[0], 200, widened[1])
-    data_of(store_server(node, "POST", NAME, endpoint=direct(1, "127.77.0.2"), form=ids, description="hidden"))
-    data_of(store_agent(node, "POST", card(NAME, "1", description="hidden"), **ids))
-    check_equal(node.request("PUT", "/nacre/admin/review", **ids, exemptGroups="hidden-mapping")[0], 200, "a review")
-    draft = node.request("POST", "/nacre/admin/drafts", **ids, groupName=GROUP, dataId=NAME, content="hidden draft")
-    check_equal(draft[0], 200, draft[1])
-
-
-def variants(path, actor_ids):
-    if "{id}" in path:
-        return [path.replace("{id}", str(x)) for x in actor_ids]
-    path = path.replace("{group@@name}", f"{GROUP}@@{NAME}").replace("namespaceId/*", f"namespaceId/{SPACE}")
-    return [path.replace("*", NAME)]
 
 
 def answers_of(node, console, token, method, path):

@@ -2,9 +2,9 @@
 
 import shutil
 import subprocess
+import sys
 
 from tests.harness import program
-from tests.system.process import lifecycle, store
 
 
 def test(run):
@@ -13,10 +13,10 @@ def test(run):
     subprocess.run([clone / "scripts/build", "node"], check=True)
     subprocess.run(["cmake", "--install", clone / "build/release", "--prefix", installed], check=True)
     shutil.rmtree(clone)
-    run.nacre = str(installed / "bin/nacre")
-    program.isolate()  # only the build downloads
-    lifecycle.test_the_log_names_the_address_that_is_listened_on(run.node())
-    store.test_what_was_said_outlives_the_process(run.node())
+    cases = ["test_the_log_names_the_address_that_is_listened_on", "test_what_was_said_outlives_the_process"]
+    for case in cases:  # one by one, so that an unknown name fails
+        subprocess.run([sys.executable, "-m", "tests.system.process.process_test", "--nacre", installed / "bin/nacre",
+                        case], check=True)
 
 
 def add_options(parser):

@@ -14,12 +14,12 @@ import threading
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Failed, Unavailable, check, check_equal, wait_for
+from tests.harness.guides import DOCUMENTED, blocks_in
 from tests.harness.network import Network
 from tests.harness.nodes import CONFIGS
 from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT, absolute, main
 from tests.system.cluster.names import replace_files
-from tests.system.guides.guides_test import DOCUMENTED, blocks_in
 from tests.system.package.booted import BootedMachine, new_system
 from tests.system.package.machine import DATA, PROPERTIES, VERSIONS, check_life_of_deb, execute, make_deb
 

@@ -4,7 +4,6 @@ import os
 
 from tests.clients.sdks import kits
 from tests.clients.sdks.clients import Client
-from tests.clients.sdks.configurations import ORDERS
 from tests.harness.checks import check, check_equal
 from tests.harness.peers import keycloak
 from tests.system.console import browser
@@ -53,7 +52,7 @@ def test_the_recipe_for_keycloak(run):
     for namespace, is_allowed in (("test", True), ("prod", False)):
         client = Client(run.log("java"))
         client.start(kit, node.address, namespace, run.new_folder("java") / "home")
-        line = client.ask("publish", ORDERS, content="x")
+        line = client.ask("publish", dataId="orders.service:prod.yaml", group="INTEROP", content="x")
         check_equal(line == {"answer": "ok"}, is_allowed, f"success of a publish in {namespace}: {line}")
         client.quit()
     [change] = node.get("/nacre/admin/changes", accessToken=admin)["changes"]

@@ -10,7 +10,7 @@ from tests.harness.nodes import start_all
 from tests.harness.peers import nginx
 from tests.harness.program import ROOT
 from tests.harness.sample.site import Site
-from tests.system.console.console_test import browse
+from tests.system.console.visit import browse
 from tests.system.peers.steps import content_of, ports_of, publish, register
 
 SERVICE = "shop"

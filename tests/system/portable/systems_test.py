@@ -11,12 +11,12 @@ from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal, wait_for
 from tests.harness.linux import has_own_network
 from tests.harness.nodes import INSTANCE, start_all
+from tests.harness.peers.mariadb import MariaDb
 from tests.harness.processes import memory_kib
 from tests.harness.program import ROOT, absolute, main, require
 from tests.system.cluster.names import replace_files
 from tests.system.portable import roots, uses
 from tests.system.portable.name_server import serve_names
-from tests.system.process.health import MariaDb
 
 PASSWORD = "s3cret"
 NEW_CALLS = "rseq,clone3,statx,faccessat2,close_range,copy_file_range,membarrier,renameat2"

@@ -9,7 +9,7 @@ import zipfile
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import CONFIGS, INSTANCE, Node, cluster
-from tests.system.process import health
+from tests.system.process import probed
 
 DOMAIN = "test"
 
@@ -137,8 +137,8 @@ def check_a_database(place, port, password):
     node = place.node("checker")
     node.unprobed = ""  # this network has only loopback
     node.start()
-    health.put(node, "db", port)
+    probed.put(node, "db", port)
     checker = {"type": "MYSQL", "user": "probe", "pwd": password, "cmd": "select 1"}
-    check_equal(health.configure(node, "db", checker), (200, "ok"), "a MySQL check")
-    health.gets_result(node, "db", "answered")
+    check_equal(probed.configure(node, "db", checker), (200, "ok"), "a MySQL check")
+    probed.gets_result(node, "db", "answered")
     node.stop()

@@ -4,7 +4,8 @@ import subprocess
 
 from tests.harness import program
 from tests.harness.linux import leave_the_machines_network
-from tests.system.process.health import Target, becomes, gets_result, put
+from tests.system.process.health import Target, becomes
+from tests.system.process.probed import gets_result, put
 
 TARGET = "10.231.9.2"
 

@@ -5,7 +5,6 @@ import json
 import os
 import selectors
 import shutil
-import signal
 import socket
 import subprocess
 import sys
@@ -14,15 +13,15 @@ import time
 
 from tests.harness.checks import Unavailable, check, check_equal, eventually, wait_for
 from tests.harness.nodes import INSTANCE, cluster, start_all
+from tests.harness.peers.mariadb import MariaDb
 from tests.harness.ports import PORTS
-from tests.harness.processes import PROCESSES, is_sanitized, memory_kib
+from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import ROOT, SKIPPED
 from tests.harness.sdk_clients import SdkClients
+from tests.system.process.probed import HEALTH, configure, gets_result, last_result, put, row_of
 from tests.system.process.timed import timed
 from tests.system.process.udp_push import Subscriber
 
-CLUSTER = "/nacos/v1/ns/cluster"
-HEALTH = "/nacre/admin/health"
 ASKS_HTTP = {"type": "HTTP", "path": "/"}
 
 
@@ -82,16 +81,6 @@ def for_ever(connection):
         connection.sendall(b"x" * 65536)
 
 
-def put(node, service, port, ip="127.0.0.1", cluster="DEFAULT"):
-    node.register(service, ip, port, ephemeral="false", clusterName=cluster)
-
-
-def configure(node, service, checker, cluster="DEFAULT"):
-    """@returns status and text"""
-    return node.request("PUT", CLUSTER, serviceName=service, clusterName=cluster, checkPort=80,
-                        useInstancePort4Check="true", healthChecker=json.dumps(checker))
-
-
 def is_healthy(node, service):
     """Of its one instance. The list says healthy of all if all are dead (protection)."""
     host = node.get(f"{INSTANCE}/list", serviceName=service)["hosts"][0]
@@ -101,14 +90,6 @@ def is_healthy(node, service):
 
 def becomes(node, service, healthy):
     wait_for(lambda: is_healthy(node, service) == healthy, f"{service} is {'healthy' if healthy else 'unhealthy'}")
-
-
-def last_result(node, service):
-    return row_of(node, service).get("lastResult", "")
-
-
-def gets_result(node, service, result):
-    wait_for(lambda: last_result(node, service) == result, f"{service}: {result}")
 
 
 def test_a_tcp_target_goes_down_and_comes_back(node):
@@ -140,10 +121,6 @@ def start_cluster(node):
         x.unprobed = ""
     start_all(nodes, settings=["nacre.health.allowed-networks=127.0.0.0/8"])
     return nodes
-
-
-def row_of(node, service):
-    return (node.get(HEALTH, service=service)["list"] or [{}])[0]
 
 
 def owner_of(nodes, service):
@@ -379,34 +356,6 @@ def test_passwords_of_checks_are_not_shown(node):
     checker["pwd"] = "******"
     check_equal(configure(node, "db", checker), (200, "ok"), "sent back")
     check(secret not in node.request("GET", HEALTH)[1], "in the report")
-
-
-class MariaDb:
-    """A server of its own, with a user for checks."""
-
-    def __init__(self, folder, password):
-        self.folder = folder
-        self.port = PORTS.take()
-        users = f"CREATE USER IF NOT EXISTS probe@'127.0.0.1' IDENTIFIED BY '{password}';\n"
-        (folder / "init.sql").write_text(users)
-        self.options = ["--no-defaults", f"--datadir={folder / 'db'}", f"--tmpdir={folder}"]
-        if os.geteuid() == 0:
-            self.options.append("--user=root")
-        with open(folder / "install.log", "wb") as log:
-            subprocess.run(["mariadb-install-db", *self.options, "--skip-test-db"], check=True,
-                           stdout=log, stderr=log)
-
-    def start(self, *options):
-        with open(self.folder / "mariadb.log", "ab") as log:
-            self.process = PROCESSES.start(
-                ["mariadbd", *self.options, f"--port={self.port}", "--bind-address=127.0.0.1",
-                 f"--socket={self.folder / 'socket'}", f"--init-file={self.folder / 'init.sql'}",
-                 "--skip-log-bin", "--innodb-buffer-pool-size=16M", *options],
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log,
-            )
-
-    def stop(self):
-        PROCESSES.end(self.process, signal.SIGTERM)
 
 
 def test_a_database_is_well_as_long_as_it_takes_writes(node):

@@ -12,9 +12,9 @@ import time
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.processes import is_sanitized, memory_kib
+from tests.system.process.configs import query
 from tests.system.process.programs import write_program
 from tests.system.process.store import sound
-from tests.system.process.transfers import query
 
 COPY = "/nacre/admin/store/copy"
 MB = 1024 * 1024

@@ -2,7 +2,6 @@
 
 import json
 import os
-import pathlib
 import random
 import re
 import resource
@@ -13,7 +12,7 @@ import time
 from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.harness.nodes import INSTANCE, Node
 from tests.system.process.lifecycle import start_and_fail
-from tests.system.process.programs import write_program
+from tests.system.process.programs import on_full_disk
 from tests.system.process.timed import timed
 
 # How often the node is killed while clients write.
@@ -179,22 +178,6 @@ def test_a_full_disk_stops_only_what_must_be_kept(node):
     node.kill()
     node.start(same_data=True)
     check({"10.0.0.1", "10.0.0.4"} <= set(hosts_of(node, "kept")), "all that was acknowledged")
-
-
-def on_full_disk(node):
-    """Makes the node start with a full disk of its own. @returns the path of its data folder, and a
-    function that makes room"""
-    disk = node.folder / "disk"
-    disk.mkdir()
-    script = f"""#!/bin/sh
-exec unshare --user --map-root-user --mount sh -c '
-  mount -t tmpfs -o size=1M tmpfs {disk} && mkdir -m 700 {disk}/data
-  cat /dev/zero >{disk}/filler 2>/dev/null
-  exec {node.binary} "$@"' sh "$@"
-"""
-    node.binary = write_program(node.folder / "with-full-disk", script.encode())
-    node.options = ["--data-dir", f"{disk}/data"]
-    return lambda: pathlib.Path(f"/proc/{node.process.pid}/root{disk}/filler").unlink()
 
 
 def test_a_new_node_starts_with_a_full_disk(node):

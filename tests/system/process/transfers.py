@@ -7,22 +7,10 @@ import zipfile
 
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import CONFIGS
+from tests.system.process.configs import add_namespace, details, exported, query, report_in
 
 # With this key, the content of an encrypted configuration can be decrypted.
 KEY = "a+b/c=d=="
-
-
-def query(node, name, namespace=""):
-    return node.request("GET", CONFIGS, dataId=name, group="G", tenant=namespace)
-
-
-def details(node, name, namespace=""):
-    return node.get(CONFIGS, show="all", dataId=name, group="G", tenant=namespace)
-
-
-def add_namespace(node, name):
-    answer = node.request("POST", "/nacos/v1/console/namespaces", customNamespaceId=name, namespaceName=name)
-    check_equal(answer, (200, "true"), "a new namespace")
 
 
 def packed(contents):
@@ -31,15 +19,6 @@ def packed(contents):
         for name, content in contents.items():
             archive.writestr(f"G/{name}", content)
     return data.getvalue()
-
-
-def exported(node, form):
-    return node.send("GET", f"{CONFIGS}?{form}=true&ids=&tenant=").body
-
-
-def report_in(answer):
-    check_equal(answer[0], 200, answer[1])
-    return json.loads(answer[1])["data"]
 
 
 def imported(node, archive, policy, namespace="public"):

@@ -52,15 +52,6 @@ def targets(node, path=""):
     return json.loads(text) if status == 200 else status
 
 
-def remembers(node, service):
-    file = node.data / "services"
-    return file.exists() and service.encode() in file.read_bytes()
-
-
-def await_remembered(node, service):
-    wait_for(lambda: remembers(node, service), f"the node has saved the name {service}")
-
-
 def stop_with_a_service(node):
     node.start()
     register(node, "shop", "10.0.0.1")
@@ -98,7 +89,7 @@ def test_only_remembered_services_are_withheld_also_after_more_restarts(node):
     check_answers(node, "shop", is_withheld=True)
     check_answers(node, "cart", is_withheld=False)
     register(node, "cart", "10.0.0.2")
-    await_remembered(node, "cart")
+    node.await_remembered("cart")
     node.kill()
     node.start(same_data=True)
     check_equal([over_http(node, x) for x in ("shop", "cart", "pay")], [503, 503, EMPTY], "lists after a kill")
@@ -129,7 +120,7 @@ def test_prometheus_waits_only_for_remembered_services(node):
 
 def test_remembered_services_that_do_not_return_are_forgotten(node):
     stop_with_a_service(node)
-    check(remembers(node, "shop"), "the name is saved")
+    check(node.remembers("shop"), "the name is saved")
     node.start(same_data=True, settings=[SHORT_WARM_UP])  # the test waits for its end
     node.await_warm_up()
     check_equal(over_http(node, "shop"), EMPTY, "the list after the warm-up")
@@ -162,7 +153,7 @@ def test_a_node_serves_while_it_cannot_save_remembered_services(node):
     await_log(node, "services-not-saved")
     check_equal((over_http(node, "shop"), len(over_http(node, "cart")["hosts"])), (503, 1), "lists")
     obstacle.rmdir()
-    await_remembered(node, "cart")
+    node.await_remembered("cart")
 
 
 def test_a_new_subscriber_gets_a_current_time_and_then_a_newer_push(node):

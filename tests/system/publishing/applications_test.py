@@ -9,11 +9,11 @@ import time
 
 from tests.clients.sdks.kits import install_usable
 from tests.harness.checks import SLOWNESS, Unavailable, check, check_equal, eventually, wait_for
+from tests.harness.guides import blocks_of
 from tests.harness.network import ROUTER, Network
 from tests.harness.nodes import start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT, main, require
-from tests.system.guides.guides_test import blocks_of
 from tests.system.publishing.command import (
     NAMESPACE,
     PUBLISHED,

@@ -4,8 +4,8 @@ import re
 import subprocess
 
 from tests.harness.checks import Failed, eventually
+from tests.harness.guides import blocks_of, matches
 from tests.harness.program import ROOT
-from tests.system.guides.guides_test import blocks_of, matches
 from tests.system.sites.site import RECOVERY_S, Site
 from tests.system.sites.standby import common_key
 

@@ -10,7 +10,6 @@ from tests.harness.checks import check, check_equal, eventually
 from tests.harness.nodes import INSTANCE
 from tests.harness.program import main
 from tests.system.cluster.names import replace_files
-from tests.system.process.warm_up import await_remembered
 from tests.system.sites.services import FOLLOW_PROD, check_text, joined
 
 OWN, FOREIGN = ["10.2.0.1"], ["10.1.0.1"]
@@ -68,7 +67,7 @@ def test_a_caller_over_http_gets_no_empty_list_after_a_restart_of_all_nodes(run)
     west.follow(east, *FOLLOW_PROD)
     west.register("shop", *OWN)
     for node in west.nodes:
-        await_remembered(node, "shop")
+        node.await_remembered("shop")
     west.kill()
     west.use_default_warm_up()
     west.start(same_data=True)
