@@ -40,12 +40,14 @@ void cluster_context::assume_level(wire_level level) {
 }
 
 std::string_view silent_because(const cluster_context& cluster, const cluster_peer& peer,
-                                wire_level level) {
+                                std::optional<wire_level> level) {
   if (!peer.open())
     return "not connected";
+  if (!level)
+    return "";
   auto view = cluster.now();
   auto known = view->find(peer.address);
-  return known && known->level >= level ? "" : "older release";
+  return known && known->level >= *level ? "" : "older release";
 }
 
 bool receive_frame(const node_context& node, const std::string& from, std::string frame) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -77,8 +78,9 @@ inline bool members_understand(wire_level level, const std::shared_ptr<cluster_c
   return !cluster || cluster->common_level() >= level;
 }
 
-/// Why `peer` can't answer messages of `level` now, for operators. Empty if it can.
+/// Why `peer` can't answer messages of `level` now, for operators. Empty if it can. Without a
+/// level, a link is enough, even if the peer is not in the view.
 std::string_view silent_because(const cluster_context& cluster, const cluster_peer& peer,
-                                wire_level level);
+                                std::optional<wire_level> level);
 
 } // namespace nacre

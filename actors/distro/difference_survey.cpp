@@ -2,12 +2,10 @@
 
 #include <algorithm>
 #include <map>
-#include <mutex>
 #include <set>
 #include <utility>
 
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/peer_survey.hpp"
+#include "actors/distro/node_survey.hpp"
 #include "actors/distro/replication.hpp"
 
 namespace nacre {
@@ -37,98 +35,67 @@ struct record_pair {
   }
 };
 
-class difference_survey final : public peer_survey {
-public:
-  difference_survey(std::shared_ptr<const cluster_context> cluster, wall_time settled,
-                    render_differences render, ticket_ptr answer)
-    : cluster_(std::move(cluster)),
-      settled_(settled),
-      render_(std::move(render)),
-      answer_(std::move(answer)) {}
+std::set<service_ref> differing_services(const cluster_context& cluster,
+                                         const verify_listing& theirs, wall_time settled) {
+  std::vector<record_summary> ours;
+  for (auto i : theirs.buckets)
+    if (i < replica_table::buckets_count)
+      for (auto& x : cluster.replicas.bucket(i))
+        ours.push_back({key_of(x), x.version, x.state});
+  std::map<record_key, record_pair> pairs;
+  for (auto& x : ours)
+    pairs[x.key].here = &x;
+  for (auto& x : theirs.records)
+    pairs[x.key].there = &x;
+  std::set<service_ref> found;
+  for (auto& [key, x] : pairs)
+    if (x.differ(settled))
+      found.insert(make_service_ref({key.namespace_id, key.group, key.service}));
+  return found;
+}
 
-  ~difference_survey() override { complete(answer_, {ec::none, render_(report())}); }
-
-  cluster_message question(std::uint64_t id) const override {
-    return difference_query{id, cluster_->replicas.digests()};
-  }
-
-  void take(const std::string& node, cluster_message answer) override {
-    auto said = std::get_if<difference_answer>(&answer);
-    if (!said)
-      return;
-    auto services = differing_services(said->found);
-    std::lock_guard guard(lock_);
-    for (auto& x : services)
-      nodes_[x].push_back(node);
-    if (said->is_cut)
-      gaps_[node] = "too much differs to compare everything";
-    else
-      gaps_.erase(node);
-  }
-
-  /// Call this for each node before the survey is sent.
-  void expect(const std::string& node, std::string why_missing) {
-    gaps_[node] = std::move(why_missing);
-  }
-
-private:
-  std::set<service_ref> differing_services(const verify_listing& theirs) const {
-    std::vector<record_summary> ours;
-    for (auto i : theirs.buckets)
-      if (i < replica_table::buckets_count)
-        for (auto& x : cluster_->replicas.bucket(i))
-          ours.push_back({key_of(x), x.version, x.state});
-    std::map<record_key, record_pair> pairs;
-    for (auto& x : ours)
-      pairs[x.key].here = &x;
-    for (auto& x : theirs.records)
-      pairs[x.key].there = &x;
-    std::set<service_ref> found;
-    for (auto& [key, x] : pairs)
-      if (x.differ(settled_))
-        found.insert(make_service_ref({key.namespace_id, key.group, key.service}));
-    return found;
-  }
-
-  difference_report report() const {
-    difference_report result;
-    for (auto& [service, nodes] : nodes_)
-      result.services.push_back({service, nodes});
-    for (auto& [node, why] : gaps_)
-      result.gaps.push_back({node, why});
-    return result;
-  }
-
-  const std::shared_ptr<const cluster_context> cluster_;
-  const wall_time settled_;
-  const render_differences render_;
-  const ticket_ptr answer_;
-  std::mutex lock_;
-  /// The nodes that differ, by service.
-  std::map<service_ref, std::vector<std::string>> nodes_;
-  std::map<std::string, std::string> gaps_;
+/// The result of the comparison with one node.
+struct node_differences {
+  std::set<service_ref> services;
+  bool is_cut = false;
 };
+
+using difference_survey = node_survey<difference_answer, node_differences>;
+
+difference_report merged_differences(difference_survey::result nodes) {
+  difference_report report;
+  for (auto& x : nodes)
+    if (!x.missing.empty())
+      report.gaps.push_back({x.node, x.missing});
+    else if (x.answer.is_cut)
+      report.gaps.push_back({x.node, "too much differs to compare everything"});
+  sort_by_arrival(nodes);
+  std::map<service_ref, std::vector<std::string>> by_service;
+  for (auto& x : nodes)
+    for (auto& service : x.answer.services)
+      by_service[service].push_back(x.node);
+  for (auto& [service, addresses] : by_service)
+    report.services.push_back({service, addresses});
+  return report;
+}
 
 } // namespace
 
 void survey_differences(const node_context& context, render_differences render, ticket_ptr answer) {
   auto& cluster = context.cluster;
   auto now = hybrid_clock::time_of(context.clock.common.now(context.clock.steady()));
-  auto survey = std::make_shared<difference_survey>(cluster, now - on_their_way, std::move(render),
-                                                    std::move(answer));
-  auto view = cluster->now();
-  std::vector<cluster_peer_ptr> asked;
-  for (auto& peer : cluster->peers.all()) {
-    auto known = view->find(peer->address);
-    bool understands = known && known->level >= wire_level::relayed_calls;
-    survey->expect(peer->address, !peer->open() ? "not connected"
-                                  : understands ? "no answer"
-                                                : "older release");
-    if (peer->open() && understands)
-      asked.push_back(peer);
-  }
-  for (auto& peer : asked)
-    caf::anon_send(peer->actor.get(), ask_peer{survey});
+  auto ask = [cluster](std::uint64_t id) {
+    return difference_query{id, cluster->replicas.digests()};
+  };
+  // Compares on arrival, because the records here keep changing while a slow node is awaited.
+  auto compare = [cluster, settled = now - on_their_way](const difference_answer& x) {
+    return node_differences{differing_services(*cluster, x.found, settled), x.is_cut};
+  };
+  auto at_end = [render = std::move(render), answer = std::move(answer)](auto nodes) {
+    complete(answer, {ec::none, render(merged_differences(std::move(nodes)))});
+  };
+  auto survey = std::make_shared<difference_survey>(ask, compare, std::move(at_end));
+  ask_peers(*cluster, cluster->peers.all(), survey, wire_level::relayed_calls);
 }
 
 std::optional<difference_answer> compare_buckets(const cluster_context& cluster,

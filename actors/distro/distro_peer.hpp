@@ -5,7 +5,7 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/distro/cluster_context.hpp"
-#include "actors/distro/service_survey.hpp"
+#include "actors/distro/peer_survey.hpp"
 #include "protocol/log_limiter.hpp"
 
 namespace nacre {

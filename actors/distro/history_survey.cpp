@@ -6,8 +6,6 @@
 #include <tuple>
 #include <utility>
 
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/peer_survey.hpp"
 #include "protocol/model/instance_address.hpp"
 #include "protocol/text/text.hpp"
 
@@ -38,34 +36,7 @@ history_row row_of(const service_ref& service, const change_event& x) {
           x.by.str()};
 }
 
-/// Asks all other nodes, and collects the rows.
-class history_survey final : public peer_survey {
-public:
-  history_survey(history_filter wanted, render_history render, ticket_ptr answer)
-    : wanted_(std::move(wanted)), render_(std::move(render)), answer_(std::move(answer)) {}
-
-  ~history_survey() override { complete(answer_, render_(nodes_)); }
-
-  cluster_message question(std::uint64_t id) const override { return history_query{id, wanted_}; }
-
-  void take(const std::string& node, cluster_message answer) override {
-    auto said = std::get_if<history_answer>(&answer);
-    std::lock_guard guard(lock_);
-    for (auto& x : nodes_)
-      if (said && x.node == node)
-        x = {node, {}, std::move(said->rows)};
-  }
-
-  /// Call this before the survey is sent.
-  void add(node_history x) { nodes_.push_back(std::move(x)); }
-
-private:
-  const history_filter wanted_;
-  const render_history render_;
-  const ticket_ptr answer_;
-  std::mutex lock_;
-  std::vector<node_history> nodes_;
-};
+using history_survey = node_survey<history_answer, std::vector<history_row>>;
 
 } // namespace
 
@@ -99,7 +70,7 @@ std::vector<history_row> merged_history(const std::vector<node_history>& nodes) 
   };
   std::vector<std::pair<history_row, std::string_view>> rows;
   for (auto& x : nodes)
-    for (auto& row : x.rows)
+    for (auto& row : x.answer)
       rows.emplace_back(row, x.node);
   std::stable_sort(rows.begin(), rows.end(),
                    [](auto& a, auto& b) { return a.first.at_ms < b.first.at_ms; });
@@ -139,23 +110,15 @@ std::vector<history_row> merged_history(const std::vector<node_history>& nodes) 
 void survey_history(const node_context& context, history_filter wanted, render_history render,
                     ticket_ptr answer) {
   auto own = history_here(context, wanted);
-  auto survey =
-    std::make_shared<history_survey>(std::move(wanted), std::move(render), std::move(answer));
+  auto ask = [wanted = std::move(wanted)](std::uint64_t id) { return history_query{id, wanted}; };
+  auto at_end = [render = std::move(render), answer = std::move(answer)](const auto& nodes) {
+    complete(answer, render(nodes));
+  };
+  auto survey = std::make_shared<history_survey>(ask, &history_answer::rows, std::move(at_end));
   auto& cluster = context.cluster;
-  survey->add({cluster ? cluster->self : std::string(), {}, std::move(own)});
-  if (!cluster)
-    return;
-  std::vector<cluster_peer_ptr> asked;
-  for (auto& peer : cluster->peers.all()) {
-    std::string missing(silent_because(*cluster, *peer, wire_level::operations));
-    if (missing.empty()) {
-      asked.push_back(peer);
-      missing = "no answer";
-    }
-    survey->add({peer->address, std::move(missing), {}});
-  }
-  for (auto& peer : asked)
-    caf::anon_send(peer->actor.get(), ask_peer{survey});
+  survey->add(cluster ? cluster->self : std::string(), std::move(own));
+  if (cluster)
+    ask_peers(*cluster, cluster->peers.all(), survey, wire_level::operations);
 }
 
 } // namespace nacre

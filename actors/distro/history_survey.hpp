@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/distro/node_survey.hpp"
 #include "actors/node_context.hpp"
 #include "protocol/wire/cluster_message.hpp"
 
@@ -15,13 +16,7 @@ inline constexpr std::size_t history_rows_max = 200;
 /// The matching changes in the history of this node, oldest first. Any thread.
 std::vector<history_row> history_here(const node_context& context, const history_filter& wanted);
 
-/// The rows of one node, or why there are none.
-struct node_history {
-  std::string node;
-  /// Empty if the node has answered.
-  std::string missing;
-  std::vector<history_row> rows;
-};
+using node_history = surveyed_node<std::vector<history_row>>;
 
 /// Merges the rows of all nodes, oldest first. Most changes are known to every node, so each is
 /// contained once. A restarted node learns of registrations and removals again, which is left out.

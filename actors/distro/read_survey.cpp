@@ -12,43 +12,31 @@ read_answer no_answer(std::string why) {
   return x;
 }
 
+std::vector<node_answer> with_problems_as_missing(std::vector<node_answer> nodes) {
+  for (auto& x : nodes)
+    if (x.missing.empty())
+      x.missing = std::move(x.answer.problem);
+  return nodes;
+}
+
 } // namespace
 
-cluster_message read_survey::question(std::uint64_t id) const {
-  auto x = wanted_;
-  x.id = id;
-  return x;
-}
-
-void read_survey::take(const std::string& node, cluster_message answer) {
-  auto said = std::get_if<read_answer>(&answer);
-  std::lock_guard guard(lock_);
-  for (auto& x : nodes_)
-    if (said && x.node == node) {
-      x.missing = std::move(said->problem);
-      x.answer = std::move(*said);
-      return;
-    }
-}
-
-void read_survey::expect(const std::string& node, std::string_view missing) {
-  std::lock_guard guard(lock_);
-  nodes_.push_back({node, std::string(missing), {}});
-}
+read_survey::read_survey(const read_query& wanted, std::function<void(result)> at_end)
+  : node_survey(
+    [wanted](std::uint64_t id) {
+      auto x = wanted;
+      x.id = id;
+      return x;
+    },
+    std::identity(),
+    [at_end = std::move(at_end)](result nodes) {
+      at_end(with_problems_as_missing(std::move(nodes)));
+    }),
+    is_read_(wanted.method == "GET") {}
 
 void ask_peers(const cluster_context& cluster, const std::vector<cluster_peer_ptr>& peers,
                const std::shared_ptr<read_survey>& survey) {
-  std::vector<cluster_peer_ptr> asked;
-  for (auto& peer : peers)
-    if (auto missing = silent_because(cluster, *peer, wire_level::relayed_calls);
-        !missing.empty()) {
-      survey->expect(peer->address, missing);
-    } else {
-      survey->expect(peer->address);
-      asked.push_back(peer);
-    }
-  for (auto& peer : asked)
-    caf::anon_send(peer->actor.get(), ask_peer{survey});
+  ask_peers(cluster, peers, survey, wire_level::relayed_calls);
 }
 
 void answer_peer(const node_context_ptr& context, const cluster_peer_ptr& peer, read_query wanted) {

@@ -1,8 +1,9 @@
 #include "actors/distro/subscriber_survey.hpp"
 
 #include <algorithm>
+#include <set>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/distro/node_survey.hpp"
 
 namespace nacre {
 
@@ -27,47 +28,20 @@ bool matches(const service_key& service, const subscriber_filter& wanted) {
                         : service.name == wanted.service && service.group == wanted.group;
 }
 
-class subscriber_survey final : public peer_survey {
-public:
-  subscriber_survey(subscriber_filter wanted, std::set<std::string> others,
-                    render_subscribers render, ticket_ptr answer)
-    : wanted_(std::move(wanted)),
-      incomplete_(std::move(others)),
-      render_(std::move(render)),
-      answer_(std::move(answer)) {}
+using subscriber_survey = node_survey<subscriber_answer, subscriber_rows>;
 
-  ~subscriber_survey() override {
-    make_set(rows_);
-    complete(answer_, {ec::none, render_(rows_, {incomplete_.begin(), incomplete_.end()})});
+std::string merged_subscribers(subscriber_survey::result nodes, const render_subscribers& render) {
+  std::vector<subscriber_row> rows;
+  std::set<std::string> incomplete;
+  sort_by_arrival(nodes); // decides which of two rows with the same identity is kept
+  for (auto& x : nodes) {
+    std::move(x.answer.rows.begin(), x.answer.rows.end(), std::back_inserter(rows));
+    if (!x.missing.empty() || x.answer.cut)
+      incomplete.insert(x.node);
   }
-
-  cluster_message question(std::uint64_t id) const override {
-    return subscriber_query{id, wanted_};
-  }
-
-  void take(const std::string& node, cluster_message answer) override {
-    if (auto said = std::get_if<subscriber_answer>(&answer))
-      add(node, std::move(said->found));
-  }
-
-  void add(const std::string& node, subscriber_rows found) {
-    std::lock_guard guard(lock_);
-    std::move(found.rows.begin(), found.rows.end(), std::back_inserter(rows_));
-    if (found.cut)
-      incomplete_.insert(node);
-    else
-      incomplete_.erase(node);
-  }
-
-private:
-  const subscriber_filter wanted_;
-  std::mutex lock_;
-  std::vector<subscriber_row> rows_;
-  /// Nodes that have not answered, or not completely.
-  std::set<std::string> incomplete_;
-  const render_subscribers render_;
-  const ticket_ptr answer_;
-};
+  make_set(rows);
+  return render(rows, {incomplete.begin(), incomplete.end()});
+}
 
 } // namespace
 
@@ -104,17 +78,17 @@ subscriber_rows subscribers_here(const node_context& context, const subscriber_f
 void survey_subscribers(const node_context& context, subscriber_filter wanted,
                         render_subscribers render, ticket_ptr answer) {
   auto& cluster = *context.cluster;
-  auto peers = cluster.peers.all();
-  std::set<std::string> others;
-  for (auto& peer : peers)
-    others.insert(peer->address);
   auto own = subscribers_here(context, wanted);
-  auto survey = std::make_shared<subscriber_survey>(std::move(wanted), std::move(others),
-                                                    std::move(render), std::move(answer));
+  auto ask = [wanted = std::move(wanted)](std::uint64_t id) {
+    return subscriber_query{id, wanted};
+  };
+  auto at_end = [render = std::move(render), answer = std::move(answer)](auto nodes) {
+    complete(answer, {ec::none, merged_subscribers(std::move(nodes), render)});
+  };
+  auto survey =
+    std::make_shared<subscriber_survey>(ask, &subscriber_answer::found, std::move(at_end));
   survey->add(cluster.self, std::move(own));
-  for (auto& peer : peers)
-    if (peer->open())
-      caf::anon_send(peer->actor.get(), ask_peer{survey});
+  ask_peers(cluster, cluster.peers.all(), survey, std::nullopt);
 }
 
 } // namespace nacre

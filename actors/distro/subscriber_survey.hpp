@@ -1,11 +1,9 @@
 #pragma once
 
 #include <functional>
-#include <mutex>
-#include <set>
 
-#include "actors/distro/peer_survey.hpp"
 #include "actors/node_context.hpp"
+#include "protocol/wire/cluster_message.hpp"
 
 namespace nacre {
 

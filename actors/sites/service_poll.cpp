@@ -132,7 +132,7 @@ void service_poll::ask_neighbour() {
     done({all.front().missing, all.front().answer.status, std::move(all.front().answer.body)});
   };
   ask_peers(*node_->cluster, {neighbours_.back()},
-            std::make_shared<read_survey>(std::move(query), std::move(pass_on)));
+            std::make_shared<read_survey>(query, std::move(pass_on)));
 }
 
 void service_poll::take_from_neighbour(const server_response& x) {

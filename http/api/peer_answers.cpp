@@ -34,7 +34,7 @@ std::optional<reply> merge_with_peers(const http_call& c, answer_merger merge) {
     complete(answer, {ec::none, merge(found)});
   };
   read_query query{0, "GET", std::string(c.row->path), {}, {{}, true, c.request.remote_ip}};
-  ask_peers(*cluster, running, std::make_shared<read_survey>(std::move(query), std::move(at_end)));
+  ask_peers(*cluster, running, std::make_shared<read_survey>(query, std::move(at_end)));
   return std::nullopt;
 }
 
