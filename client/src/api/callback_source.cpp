@@ -2,6 +2,34 @@
 
 namespace nacre::sdk {
 
+void callback_source::announce_change() {
+  {
+    std::lock_guard guard(core_->lock);
+    is_known_ = true;
+    core_->changed.notify_all();
+  }
+  if (has_callback_)
+    request_call();
+}
+
+void callback_source::set_source(bool current, const error& why) {
+  is_current = current;
+  std::lock_guard guard(core_->lock);
+  problem = why;
+  core_->changed.notify_all();
+}
+
+error callback_source::wait(std::chrono::milliseconds at_most) {
+  bool needs_call = has_callback_ && !core_->is_calling();
+  auto is_done = [&] { return is_known_ && (is_delivered_ || !needs_call); };
+  auto can_return = [&] { return is_done() || core_->is_hopeless(problem); };
+  std::unique_lock guard(core_->lock);
+  if (core_->wait(guard, can_return, at_most) && is_done())
+    return {};
+  return is_known_ ? error{error_code::timeout, "the callback has not returned in time"}
+                   : core_->explain(problem);
+}
+
 void callback_source::request_call() {
   {
     std::lock_guard guard(core_->lock);
@@ -30,7 +58,7 @@ void callback_source::run() {
 void callback_source::finish_call() {
   std::unique_lock guard(core_->lock);
   is_running_ = false;
-  after_call();
+  is_delivered_ = true;
   core_->changed.notify_all();
   bool must_drop = must_drop_;
   bool again = std::exchange(is_requested_again_, false) && !has_ended_;

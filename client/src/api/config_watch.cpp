@@ -8,47 +8,26 @@ inline namespace v1 {
 struct config_watch::state : sdk::callback_source, sdk::config_events {
   state(std::shared_ptr<client_core> core, config_key key,
         std::function<void(const config&)> on_change, std::function<void()> on_missing)
-    : callback_source(std::move(core)),
+    : callback_source(std::move(core), on_change || on_missing),
       key(std::move(key)),
-      has_callback(on_change || on_missing),
       on_change(std::move(on_change)),
       on_missing(std::move(on_missing)) {}
 
   void on_config(std::shared_ptr<const config> received) override;
-  void on_source(bool current, const error& why) override;
+  void on_source(bool current, const error& why) override { set_source(current, why); }
 
   std::function<void()> next_call() override;
-  void after_call() override { is_delivered = true; }
   void drop_callback() override { on_change = {}, on_missing = {}; }
 
   const config_key key;
-  const bool has_callback;
   std::function<void(const config&)> on_change;
   std::function<void()> on_missing;
   sdk::latest<config> version;
-  std::atomic<bool> is_current{false};
-  // With the lock of the core:
-  bool is_known = false;
-  bool is_delivered = false;
-  error problem;
 };
 
 void config_watch::state::on_config(std::shared_ptr<const config> received) {
   version.store(std::move(received));
-  {
-    std::lock_guard guard(core().lock);
-    is_known = true;
-    core().changed.notify_all();
-  }
-  if (has_callback)
-    request_call();
-}
-
-void config_watch::state::on_source(bool current, const error& why) {
-  is_current = current;
-  std::lock_guard guard(core().lock);
-  problem = why;
-  core().changed.notify_all();
+  announce_change();
 }
 
 std::function<void()> config_watch::state::next_call() {
@@ -94,21 +73,14 @@ error config_watch::wait(std::chrono::milliseconds at_most) {
   if (!state_ || state_->core().is_forked())
     return {error_code::closed, "there is no configuration"};
   auto& x = *state_;
-  auto& core = x.core();
   // The copy on disk must arrive before the end.
-  core.post([state = state_, at_most](sdk::decisions& all) {
+  x.core().post([state = state_, at_most](sdk::decisions& all) {
     all.watched().use_copy_within(state->key, sdk::within_clock(at_most) * 9 / 10);
   });
-  bool needs_call = x.has_callback && !core.is_calling();
-  auto is_done = [&] { return x.is_known && (x.is_delivered || !needs_call); };
-  std::unique_lock guard(core.lock);
-  if (core.wait(
-        guard, [&] { return is_done() || core.is_hopeless(x.problem); }, at_most)
-      && is_done())
-    return x.version.load() ? error()
-                            : error{error_code::not_found, x.key.data_id + " does not exist"};
-  return x.is_known ? error{error_code::timeout, "the callback has not returned in time"}
-                    : core.explain(x.problem);
+  if (auto problem = x.wait(at_most))
+    return problem;
+  return x.version.load() ? error()
+                          : error{error_code::not_found, x.key.data_id + " does not exist"};
 }
 
 std::shared_ptr<const config> config_watch::current() const {

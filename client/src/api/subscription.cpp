@@ -10,47 +10,26 @@ using namespace std::chrono_literals;
 struct subscription::state : sdk::callback_source, sdk::list_events {
   state(std::shared_ptr<client_core> core, service_key service,
         std::function<void(const service_change&)> on_change)
-    : callback_source(std::move(core)),
+    : callback_source(std::move(core), on_change != nullptr),
       service(std::move(service)),
-      has_callback(on_change),
       on_change(std::move(on_change)) {}
 
   void on_list(std::shared_ptr<const sdk::service_list> received) override;
-  void on_source(bool current, const error& why) override;
+  void on_source(bool current, const error& why) override { set_source(current, why); }
 
   std::function<void()> next_call() override;
-  void after_call() override { is_delivered = true; }
   void drop_callback() override { on_change = {}; }
 
   const service_key service;
-  const bool has_callback;
   std::function<void(const service_change&)> on_change;
   sdk::latest<sdk::service_list> list;
-  std::atomic<bool> is_current{false};
-  // With the lock of the core:
-  bool is_known = false;
-  bool is_delivered = false;
-  error problem;
-  /// What the last callback got.
+  /// What the last callback got. With the lock of the core.
   instance_list delivered;
 };
 
 void subscription::state::on_list(std::shared_ptr<const sdk::service_list> received) {
   list.store(std::move(received));
-  {
-    std::lock_guard guard(core().lock);
-    is_known = true;
-    core().changed.notify_all();
-  }
-  if (has_callback)
-    request_call();
-}
-
-void subscription::state::on_source(bool current, const error& why) {
-  is_current = current;
-  std::lock_guard guard(core().lock);
-  problem = why;
-  core().changed.notify_all();
+  announce_change();
 }
 
 std::function<void()> subscription::state::next_call() {
@@ -108,21 +87,11 @@ subscription::~subscription() {
 error subscription::wait(std::chrono::milliseconds at_most) {
   if (!state_ || state_->core().is_forked())
     return {error_code::closed, "there is no subscription"};
-  auto& x = *state_;
-  auto& core = x.core();
   // The copy on disk must arrive before the end.
-  core.post([state = state_, at_most](sdk::decisions& all) {
+  state_->core().post([state = state_, at_most](sdk::decisions& all) {
     all.followed().use_copy_within(state->service, sdk::within_clock(at_most) * 9 / 10);
   });
-  bool needs_call = x.has_callback && !core.is_calling();
-  auto is_done = [&] { return x.is_known && (x.is_delivered || !needs_call); };
-  std::unique_lock guard(core.lock);
-  if (core.wait(
-        guard, [&] { return is_done() || core.is_hopeless(x.problem); }, at_most)
-      && is_done())
-    return {};
-  return x.is_known ? error{error_code::timeout, "the callback has not returned in time"}
-                    : core.explain(x.problem);
+  return state_->wait(at_most);
 }
 
 instance_list subscription::instances() const {
