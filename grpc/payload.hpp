@@ -25,7 +25,6 @@ inline constexpr int no_handler = 302;
 inline constexpr int invalid_parameter = 400;
 inline constexpr int forbidden = 403;
 inline constexpr int server_error = 500;
-inline constexpr int not_implemented = 501;
 inline constexpr int bad_gateway = 502;
 inline constexpr int over_threshold = 503;
 inline constexpr int watch_patterns_limit = 50310;

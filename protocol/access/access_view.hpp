@@ -86,8 +86,6 @@ private:
 /// Whether `names` contains the group. @param is_ldap see `entries_of_group`
 bool lists_group(const std::vector<std::string>& names, const std::string& group, bool is_ldap);
 
-using access_view_ptr = std::shared_ptr<const access_view>;
-
 /// Whether a caller may do this. No other place decides that.
 /// @param caller null without a valid login
 bool is_allowed(const access_view::user* caller, const access_request& x);
