@@ -8,6 +8,7 @@
 #include "cli/text_table.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/visible_text.hpp"
 
 namespace nacre::cli {
@@ -110,10 +111,7 @@ std::map<std::string, bridge_sum> sums_of(const std::vector<node_answer>& nodes)
 }
 
 std::string text_list(const json_value& all) {
-  std::string text;
-  for (auto& x : all.elements())
-    text += (text.empty() ? "" : ", ") + printable(cell(x));
-  return text;
+  return join_list(all.elements(), ", ", [](auto& x) { return printable(cell(x)); });
 }
 
 std::optional<std::int64_t> bridge_sum::age_ms() const {

@@ -7,6 +7,7 @@
 #include "cli/service_name.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/visible_text.hpp"
 
 namespace nacre::cli {
@@ -53,12 +54,8 @@ void list_differing(call& c) {
   if (!x["equal"].boolean().value_or(false))
     c.status = exit_status::unhealthy;
   text_table rows({"SERVICE", "DIFFERS ON"});
-  for (auto& service : x["services"].elements()) {
-    std::string nodes;
-    for (auto& node : service["nodes"].elements())
-      nodes += (nodes.empty() ? "" : ", ") + cell(node);
-    rows.add({service_name(service), nodes});
-  }
+  for (auto& service : x["services"].elements())
+    rows.add({service_name(service), join_list(service["nodes"].elements(), ", ", cell)});
   if (c["--output"] == "name")
     return c.show(json, rows);
   std::ostringstream text;
@@ -84,9 +81,8 @@ void compare_nodes(call& c) {
   text_table rows({"NODE", "SAME INSTANCES", "CLIENTS", "DIFFERENT CLIENTS"});
   bool is_known = false;
   for (auto& x : answer.root()["nodes"].elements()) {
-    std::string clients;
-    for (auto& one : x["differences"].elements())
-      clients += (clients.empty() ? "" : ", ") + cell(one["client"]);
+    auto clients =
+      join_list(x["differences"].elements(), ", ", [](auto& one) { return cell(one["client"]); });
     is_known = is_known || integer(x["records"]) > 0;
     bool answered = x["answered"].boolean().value_or(false);
     bool is_equal = x["equal"].boolean().value_or(false);

@@ -7,6 +7,7 @@
 
 #include "cli/help.hpp"
 #include "cli/shell_word.hpp"
+#include "config/join_list.hpp"
 
 namespace nacre::cli {
 
@@ -52,10 +53,7 @@ std::string options_with_value(const command_table& table) {
       names.insert(x.short_name());
     }
   names.erase("");
-  std::string result;
-  for (auto& x : names)
-    result += (result.empty() ? "" : "|") + x;
-  return result;
+  return join_list(names, "|");
 }
 
 /// One `case` for each option that has only certain values. `before` and `after` surround them.
@@ -64,9 +62,7 @@ std::string cases_of_choices(const command_table& table, const std::string& befo
   std::map<std::string, std::string> cases;
   for (auto& x : all_options(table))
     if (!x.choices.empty()) {
-      std::string values;
-      for (auto& choice : x.choices)
-        values += (values.empty() ? "" : " ") + choice;
+      auto values = join_list(x.choices, " ");
       cases[x.short_name() + (x.short_name().empty() ? "" : "|") + x.long_name()] = values;
     }
   std::string result;

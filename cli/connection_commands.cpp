@@ -12,6 +12,7 @@
 #include "cli/progress.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/visible_text.hpp"
 
 namespace nacre::cli {
@@ -31,10 +32,7 @@ constexpr std::chrono::milliseconds drain_interval{500};
 /// Empty if there are none.
 std::string awaited_in(const std::string& json) {
   json_answer answer(json);
-  std::string text;
-  for (auto& x : answer.root()["waitsFor"].elements())
-    text += (text.empty() ? "" : ", ") + cell(x);
-  return text;
+  return join_list(answer.root()["waitsFor"].elements(), ", ", cell);
 }
 
 /// A field that each answer of a node about its drain has.
@@ -121,12 +119,7 @@ struct application {
 
 std::string some_of(const std::set<std::string>& addresses) {
   constexpr std::size_t shown_max = 3;
-  std::string text;
-  std::size_t count = 0;
-  for (auto& x : addresses)
-    if (++count <= shown_max)
-      text += (text.empty() ? "" : ", ") + x;
-  return text + (count > shown_max ? ", …" : "");
+  return join_first(shown_max, addresses, ", ") + (addresses.size() > shown_max ? ", …" : "");
 }
 
 void list_applications(call& c) {

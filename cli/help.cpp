@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "config/join_list.hpp"
 #include "config/version.hpp"
 
 namespace nacre::cli {
@@ -63,10 +64,7 @@ std::string title_of(const option& x) {
 }
 
 std::string help_of(const option& x) {
-  auto result = x.help;
-  for (auto& choice : x.choices)
-    result += (&choice == &x.choices[0] ? " One of " : ", ") + choice;
-  return result + (x.choices.empty() ? "" : ".");
+  return x.choices.empty() ? x.help : x.help + " One of " + join_list(x.choices, ", ") + '.';
 }
 
 const std::vector<status_row>& exit_statuses() {

@@ -6,6 +6,7 @@
 
 #include "cli/failure.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 
 namespace nacre::cli {
 
@@ -84,9 +85,7 @@ bool asks_node(const command& what, const words& line) {
 void check_choice(const command& what, const option& x, const std::string& value) {
   if (x.choices.empty() || std::find(x.choices.begin(), x.choices.end(), value) != x.choices.end())
     return;
-  std::string known;
-  for (auto& choice : x.choices)
-    known += (known.empty() ? "" : ", ") + choice;
+  auto known = join_list(x.choices, ", ");
   refuse(what, x.long_name() + " can't be " + in_quotes(value) + ", expected one of " + known);
 }
 

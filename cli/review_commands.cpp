@@ -5,6 +5,7 @@
 #include "cli/command_table.hpp"
 #include "cli/confirm.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 
 namespace nacre::cli {
 
@@ -13,10 +14,7 @@ namespace {
 constexpr auto review_path = "/nacre/admin/review";
 
 std::string exempt_list(const json_value& names) {
-  std::string text;
-  for (auto& x : names.elements())
-    text.append(text.empty() ? "" : ",").append(x.string().value_or(""));
-  return text;
+  return join_list(names.elements(), ",", [](auto& x) { return x.string().value_or(""); });
 }
 
 void list_reviewed_namespaces(call& c) {

@@ -6,6 +6,7 @@
 #include "cli/site_texts.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/visible_text.hpp"
 
 namespace nacre::cli {
@@ -13,9 +14,7 @@ namespace nacre::cli {
 namespace {
 
 std::string texts_or_dash(const json_value& all) {
-  std::string text;
-  for (auto& x : all.elements())
-    text += (text.empty() ? "" : ",") + cell(x);
+  auto text = join_list(all.elements(), ",", cell);
   return text.empty() ? "-" : text;
 }
 

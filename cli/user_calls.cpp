@@ -5,6 +5,7 @@
 #include "cli/text_table.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 
 namespace nacre::cli {
 
@@ -59,10 +60,7 @@ std::vector<std::string> grant(node_client& node, const std::string& user,
 }
 
 std::string name_list(const std::vector<std::string>& names) {
-  std::string result;
-  for (auto& x : names)
-    result += (result.empty() ? "" : ", ") + printable(x);
-  return result;
+  return join_list(names, ", ", printable);
 }
 
 } // namespace nacre::cli

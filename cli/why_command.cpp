@@ -8,6 +8,7 @@
 #include "cli/site_texts.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/network_list.hpp"
 #include "config/visible_text.hpp"
 #include "protocol/text/text.hpp"
@@ -40,12 +41,7 @@ std::string override_of(const json_value& x) {
   return values_of(x) + (until == 0 ? "" : ", until " + time_text(until));
 }
 
-std::string addresses_of(const json_value& x) {
-  std::string all;
-  for (auto& one : x.elements())
-    all += (all.empty() ? "" : ",") + cell(one);
-  return all;
-}
+std::string addresses_of(const json_value& x) { return join_list(x.elements(), ",", cell); }
 
 text_table instances_table(const json_value& answer) {
   auto services = answer["services"].elements();

@@ -8,6 +8,9 @@
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
+#include <span>
+
+#include "config/join_list.hpp"
 
 namespace nacre {
 
@@ -31,13 +34,6 @@ Settings come from the file, the environment (with underscores for dots) and the
 ones take precedence. Keys of Nacos that have no effect here are accepted with a warning.
 )";
 
-std::string joined(const std::vector<std::string>& words, std::size_t first = 0) {
-  std::string result;
-  for (auto i = first; i < words.size(); ++i)
-    result += (i == first ? "" : ", ") + words[i];
-  return result;
-}
-
 /// Indents `text` and breaks it into lines.
 std::string paragraph(std::string_view text) {
   constexpr std::size_t width = 90;
@@ -59,9 +55,11 @@ std::string help_entry(const option_row& row) {
   result += paragraph(row.help);
   result +=
     paragraph("Value: " + row.wanted + ". Default: " + (preset.empty() ? "none" : preset) + ".");
-  if (has_flag || row.keys.size() > 1)
-    result += paragraph((has_flag ? "Property: " : "Also: ") + joined(row.keys, has_flag ? 0 : 1));
-  return result + paragraph("Environment: " + joined(environment_names(row)));
+  if (has_flag)
+    result += paragraph("Property: " + join_list(row.keys, ", "));
+  else if (row.keys.size() > 1)
+    result += paragraph("Also: " + join_list(std::span(row.keys).subspan(1), ", "));
+  return result + paragraph("Environment: " + join_list(environment_names(row), ", "));
 }
 
 /// The first sentence or clause of a help text, shortened if it doesn't fit.

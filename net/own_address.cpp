@@ -11,6 +11,7 @@
 #include <netdb.h>
 
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "protocol/model/member_list.hpp"
 #include "protocol/text/text.hpp"
 
@@ -81,10 +82,7 @@ texts interface_addresses() {
 
 std::string joined(const texts& list) {
   constexpr std::size_t shown_max = 20; // keeps the error readable for a large cluster
-  std::string result;
-  for (std::size_t i = 0; i < std::min(list.size(), shown_max); ++i)
-    result += (i == 0 ? "" : ", ") + list[i];
-  return result + (list.size() > shown_max ? ", ..." : "");
+  return join_first(shown_max, list, ", ") + (list.size() > shown_max ? ", ..." : "");
 }
 
 bool is_any_of(const texts& addresses, const texts& own) {

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "actors/base/joined_tickets.hpp"
+#include "config/join_list.hpp"
 #include "protocol/bridge/settings_sides.hpp"
 
 namespace nacre {
@@ -19,8 +20,7 @@ settings_update changes_of_settings(const node_context& node, const service_key&
     changes.commands.emplace_back(replicated::update_service{name, std::move(*steps.service)});
   for (auto& [cluster, settings] : steps.clusters)
     changes.commands.emplace_back(replicated::put_cluster{name, false, cluster, settings});
-  for (auto& x : steps.kept)
-    changes.kept += (changes.kept.empty() ? "" : ", ") + x;
+  changes.kept = join_list(steps.kept, ", ");
   return changes;
 }
 

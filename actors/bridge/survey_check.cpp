@@ -10,6 +10,7 @@
 #include "actors/bridge/page_text.hpp"
 #include "actors/bridge/survey.hpp"
 #include "config/base64.hpp"
+#include "config/join_list.hpp"
 #include "protocol/access/token.hpp"
 #include "protocol/bridge/refusals.hpp"
 
@@ -192,13 +193,9 @@ private:
 
   void report() {
     for (auto& [why, names] : findings_) {
-      std::string text;
-      std::size_t count = 0;
-      for (auto& name : names)
-        if (++count <= names_shown)
-          text += (text.empty() ? "" : ", ") + name;
-      if (count > names_shown)
-        text += " and " + std::to_string(count - names_shown) + " more";
+      auto text = join_first(names_shown, names, ", ");
+      if (names.size() > names_shown)
+        text += " and " + std::to_string(names.size() - names_shown) + " more";
       problems_.push_back(text.append(": ").append(why));
     }
     json_writer out;

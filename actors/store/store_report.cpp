@@ -4,6 +4,7 @@
 #include "actors/distro/cluster_context.hpp"
 #include "actors/store/store.hpp"
 #include "actors/store/store_rules.hpp"
+#include "config/join_list.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/json_writer.hpp"
 
@@ -163,7 +164,6 @@ bool store_state::votes_here() const {
 }
 
 std::string store_state::members_concerned(steady_time now) const {
-  std::string text;
   switch (context->store.standing) {
     using enum store_standing;
     case separate:
@@ -173,9 +173,7 @@ std::string store_state::members_concerned(steady_time now) const {
       return members->rival_with_majority(identity.group);
     case waiting:
     case starting_to_wait:
-      for (auto& [address, group] : members->holders())
-        text += (text.empty() ? "" : ", ") + address;
-      return text;
+      return join_list(members->holders(), ", ", [](auto& x) { return x.first; });
     default:
       return lag.wanted.address;
   }

@@ -7,6 +7,7 @@
 #include "actors/distro/read_survey.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "actors/sites/site_client.hpp"
+#include "config/join_list.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/metrics/site_ages.hpp"
 #include "http/server/internal_read.hpp"
@@ -30,13 +31,6 @@ std::string foreign_text(const json_value& x) {
 
 std::string standby_name_of(const service_key& x) {
   return x.namespace_id + '/' + (x.group == default_group ? "" : x.group + "@@") + x.name;
-}
-
-std::string with_commas(const std::set<std::string>& all) {
-  std::string text;
-  for (auto& x : all)
-    text += (text.empty() ? "" : ",") + x;
-  return text;
 }
 
 /// The check of one site.
@@ -162,8 +156,8 @@ private:
             here.insert(x.cluster_name.str());
         });
       if (!here.empty() && !there.empty() && here != there)
-        differing.insert(standby_name_of(*service) + " (" + with_commas(here) + " here, "
-                         + with_commas(there) + " at " + name_ + ')');
+        differing.insert(standby_name_of(*service) + " (" + join_list(here, ",") + " here, "
+                         + join_list(there, ",") + " at " + name_ + ')');
     }
     find_any("clusters", "cluster names differ, so callers that name one can't change the site",
              "give the providers the same cluster names at both sites", differing);
@@ -319,10 +313,7 @@ private:
              "at " + name_ + ", run nacre sites allow with -n NAMESPACE --configs", hidden);
     find_any("groups", "groups of " + name_ + " have no mirror here",
              "run nacre sites home " + name_ + " -n NAMESPACE -g GROUP", missing);
-    std::string text;
-    for (auto& name : own)
-      text += (text.empty() ? "" : ", ") + name;
-    if (!text.empty())
+    if (auto text = join_list(own, ", "); !text.empty())
       notes_.string("Each site keeps its own contents in these groups: " + shortened(text, 200));
   }
 

@@ -4,6 +4,7 @@
 
 #include "actors/distro/cluster_context.hpp"
 #include "actors/tables/store_standing.hpp"
+#include "config/join_list.hpp"
 
 namespace nacre {
 
@@ -14,15 +15,8 @@ std::string configurations_text(std::uint64_t count) {
                     : "the contents of " + std::to_string(count) + " configurations";
 }
 
-std::string comma_separated(const std::vector<std::string>& names) {
-  std::string text;
-  for (auto& x : names)
-    text += (text.empty() ? "" : ", ") + x;
-  return text;
-}
-
 problem missing_leader(const store_view& group, const std::string& self) {
-  auto voters = group.voters.empty() ? "" : " (known: " + comma_separated(group.voters) + ')';
+  auto voters = group.voters.empty() ? "" : " (known: " + join_list(group.voters, ", ") + ')';
   return {"no-leader", true, self,
           "the Raft group has no leader, so changes of persistent instances, settings and "
           "configurations fail",
@@ -70,7 +64,7 @@ problem missing_here(const store_view& group, const std::string& self, bool is_a
   return {
     "contents-lost", true, self,
     what + (is_alone ? ": " : ", and so do all nodes that it reaches: ")
-      + comma_separated(group.missing_names)
+      + join_list(group.missing_names, ", ")
       + (more == 0 ? "" : " and " + std::to_string(more) + " more, which nacre store check lists"),
     is_alone
       ? "publish these configurations again, or stop it, run \"nacre restore FILE --replace\" with "

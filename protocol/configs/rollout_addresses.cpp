@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "config/join_list.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -26,10 +27,7 @@ address_set read_addresses(std::string_view list) {
 }
 
 std::string address_list(const address_set& all, std::string_view separator) {
-  std::string text;
-  for (const auto& x : all)
-    text.append(text.empty() ? "" : separator).append(x);
-  return text;
+  return join_list(all, separator);
 }
 
 } // namespace nacre
