@@ -73,8 +73,9 @@ link_handlers handlers_of(std::shared_ptr<const node_context> node) {
   x.on_frame = [node](const std::string& from, std::string frame) {
     return receive_frame(*node, from, std::move(frame));
   };
-  x.on_refused = [node](const std::string& claimed, const std::string& ip, std::string_view why) {
-    node->cluster->refusals.add({claimed, ip, std::string(why), node->clock.steady()});
+  x.on_refused = [node](const std::string& claimed, const std::string& ip, std::string_view why,
+                        link_refusal_kind kind) {
+    node->cluster->refusals.add({claimed, ip, std::string(why), kind, node->clock.steady()});
   };
   return x;
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/base/clocks.hpp"
+#include "actors/distro/peer_network.hpp"
 
 namespace nacre {
 
@@ -15,6 +16,7 @@ struct link_refused {
   std::string claimed;
   std::string ip;
   std::string why;
+  link_refusal_kind kind = link_refusal_kind::settings;
   steady_time at{};
 };
 

@@ -21,6 +21,9 @@ struct peer_info {
   std::string ip = {};
 };
 
+/// The likely cause of a refused link, which selects the remedy. It is not sent to the peer.
+enum class link_refusal_kind { settings, load, removal };
+
 /// Receives the events of a link that this node dialled. Any thread.
 class peer_listener {
 public:
@@ -75,7 +78,8 @@ struct link_handlers {
   /// A frame arrived. @returns false if the sender has been removed since the link opened
   std::function<bool(const std::string& from, std::string frame)> on_frame;
   /// A link was refused. `claimed` is the address that the dialer gave, without proof.
-  std::function<void(const std::string& claimed, const std::string& ip, std::string_view why)>
+  std::function<void(const std::string& claimed, const std::string& ip, std::string_view why,
+                     link_refusal_kind kind)>
     on_refused;
 };
 

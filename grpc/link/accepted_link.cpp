@@ -16,9 +16,11 @@ namespace nacre {
 namespace {
 
 constexpr link_refusal too_many{status_code::resource_exhausted,
-                                "too many links that have not proved their identity"};
+                                "too many links that have not proved their identity",
+                                link_refusal_kind::load};
 constexpr link_refusal stopping{status_code::unavailable, "the node is stopping"};
-constexpr link_refusal late{status_code::deadline_exceeded, "no proof of identity in time"};
+constexpr link_refusal late{status_code::deadline_exceeded, "no proof of identity in time",
+                            link_refusal_kind::load};
 constexpr link_refusal replaced{status_code::aborted, "replaced by a newer link of the same node"};
 constexpr link_refusal out_of_turn{status_code::invalid_argument, "unexpected message"};
 constexpr link_refusal other_version{status_code::invalid_argument,
@@ -29,7 +31,7 @@ constexpr link_refusal itself{status_code::already_exists, "this is the node its
 constexpr link_refusal bad_address{status_code::invalid_argument, "invalid address"};
 constexpr link_refusal bad_nonce{status_code::invalid_argument, "invalid nonce"};
 constexpr link_refusal removed{status_code::permission_denied,
-                               "it was removed from the member list"};
+                               "it was removed from the member list", link_refusal_kind::removal};
 constexpr link_refusal bad_proof{status_code::unauthenticated, "it has another cluster secret"};
 constexpr link_refusal other_certificate{
   status_code::unauthenticated,
@@ -250,7 +252,7 @@ void accepted_link::refuse(const link_refusal& why, std::string_view claimed) {
     return end(why);
   if (desk_->refusals.admit(ip_, why.text, steady_now()))
     logs::cluster.warn("link-refused from {} as \"{}\": {}", ip_, loggable(claimed, 64), why.text);
-  desk_->handlers.on_refused(loggable(claimed, 64), ip_, why.text);
+  desk_->handlers.on_refused(loggable(claimed, 64), ip_, why.text, why.kind);
   end(why);
 }
 

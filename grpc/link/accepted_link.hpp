@@ -28,6 +28,7 @@ using accepted_link_ptr = std::shared_ptr<accepted_link>;
 struct link_refusal {
   status_code code;
   const char* text;
+  link_refusal_kind kind = link_refusal_kind::settings;
 };
 
 /// Settings and list of all links that this node has accepted. Any thread.

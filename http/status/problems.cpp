@@ -51,10 +51,10 @@ constexpr auto remedy_for_removal = "add the removed node to the member lists ag
 constexpr auto remedy_for_settings = "use the same cluster secret and member list on all nodes";
 
 /// Connections also pile up and time out while a node is paused, whatever its settings are.
-std::string remedy_for_refusal(std::string_view why) {
-  if (why.ends_with("in time") || why.starts_with("too many"))
+std::string remedy_for_refusal(link_refusal_kind kind) {
+  if (kind == link_refusal_kind::load)
     return "check the load of both nodes and the network if this repeats";
-  return why.starts_with("it was removed") ? remedy_for_removal : remedy_for_settings;
+  return kind == link_refusal_kind::removal ? remedy_for_removal : remedy_for_settings;
 }
 
 class problem_list {
@@ -173,7 +173,7 @@ private:
     for (auto& x : cluster.refusals.all())
       if (now_ - x.at < refusal_shown) // only a warning, because anyone can send such requests
         warning("link-refused", x.claimed.empty() ? x.ip : x.claimed,
-                "its connection was refused: " + std::string(x.why), remedy_for_refusal(x.why));
+                "its connection was refused: " + std::string(x.why), remedy_for_refusal(x.kind));
   }
 
   void check_member(const cluster_context& cluster, const member& x) {

@@ -184,7 +184,7 @@ public:
       received.change([&](auto& all) { all.emplace_back(from, std::move(frame)); });
       return taken;
     };
-    x.on_refused = [](auto&, auto&, auto) {};
+    x.on_refused = [](auto&, auto&, auto, auto) {};
     return x;
   }
 
