@@ -10,6 +10,7 @@
 #include "config/config_error.hpp"
 #include "config/visible_text.hpp"
 #include "protocol/configs/content_format.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/sites/site_state.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
@@ -45,7 +46,7 @@ std::string reason_in(const std::string& body) {
 /// Nacos uses one text for a missing login, an unknown user and a wrong password.
 std::string refusal_in(const std::string& body) {
   auto reason = reason_in(body);
-  bool is_login = reason == "user not found!" || reason.find("User not found!") != reason.npos;
+  bool is_login = reason == phrases::no_login || reason.find(phrases::no_login_v3) != reason.npos;
   return is_login ? "unknown user or wrong password" : reason;
 }
 

@@ -6,6 +6,7 @@
 #include "actors/distro/cluster_context.hpp"
 #include "protocol/access/password.hpp"
 #include "protocol/access/token.hpp"
+#include "protocol/phrases.hpp"
 
 namespace nacre {
 
@@ -103,7 +104,7 @@ void access_keeper_state::check(const check_login& x) {
   // The check takes long, and a token would belong to the password that is set now.
   if (auto* now = context->access.table.now().view.find(x.user); now && now->password_hash != hash)
     return complete(x.answer, {ec::unavailable, "the password has just changed, please try again"});
-  complete(x.answer, *is_right ? outcome{} : outcome{ec::login_refused, "user not found!"});
+  complete(x.answer, *is_right ? outcome{} : outcome{ec::login_refused, phrases::no_login});
 }
 
 void access_keeper_state::change_next_password() {

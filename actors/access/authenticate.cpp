@@ -13,13 +13,13 @@
 #include "protocol/access/token.hpp"
 #include "protocol/identity/ldap_text.hpp"
 #include "protocol/identity/provider_token.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
 
 namespace {
 
-constexpr std::string_view no_login = "user not found!";
 constexpr std::string_view expired = "token expired!";
 
 /// Names have at most 50 characters.
@@ -113,7 +113,7 @@ authenticated by_provider_token(const node_context& node, std::string_view token
   }
   auto& valid = *std::get<const token_claims*>(claims);
   auto* user = node.access.table.find(valid.user);
-  return user ? accepted(node, user, valid.expires_s) : refused(no_login);
+  return user ? accepted(node, user, valid.expires_s) : refused(phrases::no_login);
 }
 
 authenticated by_token(const node_context& node, std::string_view token) {
@@ -131,7 +131,7 @@ authenticated by_token(const node_context& node, std::string_view token) {
     *std::get<const token_claims*>(claims);
   auto* user = node.access.table.find(name);
   if (!user)
-    return refused("authorization failed!");
+    return refused(phrases::no_permission);
   // Tokens of Nacos nodes don't say when they were issued. They usually have the same lifetime.
   if (issued_s.value_or(expires_s - node.access.table.token_seconds()) < user->tokens_from_s
       || (!mark.empty() && mark != user->mark))
@@ -148,7 +148,8 @@ authenticated by_password(const node_context& node, const credentials& x) {
                                           node.clock.steady());
   if (!is_right)
     return {authenticated::state::unchecked};
-  return *is_right && user ? authenticated{authenticated::state::known, user} : refused(no_login);
+  return *is_right && user ? authenticated{authenticated::state::known, user}
+                           : refused(phrases::no_login);
 }
 
 /// The name of a local user is never sent to an LDAP server, and neither is the password.
@@ -164,12 +165,12 @@ authenticated by_ldap(const node_context& node, const credentials& x) {
   // The name may be that of a local user whom this node doesn't know yet.
   bool may_be_local = !node.store.is_shown || (name == x.user && !knows_users(node));
   if (may_be_local || !is_valid_outside_name(name) || !is_possible_ldap_password(x.password))
-    return refused(no_login);
+    return refused(phrases::no_login);
   auto identity = node.access.outside_logins.find(x.user, x.password, node.clock.steady());
   if (!identity)
     return {authenticated::state::unchecked};
   auto* user = identity->empty() ? nullptr : node.access.table.find(*identity);
-  return user ? accepted(node, user) : refused(no_login);
+  return user ? accepted(node, user) : refused(phrases::no_login);
 }
 
 } // namespace
@@ -199,7 +200,7 @@ authenticated authenticate(const node_context& node, const credentials& x) {
     return by_ldap(node, x);
   // No user can have such a name or password, so there is nothing to check.
   if (x.user.empty() || x.user.size() > name_bytes_max || check_password(x.password))
-    return refused(no_login);
+    return refused(phrases::no_login);
   return by_password(node, x);
 }
 

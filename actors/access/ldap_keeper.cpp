@@ -5,6 +5,7 @@
 #include "actors/access/outside_accounts.hpp"
 #include "config/visible_text.hpp"
 #include "protocol/access/outside_user.hpp"
+#include "protocol/phrases.hpp"
 
 namespace nacre {
 
@@ -22,7 +23,7 @@ outcome ldap_is_busy() {
 }
 
 outcome ldap_login_result(std::string identity) {
-  return identity.empty() ? outcome{ec::login_refused, "user not found!"}
+  return identity.empty() ? outcome{ec::login_refused, phrases::no_login}
                           : outcome{ec::none, std::move(identity)};
 }
 

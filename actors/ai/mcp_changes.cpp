@@ -4,6 +4,7 @@
 #include "actors/ai/mcp_addresses.hpp"
 #include "actors/ai/mcp_specification.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/copy_json.hpp"
 
 namespace nacre::ai {
@@ -24,7 +25,7 @@ std::variant<server_record, error> new_server(release_plan& plan, const std::str
   if (!id.empty() && !is_uuid(id))
     return error{400, invalid_parameter, "`serverSpecification.id` is not a UUID"};
   if (!id.empty() && is_taken(id))
-    return error{409, exists, "mcp server with the id `" + id + "` has existed"};
+    return error{409, exists, "mcp server with the id `" + id + "` " + phrases::has_existed};
   server_record x;
   x.space = space;
   x.id = id.empty() ? id_for(space, name) : id;
@@ -44,7 +45,8 @@ std::variant<server_record, error> server_for(release_plan& plan, const mcp_rele
       return new_server(plan, space, name, wanted.id);
     if (x.what == mcp_release::kind::create)
       return error{409, exists,
-                   "mcp server `" + name + "` has existed, please update it rather than create"};
+                   "mcp server `" + name + "` " + phrases::has_existed
+                     + ", please update it rather than create"};
     return found;
   }
   bool has_known_id = !wanted.id.empty() && plan.find(list_key(space, wanted.id));
@@ -54,7 +56,7 @@ std::variant<server_record, error> server_for(release_plan& plan, const mcp_rele
                                         {needs_ai, access_action::write, space, {}, known->name}))
       return refused;
     if (find_list(plan.node, {space, name}))
-      return error{409, exists, "mcp server `" + name + "` has existed"};
+      return error{409, exists, "mcp server `" + name + "` " + phrases::has_existed};
   }
   return found;
 }
@@ -196,12 +198,12 @@ error plan_release(release_plan& plan, const mcp_release& x) {
     return *refused;
   auto& server = std::get<server_record>(found);
   if (!x.expected_md5.empty() && x.expected_md5 != md5_of_parts(plan, server))
-    return {409, exists, "the MCP server has another md5"};
+    return {409, exists, phrases::mcp_server_changed};
   auto& version = wanted.version;
   plan.is_repeated = x.what == mcp_release::kind::release && server.has(version);
   if (plan.is_repeated)
     return {409, version_exists,
-            "mcp server `" + wanted.name + "` version `" + version + "` has existed"};
+            "mcp server `" + wanted.name + "` version `" + version + "` " + phrases::has_existed};
   bool has_new_name = std::exchange(server.name, wanted.name) != wanted.name;
   auto now = time_text(plan.node);
   if (!server.has(version))

@@ -3,6 +3,7 @@
 #include "actors/base/joined_tickets.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "config/visible_text.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -17,7 +18,7 @@ std::string refusal_of_site(const followed_site& site, const json_value& body) {
     return shortened(*own, 300);
   if (site.username.empty())
     return "it requires a login. Run nacre sites allow there, and pass the user with --user";
-  if (body["message"].string() == "authorization failed!")
+  if (body["message"].string() == phrases::no_permission)
     return site.username + " has no permission there";
   return "it refuses the name or the password of " + site.username;
 }

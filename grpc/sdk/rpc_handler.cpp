@@ -3,13 +3,14 @@
 #include "actors/distro/readiness.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/naming_response.hpp"
+#include "protocol/phrases.hpp"
 
 namespace nacre {
 
 namespace {
 
 std::string_view why_forbidden(const authenticated& who) {
-  return who.user ? "authorization failed!" : who.error;
+  return who.user ? phrases::no_permission : who.error;
 }
 
 } // namespace

@@ -8,6 +8,7 @@
 #include "actors/distro/cluster_context.hpp"
 #include "http/api/access_call.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -179,7 +180,7 @@ void send_removal(const http_call& c, configs::remove x, ticket_ptr answer) {
     return send_change(c, std::move(x), std::move(answer));
   auto md5 = md5_of_version(c.context().configs.table.find(x.key).get(), x.gray);
   if (!md5.empty() && md5 != expected)
-    return complete(answer, {ec::config_conflict, "the configuration has another md5"});
+    return complete(answer, {ec::config_conflict, phrases::config_changed});
   // Only this kind of log entry has a condition for removals, and only for formal versions.
   using replicated::change_release;
   if (!x.gray.empty() || !members_understand(change_release::needs.level, c.context().cluster))

@@ -4,6 +4,7 @@
 #include "http/api/api_topics.hpp"
 #include "http/api/config_call.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/request_sizes.hpp"
 #include "protocol/text/text.hpp"
 
@@ -54,7 +55,7 @@ milliseconds patience_of(const http_call& c) {
 void require_permissions(const http_call& c, const std::vector<config_and_version>& lines) {
   for (auto& x : lines)
     if (!may_access(c, x.key, access_action::read))
-      throw refusal{container_error(403, "authorization failed!", c.request.uri)};
+      throw refusal{container_error(403, phrases::no_permission, c.request.uri)};
 }
 
 /// The memory that a poll needs beyond the free amount.

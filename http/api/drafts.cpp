@@ -7,6 +7,7 @@
 #include "http/api/review_call.hpp"
 #include "http/api/rollouts.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/review/draft_author.hpp"
 #include "protocol/review/draft_base.hpp"
 #include "protocol/text/text.hpp"
@@ -146,7 +147,7 @@ configs::remove proposed_removal(const http_call& c) {
   auto expected = expected_md5_of(c);
   auto md5 = md5_of_version(entry.get(), gray);
   if (!expected.empty() && !md5.empty() && md5 != expected)
-    refuse_review(409, "the configuration has another md5");
+    refuse_review(409, phrases::config_changed);
   return removal_of_caller(c, std::move(key), gray);
 }
 
@@ -265,7 +266,7 @@ std::optional<reply> approve_draft(http_call& c) {
   if (draft->at == config_draft::stage::pending && !reviews::is_second_person(*draft, user))
     refuse_review(403,
                   reviews::is_author(*draft, user)
-                    ? "another user must approve a draft, not its author"
+                    ? phrases::own_draft
                     : "another user must approve this draft, because its author had your name");
   if (!draft->author_account.empty() && !user.outside_identity.empty() && user.account.empty())
     refuse_review(403, "this login is from before an upgrade; log in again to approve drafts");

@@ -10,6 +10,7 @@
 #include "http/server/check_access.hpp"
 #include "import/read_sql.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -25,11 +26,11 @@ constexpr auto use_the_command = ". Use the command nacre import, which reads th
 /// Without a caller, the call needs no login. Consoles look for the start of the error.
 void require_admin_for_sql(const http_call& c) {
   if (c.caller && !c.caller->is_admin && uploaded_file(c))
-    throw refusal{
-      container_error(403,
-                      "authorization failed! Only an administrator can upload an SQL file"
-                        + std::string(use_the_command),
-                      c.request.uri)};
+    throw refusal{container_error(403,
+                                  std::string(phrases::no_permission)
+                                    + " Only an administrator can upload an SQL file"
+                                    + std::string(use_the_command),
+                                  c.request.uri)};
 }
 
 sql_limits limits_of_upload(const node_context& node) {

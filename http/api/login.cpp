@@ -9,6 +9,7 @@
 #include "http/server/check_access.hpp"
 #include "http/server/router.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -53,7 +54,7 @@ std::optional<reply> login(http_call& c) {
   bool is_optional = !access.protects(main_api) && !access.protects(c.routes->port());
   if (is_optional && access.now().token_keys->empty()) {
     auto user = c.optional("username");
-    return user.empty() ? done_reply(c.speaks, {ec::login_refused, "user not found!"})
+    return user.empty() ? done_reply(c.speaks, {ec::login_refused, phrases::no_login})
                         : worthless_token(user);
   }
   if (auto answer = same_token(c))
@@ -133,7 +134,7 @@ reply login_reply(const node_context& node, dialect how, const std::string& iden
   if (user && checked.ok())
     return done_reply(how,
                       {ec::unavailable, "the cluster has no key for tokens yet, please try again"});
-  return done_reply(how, checked.ok() ? outcome{ec::login_refused, "user not found!"} : checked);
+  return done_reply(how, checked.ok() ? outcome{ec::login_refused, phrases::no_login} : checked);
 }
 
 std::vector<api_call> login_calls() {

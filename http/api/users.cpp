@@ -4,6 +4,7 @@
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "protocol/access/outside_user.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -44,7 +45,7 @@ std::optional<reply> create_user(http_call& c) {
 std::optional<reply> change_password(http_call& c) {
   auto user = required_text(c, "username");
   if (!c.caller->is_admin && c.caller->name != user)
-    return container_error(403, "authorization failed!", c.request.uri);
+    return container_error(403, phrases::no_permission, c.request.uri);
   if (is_outside_entry(c.context().access.table.now().view.state(), user)
       || (c.caller->name == user && !c.caller->outside_identity.empty()))
     refuse_password_of_outsider(c, user);

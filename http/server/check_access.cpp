@@ -3,6 +3,7 @@
 #include "actors/access/log_refusal.hpp"
 #include "config/base64.hpp"
 #include "http/server/router.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -65,13 +66,13 @@ void log_if_hidden(const http_call& c, const api_call& found, const authenticate
 
 /// Nacos 3 puts the error texts of 2.x into a frame. Consoles look for them.
 std::string refusal_text(const api_call& found, const authenticated& who) {
-  constexpr std::string_view no_permission = "authorization failed!";
-  auto text = who.user ? no_permission : who.error;
+  auto text = who.user ? phrases::no_permission : who.error;
   if (!found.is_v3())
     return std::string(text);
-  std::string framed = text == no_permission ? "Code: 403, Message: " : "Code: 401, Message: ";
-  if (text == "user not found!")
-    text = "User not found! Please check user exist or password is right!";
+  std::string framed =
+    text == phrases::no_permission ? "Code: 403, Message: " : "Code: 401, Message: ";
+  if (text == phrases::no_login)
+    return framed + phrases::no_login_v3 + " Please check user exist or password is right!.";
   return framed.append(text).append(".");
 }
 
@@ -138,7 +139,7 @@ authenticated sender_of(const http_call& c, const credentials& login, login_resu
   else if (checked == login_result::right)
     user = users.find(login.user);
   return {user ? authenticated::state::known : authenticated::state::refused, user,
-          "user not found!"};
+          phrases::no_login};
 }
 
 read_caller reader_of(http_call& c) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "http/server/multipart.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -42,7 +43,7 @@ std::optional<reply> refuse_foreign_page(const http_request& x, std::string_view
     return std::nullopt;
   auto origin = x.origin.empty() ? "an unknown origin" : shortened(x.origin, 256);
   return container_error(403,
-                         "web pages from " + origin
+                         phrases::web_pages_from + origin
                            + " may not change anything here. A proxy must pass on the Host header; "
                              "for other pages, see nacre.http.allowed-origins",
                          x.uri);

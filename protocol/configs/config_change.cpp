@@ -8,6 +8,7 @@
 #include "protocol/configs/named_content.hpp"
 #include "protocol/configs/rollout_addresses.hpp"
 #include "protocol/configs/rollout_refusals.hpp"
+#include "protocol/phrases.hpp"
 
 namespace nacre::configs {
 
@@ -95,7 +96,7 @@ result run(config_state& state, publish& x, std::int64_t at_ms, bool is_copy = f
   if (x.only_if == publish::condition::is_new && exists)
     return failure(result::code::conflict, "the configuration exists");
   if (x.only_if == publish::condition::same_md5 && exists && version->md5 != x.expected_md5)
-    return failure(result::code::conflict, "Cas publish fail, server md5 may have changed.");
+    return failure(result::code::conflict, phrases::cas_failed);
   auto before = *version;
   auto md5 = hex_md5(x.content);
   bool is_news = !exists || md5 != before.md5 || x.encrypted_key != before.encrypted_key;

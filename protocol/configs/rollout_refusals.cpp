@@ -1,6 +1,7 @@
 #include "protocol/configs/rollout_refusals.hpp"
 
 #include "protocol/configs/named_content.hpp"
+#include "protocol/phrases.hpp"
 
 namespace nacre::configs {
 
@@ -10,7 +11,7 @@ std::string_view hindrance_to_rollout(const publish& x, const config_entry* entr
   if (entry->gray(rollout_name))
     return "the configuration already has a rollout. Continue or stop it first";
   if (x.only_if == publish::condition::same_md5 && x.expected_md5 != entry->formal.md5)
-    return "the configuration has another md5";
+    return phrases::config_changed;
   if (is_content_of(entry->formal, x.content))
     return "the configuration already has this content";
   return {};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocol/phrases.hpp"
 #include "protocol/review/draft_base.hpp"
 #include "protocol/text/text.hpp"
 
@@ -70,7 +71,7 @@ public:
       return wrong_stage(x.id);
     // Directories accept the name of a user in any case.
     if (equals_ignore_case(known->author, x.user))
-      return {code::forbidden, "another user must approve a draft, not its author"};
+      return {code::forbidden, phrases::own_draft};
     if (known->digest != x.digest)
       return {code::conflict, "the digest is not that of this draft; look at the draft again"};
     if (is_stale(*known))
