@@ -11,6 +11,8 @@
 #include <vector>
 
 #include "config/version.hpp"
+#include "protocol/configs/content_format.hpp"
+#include "protocol/phrases.hpp"
 #include "tests/kit/repository.hpp"
 
 TEST_SUITE_BEGIN("tidy");
@@ -147,6 +149,11 @@ source make_source(std::string path, std::string text) {
   static const std::regex comment("//[^\n]*");
   auto code = std::regex_replace(text, comment, "");
   return {std::move(path), std::move(text), std::move(code)};
+}
+
+std::string text_of(const char* path) {
+  std::ifstream in(nacre::test::repository() / path);
+  return {std::istreambuf_iterator<char>(in), {}};
 }
 
 std::vector<source> read_sources(const names& folders) {
@@ -419,10 +426,6 @@ TEST_CASE("every message has a description") {
 }
 
 TEST_CASE("the files for Kubernetes name this version") {
-  auto text_of = [](const char* path) {
-    std::ifstream in(nacre::test::repository() / path);
-    return std::string(std::istreambuf_iterator<char>(in), {});
-  };
   auto chart = text_of("deploy/helm/nacre/Chart.yaml");
   CHECK(chart.find("\nversion: " NACRE_VERSION "\n") != chart.npos);
   CHECK(chart.find("\nappVersion: " NACRE_VERSION "\n") != chart.npos);
@@ -452,6 +455,24 @@ TEST_CASE("docs/admin-api.md has all problems of the status with their remedies,
     CHECK_MESSAGE(explained.contains(x), x << " is not explained");
   for (auto& x : explained)
     CHECK_MESSAGE(reported.contains(x), x << " does not exist");
+}
+
+TEST_CASE("the console looks for phrases that the node writes") {
+  using namespace nacre::phrases;
+  const std::map<std::string, names> written = {
+    {"noLogin", {no_login}},     {"noPermission", {no_permission}},
+    {"casFailed", {cas_failed}}, {"otherMd5", {config_changed, mcp_server_changed}},
+    {"exists", {has_existed}},   {"otherOrigin", {web_pages_from}},
+    {"draft", {own_draft}},      {"forceHint", {std::string(nacre::force_hint)}},
+  };
+  auto console = text_of("console/src/api/node.ts");
+  auto patterns = matches(console, R"(\n  (\w+): /(.+)/,)");
+  CHECK(patterns.size() == written.size());
+  for (auto& x : patterns) {
+    REQUIRE_MESSAGE(written.contains(x.str(1)), x.str(1) << " has no text in the node");
+    for (auto& text : written.at(x.str(1)))
+      CHECK_MESSAGE(!matches(text, x.str(2)).empty(), x.str(1) << " does not match " << text);
+  }
 }
 
 TEST_SUITE_END();

@@ -21,6 +21,18 @@ export function pathOf(path: string, fields: Fields = {}): string {
 
 const resourceConflict = 20005;
 
+/** Words that identify a refusal. `tidy_test.cpp` compares them with the texts of the node. */
+const phrases = {
+  noLogin: /user not found/,
+  noPermission: /authorization failed/,
+  casFailed: /^Cas publish fail/,
+  otherMd5: /has another md5/,
+  exists: /has existed/,
+  otherOrigin: /^web pages from/,
+  draft: /\bdraft\b/,
+  forceHint: /force=true/,
+};
+
 /** The node refused a request, or could not be reached (`status` is 0 then). */
 export class Refusal extends Error {
   constructor(
@@ -31,20 +43,23 @@ export class Refusal extends Error {
   ) {
     super(text);
   }
+  has(phrase: keyof typeof phrases): boolean {
+    return phrases[phrase].test(this.message);
+  }
   /** The request was based on a version that no longer exists. */
   get isConflict(): boolean {
-    return this.code === resourceConflict || /^Cas publish fail|has another md5/.test(this.message);
+    return this.code === resourceConflict || this.has("casFailed") || this.has("otherMd5");
   }
   get needsLogin(): boolean {
     // These reasons concern users who have logged in.
-    const isKnown = /authorization failed|\bdraft\b|^web pages from/.test(this.message);
+    const isKnown = this.has("noPermission") || this.has("draft") || this.has("otherOrigin");
     return (this.status === 401 || this.status === 403) && !isKnown;
   }
   get isWrongPassword(): boolean {
-    return this.message.includes("user not found");
+    return this.has("noLogin");
   }
   get lacksPermission(): boolean {
-    return this.status === 403 && this.message.includes("authorization failed");
+    return this.status === 403 && this.has("noPermission");
   }
 }
 

@@ -79,8 +79,8 @@ export async function storeServer(
     await change(old ? "PUT" : "POST", mcpPath, fields, old && { casMd5: old.md5 });
   } catch (failed) {
     if (!(failed instanceof Refusal) || failed.status !== 409) throw failed;
-    if (old && failed.message.includes("another md5")) throw new Conflict(old.server.name);
-    throw failed.message.includes("has existed")
+    if (old && failed.has("otherMd5")) throw new Conflict(old.server.name);
+    throw failed.has("exists")
       ? new Error(t("An MCP server with this name already exists."))
       : failed;
   }

@@ -59,7 +59,7 @@ export function AskOrSubmit(props: Props) {
   );
   const resolving = (act: () => Promise<unknown>) => () =>
     act().catch(async (failed: unknown) => {
-      if (failed instanceof Refusal && failed.message.includes("force=true")) setRefused(true);
+      if (failed instanceof Refusal && failed.has("forceHint")) setRefused(true);
       if (!(failed instanceof Conflict && (await onConflict?.()))) throw failed;
     });
   if (!needsReview)
