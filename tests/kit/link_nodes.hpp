@@ -29,6 +29,7 @@
 #include "grpc/link/cluster_server.hpp"
 #include "grpc/link/grpc_peer_network.hpp"
 #include "grpc/services.grpc.pb.h"
+#include "tests/kit/scratch_files.hpp"
 
 /// Both ends of the link between nodes, and peers that violate its protocol.
 namespace nacre::test {
@@ -395,10 +396,7 @@ private:
 class certificate_files {
 public:
   /// @param purposes such as `serverAuth`. Empty: any
-  explicit certificate_files(const std::string& name, const char* purposes = "")
-    : directory_(std::filesystem::temp_directory_path()
-                 / ("nacre-tls-" + name + '-' + std::to_string(getpid()))) {
-    std::filesystem::create_directories(directory_);
+  explicit certificate_files(const std::string& name, const char* purposes = "") {
     auto* key = EVP_EC_gen("P-256");
     auto* certificate = X509_new();
     X509_set_version(certificate, 2);
@@ -428,29 +426,27 @@ public:
     EVP_PKEY_free(key);
   }
 
-  ~certificate_files() { std::filesystem::remove_all(directory_); }
-
   /// Options of a node that trusts only its own certificate.
   cluster_options cluster(bool client_auth) const {
     auto opts = cluster_of();
     opts.tls_enabled = true;
     opts.tls_client_auth = client_auth;
-    opts.tls_key_file = directory_ / "key.pem";
-    opts.tls_certificate_file = opts.tls_trust_file = directory_ / "certificate.pem";
+    opts.tls_key_file = folder_.path / "key.pem";
+    opts.tls_certificate_file = opts.tls_trust_file = folder_.path / "certificate.pem";
     return opts;
   }
 
 private:
   template <class F>
   void write(const char* name, F print) const {
-    auto* file = std::fopen((directory_ / name).c_str(), "w");
+    auto* file = std::fopen((folder_.path / name).c_str(), "w");
     if (!file)
       throw std::runtime_error("can't write a certificate");
     print(file);
     std::fclose(file);
   }
 
-  const std::filesystem::path directory_;
+  scratch_files folder_;
 };
 
 } // namespace nacre::test

@@ -1,8 +1,5 @@
 #pragma once
 
-#include <cstdlib>
-#include <filesystem>
-#include <fstream>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -12,6 +9,8 @@
 #include <openssl/pem.h>
 #include <openssl/pkcs12.h>
 #include <openssl/x509v3.h>
+
+#include "tests/kit/scratch_files.hpp"
 
 /// Keys and certificates for tests of TLS.
 namespace nacre::test {
@@ -97,29 +96,6 @@ private:
 
   std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)> key_;
   std::unique_ptr<X509, decltype(&X509_free)> certificate_;
-};
-
-/// A temporary folder.
-class scratch_files {
-public:
-  scratch_files() {
-    auto name = (std::filesystem::temp_directory_path() / "nacre-tls-XXXXXX").string();
-    REQUIRE(mkdtemp(name.data()));
-    folder_ = name;
-  }
-  ~scratch_files() { std::filesystem::remove_all(folder_); }
-  scratch_files(const scratch_files&) = delete;
-  scratch_files& operator=(const scratch_files&) = delete;
-
-  /// @returns the path of the file
-  std::string write(std::string_view name, std::string_view text) const {
-    auto path = folder_ / name;
-    std::ofstream(path, std::ios::binary) << text;
-    return path.string();
-  }
-
-private:
-  std::filesystem::path folder_;
 };
 
 } // namespace nacre::test

@@ -2,31 +2,18 @@
 
 #include <doctest/doctest.h>
 
-#include <cstdlib>
 #include <fstream>
 
 #include "cli/failure.hpp"
+#include "tests/kit/scratch_files.hpp"
 
 TEST_SUITE_BEGIN("cli");
 
 using namespace nacre::cli;
 namespace fs = std::filesystem;
 
-namespace {
-
-struct scratch_folder {
-  scratch_folder() {
-    std::string name = fs::temp_directory_path() / "nacre-contexts-XXXXXX";
-    path = mkdtemp(name.data());
-  }
-  ~scratch_folder() { fs::remove_all(path); }
-  fs::path path;
-};
-
-} // namespace
-
 TEST_CASE("contexts are kept in a file that only the user can read") {
-  scratch_folder folder;
+  nacre::test::scratch_files folder;
   auto file = folder.path / "config" / "nacre" / "contexts.json";
   CHECK(load_contexts(file).all.empty());
   CHECK(load_contexts(file).current == local_context);
@@ -50,7 +37,7 @@ TEST_CASE("contexts are kept in a file that only the user can read") {
 }
 
 TEST_CASE("a broken file with contexts is reported") {
-  scratch_folder folder;
+  nacre::test::scratch_files folder;
   auto file = folder.path / "contexts.json";
   std::ofstream(file) << "{";
   CHECK_THROWS_AS(load_contexts(file), failure);

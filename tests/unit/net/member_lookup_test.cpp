@@ -4,6 +4,7 @@
 #include "net/choose_mode.hpp"
 #include "net/resolve.hpp"
 #include "tests/kit/captured_log.hpp"
+#include "tests/kit/scratch_files.hpp"
 
 #include <doctest/doctest.h>
 
@@ -138,7 +139,7 @@ const host_addresses hosts{[](const std::string& host) -> texts {
 
 /// A lookup with short intervals and its own folder.
 struct lookup_test {
-  fs::path folder = fs::temp_directory_path() / ("nacre-members-test-" + std::to_string(getpid()));
+  test::scratch_files folder;
   captured_log log;
   net::io_context io{1};
   cluster_options options;
@@ -148,14 +149,12 @@ struct lookup_test {
   std::shared_ptr<member_lookup> lookup;
 
   lookup_test() {
-    fs::create_directories(folder);
-    options.file = folder / "cluster.conf";
+    options.file = folder.path / "cluster.conf";
     options.address_server_domain = "127.0.0.1";
   }
-  ~lookup_test() { fs::remove_all(folder); }
 
   void write(const std::string& text, const std::string& name = "cluster.conf") {
-    std::ofstream(folder / name, std::ios::binary) << text;
+    folder.write(name, text);
   }
 
   /// Starts a new lookup. @returns the members that it finds
@@ -387,18 +386,18 @@ TEST_CASE_FIXTURE(lookup_test, "a file is read again after it was changed or rep
   write("10.0.0.1\n10.0.0.3\n"); // the same length as before
   until_changed({"10.0.0.1:8848", "10.0.0.3:8848"});
   write("10.0.0.4\n", "new");
-  fs::rename(folder / "new", options.file);
+  fs::rename(folder.path / "new", options.file);
   until_changed({"10.0.0.4:8848"});
   write("10.0.0.5\n", "linked");
   fs::remove(options.file);
-  fs::create_symlink(folder / "linked", options.file); // as Kubernetes mounts files
+  fs::create_symlink(folder.path / "linked", options.file); // as Kubernetes mounts files
   until_changed({"10.0.0.5:8848"});
   CHECK(changes.size() == 3);
   // Another spelling of the same members is not a change.
   const std::string last = "# the same\n10.0.0.5:8848\n";
   write(last);
   write("10.0.0.6", "next");
-  fs::rename(folder / "next", options.file);
+  fs::rename(folder.path / "next", options.file);
   until_changed({"10.0.0.6:8848"});
   CHECK(changes.size() == 4);
   std::ifstream in(options.file);

@@ -1,11 +1,11 @@
 #include "actors/access/first_admin.hpp"
 
-#include <cstdlib>
 #include <fstream>
 
 #include <doctest/doctest.h>
 
 #include "tests/kit/captured_log.hpp"
+#include "tests/kit/scratch_files.hpp"
 
 TEST_SUITE_BEGIN("first-admin");
 
@@ -13,17 +13,6 @@ namespace {
 
 using namespace nacre;
 namespace fs = std::filesystem;
-
-struct node_folder {
-  node_folder() {
-    auto name = (fs::temp_directory_path() / "nacre-first-admin-XXXXXX").string();
-    REQUIRE(mkdtemp(name.data()));
-    path = name;
-  }
-  ~node_folder() { fs::remove_all(path); }
-
-  fs::path path;
-};
 
 struct fixture {
   explicit fixture(bool is_enabled = true) {
@@ -47,7 +36,7 @@ struct fixture {
     return text;
   }
 
-  node_folder folder;
+  test::scratch_files folder;
   fs::path file = folder.path / "first-admin-code";
   node_context_ptr node;
 };

@@ -20,6 +20,7 @@
 #include "actors/store/store_tasks.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/wire/store_codec.hpp"
+#include "tests/kit/scratch_files.hpp"
 
 TEST_SUITE_BEGIN("sqlite disk");
 
@@ -30,23 +31,15 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// A temporary folder for one test.
-struct temporary_folder {
-  temporary_folder() {
-    std::string path = (fs::temp_directory_path() / "nacre-store-XXXXXX").string();
-    REQUIRE(mkdtemp(path.data()) != nullptr);
-    name = path;
-  }
-  ~temporary_folder() { fs::remove_all(name); }
-
+struct temporary_folder : test::scratch_files {
   void copy_from(const std::string& other) const {
     for (auto& x : fs::directory_iterator(name))
       fs::remove(x);
     for (auto& x : fs::directory_iterator(other))
-      fs::copy(x, fs::path(name) / x.path().filename());
+      fs::copy(x, path / x.path().filename());
   }
 
-  std::string name;
+  std::string name = path.string();
 };
 
 entry command(std::uint64_t term, std::uint64_t index) {

@@ -1,11 +1,11 @@
 #include "actors/tables/history_file.hpp"
 
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
 #include <doctest/doctest.h>
 
+#include "tests/kit/scratch_files.hpp"
 #include "tests/kit/times.hpp"
 
 TEST_SUITE_BEGIN("history file");
@@ -14,17 +14,6 @@ using namespace nacre;
 namespace fs = std::filesystem;
 
 namespace {
-
-struct data_folder {
-  data_folder() {
-    auto name = (fs::temp_directory_path() / "nacre-history-XXXXXX").string();
-    REQUIRE(mkdtemp(name.data()));
-    path = name;
-  }
-  ~data_folder() { fs::remove_all(path); }
-
-  fs::path path;
-};
 
 service_ref shop() { return make_service_ref({"public", "G", "shop"}); }
 
@@ -36,7 +25,7 @@ change_event removal(std::int64_t ms, const std::string& ip) {
 } // namespace
 
 TEST_CASE("the history of services outlives a restart") {
-  data_folder folder;
+  test::scratch_files folder;
   change_event operation{test::wall_at(2),       nullptr,
                          "ann\t\"a\"",           change_kind::offline,
                          change_reason::request, "10.0.0.1:80,10.0.0.2:80"};
@@ -64,7 +53,7 @@ TEST_CASE("the history of services outlives a restart") {
 }
 
 TEST_CASE("registrations that each start repeats are not written") {
-  data_folder folder;
+  test::scratch_files folder;
   auto registration = [](client_kind kind, change_reason why, const char* by) {
     auto lease = make_lease(shop(), {"10.0.0.1", 80, kind}, {});
     return change_event{test::wall_at(1), lease, by, change_kind::registered, why};
@@ -83,7 +72,7 @@ TEST_CASE("registrations that each start repeats are not written") {
 }
 
 TEST_CASE("a line that can't be read costs no other line") {
-  data_folder folder;
+  test::scratch_files folder;
   for (int run = 1; run <= 2; ++run) {
     {
       history_book book;
@@ -100,7 +89,7 @@ TEST_CASE("a line that can't be read costs no other line") {
 }
 
 TEST_CASE("the files of the history have a limited size and the newest changes") {
-  data_folder folder;
+  test::scratch_files folder;
   constexpr std::size_t bytes_max = 10'000;
   std::int64_t last = 0;
   for (int run = 0; run < 20; ++run) {
