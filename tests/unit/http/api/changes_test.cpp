@@ -13,10 +13,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto get = http_method::get;
-constexpr auto post = http_method::post;
-constexpr auto put = http_method::put;
-constexpr auto del = http_method::del;
+using enum http_method;
 const std::string path = "/nacre/admin/changes?";
 
 /// Such as `offline shop 10.0.0.1:80, published app.yaml`.

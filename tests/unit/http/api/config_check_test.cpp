@@ -14,7 +14,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto post = http_method::post;
+using enum http_method;
 const std::string publish_v1 = "/nacos/v1/cs/configs?group=G";
 const std::string broken = "&content=" + url_encoded("a:\n\tpassword: secret\n");
 

@@ -13,9 +13,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto get = http_method::get;
-constexpr auto post = http_method::post;
-constexpr auto del = http_method::del;
+using enum http_method;
 
 /// A node whose configuration `G@@app` has a history.
 struct node_with_history : http_node {

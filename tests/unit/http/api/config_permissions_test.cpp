@@ -12,9 +12,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto get = http_method::get;
-constexpr auto post = http_method::post;
-constexpr auto del = http_method::del;
+using enum http_method;
 
 /// `ann` may only use the namespace `mine`. The namespace `other` has a configuration.
 struct two_namespaces : http_node {

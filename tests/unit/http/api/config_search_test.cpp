@@ -12,8 +12,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto get = http_method::get;
-constexpr auto post = http_method::post;
+using enum http_method;
 
 } // namespace
 

@@ -18,8 +18,7 @@ using namespace std::string_literals;
 
 namespace {
 
-constexpr auto get = http_method::get;
-constexpr auto post = http_method::post;
+using enum http_method;
 
 using entries = std::vector<std::pair<std::string, std::string>>;
 

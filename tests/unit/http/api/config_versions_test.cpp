@@ -11,9 +11,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto post = http_method::post;
-constexpr auto put = http_method::put;
-constexpr auto del = http_method::del;
+using enum http_method;
 
 using texts = std::vector<std::string>;
 

@@ -12,8 +12,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto get = http_method::get;
-constexpr auto post = http_method::post;
+using enum http_method;
 
 std::string content_of(http_node& node, const std::string& data_id = "a") {
   return body_of(node.get("/nacos/v1/cs/configs?group=G&dataId=" + data_id));

@@ -14,8 +14,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto put = http_method::put;
-constexpr auto patch = http_method::patch;
+using enum http_method;
 
 /// Weight, state and metadata of the instance at 10.1.1.1:80, such as `1 on {k=v;}`.
 std::string state(http_node& node, const std::string& service) {

@@ -13,10 +13,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto get = http_method::get;
-constexpr auto post = http_method::post;
-constexpr auto put = http_method::put;
-constexpr auto del = http_method::del;
+using enum http_method;
 const std::string servers = "/nacos/v3/admin/ai/mcp";
 const std::string agents = "/nacos/v3/admin/ai/a2a";
 

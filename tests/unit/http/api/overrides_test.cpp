@@ -13,8 +13,7 @@ using test::http_node;
 
 namespace {
 
-constexpr auto put = http_method::put;
-constexpr auto del = http_method::del;
+using enum http_method;
 const std::string path = "/nacre/admin/overrides?";
 
 /// The instances that consumers of a service get, such as `10.0.0.1 10.0.0.2`.

@@ -15,9 +15,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto post = http_method::post;
-constexpr auto put = http_method::put;
-constexpr auto del = http_method::del;
+using enum http_method;
 
 const std::string drafts = "/nacre/admin/drafts";
 const std::string app = "?groupName=G&dataId=app";

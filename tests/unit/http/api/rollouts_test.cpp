@@ -13,7 +13,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto post = http_method::post;
+using enum http_method;
 const std::string rollouts = "/nacre/admin/rollouts";
 const std::string configs_v1 = "/nacos/v1/cs/configs";
 const std::string app = "?groupName=G&dataId=app";

@@ -13,8 +13,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto get = http_method::get;
-constexpr auto post = http_method::post;
+using enum http_method;
 const std::string path = "/nacre/admin/search?text=";
 
 /// The kinds and names in an answer, such as `service:shop address:10.0.0.1(2)`.

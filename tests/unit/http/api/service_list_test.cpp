@@ -15,7 +15,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto post = http_method::post;
+using enum http_method;
 const std::string path = "/nacre/admin/services?";
 
 /// The names in an answer, such as `cart shop`.

@@ -12,10 +12,7 @@ using namespace nacre::test;
 
 namespace {
 
-constexpr auto get = http_method::get;
-constexpr auto post = http_method::post;
-constexpr auto put = http_method::put;
-constexpr auto del = http_method::del;
+using enum http_method;
 
 options with_logins() {
   options opts;
