@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "cli/failure.hpp"
+#include "tests/kit/has.hpp"
 
 TEST_SUITE_BEGIN("cli");
 
@@ -43,8 +44,6 @@ std::vector<std::string> lines_of(const std::string& text) {
   }
   return lines;
 }
-
-bool has(const std::string& text, const std::string& part) { return text.find(part) != text.npos; }
 
 } // namespace
 

@@ -1,4 +1,5 @@
 #include "actors/configs/read_config.hpp"
+#include "tests/kit/has.hpp"
 #include "tests/kit/http_api.hpp"
 
 #include <doctest/doctest.h>
@@ -35,12 +36,6 @@ struct unwritten_node : http_node {
     return text.substr(start, text.find('"', start) - start);
   }
 };
-
-bool has(const std::string& text, const std::string& part) {
-  CAPTURE(text);
-  CAPTURE(part);
-  return text.find(part) != text.npos;
-}
 
 } // namespace
 

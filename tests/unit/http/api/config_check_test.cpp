@@ -4,6 +4,7 @@
 #include "protocol/configs/content_format.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
+#include "tests/kit/has.hpp"
 #include "tests/kit/http_api.hpp"
 #include "tests/kit/rpc_node.hpp"
 
@@ -17,8 +18,6 @@ namespace {
 using enum http_method;
 const std::string publish_v1 = "/nacos/v1/cs/configs?group=G";
 const std::string broken = "&content=" + url_encoded("a:\n\tpassword: secret\n");
-
-bool has(const std::string& text, std::string_view part) { return text.find(part) != text.npos; }
 
 options refusing(std::string namespaces) {
   options x;

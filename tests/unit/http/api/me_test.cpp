@@ -1,3 +1,4 @@
+#include "tests/kit/has.hpp"
 #include "tests/kit/node_with_users.hpp"
 
 #include <doctest/doctest.h>
@@ -12,12 +13,6 @@ using namespace nacre::test;
 namespace {
 
 const std::string path = "/nacre/admin/me";
-
-bool has(const std::string& text, const std::string& part) {
-  CAPTURE(text);
-  CAPTURE(part);
-  return text.find(part) != text.npos;
-}
 
 } // namespace
 

@@ -3,6 +3,7 @@
 
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/json_reader.hpp"
+#include "tests/kit/has.hpp"
 #include "tests/kit/node_audit.hpp"
 #include "tests/kit/node_with_users.hpp"
 #include "tests/kit/rpc_node.hpp"
@@ -26,8 +27,6 @@ const users team = {{"nacos", {}},
                     {"dubbo", {{"public:*:*", "rw"}}},
                     {"reader", {{"public:*:*", "r"}}},
                     {"stranger", {{"other:*:*", "rw"}}}};
-
-bool has(const std::string& text, std::string_view part) { return text.find(part) != text.npos; }
 
 std::string field(const std::string& json, std::string_view name) {
   json_document document(json);

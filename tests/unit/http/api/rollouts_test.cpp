@@ -4,6 +4,7 @@
 #include "protocol/access/crypto.hpp"
 #include "protocol/configs/visible_config.hpp"
 #include "protocol/text/json_reader.hpp"
+#include "tests/kit/has.hpp"
 #include "tests/kit/node_with_users.hpp"
 
 TEST_SUITE_BEGIN("rollouts");
@@ -17,8 +18,6 @@ using enum http_method;
 const std::string rollouts = "/nacre/admin/rollouts";
 const std::string configs_v1 = "/nacos/v1/cs/configs";
 const std::string app = "?groupName=G&dataId=app";
-
-bool has(const std::string& text, std::string_view part) { return text.find(part) != text.npos; }
 
 std::string field(const std::string& json, std::string_view name) {
   json_document document(json);
