@@ -13,10 +13,12 @@ struct node_with_users : http_node {
     set_users(context->access.table, all);
   }
 
-  reply ask_as(const std::string& user, http_method method, const std::string& target) {
+  reply ask_as(const std::string& user, http_method method, const std::string& target,
+               std::string_view body = {}) {
     auto request = request_of(method, "M", target);
     auto token = token_of(user, context->clock.wall());
     request.access_token = token;
+    request.body = body;
     return ask(request);
   }
 

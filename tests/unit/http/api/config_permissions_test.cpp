@@ -1,5 +1,4 @@
-#include "tests/kit/access.hpp"
-#include "tests/kit/http_api.hpp"
+#include "tests/kit/node_with_users.hpp"
 
 #include <doctest/doctest.h>
 
@@ -15,22 +14,16 @@ namespace {
 using enum http_method;
 
 /// `ann` may only use the namespace `mine`. The namespace `other` has a configuration.
-struct two_namespaces : http_node {
-  two_namespaces() : http_node(with_access({})) {
-    set_users(context->access.table,
-              {{"ann", {{"mine:*:*", "rw"}}}, {"bob", {{"other:*:*", "rw"}}}});
+struct two_namespaces : node_with_users {
+  two_namespaces()
+    : node_with_users({{"ann", {{"mine:*:*", "rw"}}}, {"bob", {{"other:*:*", "rw"}}}}) {
     REQUIRE(ask_as("bob", post, "?tenant=other&group=g&dataId=secret&content=x").status == 200);
     id = std::to_string(context->configs.table.find({"other", "g", "secret"})->id);
   }
 
   reply ask_as(const std::string& user, http_method method, const std::string& parameters,
                std::string_view body = {}) {
-    auto target = "/nacos/v1/cs/configs" + parameters;
-    auto request = request_of(method, "M", target);
-    auto token = token_of(user, context->clock.wall());
-    request.access_token = token;
-    request.body = body;
-    return ask(request);
+    return node_with_users::ask_as(user, method, "/nacos/v1/cs/configs" + parameters, body);
   }
 
   std::string id;
