@@ -9,8 +9,6 @@ namespace nacre {
 
 namespace {
 
-sites::rule broken_rule_of_sites = sites::rule::none;
-
 struct calling_sink final : reply_sink {
   void post(reply&& x) override { done({x.status, test::body_of(x)}); }
   std::function<void(test::simulated_sites::response)> done;
@@ -18,12 +16,7 @@ struct calling_sink final : reply_sink {
 
 } // namespace
 
-bool sites::holds(rule x) { return x != broken_rule_of_sites; }
-
 namespace test {
-
-broken_site_rule::broken_site_rule(sites::rule x) { broken_rule_of_sites = x; }
-broken_site_rule::~broken_site_rule() { broken_rule_of_sites = sites::rule::none; }
 
 class simulated_sites::link_to_site final : public site_link {
 public:

@@ -8,18 +8,9 @@
 #include <vector>
 
 #include "http/server/router.hpp"
-#include "protocol/sites/rules.hpp"
 #include "tests/kit/simulated_cluster.hpp"
 
 namespace nacre::test {
-
-/// While it exists, the code of joined sites breaks a rule.
-struct broken_site_rule {
-  explicit broken_site_rule(sites::rule x);
-  ~broken_site_rule();
-  broken_site_rule(const broken_site_rule&) = delete;
-  broken_site_rule& operator=(const broken_site_rule&) = delete;
-};
 
 /// Several clusters in virtual time. Their requests go to the routers of the other site's nodes.
 /// Site 0 is called `a`, and its instances are in 10.1.0.0/24; site 1 is `b` with 10.2.0.0/24.

@@ -6,7 +6,7 @@
 
 #include <list>
 
-#include "tests/kit/broken_distro_rule.hpp"
+#include "tests/kit/broken_rule.hpp"
 #include "tests/kit/simulated_cluster.hpp"
 
 TEST_SUITE_BEGIN("naming faults");
@@ -614,7 +614,7 @@ TEST_CASE("simulation: an invariant of the lists fails if the code breaks a rule
     {report_only_evidence, "members"}, {version_each_registration, "I2"},
     {tell_runs_apart, "I14"}};
   for (auto& x : all) {
-    broken_distro_rule broken(x.first);
+    broken_rule broken(x.first);
     CHECK_MESSAGE(is_noticed(x.second), x.second, " still holds without rule ",
                   static_cast<int>(x.first));
   }

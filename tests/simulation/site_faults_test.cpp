@@ -3,6 +3,7 @@
 #include "actors/sites/feed_page.hpp"
 #include "protocol/sites/service_feed.hpp"
 #include "tests/kit/actor_tree.hpp"
+#include "tests/kit/broken_rule.hpp"
 #include "tests/kit/home_moves.hpp"
 #include "tests/kit/site_judge.hpp"
 
@@ -380,7 +381,7 @@ TEST_CASE("simulation: each invariant of joined sites fails if the code breaks a
     {keep_own_changes, "C4"}};
   for (auto& x : all) {
     constexpr std::uint64_t seeds_max = 200;
-    broken_site_rule fault(x.broken);
+    broken_rule fault(x.broken);
     std::uint64_t seed = 1;
     while (seed <= seeds_max && !simulation(seed).play().contains(x.invariant))
       ++seed;

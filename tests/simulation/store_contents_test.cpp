@@ -2,9 +2,9 @@
 #include <doctest/doctest.h>
 
 #include "actors/connections/draining.hpp"
+#include "tests/kit/broken_rule.hpp"
 #include "tests/kit/captured_log.hpp"
 #include "tests/kit/content_cluster.hpp"
-#include "tests/kit/store_probes.hpp"
 
 TEST_SUITE_BEGIN("store contents");
 
@@ -202,7 +202,7 @@ TEST_CASE("a node gets its vote only when it has the contents") {
     return cluster.view_of(0).voter_count == 3;
   };
   CHECK_FALSE(votes_early());
-  broken_store_rule fault(store_rule::vote_after_contents);
+  broken_rule fault(store_rule::vote_after_contents);
   CHECK(votes_early());
 }
 

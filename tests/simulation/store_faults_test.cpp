@@ -9,6 +9,7 @@
 #include "actors/connections/draining.hpp"
 #include "actors/distro/client_loads.hpp"
 #include "actors/store/replicated_state.hpp"
+#include "tests/kit/broken_rule.hpp"
 #include "tests/kit/content_cluster.hpp"
 #include "tests/kit/hanging_disk.hpp"
 #include "tests/kit/store_probes.hpp"
@@ -577,7 +578,7 @@ TEST_CASE("simulation: an invariant of the store fails if the code breaks a rule
     {count_only_linked_voters, "I13"}};
   for (auto& x : all) {
     constexpr std::uint64_t seeds_max = 1'000;
-    broken_store_rule fault(x.first);
+    broken_rule fault(x.first);
     std::uint64_t seed = 1;
     while (seed <= seeds_max && !simulation(seed).play().contains(x.second))
       ++seed;
