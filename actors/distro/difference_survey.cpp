@@ -62,14 +62,13 @@ struct node_differences {
 
 using difference_survey = node_survey<difference_answer, node_differences>;
 
-difference_report merged_differences(difference_survey::result nodes) {
+difference_report merged_differences(const difference_survey::result& nodes) {
   difference_report report;
   for (auto& x : nodes)
     if (!x.missing.empty())
       report.gaps.push_back({x.node, x.missing});
     else if (x.answer.is_cut)
       report.gaps.push_back({x.node, "too much differs to compare everything"});
-  sort_by_arrival(nodes);
   std::map<service_ref, std::vector<std::string>> by_service;
   for (auto& x : nodes)
     for (auto& service : x.answer.services)
@@ -91,8 +90,8 @@ void survey_differences(const node_context& context, render_differences render, 
   auto compare = [cluster, settled = now - on_their_way](const difference_answer& x) {
     return node_differences{differing_services(*cluster, x.found, settled), x.is_cut};
   };
-  auto at_end = [render = std::move(render), answer = std::move(answer)](auto nodes) {
-    complete(answer, {ec::none, render(merged_differences(std::move(nodes)))});
+  auto at_end = [render = std::move(render), answer = std::move(answer)](const auto& nodes) {
+    complete(answer, {ec::none, render(merged_differences(nodes))});
   };
   auto survey = std::make_shared<difference_survey>(ask, compare, std::move(at_end));
   ask_peers(*cluster, cluster->peers.all(), survey, wire_level::relayed_calls);

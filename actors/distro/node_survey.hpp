@@ -19,14 +19,7 @@ struct surveyed_node {
   /// Empty if the node has answered.
   std::string missing;
   Answer answer;
-  /// Counts from 1 in the order in which messages arrived. 0 if there was no message.
-  std::size_t arrival = 0;
 };
-
-template <class Answer>
-void sort_by_arrival(std::vector<surveyed_node<Answer>>& nodes) {
-  std::sort(nodes.begin(), nodes.end(), [](auto& a, auto& b) { return a.arrival < b.arrival; });
-}
 
 /// Asks several nodes the same question. Each replies with a `Message`, of which the survey keeps
 /// an `Answer`. Any thread, which also applies to the functions that it calls.
@@ -52,7 +45,7 @@ public:
     std::lock_guard guard(lock_);
     auto i = std::find_if(nodes_.begin(), nodes_.end(), [&](auto& x) { return x.node == node; });
     if (i != nodes_.end())
-      *i = {node, {}, std::move(answer), ++arrivals_};
+      *i = {node, {}, std::move(answer)};
   }
 
   /// Adds a node, which can then answer.
@@ -73,7 +66,6 @@ private:
   const std::function<void(result)> at_end_;
   std::mutex lock_;
   result nodes_;
-  std::size_t arrivals_ = 0;
 };
 
 /// Adds `peers` to a `node_survey` and asks them. It ends when each has answered or is late.

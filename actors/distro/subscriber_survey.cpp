@@ -33,7 +33,6 @@ using subscriber_survey = node_survey<subscriber_answer, subscriber_rows>;
 std::string merged_subscribers(subscriber_survey::result nodes, const render_subscribers& render) {
   std::vector<subscriber_row> rows;
   std::set<std::string> incomplete;
-  sort_by_arrival(nodes); // decides which of two rows with the same identity is kept
   for (auto& x : nodes) {
     std::move(x.answer.rows.begin(), x.answer.rows.end(), std::back_inserter(rows));
     if (!x.missing.empty() || x.answer.cut)
