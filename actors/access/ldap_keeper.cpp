@@ -4,6 +4,7 @@
 
 #include "actors/access/outside_accounts.hpp"
 #include "config/visible_text.hpp"
+#include "logging/logs.hpp"
 #include "protocol/access/outside_user.hpp"
 #include "protocol/phrases.hpp"
 
