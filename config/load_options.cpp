@@ -5,6 +5,7 @@
 #include "config/company_logins.hpp"
 #include "config/ignored_keys.hpp"
 #include "config/java_options.hpp"
+#include "config/join_list.hpp"
 #include "config/key_names.hpp"
 #include "config/mistyped_settings.hpp"
 #include "config/nacos_database.hpp"
@@ -153,10 +154,7 @@ using error_list = std::vector<std::string>;
 void add_contradictions(error_list& errors, const options& values);
 
 void stop_at(const error_list& errors) {
-  std::string lines;
-  for (const auto& x : errors)
-    lines.append(lines.empty() ? "" : "\n").append(x);
-  if (!lines.empty())
+  if (auto lines = join_list(errors, "\n"); !lines.empty())
     throw config_error(lines);
 }
 

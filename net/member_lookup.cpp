@@ -7,6 +7,7 @@
 #include <system_error>
 
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/visible_text.hpp"
 #include "logging/logs.hpp"
 #include "net/http_client.hpp"
@@ -30,9 +31,7 @@ constexpr unsigned failures_before_warning = 12;
 
 std::string in_words(const std::vector<std::string>& entries) {
   constexpr std::size_t shown_max = 3;
-  std::string result;
-  for (std::size_t i = 0; i < std::min(entries.size(), shown_max); ++i)
-    result += (i == 0 ? "" : ", ") + in_quotes(entries[i]);
+  auto result = join_first(shown_max, entries, ", ", [](auto& x) { return in_quotes(x); });
   if (entries.size() > shown_max)
     result += " and " + std::to_string(entries.size() - shown_max) + " more";
   return result;
