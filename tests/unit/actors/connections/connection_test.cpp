@@ -836,6 +836,10 @@ TEST_CASE("a client that moves may register again before its old connection clos
   x.publish(next, "not repeated", {"10.0.0.2"});
   x.settle();
   x.lose(old);
+  SUBCASE("the service runs") {}
+  SUBCASE("the service fails before it reads the notice") {
+    x.kill(caf::actor_cast<caf::actor>(x.context->naming.directory.find_actor(x.key("s")->view())));
+  }
   x.advance(4s);
   x.lose(next);
   x.settle();
