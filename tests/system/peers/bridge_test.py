@@ -164,6 +164,10 @@ def test_a_password_follows_nacos_unless_it_was_changed_in_nacre(sides):
     for name in ("leaked", "renewed"):
         sides.admin.add_user(name, first, [("*:*:*", "rw")])
     sides.start_bridge()
+    # Generated Python clients spell it with a capital letter.
+    status, text = sides.new.send_form("POST", "/nacre/admin/bridges/users", name="old", dryRun="True",
+                                       username=sides.old.user, password=sides.old.password)
+    check(status == 200 and not log_in(sides.new, "leaked", first), f"a dry run copies no user: {text}")
     check_users_are_copied(sides)
     Admin(sides.new, (3,)).change("PUT", "user", username="leaked", newPassword=second)
     # Nacos 3.1.0 only lets users change their own password.
