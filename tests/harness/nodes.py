@@ -19,7 +19,6 @@ from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 
 CONFIGS, INSTANCE, METRICS = "/nacos/v1/cs/configs", "/nacos/v1/ns/instance", "/nacos/actuator/prometheus"
-FORM = {"Content-Type": "application/x-www-form-urlencoded"}
 AUTH_ON = "nacos.core.auth.enabled=true"
 # For tests of DNS, xDS and sites that wait for the end of the warm-up: see `Node.await_warm_up`.
 SHORT_WARM_UP = "nacre.push.warm-up-ms=500"
@@ -135,7 +134,8 @@ class Node:
 
     def send_form(self, method, path, headers=None, **fields):
         """Like `request`, with the parameters in the body. @returns status and text"""
-        return self.request(method, path, FORM | (headers or {}), body=urllib.parse.urlencode(fields))
+        form = {"Content-Type": "application/x-www-form-urlencoded", **(headers or {})}
+        return self.request(method, path, form, body=urllib.parse.urlencode(fields))
 
     def import_archive(self, archive, **parameters):
         """@returns status and text"""
@@ -215,8 +215,9 @@ class Node:
 
     def log_in(self, user, password):
         """Sends no token, because its user would count instead. @returns a token, or the status of a refusal"""
-        form = urllib.parse.urlencode({"username": user, "password": password})
-        answer = web.send(self.address, "POST", "/nacos/v1/auth/login", FORM, form, self.patience_s, self.certificate)
+        # In the query, where a password could most easily reach a log.
+        target = f"/nacos/v1/auth/login?{urllib.parse.urlencode({'username': user, 'password': password})}"
+        answer = web.send(self.address, "POST", target, timeout_s=self.patience_s, certificate=self.certificate)
         return json.loads(answer.body)["accessToken"] if answer.status == 200 else answer.status
 
     def await_login(self, user, password):
