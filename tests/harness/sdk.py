@@ -136,10 +136,10 @@ def connect(port, source=None, kind=Connection, ip="127.0.0.1"):
     return awaited(LOOP.create_connection(kind, ip, port, local_addr=source and (source, 0)))[1]
 
 
-def outcome_of(answer):
+def outcome_of(answer, within_s=PATIENCE_S):
     """Waits for a call. @returns ("error", the code in the response, or 0) or ("status", that of gRPC)"""
     try:
-        return "error", awaited(answer)[1]["errorCode"]
+        return "error", awaited(answer, within_s)[1]["errorCode"]
     except CallFailed as failure:
         return "status", failure.status
 
@@ -176,7 +176,7 @@ class Sdk:
         return on_loop(self.connection.open_call, data, ends)
 
     def outcome(self, data):
-        return outcome_of(self.begin(data))
+        return outcome_of(self.begin(data), self.patience_s)
 
     def try_to_call(self, kind, body, login=None):
         request = message(envelope(kind, body, self.login if login is None else login))

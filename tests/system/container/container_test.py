@@ -28,7 +28,7 @@ READINESS = "/nacos/v1/console/health/readiness"
 
 def request(address, port, method, path):
     """@returns status and text"""
-    return web.send(f"{address}:{port}", method, path).status_and_text()
+    return web.send(f"{address}:{port}", method, path, timeout_s=TIMEOUT_S).status_and_text()
 
 
 def has_several_users():
