@@ -17,7 +17,6 @@ PATIENCE_S = 3 * TIMEOUT_S
 FRAME_BYTES, FIRST_WINDOW, WINDOW_SETTING = 16_384, 65_535, 4
 SENDS_GZIP = b"\x00\x0dgrpc-encoding\x04gzip"
 RESOURCE_EXHAUSTED = 8
-NOT_SET_UP = 301
 
 # All connections live on this loop, so that they answer the node while a test waits for something else.
 LOOP = asyncio.new_event_loop()

@@ -48,7 +48,7 @@ class Case:
         with_users = self.stack.variant == "users"
         settings = ["nacos.core.auth.enabled=true"] if with_users else []
         self.node.start(same_data=True, settings=settings)
-        credential = self.node.folder / f"node-data-{self.node.starts}" / "local-credential"
+        credential = self.node.data / "local-credential"
         self.node.token = credential.read_text().split()[-1]
 
     def add_users(self):

@@ -4,22 +4,8 @@ import concurrent.futures
 
 from tests.harness.checks import check, check_equal
 from tests.harness.nodes import AUTH_ON
-from tests.system.ai.registry import (
-    MCP,
-    agent,
-    as_sdk,
-    card,
-    data_of,
-    direct,
-    leftovers,
-    ports,
-    ref,
-    register,
-    server,
-    started,
-    store_agent,
-    store_server,
-)
+from tests.system.ai.registry import (MCP, agent, as_sdk, card, data_of, direct, leftovers, ports, ref, register,
+                                      server, started, store_agent, store_server)
 
 
 def check_an_sdk_takes_the_name(node, name):
@@ -92,8 +78,7 @@ def test_no_two_releases_share_a_service(run):
     for what, form in (("user", {"username": "team", "password": "team"}), ("role", {"role": "r", "username": "team"}),
                        ("permission", {"role": "r", "resource": "public:*:ai/pay", "action": "rw"})):
         data_of(node.request("POST", f"/nacos/v3/auth/{what}", **form))
-    administrator, node.token = node.token, ""  # a login returns the token that it gets
-    node.token = node.log_in("team", "team")
+    administrator, node.token = node.token, node.log_in("team", "team")
     data_of(store_server(node, "POST", "pay", "eu::1", endpoint=direct(8002)))
     check_equal(ports(server(node, "pay")), [8002], "its own address")
     theirs = {"type": "REF", "data": {"groupName": "mcp-endpoints", "serviceName": "pay::eu::1"}}

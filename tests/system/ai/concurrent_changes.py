@@ -7,20 +7,8 @@ import random
 
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import start_all
-from tests.system.ai.registry import (
-    A2A,
-    MCP,
-    agent,
-    card,
-    data_of,
-    direct,
-    leftovers,
-    listed,
-    ports,
-    server,
-    store_agent,
-    store_server,
-)
+from tests.system.ai.registry import (A2A, MCP, agent, card, data_of, direct, leftovers, listed, ports, server,
+                                      store_agent, store_server)
 
 WRITERS, STEPS = 9, 40
 NAMES = [f"name-{x}" for x in range(5)]

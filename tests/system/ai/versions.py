@@ -4,20 +4,8 @@ import json
 
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import CONFIGS
-from tests.system.ai.registry import (
-    A2A,
-    MCP,
-    agent,
-    as_sdk,
-    card,
-    data_of,
-    leftovers,
-    listed,
-    server,
-    started,
-    store_agent,
-    store_server,
-)
+from tests.system.ai.registry import (A2A, MCP, agent, as_sdk, card, data_of, leftovers, listed, server, started,
+                                      store_agent, store_server)
 
 
 def test_tools_that_a_release_leaves_out_are_removed(run):

@@ -43,9 +43,8 @@ class Site:
             file = node.folder / "application.properties"
             file.write_text(examples("Enable DNS and xDS")[0].replace("0.0.0.0", ip) + f"nacos.remote.grpc.listen.ip={ip}\n")
             node.options = ["--config", file, "--members", members, "--server-ip", ip]
-            node.launch(settings=[SHORT_WARM_UP])  # the test waits for its end. Restarts have the default
+        start_all(self.nodes, settings=[SHORT_WARM_UP])  # the test waits for its end. Restarts have the default
         for node in self.nodes:
-            node.await_ready()
             node.await_warm_up()
         self.providers = {}
         self.instances = set()

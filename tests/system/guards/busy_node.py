@@ -33,7 +33,7 @@ def check_load(site, threads, has_login):
     # A writer has many connections with two calls each. A stranger has one for each thread, with many calls.
     count, calls_each = (CROWD * threads, 2) if has_login else (threads, CROWD)
     calls = {site.closing(Sdk(node)): [] for _ in range(count)}
-    node.register("dead", "10.4.0.1", SILENCE_S * 1000)
+    node.register("dead", "10.4.0.1", removed_after_ms=SILENCE_S * 1000)
     end = time.monotonic() + LOAD_S
     while time.monotonic() < end:
         for sdk, begun in calls.items():

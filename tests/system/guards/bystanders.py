@@ -26,7 +26,7 @@ class Bystanders:
             sdk.call("InstanceRequest", registration(SERVICE, ip))
             self.repeat(sdk.begin, message(envelope("HealthCheckRequest", {})))
         for ip in BEATING:
-            node.register(SERVICE, ip, removed_after_ms)
+            node.register(SERVICE, ip, removed_after_ms=removed_after_ms)
             beat = Request("PUT", f"{INSTANCE}/beat?serviceName={SERVICE}&ip={ip}&port=8080")
             self.repeat(self.send_beat, beat, [])
 

@@ -4,17 +4,7 @@ users may see, revoked logins, scans, and the limit of JSON values."""
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main
 from tests.system.guards import (
-    audit,
-    budgets,
-    busy_node,
-    json_values,
-    long_requests,
-    privacy,
-    ref_times,
-    revocations,
-    scans,
-    strangers,
-)
+    audit, budgets, busy_node, json_values, long_requests, privacy, ref_times, revocations, scans, strangers)
 from tests.system.guards.site import play
 
 AT_A_TIME = 2

@@ -83,7 +83,7 @@ class GuardedNode(Node):
             self.manage("POST", "permission", role=name, resource=resource, action=action)
         return self.token_of(name)
 
-    def register(self, service, ip, removed_after_ms=900_000):
+    def register(self, service, ip, *, removed_after_ms=900_000):
         terms = (f"preserved.heart.beat.interval=500,preserved.heart.beat.timeout={removed_after_ms},"
                  f"preserved.ip.delete.timeout={removed_after_ms}")
         self.change("POST", INSTANCE, serviceName=service, ip=ip, port=8080,

@@ -14,17 +14,7 @@ from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
 from tests.harness.processes import PROCESSES, memory_kib
 from tests.harness.program import main
 from tests.harness.report import Report
-from tests.system.imports.sql_files import (
-    configs_sql,
-    content,
-    has,
-    insert,
-    nacre,
-    send_json,
-    start_with_users,
-    upload,
-    write,
-)
+from tests.system.imports.sql_files import configs_sql, content, has, insert, nacre, send_json, start_with_users, upload, write
 
 COUNT, WRITERS = 10_000, 32
 MEMORY_MAX_KIB = 200 * 1000

@@ -11,18 +11,8 @@ from tests.harness.cases import cases_of, run_cases
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.program import ROOT, main
 from tests.harness.web import bearer
-from tests.system.logins.namespaces import (
-    GROUP,
-    GRPC_TYPES,
-    HIDDEN,
-    NAME,
-    NAMED,
-    ROLLOUTS,
-    SPACE,
-    USUAL,
-    fill,
-    variants,
-)
+from tests.system.logins.namespaces import (GROUP, GRPC_TYPES, HIDDEN, NAME, NAMED, ROLLOUTS, SPACE, USUAL, fill,
+                                            variants)
 from tests.system.logins.permissions import error_of
 from tests.system.logins.site_of_company import play
 

@@ -6,15 +6,7 @@ import time
 
 from tests.harness.checks import check, wait_for
 from tests.harness.nodes import INSTANCE
-from tests.system.naming.site import (
-    MARGIN_S,
-    POLL_S,
-    await_none,
-    await_state,
-    check_none_for,
-    other_lists,
-    start_together,
-)
+from tests.system.naming.site import MARGIN_S, POLL_S, await_none, await_state, check_none_for, other_lists, start_together
 
 SERVICE = "shop"
 UNHEALTHY_AFTER_S, GONE_AFTER_S = 15, 30

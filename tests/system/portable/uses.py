@@ -8,7 +8,7 @@ import subprocess
 import zipfile
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.nodes import CONFIGS, INSTANCE, Node, cluster
+from tests.harness.nodes import CONFIGS, INSTANCE, Node, cluster, start_all
 from tests.system.process import probed
 
 DOMAIN = "test"
@@ -96,9 +96,7 @@ def use_a_cluster(place):
         node.runner = place.runner
         node.options[node.options.index("--members") + 1] = names
         node.options[node.options.index("--server-ip") + 1] = f"node{number}.{DOMAIN}"
-        node.launch()
-    for node in nodes:
-        node.await_ready()
+    start_all(nodes)
     store_things(nodes[0])
     check_things(nodes[2])
     for node in nodes:

@@ -4,11 +4,11 @@ import io
 import json
 import zipfile
 
+from tests.data.folders import DATA, unpack
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.commands import run
 from tests.harness.nodes import CONFIGS, Node
 from tests.harness.ports import PORTS
-from tests.system.process import old_data
 from tests.system.process.commands import register
 
 HISTORY_LIMIT = "nacre.configs.history-total-bytes"
@@ -62,7 +62,7 @@ def history_use(node):
 
 
 def test_the_history_has_a_limit_that_spares_what_an_earlier_release_wrote(node):
-    folder = old_data.unpack(old_data.DATA / "store-3-lone.tar.xz", node.folder)
+    folder = unpack(DATA / "store-3-lone.tar.xz", node.folder)
     lone = Node(node.binary, folder, node.log)
     (folder / "data").rename(lone.data)
     settings = ["nacos.config.retention.days=0", f"{HISTORY_LIMIT}=200000"]

@@ -12,8 +12,7 @@ def write_program(path, content):
 
 
 def on_full_disk(node):
-    """Makes the node start with a full disk of its own. @returns the path of its data folder, and a
-    function that makes room"""
+    """Makes the node start with a full disk of its own. @returns a function that makes room"""
     disk = node.folder / "disk"
     disk.mkdir()
     script = f"""#!/bin/sh

@@ -15,18 +15,8 @@ from tests.harness.nodes import start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT, main, require
 from tests.system.publishing.command import (
-    NAMESPACE,
-    PUBLISHED,
-    REFUSED,
-    STOPPED,
-    Command,
-    add_namespaces,
-    await_addresses,
-    await_end,
-    key,
-    named_addresses,
-    open_rollout,
-)
+    NAMESPACE, PUBLISHED, REFUSED, STOPPED, Command, add_namespaces, await_addresses, await_end, key,
+    named_addresses, open_rollout)
 from tests.system.publishing.shops import DATA_ID, GoShop, SpringShop
 
 COUNTS = {SpringShop: 3, GoShop: 5}

@@ -74,7 +74,6 @@ def test_each_remedy_ends_its_finding_and_then_tokens_work_at_the_standby(run):
     for site in (east, west):
         site.settings.append(key)
         site.restart(site.nodes[0])
-        site.nodes[0].token = ""
         site.nodes[0].token = site.nodes[0].log_in("nacos", PASSWORD)
         site.use_node(0)
     register(east, "pay", "10.1.0.1", clusterName="SH")
