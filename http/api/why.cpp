@@ -166,6 +166,9 @@ outcome report(const present_states& now, const std::vector<node_history>& nodes
   auto history = merged_history(nodes);
   if (now.found == 0 && now.foreign_services == 0 && !now.has_service && history.empty()) {
     std::string text = "no node remembers such a service or instance";
+    for (auto& x : nodes)
+      if (!x.missing.empty())
+        text += ". But the history of " + x.node + " is missing: " + x.missing;
     if (!now.unloaded_sites.empty())
       text += ". The site " + now.unloaded_sites.front() + " has not been loaded, see nacre sites";
     if (!now.hint.empty())

@@ -74,6 +74,8 @@ def test_a_frozen_node_is_unknown_in_a_trace(site):
     command = Command(first, "trace", SERVICE).ends(UNHEALTHY)
     check_equal([x.address in command.lines_with("Unknown:") for x in site.nodes], [False, False, True], command)
     check(second.address in command.lines_with(REGISTER), command)
+    command = Command(first, "why", "typo").ends(NOT_FOUND)
+    check_equal([x.address in command.errors() for x in site.nodes], [False, False, True], command)
 
 
 def test_a_lost_sync_shows_as_a_repair_by_verify(site):
