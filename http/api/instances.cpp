@@ -314,7 +314,7 @@ std::vector<api_call> instance_calls() {
   constexpr auto add = "Registers an instance";
   constexpr auto add_or_renew = "Registers an instance, or only renews it with heartBeat=true";
   constexpr auto renew = "Renews an instance with a heartbeat, which can also register it";
-  constexpr auto replace = "Replaces weight, state and metadata of an instance";
+  constexpr auto replace = "Overrides weight, state and metadata of an instance";
   constexpr auto change = "Changes weight, state or metadata of an instance";
   constexpr auto remove = "Deregisters an instance";
   constexpr auto tag = "Adds metadata to several instances of a service";
