@@ -28,7 +28,7 @@ public:
 
   /// Whether a server reports changes.
   std::atomic<bool> is_current{false};
-  /// Why not, if known. With the lock of the core.
+  /// Why no server reports changes, if known. Guarded by the lock of the core.
   error problem;
 
 protected:

@@ -23,7 +23,7 @@ struct subscription::state : sdk::callback_source, sdk::list_events {
   const service_key service;
   std::function<void(const service_change&)> on_change;
   sdk::latest<sdk::service_list> list;
-  /// What the last callback got. With the lock of the core.
+  /// The list passed to the last callback. Guarded by the lock of the core.
   instance_list delivered;
 };
 
