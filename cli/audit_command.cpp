@@ -6,6 +6,7 @@
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/units.hpp"
+#include "config/join_list.hpp"
 #include "protocol/text/copy_json.hpp"
 #include "protocol/text/text.hpp"
 
@@ -28,10 +29,8 @@ std::string caller_of(const json_value& entry) {
 }
 
 std::string parameters_of(const json_value& entry) {
-  std::string text;
-  for (auto& [name, value] : entry["parameters"].members())
-    text += (text.empty() ? "" : " ") + std::string(name) + '=' + cell(value);
-  return text;
+  return join_list(entry["parameters"].members(), " ",
+                   [](auto& x) { return std::string(x.first) + '=' + cell(x.second); });
 }
 
 std::string result_of(const json_value& entry) {

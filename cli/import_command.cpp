@@ -10,6 +10,7 @@
 #include "cli/progress.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/visible_text.hpp"
 #include "import/read_path.hpp"
 
@@ -44,9 +45,7 @@ public:
 
   /// `9 configurations, 1 user`
   std::string written() const {
-    std::string text;
-    for (auto& [kind, number] : written_)
-      text += (text.empty() ? "" : ", ") + counted(number, kind);
+    auto text = join_list(written_, ", ", [](auto& x) { return counted(x.second, x.first); });
     return text.empty() ? "nothing" : text;
   }
 

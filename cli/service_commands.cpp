@@ -11,6 +11,7 @@
 #include "cli/site_texts.hpp"
 #include "cli/traces.hpp"
 #include "cli/units.hpp"
+#include "config/join_list.hpp"
 
 namespace nacre::cli {
 
@@ -48,10 +49,8 @@ std::string state_of(const json_value& instance) {
 }
 
 std::string metadata_cell(const json_value& instance) {
-  std::string result;
-  for (auto& [key, value] : instance["metadata"].members())
-    result += (result.empty() ? "" : ",") + std::string(key) + '=' + cell(value);
-  return result;
+  return join_list(instance["metadata"].members(), ",",
+                   [](auto& x) { return std::string(x.first) + '=' + cell(x.second); });
 }
 
 /// The instances at other sites. Scripts that read names or JSON only get own instances,
