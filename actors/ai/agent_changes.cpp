@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/ai/agent_storage.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/copy_json.hpp"
 #include "protocol/text/text.hpp"
 
@@ -30,7 +31,7 @@ public:
     using kind = agent_release::kind;
     auto version = text_of(card["version"]);
     if (agent_ && x.what == kind::create)
-      return {409, exists, "agent `" + name_ + "` has existed"};
+      return {409, exists, "agent `" + name_ + "` " + phrases::has_existed};
     if (!agent_ && plan_.find(place_.list()))
       return {409, exists,
               "the configuration " + place_.list().text() + " exists, and is not an agent"};

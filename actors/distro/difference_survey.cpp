@@ -64,15 +64,15 @@ using difference_survey = node_survey<difference_answer, node_differences>;
 
 difference_report merged_differences(const difference_survey::result& nodes) {
   difference_report report;
-  for (auto& x : nodes)
+  std::map<service_ref, std::vector<std::string>> by_service;
+  for (auto& x : nodes) {
     if (!x.missing.empty())
       report.gaps.push_back({x.node, x.missing});
     else if (x.answer.is_cut)
       report.gaps.push_back({x.node, "too much differs to compare everything"});
-  std::map<service_ref, std::vector<std::string>> by_service;
-  for (auto& x : nodes)
     for (auto& service : x.answer.services)
       by_service[service].push_back(x.node);
+  }
   for (auto& [service, addresses] : by_service)
     report.services.push_back({service, addresses});
   return report;

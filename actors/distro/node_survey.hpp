@@ -22,7 +22,7 @@ struct surveyed_node {
 };
 
 /// Asks several nodes the same question. Each replies with a `Message`, of which the survey keeps
-/// an `Answer`. Any thread, which also applies to the functions that it calls.
+/// an `Answer`. Any thread may use it, and may run its callbacks.
 template <class Message, class Answer>
 class node_survey : public peer_survey {
 public:

@@ -559,8 +559,9 @@ void service_state::on(const verify_connection& msg) {
 
 void service_state::finish_rebuilding() {
   reconcile_connections();
-  load_foreign(); // a notice may have gone to the failed actor
-  table->publications().for_each([this](auto& x) { on(client_moved{x}); }); // likewise
+  // Notices about other sites and moved clients may have gone to the failed actor.
+  load_foreign();
+  table->publications().for_each([this](auto& x) { on(client_moved{x}); });
   auto done = std::move(rebuild);
   remember(change_kind::rebuilt, {change_reason::restart}, nullptr);
   finish_change(true, nullptr);
