@@ -838,7 +838,9 @@ TEST_CASE("a client that moves may register again before its old connection clos
   x.lose(old);
   SUBCASE("the service runs") {}
   SUBCASE("the service fails before it reads the notice") {
-    x.kill(caf::actor_cast<caf::actor>(x.context->naming.directory.find_actor(x.key("s")->view())));
+    auto& directory = x.context->naming.directory;
+    for (auto* name : {"s", "not repeated"})
+      x.kill(caf::actor_cast<caf::actor>(directory.find_actor(x.key(name)->view())));
   }
   x.advance(4s);
   x.lose(next);
