@@ -1,5 +1,6 @@
 // Real connections to servers on loopback that do what they should not.
 #include <csignal>
+#include <utility>
 
 #include <doctest/doctest.h>
 
@@ -114,8 +115,9 @@ TEST_CASE("pushes of 10 MiB arrive, and larger ones end the connection") {
   std::size_t size = 10 * 1024 * 1024 - 100;
   SUBCASE("10 MiB") {}
   SUBCASE("more") { size += 100; }
+  bool has_pushed = false; // the function below also runs for each window update
   loopback_server server(serve_both(scripted_server::usual_answer, {}, [&](scripted_server& x) {
-    if (x.received.back().type == "A")
+    if (x.received.back().type == "A" && !std::exchange(has_pushed, true))
       x.push("NotifySubscriberRequest", "{\"a\":\"" + std::string(size - 8, 'x') + "\"}");
     return true;
   }));
