@@ -17,8 +17,8 @@ def offline(node, timeout_s=TIMEOUT_S, where=SERVICE):
     return Command(node, "offline", where, f"{SECOND}:8080", "--wait", "--yes", "--timeout", timeout_s)
 
 
-def provided_cluster(site, **options):
-    nodes = site.cluster(**options)
+def provided_cluster(site, *settings, **options):
+    nodes = site.cluster(*settings, **options)
     site.provide(FIRST, SECOND)
     return nodes
 
@@ -34,7 +34,8 @@ def test_a_frozen_node_is_never_done(site):
 
 
 def test_a_frozen_subscriber_is_named(site):
-    first, second, third = provided_cluster(site)
+    # The silent connection must stay open until all commands have ended.
+    first, second, third = provided_cluster(site, f"nacre.grpc.detect-after-ms={TIMEOUT_S * 1000}")
     site.subscriber(second, "mall")
     site.subscriber(third, "billing", acknowledges=False)
     check_equal(currency(first), [("billing", True), ("mall", True)], "the answer to a subscription counts")
