@@ -184,7 +184,7 @@ def test_two_lost_machines_are_replaced(site):
             token = start_cluster(site, [first, second, third])
         with site.machine(2) as second, site.machine(3) as third, applications([first, second, third], token):
             stop, recover = blocks_in("backup.md", "More than half of the nodes are lost")
-            start = blocks_in("backup.md", "Restore the whole cluster")[-1].split("&&")[1]
+            start = blocks_in("backup.md", "Restore the whole cluster")[-1].partition("\n")[2]  # without its first line
             for machine in (second, third):
                 set_up_replacement(site, first, machine)
             on_all([first, second, third], lambda x: x.shell(stop))
