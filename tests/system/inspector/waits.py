@@ -8,6 +8,8 @@ from tests.system.inspector.site import FIRST, SECOND, SERVICE, currency, listed
 
 # For commands that must fail.
 GIVES_UP_S = 6 * SLOWNESS
+# Ends before a node closes a silent connection, which takes no longer with sanitizers.
+STILL_CONNECTED_S = 6
 # A command polls several times within this time.
 WATCHED_S = 2
 SURVEY_S = 5
@@ -17,8 +19,8 @@ def offline(node, timeout_s=TIMEOUT_S, where=SERVICE):
     return Command(node, "offline", where, f"{SECOND}:8080", "--wait", "--yes", "--timeout", timeout_s)
 
 
-def provided_cluster(site, *settings, **options):
-    nodes = site.cluster(*settings, **options)
+def provided_cluster(site, **options):
+    nodes = site.cluster(**options)
     site.provide(FIRST, SECOND)
     return nodes
 
@@ -34,12 +36,11 @@ def test_a_frozen_node_is_never_done(site):
 
 
 def test_a_frozen_subscriber_is_named(site):
-    # The silent connection must stay open until all commands have ended.
-    first, second, third = provided_cluster(site, f"nacre.grpc.detect-after-ms={TIMEOUT_S * 1000}")
+    first, second, third = provided_cluster(site)
     site.subscriber(second, "mall")
     site.subscriber(third, "billing", acknowledges=False)
     check_equal(currency(first), [("billing", True), ("mall", True)], "the answer to a subscription counts")
-    for command in (offline(first, GIVES_UP_S).ends(UNHEALTHY), Command(first, "trace", SERVICE).ends()):
+    for command in (offline(first, STILL_CONNECTED_S).ends(UNHEALTHY), Command(first, "trace", SERVICE).ends()):
         check("billing at 127.0.0.1" in command.lines_with("Late:") and not command.lines_with("mall"), command)
     check_equal(listed(third), [FIRST], "the instance stays offline")
     command = Command(first, "subscribers", SERVICE).ends()
