@@ -5,6 +5,7 @@
 
 #include "actors/access/outside_accounts.hpp"
 #include "config/visible_text.hpp"
+#include "logging/logs.hpp"
 #include "protocol/identity/provider_claims.hpp"
 #include "protocol/identity/provider_token.hpp"
 #include "protocol/text/text.hpp"
