@@ -43,7 +43,38 @@ def write_text(path, text):
 
 def leave_the_machines_network(as_root=False):
     """Moves this program, which must have only one thread, to a new network that has only loopback.
-    With `as_root`, an ordinary user becomes root there, so that commands can change the network."""
+    With `as_root`, an ordinary user becomes root there, so that commands can change the network.
+    If it raises `Unavailable`, the program is still in the machine's network."""
+    forget_proxies()
+    # Ubuntu lets a process enter a namespace, and only then refuses to set it up. There is no way back.
+    try_in_a_child(lambda: enter_a_new_network(as_root))
+    enter_a_new_network(as_root)
+
+
+def forget_proxies():
+    """curl, Python and gRPC would send requests for loopback there too."""
+    for name in [x for x in os.environ if x.lower().endswith("_proxy")]:
+        del os.environ[name]
+
+
+def try_in_a_child(action):
+    reader, writer = os.pipe()
+    if (child := os.fork()) == 0:
+        try:
+            action()
+        except (Unavailable, OSError) as error:
+            os.write(writer, str(error).encode())
+        finally:
+            os._exit(0)
+    os.close(writer)
+    with open(reader, encoding="utf-8") as pipe:
+        refusal = pipe.read()
+    os.waitpid(child, 0)
+    if refusal:
+        raise Unavailable(f"this machine refuses namespaces ({refusal})")
+
+
+def enter_a_new_network(as_root):
     uid, gid = os.geteuid(), os.getegid()
     system_call("unshare", CLONE_NEWNET | (CLONE_NEWUSER if uid else 0))
     if uid:

@@ -81,7 +81,7 @@ def main(test, description, add_options=None, install=None, own_network=True):
     machine's network can still be reached. `own_network` may be a function of the options."""
     sys.stdout.reconfigure(line_buffering=True)
     options = parse_options(description, add_options)
-    hide_variables_of_tests()
+    prepare_environment()
     raise_file_limit()
     adopt_orphans()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
@@ -127,10 +127,11 @@ def parse_options(description, add_options):
     return parser.parse_args()
 
 
-def hide_variables_of_tests():
-    """A node warns of each unknown variable that starts with its name."""
-    for name in [x for x in os.environ if x.startswith(("NACRE_TEST_NACOS", "NACRE_PREVIOUS"))]:
+def prepare_environment():
+    # Nodes and commands would take the user's own settings from these, such as the servers of a site.
+    for name in [x for x in os.environ if x.startswith(("NACRE_", "NACOS_"))]:
         del os.environ[name]
+    os.environ["PATH"] += ":/usr/sbin:/sbin"  # Debian leaves them out for ordinary users
 
 
 def raise_file_limit():

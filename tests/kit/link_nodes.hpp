@@ -209,6 +209,7 @@ class raw_dialer {
 public:
   explicit raw_dialer(const std::string& acceptor) : acceptor(acceptor) {
     grpc::ChannelArguments arguments;
+    arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
     auto colon = acceptor.find(':');
     auto port = std::stoi(acceptor.substr(colon + 1)) + cluster_port_offset;

@@ -8,6 +8,7 @@ import subprocess
 import sys
 
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
+from tests.harness.linux import has_own_network
 from tests.harness.ports import OFFSETS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT
@@ -89,7 +90,7 @@ def test_sigterm_ends_a_program_with_all_its_processes(run):
 
 
 def test_a_program_has_its_own_network_with_only_loopback(run):
-    if subprocess.run(["unshare", "--net", *(["--user"] if os.geteuid() else []), "true"], check=False).returncode:
+    if not has_own_network():
         raise Unavailable("this machine allows no network namespaces")
     sample = Sample(run, "show_network")
     sample.ends_with(0)
@@ -97,6 +98,21 @@ def test_a_program_has_its_own_network_with_only_loopback(run):
     check_equal(sample.findings["routes"], [], "routes")
     addresses = sample.findings["addresses"]
     check("127.0.0.1" in addresses and all(x.startswith("127.") for x in addresses), f"addresses: {addresses}")
+
+
+def test_a_program_keeps_a_working_network_if_a_new_one_cannot_be_set_up(run):
+    sample = Sample(run, "be_refused_a_network")
+    sample.ends_with(0)
+    check("shares the machine's network" in sample.output, sample.output)
+    check_equal(sample.findings["network"], os.readlink("/proc/self/ns/net"), "its network")
+
+
+def test_a_program_ignores_the_proxies_and_settings_of_its_user(run):
+    unwanted = dict.fromkeys(("http_proxy", "ALL_PROXY", "NACRE_CONFIG", "NACOS_SERVERS"), "127.0.0.1:1")
+    sample = Sample(run, "show_variables", PATH="/usr/bin:/bin", **unwanted)
+    sample.ends_with(0)
+    check_equal(unwanted.keys() & sample.findings.keys(), set(), "variables that nodes and tools would get")
+    check("/usr/sbin" in sample.findings["PATH"].split(":"), sample.findings["PATH"])
 
 
 def test_programs_in_one_network_share_no_ports(run):

@@ -7,11 +7,12 @@ import random
 import select
 import subprocess
 import sys
+import unittest.mock
 
 from tests.harness.cases import SIGNAL_CHECK_S, run_cases
 from tests.harness.checks import NeedsPlainBuild, check
 from tests.harness.ports import PORTS
-from tests.harness.program import main, require
+from tests.harness.program import isolate, main, require
 
 
 def report(**findings):
@@ -69,6 +70,18 @@ def show_network(_):
     report(network=os.readlink("/proc/self/ns/net"), routes=routes, addresses=sorted(addresses))
 
 
+def be_refused_a_network(run):
+    """As on Ubuntu, `unshare` succeeds, and the next step fails."""
+    with unittest.mock.patch("fcntl.ioctl", side_effect=PermissionError("as requested")):
+        isolate()
+    run.node().start()
+    report(network=os.readlink("/proc/self/ns/net"))
+
+
+def show_variables(_):
+    report(**os.environ)
+
+
 def take_ports(_):
     random.seed(1)  # each program tries the same ports
     report(ports=[PORTS.take() for _ in range(20)])
@@ -77,7 +90,8 @@ def take_ports(_):
 
 ACTIONS = {
     x.__name__: x
-    for x in (succeed, fail, crash, skip, wait, wait_in_a_case, fail_in_a_case, show_network, take_ports)
+    for x in (succeed, fail, crash, skip, wait, wait_in_a_case, fail_in_a_case, show_network, be_refused_a_network,
+              show_variables, take_ports)
 }
 
 if __name__ == "__main__":
@@ -85,5 +99,5 @@ if __name__ == "__main__":
         lambda run: ACTIONS[run.options.action](run),
         __doc__,
         lambda parser: parser.add_argument("action", choices=ACTIONS),
-        own_network=lambda options: options.action != "take_ports",
+        own_network=lambda options: options.action not in ("take_ports", "be_refused_a_network"),
     )

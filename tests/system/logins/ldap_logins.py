@@ -11,7 +11,7 @@ from tests.harness.web import bearer
 from tests.system.logins.ldap_server import BASE, ODD_NAME, READER_PASSWORD, LdapServer, dn_of, password_of
 from tests.system.logins.permissions import check_permissions, error_of
 from tests.system.logins.site_of_company import THIS_HOST, caller, refusal
-from tests.system.process.programs import write_program
+from tests.system.process.programs import with_mounts
 
 
 def start_server(site, identity=None, name="slapd", rules=""):
@@ -191,10 +191,7 @@ def test_letter_case_is_ignored_without_the_locales_of_the_system(site):
     [node] = site.start(server.settings())
     site.command("users", "add", "group:équipe")
     site.command("users", "allow", "group:équipe", "own:*:*", "r")
-    node.binary = write_program(site.folder / "nacre", f"""#!/bin/sh
-exec unshare --user --map-root-user --mount sh -c '
-  mount -t tmpfs none /usr/lib/locale && exec {node.binary} "$@"' sh "$@"
-""".encode())
+    node.binary = with_mounts(site.folder / "nacre", node.binary, "mount -t tmpfs none /usr/lib/locale")
     site.restart()
     token = node.log_in("alice", password_of("alice"))
     check_equal([len(caller(node, token)["permissions"]), name_after_login(node, "émile")], [1, "ldap:Émile"],

@@ -1,7 +1,5 @@
 """A real OpenLDAP on this machine, with a few users and groups."""
 
-import os
-import shutil
 import signal
 import socket
 import subprocess
@@ -10,7 +8,7 @@ from tests.harness.checks import eventually
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 
-SLAPD = shutil.which("slapd", path=f"{os.environ['PATH']}:/usr/sbin")
+SLAPD = "slapd"
 BASE = "dc=example,dc=org"
 READER, READER_PASSWORD = f"cn=reader,{BASE}", "secret-of-the-reader"
 # A name that needs escapes, and its form in a distinguished name.

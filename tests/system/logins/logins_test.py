@@ -21,7 +21,7 @@ def add_options(parser):
 
 
 def install(options):
-    if not SLAPD or not shutil.which("ldapmodify") or not importlib.util.find_spec("cryptography"):
+    if not shutil.which(SLAPD) or not shutil.which("ldapmodify") or not importlib.util.find_spec("cryptography"):
         raise Unavailable("slapd, ldapmodify or Python's package cryptography is missing")
     with contextlib.suppress(Unavailable):  # only the browser's test is skipped
         browser.install(options)

@@ -7,7 +7,7 @@ import subprocess
 from tests.harness.checks import TIMEOUT_S, check, check_equal
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT, require
-from tests.system.process.programs import write_program
+from tests.system.process.programs import WITH_OWN_MOUNTS, require_own_mounts, with_mounts, write_program
 
 PACKAGING = ROOT / "packaging"
 PROPERTIES = "/etc/nacre/application.properties"
@@ -22,10 +22,8 @@ def install(node):
     (etc / "systemd/system/nacre.service").write_text(unit)
     properties = etc / "nacre/application.properties"
     properties.write_text(f"server.port={node.port}\n")
-    node.binary = write_program(node.folder / "nacre", f"""#!/bin/sh
-exec unshare --user --map-root-user --mount $UNSHARE sh -c '
-  mount --bind {etc} /etc && mount --bind {lib} /var/lib && exec $WITH {node.binary} "$@"' sh "$@"
-""".encode())
+    node.binary = with_mounts(node.folder / "nacre", node.binary,
+                              f"mount --bind {etc} /etc && mount --bind {lib} /var/lib")
     node.options = ["--config", PROPERTIES, "--data-dir", "/var/lib/nacre"]
     return properties
 
@@ -109,6 +107,7 @@ def test_wrong_usage_has_a_status_of_its_own(node):
 
 def test_the_debian_package_drains_only_a_node_that_it_may_restart(node):
     require("deb-systemd-invoke")
+    require_own_mounts()
     programs, calls, policy = node.folder / "usr/sbin", node.folder / "calls", node.folder / "usr/sbin/policy-rc.d"
     programs.mkdir(parents=True)
     for name in ("nacre", "systemctl", "systemd-sysusers", "deb-systemd-helper", "dpkg-query"):
@@ -121,9 +120,8 @@ def test_the_debian_package_drains_only_a_node_that_it_may_restart(node):
         if verdict is not None:
             write_program(policy, f'#!/bin/sh\n[ "$*" != "nacre.service restart" ] || exit {verdict}\n'.encode())
         calls.write_text("")
-        subprocess.run(["unshare", "--user", "--map-root-user", "--mount", "sh", "-c", script,
-                        PACKAGING / "debian/postinst"], env=environment, check=True, capture_output=True,
-                       timeout=TIMEOUT_S)
+        subprocess.run([*WITH_OWN_MOUNTS, "sh", "-c", script, PACKAGING / "debian/postinst"], env=environment,
+                       check=True, capture_output=True, timeout=TIMEOUT_S)
         done = calls.read_text()
         check_equal(["nacre drain --wait" in done, "restart nacre.service" in done], [restarts] * 2,
                     f"the drain and the restart if the policy returns {verdict}")

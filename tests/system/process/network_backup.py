@@ -13,7 +13,7 @@ import time
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.system.process.configs import query
-from tests.system.process.programs import write_program
+from tests.system.process.programs import with_mounts
 from tests.system.process.store import sound
 
 COPY = "/nacre/admin/store/copy"
@@ -67,11 +67,7 @@ def on_small_disk(node, megabytes):
     """Makes the node start with a disk of its own. @returns a function that leaves only so many MB free"""
     disk = node.folder / "disk"
     disk.mkdir()
-    script = f"""#!/bin/sh
-exec unshare --user --map-root-user --mount sh -c '
-  mount -t tmpfs -o size={megabytes}M tmpfs {disk} && exec {node.binary} "$@"' sh "$@"
-"""
-    node.runner = ["sh", "-c", 'shift; exec "$0" "$@"', str(write_program(node.folder / "with-disk", script.encode()))]
+    node.runner = [with_mounts(node.folder / "with-disk", "env", f"mount -t tmpfs -o size={megabytes}M tmpfs {disk}")]
     node.options = ["--data-dir", f"{disk}/data"]
 
     def leave_free(free_mb):
