@@ -13,6 +13,7 @@ from tests.harness import web
 from tests.harness.cases import add_names
 from tests.harness.checks import check, check_equal, eventually
 from tests.harness.network import Network
+from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT, main
 from tests.harness.report import Report
 from tests.system.container.container import NACOS_ID, START, Container
@@ -152,6 +153,8 @@ class Example:
 
 def test(run):
     network = Network(0)
+    if not has_several_users():
+        not_judged("the users of containers, and files that they can't read: needs root")
     examples = [
         Example(run, network, name, values)
         for name, values in json.loads(EXAMPLES.read_text()).items()

@@ -9,6 +9,7 @@ import urllib.parse
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import cluster, start_all
+from tests.harness.not_judged import not_judged
 from tests.harness.processes import PROCESSES
 from tests.harness.sdk_clients import SdkClients
 from tests.system.process.timed import timed
@@ -96,6 +97,8 @@ def test_both_families_are_served(node):
     addresses = pathlib.Path("/proc/net/if_inet6")  # none without IPv6
     if addresses.exists() and addresses.read_text():
         check(raw(node.port, request, "::1").startswith("HTTP/1.1 200"), "over IPv6")
+    else:
+        not_judged("requests over IPv6: this machine has none")
     register(node, ip="10.0.0.7")  # by somebody else: its address is in the history
     history = node.request("GET", "/nacre/admin/services/DEFAULT_GROUP@@s/history")[1]
     check('"by":"127.0.0.1"' in history, f"an IPv4 caller keeps its form: {history}")

@@ -20,6 +20,7 @@
 #include "actors/store/store_tasks.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/wire/store_codec.hpp"
+#include "tests/kit/not_judged.hpp"
 #include "tests/kit/scratch_files.hpp"
 
 TEST_SUITE_BEGIN("sqlite disk");
@@ -434,7 +435,7 @@ TEST_CASE("a failed restore leaves no store behind") {
 
 TEST_CASE("files that root restores belong to the owner of the folder") {
   if (geteuid() != 0)
-    return; // nobody else can create files for another user
+    return test::not_judged("the owner of restored files: needs root");
   constexpr uid_t owner = 12'345;
   temporary_folder folder;
   auto data = folder.name + "/data", copy = folder.name + "/copy";
@@ -462,7 +463,7 @@ TEST_CASE("files that root restores belong to the owner of the folder") {
 
 TEST_CASE("a store of another user is refused with the name of its owner") {
   if (geteuid() != 0)
-    return; // only root can become another user
+    return test::not_judged("a store of another user: needs root");
   constexpr uid_t other = 12'345;
   temporary_folder folder;
   { sqlite_disk disk(folder.name); }

@@ -2,6 +2,7 @@
 #include "net/tls/watched_tls.hpp"
 
 #include "tests/kit/captured_log.hpp"
+#include "tests/kit/not_judged.hpp"
 #include "tests/kit/tls_identity.hpp"
 
 #include <openssl/provider.h>
@@ -154,7 +155,7 @@ TEST_CASE("key stores of old versions of keytool can be read") {
   pem_files x;
   auto* old_algorithms = OSSL_PROVIDER_try_load(nullptr, "legacy", 1);
   if (!old_algorithms)
-    return; // this system has no module for them
+    return test::not_judged("old key stores: OpenSSL has no legacy module here");
   auto store = x.node.key_store("word", "a", nullptr, NID_pbe_WithSHA1And40BitRC2_CBC);
   OSSL_PROVIDER_unload(old_algorithms);
   CHECK(

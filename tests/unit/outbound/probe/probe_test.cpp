@@ -13,6 +13,7 @@
 
 #include "outbound/probe/refused_logins.hpp"
 #include "protocol/access/mysql_login.hpp"
+#include "tests/kit/not_judged.hpp"
 
 TEST_SUITE_BEGIN("probe");
 
@@ -294,8 +295,7 @@ TEST_CASE("IPv6 targets are probed like IPv4 targets") {
   try {
     x.emplace(script{{"", http_head("200 OK")}}, "::1");
   } catch (const boost::system::system_error&) {
-    MESSAGE("no IPv6 here");
-    return;
+    return test::not_judged("probes of IPv6 targets: this machine has no IPv6");
   }
   check_answer(ask(*x, tcp_check()), kind::ok, pace::measured, "connected");
   check_answer(ask(*x, http_check()), kind::ok, pace::measured, "status 200");
