@@ -70,8 +70,11 @@ std::string tcp_listener::set_paused(bool is_paused) {
 }
 
 std::string tcp_listener::listen_failure(boost::system::error_code why) const {
-  return "can't listen on " + (options_.address.empty() ? "port " : options_.address + ':')
-         + std::to_string(options_.port) + ": " + why.message();
+  auto text = "can't listen on " + (options_.address.empty() ? "port " : options_.address + ':')
+              + std::to_string(options_.port) + ": " + why.message();
+  if (why == boost::asio::error::address_in_use)
+    text += ". Stop the process that uses it, or choose another port";
+  return text;
 }
 
 void tcp_listener::stop() {

@@ -5,9 +5,10 @@ import pathlib
 import re
 import shlex
 import signal
+import socket
 import subprocess
 
-from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import Node
 from tests.harness.ports import PORTS, is_free
 from tests.harness.processes import PROCESSES
@@ -24,13 +25,28 @@ def free_ports():
             return first
 
 
-def test_the_demo_cluster_prints_how_to_start_a_killed_node_again(node):
-    first, data = free_ports(), node.folder / "data"
-    script = PROCESSES.start(
+def start_script(node, first_port, **variables):
+    return PROCESSES.start(
         [SCRIPT, "--set", f"nacre.health.denied-networks={node.unprobed}"],
-        env={**os.environ, "NACRE": node.binary, "PORT": str(first), "DATA": str(data)},
-        stdout=subprocess.PIPE, stderr=node.log, text=True,
+        env={**os.environ, "NACRE": node.binary, "PORT": str(first_port), **variables},
+        stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
     )
+
+
+def test_the_demo_cluster_does_not_start_if_a_port_is_taken(node):
+    # The first node's HTTP port, and the last one's port for other nodes.
+    for offset in (0, 1021):
+        first = free_ports()
+        with socket.create_server(("0.0.0.0", first + offset)):
+            script = start_script(node, first)
+            check_equal(PROCESSES.wait(script, TIMEOUT_S), 1, "exit status")
+        text = script.stdout.read()
+        check(f"port {first + offset}" in text.lower() and "Ctrl-C" not in text, text)
+
+
+def test_the_demo_cluster_prints_how_to_start_a_killed_node_again(node):
+    first, data = free_ports(), node.folder / "my data"
+    script = start_script(node, first, DATA=str(data), http_proxy=f"http://127.0.0.1:{PORTS.take()}")
     try:
         text = ""
         for line in script.stdout:

@@ -102,9 +102,8 @@ def start_and_fail(node, *options, folder=None):
 def test_a_taken_port_is_one_clear_line(node):
     node.start()
     text = start_and_fail(node, "--port", str(node.port))
-    check_equal(
-        text, f"nacre: can't listen on port {node.port}: Address already in use\n", "the error"
-    )
+    remedy = "Stop the process that uses it, or choose another port"
+    check_equal(text, f"nacre: can't listen on port {node.port}: Address already in use. {remedy}\n", "the error")
     check(node.is_ready(), "the first node still serves")
 
 
