@@ -4,7 +4,6 @@ import contextlib
 import json
 import os
 import selectors
-import shutil
 import socket
 import subprocess
 import sys
@@ -13,12 +12,11 @@ import time
 
 from tests.harness.checks import Unavailable, check, check_equal, eventually, wait_for
 from tests.harness.nodes import INSTANCE, cluster, start_all
-from tests.harness.peers.mariadb import MariaDb
 from tests.harness.ports import PORTS
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import ROOT, SKIPPED
 from tests.harness.sdk_clients import SdkClients
-from tests.system.process.probed import HEALTH, configure, gets_result, last_result, put, row_of
+from tests.system.process.probed import HEALTH, becomes, configure, gets_result, is_healthy, put, row_of
 from tests.system.process.timed import timed
 from tests.system.process.udp_push import Subscriber
 
@@ -79,17 +77,6 @@ def for_ever(connection):
     connection.sendall(b"HTTP/1.1 200 OK\r\n\r\n")
     while True:
         connection.sendall(b"x" * 65536)
-
-
-def is_healthy(node, service):
-    """Of its one instance. The list says healthy of all if all are dead (protection)."""
-    host = node.get(f"{INSTANCE}/list", serviceName=service)["hosts"][0]
-    return node.get(INSTANCE, serviceName=service, ip=host["ip"], port=host["port"],
-                    cluster=host["clusterName"])["healthy"]
-
-
-def becomes(node, service, healthy):
-    wait_for(lambda: is_healthy(node, service) == healthy, f"{service} is {'healthy' if healthy else 'unhealthy'}")
 
 
 def test_a_tcp_target_goes_down_and_comes_back(node):
@@ -356,30 +343,3 @@ def test_passwords_of_checks_are_not_shown(node):
     checker["pwd"] = "******"
     check_equal(configure(node, "db", checker), (200, "ok"), "sent back")
     check(secret not in node.request("GET", HEALTH)[1], "in the report")
-
-
-def test_a_database_is_well_as_long_as_it_takes_writes(node):
-    check(shutil.which("mariadbd"), "mariadb-server-core is not installed")
-    node.unprobed = ""
-    node.start()
-    database = MariaDb(node.folder, "s3cret")
-    database.start()
-    put(node, "db", database.port)
-    checker = {"type": "MYSQL", "user": "probe", "pwd": "s3cret",
-               "cmd": "show global variables where variable_name='read_only'"}
-    check_equal(configure(node, "db", checker), (200, "ok"), "configured")
-    gets_result(node, "db", "answered")
-    becomes(node, "db", True)
-    database.stop()
-    becomes(node, "db", False)
-    gets_result(node, "db", "refused")
-    database.start("--read-only")
-    gets_result(node, "db", "it is read-only (a replica)")
-    check(not is_healthy(node, "db"), "a replica")
-    database.stop()
-    database.start()
-    becomes(node, "db", True)
-    check_equal(configure(node, "db", {**checker, "pwd": "wrong"}), (200, "ok"), "configured")
-    becomes(node, "db", False)
-    wait_for(lambda: "1045" in last_result(node, "db"), "the reason is the refused login")
-    database.stop()

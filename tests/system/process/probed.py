@@ -3,6 +3,7 @@
 import json
 
 from tests.harness.checks import wait_for
+from tests.harness.nodes import INSTANCE
 
 CLUSTER = "/nacos/v1/ns/cluster"
 HEALTH = "/nacre/admin/health"
@@ -28,3 +29,14 @@ def last_result(node, service):
 
 def gets_result(node, service, result):
     wait_for(lambda: last_result(node, service) == result, f"{service}: {result}")
+
+
+def is_healthy(node, service):
+    """Of its one instance. The list says healthy of all if all are dead (protection)."""
+    host = node.get(f"{INSTANCE}/list", serviceName=service)["hosts"][0]
+    return node.get(INSTANCE, serviceName=service, ip=host["ip"], port=host["port"],
+                    cluster=host["clusterName"])["healthy"]
+
+
+def becomes(node, service, healthy):
+    wait_for(lambda: is_healthy(node, service) == healthy, f"{service} is {'healthy' if healthy else 'unhealthy'}")

@@ -1,0 +1,115 @@
+"""What the scripts do on a person's own machine.
+
+Each test has a copy of the scripts. Programs that only record their calls replace apt, sudo and the build."""
+
+import shutil
+import socket
+import subprocess
+import sys
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
+from tests.harness.linux import has_own_network
+from tests.harness.program import ROOT, main
+
+TOOLS = ("bash", "dirname", "grep", "sed", "awk", "xargs", "echo", "mkdir", "rm", "tee", "nice", "nproc", "head", "cut")
+SERVERS = ("mariadb", "mysql", "nginx", "slapd", "postgresql", "prometheus", "samba", "haproxy", "etcd", "bind9")
+
+
+class Machine:
+    """No package is installed, and its PATH has none of the real programs that could change that."""
+
+    def __init__(self, run):
+        self.root = run.new_folder("a folder")
+        self.programs = self.root / "bin"
+        self.programs.mkdir()
+        (self.root / "build/release").mkdir(parents=True)
+        (self.root / "calls").touch()
+        shutil.copytree(ROOT / "scripts", self.root / "scripts")
+        for name in TOOLS:
+            (self.programs / name).symlink_to(shutil.which(name))
+        for path in ("bin/apt-get", "bin/ctest", "scripts/build"):
+            self.replace(path)
+        self.replace("bin/dpkg-query", "exit 1")
+        self.replace("bin/sudo", 'shift; exec "$@"')
+
+    def replace(self, path, commands=""):
+        (self.root / path).write_text(f'#!/bin/sh\necho "${{0##*/}} $*" >>calls\n{commands}\n')
+        (self.root / path).chmod(0o755)
+
+    def call(self, script, *words, status=0):
+        done = subprocess.run([self.root / "scripts" / script, *words], cwd=self.root, env={"PATH": str(self.programs)},
+                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                              timeout=TIMEOUT_S, check=False)
+        check_equal(done.returncode, status, f"exit status after {done.stdout!r}")
+        return done.stdout
+
+    def calls_of(self, start):
+        return [x for x in (self.root / "calls").read_text().splitlines() if x.startswith(start)]
+
+
+def test_a_conflict_stops_the_installation(machine):
+    machine.replace("bin/apt-get", 'case "$*" in *--no-remove*) exit 100 ;; esac')
+    text = machine.call("packages", "mariadb-server-core", status=1)
+    check("never remove a package" in text, text)
+    check_equal(len(machine.calls_of("apt-get install")), 1, "attempts")
+
+
+def test_a_broken_source_of_other_packages_stops_nothing(machine):
+    machine.replace("bin/apt-get", '[ "$1" != update ]')
+    machine.call("packages", "cmake")
+    check_equal(len(machine.calls_of("apt-get install")), 1, "installations")
+
+
+def test_installed_packages_need_no_sudo(machine):
+    machine.replace("bin/dpkg-query", '[ "$4" != chromium ] && echo install ok installed')
+    machine.replace("bin/chromium")  # as on Ubuntu, where it is a snap
+    machine.call("test")
+    check_equal(machine.calls_of(("sudo", "apt-get")), [], "calls")
+
+
+def test_the_default_stage_installs_no_server(machine):
+    text = machine.call("test")
+    packages = " ".join(machine.calls_of("apt-get install"))
+    check("python3" in packages and not any(x in packages for x in SERVERS), packages)
+    check("disposable" not in text, text)
+
+
+def test_longer_stages_warn_first(machine):
+    for words in (["quick", "process"], ["mariadb"]):
+        text = machine.call("test", *words)
+        check("disposable machine" in text.splitlines()[0], text)
+
+
+def test_the_summary_counts_what_was_not_judged(machine):
+    machine.replace("bin/ctest", 'printf "a: needs root\\nb: needs IPv6\\n" >>"$NOT_JUDGED_FILE"')
+    text = machine.call("test")
+    check(text.endswith("no test failed, 2 not judged\n  not judged: a: needs root\n  not judged: b: needs IPv6\n"), text)
+
+
+def test_other_systems_get_only_advice(machine):
+    for name in ("dpkg-query", "nproc"):
+        (machine.programs / name).unlink()
+    for script in ("run", "test"):
+        text = machine.call(script, status=1)
+        check(text.startswith("These scripts need Debian") and text.endswith("docs/installation.md.\n"), text)
+
+
+def test_a_taken_port_is_reported_before_the_first_build(machine):
+    if not has_own_network():
+        raise Unavailable("needs a network namespace, because it uses port 8848")
+    with socket.create_server(("127.0.0.1", 8848)):
+        for script, remedy in (("run", "scripts/run --port 8948"), ("cluster", "PORT=8948 scripts/cluster")):
+            text = machine.call(script, status=1)
+            check(text.startswith("Port 8848 is in use.") and text.endswith(f"{remedy}\n"), text)
+        check_equal(machine.calls_of("build"), [], "builds")
+        machine.replace("scripts/build", "exit 3")
+        machine.call("run", "--port", "8948", status=3)
+
+
+def test(run):
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(Machine(run)))
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_names)
