@@ -73,7 +73,7 @@ const std::vector<status_row>& exit_statuses() {
     {1, "failed, or the server can't be reached"},
     {2, "wrong usage"},
     {3, "the service, configuration or other object doesn't exist"},
-    {10, "the node or cluster is not healthy"},
+    {10, "the command found a problem, such as an unhealthy node, a broken file or a difference"},
   };
   return all;
 }
