@@ -29,6 +29,8 @@ struct line {
 std::string table_of(const api_topic& topic) {
   std::vector<line> lines;
   for (auto& x : topic.calls()) {
+    if (x.shown_path().empty())
+      continue; // the context path without a slash
     auto about = openapi::summary_with_parameters(x);
     auto call = '`' + std::string(name_of(x.method)) + ' ' + std::string(x.shown_path()) + '`';
     auto needs = openapi::permission_text(x.needs)
