@@ -2,6 +2,7 @@
 
 import pathlib
 import shutil
+import stat
 
 DATA = pathlib.Path(__file__).resolve().parent
 # Values that differ from one process run to the next.
@@ -31,7 +32,10 @@ def contains(answer, expected):
 def unpack(archive, home):
     """@returns the folder that the archive contains"""
     shutil.unpack_archive(archive, home)
-    return home / archive.name.removesuffix(".tar.xz")
+    folder = home / archive.name.removesuffix(".tar.xz")
+    for path in (folder, *folder.rglob("*")):  # some were packed read-only, which only root can ignore
+        path.chmod(path.stat().st_mode | stat.S_IWUSR)
+    return folder
 
 
 def stored_folders(folder):

@@ -1,11 +1,11 @@
 """Commands of `nacre` that talk to a node."""
 
-import os
 import pathlib
 import subprocess
 import tempfile
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal
+from tests.harness.nodes import command_environment
 from tests.harness.processes import PROCESSES
 
 NOT_FOUND, UNHEALTHY = 3, 10
@@ -20,7 +20,7 @@ class Command:
         with open(self.home / "output", "w") as output, open(self.home / "errors", "w") as errors:
             self.process = PROCESSES.start(
                 [node.binary, *self.words, "--server", node.address], stdin=subprocess.DEVNULL, stdout=output,
-                stderr=errors, env={**os.environ, "HOME": str(self.home), "XDG_CONFIG_HOME": "", "TZ": "UTC"})
+                stderr=errors, env=command_environment(self.home, TZ="UTC"))
 
     def __str__(self):
         return f"nacre {' '.join(self.words)}\n{self.output()}{self.errors()}"

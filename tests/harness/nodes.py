@@ -24,6 +24,11 @@ AUTH_ON = "nacos.core.auth.enabled=true"
 SHORT_WARM_UP = "nacre.push.warm-up-ms=500"
 
 
+def command_environment(home, **more):
+    """Hides the user's contexts, and a nacre that is installed on this machine: commands would use its data."""
+    return {**os.environ, "HOME": str(home), "XDG_CONFIG_HOME": "", "NACRE_CONFIG": os.devnull, **more}
+
+
 def text_of(body):
     """Of an archive, the names and contents of its files, so that tests can search them too."""
     if not body.startswith((b"PK\x03\x04", b"PK\x05\x06")):
@@ -191,7 +196,7 @@ class Node:
 
     def execute(self, *words, typed="", timeout_s=TIMEOUT_S, **process):
         """Runs its program with its folder as the home folder. @returns the finished process"""
-        environment = {**os.environ, "HOME": str(self.folder), "XDG_CONFIG_HOME": "", "TZ": "UTC"}
+        environment = command_environment(self.folder, TZ="UTC")
         return subprocess.run([self.binary, *map(str, words)], input=typed, env=environment, cwd=self.folder,
                               capture_output=True, text=True, errors="replace", timeout=timeout_s, **process)
 

@@ -3,6 +3,7 @@
 import argparse
 import os
 import pathlib
+import re
 import resource
 import shutil
 import signal
@@ -19,6 +20,8 @@ from tests.harness.processes import PROCESSES, adopt_orphans, kill_descendants
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PASSED, FAILED, SKIPPED = 0, 1, 77
 SHOWN_LOG_BYTES = 4000
+# The variables from which nodes would take the user's own settings, such as the members of a site.
+SETTINGS = re.compile(r"(NACRE_|NACOS_|SERVER_|SPRING_|JAVA_OPT|address_server_).*|MODE|MEMBER_LIST|CLUSTER_CONF")
 
 
 class Run:
@@ -128,8 +131,7 @@ def parse_options(description, add_options):
 
 
 def prepare_environment():
-    # Nodes and commands would take the user's own settings from these, such as the servers of a site.
-    for name in [x for x in os.environ if x.startswith(("NACRE_", "NACOS_"))]:
+    for name in [x for x in os.environ if SETTINGS.fullmatch(x)]:
         del os.environ[name]
     os.environ["PATH"] += ":/usr/sbin:/sbin"  # Debian leaves them out for ordinary users
 

@@ -108,7 +108,7 @@ def test_a_program_keeps_a_working_network_if_a_new_one_cannot_be_set_up(run):
 
 
 def test_a_program_ignores_the_proxies_and_settings_of_its_user(run):
-    unwanted = dict.fromkeys(("http_proxy", "ALL_PROXY", "NACRE_CONFIG", "NACOS_SERVERS"), "127.0.0.1:1")
+    unwanted = dict.fromkeys(("http_proxy", "ALL_PROXY", "NACRE_CONFIG", "NACOS_SERVERS", "MODE"), "127.0.0.1:1")
     sample = Sample(run, "show_variables", PATH="/usr/bin:/bin", **unwanted)
     sample.ends_with(0)
     check_equal(unwanted.keys() & sample.findings.keys(), set(), "variables that nodes and tools would get")

@@ -1,11 +1,10 @@
 """SQL files for the tables of Nacos, and what a node has of them."""
 
 import json
-import os
 import subprocess
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal
-from tests.harness.nodes import AUTH_ON
+from tests.harness.nodes import AUTH_ON, command_environment
 
 DEV = "8c2f1a56-3d7e-4b19-9a60-5e4d2c7b0f13"
 # The hashes of `s3cret`, and of the password in Nacos' schema files.
@@ -62,7 +61,7 @@ def nacre(node, *words, stdin=b"", status=0):
     """Runs a command. @returns both outputs"""
     server = [] if {"--context", "--data-dir", "context"} & set(words) else ["--server", str(node.port)]
     done = subprocess.run([node.binary, *map(str, words), *server], input=stdin, capture_output=True, cwd=node.folder,
-                          env={**os.environ, "HOME": str(node.folder), "XDG_CONFIG_HOME": ""}, timeout=5 * TIMEOUT_S)
+                          env=command_environment(node.folder), timeout=5 * TIMEOUT_S)
     text = (done.stdout + done.stderr).decode()
     check_equal(done.returncode, status, f"exit status of {words}: {text[-2000:]}")
     return text

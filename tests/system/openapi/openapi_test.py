@@ -41,7 +41,8 @@ def play_tour(node, skips_login=False):
     if skips_login:
         del commands[1]
     script = "\necho\n".join([*commands, "wait"])  # responses end without a line break
-    environment = {"PATH": os.environ["PATH"], "PASSWORD": world.PASSWORD}
+    (node.folder / ".curlrc").touch()  # that of the user may name a proxy
+    environment = {"PATH": os.environ["PATH"], "PASSWORD": world.PASSWORD, "CURL_HOME": node.folder}
     output = subprocess.check_output(["bash", "-ec", script], env=environment, text=True, timeout=TIMEOUT_S)
     check_equal([x for x in output.splitlines() if x], [x for x in lines if not x.startswith("$ ")], "the tour")
     content = node.request("GET", "/nacos/v1/cs/configs", dataId="app.yaml", group="DEFAULT_GROUP")[1]

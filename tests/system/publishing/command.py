@@ -1,11 +1,11 @@
 """Commands that run in the background, and what the tests ask a node about rollouts."""
 
-import os
 import re
 import subprocess
 import tempfile
 
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.nodes import command_environment
 from tests.harness.processes import PROCESSES
 
 ROLLOUTS = "/nacre/admin/rollouts"
@@ -69,7 +69,7 @@ class Command:
         self.files = [tempfile.NamedTemporaryFile("a+", dir=node.folder, errors="replace") for _ in range(3)]
         print(text, end="", file=self.files[0], flush=True)
         self.files[0].seek(0)
-        environment = {**os.environ, "HOME": str(node.folder), "XDG_CONFIG_HOME": ""}
+        environment = command_environment(node.folder)
         self.process = PROCESSES.start([node.binary, *words, "-n", namespace, "--server", str(node.port)],
                                        cwd=node.folder, env=environment, stdin=self.files[0], stdout=self.files[1],
                                        stderr=self.files[2])

@@ -12,7 +12,7 @@ import urllib.request
 
 from tests.harness import commands, program
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
+from tests.harness.nodes import AUTH_ON, CONFIGS, command_environment, start_all
 from tests.harness.processes import PROCESSES
 
 DELAY_S = 15
@@ -115,7 +115,7 @@ class Site:
 def approve_on_terminal(site, number):
     """@returns what the command has printed"""
     terminal, its_end = pty.openpty()
-    environment = {**os.environ, "HOME": str(site.home.folder), "XDG_CONFIG_HOME": ""}
+    environment = command_environment(site.home.folder)
     process = PROCESSES.start([site.home.binary, "drafts", "approve", number, "--context", "bob"], env=environment,
                               stdin=its_end, stdout=its_end, stderr=its_end)
     os.write(terminal, b"y\n")
