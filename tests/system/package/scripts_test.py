@@ -104,7 +104,8 @@ def test_a_taken_port_is_reported_before_the_first_build(machine):
             check(text.startswith("Port 8848 is in use.") and text.endswith(f"{remedy}\n"), text)
         check_equal(machine.calls_of("build"), [], "builds")
         machine.replace("scripts/build", "exit 3")
-        machine.call("run", "--port", "8948", status=3)
+        for words in (["--port", "8948"], ["--config", "my.properties"]):
+            machine.call("run", *words, status=3)
 
 
 def test(run):
