@@ -134,6 +134,7 @@ def prepare_environment():
     for name in [x for x in os.environ if SETTINGS.fullmatch(x)]:
         del os.environ[name]
     os.environ["PATH"] += ":/usr/sbin:/sbin"  # Debian leaves them out for ordinary users
+    os.environ["LC_ALL"] = "C.UTF-8"  # tests read what tools print
 
 
 def raise_file_limit():

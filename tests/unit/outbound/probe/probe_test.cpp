@@ -314,7 +314,8 @@ TEST_CASE("only IP addresses are probed: no name is looked up") {
 }
 
 TEST_CASE("a name is looked up if that is requested") {
-  auto answers = ask({{1, "localhost", 0, nullptr}, {2, "nobody.invalid", 0, nullptr}});
+  auto unknown = std::string(64, 'n') + ".invalid"; // too long for a request to a name server
+  auto answers = ask({{1, "localhost", 0, nullptr}, {2, unknown, 0, nullptr}});
   REQUIRE(answers.size() == 2);
   if (answers[0].number != 1)
     std::swap(answers[0], answers[1]);
