@@ -115,7 +115,7 @@ async def run(naming, command):
             param = ListInstanceParam(**service, subscribe=command.get("subscribed", False), healthy_only=None)
             return dumps(await naming.list_instances(param))
         case "select":
-            param = ListInstanceParam(**service, subscribe=False, healthy_only=True)
+            param = ListInstanceParam(**service, subscribe=command.get("subscribed", False), healthy_only=True)
             return dumps(await naming.list_instances(param))
         case "services":
             param = ListServiceParam(
