@@ -559,7 +559,8 @@ std::vector<option_row> liveness_and_push_rows() {
             .help =
               "Time in which changes of a service are merged. The first change is pushed "
               "immediately, all others within this time as one push. A new subscriber gets "
-              "its first push after this time. A list that has become empty also waits this long."},
+              "its first push after this time. A list that has lost its last usable instance also "
+              "waits this long."},
            at(push, &push_options::merge_window), 0, year_ms),
     number({.keys = {"nacre.push.warm-up-ms"},
             .help = "How long a restarted node waits for ephemeral instances to register again, "

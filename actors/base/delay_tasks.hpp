@@ -47,10 +47,14 @@ public:
 
   /// Takes back a task that was due but has not run, so it starts no merge window.
   void put_back(const Key& key, Task task, steady_time now, milliseconds delay) {
-    auto i = keys_.find(key);
-    if (i != keys_.end())
+    end_window(key, now);
+    submit_later(key, std::move(task), now, delay);
+  }
+
+  /// Ends the merge window of a key that was just taken, so that its next task is due immediately.
+  void end_window(const Key& key, steady_time now) {
+    if (auto i = keys_.find(key); i != keys_.end())
       i->second.quiet_from = now;
-    add(i, key, std::move(task), now + delay);
   }
 
   /// Removes and returns up to `tasks_max` tasks that are due. The merge windows of their keys

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/empty_list_delay.hpp"
+#include "actors/distro/loss_delay.hpp"
+#include "actors/distro/readiness.hpp"
 #include "actors/may_push.hpp"
 #include "actors/naming/admission.hpp"
 #include "actors/naming/service.hpp"
@@ -222,11 +223,11 @@ bool connection_client_state::may_read(const service_key_view& x, protection nee
 
 void connection_client_state::push_view(const service_view& view, const std::string& clusters,
                                         steady_time changed_at) {
-  if (empty_list_delay(*context, view, clusters) > milliseconds(0))
+  if (loss_delay(*context, view, clusters) > milliseconds(0))
     return; // the `push_engine` sends the view again
   auto now = context->clock.steady();
-  if (!may_read(view.key->view())) {
-    // The permission may return, and then the client needs the newest list.
+  if (holds_pushes(*context) || !may_read(view.key->view())) {
+    // When that ends, the client needs the newest list.
     pushes->blocked({view.key, clusters}, changed_at, now);
     return arm(now + context->options.connections.push_retry_delay);
   }

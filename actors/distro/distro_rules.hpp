@@ -26,6 +26,12 @@ enum class distro_rule : std::uint8_t {
   version_each_registration,
   /// A restarted node doesn't vouch for the connections of its earlier run.
   tell_runs_apart,
+  /// A node pushes nothing while it loads the cluster's data, or catches up after a pause.
+  hold_pushes_while_behind,
+  /// The loss of a list's last usable instance is only pushed if it lasts.
+  delay_last_loss,
+  /// Other nodes learn immediately that an instance is usable again.
+  sync_recovery_immediately,
 };
 
 /// Always true. Only the program with the tests replaces this function.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/distro/distro_rules.hpp"
 #include "actors/distro/replication.hpp"
 #include "logging/logs.hpp"
 
@@ -30,6 +31,10 @@ constexpr milliseconds lapse_delay{3'000};
 
 bool must_wait(const replica& x, steady_time now) {
   return x.state == record_state::lapsed && x.owner && now < x.gone_since + lapse_delay;
+}
+
+bool has_usable_instance(const replica& x) {
+  return x.what && std::ranges::any_of(x.what->instances, [](auto& one) { return is_usable(one); });
 }
 
 } // namespace
@@ -96,6 +101,9 @@ void distro_sync_state::send_batch(steady_time now) {
       continue;
     }
     if (x) {
+      // The peer pushes a loss after a shorter time than this window, so a recovery can't wait.
+      if (!has_usable_instance(*x) && holds(distro_rule::sync_recovery_immediately))
+        tasks->end_window(lease, now);
       message.records.push_back(record_of(*view, *x, now));
       bytes += wire_bytes(message.records.back());
       included.push_back({std::move(x->lease), {x->version, x->state}});

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/distro_rules.hpp"
 #include "actors/distro/warm_up.hpp"
 #include "actors/tables/store_standing.hpp"
 
@@ -133,6 +134,12 @@ obstacle why_no_configs(const node_context& node) {
 obstacle why_no_bridges(const node_context& node) {
   auto why = why_no_requests(node);
   return only_if(why != obstacle::loading_sites, why);
+}
+
+bool holds_pushes(const node_context& node) {
+  return node.cluster
+         && (!node.cluster->serves() || node.cluster->pauses.is_catching_up(node.clock.steady()))
+         && holds(distro_rule::hold_pushes_while_behind);
 }
 
 // --- taking clients ---

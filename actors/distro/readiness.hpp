@@ -50,6 +50,10 @@ obstacle why_no_configs(const node_context& node);
 /// Bridges copy only this site's data, so they don't wait for other sites.
 obstacle why_no_bridges(const node_context& node);
 
+/// Whether pushes must wait, because the lists are about to be corrected: the node loads the
+/// cluster's data, or applies what has arrived during a pause.
+bool holds_pushes(const node_context& node);
+
 // --- Should clients come here? ---
 
 /// systemd. It ignores Nacos' status override, which may apply to all nodes and outlast a restart.

@@ -35,6 +35,11 @@ std::uint32_t disabled_in(const publication& x) {
     std::count_if(x.instances.begin(), x.instances.end(), [](auto& one) { return !one.enabled; }));
 }
 
+std::uint32_t unusable_in(const publication& x) {
+  return static_cast<std::uint32_t>(std::count_if(x.instances.begin(), x.instances.end(),
+                                                  [](auto& one) { return !is_usable(one); }));
+}
+
 bool uses_grpc(const subscriber& x) { return is_connection(x.lease->client.kind); }
 
 std::ptrdiff_t offline_in(const override_table_ptr& x) {
@@ -48,18 +53,24 @@ void note_departure(service_view& x, const publication& gone) {
   }
 }
 
-cluster_times& change_losses(service_view& x) {
-  auto* copy = x.losses ? new cluster_times(*x.losses) : new cluster_times;
+instance_losses& change_losses(service_view& x) {
+  auto* copy = x.losses ? new instance_losses(*x.losses) : new instance_losses;
   x.losses = copy;
   return *copy;
 }
 
-void note_clusters(cluster_times& losses, const service_view& x, const publication& old,
+void note_instance(instance_losses& losses, const instance& effective, wall_time now) {
+  if (effective.enabled)
+    losses.enabled.set(effective.cluster_name, now);
+  if (is_usable(effective))
+    losses.usable.set(effective.cluster_name, now);
+}
+
+void note_clusters(instance_losses& losses, const service_view& x, const publication& old,
                    wall_time now) {
   for (auto& one : old.instances)
-    if (!losses.is_at(one.cluster_name, now)) // saves most look-ups of overrides
-      if (x.is_enabled(one))
-        losses.set(one.cluster_name, now);
+    if (!losses.usable.is_at(one.cluster_name, now)) // saves most look-ups of overrides
+      x.overrides ? note_instance(losses, x.effective(one), now) : note_instance(losses, one, now);
 }
 
 /// Call it when a publication is replaced or removed.
@@ -75,7 +86,7 @@ void note_losses(service_view& x, wall_time now) {
   auto& losses = change_losses(x);
   x.publications.for_each([&](const publication_ptr& y) { note_clusters(losses, x, *y, now); });
   for (std::size_t i = 0; i < x.foreign_instances(); ++i)
-    losses.set(x.foreign->added[i]->cluster_name, now);
+    note_instance(losses, *x.foreign->added[i], now);
 }
 
 } // namespace
@@ -131,6 +142,7 @@ void service_table::add(service_view& to, const publication_ptr& x) {
   to.instances += size_of(*x);
   to.unhealthy += unhealthy_in(*x);
   to.disabled += disabled_in(*x);
+  to.unusable += unusable_in(*x);
   to.connections += is_connection(*x) ? 1 : 0;
   to.copies += is_copy(*x) ? 1 : 0;
 }
@@ -186,6 +198,7 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now) {
   next.instances += size_of(*x) - (before ? size_of(*before) : 0);
   next.unhealthy += unhealthy_in(*x) - (before ? unhealthy_in(*before) : 0);
   next.disabled += disabled_in(*x) - (before ? disabled_in(*before) : 0);
+  next.unusable += unusable_in(*x) - (before ? unusable_in(*before) : 0);
   next.connections += !before && is_connection(*x) ? 1 : 0;
   next.copies += !before && is_copy(*x) ? 1 : 0;
   touch(next, now);
@@ -225,6 +238,7 @@ publication_ptr service_table::withdraw(const client_id& client, wall_time now, 
   next.instances -= size_of(*gone);
   next.unhealthy -= unhealthy_in(*gone);
   next.disabled -= disabled_in(*gone);
+  next.unusable -= unusable_in(*gone);
   next.connections -= is_connection(*gone) ? 1 : 0;
   next.copies -= is_copy(*gone) ? 1 : 0;
   touch(next, now);
@@ -309,7 +323,8 @@ std::vector<publication_ptr> service_table::become_persistent(wall_time now) {
   note_losses(next, now);
   addresses_.reset();
   next.publications = {};
-  next.instances = next.unhealthy = next.disabled = next.connections = next.copies = 0;
+  next.instances = next.unhealthy = next.disabled = next.unusable = 0;
+  next.connections = next.copies = 0;
   next.kind = service_kind::persistent;
   for (auto& x : copies)
     add(next, x);

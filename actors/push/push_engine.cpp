@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "actors/distro/loss_delay.hpp"
 #include "actors/distro/readiness.hpp"
-#include "actors/empty_list_delay.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/push_packet.hpp"
 
@@ -15,7 +15,7 @@ namespace {
 /// with the next one.
 constexpr std::size_t tasks_max = 1'000'000;
 
-/// How often to check whether pushes have been switched on again.
+/// How often to check whether pushes are possible again.
 constexpr milliseconds paused_check{500};
 
 /// How often to check whether an empty list may be pushed now.
@@ -60,9 +60,14 @@ void push_engine_state::on(const service_changed& msg) {
 void push_engine_state::on(const service_subscribed& msg) {
   // Push only to the new subscriber. The service has not changed, so this starts no merge window.
   auto& service = msg.who->lease->service;
+  auto now = context->clock.steady();
+  if (holds_pushes(*context)) {
+    tasks->submit(service, {false, {msg.who->lease->client}, now}, now);
+    return run();
+  }
   packets.clear();
   if (auto view = context->naming.directory.find(service->view()))
-    push_to(*view, msg.who, context->clock.steady());
+    push_to(*view, msg.who, now);
 }
 
 void push_engine_state::on(const timer_fired& msg) {
@@ -72,7 +77,7 @@ void push_engine_state::on(const timer_fired& msg) {
 
 void push_engine_state::run() {
   auto now = context->clock.steady();
-  bool enabled = context->naming.metadata.switches()->push_enabled;
+  bool enabled = context->naming.metadata.switches()->push_enabled && !holds_pushes(*context);
   if (enabled)
     for (auto& [service, task] : tasks->take_due(now))
       push(service, task);
@@ -85,7 +90,7 @@ void push_engine_state::push(const service_ref& service, const push_delay_task& 
   auto view = context->naming.directory.find(service->view());
   if (!view)
     return;
-  if (auto delay = empty_list_delay(*context, *view, ""); delay > milliseconds(0))
+  if (auto delay = loss_delay(*context, *view, ""); delay > milliseconds(0))
     return tasks->put_back(service, task, context->clock.steady(), delay);
   packets.clear();
   trace_step step{.type = &step_of<push_engine_state, push_delay_task, step_action::pushed>,
@@ -125,7 +130,7 @@ bool push_engine_state::push_to(const service_view& view, const subscriber_ptr& 
   bool is_pushed = false;
   bool uses_grpc = client.kind == client_kind::connection;
   for (auto& clusters : who->clusters) {
-    if (auto delay = empty_list_delay(*context, view, clusters); delay > milliseconds(0)) {
+    if (auto delay = loss_delay(*context, view, clusters); delay > milliseconds(0)) {
       try_again(delay);
       continue;
     }

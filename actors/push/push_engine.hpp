@@ -52,7 +52,7 @@ private:
   /// Sends the pushes that are due, and sets the timer for the next ones.
   void run();
   void push(const service_ref& service, const push_delay_task& task);
-  /// Postpones the push while the list is withheld from this subscriber, or has just become empty.
+  /// Postpones the push while the list is withheld from this subscriber, or for its `loss_delay`.
   /// @returns whether anything was pushed now
   bool push_to(const service_view& view, const subscriber_ptr& who, steady_time changed_at);
   /// The datagram for one selection of clusters, created once per push. Its `packet` is null if the

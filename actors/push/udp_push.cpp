@@ -2,6 +2,7 @@
 
 #include <iterator>
 
+#include "actors/distro/readiness.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/push_packet.hpp"
 
@@ -36,7 +37,13 @@ void udp_push_state::arm() {
     timer.set(self, now + check_interval, now);
 }
 
+void udp_push_state::hand_back(const udp_push_task& task) {
+  self->send(context->push.engine.get(), service_subscribed{task.who});
+}
+
 void udp_push_state::on(const udp_push_task& msg) {
+  if (holds_pushes(*context))
+    return hand_back(msg);
   auto now = context->clock.steady();
   auto& client = msg.who->lease->client;
   if (!msg.packet) { // the client polls this list, so no older one may follow
@@ -94,6 +101,10 @@ bool udp_push_state::is_probed(const udp_ack& ack) const {
 }
 
 bool udp_push_state::is_released(const udp_push_task& task, steady_time now) {
+  if (holds_pushes(*context)) {
+    hand_back(task);
+    return true;
+  }
   if (context->push.targets.admit(task.who->lease->client.ip, task.packet->size(), now)) {
     start_push(task, now);
     return true;
@@ -131,6 +142,9 @@ void udp_push_state::on(const timer_fired& msg) {
   if (!timer.rings(msg))
     return;
   auto now = context->clock.steady();
+  if (holds_pushes(*context))
+    for (auto& task : table->take_all())
+      hand_back(task);
   auto overdue = table->take_overdue(now);
   for (auto& task : overdue.again)
     if (context->push.targets.admit(task.who->lease->client.ip, task.packet->size(), now))

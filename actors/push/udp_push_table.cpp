@@ -1,5 +1,7 @@
 #include "actors/push/udp_push_table.hpp"
 
+#include <utility>
+
 namespace nacre {
 
 void udp_push_table::forget(std::map<packet_key, waiting>::iterator i) {
@@ -39,6 +41,15 @@ std::optional<udp_push_task> udp_push_table::take(const udp_ack& ack) {
   auto task = std::move(i->second.task);
   forget(i);
   return task;
+}
+
+std::vector<udp_push_task> udp_push_table::take_all() {
+  std::vector<udp_push_task> all;
+  for (auto& [key, x] : std::exchange(pending_, {}))
+    all.push_back(std::move(x.task));
+  newest_.clear();
+  due_.clear();
+  return all;
 }
 
 udp_push_table::overdue udp_push_table::take_overdue(steady_time now) {

@@ -38,6 +38,9 @@ public:
   };
   overdue take_overdue(steady_time now);
 
+  /// Stops waiting for any acknowledgement.
+  std::vector<udp_push_task> take_all();
+
   std::size_t pending() const { return pending_.size(); }
 
 private:

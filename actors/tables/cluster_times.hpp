@@ -14,8 +14,7 @@
 namespace nacre {
 
 /// A time for each cluster of a service. Keeps only the clusters that were set last.
-class cluster_times
-  : public boost::intrusive_ref_counter<cluster_times, boost::thread_safe_counter> {
+class cluster_times {
 public:
   /// @param now not earlier than in the previous call
   void set(const shared_text& cluster, wall_time now);
@@ -28,6 +27,12 @@ public:
 private:
   /// The latest first.
   boost::container::small_vector<std::pair<shared_text, wall_time>, 1> times_;
+};
+
+/// For each cluster, the time of the last change that may have removed such an instance.
+struct instance_losses : boost::intrusive_ref_counter<instance_losses, boost::thread_safe_counter> {
+  cluster_times enabled;
+  cluster_times usable;
 };
 
 } // namespace nacre

@@ -208,14 +208,24 @@ bool service_view::has_instances_in(std::string_view clusters) const {
   });
 }
 
+bool service_view::has_usable_in(std::string_view clusters) const {
+  // The counters usually show this without rendering the list.
+  bool counters_suffice = !foreign && !overrides && copies == 0
+                          && (unusable == 0 || (clusters.empty() && unusable < instances));
+  return has_instances_in(clusters) && (counters_suffice || hosts_of({clusters})->has_usable);
+}
+
 std::optional<wall_time> service_view::empty_since(std::string_view clusters) const {
-  // The counters usually show that the list has instances, without rendering it.
-  auto offline_max = disabled + (overrides ? overrides->size() : 0);
-  bool has_enabled =
-    !foreign && (offline_max == 0 || (clusters.empty() && offline_max < instances));
-  if (!losses || (has_instances_in(clusters) && (has_enabled || hosts_of({clusters})->count > 0)))
+  if (!losses || has_usable_in(clusters)
+      || (has_instances_in(clusters) && hosts_of({clusters})->count > 0))
     return std::nullopt;
-  return losses->latest_of(clusters_of(clusters));
+  return losses->enabled.latest_of(clusters_of(clusters));
+}
+
+std::optional<wall_time> service_view::unusable_since(std::string_view clusters) const {
+  if (!losses || has_usable_in(clusters))
+    return std::nullopt;
+  return losses->usable.latest_of(clusters_of(clusters));
 }
 
 rendered_hosts_ptr service_view::hosts_of(const instance_selection& wanted) const {
@@ -317,8 +327,11 @@ rendered_hosts_ptr render_hosts(const service_key_view& key, const selection_res
   }
   out += ']';
   out.shrink_to_fit();
-  return std::make_shared<const rendered_hosts>(rendered_hosts{
-    make_shared_part(std::move(out)), chosen.instances.size(), chosen.reaches_protection});
+  bool has_usable =
+    std::ranges::any_of(chosen.instances, [](auto& x) { return is_usable(x.effective); });
+  return std::make_shared<const rendered_hosts>(
+    rendered_hosts{make_shared_part(std::move(out)), chosen.instances.size(),
+                   chosen.reaches_protection, has_usable});
 }
 
 rendered_list render_list(const service_key_view& key, std::string_view clusters,

@@ -50,6 +50,7 @@ struct rendered_hosts {
   shared_part json{"[]"};
   std::size_t count = 0;
   bool reaches_protection = false;
+  bool has_usable = false;
   /// 0 until `digest` is called, which only subscribers need.
   mutable std::uint32_t known_digest = 0;
 
@@ -248,9 +249,8 @@ struct service_facts {
   service_metadata_ptr metadata;
   /// Null if no followed site has the service.
   source_choice_ptr foreign;
-  /// For each cluster, the time of the last change that may have removed an enabled instance.
   /// Only updated while the service has subscribers.
-  boost::intrusive_ptr<const cluster_times> losses;
+  boost::intrusive_ptr<const instance_losses> losses;
   lists_on_need lists;
   /// Like `revision`, but other sites don't change it. Only to be compared with the previous one.
   std::uint32_t own_revision = 0;
@@ -262,6 +262,8 @@ struct service_facts {
   std::uint32_t unhealthy = 0;
   /// Number of instances in `publications` that their clients have disabled.
   std::uint32_t disabled = 0;
+  /// Number of instances in `publications` that are not usable, without their overrides.
+  std::uint32_t unusable = 0;
   /// Number of subscribers that use gRPC.
   std::uint32_t subscribed_connections = 0;
 };
@@ -297,6 +299,9 @@ public:
 
   /// Since when the list of these clusters is empty. Nothing if it isn't, or always was.
   std::optional<wall_time> empty_since(std::string_view clusters) const;
+
+  /// Since when that list has no usable instance. Nothing if it has one, or never had.
+  std::optional<wall_time> unusable_since(std::string_view clusters) const;
 
   /// The list response for `wanted`. `cache_millis` is part of it.
   rendered_list_ptr rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
@@ -362,6 +367,7 @@ public:
 
 private:
   selection_result select(const instance_selection& wanted, const source_choice* others) const;
+  bool has_usable_in(std::string_view clusters) const;
   bool has_rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
   const std::vector<std::string>& cluster_names() const;
 };

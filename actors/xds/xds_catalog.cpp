@@ -139,7 +139,7 @@ void xds_catalog_state::on(const timer_fired& msg) {
   if (auto why = why_no_xds_clients(*context); why == obstacle::drained || why == obstacle::cut_off)
     for (auto& [id, x] : streams)
       end_as_unavailable(*x.client, describe(why, *context));
-  if (why_not_serving(*context) != obstacle::none)
+  if (why_not_serving(*context) != obstacle::none || holds_pushes(*context))
     return;
   changes all;
   // Read before the names, so that a change during the refresh causes another one.

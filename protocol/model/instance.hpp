@@ -60,6 +60,9 @@ struct instance {
   std::string instance_id(const service_key_view& service) const;
 };
 
+/// Whether consumers can call it. Apply its override first.
+inline bool is_usable(const instance& x) { return x.healthy && x.enabled && x.weight > 0; }
+
 /// Generates the kind of id that the metadata requests (`preserved.instance.id.generator`).
 /// @param next_number called for a snowflake id
 /// @returns false if the kind is unknown

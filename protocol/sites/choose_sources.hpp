@@ -14,9 +14,6 @@
 /// Decides which sites the callers of a service get. Pure, any thread.
 namespace nacre {
 
-/// Whether SDKs would call an instance. @param x with its override
-inline bool is_usable(const instance& x) { return x.healthy && x.enabled && x.weight > 0; }
-
 /// Instances of another site that callers never get.
 struct left_out_counts {
   /// Their addresses are not in the site's networks.

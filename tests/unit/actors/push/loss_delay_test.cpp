@@ -2,7 +2,7 @@
 #include "protocol/text/json_reader.hpp"
 #include "tests/kit/http_api.hpp"
 
-TEST_SUITE_BEGIN("push of an empty list");
+TEST_SUITE_BEGIN("push of a list without usable instances");
 
 using namespace nacre;
 using namespace nacre::test;
@@ -90,6 +90,42 @@ TEST_CASE("a list also waits if its last instance was taken offline") {
   x.send(http_method::put, "port=1&clusterName=a&enabled=false");
   CHECK(x.pushes_after(400ms).empty());
   CHECK(x.pushes_after(100ms) == sizes{0});
+}
+
+TEST_CASE("the loss of the last usable instance waits, although others stay listed") {
+  lone_provider x;
+  for (auto* other : {"port=2&clusterName=a&healthy=false", "port=3&clusterName=a&weight=0"})
+    x.send(http_method::post, other);
+  x.pushes_after(2s);
+  x.send(http_method::del);
+  CHECK(x.pushes_after(300ms).empty());
+  SUBCASE("until it returns") {
+    x.send(http_method::post);
+    CHECK(x.pushes_after(0ms) == sizes{3});
+  }
+  SUBCASE("and changes of the others don't extend that") {
+    x.send(http_method::del, "port=2&clusterName=a");
+    CHECK(x.pushes_after(200ms) == sizes{1});
+  }
+  SUBCASE("also if the list becomes empty") {
+    for (auto* other : {"port=2&clusterName=a", "port=3&clusterName=a"})
+      x.send(http_method::del, other);
+    CHECK(x.pushes_after(200ms) == sizes{0});
+  }
+}
+
+TEST_CASE("a list that had no usable instance only waits if it becomes empty") {
+  lone_provider x;
+  x.send(http_method::put, "port=1&clusterName=a&weight=0");
+  CHECK(x.pushes_after(490ms).empty());
+  CHECK(x.pushes_after(2s) == sizes{1});
+  x.send(http_method::post, "port=2&clusterName=a&weight=0");
+  CHECK(x.pushes_after(0ms) == sizes{2});
+  x.send(http_method::del, "port=2&clusterName=a");
+  x.pushes_after(2s);
+  x.send(http_method::del);
+  CHECK(x.pushes_after(490ms).empty());
+  CHECK(x.pushes_after(10ms) == sizes{0});
 }
 
 TEST_CASE("the empty list of one cluster waits, and delays no other list") {
