@@ -325,6 +325,7 @@ void health_check_state::on(const describe_health& msg) {
   for (auto& x : targets->all()) {
     auto& target = x.second;
     if ((msg.service && x.first.first != msg.service)
+        || (!msg.namespace_id.empty() && x.first.first->namespace_id != msg.namespace_id)
         || !msg.rights.may_read(x.first.first->view()))
       continue;
     if (msg.dead_for

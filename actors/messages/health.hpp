@@ -55,6 +55,8 @@ struct second_opinion {
 struct describe_health {
   /// Only instances of this service. Null for all services.
   service_ref service;
+  /// Empty for all namespaces.
+  std::string namespace_id;
   /// Only instances that have been unhealthy for this long.
   std::optional<milliseconds> dead_for;
   std::size_t offset = 0;

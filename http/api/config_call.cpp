@@ -7,6 +7,7 @@
 #include "actors/configs/checked_publish.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "http/api/access_call.hpp"
+#include "http/api/admin_call.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
@@ -101,6 +102,16 @@ std::vector<config_entry_ptr> entries_with_ids(const http_call& c, std::string_v
   return found;
 }
 
+std::vector<config_entry_ptr> entries_of_namespace(const http_call& c, std::string_view ids,
+                                                   access_action action) {
+  auto found = entries_with_ids(c, ids, action);
+  if (auto named = either(c, "namespaceId", "tenant"); !named.empty())
+    std::erase_if(found, [wanted = normal_namespace(named)](auto& entry) {
+      return entry->key.namespace_id != wanted;
+    });
+  return found;
+}
+
 // A poll keeps the client's tag. No tag of a version is as long as this.
 http_config_reader::http_config_reader(const http_call& c)
   : ip(c.source_ip()),
@@ -168,10 +179,12 @@ change_renderer with_warning(std::shared_ptr<const std::string> text, change_ren
 }
 
 void send_publish(const http_call& c, replicated::command x, change_renderer render) {
+  // Nacos' calls must not refuse a parameter that Nacos ignores.
+  bool is_forced = c.row->style == api_style::own ? read_flag(c, "force")
+                                                  : equals_ignore_case(c.optional("force"), "true");
   auto warning = std::make_shared<std::string>();
   propose change{std::move(x), c.asked_by(), c.later(with_warning(warning, std::move(render)))};
-  send_checked(c.env, {std::move(change), c.request.remote_ip,
-                       equals_ignore_case(c.optional("force"), "true"), std::move(warning)});
+  send_checked(c.env, {std::move(change), c.request.remote_ip, is_forced, std::move(warning)});
 }
 
 void send_removal(const http_call& c, configs::remove x, ticket_ptr answer) {

@@ -47,6 +47,10 @@ std::function<bool(const config_key&)> read_permission(const http_call& c);
 std::vector<config_entry_ptr> entries_with_ids(const http_call& c, std::string_view ids,
                                                access_action action);
 
+/// The same, without those of other namespaces if the request names one.
+std::vector<config_entry_ptr> entries_of_namespace(const http_call& c, std::string_view ids,
+                                                   access_action action);
+
 /// The caller's address and tags, which select a version. Valid as long as its request.
 struct http_config_reader {
   explicit http_config_reader(const http_call& c);

@@ -267,7 +267,7 @@ std::optional<reply> remove_gray(http_call& c) {
 
 std::optional<reply> remove_by_ids(http_call& c) {
   std::vector<configs::change> changes;
-  for (auto& entry : entries_with_ids(c, required_text(c, "ids"), access_action::write))
+  for (auto& entry : entries_of_namespace(c, required_text(c, "ids"), access_action::write))
     changes.push_back(removal_of_caller(c, entry->key, {}));
   send_changes(c, std::move(changes),
                [answer = c.later_json("true")](const std::vector<outcome>& results) {

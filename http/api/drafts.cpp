@@ -1,5 +1,6 @@
 // Drafts of configurations: submit, compare, approve, reject and withdraw.
 #include "actors/review/record_draft.hpp"
+#include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
 #include "http/api/config_call.hpp"
@@ -136,7 +137,7 @@ configs::remove proposed_removal(const http_call& c) {
   auto wrong = check_config_names(key.namespace_id, key.group, key.data_id, {.enabled = false});
   if (auto complaint = wrong ? wrong : check_config_key(key))
     refuse_review(400, *complaint);
-  if (!c.optional("betaIps").empty() || equals_ignore_case(c.optional("beta"), "true"))
+  if (!c.optional("betaIps").empty() || read_flag(c, "beta"))
     refuse_review(
       400, "to remove the version for addresses, use grayName=beta instead of betaIps or beta");
   auto entry = c.context().configs.table.find(key);

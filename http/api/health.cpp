@@ -89,6 +89,7 @@ std::optional<reply> list_checkers(http_call& c) {
 std::optional<reply> show_check_results(http_call& c) {
   describe_health request;
   request.service = named_service(c, "service");
+  request.namespace_id = c.optional("namespaceId");
   if (auto text = c.optional("dead_for"); !text.empty()) {
     request.dead_for = parse_span(text);
     if (!request.dead_for)

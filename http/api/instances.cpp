@@ -230,7 +230,7 @@ std::optional<reply> list_for_consumers_v2(http_call& c) {
 
 std::optional<reply> list_for_consumers_v3(http_call& c) {
   auto key = c.service();
-  auto clusters = c.text("clusterName", default_cluster);
+  auto clusters = c.text("clusterName", "");
   auto list = list_of(c, key->view(), {clusters, false, true});
   auto x = result_reply(list, {std::string_view(), list->hosts()});
   x.long_part = &list->array->json;

@@ -27,5 +27,5 @@ operations:
   - routes:
       GET /nacre/admin/health: listHealthChecks
     parameters: [service.only, dead_for, offset, limit]
-    unlisted: [groupName, namespaceId]
+    unlisted: [groupName, namespaceId.scope]
     returns: {type: object}

@@ -2,7 +2,6 @@
 parameters:
   clusters: {type: string, description: "Only these clusters, separated by commas."}
   clusterName.any: {type: string, description: "Only these clusters, separated by commas."}
-  clusterName.client: {type: string, default: DEFAULT, description: "The clusters, separated by commas."}
   clusterName.one: {type: string, example: DEFAULT, description: The cluster.}
   clientIP: {type: string, description: The address at which an SDK receives changes by UDP.}
   udpPort: {type: integer, description: The port at which an SDK receives changes by UDP.}
@@ -134,10 +133,8 @@ operations:
     returns: {$ref: InstanceList}
   - routes:
       GET /v3/client/ns/instance/list: listInstancesClientV3
-    description: >-
-      Lists only the cluster `DEFAULT` unless you name others, while v1 and v2 list all. The list includes unhealthy
-      instances, and is empty for an unknown service.
-    parameters: [serviceV2, clusterName.client, udpPort.starting]
+    description: The list includes unhealthy instances, and is empty for an unknown service.
+    parameters: [serviceV2, clusterName.any, udpPort.starting]
     returns: {type: array, items: {$ref: Instance}}
     example:
       - {ip: 10.0.0.1, port: 8080, weight: 1, healthy: true, enabled: true, ephemeral: true, clusterName: DEFAULT,

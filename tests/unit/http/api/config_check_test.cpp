@@ -250,7 +250,7 @@ TEST_CASE("a broken content starts no rollout in any namespace, unless it is for
   CHECK(answer.status == 400);
   CHECK(has(body_of(answer), force_hint));
   CHECK(table.open_rollouts() == 0);
-  node.done(post, start + "a.yaml&force=true" + broken);
+  node.done(post, start + "a.yaml&force=1" + broken);
   answer = node.ask(post, start + "b.yaml&content=" + url_encoded("a: {b:[1]}"));
   CHECK(has(answer.more_headers, "was not checked"));
   CHECK(table.open_rollouts() == 2);

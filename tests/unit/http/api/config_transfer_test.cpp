@@ -297,6 +297,24 @@ TEST_CASE("ids that are no numbers are refused instead of ignored") {
   CHECK(node.find("a"));
 }
 
+TEST_CASE("ids of another namespace are skipped if the request names one") {
+  transfer_node node;
+  node.publish("a", "content=1");
+  auto ids = "ids=" + std::to_string(node.context->configs.table.find({"public", "G", "a"})->id);
+  auto exported = [&](const std::string& more) {
+    auto read =
+      read_config_zip(node.done(get, "/nacos/v3/console/cs/config/export2?" + ids + more));
+    return std::get<config_archive_contents>(read).configs.size();
+  };
+  CHECK(exported("&namespaceId=other") == 0);
+  for (auto* more : {"", "&namespaceId=", "&namespaceId=public"})
+    CHECK(exported(more) == 1);
+  node.done(http_method::del, "/nacos/v3/admin/cs/config/batch?namespaceId=other&" + ids);
+  CHECK(node.find("a"));
+  node.done(http_method::del, "/nacos/v3/admin/cs/config/batch?" + ids);
+  CHECK_FALSE(node.find("a"));
+}
+
 TEST_CASE("a preview changes nothing, and its digest protects what has changed since") {
   transfer_node node;
   node.publish("same", "content=1");

@@ -168,4 +168,17 @@ TEST_CASE("every refused write gets exactly one response") {
     }
 }
 
+TEST_CASE("the client list of v3 has all clusters, unless the request names some") {
+  http_node node;
+  const std::string path = "/nacos/v3/client/ns/instance";
+  node.done(http_method::post, path + "?serviceName=s&ip=10.0.0.1&port=80&clusterName=east");
+  auto lists_it = [&](const std::string& more) {
+    auto list = node.done(http_method::get, path + "/list?serviceName=s" + more);
+    return list.find("10.0.0.1") != list.npos;
+  };
+  CHECK(lists_it(""));
+  CHECK(lists_it("&clusterName=east"));
+  CHECK_FALSE(lists_it("&clusterName=DEFAULT"));
+}
+
 TEST_SUITE_END();

@@ -256,8 +256,9 @@ TEST_CASE("a draft doesn't ignore parameters that narrow it") {
     request.cas_md5 = md5;
     return node.ask(request).status;
   };
-  for (auto* more : {"&action=remove&betaIps=10.0.0.1", "&action=remove&beta=true",
-                     "&content=2&grayName=canary", "&content=2&grayRuleExp=zone%3Da"})
+  for (auto* more :
+       {"&action=remove&betaIps=10.0.0.1", "&action=remove&beta=true", "&action=remove&beta=1",
+        "&content=2&grayName=canary", "&content=2&grayRuleExp=zone%3Da"})
     CHECK_MESSAGE(status(more) == 400, more);
   CHECK(status("&content=2", "10.0.0.1") == 400);
   CHECK(status("&content=2", "", "0") == 409);
