@@ -71,9 +71,10 @@ groups:
       # --- applications ---
 
       # Both alerts combine the nodes, because HTTP clients change their node with each request.
+      # With an empty list, Java 1.x polls so rarely that its subscription ends in between.
       - alert: NacreServiceUnavailable
-        expr: max without (instance) (nacre_services_unavailable) > 0
-        for: 2m
+        expr: max without (instance) (max_over_time(nacre_services_unavailable[1m])) > 0
+        for: 3m
         labels:
           severity: warning
         annotations:

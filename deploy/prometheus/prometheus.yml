@@ -1,7 +1,6 @@
 # Scrapes nacre, and loads alerts that say what to do. Replace the targets with your nodes.
 # Alerts about failures fire within a minute with these intervals.
 global:
-  scrape_interval: 10s
   evaluation_interval: 10s
 
 rule_files:
@@ -10,6 +9,7 @@ rule_files:
 scrape_configs:
   # The alerts and the dashboard need this name.
   - job_name: nacre
+    scrape_interval: 10s
     metrics_path: /nacos/actuator/prometheus
     static_configs:
       - targets: ['node1:8848', 'node2:8848', 'node3:8848']

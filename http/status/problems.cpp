@@ -33,8 +33,11 @@ constexpr milliseconds lead_max = 5s;
 /// Renewed certificates are usually replaced earlier.
 constexpr milliseconds certificate_notice = std::chrono::hours(24 * 30);
 
-/// For how long a refused link or registration is reported.
+/// For how long a refused link is reported.
 constexpr milliseconds refusal_shown = 60s;
+
+/// The same for a registration, which some SDKs don't repeat.
+constexpr milliseconds refused_registration_shown = std::chrono::hours(1);
 
 /// Below this, the data folder needs more space soon.
 constexpr std::uintmax_t free_bytes_min = 512 * 1024 * 1024;
@@ -275,9 +278,9 @@ private:
   /// Only a warning, because anyone can send such requests.
   void check_refused_registrations() {
     auto last = node_.access.registration_refused_at.load();
-    if (last != never && now_ - last < refusal_shown)
+    if (last != never && now_ - last < refused_registration_shown)
       warning("registrations-refused", self_,
-              "it has refused registrations or heartbeats in the last minute, because they had no "
+              "it has refused registrations or heartbeats in the last hour, because they had no "
               "valid login or permission",
               "nacre audit --result refused lists the clients. Give these applications a user with "
               "write permission");

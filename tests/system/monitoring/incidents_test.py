@@ -19,7 +19,7 @@ SHORT_EXPIRY = ["nacos.naming.clean.empty-service.expired-time=1000"]
 # The longest time until an instance expires while nodes restart.
 EXPIRY_S = 200
 # The wait of NacreServiceUnavailable, and two scrapes.
-SERVICE_ALERT_S = 140
+SERVICE_ALERT_S = 200
 
 
 def watched_cluster(site, is_hasty, settings=()):

@@ -16,8 +16,9 @@ FAULTS = {
     "NacreLimitReached": ("10s", [('nacre_refused_total{limit="services"}', 7, "0+1")]),
     "NacreActorOverloaded": ("1m", [('nacre_actor_delay_seconds{actor="store"}', 1, 6)]),
     "NacreActorsFail": ("1m", [("nacre_actor_restarts_total", 7, "0+1")]),
-    "NacreServiceUnavailable": ("2m", [('nacre_services_unavailable{instance="a"}', 0, "1x6 0"),
-                                       ('nacre_services_unavailable{instance="b"}', 0, "0x6 1")]),
+    # A shorter outage is healthy. The subscription of Java 1.x ends between its polls, which go to any node.
+    "NacreServiceUnavailable": ("3m", [('nacre_services_unavailable{instance="a"}', "1x10 0", "1x2 0x2 1x2 0"),
+                                       ('nacre_services_unavailable{instance="b"}', 0, "0x11 1x2 0x2 1x2 0")]),
     "NacreRegistrationsRefused": ("5m10s", [("nacre_registrations_refused_total", 7, "0+1")]),
     "NacreNodeNeedsNoLogin": ("15m", [('nacre_login_required{instance="a",api="client",raft_group="1"}', 1, 0),
                                       ('nacre_login_required{instance="b",api="client",raft_group="1"}', 1, 1),
