@@ -73,6 +73,7 @@ void open_store(node_context& context) {
                         "it with --members, or take a backup and restore it into an empty folder");
   if (context.cluster)
     context.cluster->had_members = found && found->member.group().voters.size() > 1;
+  context.warm_up.is_restart = found.has_value();
   context.store.disk = std::move(disk);
   if (found)
     context.store.read_from_disk = std::make_shared<stored_contents>(std::move(*found));

@@ -61,9 +61,9 @@ std::string call::place() {
   return "the namespace " + printable(namespace_id()) + " on " + node().name();
 }
 
-std::chrono::milliseconds call::timeout() const {
+std::chrono::milliseconds call::timeout(double default_s) const {
   auto& text = (*this)["--timeout"];
-  auto seconds = text.empty() ? 30 : parse_double(text).value_or(0);
+  auto seconds = text.empty() ? default_s : parse_double(text).value_or(0);
   constexpr double seconds_max = 24 * 60 * 60;
   if (!(seconds > 0 && seconds <= seconds_max))
     throw failure("--timeout can't be " + in_quotes(text) + ", expected seconds",

@@ -42,8 +42,8 @@ public:
   /// The namespace and the node, for questions: `the namespace public on 127.0.0.1:8848`.
   std::string place();
 
-  /// How long to wait for the server.
-  std::chrono::milliseconds timeout() const;
+  /// How long to wait for the server. @param default_s without `--timeout`
+  std::chrono::milliseconds timeout(double default_s = 30) const;
 
   struct group_and_name {
     std::string group;

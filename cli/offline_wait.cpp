@@ -15,7 +15,8 @@ offline_wait::offline_wait(call& c, const json_value& preview) try : call_(c) {
   c.node().raise_timeout(std::chrono::seconds(10));
   for (auto& x : preview["services"].elements()) {
     json_answer traces(traces_of(x));
-    watches_[service_name(x)].expect(answers_of_nodes(traces.root(), c.node().name()));
+    watches_[service_name(x)].expect(answers_of_nodes(traces.root(), c.node().name()),
+                                     std::chrono::steady_clock::now());
   }
 } catch (const failure& x) {
   throw failure(std::string(x.what()) + "; nothing was changed", x.status());
@@ -32,6 +33,7 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
   for (auto& x : service["instances"].elements())
     instances.push_back(cell(x));
   auto& watch = watches_[service_name(service)];
+  auto now = std::chrono::steady_clock::now();
   std::string json;
   try {
     json = traces_of(service);
@@ -39,7 +41,7 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
     return {std::string("Unknown: ") + x.what()};
   }
   auto lines =
-    watch.missing(answers_of_nodes(json_answer(json).root(), call_.node().name()), instances);
+    watch.missing(answers_of_nodes(json_answer(json).root(), call_.node().name()), instances, now);
   if (watch.has_ended())
     throw failure("the override in " + printable(service_name(service))
                     + " has expired or was changed; the instance is no longer offline",
@@ -49,7 +51,13 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
 
 std::vector<std::string> offline_wait::await_subscribers(const json_value& change) {
   using clock = std::chrono::steady_clock;
-  auto deadline = clock::now() + call_.timeout();
+  constexpr double default_timeout_s = 120; // clients of a restarted node need time to move
+  auto deadline = clock::now() + call_.timeout(default_timeout_s);
+  if (!watches_.empty()) {
+    auto& any = watches_.begin()->second; // all services have the same nodes
+    for (auto& line : any.moving().awaited(clock::now()))
+      std::cerr << line << '\n';
+  }
   std::vector<std::pair<json_value, std::vector<std::string>>> open;
   for (auto& x : change["services"].elements())
     open.push_back({x, {"Unknown: not checked in time"}});
@@ -76,10 +84,7 @@ void offline_wait::finish(const json_value& change) {
   for (auto& [name, watch] : watches_) {
     confirmed += watch.confirmed();
     if (watch.has_empty_list())
-      std::cerr
-        << "warning: the list of " << printable(name)
-        << " is empty. The SDKs for Go, Python, Node.js and Rust ignore that by default, and "
-           "keep calling the instance\n";
+      warn_of_empty_list(name);
   }
   for (auto& line : missing)
     std::cerr << line << '\n';

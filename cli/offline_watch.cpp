@@ -1,6 +1,7 @@
 #include "cli/offline_watch.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 #include "cli/traces.hpp"
 #include "cli/units.hpp"
@@ -25,6 +26,15 @@ std::string why_unknown(const node_answer& x) {
   return integer(x.answer["subscriberCount"]) > listed ? "too many subscribers" : "";
 }
 
+/// The subscriber stands for its list, unless the node reports several.
+std::vector<json_value> lists_of(const json_value& subscriber) {
+  return subscriber["lists"] ? subscriber["lists"].elements() : std::vector{subscriber};
+}
+
+std::pair<std::string, std::string> key_of(const json_value& subscriber, const json_value& list) {
+  return {cell(subscriber["client"]), std::string(list["clusters"].string().value_or(""))};
+}
+
 } // namespace
 
 offline_watch::application& offline_watch::application_of(const json_value& subscriber) {
@@ -33,12 +43,14 @@ offline_watch::application& offline_watch::application_of(const json_value& subs
   return x;
 }
 
-void offline_watch::expect(const std::vector<node_answer>& traces) {
+void offline_watch::expect(const std::vector<node_answer>& traces, time_point now) {
   for (auto& node : traces) {
+    moving_.expect(node.answer, now);
     if (!why_unknown(node).empty())
-      silent_before_.insert(node.node);
+      moving_.expect_silent(node.node);
     for (auto& x : node.answer["subscribers"].elements()) {
-      application_of(x).expected[cell(x["client"])] = integer(x["revision"]);
+      for (auto& list : lists_of(x))
+        application_of(x).expected[key_of(x, list)] = integer(list["revision"]);
       note(node.node, x);
     }
   }
@@ -47,12 +59,13 @@ void offline_watch::expect(const std::vector<node_answer>& traces) {
 /// Java 2 ignores the response when it subscribes again after a move. Java 1 may ignore the first
 /// poll after a push.
 bool offline_watch::application::has_taken_list(const std::string& node,
-                                                const json_value& subscriber) {
-  auto id = cell(subscriber["client"]);
-  if (subscriber["acknowledged"].boolean() == true)
+                                                const json_value& subscriber,
+                                                const json_value& list) {
+  auto id = key_of(subscriber, list);
+  if (list["acknowledged"].boolean() == true)
     return true;
   if (subscriber["protocol"].string() != "UDP") // it needs no push if its list is unchanged
-    return expected.contains(id) && expected[id] == integer(subscriber["revision"]);
+    return expected.contains(id) && expected[id] == integer(list["revision"]);
   if (!acknowledges_pushes)
     return true;
   constexpr std::int64_t rounding_ms = 500;
@@ -63,31 +76,56 @@ bool offline_watch::application::has_taken_list(const std::string& node,
 
 void offline_watch::note(const std::string& node, const json_value& subscriber) {
   auto& x = application_of(subscriber);
-  auto id = cell(subscriber["client"]);
-  x.present.insert(id);
-  x.acknowledges_pushes = x.acknowledges_pushes || subscriber["acknowledged"].boolean() == true;
   bool has_override = applied_since_.contains(node);
-  // The subscribers of a busy service are rarely current.
-  bool was_given_list = has_override
-                        && (subscriber["current"].boolean() == true
-                            || integer(subscriber["revision"]) >= applied_since_[node]);
-  if (was_given_list && x.has_taken_list(node, subscriber))
-    x.confirmed.insert(id);
-  if (x.confirmed.contains(id))
-    x.unconfirmed.erase(id);
-  else
-    x.unconfirmed.insert(id);
+  for (auto& list : lists_of(subscriber)) {
+    auto id = key_of(subscriber, list);
+    x.present.insert(id);
+    x.acknowledges_pushes = x.acknowledges_pushes || list["acknowledged"].boolean() == true;
+    // The subscribers of a busy service are rarely current.
+    bool was_given_list =
+      has_override
+      && (list["current"].boolean() == true || integer(list["revision"]) >= applied_since_[node]);
+    if (was_given_list && x.has_taken_list(node, subscriber, list))
+      x.confirmed.insert(id);
+    if (x.confirmed.contains(id))
+      x.unconfirmed.erase(id);
+    else
+      x.unconfirmed.insert(id);
+  }
   has_empty_list_ = has_empty_list_ || (has_override && subscriber["emptyList"]);
 }
 
+std::string offline_watch::note_node(const node_answer& node, bool has_override, time_point now) {
+  if (has_override)
+    applied_since_.try_emplace(node.node,
+                               std::max<std::int64_t>(integer(node.answer["revision"]), 1));
+  else
+    applied_since_.erase(node.node);
+  for (auto& x : node.answer["subscribers"].elements())
+    note(node.node, x);
+  auto why = why_unknown(node);
+  if (why.empty() && !moving_.note_answer(node.node, node.answer, now))
+    why = "its subscribers were unknown before the change";
+  if (why.empty())
+    return has_override ? "" : "Late: " + node.node + " (lacks the override)";
+  bool is_silent = !node.problem.empty() && node.status == 0;
+  return "Unknown: " + node.node + " (" + why + ')'
+         + (is_silent ? ". Bring it back, stop it, or remove it from the member list" : "");
+}
+
 std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& traces,
-                                                const std::vector<std::string>& instances) {
+                                                const std::vector<std::string>& instances,
+                                                time_point now) {
   std::vector<std::string> lines;
   for (auto& [key, x] : applications_)
     x.present.clear();
   auto wanted = offline_in(traces.at(0).answer);
   has_ended_ = true;
   for (auto& node : traces) {
+    if (!node.problem.empty() && moving_.note_if_stopped(node.node, traces[0].answer, now)) {
+      applied_since_.erase(node.node);
+      continue;
+    }
     auto applied = offline_in(node.answer);
     bool has_override = std::ranges::all_of(instances, [&](auto& x) {
       return wanted.contains(x) && applied.contains(x) && applied[x] == wanted[x];
@@ -95,23 +133,21 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
     bool has_loaded = integer(node.answer["commit"]) > 0;
     has_ended_ = has_ended_ && has_loaded
                  && !std::ranges::all_of(instances, [&](auto& x) { return applied.contains(x); });
-    if (has_override)
-      applied_since_.try_emplace(node.node,
-                                 std::max<std::int64_t>(integer(node.answer["revision"]), 1));
-    else
-      applied_since_.erase(node.node);
-    auto why = why_unknown(node);
-    if (why.empty() && silent_before_.contains(node.node))
-      why = "its subscribers were unknown before the change";
-    if (!why.empty())
-      lines.push_back(with_visible_characters("Unknown: " + node.node + " (" + why + ')'));
-    else if (!has_override)
-      lines.push_back(with_visible_characters("Late: " + node.node + " (lacks the override)"));
-    for (auto& x : node.answer["subscribers"].elements())
-      note(node.node, x);
+    if (auto line = note_node(node, has_override, now); !line.empty())
+      lines.push_back(with_visible_characters(line));
   }
   add_missing_subscribers(lines);
+  std::ranges::move(moving_.awaited(now), std::back_inserter(lines));
   return lines;
+}
+
+std::size_t offline_watch::application::clients() const {
+  std::set<std::string_view> before, now;
+  for (auto& x : expected)
+    before.insert(x.first.first);
+  for (auto& x : present)
+    now.insert(x.first);
+  return std::max({before.size(), now.size(), std::size_t{1}});
 }
 
 void offline_watch::add_missing_subscribers(std::vector<std::string>& lines) {
@@ -124,7 +160,7 @@ void offline_watch::add_missing_subscribers(std::vector<std::string>& lines) {
     else if (!x.unconfirmed.empty() && x.present.size() < needed)
       lines.push_back("Unknown: " + x.name + " (disappeared before it confirmed)");
     else
-      confirmed_ += std::max(needed, x.present.size());
+      confirmed_ += x.clients();
   }
 }
 

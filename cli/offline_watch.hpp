@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cli/all_nodes.hpp"
+#include "cli/moving_clients.hpp"
 
 namespace nacre::cli {
 
@@ -13,15 +14,19 @@ namespace nacre::cli {
 /// offline. Sends nothing.
 class offline_watch {
 public:
+  using time_point = moving_clients::time_point;
+
   /// Notes the subscribers before the change, as one that moves is briefly on no node.
-  void expect(const std::vector<node_answer>& traces);
+  void expect(const std::vector<node_answer>& traces, time_point now = {});
 
   /// @param traces first that of the node that has made the change
   /// @param instances the changed overrides
-  /// @returns a line for each node and subscriber that is late or unknown
+  /// @param now before the traces were requested
+  /// @returns a line for each node and subscriber that is late, unknown or awaited
   std::vector<std::string> missing(const std::vector<node_answer>& traces,
-                                   const std::vector<std::string>& instances);
+                                   const std::vector<std::string>& instances, time_point now = {});
 
+  const moving_clients& moving() const { return moving_; }
   /// The number of subscribers that have confirmed.
   std::size_t confirmed() const { return confirmed_; }
   /// Whether all nodes have answered, and none has the override.
@@ -29,33 +34,38 @@ public:
   bool has_empty_list() const { return has_empty_list_; }
 
 private:
+  /// A client id, and for a client that polls the clusters of one of its lists.
+  using list_key = std::pair<std::string, std::string>;
+
   /// The subscribers with one address and application. A connection gets a new id when it moves, so
   /// they can only be counted.
   struct application {
     std::string name;
     /// The clients before the change, and the revisions that they had.
-    std::map<std::string, std::int64_t> expected;
-    /// Client ids.
-    std::set<std::string> unconfirmed, confirmed;
+    std::map<list_key, std::int64_t> expected;
+    std::set<list_key> unconfirmed, confirmed;
     /// In the latest traces.
-    std::set<std::string> present;
+    std::set<list_key> present;
     bool acknowledges_pushes = false;
     /// By client and node: when a response that the SDK may have ignored had the new list.
-    std::map<std::string, std::map<std::string, std::int64_t>> answered_at;
+    std::map<list_key, std::map<std::string, std::int64_t>> answered_at;
 
+    std::size_t clients() const;
     /// Whether a subscriber that was given the new list has really taken it.
-    bool has_taken_list(const std::string& node, const json_value& subscriber);
+    bool has_taken_list(const std::string& node, const json_value& subscriber,
+                        const json_value& list);
   };
 
   application& application_of(const json_value& subscriber);
   void note(const std::string& node, const json_value& subscriber);
+  /// @returns the line for this node, or nothing if it has the override
+  std::string note_node(const node_answer& node, bool has_override, time_point now);
   void add_missing_subscribers(std::vector<std::string>& lines);
 
   std::map<std::pair<std::string, std::string>, application> applications_;
   /// By node: the first revision that was seen with the override.
   std::map<std::string, std::int64_t> applied_since_;
-  /// The nodes whose subscribers were unknown before the change.
-  std::set<std::string> silent_before_;
+  moving_clients moving_;
   std::size_t confirmed_ = 0;
   bool has_ended_ = false;
   bool has_empty_list_ = false;

@@ -1,21 +1,20 @@
 // The commands that take instances out of service, or change their weight.
 #include <algorithm>
-#include <set>
 #include <sstream>
 
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/confirm.hpp"
 #include "cli/offline_wait.hpp"
+#include "cli/override_guard.hpp"
 #include "cli/service_name.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre::cli {
 
 namespace {
-
-constexpr auto path = "/nacre/admin/overrides";
 
 /// The words after `nacre offline` or `nacre weight`, with the service left out or not.
 struct target {
@@ -25,11 +24,13 @@ struct target {
   std::string value;
 };
 
-/// All services, or those of the namespace that the user names.
+/// All services, or those of the namespace and group that the user names.
 fields everywhere_in(const call& c) {
   fields result = {{"everywhere", "true"}};
   if (c.has("--namespace"))
     result.emplace_back("namespaceId", c.namespace_id());
+  if (c.has("--group"))
+    result.emplace_back("groupName", c["--group"]);
   return result;
 }
 
@@ -47,15 +48,6 @@ target target_of(const call& c, bool has_value) {
   if (has_value)
     x.value = words.back();
   return x;
-}
-
-/// Services whose last available instance would be gone, separated by commas.
-std::string emptied_services(const json_value& answer) {
-  std::string names;
-  for (auto& x : answer["services"].elements())
-    if (integer(x["availableBefore"]) > 0 && integer(x["availableAfter"]) == 0)
-      names += (names.empty() ? "" : ", ") + printable(service_name(x));
-  return names;
 }
 
 /// When operators expected the override to end, if the change removes this end. Otherwise 0.
@@ -101,23 +93,11 @@ struct remark {
   }
 };
 
-std::string preview_of(call& c, const std::string& method, fields parameters) {
-  parameters.emplace_back("preview", "true");
-  return c.node().send(method, path, parameters);
-}
-
-/// Commands that run at the same time all expect that the others' instances remain.
-void require_remaining(call& c, const json_value& expected, const fields& parameters) {
-  json_answer now(preview_of(c, "PUT", parameters));
-  std::set<std::string> served;
-  for (auto& x : expected["services"].elements())
-    if (integer(x["availableAfter"]) > 0)
-      served.insert(service_name(x));
-  for (auto& x : now.root()["services"].elements())
-    if (integer(x["availableAfter"]) == 0 && served.contains(service_name(x)))
-      throw failure(printable(service_name(x))
-                      + " has lost its other instances in the meantime; the instance stays offline",
-                    exit_status::unhealthy);
+bool stops_calls(const fields& parameters) {
+  return std::ranges::any_of(parameters, [](auto& x) {
+    return (x.first == "enabled" && x.second == "false")
+           || (x.first == "weight" && parse_double(x.second) == 0.0);
+  });
 }
 
 /// Looks at the effect first, and asks if no instance or no end would be left.
@@ -125,9 +105,7 @@ void change(call& c, const std::string& method, fields parameters, const remark&
   auto preview = !c.has("--yes") || c.has("--wait") ? preview_of(c, method, parameters) : "";
   json_answer expected(preview);
   if (!c.has("--yes")) {
-    if (auto names = emptied_services(expected.root()); !names.empty())
-      confirm(names + " would have no available instance.\nContinue?",
-              names + " would have no available instance; use --yes if you want this");
+    confirm_emptied_services(expected.root());
     if (auto end = removed_end(expected.root()); end != 0)
       confirm_on_terminal("The existing override expires at " + time_text(end)
                           + ". Without --for, it will not expire.\nContinue?");
@@ -135,16 +113,19 @@ void change(call& c, const std::string& method, fields parameters, const remark&
   std::optional<offline_wait> wait;
   if (c.has("--wait"))
     wait.emplace(c, expected.root());
-  auto json = c.node().send(method, path, parameters);
+  auto json = c.node().send(method, overrides_path, parameters);
   json_answer answer(json);
   if (answer.root()["services"].size() == 0)
     c.require_namespace();
+  bool is_guarded = !c.has("--yes") && stops_calls(parameters);
+  if (is_guarded)
+    require_remaining(c, expected.root(), parameters, answer.root());
   c.show(json, summary_of(answer.root()) + more.about(answer.root()));
   c.out.flush();
   if (wait)
     wait->finish(answer.root());
-  if (wait && !c.has("--yes"))
-    require_remaining(c, expected.root(), parameters);
+  if (wait && is_guarded)
+    require_remaining(c, expected.root(), parameters, answer.root());
 }
 
 void set(call& c, const target& x, const std::string& field, const std::string& value,
@@ -190,7 +171,7 @@ void list_overrides(call& c) {
     return clear_overrides(c);
   auto parameters = c.has("SERVICE") ? c.admin_service() : fields();
   parameters.emplace_back("limit", "10000");
-  auto json = c.node().get(path, parameters);
+  auto json = c.node().get(overrides_path, parameters);
   json_answer answer(json);
   text_table rows({"INSTANCE", "SERVICE", "STATE", "WEIGHT", "UNTIL", "BY", "REASON"});
   for (auto& x : answer.root()["overrides"].elements()) {
@@ -216,7 +197,7 @@ void add_override_commands(command_table& table) {
   const argument instance{"INSTANCE", "IP:PORT, or only the IP address for all ports.", true};
   const option yes{"--yes", "", "Don't ask, even if no instance would be left."};
   const std::vector<option> options = {
-    {"--everywhere", "", "In all services, of all namespaces unless --namespace is given."},
+    {"--everywhere", "", "In all services, or in those of --namespace and --group."},
     {"--reason", "TEXT", "A reason that other operators see."},
     {"--for", "TIME",
      "How long, such as 90s, 15m, 2h or 7d. Without a unit, seconds. After that, the values that "
@@ -228,7 +209,8 @@ void add_override_commands(command_table& table) {
   auto offline_options = options;
   offline_options.push_back({"--wait", "",
                              "Wait until all subscribers have confirmed the new list. After "
-                             "--timeout, name the late ones and exit with status 10."});
+                             "--timeout (default: 120), name the late ones and exit with status "
+                             "10."});
   table.push_back(
     {.subject = subject,
      .name = "offline",

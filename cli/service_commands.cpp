@@ -123,6 +123,7 @@ std::map<text_table::cells, std::string> list_states(call& c) {
     for (auto& x : trace.root()["subscribers"].elements())
       states.try_emplace({cell(x["address"]), cell(x["app"]), cell(x["agent"])},
                          x["current"].boolean() == true ? "current" : "late " + lateness(x));
+    warn_of_empty_list(trace.root());
   } catch (const failure&) {
     return {}; // an older release
   }

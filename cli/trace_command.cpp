@@ -169,6 +169,7 @@ void show_trace(call& c) {
                   : std::string();
   c.show(json, change_printer().news_in(trace) + extent + "The trace is complete since "
                  + time_text(integer(trace["completeSince"])) + ".\n" + delivery_text(trace, true));
+  warn_of_empty_list(trace);
 }
 
 } // namespace

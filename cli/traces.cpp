@@ -1,6 +1,11 @@
 #include "cli/traces.hpp"
 
+#include <algorithm>
+#include <iostream>
+
+#include "cli/service_name.hpp"
 #include "cli/units.hpp"
+#include "config/config_error.hpp"
 #include "config/visible_text.hpp"
 #include "protocol/text/text.hpp"
 
@@ -21,6 +26,20 @@ std::string subscriber_name(const json_value& x) {
   auto app = cell(x["app"]);
   bool is_named = !app.empty() && app != "-" && app != "unknown";
   return with_visible_characters((is_named ? app : cell(x["agent"])) + " at " + cell(x["address"]));
+}
+
+void warn_of_empty_list(const std::string& service) {
+  std::cerr
+    << "warning: the list of " << printable(service)
+    << " is empty, or has no usable instance. The SDKs for Go, Python, Node.js and Rust "
+       "ignore an empty list by default, and keep calling the earlier instances. So do Java "
+       "with namingPushEmptyProtection, and Dubbo with enable-empty-protection\n";
+}
+
+void warn_of_empty_list(const json_value& trace) {
+  auto is_empty = [](auto& x) { return x["emptyList"].boolean() == true; };
+  if (std::ranges::any_of(trace["subscribers"].elements(), is_empty))
+    warn_of_empty_list(service_name(trace));
 }
 
 std::string lateness(const json_value& x) {

@@ -16,6 +16,12 @@ std::string joined_trace(call& c, const std::string& changes_max);
 /// `billing at 10.7.2.1`
 std::string subscriber_name(const json_value& x);
 
+/// Says on standard error that subscribers may keep an earlier list, although they have confirmed.
+void warn_of_empty_list(const std::string& service);
+
+/// The same if a subscriber in this trace has such a list.
+void warn_of_empty_list(const json_value& trace);
+
 /// `for 9 s`
 std::string lateness(const json_value& x);
 

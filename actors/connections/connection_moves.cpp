@@ -50,10 +50,12 @@ bool connection_client_state::has_moved(change_reason why) const {
 void connection_client_state::outlast_client() {
   context->connections.table.set_moved(*connection);
   auto& rows = connection->rows;
+  auto now = context->clock.steady();
+  if (!rows.subscriptions.empty()) // first, so that a trace has this or the subscriber
+    context->connections.subscriber_moved_at = now;
   end_subscriptions();
   rows.watches.clear();
   notify_fuzzy_watch();
-  auto now = context->clock.steady();
   moved_until = now + late_requests;
   for (auto& [service, x] : rows.publications)
     keep_moved(*x, now);

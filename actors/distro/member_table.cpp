@@ -153,9 +153,11 @@ bool member_table::observe_incarnation(member& x, std::int64_t heard, steady_tim
     return heard == x.incarnation;
   // The restart must not give the connections of the last run more time than they had left.
   auto extra = x.dead ? milliseconds(0) : terms_.silent_clients_after - terms_.dead_clients_after;
-  if (x.incarnation != 0)
+  if (x.incarnation != 0) {
     x.ended_incarnations.emplace(x.incarnation,
                                  std::min(x.refused_since.value_or(at), x.silence_began + extra));
+    x.restarted_at = at;
+  }
   x.ended_incarnations.emplace(heard - 1, at); // includes runs in between that this node missed
   x.incarnation = heard;
   x.reported_dead_since.reset();

@@ -196,6 +196,8 @@ struct connection_superseded {
 struct describe_overrides {
   /// Null for all services.
   service_ref service;
+  /// Empty for all namespaces.
+  std::string namespace_id;
   /// The requested page, in the order of services and instances.
   std::size_t offset = 0;
   std::size_t limit = 1'000;

@@ -98,7 +98,8 @@ void override_keeper_state::on(const describe_overrides& msg) {
   out.begin_object().key("overrides").begin_array();
   for (auto& service : services) {
     auto overrides = store.overrides(service->view());
-    if (!overrides || !msg.rights.may_read(service->view()))
+    if (!overrides || !msg.rights.may_read(service->view())
+        || (!msg.namespace_id.empty() && service->namespace_id != msg.namespace_id))
       continue;
     auto number = found;
     found += overrides->size();

@@ -19,6 +19,9 @@ struct connection_part {
   cell<connection_registry_actor> registry;
   cell<connection_balancer_actor> balancer;
 
+  /// When a client with subscriptions last left for another node.
+  std::atomic<steady_time> subscriber_moved_at{never};
+
   gauge http;
   /// The gRPC port for SDKs.
   port_counters grpc_port;

@@ -15,6 +15,8 @@ using service_set = std::unordered_set<service_ref, service_ref_hash, service_re
 /// The time in which clients return after a start. Once the actors run, only the root actor writes
 /// it.
 struct warm_up_part {
+  /// The data folder is from an earlier run. Set before the actors start.
+  bool is_restart = false;
   /// Since when the node accepts registrations.
   std::atomic<steady_time> began{never};
   /// The node has had the instances of all clients at least once.

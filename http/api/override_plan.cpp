@@ -21,11 +21,15 @@ bool is_meant(const std::string& metadata_id, const override_wish& wish) {
          && (wish.cluster.empty() || wish.cluster == id.substr(before_cluster + 1));
 }
 
-/// The instances that consumers call: they ignore those with weight 0.
-std::size_t count_available(const selection_result& x) {
+std::size_t count_usable(const selection_result& x) {
   return static_cast<std::size_t>(
-    std::count_if(x.instances.begin(), x.instances.end(),
-                  [](auto& one) { return one.shown_healthy && one.effective.weight > 0; }));
+    std::ranges::count_if(x.instances, [](auto& one) { return is_usable(one.effective); }));
+}
+
+/// The instances that consumers call, also unhealthy ones that the protection shows as healthy.
+std::size_t count_called(const selection_result& x) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+    x.instances, [](auto& one) { return one.shown_healthy && one.effective.weight > 0; }));
 }
 
 /// What callers get, without the instances of stale sites: nobody knows whether those work.
@@ -51,6 +55,7 @@ public:
     else
       set_overrides();
     plan_.service = service_.key;
+    plan_.earlier = service_.overrides;
     if (!plan_.empty())
       compare();
     return std::move(plan_);
@@ -129,8 +134,10 @@ private:
     auto before = select_reliable(view);
     view.overrides = std::make_shared<const override_table>(std::move(next_));
     auto selected = select_reliable(view);
-    plan_.available_before = count_available(before);
-    plan_.available_after = count_available(selected);
+    auto* count = count_usable(before) > 0 ? count_usable : count_called;
+    plan_.available_before = count(before);
+    plan_.available_after = count(selected);
+    plan_.usable_after = count_usable(selected);
     plan_.protect_threshold = service_.protect_threshold();
     plan_.reaches_protection = selected.reaches_protection;
     plan_.subscribers = service_.subscribers.size();

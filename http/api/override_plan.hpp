@@ -35,10 +35,14 @@ struct override_plan {
   std::vector<override_change> changes;
   /// Overrides to remove, as `ip:port:cluster`. Also those that would no longer change anything.
   std::vector<std::string> removals;
+  /// The overrides of the service before the change. May be null.
+  override_table_ptr earlier;
 
-  /// Number of instances that consumers can call, before and after the change.
+  /// Number of usable instances before and after the change. If none was usable, the number of
+  /// those that consumers call nevertheless.
   std::size_t available_before = 0;
   std::size_t available_after = 0;
+  std::size_t usable_after = 0;
   double protect_threshold = 0.0;
   /// So few instances are healthy afterwards that consumers also get the unhealthy ones.
   bool reaches_protection = false;

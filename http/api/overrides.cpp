@@ -29,6 +29,7 @@ constexpr std::size_t services_max = 5'000;
 std::optional<reply> show_overrides(http_call& c) {
   describe_overrides request;
   request.service = named_service(c, "service");
+  request.namespace_id = c.optional("namespaceId");
   request.offset = static_cast<std::size_t>(std::max(c.int_or("offset", 0), 0));
   request.limit = static_cast<std::size_t>(
     std::clamp(c.int_or("limit", static_cast<std::int32_t>(request.limit)), 0, 10'000));
@@ -60,6 +61,14 @@ void read_terms(const http_call& c, override_wish& wish) {
       refuse_parameter("for must be a duration such as 90s, 15m, 12h or 7d, of at most 366d");
     wish.lasts = *span;
     wish.terms.until_ms = to_ms(c.context().clock.wall() + *span);
+  }
+  if (auto text = c.optional("until"); !text.empty()) {
+    if (wish.terms.until_ms != 0)
+      refuse_parameter("specify either for or until");
+    auto until = parse_int64(text).value_or(0);
+    if (until <= 0 || until > to_ms(c.context().clock.wall() + duration_max))
+      refuse_parameter("until must be in milliseconds since 1970, and at most 366 days from now");
+    wish.terms.until_ms = until;
   }
 }
 
@@ -106,6 +115,8 @@ struct override_task {
   service_ref service;
   /// With `service` null: the namespace, or `*` for all of them.
   std::string namespace_id;
+  /// With `service` null: the group, or empty for all of them.
+  std::string group;
   bool is_preview = false;
   std::string by;
   ticket_ptr answer;
@@ -131,7 +142,8 @@ std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
       site = site_with_instance(view, x.wish.address);
   };
   auto is_wanted = [&](const service_ref& service) {
-    return x.namespace_id == "*" || service->namespace_id == x.namespace_id;
+    return (x.namespace_id == "*" || service->namespace_id == x.namespace_id)
+           && (x.group.empty() || service->group == x.group);
   };
   std::set<service_ref> named;
   if (x.service)
@@ -150,6 +162,26 @@ std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
       });
   std::sort(plans.begin(), plans.end(), [](auto& a, auto& b) { return a.service < b.service; });
   return plans;
+}
+
+/// For each override, the parameters of the call that brings back what it was.
+void write_undo(json_writer& out, const std::set<std::string_view>& ids,
+                const override_table_ptr& earlier) {
+  out.key("undo").begin_array();
+  for (auto id : ids) {
+    auto colon = id.rfind(':');
+    out.begin_object()
+      .field("instance", id.substr(0, colon))
+      .field("cluster", id.substr(colon + 1));
+    if (earlier && earlier->contains(std::string(id))) {
+      auto& x = *earlier->at(std::string(id));
+      out.field("enabled", x.enabled).field("weight", x.weight).field("reason", x.reason);
+      if (x.until_ms != 0)
+        out.field("until", x.until_ms);
+    }
+    out.end_object();
+  }
+  out.end_array();
 }
 
 std::string report(const std::vector<override_plan>& plans, const override_task& x) {
@@ -176,6 +208,7 @@ std::string report(const std::vector<override_plan>& plans, const override_task&
     out.end_array()
       .field("availableBefore", plan.available_before)
       .field("availableAfter", plan.available_after)
+      .field("usableAfter", plan.usable_after)
       .field("protectThreshold", plan.protect_threshold)
       .field("reachesProtection", plan.reaches_protection)
       .field("subscribers", plan.subscribers)
@@ -184,6 +217,8 @@ std::string report(const std::vector<override_plan>& plans, const override_task&
       out.field("staysOffline", true);
     if (plan.removed_end_ms != 0)
       out.field("removedEnd", plan.removed_end_ms);
+    if (!x.is_preview && !x.wish.removes && !x.wish.metadata)
+      write_undo(out, ids, plan.earlier);
     out.end_object();
   }
   out.end_array().end_object();
@@ -259,6 +294,7 @@ std::optional<reply> change_overrides(http_call& c) {
   x.node = c.env.context;
   x.wish = read_wish(c);
   x.namespace_id = changed_service(c)->namespace_id;
+  x.group = c.optional("groupName");
   x.by = c.asked_by();
   x.is_preview = read_flag(c, "preview");
   if (x.is_preview)

@@ -2,9 +2,12 @@
 // have its current list.
 #include <algorithm>
 #include <map>
+#include <numeric>
+#include <set>
 
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/api/departures.hpp"
 #include "http/api/trace_join.hpp"
 #include "http/server/internal_read.hpp"
 #include "http/server/relay.hpp"
@@ -74,13 +77,19 @@ void write_offline(json_writer& out, const override_table_ptr& overrides) {
   out.end_array();
 }
 
-struct subscriber_standing {
-  const subscriber* who;
+/// What a subscriber has confirmed of one list, or of all its lists.
+struct list_standing {
   bool is_current = true;
   bool has_acknowledged = true;
-  bool has_empty_list = false;
-  /// The lowest confirmed revision among its selections, or 0 while a new list is unconfirmed.
+  /// The lowest confirmed revision, or 0 while a new list is unconfirmed.
   std::uint32_t revision = UINT32_MAX;
+};
+
+struct subscriber_standing : list_standing {
+  const subscriber* who = nullptr;
+  bool has_empty_list = false;
+  /// In the order of its `clusters`.
+  std::vector<list_standing> lists;
 };
 
 /// The late ones first.
@@ -92,23 +101,46 @@ std::vector<subscriber_standing> standings_in(const service_view& view) {
   std::map<std::string_view, current_list> lists;
   std::vector<subscriber_standing> all;
   view.subscribers.for_each([&](const subscriber_ptr& who) {
-    subscriber_standing x{who.get()};
+    auto& x = all.emplace_back();
+    x.who = who.get();
     for (std::size_t i = 0; i < who->clusters.size(); ++i) {
-      auto& list = lists[who->clusters[i]];
-      if (list.digest == 0) {
-        auto hosts = view.hosts_of({who->clusters[i]});
-        list = {hosts->digest(), hosts->count == 0 && view.empty_since(who->clusters[i])};
-      }
+      auto& clusters = who->clusters[i];
+      auto& list = lists[clusters];
+      if (list.digest == 0)
+        list = {view.hosts_of({clusters})->digest(),
+                view.empty_since(clusters) || view.unusable_since(clusters)};
       auto receipt = who->receipts.confirmed(i);
-      x.is_current = x.is_current && receipt.digest == list.digest;
-      x.has_acknowledged = x.has_acknowledged && receipt.is_acknowledged;
-      x.revision = std::min(x.revision, receipt.digest == 0 ? 0 : receipt.revision);
+      list_standing one{receipt.digest == list.digest, static_cast<bool>(receipt.is_acknowledged),
+                        receipt.digest == 0 ? 0 : receipt.revision};
+      x.lists.push_back(one);
+      x.is_current = x.is_current && one.is_current;
+      x.has_acknowledged = x.has_acknowledged && one.has_acknowledged;
+      x.revision = std::min(x.revision, one.revision);
       x.has_empty_list = x.has_empty_list || list.is_empty;
     }
-    all.push_back(x);
   });
-  std::ranges::stable_sort(all, {}, &subscriber_standing::is_current);
+  std::ranges::stable_sort(all, {}, &list_standing::is_current);
   return all;
+}
+
+void write_list_standing(json_writer& out, const list_standing& x) {
+  out.field("current", x.is_current)
+    .field("acknowledged", x.has_acknowledged)
+    .field("revision", x.revision);
+}
+
+/// A client that polls may have each of its lists from another node.
+void write_polled_lists(json_writer& out, const subscriber_standing& x) {
+  auto& clusters = x.who->clusters;
+  if (is_connection(x.who->lease->client.kind) || (clusters.size() == 1 && clusters[0].empty()))
+    return;
+  out.key("lists").begin_array();
+  for (std::size_t i = 0; i < x.lists.size(); ++i) {
+    out.begin_object().field("clusters", clusters[i]);
+    write_list_standing(out, x.lists[i]);
+    out.end_object();
+  }
+  out.end_array();
 }
 
 void write_standing(json_writer& out, const subscriber_standing& x, const node_clock& clock) {
@@ -118,11 +150,10 @@ void write_standing(json_writer& out, const subscriber_standing& x, const node_c
     .field("address", who.address())
     .field("protocol", is_connection(who.lease->client.kind) ? "gRPC" : "UDP")
     .field("app", who.app.str())
-    .field("agent", who.agent.str())
-    .field("current", x.is_current)
-    .field("acknowledged", x.has_acknowledged)
-    .field("revision", x.revision)
-    .key("confirmedAt");
+    .field("agent", who.agent.str());
+  write_list_standing(out, x);
+  write_polled_lists(out, x);
+  out.key("confirmedAt");
   auto confirmed = who.receipts.confirmed_at();
   confirmed ? out.integer(to_ms(clock.wall(*confirmed))) : out.null();
   if (auto now = clock.steady(); !x.is_current)
@@ -132,7 +163,24 @@ void write_standing(json_writer& out, const subscriber_standing& x, const node_c
   out.end_object();
 }
 
-std::string trace_of_node(const node_context& node, const service_key& service, std::size_t limit) {
+/// Equal on all nodes once Distro has replicated the last change.
+std::uint32_t ephemeral_digest(const service_view& view) {
+  std::set<std::uint32_t> all; // two connections may publish the same instance
+  view.publications.for_each([&](const publication_ptr& published) {
+    for (auto& x : published->instances) {
+      auto text = x.metadata_id() + ' ' + std::to_string(x.weight) + (x.healthy ? 'h' : '-')
+                  + (x.enabled ? 'e' : '-');
+      for (auto& [key, value] : x.metadata.map())
+        text.append(key).append(value);
+      if (x.ephemeral)
+        all.insert(static_cast<std::uint32_t>(std::hash<std::string>()(text)));
+    }
+  });
+  return std::accumulate(all.begin(), all.end(), std::uint32_t{0});
+}
+
+std::string trace_of_node(const http_call& c, const service_key& service, std::size_t limit) {
+  auto& node = c.context();
   auto view = node.naming.directory.find(service.view());
   json_writer out;
   out.begin_object()
@@ -142,13 +190,19 @@ std::string trace_of_node(const node_context& node, const service_key& service, 
     .field("commit", node.store.is_shown ? node.store.published_index.load() : 0)
     .field("exists", view != nullptr)
     .field("revision", view ? static_cast<std::uint32_t>(view->revision) : 0);
+  if (read_flag(c, "joined")) // only for the node that joins the parts
+    out.field("digest", view ? ephemeral_digest(*view) : 0)
+      .field("changedAt", view ? to_ms(view->changed_at) : 0)
+      .field("commonTime", to_ms(node.next_ref_time()));
   write_steps(out, node, service, limit);
   write_offline(out, view ? view->overrides : node.naming.metadata.overrides(service.view()));
   auto standings = view ? standings_in(*view) : std::vector<subscriber_standing>();
   out.field("subscriberCount", standings.size()).key("subscribers").begin_array();
   for (std::size_t i = 0; i < std::min(standings.size(), traced_subscribers_max); ++i)
     write_standing(out, standings[i], node.clock);
-  out.end_array().end_object();
+  out.end_array();
+  write_departures(out, node, c.own_address());
+  out.end_object();
   return out.take();
 }
 
@@ -165,10 +219,9 @@ std::optional<reply> show_trace(http_call& c) {
     return static_cast<std::size_t>(std::clamp(c.int_or("limit", usual), 0, max));
   };
   if (!read_flag(c, "joined"))
-    return json_reply(
-      trace_of_node(c.context(), *service, limit(traced_steps_max, traced_steps_max)));
+    return json_reply(trace_of_node(c, *service, limit(traced_steps_max, traced_steps_max)));
   if (!joins_traces(c))
-    return json_reply(trace_of_node(c.context(), *service, traced_steps_max));
+    return json_reply(trace_of_node(c, *service, traced_steps_max));
   auto changes = limit(10, traced_changes_max);
   // The last answer may arrive in the actor of a peer, which must not wait for the join.
   ask_all_nodes(c, [service, changes, env = c.env, ip = std::string(c.request.remote_ip),

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <optional>
 
 #include "http/api/trace_changes.hpp"
 #include "protocol/text/json_writer.hpp"
@@ -11,7 +12,10 @@ namespace nacre {
 
 namespace {
 
-/// Steps and subscribers have no nested values, and no fractions.
+/// A healthy node has a change after this time.
+constexpr std::int64_t spreads_within_ms = 2'000;
+
+/// Leaves out nested values. Steps and subscribers have no fractions.
 void copy_field(json_writer& out, std::string_view key, const json_value& x) {
   if (auto text = x.string())
     out.field(key, *text);
@@ -19,7 +23,7 @@ void copy_field(json_writer& out, std::string_view key, const json_value& x) {
     out.field(key, *flag);
   else if (x.number())
     out.field(key, integer(x));
-  else if (x)
+  else if (x.is_null())
     out.null_field(key);
 }
 
@@ -38,7 +42,6 @@ std::string why_no_trace(const node_answer& x) {
 
 /// The latest commit of the service that a healthy node must have by now.
 std::int64_t settled_commit(const json_value& trace) {
-  constexpr std::int64_t spreads_within_ms = 2'000;
   std::int64_t latest = 0;
   for (auto& x : trace["steps"].elements())
     if (integer(x["atMicros"]) / 1'000 + spreads_within_ms < integer(trace["at"]))
@@ -46,16 +49,36 @@ std::int64_t settled_commit(const json_value& trace) {
   return latest;
 }
 
+/// The digest of the ephemeral instances that most nodes have, or else the newest one. Nothing
+/// while a change may still be on its way.
+std::optional<std::int64_t> settled_digest(const std::vector<json_value>& traces) {
+  std::map<std::int64_t, std::pair<int, std::int64_t>> votes;
+  for (auto& x : traces) {
+    if (!x["digest"])
+      continue;
+    if (integer(x["changedAt"]) + spreads_within_ms > integer(x["commonTime"]))
+      return std::nullopt;
+    auto& [count, changed_at] = votes[integer(x["digest"])];
+    ++count;
+    changed_at = std::max(changed_at, integer(x["changedAt"]));
+  }
+  auto best = std::ranges::max_element(votes, {}, [](auto& x) { return x.second; });
+  return best == votes.end() ? std::nullopt : std::optional(best->first);
+}
+
 /// Writes the field `nodes`. @returns the traces that can be trusted
 std::vector<peer_answer> write_nodes(json_writer& out, const std::vector<node_answer>& parts,
                                      std::deque<json_answer>& documents) {
   std::map<std::string, std::pair<json_value, std::string>> by_address;
   std::int64_t commit = 0;
+  std::vector<json_value> all;
   for (auto& x : parts) {
     auto trace = documents.emplace_back(x.answer.body).root();
     by_address[x.node] = {trace, why_no_trace(x)};
     commit = std::max(commit, settled_commit(trace));
+    all.push_back(trace);
   }
+  auto digest = settled_digest(all);
   std::vector<peer_answer> traces;
   out.key("nodes").begin_array();
   for (auto& [node, part] : by_address) {
@@ -65,6 +88,8 @@ std::vector<peer_answer> write_nodes(json_writer& out, const std::vector<node_an
       out.field("unknown", why);
     else if (integer(trace["commit"]) < commit)
       out.field("unknown", "it has not applied a committed change");
+    else if (digest && trace["digest"] && integer(trace["digest"]) != digest)
+      out.field("unknown", "its instances differ from those of other nodes");
     else
       traces.push_back({node, trace});
     out.end_object();

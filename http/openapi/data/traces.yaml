@@ -21,6 +21,8 @@ schemas:
       changes: {type: array, items: {$ref: TraceChange}, description: Oldest first. Only with `joined`.}
       subscriberCount: {type: integer, format: int64}
       subscribers: {type: array, items: {$ref: TraceSubscriber}, description: Late ones first.}
+      departures: {type: array, items: {$ref: TraceDeparture}, description: Not with `joined`.}
+      moveMs: {type: integer, format: int64, description: How long the clients of a departure are awaited.}
       nodes: {type: array, items: {$ref: TraceNode}, description: Only with `joined` or `node=all`.}
     example:
       namespaceId: public
@@ -84,7 +86,25 @@ schemas:
       revision: {type: integer, format: int64, description: Of the list that it has confirmed.}
       confirmedAt: {type: integer, format: int64, nullable: true}
       lateMs: {type: integer, format: int64}
-      emptyList: {type: boolean, description: Its list has become empty.}
+      emptyList: {type: boolean, description: "Its list has become empty, or has lost its last usable instance."}
+      lists:
+        type: array
+        items: {$ref: TraceList}
+        description: Only for a client that polls single clusters, and not with `joined`.
+  TraceList:
+    type: object
+    properties:
+      clusters: {type: string}
+      current: {type: boolean}
+      acknowledged: {type: boolean}
+      revision: {type: integer, format: int64}
+  TraceDeparture:
+    type: object
+    description: Clients have left a node, and may not have subscribed again yet.
+    properties:
+      node: {type: string}
+      cause: {type: string, description: "`stopped`, `restarted`, or `moved` if the node has sent clients away."}
+      remainingMs: {type: integer, format: int64, description: How much longer they are awaited.}
   TraceNode:
     type: object
     description: A node of a joined trace, or with `node=all` a `NodeAnswer`.

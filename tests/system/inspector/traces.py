@@ -78,9 +78,9 @@ def test_a_frozen_node_is_unknown_in_a_trace(site):
     check_equal([x.address in command.errors() for x in site.nodes], [False, False, True], command)
 
 
-def test_a_lost_sync_shows_as_a_repair_by_verify(site):
-    # The test would otherwise wait for several rounds of 5 s.
-    peer, _, owner = site.cluster("nacos.core.protocol.distro.data.verify.intervalMs=1000",
+def lose_a_sync(site, verify_ms):
+    """@returns the node that lacks a service, the one that has it, and its name"""
+    peer, _, owner = site.cluster(f"nacos.core.protocol.distro.data.verify.intervalMs={verify_ms}",
                                   last_binary=site.run.options.test_node)
     sdk, attempts = site.sdk(owner), itertools.count(1)
 
@@ -93,7 +93,18 @@ def test_a_lost_sync_shows_as_a_repair_by_verify(site):
         rows = owner.get(ACTORS, kind="distro-sync", key=peer.address)["actors"]
         return [x["id"] for x in rows] == [failed["id"]] and service
 
-    service = wait_for(unsent_service, "a registration while the actor is down")
+    return peer, owner, wait_for(unsent_service, "a registration while the actor is down")
+
+
+def test_a_node_that_lacks_a_change_is_unknown(site):
+    peer, owner, service = lose_a_sync(site, verify_ms=600_000)  # so that nothing repairs it
+    unknown = wait_for(lambda: [x["node"] for x in trace(owner, service)["nodes"] if "unknown" in x], "one is unknown")
+    check_equal(unknown, [peer.address], "the unknown nodes")
+    Command(peer, "trace", service).ends(UNHEALTHY)
+
+
+def test_a_lost_sync_shows_as_a_repair_by_verify(site):
+    peer, owner, service = lose_a_sync(site, verify_ms=1_000)  # it would otherwise wait for several rounds of 5 s
     way = [(owner.address, "service", REGISTER, None), (owner.address, "distro-sync", "DistroDelayTask", peer.address),
            (peer.address, "service", REGISTER, owner.address)]
     wait_for(lambda: listed(peer, service), "verify repairs the list")

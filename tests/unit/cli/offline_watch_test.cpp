@@ -68,7 +68,8 @@ TEST_CASE("a subscriber that polls several nodes needs the list from one") {
 }
 
 TEST_CASE("a node is not done if it is silent, or only has an earlier override") {
-  CHECK(watched("").missing("", "", 2, "no answer") == "Unknown: n2 (no answer);");
+  CHECK(watched("").missing("", "", 2, "no answer")
+        == "Unknown: n2 (no answer). Bring it back, stop it, or remove it from the member list;");
   CHECK(watched("A").missing("", "A", 1) == "Late: n2 (lacks the override);Late: shop at h;");
 }
 
@@ -95,10 +96,77 @@ TEST_CASE("a response doesn't count if the SDK may have ignored it") {
   CHECK(responses_needed(R"("client":"a")", R"("client":"b")") == 0);
 }
 
-TEST_CASE("a node that was silent before the change may have lost subscribers") {
+TEST_CASE("an older node that was silent before the change may have lost subscribers") {
   watched x("");
   x.watch.expect({{"n2", {}, "no answer"}});
   CHECK(x.missing("").starts_with("Unknown: n2"));
+}
+
+namespace {
+
+/// The node `n1` answers, and reports a departure from `n2`.
+struct two_nodes {
+  std::string missing(int after_s, const std::string& cause = "", int remaining_s = 0) {
+    json_answer first(R"({"moveMs":45000,"departures":[{"node":"n2","cause":")" + cause
+                      + R"(","remainingMs":)" + std::to_string(remaining_s * 1'000) + "}]}");
+    json_answer second(problem.empty() ? R"({"moveMs":45000})" : "{}");
+    std::vector<cli::node_answer> traces = {{"n1", first.root()}, {"n2", second.root(), problem}};
+    auto now = cli::offline_watch::time_point(std::chrono::seconds(1'000 + after_s));
+    if (after_s == 0)
+      watch.expect(traces, now);
+    std::string text;
+    for (auto& x : watch.missing(traces, {}, now))
+      text += x + ';';
+    return text;
+  }
+
+  std::string problem;
+  cli::offline_watch watch = {};
+};
+
+} // namespace
+
+TEST_CASE("clients that left a node before the command are awaited, and later ones are not") {
+  two_nodes x;
+  CHECK(x.missing(0, "restarted", 20)
+        == "Waiting: n2 has restarted, and its clients have 20 s left to subscribe again;");
+  CHECK(x.missing(19, "moved", 45).starts_with("Waiting: n2 has restarted"));
+  CHECK(x.missing(20, "moved", 44) == "");
+}
+
+TEST_CASE("a stopped node counts only while its clients move") {
+  two_nodes x{"not connected"};
+  SUBCASE("long ago") { CHECK(x.missing(0, "stopped", 0) == ""); }
+  SUBCASE("which the others notice only after the start of the command") {
+    CHECK(x.missing(0).starts_with("Unknown: n2 (not connected)"));
+    CHECK(x.missing(1, "stopped", 44).starts_with("Waiting: n2 has stopped"));
+    CHECK(x.missing(45, "stopped", 0) == "");
+  }
+}
+
+TEST_CASE("a silent node stays unknown, and its clients are awaited once it answers") {
+  two_nodes x{"no answer"};
+  for (int after_s : {0, 100})
+    CHECK(x.missing(after_s).starts_with("Unknown: n2"));
+  x.problem.clear();
+  for (int after_s : {101, 145})
+    CHECK(x.missing(after_s).starts_with("Waiting: n2 didn't answer at first"));
+  CHECK(x.missing(146) == "");
+}
+
+TEST_CASE("the list of one cluster doesn't confirm that of another one") {
+  auto trace = [](const std::string& cluster, const std::string& is_current) {
+    return json_answer(R"({"subscribers":[{"client":"a","protocol":"UDP","current":)" + is_current
+                       + R"(,"lists":[{"clusters":")" + cluster + R"(","current":)" + is_current
+                       + "}]}]}");
+  };
+  cli::offline_watch watch;
+  auto late = [&](const std::string& has_x) {
+    return watch.missing({{"n1", trace("x", has_x).root()}, {"n2", trace("y", "true").root()}}, {});
+  };
+  CHECK(late("false").size() == 1);
+  CHECK(late("true").empty());
+  CHECK(watch.confirmed() == 1);
 }
 
 TEST_CASE("the subscriber of a busy service needs any list with the override") {

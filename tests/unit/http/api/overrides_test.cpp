@@ -52,6 +52,20 @@ TEST_CASE("an instance that is offline for a while comes back on time") {
   CHECK(history.find(R"("what":"online","why":"override ended")") != history.npos);
 }
 
+TEST_CASE("the end of an override can be a time") {
+  http_node node;
+  register_persistent(node, "shop", "10.0.0.1");
+  auto change = path + "service=shop&instance=10.0.0.1&enabled=false&until=";
+  auto until = std::to_string(to_ms(node.context->clock.wall() + 10s));
+  for (auto& wrong : {until + "&for=1h", until + "0", std::string("0"), std::string("noon")})
+    CHECK(node.ask(put, change + wrong).status == 400);
+  node.done(put, change + until);
+  node.advance(9s);
+  CHECK(consumers_get(node, "shop") == "");
+  node.advance(2s);
+  CHECK(consumers_get(node, "shop") == "10.0.0.1");
+}
+
 TEST_CASE("an override with an end stays while its instance restarts") {
   http_node node;
   register_persistent(node, "shop", "10.0.0.1");
