@@ -46,7 +46,8 @@ def test_the_demo_cluster_does_not_start_if_a_port_is_taken(node):
 
 def test_the_demo_cluster_prints_how_to_start_a_killed_node_again(node):
     first, data = free_ports(), node.folder / "my data"
-    script = start_script(node, first, DATA=str(data), http_proxy=f"http://127.0.0.1:{PORTS.take()}")
+    script = start_script(node, first, DATA=str(data), http_proxy=f"http://127.0.0.1:{PORTS.take()}",
+                          NACOS_AUTH_ENABLE="true")
     try:
         text = ""
         for line in script.stdout:
@@ -62,6 +63,7 @@ def test_the_demo_cluster_prints_how_to_start_a_killed_node_again(node):
         again.port = first + 10
         again.process = PROCESSES.start(shlex.split(commands[1]), stdout=node.log, stderr=node.log)
         wait_for(again.is_ready, "the node that was killed is ready")
+        check_equal(again.request("GET", "/nacre/admin/status")[0], 403, "a request without a login")
         start_file = pathlib.Path(shlex.split(commands[1])[-1])
         secret = re.search(r"VALUE=(\w+)", start_file.read_text())[1]
         check_equal(start_file.stat().st_mode & 0o077, 0, "what others may do with the secret")
