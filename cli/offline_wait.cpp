@@ -34,6 +34,9 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
     instances.push_back(cell(x));
   auto& watch = watches_[service_name(service)];
   auto now = std::chrono::steady_clock::now();
+  // Looking in between would also find short-lived subscribers that never had the instance.
+  if (auto lines = watch.moving().awaited(now); !lines.empty() && watch.has_only_moving_left())
+    return lines;
   std::string json;
   try {
     json = traces_of(service);
@@ -49,7 +52,8 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
   return lines;
 }
 
-std::vector<std::string> offline_wait::await_subscribers(const json_value& change) {
+std::vector<std::string> offline_wait::await_subscribers(const json_value& change,
+                                                         override_guard* guard) {
   using clock = std::chrono::steady_clock;
   constexpr double default_timeout_s = 120; // clients of a restarted node need time to move
   auto deadline = clock::now() + call_.timeout(default_timeout_s);
@@ -61,6 +65,7 @@ std::vector<std::string> offline_wait::await_subscribers(const json_value& chang
   std::vector<std::pair<json_value, std::vector<std::string>>> open;
   for (auto& x : change["services"].elements())
     open.push_back({x, {"Unknown: not checked in time"}});
+  auto next_check = clock::now();
   for (progress waiting("waiting for the subscribers");;
        waiting.wait(std::chrono::milliseconds(200))) {
     for (auto& [service, missing] : open)
@@ -69,6 +74,10 @@ std::vector<std::string> offline_wait::await_subscribers(const json_value& chang
     std::erase_if(open, [](auto& x) { return x.second.empty(); });
     if (open.empty() || clock::now() >= deadline)
       break;
+    if (guard && clock::now() >= next_check) {
+      guard->try_to_check();
+      next_check = clock::now() + std::chrono::seconds(1);
+    }
   }
   std::vector<std::string> lines;
   for (auto& [service, missing] : open)
@@ -78,8 +87,10 @@ std::vector<std::string> offline_wait::await_subscribers(const json_value& chang
   return lines;
 }
 
-void offline_wait::finish(const json_value& change) {
-  auto missing = await_subscribers(change);
+void offline_wait::finish(const json_value& change, override_guard* guard) {
+  auto missing = await_subscribers(change, guard);
+  if (guard && missing.empty())
+    guard->check();
   std::size_t confirmed = 0;
   for (auto& [name, watch] : watches_) {
     confirmed += watch.confirmed();

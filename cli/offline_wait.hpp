@@ -4,6 +4,7 @@
 #include <string>
 
 #include "cli/offline_watch.hpp"
+#include "cli/override_guard.hpp"
 
 namespace nacre::cli {
 
@@ -15,13 +16,14 @@ public:
 
   /// Returns when all subscribers have confirmed. Fails with their names after `--timeout`.
   /// @param change the answer to the change
-  void finish(const json_value& change);
+  /// @param guard is checked during the wait. May be null
+  void finish(const json_value& change, override_guard* guard);
 
 private:
   std::string traces_of(const json_value& service);
   std::vector<std::string> missing_in(const json_value& service);
   /// @returns a line for each node or subscriber that has not confirmed in time
-  std::vector<std::string> await_subscribers(const json_value& change);
+  std::vector<std::string> await_subscribers(const json_value& change, override_guard* guard);
 
   call& call_;
   std::map<std::string, offline_watch> watches_;

@@ -137,6 +137,7 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
       lines.push_back(with_visible_characters(line));
   }
   add_missing_subscribers(lines);
+  has_only_moving_left_ = lines.empty();
   std::ranges::move(moving_.awaited(now), std::back_inserter(lines));
   return lines;
 }

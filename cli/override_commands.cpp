@@ -117,15 +117,13 @@ void change(call& c, const std::string& method, fields parameters, const remark&
   json_answer answer(json);
   if (answer.root()["services"].size() == 0)
     c.require_namespace();
-  bool is_guarded = !c.has("--yes") && stops_calls(parameters);
-  if (is_guarded)
-    require_remaining(c, expected.root(), parameters, answer.root());
+  std::optional<override_guard> guard;
+  if (!c.has("--yes") && stops_calls(parameters))
+    guard.emplace(c, expected.root(), parameters, answer.root());
   c.show(json, summary_of(answer.root()) + more.about(answer.root()));
   c.out.flush();
   if (wait)
-    wait->finish(answer.root());
-  if (wait && is_guarded)
-    require_remaining(c, expected.root(), parameters, answer.root());
+    wait->finish(answer.root(), guard ? &*guard : nullptr);
 }
 
 void set(call& c, const target& x, const std::string& field, const std::string& value,

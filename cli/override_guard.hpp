@@ -1,5 +1,7 @@
 #pragma once
 
+#include <map>
+#include <set>
 #include <string>
 
 #include "cli/call.hpp"
@@ -16,10 +18,33 @@ std::string preview_of(call& c, const std::string& method, fields parameters);
 void confirm_emptied_services(const json_value& preview);
 
 /// Undoes a change and fails, if the instances that its preview has counted on are gone. Commands
-/// that run at the same time all expect that the others' instances remain. The node has applied all
-/// earlier commits, so the last of these commands sees the changes of all.
-/// @param parameters, answer of the change
-void require_remaining(call& c, const json_value& preview, const fields& parameters,
-                       const json_value& answer);
+/// that run at the same time all expect that the others' instances remain. A node has applied all
+/// commits before its own, so the last of these commands sees the changes of all.
+class override_guard {
+public:
+  /// Checks for the first time. The arguments must outlive this object.
+  /// @param parameters, answer of the change
+  override_guard(call& c, const json_value& preview, const fields& parameters,
+                 const json_value& answer);
+
+  void check();
+
+  /// The same, but it accepts that the node doesn't answer.
+  void try_to_check();
+
+private:
+  using by_service = std::map<std::string, json_value>;
+
+  void judge(const json_value& now);
+  /// @returns what has become of the change
+  std::string undo(const by_service& now, const std::set<std::string>& urgent);
+
+  call& call_;
+  by_service expected_;
+  const fields& parameters_;
+  json_value answer_;
+  /// By service: when this change has set its overrides.
+  std::map<std::string, std::int64_t> set_at_;
+};
 
 } // namespace nacre::cli

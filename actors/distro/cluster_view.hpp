@@ -41,6 +41,8 @@ struct member {
   /// Certainly down: its port refuses connections, or it announced that it stops. A member that is
   /// only silent is not dead.
   bool dead = false;
+  /// When `dead` last became true. A silent node may have kept its clients until then.
+  steady_time died_at = never;
   /// Its clients had enough time to reconnect to other nodes. Instances of those that did not are
   /// removed. This concerns gRPC connections of the current incarnation.
   bool lost = false;

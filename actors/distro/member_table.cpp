@@ -1,6 +1,7 @@
 #include "actors/distro/member_table.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "actors/distro/distro_rules.hpp"
 #include "protocol/model/member_list.hpp"
@@ -274,7 +275,8 @@ void member_table::detect_state(member& x, steady_time now) const {
   // A member that still sends us messages is alive, even if another node can't reach it.
   bool reported_dead = x.reported_dead_since && x.last_alive <= *x.reported_dead_since + refusal
                        && (!x.last_heard || now - *x.last_heard >= terms_.suspicious_after);
-  x.dead = refused || reported_dead || x.left;
+  if (!std::exchange(x.dead, refused || reported_dead || x.left) && x.dead)
+    x.died_at = now;
   if (x.dead || silent >= terms_.down_after)
     x.state = member_state::down;
   else if (silent >= terms_.suspicious_after || x.incarnation == 0)

@@ -28,12 +28,12 @@ void write_departures(json_writer& out, const node_context& node, std::string_vi
   if (auto view = node.cluster ? node.cluster->now() : nullptr) {
     for (auto& x : view->members())
       if (x.dead)
-        write(x.address, "stopped", x.silence_began);
+        write(x.address, "stopped", x.died_at);
       else // it doesn't know this itself if it has lost its disk
         write_if_recent(x.address, "restarted", x.restarted_at);
     for (auto& x : view->removed())
       if (x.incarnation != 0)
-        write_if_recent(x.address, "stopped", x.silence_began);
+        write_if_recent(x.address, "stopped", x.died_at);
   }
   out.end_array();
 }

@@ -66,8 +66,9 @@ void read_terms(const http_call& c, override_wish& wish) {
     if (wish.terms.until_ms != 0)
       refuse_parameter("specify either for or until");
     auto until = parse_int64(text).value_or(0);
-    if (until <= 0 || until > to_ms(c.context().clock.wall() + duration_max))
-      refuse_parameter("until must be in milliseconds since 1970, and at most 366 days from now");
+    auto now = c.context().clock.wall();
+    if (until < to_ms(now - duration_max) || until > to_ms(now + duration_max))
+      refuse_parameter("until must be in milliseconds since 1970, and within 366 days of now");
     wish.terms.until_ms = until;
   }
 }
@@ -164,6 +165,15 @@ std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
   return plans;
 }
 
+/// When one of these overrides was last set. 0 if there is none.
+std::int64_t latest_change(const std::set<std::string_view>& ids, const override_table_ptr& all) {
+  std::int64_t latest = 0;
+  for (auto id : ids)
+    if (all && all->contains(std::string(id)))
+      latest = std::max(latest, all->at(std::string(id))->set_ms);
+  return latest;
+}
+
 /// For each override, the parameters of the call that brings back what it was.
 void write_undo(json_writer& out, const std::set<std::string_view>& ids,
                 const override_table_ptr& earlier) {
@@ -217,6 +227,8 @@ std::string report(const std::vector<override_plan>& plans, const override_task&
       out.field("staysOffline", true);
     if (plan.removed_end_ms != 0)
       out.field("removedEnd", plan.removed_end_ms);
+    if (x.is_preview)
+      out.field("setAt", latest_change(ids, plan.earlier));
     if (!x.is_preview && !x.wish.removes && !x.wish.metadata)
       write_undo(out, ids, plan.earlier);
     out.end_object();

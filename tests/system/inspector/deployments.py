@@ -72,20 +72,32 @@ def test_parallel_commands_leave_an_instance_and_its_earlier_override(site):
             check_equal(after.get(ip), before[0] if ip == FIRST else None, f"the override after {commands[ip]}")
 
 
+def lose_the_other_instance(site, node, before_that=lambda: None):
+    """While a command waits for a subscriber that never confirms. @returns the command"""
+    site.subscriber(node, "billing", acknowledges=False)
+    command = Command(node, "offline", "--everywhere", SECOND, "--wait")
+    wait_for(command.output, "the first check has passed")
+    before_that()
+    node.request("DELETE", "/nacos/v1/ns/instance", serviceName=SERVICE, ip=FIRST, port=8080)
+    return command.ends(UNHEALTHY)
+
+
 def test_a_change_is_undone_if_the_other_instance_goes_during_the_wait(site):
     node = protected_service(site)
     site.provide(FIRST, SECOND)
     site.provide(FIRST, SECOND, service="stock")
     set_override(node, SECOND, weight=0.5, reason="warming up", **{"for": "1h"})
     before = overrides(node)
-    subscriber = site.subscriber(node, "billing", acknowledges=False)
-    command = Command(node, "offline", "--everywhere", SECOND, "--wait")
-    wait_for(lambda: SECOND not in listed(node) + listed(node, "stock"), "the overrides are applied")
-    wait_for(command.output, "the first check has passed")
-    node.request("DELETE", "/nacos/v1/ns/instance", serviceName=SERVICE, ip=FIRST, port=8080)
-    subscriber.connection.acknowledges = True
-    check("the change was undone" in command.ends(UNHEALTHY).errors(), command)
+    command = lose_the_other_instance(site, node)
+    check("the change was undone" in command.errors(), command)
     check_equal(overrides(node), before, "the overrides")
+
+
+def test_the_override_of_another_operator_is_not_undone(site):
+    node = protected_service(site)
+    site.provide(FIRST, SECOND)
+    lose_the_other_instance(site, node, lambda: offline(node, SECOND, "--yes", "--reason", "broken").ends())
+    check_equal([(x["enabled"], x["reason"]) for x in overrides(node)], [(False, "broken")], "the overrides")
 
 
 def test_a_list_without_usable_instances_has_a_warning(site):
@@ -158,7 +170,10 @@ def test_clients_that_were_sent_away_are_awaited(site):
 
 
 def test_a_stopped_node_counts_only_while_its_clients_move(site):
+    """They stay while it is only silent."""
     node, stopped = cluster_with_subscriber(site)
+    stopped.process.send_signal(signal.SIGSTOP)
+    time.sleep(MOVE_S)
     stopped.kill()
     wait_for(lambda: any(x["cause"] == "stopped" for x in node.get(trace_path())["departures"]), "the stop is noticed")
     wait_for(lambda: node.request("DELETE", OVERRIDES, service=SERVICE, instance=SECOND)[0] == 200, "writes work")
