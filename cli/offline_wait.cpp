@@ -34,9 +34,6 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
     instances.push_back(cell(x));
   auto& watch = watches_[service_name(service)];
   auto now = std::chrono::steady_clock::now();
-  // Looking in between would also find short-lived subscribers that never had the instance.
-  if (auto lines = watch.moving().awaited(now); !lines.empty() && watch.has_only_moving_left())
-    return lines;
   std::string json;
   try {
     json = traces_of(service);

@@ -101,8 +101,6 @@ std::string offline_watch::note_node(const node_answer& node, bool has_override,
                                std::max<std::int64_t>(integer(node.answer["revision"]), 1));
   else
     applied_since_.erase(node.node);
-  for (auto& x : node.answer["subscribers"].elements())
-    note(node.node, x);
   auto why = why_unknown(node);
   if (why.empty() && !moving_.note_answer(node.node, node.answer, now))
     why = "its subscribers were unknown before the change";
@@ -120,6 +118,8 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
   for (auto& [key, x] : applications_)
     x.present.clear();
   auto wanted = offline_in(traces.at(0).answer);
+  // Looking in between would also find short-lived subscribers that never had the instance.
+  bool skips_subscribers = has_only_moving_left_ && !moving_.awaited(now).empty();
   has_ended_ = true;
   for (auto& node : traces) {
     if (!node.problem.empty() && moving_.note_if_stopped(node.node, traces[0].answer, now)) {
@@ -135,6 +135,9 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
                  && !std::ranges::all_of(instances, [&](auto& x) { return applied.contains(x); });
     if (auto line = note_node(node, has_override, now); !line.empty())
       lines.push_back(with_visible_characters(line));
+    if (!skips_subscribers)
+      for (auto& x : node.answer["subscribers"].elements())
+        note(node.node, x);
   }
   add_missing_subscribers(lines);
   has_only_moving_left_ = lines.empty();

@@ -27,8 +27,6 @@ public:
                                    const std::vector<std::string>& instances, time_point now = {});
 
   const moving_clients& moving() const { return moving_; }
-  /// Whether all nodes and subscribers in the latest traces were done.
-  bool has_only_moving_left() const { return has_only_moving_left_; }
   /// The number of subscribers that have confirmed.
   std::size_t confirmed() const { return confirmed_; }
   /// Whether all nodes have answered, and none has the override.
@@ -69,6 +67,7 @@ private:
   std::map<std::string, std::int64_t> applied_since_;
   moving_clients moving_;
   std::size_t confirmed_ = 0;
+  /// All nodes and subscribers in the latest traces were done.
   bool has_only_moving_left_ = false;
   bool has_ended_ = false;
   bool has_empty_list_ = false;

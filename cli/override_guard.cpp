@@ -95,7 +95,14 @@ std::string override_guard::undo(const by_service& now, const std::set<std::stri
   } catch (const failure& x) {
     return std::string("the change can't be undone: ") + x.what();
   }
-  return replaced == 0 ? "the change was undone" : "overrides that were changed since then stay";
+  if (replaced > 0)
+    return "overrides that were changed since then stay";
+  bool was_unused = std::ranges::any_of(services, [&](auto& x) {
+    return urgent.contains(service_name(x))
+           && integer(x["availableBefore"]) == integer(x["availableAfter"]);
+  });
+  return was_unused ? "the instance got no calls before this command either, and stays so"
+                    : "the change was undone";
 }
 
 } // namespace nacre::cli

@@ -134,6 +134,20 @@ TEST_CASE("clients that left a node before the command are awaited, and later on
   CHECK(x.missing(20, "moved", 44) == "");
 }
 
+TEST_CASE("a subscriber that comes and goes while clients move doesn't count") {
+  cli::offline_watch watch;
+  auto at = [](int s) { return cli::offline_watch::time_point(std::chrono::seconds(s)); };
+  json_answer restart(R"({"departures":[{"node":"n","cause":"restarted","remainingMs":9000}]})");
+  watch.expect({{"n", restart.root()}}, at(1));
+  auto lines = [&](int s, std::string_view clients) {
+    return watch.missing({{"n", json_answer(trace_with(clients)).root()}}, {"i"}, at(s)).size();
+  };
+  CHECK(lines(1, "") == 1);
+  CHECK(lines(2, "a") == 1);
+  CHECK(lines(10, "b") == 1);
+  CHECK(lines(11, "B") == 0);
+}
+
 TEST_CASE("a stopped node counts only while its clients move") {
   two_nodes x{"not connected"};
   SUBCASE("long ago") { CHECK(x.missing(0, "stopped", 0) == ""); }
