@@ -133,7 +133,9 @@ private:
       note("register again");
       publish(provider_, again, "2.2.2.2");
       returns_ms_ = not_yet;
-    } else if (returns_ms_ == not_yet && blinks_ && chance(5)) {
+      // Other nodes may skip a shorter return, and then two blinks are one long outage.
+      stays_until_ms_ = now_ms() + 200;
+    } else if (returns_ms_ == not_yet && now_ms() >= stays_until_ms_ && blinks_ && chance(5)) {
       note("deregister");
       withdraw(provider_, again);
       returns_ms_ = now_ms() + any_ms(300);
@@ -243,6 +245,7 @@ private:
   bool has_paused_ = false;
   std::int64_t next_beat_ms_ = 0;
   std::int64_t returns_ms_ = not_yet;
+  std::int64_t stays_until_ms_ = 0;
   std::vector<std::int64_t> resumed_ms_;
   /// When each node last had a usable instance of a service.
   std::map<std::pair<std::size_t, std::string>, std::int64_t> usable_ms_;
