@@ -26,7 +26,7 @@ std::string why_unknown(const node_answer& x) {
   return integer(x.answer["subscriberCount"]) > listed ? "too many subscribers" : "";
 }
 
-/// The subscriber stands for its list, unless the node reports several.
+/// Without the field `lists`, the subscriber itself has the fields of its only list.
 std::vector<json_value> lists_of(const json_value& subscriber) {
   return subscriber["lists"] ? subscriber["lists"].elements() : std::vector{subscriber};
 }
@@ -118,7 +118,7 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
   for (auto& [key, x] : applications_)
     x.present.clear();
   auto wanted = offline_in(traces.at(0).answer);
-  // Looking in between would also find short-lived subscribers that never had the instance.
+  // A short-lived subscriber that never had the instance must not fail the command.
   bool skips_subscribers = has_only_moving_left_ && !moving_.awaited(now).empty();
   has_ended_ = true;
   for (auto& node : traces) {

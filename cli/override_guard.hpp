@@ -11,15 +11,15 @@ namespace nacre::cli {
 
 inline constexpr auto overrides_path = "/nacre/admin/overrides";
 
-/// The node's answer to a change that it doesn't make.
+/// Returns the result of a dry run.
 std::string preview_of(call& c, const std::string& method, fields parameters);
 
 /// Asks for confirmation if a service would lose its last available instance.
 void confirm_emptied_services(const json_value& preview);
 
-/// Undoes a change and fails, if the instances that its preview has counted on are gone. Commands
-/// that run at the same time all expect that the others' instances remain. A node has applied all
-/// commits before its own, so the last of these commands sees the changes of all.
+/// Undoes a change and fails if a service has lost its other instances since the preview. This
+/// happens with parallel commands, because each expects the other instances to remain. A node
+/// applies commits in order, so the last command sees the changes of all earlier ones.
 class override_guard {
 public:
   /// Checks for the first time. The arguments must outlive this object.
@@ -29,14 +29,14 @@ public:
 
   void check();
 
-  /// The same, but it accepts that the node doesn't answer.
+  /// Like `check`, but ignores a failed request.
   void try_to_check();
 
 private:
   using by_service = std::map<std::string, json_value>;
 
   void judge(const json_value& now);
-  /// @returns what has become of the change
+  /// @returns the result, as a text for the error message
   std::string undo(const by_service& now, const std::set<std::string>& urgent);
 
   call& call_;

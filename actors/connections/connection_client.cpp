@@ -227,7 +227,7 @@ void connection_client_state::push_view(const service_view& view, const std::str
     return; // the `push_engine` sends the view again
   auto now = context->clock.steady();
   if (holds_pushes(*context) || !may_read(view.key->view())) {
-    // When that ends, the client needs the newest list.
+    // The client needs the newest list once pushes are possible again.
     pushes->blocked({view.key, clusters}, changed_at, now);
     return arm(now + context->options.connections.push_retry_delay);
   }

@@ -51,7 +51,7 @@ void connection_client_state::outlast_client() {
   context->connections.table.set_moved(*connection);
   auto& rows = connection->rows;
   auto now = context->clock.steady();
-  if (!rows.subscriptions.empty()) // first, so that a trace has this or the subscriber
+  if (!rows.subscriptions.empty()) // before they end, so that a trace never misses both
     context->connections.subscriber_moved_at = now;
   end_subscriptions();
   rows.watches.clear();

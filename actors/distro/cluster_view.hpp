@@ -55,7 +55,7 @@ struct member {
   /// When its earlier incarnations ended. Only those whose clients may still be reconnecting to
   /// other nodes.
   std::map<std::int64_t, steady_time> ended_incarnations = {};
-  /// When a later incarnation than a known one last appeared.
+  /// When this node last noticed that it had restarted.
   steady_time restarted_at = never;
 
   /// When any node last received a message from it, as far as this node knows.

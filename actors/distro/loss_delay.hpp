@@ -9,14 +9,14 @@
 namespace nacre {
 
 /// How much longer the push of a list must wait, because the list has just lost its last usable
-/// instance, or its last one at all. A heartbeat may only be late, and Dubbo changes an instance by
+/// instance, or has become empty. A heartbeat may only be late, and Dubbo changes an instance by
 /// removing it and registering it again.
 inline milliseconds loss_delay(const node_context& node, const service_view& service,
                                std::string_view clusters) {
   constexpr milliseconds none{0};
   auto window = node.options.push.merge_window;
   auto since = service.empty_since(clusters);
-  // What happens to unusable instances during the wait doesn't extend it.
+  // Changes of unusable instances don't extend the delay.
   if (auto lost = service.unusable_since(clusters);
       lost && (!since || *since < *lost + window) && holds(distro_rule::delay_last_loss))
     since = lost;

@@ -27,7 +27,7 @@ struct udp_push_state : actor_state {
 private:
   void start_push(const udp_push_task& task, steady_time now);
   void send(const udp_push_task& task, const std::shared_ptr<const std::string>& datagram);
-  /// Drops a datagram that may be outdated. The `push_engine` makes a new one when it may.
+  /// Drops a datagram that may be outdated. The `push_engine` sends a new one later.
   void hand_back(const udp_push_task& task);
   /// Keeps `task` until its address is known to belong to a client, or may get another datagram.
   void hold(const udp_push_task& task, steady_time now);

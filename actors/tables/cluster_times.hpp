@@ -29,7 +29,8 @@ private:
   boost::container::small_vector<std::pair<shared_text, wall_time>, 1> times_;
 };
 
-/// For each cluster, the time of the last change that may have removed such an instance.
+/// For each cluster, the time of the last change that may have removed an enabled or a usable
+/// instance.
 struct instance_losses : boost::intrusive_ref_counter<instance_losses, boost::thread_safe_counter> {
   cluster_times enabled;
   cluster_times usable;

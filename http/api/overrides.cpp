@@ -174,7 +174,7 @@ std::int64_t latest_change(const std::set<std::string_view>& ids, const override
   return latest;
 }
 
-/// For each override, the parameters of the call that brings back what it was.
+/// For each override, the parameters of the call that restores its previous state.
 void write_undo(json_writer& out, const std::set<std::string_view>& ids,
                 const override_table_ptr& earlier) {
   out.key("undo").begin_array();

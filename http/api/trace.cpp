@@ -77,7 +77,7 @@ void write_offline(json_writer& out, const override_table_ptr& overrides) {
   out.end_array();
 }
 
-/// What a subscriber has confirmed of one list, or of all its lists.
+/// The confirmation state of one list, or of all lists of a subscriber.
 struct list_standing {
   bool is_current = true;
   bool has_acknowledged = true;

@@ -52,7 +52,7 @@ def leave_the_machines_network(as_root=False):
 
 
 def forget_proxies():
-    """curl, Python and gRPC would send requests for loopback there too."""
+    """curl, Python and gRPC would also send requests for loopback to the proxy."""
     for name in [x for x in os.environ if x.lower().endswith("_proxy")]:
         del os.environ[name]
 
