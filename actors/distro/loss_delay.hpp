@@ -15,10 +15,9 @@ inline milliseconds loss_delay(const node_context& node, const service_view& ser
                                std::string_view clusters) {
   constexpr milliseconds none{0};
   auto window = node.options.push.merge_window;
-  auto since = service.empty_since(clusters);
+  auto [since, lost] = service.loss_of(clusters);
   // Changes of unusable instances don't extend the delay.
-  if (auto lost = service.unusable_since(clusters);
-      lost && (!since || *since < *lost + window) && holds(distro_rule::delay_last_loss))
+  if (lost && (!since || *since < *lost + window) && holds(distro_rule::delay_last_loss))
     since = lost;
   return since ? std::max(*since + window - node.next_ref_time(), none) : none;
 }

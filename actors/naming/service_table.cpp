@@ -68,9 +68,14 @@ void note_instance(instance_losses& losses, const instance& effective, wall_time
 
 void note_clusters(instance_losses& losses, const service_view& x, const publication& old,
                    wall_time now) {
-  for (auto& one : old.instances)
-    if (!losses.usable.is_at(one.cluster_name, now)) // saves most look-ups of overrides
-      x.overrides ? note_instance(losses, x.effective(one), now) : note_instance(losses, one, now);
+  for (auto& one : old.instances) {
+    if (losses.usable.is_at(one.cluster_name, now))
+      continue; // saves most look-ups of overrides
+    if (auto* changed = x.override_of(one))
+      note_instance(losses, with_override(one, *changed), now);
+    else
+      note_instance(losses, one, now);
+  }
 }
 
 /// Call it when a publication is replaced or removed.

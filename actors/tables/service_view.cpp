@@ -208,24 +208,22 @@ bool service_view::has_instances_in(std::string_view clusters) const {
   });
 }
 
-bool service_view::has_usable_in(std::string_view clusters) const {
-  // The counters usually show this without rendering the list.
-  bool counters_suffice = !foreign && !overrides && copies == 0
-                          && (unusable == 0 || (clusters.empty() && unusable < instances));
-  return has_instances_in(clusters) && (counters_suffice || hosts_of({clusters})->has_usable);
-}
-
-std::optional<wall_time> service_view::empty_since(std::string_view clusters) const {
-  if (!losses || has_usable_in(clusters)
-      || (has_instances_in(clusters) && hosts_of({clusters})->count > 0))
-    return std::nullopt;
-  return losses->enabled.latest_of(clusters_of(clusters));
-}
-
-std::optional<wall_time> service_view::unusable_since(std::string_view clusters) const {
-  if (!losses || has_usable_in(clusters))
-    return std::nullopt;
-  return losses->usable.latest_of(clusters_of(clusters));
+list_loss service_view::loss_of(std::string_view clusters) const {
+  if (!losses)
+    return {};
+  bool is_empty = true;
+  if (has_instances_in(clusters)) {
+    // The counters usually show a usable instance. Otherwise, the list is rendered for its push.
+    bool counters_suffice = !foreign && !overrides && copies == 0
+                            && (unusable == 0 || (clusters.empty() && unusable < instances));
+    auto hosts = counters_suffice ? nullptr : hosts_of({clusters});
+    if (!hosts || hosts->has_usable)
+      return {};
+    is_empty = hosts->count == 0;
+  }
+  auto names = clusters_of(clusters);
+  return {is_empty ? losses->enabled.latest_of(names) : std::nullopt,
+          losses->usable.latest_of(names)};
 }
 
 rendered_hosts_ptr service_view::hosts_of(const instance_selection& wanted) const {

@@ -217,6 +217,15 @@ private:
   std::set<std::tuple<std::string_view, std::uint16_t, std::string_view>> shown_;
 };
 
+struct list_loss {
+  /// Since when the list is empty. Nothing if it isn't, or always was.
+  std::optional<wall_time> empty_since;
+  /// Since when it has no usable instance. Nothing if it has one, or never had.
+  std::optional<wall_time> unusable_since;
+
+  explicit operator bool() const { return empty_since || unusable_since; }
+};
+
 /// The complete state of a service at one revision.
 struct service_facts {
   service_ref key;
@@ -297,11 +306,8 @@ public:
   /// Whether fuzzy watches report the service.
   bool is_present() const { return !publications.empty() || foreign_instances() > 0; }
 
-  /// Since when the list of these clusters is empty. Nothing if it isn't, or always was.
-  std::optional<wall_time> empty_since(std::string_view clusters) const;
-
-  /// Since when that list has no usable instance. Nothing if it has one, or never had.
-  std::optional<wall_time> unusable_since(std::string_view clusters) const;
+  /// What the list of these clusters has lost.
+  list_loss loss_of(std::string_view clusters) const;
 
   /// The list response for `wanted`. `cache_millis` is part of it.
   rendered_list_ptr rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
@@ -367,7 +373,6 @@ public:
 
 private:
   selection_result select(const instance_selection& wanted, const source_choice* others) const;
-  bool has_usable_in(std::string_view clusters) const;
   bool has_rendered(const instance_selection& wanted, std::int64_t cache_millis) const;
   const std::vector<std::string>& cluster_names() const;
 };

@@ -107,8 +107,7 @@ std::vector<subscriber_standing> standings_in(const service_view& view) {
       auto& clusters = who->clusters[i];
       auto& list = lists[clusters];
       if (list.digest == 0)
-        list = {view.hosts_of({clusters})->digest(),
-                view.empty_since(clusters) || view.unusable_since(clusters)};
+        list = {view.hosts_of({clusters})->digest(), static_cast<bool>(view.loss_of(clusters))};
       auto receipt = who->receipts.confirmed(i);
       list_standing one{receipt.digest == list.digest, static_cast<bool>(receipt.is_acknowledged),
                         receipt.digest == 0 ? 0 : receipt.revision};
