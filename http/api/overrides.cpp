@@ -165,12 +165,20 @@ std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
   return plans;
 }
 
+/// @returns null if there is none
+const instance_override* override_in(const override_table_ptr& all, std::string_view id) {
+  if (all)
+    if (auto i = all->find(id); i != all->end())
+      return i->second.get();
+  return nullptr;
+}
+
 /// When one of these overrides was last set. 0 if there is none.
 std::int64_t latest_change(const std::set<std::string_view>& ids, const override_table_ptr& all) {
   std::int64_t latest = 0;
   for (auto id : ids)
-    if (all && all->contains(std::string(id)))
-      latest = std::max(latest, all->at(std::string(id))->set_ms);
+    if (auto* x = override_in(all, id))
+      latest = std::max(latest, x->set_ms);
   return latest;
 }
 
@@ -183,11 +191,10 @@ void write_undo(json_writer& out, const std::set<std::string_view>& ids,
     out.begin_object()
       .field("instance", id.substr(0, colon))
       .field("cluster", id.substr(colon + 1));
-    if (earlier && earlier->contains(std::string(id))) {
-      auto& x = *earlier->at(std::string(id));
-      out.field("enabled", x.enabled).field("weight", x.weight).field("reason", x.reason);
-      if (x.until_ms != 0)
-        out.field("until", x.until_ms);
+    if (auto* x = override_in(earlier, id)) {
+      out.field("enabled", x->enabled).field("weight", x->weight).field("reason", x->reason);
+      if (x->until_ms != 0)
+        out.field("until", x->until_ms);
     }
     out.end_object();
   }
