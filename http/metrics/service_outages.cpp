@@ -6,7 +6,8 @@ namespace nacre {
 
 namespace {
 
-bool has_usable_instance(const service_view& x) {
+/// Enabled and healthy, with any weight.
+bool has_live_instance(const service_view& x) {
   auto absent = count_absent(x);
   return absent.unhealthy + absent.offline < x.instances || x.foreign_instances() > 0;
 }
@@ -45,14 +46,14 @@ std::vector<service_view_ptr> unavailable_services(const node_context& node) {
     return x.has_instances() || !x.subscribers.empty() || (x.listed && x.changed_at > recently);
   });
   std::erase_if(views, [&](const service_view_ptr& x) {
-    return has_usable_instance(*x) || !(x->listed || is_missed(node, *x));
+    return has_live_instance(*x) || !(x->listed || is_missed(node, *x));
   });
   return views;
 }
 
 std::size_t count_outages(const node_context& node) {
   auto is_outage = [&](const service_view_ptr& x) {
-    return !has_usable_instance(*x) && is_missed(node, *x) && !is_taken_offline(*x);
+    return !has_live_instance(*x) && is_missed(node, *x) && !is_taken_offline(*x);
   };
   auto subscribed = node.naming.directory.views_if([](auto& x) { return !x.subscribers.empty(); });
   return static_cast<std::size_t>(std::ranges::count_if(subscribed, is_outage));
