@@ -278,4 +278,32 @@ TEST_CASE("simulation: an invariant of the pushes fails if the code breaks a rul
   }
 }
 
+TEST_CASE("a disabled instance costs Distro at most one record per registration and peer") {
+  simulated_cluster cluster(1);
+  cluster.start_all();
+  auto records_sent = [&] {
+    std::uint64_t sum = 0;
+    for (auto& node : cluster.nodes)
+      for (auto& other : cluster.nodes)
+        if (auto peer = node.context->cluster->peers.find(other.address))
+          sum += peer->counters.records_sent;
+    return sum;
+  };
+  instance disabled;
+  disabled.ip = "1.1.1.1";
+  disabled.port = 80;
+  disabled.enabled = false;
+  constexpr std::uint64_t registrations = 40, peers = 2;
+  for (std::uint64_t i = 0; i < registrations; ++i) {
+    pending_write write;
+    naming::register_instance(*cluster.nodes[0].context, cluster.key("s"), disabled, {},
+                              write.ticket());
+    cluster.run(50ms);
+  }
+  cluster.run(3s);
+  CHECK(cluster.agree());
+  CHECK(records_sent() >= peers);
+  CHECK(records_sent() <= (registrations + 1) * peers); // one more for the change of the owner
+}
+
 TEST_SUITE_END();

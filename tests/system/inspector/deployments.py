@@ -123,6 +123,8 @@ def test_a_group_or_namespace_limits_the_scope(site):
     for path in (OVERRIDES, "/nacre/admin/health"):
         wait_for(lambda: node.get(path)["found"] == 3, f"{path} has all namespaces")
         check_equal(node.get(path, namespaceId="test")["found"], 1, f"{path} with a namespace")
+    Command(node, "overrides", "--clear", FIRST, "-g", "pay").ends()
+    check_equal([x["service"] for x in overrides(node)], [f"DEFAULT_GROUP@@{SERVICE}"] * 2, "cleared in a group")
 
 
 # --- subscribers that move ---

@@ -226,4 +226,29 @@ TEST_CASE("a node that is cut off sends all services that it knows, and removes 
   CHECK(count("10.0.0.1") == 2);
 }
 
+TEST_CASE("a node sends no endpoints until it has caught up after a pause") {
+  simulated_cluster cluster(1);
+  cluster.node_options.xds.enabled = true;
+  cluster.node_options.push.warm_up = 1s;
+  cluster.start_all();
+  auto provider = cluster.connect(1);
+  cluster.publish(provider, "shop", "10.0.0.1");
+  auto call = std::make_shared<fake_call>();
+  auto client = std::make_shared<xds_client>("10.1.1.1", 5000, call);
+  REQUIRE(open_xds_stream(cluster.sys, cluster.nodes[0].context, client).empty());
+  client->request(eds, {std::make_shared<const std::vector<std::string>>(1, "shop"), false});
+  cluster.run(1s);
+  REQUIRE(std::exchange(call->responses, {}).size() == 1);
+  cluster.stall(0);
+  cluster.publish(provider, "shop", "10.0.0.2");
+  cluster.run(3s);
+  cluster.resume(0);
+  cluster.run(1500ms);
+  CHECK(cluster.shown(0, "shop") == "10.0.0.2+");
+  CHECK(call->responses.empty());
+  cluster.run(2s);
+  REQUIRE(call->responses.size() == 1);
+  CHECK(call->responses[0].find("10.0.0.2") != std::string::npos);
+}
+
 TEST_SUITE_END();
