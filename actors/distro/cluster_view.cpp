@@ -131,7 +131,7 @@ const member* cluster_view::awaited() const {
       continue;
     if (x.state == member_state::up)
       return nullptr; // it accepts this node, but has no data either
-    if (x.refuses_us() || x.link_open)
+    if (x.refuses_us() || x.link_open || (x.fails_tls() && !own_.loaded))
       refuses = &x;
   }
   return refuses;
@@ -170,6 +170,10 @@ std::string cluster_view::problem() const {
   for (auto& x : members_)
     if (x.refuses_us())
       return "refused by " + x.address + ": " + x.link_failure;
+  for (auto& x : members_)
+    if (x.fails_tls())
+      return "it can't connect to " + x.address + ": " + x.link_failure
+             + ". Check the certificates";
   if (auto x = awaited())
     return "it is waiting for data from " + x->address
            + (x->link_failure.empty() ? std::string() : ": " + x->link_failure);

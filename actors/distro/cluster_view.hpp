@@ -108,6 +108,9 @@ struct member {
     return !link_open && (dial_end == link_end::unproved || dial_end == link_end::not_a_member);
   }
 
+  /// Whether it responds, but TLS fails. Either node may be at fault, so this is no refusal.
+  bool fails_tls() const { return !link_open && dial_end == link_end::tls_failed; }
+
   /// Whether no node has received anything from it since then. Messages may have been under way.
   bool silent_since(std::optional<steady_time> then) const;
 
@@ -225,7 +228,7 @@ public:
 
   /// The member that a starting node has to wait for, or null. This is a member that has data and
   /// is not down. If there is none and all members that respond refuse this node, it is one of
-  /// those.
+  /// those. Before the first load, the same applies if TLS fails.
   const member* awaited() const;
 
   /// A member that only other nodes reach, or null.

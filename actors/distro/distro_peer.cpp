@@ -227,16 +227,17 @@ void distro_peer_state::log_disconnected() const {
                     dial_failure.empty() ? "the link that it opened has closed" : dial_failure);
 }
 
-/// A refusal is an error, because an operator has to act. Other failures may be temporary, and are
-/// normal while the peer is stopped on purpose.
+/// A failure is an error if an operator has to act. Others may be temporary, and are normal while
+/// the peer is stopped on purpose.
 void distro_peer_state::log_failure() {
   if (!failures.admit(peer->dial_address, dial_failure, context->clock.steady()))
     return;
-  bool is_refusal = dial_end == link_end::unproved || dial_end == link_end::not_a_member;
+  bool needs_operator = dial_end == link_end::unproved || dial_end == link_end::not_a_member
+                        || dial_end == link_end::tls_failed;
   bool is_stopped = incarnation != 0 && has_left(incarnation);
-  auto level = is_refusal   ? spdlog::level::err
-               : is_stopped ? spdlog::level::info
-                            : spdlog::level::warn;
+  auto level = needs_operator ? spdlog::level::err
+               : is_stopped   ? spdlog::level::info
+                              : spdlog::level::warn;
   logs::cluster.log(level, "peer-not-connected {}: {}", peer->dial_address, dial_failure);
 }
 

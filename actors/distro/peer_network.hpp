@@ -22,7 +22,7 @@ struct peer_info {
 };
 
 /// The likely cause of a refused link, which selects the remedy. It is not sent to the peer.
-enum class link_refusal_kind { settings, load, removal };
+enum class link_refusal_kind { settings, load, removal, certificate };
 
 /// Receives the events of a link that this node dialled. Any thread.
 class peer_listener {

@@ -88,6 +88,8 @@ enum class link_end : std::uint8_t {
   not_a_member,
   /// The address leads to this node itself.
   itself,
+  /// One node doesn't accept the certificate of the other, or only one uses TLS.
+  tls_failed,
 };
 
 /// The link to a peer opened, closed or did not open.

@@ -33,9 +33,8 @@ constexpr link_refusal bad_nonce{status_code::invalid_argument, "invalid nonce"}
 constexpr link_refusal removed{status_code::permission_denied,
                                "it was removed from the member list", link_refusal_kind::removal};
 constexpr link_refusal bad_proof{status_code::unauthenticated, "it has another cluster secret"};
-constexpr link_refusal other_certificate{
-  status_code::unauthenticated,
-  "its certificate is valid only for servers, and does not contain its address"};
+constexpr link_refusal other_certificate{status_code::unauthenticated, certificate_lacks_address,
+                                         link_refusal_kind::certificate};
 constexpr link_refusal too_long{status_code::resource_exhausted, "frame too long"};
 
 constexpr std::size_t address_max = 256;

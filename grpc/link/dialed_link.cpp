@@ -34,8 +34,10 @@ std::optional<target> target_of(const std::string& address) {
 }
 
 /// Converts the status with which the acceptor closed the link.
-link_end meaning_of(status_code x) {
-  switch (x) {
+link_end meaning_of(const call_status& x) {
+  if (x.text == certificate_lacks_address)
+    return link_end::tls_failed;
+  switch (x.code) {
     case status_code::permission_denied:
       return link_end::not_a_member;
     case status_code::already_exists:
@@ -66,7 +68,11 @@ public:
   http2_call_ptr take_call(int) override { return nullptr; }
   bool is_known() const override { return true; }
   void on_closed(bool refused, const call_status& why) override {
-    link_->on_closed(refused, why.text);
+    bool is_tls = why.code == status_code::unauthenticated;
+    link_->on_closed(refused  ? link_end::refused
+                     : is_tls ? link_end::tls_failed
+                              : link_end::closed,
+                     why.text);
   }
 
 private:
@@ -129,13 +135,13 @@ void dialed_link::on_posted() {
   if (connection_)
     connection_->close({status_code::cancelled, "closed by this node"});
   else
-    on_closed(false, {});
+    on_closed(link_end::closed, {});
 }
 
 void dialed_link::connect() {
   auto to = target_of(said_.acceptor);
   if (!to)
-    return on_closed(false, "its address is not a valid host:port");
+    return on_closed(link_end::closed, "its address is not a valid host:port");
   auto& limits = settings_->limits;
   handshake_timer_->expires_after(limits.handshake_timeout);
   handshake_timer_->async_wait([weak = weak_from_this()](boost::system::error_code cancelled) {
@@ -239,12 +245,12 @@ void dialed_link::on_late() {
 }
 
 void dialed_link::on_end(const call_status& status) {
-  if (meaning_of(status.code) == link_end::itself && !is_expected(settings_->self))
+  if (meaning_of(status) == link_end::itself && !is_expected(settings_->self))
     return end(outdated_address(settings_->self));
-  end(loggable(status.text, reason_max), meaning_of(status.code));
+  end(loggable(status.text, reason_max), meaning_of(status));
 }
 
-void dialed_link::on_closed(bool refused, const std::string& why) {
+void dialed_link::on_closed(link_end cause, const std::string& why) {
   handshake_timer_ = nullptr;
   connection_ = nullptr;
   auto listener = std::exchange(listener_, nullptr);
@@ -256,7 +262,7 @@ void dialed_link::on_closed(bool refused, const std::string& why) {
   {
     std::lock_guard guard(lock_);
     if (!was_open_)
-      how = refused ? link_end::refused : how_;
+      how = cause == link_end::closed ? how_ : cause;
     ending_ = true;
     said = how == link_end::refused || why_.empty() ? loggable(why, reason_max) : why_;
   }

@@ -66,7 +66,8 @@ private:
   void on_welcome();
   void on_late();
   /// The connection has closed, or could not be opened.
-  void on_closed(bool refused, const std::string& why);
+  /// @param cause `closed` unless the connection itself shows another
+  void on_closed(link_end cause, const std::string& why);
 
   const std::shared_ptr<const dial_settings> settings_;
   http2_worker& worker_;

@@ -70,6 +70,10 @@ inline constexpr const char* hint = "hint";
 inline constexpr const char* run = "run";
 } // namespace link_header
 
+/// The acceptor's reason for the only refusal that is about TLS. Its status code doesn't show that.
+inline constexpr const char* certificate_lacks_address =
+  "its certificate is valid only for servers, and does not contain its address";
+
 /// Limits of one side of a link. Tests use smaller ones.
 struct link_limits {
   /// Time in which both sides must prove their identity.

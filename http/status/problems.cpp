@@ -52,11 +52,15 @@ std::string in_seconds(milliseconds x) { return std::to_string(to_ms(x) / 1'000)
 constexpr auto remedy_for_removal = "add the removed node to the member lists again. If nacre "
                                     "store remove has succeeded for it, stop it instead";
 constexpr auto remedy_for_settings = "use the same cluster secret and member list on all nodes";
+constexpr auto remedy_for_tls = "check the certificates of both nodes, and the authorities in "
+                                "nacos.remote.peer.rpc.tls.trustCollectionCertFile. Both need TLS";
 
 /// Connections also pile up and time out while a node is paused, whatever its settings are.
 std::string remedy_for_refusal(link_refusal_kind kind) {
   if (kind == link_refusal_kind::load)
     return "check the load of both nodes and the network if this repeats";
+  if (kind == link_refusal_kind::certificate)
+    return remedy_for_tls;
   return kind == link_refusal_kind::removal ? remedy_for_removal : remedy_for_settings;
 }
 
@@ -183,6 +187,9 @@ private:
     if (x.refuses_us())
       return error("member-refuses", x.address, "it refuses this node: " + x.link_failure,
                    x.dial_end == link_end::not_a_member ? remedy_for_removal : remedy_for_settings);
+    if (x.fails_tls())
+      return error("member-not-connected", x.address,
+                   "this node can't connect to it: " + x.link_failure, remedy_for_tls);
     if (x.state == member_state::down || x.seems_stopped())
       return error("member-down", x.address,
                    x.left ? "it was stopped"

@@ -633,17 +633,17 @@ TEST_CASE("with TLS, nodes accept only peers with a certificate of the trusted a
     CHECK(dialer.link->send("x"));
     CHECK(node.has_received(1));
     dialing_node distrustful(node.address, others.cluster(client_auth));
-    check_rejected(distrustful, link_end::unproved, "TLS: self-signed certificate");
+    check_rejected(distrustful, link_end::tls_failed, "TLS: self-signed certificate");
     dialing_node plain(node.address);
-    check_rejected(plain, link_end::unproved, "or requires TLS");
+    check_rejected(plain, link_end::tls_failed, "or requires TLS");
     accepting_node plain_node;
     dialing_node expecting(plain_node.address, ours.cluster(client_auth));
-    check_rejected(expecting, link_end::unproved, "TLS: wrong version number");
+    check_rejected(expecting, link_end::tls_failed, "TLS: wrong version number");
     auto nameless = ours.cluster(false);
     nameless.tls_certificate_file = nameless.tls_key_file = "";
     dialing_node without(node.address, nameless);
     if (client_auth)
-      check_rejected(without, link_end::unproved, "TLS: ");
+      check_rejected(without, link_end::tls_failed, "TLS: ");
     else
       CHECK(without.listener->opened());
   }
@@ -673,9 +673,10 @@ TEST_CASE("a certificate that is valid only for servers proves the address that 
   REQUIRE(listener->closed());
   CHECK(listener->events.get().opened == 0);
   CHECK(listener->events.get().why.find("does not contain its address") != std::string::npos);
+  CHECK((listener->events.get().end == link_end::tls_failed));
   accepting_node strict(between(own, mail));
   dialing_node other(strict.address, between(mail, own));
-  check_rejected(other, link_end::unproved, "TLS: ");
+  check_rejected(other, link_end::tls_failed, "TLS: ");
 }
 
 TEST_CASE("nodes accept any certificate only if they are told to") {
@@ -691,7 +692,7 @@ TEST_CASE("nodes accept any certificate only if they are told to") {
   auto without = trusting(others.cluster(true));
   without.tls_certificate_file = without.tls_key_file = "";
   dialing_node nameless(node.address, without);
-  check_rejected(nameless, link_end::unproved, "TLS: ");
+  check_rejected(nameless, link_end::tls_failed, "TLS: ");
 }
 
 TEST_CASE("after the TLS files have changed, new links use them, and open links continue") {
