@@ -16,7 +16,7 @@ grpc_port::grpc_port(io_threads& threads, listen_options where, const http2_limi
     common_(limits, counters),
     plain_(!settings.enabled || settings.plain_too),
     make_user_(std::move(make_user)),
-    tls_(threads.front(), std::move(settings), server_tls, &counters.certificate_expires_s),
+    tls_(threads.front(), std::move(settings), server_tls, &counters.certificate),
     listener_(std::make_shared<tcp_listener>(threads, std::move(where), *this)) {
   for (std::size_t i = 0; i < threads.size(); ++i)
     workers_.push_back(std::make_unique<http2_worker>(threads.at(i), common_));

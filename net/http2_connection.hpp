@@ -74,6 +74,8 @@ public:
   std::uint16_t port() const { return port_; }
   std::string remote_ip() const { return socket_.remote_ip(); }
 
+  bool uses_tls() const { return tls_ != nullptr; }
+
   /// The client's certificate if it is valid only for servers. Otherwise null.
   std::shared_ptr<X509> server_certificate() const {
     return tls_ ? nacre::server_certificate(tls_->ssl()) : nullptr;

@@ -3,6 +3,8 @@
 #include <atomic>
 #include <cstdint>
 
+#include "protocol/certificate_state.hpp"
+
 namespace nacre {
 
 /// Counts events on the connections of a gRPC port since the start of the node. Any thread.
@@ -24,8 +26,7 @@ struct port_counters {
   std::atomic<std::uint64_t> answers_unasked{0};
   /// Calls that are being handled now.
   std::atomic<std::int64_t> calls{0};
-  /// When the port's certificate expires, in seconds since 1970. 0 without TLS.
-  std::atomic<std::int64_t> certificate_expires_s{0};
+  certificate_state certificate;
 };
 
 } // namespace nacre

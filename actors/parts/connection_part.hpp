@@ -27,8 +27,7 @@ struct connection_part {
   port_counters grpc_port;
   /// The port for other nodes.
   port_counters cluster_port;
-  /// When the certificate of the HTTP port expires, in seconds since 1970. 0 without TLS.
-  std::atomic<std::int64_t> http_certificate_expires_s{0};
+  certificate_state http_certificate;
   /// The HTTP port can't accept connections because the process has no file descriptors left.
   std::atomic<bool> descriptors_scarce{false};
 

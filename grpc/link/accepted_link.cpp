@@ -135,6 +135,8 @@ accepted_link::accepted_link(std::shared_ptr<link_acceptor> desk,
     inbox_(connection.worker().inbox),
     ip_(connection.address()),
     server_certificate_(connection.server_certificate()),
+    own_certificate_(connection.uses_tls() ? &connection.worker().common.counters.certificate
+                                           : nullptr),
     handshake_timer_(connection.worker().io),
     frames_(desk_->limits) {}
 
@@ -206,6 +208,8 @@ const link_refusal* accepted_link::on_proof(const wire::Payload& message) {
   auto expected = link_proof(link_role::dialer, desk_->identity, *secret_, said_);
   if (!same_secret(header(message, link_header::proof), expected))
     return &bad_proof;
+  if (own_certificate_)
+    own_certificate_->note_acceptance();
   if (server_certificate_ && !contains_host_of(server_certificate_.get(), said_.dialer))
     return &other_certificate;
   // Check this after the proof, so that strangers can't find out which nodes belong to the cluster.

@@ -115,6 +115,8 @@ private:
   const std::string ip_;
   /// The dialer's certificate if it is valid only for servers. Otherwise null.
   const std::shared_ptr<X509> server_certificate_;
+  /// Null without TLS.
+  certificate_state* const own_certificate_;
   boost::asio::steady_timer handshake_timer_;
   link_handshake said_;
   peer_info peer_;

@@ -1,6 +1,7 @@
 #include "grpc/link/cluster_server.hpp"
 
 #include "grpc/link/link_channel.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -26,9 +27,11 @@ http2_limits port_limits(const link_limits& limits) {
   return x;
 }
 
-tls_settings tls_of(const cluster_options& opts) {
+tls_settings tls_of(const cluster_options& opts, const std::string& self) {
   auto settings = tls_settings_of(opts);
   settings.clients_are_servers = true;
+  if (auto own = split_host_port(self))
+    settings.own_host = without_brackets(own->host);
   return settings;
 }
 
@@ -41,7 +44,7 @@ cluster_server::cluster_server(io_threads& threads, const cluster_options& opts,
   : desk_(std::make_shared<link_acceptor>(identity_of(opts), std::move(self), std::move(handlers),
                                           limits)),
     port_(threads, {address, port, connections_max, connections_per_address_max},
-          port_limits(limits), counters, tls_of(opts),
+          port_limits(limits), counters, tls_of(opts, desk_->self),
           [this](const http2_connection_ptr& connection) {
             return std::make_shared<link_channel>(desk_, connection);
           }) {

@@ -11,6 +11,7 @@
 #include "http/metrics/disk_space.hpp"
 #include "http/server/server_status.hpp"
 #include "http/status/auth_differences.hpp"
+#include "http/status/certificates.hpp"
 #include "http/status/cluster_problems.hpp"
 
 namespace nacre {
@@ -107,8 +108,9 @@ std::string status_figures(const http_call& c) {
   write_close_limits(out, node);
   write_auth_settings(out, node);
   out.key("expiringCertificates").begin_array();
-  for (auto& x : expiring_certificates(node))
-    out.begin_object().field("port", x.port).field("expiresAt", to_ms(x.at)).end_object();
+  for (auto& x : certificates_of(node))
+    if (x.expires_soon(node.clock.wall()))
+      out.begin_object().field("port", x.port).field("expiresAt", to_ms(x.expires_at)).end_object();
   return out.end_array().end_object().take();
 }
 

@@ -11,6 +11,7 @@
 #include "http/metrics/metric_families.hpp"
 #include "http/metrics/service_outages.hpp"
 #include "http/server/server_status.hpp"
+#include "http/status/certificates.hpp"
 
 namespace nacre {
 
@@ -88,18 +89,10 @@ void add_actors(metric_families& out, const node_context& node, steady_time now)
                          {{{}, number(node.work.restarts.load())}}));
 }
 
-void add_certificates(metric_families& out, const node_context& context) {
-  auto& node = context.connections;
-  const std::pair<const char*, std::int64_t> ports[] = {
-    {"http", node.http_certificate_expires_s.load()},
-    {"grpc", node.grpc_port.certificate_expires_s.load()},
-    {"cluster", node.cluster_port.certificate_expires_s.load()},
-    {"xds", context.discovery.xds.port.certificate_expires_s.load()},
-  };
+void add_certificates(metric_families& out, const node_context& node) {
   std::vector<sample> rows;
-  for (auto& [port, expires] : ports)
-    if (expires != 0)
-      rows.push_back({{{"port", port}}, number(expires)});
+  for (auto& x : certificates_of(node))
+    rows.push_back({{{"port", std::string(x.port)}}, number(to_ms(x.expires_at) / 1'000)});
   if (!rows.empty())
     out.push_back(gauges("nacre_certificate_expiry_timestamp_seconds",
                          "When the certificate of a port expires", rows));

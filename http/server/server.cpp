@@ -59,7 +59,7 @@ http_server::http_server(io_threads& threads, const http_options& opts, router r
     options_(opts),
     routes_(std::move(routes)),
     tls_(threads.front(), tls_settings_of(opts), server_tls,
-         &routes_.connections().http_certificate_expires_s),
+         &routes_.connections().http_certificate),
     workers_([&] {
       std::vector<std::unique_ptr<worker>> workers;
       for (std::size_t i = 0; i < threads.size(); ++i)

@@ -11,6 +11,7 @@
 #include "config/version.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/server_status.hpp"
+#include "http/status/certificates.hpp"
 #include "http/status/data_folder_problems.hpp"
 #include "http/status/discovery_problems.hpp"
 #include "http/status/site_problems.hpp"
@@ -29,9 +30,6 @@ constexpr milliseconds lag_max = 10s;
 
 /// A restart may add a little.
 constexpr milliseconds lead_max = 5s;
-
-/// Renewed certificates are usually replaced earlier.
-constexpr milliseconds certificate_notice = std::chrono::hours(24 * 30);
 
 /// For how long a refused link is reported.
 constexpr milliseconds refusal_shown = 60s;
@@ -93,7 +91,7 @@ public:
     add_discovery_problems(all_, node_, self_);
     add_site_problems(all_, node_, self_);
     check_blocked_probes();
-    check_certificates();
+    add_certificate_problems(all_, node_, self_);
     check_limits();
     if (auto count = node_.naming.unhealthy_persistent.load(); count > 0)
       warning(
@@ -324,20 +322,6 @@ private:
         "repair its network, or drain and stop it, so that the other nodes take over its checks");
   }
 
-  void check_certificates() {
-    for (auto& x : expiring_certificates(node_)) {
-      auto left = std::chrono::duration_cast<std::chrono::hours>(x.at - node_.clock.wall());
-      auto port = "the certificate of its " + std::string(x.port) + " port ";
-      if (left <= 0h)
-        error("certificate-expired", self_, port + "has expired, so clients refuse it",
-              "replace the file: the node notices it by itself");
-      else
-        warning("certificate-expires", self_,
-                port + "expires in " + std::to_string(left / 24h) + " days",
-                "replace the file: the node notices it by itself");
-    }
-  }
-
   void check_limits() {
     for (auto& x : limits_of(node_)) {
       if (!x.is_close())
@@ -360,23 +344,6 @@ private:
 };
 
 } // namespace
-
-std::vector<certificate_end> expiring_certificates(const node_context& node) {
-  auto& connections = node.connections;
-  const std::pair<std::string_view, std::int64_t> all[] = {
-    {"http", connections.http_certificate_expires_s},
-    {"grpc", connections.grpc_port.certificate_expires_s},
-    {"cluster", connections.cluster_port.certificate_expires_s},
-    {"xds", node.discovery.xds.port.certificate_expires_s},
-  };
-  std::vector<certificate_end> soon;
-  for (auto& [port, expires_s] : all) {
-    wall_time at{milliseconds(expires_s * 1'000)};
-    if (expires_s != 0 && at < node.clock.wall() + certificate_notice)
-      soon.push_back({port, at});
-  }
-  return soon;
-}
 
 std::vector<problem> find_problems(const http_call& c) { return problem_list(c).find(); }
 

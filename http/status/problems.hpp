@@ -20,16 +20,6 @@ struct problem {
   std::string remedy;
 };
 
-/// A TLS certificate of this node.
-struct certificate_end {
-  /// `http`, `grpc` or `cluster`.
-  std::string_view port;
-  wall_time at{};
-};
-
-/// The certificates that expire within a month, or have expired.
-std::vector<certificate_end> expiring_certificates(const node_context& node);
-
 /// The problems that this node sees itself. Errors come first. Fast, and
 /// works while the node starts.
 std::vector<problem> find_problems(const http_call& c);

@@ -23,6 +23,8 @@ struct tls_settings {
   bool clients_are_servers = false;
   /// Whether any certificate is accepted if the settings name no trusted ones.
   bool trusts_any = false;
+  /// For a server whose clients have these settings too: the name or address that they dial.
+  std::string own_host = {};
 
   // Paths of PEM files:
   std::string certificate = {};

@@ -1,13 +1,8 @@
 #include "net/tls/watched_tls.hpp"
 
-#include <algorithm>
-#include <ctime>
 #include <filesystem>
-#include <optional>
 #include <stdexcept>
 #include <utility>
-
-#include <openssl/x509v3.h>
 
 #include "logging/logs.hpp"
 
@@ -36,36 +31,29 @@ std::string signs_of(const tls_settings& settings) {
   return signs;
 }
 
-watched_tls::time expiry_of(const X509* certificate) {
-  std::tm end{};
-  ASN1_TIME_to_tm(X509_get0_notAfter(certificate), &end);
-  constexpr std::time_t latest = 7'258'118'400; // the year 2200: the clock can't count much further
-  return std::chrono::system_clock::from_time_t(std::min(timegm(&end), latest));
+tls_context dialer_of(const tls_settings& x) {
+  bool accepts_any = x.trusts_any && x.trust.empty();
+  return x.own_host.empty() || accepts_any ? nullptr : client_tls(x);
 }
 
-/// When the certificate of a port becomes invalid: with its issuer at the latest. Certificates
-/// further up may be expired cross-signatures, which clients don't need.
-watched_tls::time expiry_of(SSL_CTX* context) {
-  auto* own = SSL_CTX_get0_certificate(context);
-  STACK_OF(X509)* chain = nullptr;
-  SSL_CTX_get0_chain_certs(context, &chain);
-  std::optional<watched_tls::time> issuer_end;
-  for (int i = 0; i < sk_X509_num(chain); ++i)
-    if (auto* x = sk_X509_value(chain, i); X509_check_issued(x, own) == X509_V_OK)
-      issuer_end = std::max(issuer_end, std::optional(expiry_of(x)));
-  return std::min(expiry_of(own), issuer_end.value_or(watched_tls::time::max()));
+bool has_same_certificate(SSL_CTX* a, SSL_CTX* b) {
+  return X509_cmp(SSL_CTX_get0_certificate(a), SSL_CTX_get0_certificate(b)) == 0;
 }
 
 } // namespace
 
 watched_tls::watched_tls(boost::asio::io_context& io, tls_settings settings, maker make,
-                         std::atomic<std::int64_t>* expires_s)
+                         certificate_state* state)
   : settings_(std::move(settings)),
     make_(make),
-    expires_s_(expires_s),
+    state_(state ? *state : unshared_state_),
     files_seen_(signs_of(settings_)),
     context_(make_(settings_)),
-    timer_(io) {}
+    dialer_(dialer_of(settings_)),
+    timer_(io) {
+  if (dialer_)
+    judge(std::chrono::system_clock::now()); // before the first node can accept it
+}
 
 void watched_tls::start() {
   if (!settings_.enabled || stopped_)
@@ -87,39 +75,58 @@ void watched_tls::look(time now) {
   reload_changed_files();
   // A node uses the same certificate for its port and for connections that it opens.
   if (make_ == server_tls)
-    check_expiry(now);
+    log_verdict(judge(now), now);
 }
 
 void watched_tls::reload_changed_files() {
   auto signs = signs_of(settings_);
-  if (signs == files_seen_)
+  if (signs == files_seen_) {
+    state_.fails_to_reload = false;
     return;
+  }
   try {
     auto next = make_(settings_);
+    dialer_ = dialer_of(settings_);
     files_seen_ = signs;
+    state_.fails_to_reload = false;
+    if (dialer_ && !has_same_certificate(next.get(), context_.get()))
+      state_.is_excused = false;
     std::lock_guard guard(lock_);
     context_.swap(next);
     next_warning_ = {};
     logs::api.info("tls-reloaded {}: new connections use it", settings_.name());
   } catch (const std::runtime_error& failure) {
+    state_.fails_to_reload = true;
     // The next look tries again, because a repair of permissions changes neither time nor size.
     if (std::exchange(files_refused_, signs) != signs)
       logs::api.error("tls-reload-failed: {}; still using the previous files", failure.what());
   }
 }
 
-void watched_tls::check_expiry(time now) {
-  auto end = expiry_of(context_.get());
-  if (expires_s_)
-    *expires_s_ = std::chrono::system_clock::to_time_t(end);
-  if (now < next_warning_ || now + expiry_notice < end)
+certificate_verdict watched_tls::judge(time now) {
+  auto x = dialer_ ? judge_as(dialer_.get(), context_.get(), settings_.own_host, now)
+                   : judge_alone(context_.get());
+  state_.expires_s = std::chrono::system_clock::to_time_t(x.end);
+  state_.ends_with_authority = x.ends_with_authority;
+  if (state_.flaw.exchange(x.flaw) != x.flaw)
+    state_.is_excused = false;
+  return x;
+}
+
+void watched_tls::log_verdict(const certificate_verdict& x, time now) {
+  bool is_rejected = x.flaw && !state_.is_excused;
+  if (now < next_warning_ || (now + expiry_notice < x.end && !is_rejected))
     return;
   next_warning_ = now + 24h;
-  auto days = std::chrono::duration_cast<std::chrono::hours>(end - now) / 24h;
-  if (now < end)
-    logs::api.warn("tls-certificate-expires {} in {} days", settings_.name(), days);
+  auto days = std::chrono::duration_cast<std::chrono::hours>(x.end - now) / 24h;
+  auto* cause = x.ends_with_authority ? ", with an authority that has signed it" : "";
+  if (is_rejected)
+    logs::api.error("tls-certificate-invalid {}: other nodes would reject it: {}", settings_.name(),
+                    x.flaw);
+  else if (now < x.end)
+    logs::api.warn("tls-certificate-expires {} in {} days{}", settings_.name(), days, cause);
   else
-    logs::api.error("tls-certificate-expired {}: clients refuse it", settings_.name());
+    logs::api.error("tls-certificate-expired {}{}: clients refuse it", settings_.name(), cause);
 }
 
 } // namespace nacre

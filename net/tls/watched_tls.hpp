@@ -1,31 +1,31 @@
 #pragma once
 
-#include <atomic>
 #include <chrono>
-#include <cstdint>
 #include <mutex>
 #include <string>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include "net/tls/own_certificate.hpp"
 #include "net/tls/tls_context.hpp"
+#include "protocol/certificate_state.hpp"
 
 namespace nacre {
 
 /// The TLS context of a port, or for connections that this node opens. When the files change, new
 /// connections use them. If the new files can't be used, the previous context stays. The log warns
-/// once a day if the certificate expires soon.
+/// once a day if the certificate expires soon, or if other nodes would reject it.
 class watched_tls {
 public:
   using time = std::chrono::system_clock::time_point;
   using maker = tls_context (*)(const tls_settings&);
 
   /// @param make `server_tls` or `client_tls`
-  /// @param expires_s set to the time when the certificate expires, in seconds since 1970
+  /// @param state of a port's certificate, which is kept up to date
   /// @throws std::runtime_error if a file can't be used
   watched_tls(boost::asio::io_context& io, tls_settings settings, maker make,
-              std::atomic<std::int64_t>* expires_s = nullptr);
+              certificate_state* state = nullptr);
 
   /// The current context. Any thread.
   tls_context get() const {
@@ -43,17 +43,22 @@ public:
 
 private:
   void reload_changed_files();
-  void check_expiry(time now);
+  /// Judges the certificate of a port, and updates its state.
+  certificate_verdict judge(time now);
+  void log_verdict(const certificate_verdict& x, time now);
 
   const tls_settings settings_;
   const maker make_;
-  std::atomic<std::int64_t>* const expires_s_;
+  certificate_state unshared_state_;
+  certificate_state& state_;
   /// Times and sizes of the files that are in use, and of the last ones that couldn't be used.
   std::string files_seen_;
   std::string files_refused_;
   mutable std::mutex lock_;
   tls_context context_;
-  /// When the next warning is due if the certificate expires soon.
+  /// That of a node that dials this port. Null for other ports, and if it accepts any certificate.
+  tls_context dialer_;
+  /// When the log may warn again.
   time next_warning_{};
   boost::asio::steady_timer timer_;
   bool stopped_ = false;

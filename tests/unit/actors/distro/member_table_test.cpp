@@ -634,6 +634,16 @@ TEST_CASE("a ready node counts as refused only by a majority, or after its remov
   CHECK_FALSE(x.table.view(at(20'000))->is_refused());
 }
 
+TEST_CASE("failed TLS handshakes keep a starting node waiting, but are no refusal") {
+  three_nodes x;
+  for (auto* peer : {"b:1", "c:1"})
+    x.table.apply(link_changed{peer, false, link_end::tls_failed, "why"}, at(20'000));
+  CHECK(x.table.view(at(20'000))->awaited());
+  x.table.own.loaded = true;
+  CHECK_FALSE(x.table.view(at(20'000))->is_refused());
+  CHECK_FALSE(x.table.view(at(20'000))->awaited()); // for a load after a pause
+}
+
 TEST_CASE("two removed nodes don't keep each other in service") {
   three_nodes x(cluster_context("a:1", 7, {"a:1", "b:1", "c:1", "d:1", "e:1"}).now());
   x.table.own.loaded = true;

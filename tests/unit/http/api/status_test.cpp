@@ -233,14 +233,17 @@ TEST_CASE("certificates that expire soon are reported") {
   auto expires_in = [&](std::chrono::hours x) {
     return to_ms(api.context->clock.wall() + x) / 1'000;
   };
-  connections.http_certificate_expires_s = expires_in(std::chrono::hours(24 * 60));
+  connections.http_certificate.expires_s = expires_in(std::chrono::hours(24 * 60));
   CHECK(answer(api.get(own_status)).problems().empty());
-  connections.http_certificate_expires_s = expires_in(std::chrono::hours(24 * 10));
-  connections.grpc_port.certificate_expires_s = expires_in(std::chrono::hours(-1));
+  connections.http_certificate.expires_s = expires_in(std::chrono::hours(24 * 10));
+  connections.grpc_port.certificate.expires_s = expires_in(std::chrono::hours(-1));
   answer x(api.get(own_status));
   CHECK(x.problems()
         == names{"certificate-expired of 10.1.1.1:8848", "certificate-expires of 10.1.1.1:8848"});
   CHECK(x.document.root()["expiringCertificates"].size() == 2);
+  connections.http_certificate.expires_s = 0;
+  connections.grpc_port.certificate.expires_s = expires_in(std::chrono::hours(1)) - 600;
+  CHECK(answer(api.get(own_status)).problems() == names{"certificate-expires of 10.1.1.1:8848"});
 }
 
 TEST_SUITE_END();

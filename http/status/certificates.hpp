@@ -1,0 +1,28 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "http/status/problems.hpp"
+
+namespace nacre {
+
+/// The TLS certificate of a port of this node.
+struct port_certificate {
+  /// `http`, `grpc`, `cluster` or `xds`.
+  std::string_view port;
+  wall_time expires_at{};
+  const certificate_state* state = nullptr;
+
+  /// Whether it expires within a month, or has expired.
+  bool expires_soon(wall_time now) const;
+};
+
+/// Only of the ports that use TLS.
+std::vector<port_certificate> certificates_of(const node_context& node);
+
+void add_certificate_problems(std::vector<problem>& all, const node_context& node,
+                              const std::string& self);
+
+} // namespace nacre
