@@ -12,6 +12,7 @@
 #include "config/config_error.hpp"
 #include "config/visible_text.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/parse_span.hpp"
 
 namespace nacre::cli {
 
@@ -32,6 +33,16 @@ std::int64_t time_to_publish(const call& c) {
                     + ", expected a time such as '2027-01-31 03:00', or a duration such as 2h",
                   exit_status::wrong_usage);
   return *at;
+}
+
+/// The cluster adds a duration to its own time, as this machine's clock may be wrong. Earlier
+/// releases only read `publishAt`.
+void add_time_to_publish(const call& c, fields& parameters) {
+  if (!c.has("--at"))
+    return;
+  parameters.emplace_back("publishAt", std::to_string(time_to_publish(c)));
+  if (parse_span(c["--at"]))
+    parameters.emplace_back("publishIn", c["--at"]);
 }
 
 // --- texts ---
@@ -147,8 +158,7 @@ bool is_new_config(call& c, const fields& key) {
 void send_draft(call& c, fields parameters) {
   add_publish_options(c, parameters);
   parameters.emplace_back("tag", c["--tag"]);
-  if (c.has("--at"))
-    parameters.emplace_back("publishAt", std::to_string(time_to_publish(c)));
+  add_time_to_publish(c, parameters);
   auto json = c.node().send("POST", drafts_path, parameters);
   json_answer answer(json);
   auto id = cell(answer.root()["id"]);
@@ -194,8 +204,7 @@ std::string confirm_draft(call& c) {
 void approve_shown_draft(call& c) {
   fields parameters{{"id", c["DRAFT"]},
                     {"digest", c.has("--digest") ? c["--digest"] : confirm_draft(c)}};
-  if (c.has("--at"))
-    parameters.emplace_back("publishAt", std::to_string(time_to_publish(c)));
+  add_time_to_publish(c, parameters);
   auto json = c.node().send("POST", drafts_path + "/approve", parameters);
   json_answer answer(json);
   auto x = answer.root();

@@ -98,7 +98,7 @@ authenticated accepted(const node_context& node, const access_view::user* user,
 authenticated by_provider_token(const node_context& node, std::string_view token) {
   thread_local verified_tokens<provider_view> tokens;
   auto& provider = node.access.provider.get().view;
-  auto now_s = seconds(node.clock.wall());
+  auto now_s = seconds(node.clock.agreed());
   auto verify = [&]() -> std::variant<token_claims, std::string_view> {
     auto read = read_provider_token(token, provider->keys, node.options.access.oidc, now_s);
     if (auto* valid = std::get_if<provider_claims>(&read))
@@ -123,7 +123,7 @@ authenticated by_token(const node_context& node, std::string_view token) {
     return by_provider_token(node, token);
   thread_local verified_tokens<std::vector<std::string>> tokens;
   auto& keys = node.access.table.now().token_keys;
-  auto now_s = seconds(node.clock.wall());
+  auto now_s = seconds(node.clock.agreed());
   auto claims = tokens.read(token, keys, now_s, [&] { return read_token(token, *keys, now_s); });
   if (auto* error = std::get_if<std::string_view>(&claims))
     return refused(*error);
@@ -228,7 +228,7 @@ std::string issue_token(const node_context& node, const std::string& identity) {
   auto* user = node.access.table.find(identity);
   if (!user || keys->empty())
     return {};
-  auto now = seconds(node.clock.wall());
+  auto now = seconds(node.clock.agreed());
   token_claims claims{identity, now + node.access.table.token_seconds(), now};
   if (user->outside_identity.empty()) {
     claims.group = own_group(node);

@@ -210,7 +210,7 @@ void oidc_keeper_state::check_login_tokens(waiting_token x, bool has_new_keys) {
   auto provider = context->access.provider.get().view;
   auto verify = [&](const std::string& token, token_use use) {
     return verify_provider_token(token, provider->keys, context->options.access.oidc,
-                                 to_ms(context->clock.wall()) / 1000, use);
+                                 to_ms(context->clock.agreed()) / 1000, use);
   };
   auto id = verify(x.token, {token_use::kind::id, x.nonce.value_or("")});
   if (auto* error = std::get_if<std::string_view>(&id)) {

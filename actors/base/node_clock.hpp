@@ -1,6 +1,9 @@
 #pragma once
 
+#include <algorithm>
+#include <atomic>
 #include <functional>
+#include <optional>
 
 #include "actors/base/clocks.hpp"
 #include "actors/base/hybrid_clock.hpp"
@@ -14,6 +17,16 @@ struct clock_source {
   std::function<std::chrono::microseconds()> precise_wall = precise_wall_now;
 };
 
+/// Clocks that differ by less count as equal.
+inline constexpr milliseconds clock_tolerance{2'000};
+
+/// What the wall clocks of a cluster with three or more members show.
+struct clock_opinion {
+  /// The time on which more than half of the members agree. If there is none, the earliest time.
+  wall_time time{};
+  bool has_majority = false;
+};
+
 /// The clocks of one node. Thread-safe.
 class node_clock {
 public:
@@ -22,7 +35,34 @@ public:
   /// For display and for times in responses. It may jump.
   wall_time wall() const { return source_.wall(); }
 
-  /// The same for the steps of traces.
+  /// For decisions and stored times: the wall clock, unless most members agree on another time.
+  /// Unlike the common time, it returns as soon as their clocks are corrected.
+  wall_time agreed() const {
+    auto own = wall();
+    auto offset = majority_offset_.load();
+    if (offset == unknown)
+      return own;
+    auto most = at_offset(offset);
+    return abs(own - most) <= clock_tolerance ? own : most;
+  }
+
+  /// For deadlines whose effects can't be undone. As `agreed`, but while the members disagree, it
+  /// follows the slowest clock.
+  wall_time surely_reached() const {
+    auto offset = earliest_offset_.load();
+    return offset == unknown ? agreed() : std::min(wall(), at_offset(offset));
+  }
+
+  /// @param now the time of the steady clock at which the opinion holds
+  void follow(const std::optional<clock_opinion>& x, steady_time now) {
+    auto offset = x ? to_ms(x->time) - to_ms(now) : unknown;
+    // In this order, so that a reader never finds both unknown in between.
+    bool has_majority = x && x->has_majority;
+    (has_majority ? majority_offset_ : earliest_offset_) = offset;
+    (has_majority ? earliest_offset_ : majority_offset_) = unknown;
+  }
+
+  /// As `wall`, for the steps of traces.
   std::chrono::microseconds precise_wall() const { return source_.precise_wall(); }
 
   /// The wall clock at an earlier time of the steady clock.
@@ -35,7 +75,16 @@ public:
   mutable hybrid_clock common;
 
 private:
+  static constexpr std::int64_t unknown = INT64_MIN;
+
+  wall_time at_offset(std::int64_t ms) const {
+    return wall_time(milliseconds(to_ms(steady()) + ms));
+  }
+
   const clock_source source_;
+  /// The time of the `clock_opinion` minus the steady clock, so that it outlasts a jump of `wall`.
+  std::atomic<std::int64_t> majority_offset_{unknown};
+  std::atomic<std::int64_t> earliest_offset_{unknown};
 };
 
 } // namespace nacre

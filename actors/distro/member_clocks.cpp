@@ -6,13 +6,6 @@
 
 namespace nacre {
 
-namespace {
-
-/// Clocks that differ by less count as equal.
-constexpr milliseconds tolerance{2'000};
-
-} // namespace
-
 void follow_most(hybrid_clock& common, std::vector<wall_time> clocks, steady_time now) {
   std::ranges::sort(clocks);
   if (!holds(distro_rule::follow_most_clocks))
@@ -25,7 +18,7 @@ void follow_members(const node_clock& clock, const cluster_view& view, bool must
   auto now = clock.steady();
   // A member that is down still counts, so that both sides of a partition keep the same time. But
   // it can't help to move the time forward: its clock may have been corrected since.
-  auto latest = hybrid_clock::time_of(clock.common.now(now)) + tolerance;
+  auto latest = hybrid_clock::time_of(clock.common.now(now)) + clock_tolerance;
   for (auto& x : view.members()) {
     if (!x.wall_offset)
       continue;
@@ -37,6 +30,23 @@ void follow_members(const node_clock& clock, const cluster_view& view, bool must
     follow_most(clock.common, std::move(clocks), now);
 }
 
+std::optional<clock_opinion> opinion_of_members(wall_time own, const cluster_view& view,
+                                                steady_time now) {
+  constexpr std::size_t members_min = 3;
+  if (view.members().size() < members_min)
+    return std::nullopt;
+  std::vector clocks{own};
+  for (auto& x : view.members())
+    if (x.wall_offset) // also of a member that is down, so that a wrong clock stays outvoted
+      clocks.emplace_back(now.time_since_epoch() + *x.wall_offset);
+  std::ranges::sort(clocks);
+  auto majority = view.members().size() / 2 + 1;
+  for (std::size_t i = 0; i + majority <= clocks.size(); ++i)
+    if (clocks[i + majority - 1] - clocks[i] <= clock_tolerance)
+      return clock_opinion{clocks[i + majority / 2], true};
+  return clock_opinion{clocks.front(), false};
+}
+
 std::optional<milliseconds> own_clock_error(const node_clock& clock, const cluster_view& view) {
   auto now = clock.steady();
   auto own = clock.wall().time_since_epoch() - now.time_since_epoch();
@@ -45,7 +55,7 @@ std::optional<milliseconds> own_clock_error(const node_clock& clock, const clust
   for (auto& x : view.members()) {
     if (!x.wall_offset || !x.is_connected())
       continue;
-    if (auto error = own - *x.wall_offset; abs(error) > tolerance)
+    if (auto error = own - *x.wall_offset; abs(error) > clock_tolerance)
       errors.push_back(error);
     else
       ++agreeing;

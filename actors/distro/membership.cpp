@@ -243,7 +243,11 @@ void membership_state::on(const caf::tick_atom&) {
 }
 
 void membership_state::follow_clocks() {
-  follow_members(context->clock, *context->cluster->now(), table->own.loaded);
+  auto& clock = context->clock;
+  auto view = context->cluster->now();
+  auto now = clock.steady();
+  clock.follow(opinion_of_members(clock.wall(), *view, now), now);
+  follow_members(clock, *view, table->own.loaded);
   milliseconds offset(to_ms(context->next_ref_time()) - to_ms(context->clock.steady()));
   if (offset - std::exchange(time_offset, offset) < time_jump)
     return;

@@ -29,7 +29,7 @@ void draft_scheduler_state::on(const caf::tick_atom&) {
   std::erase_if(proposed, [&](auto& x) { return now - x.second >= due_draft_patience; });
   if (auto group = context->store.view.get(); !group || !group->leads_here)
     return;
-  auto now_ms = to_ms(context->clock.wall());
+  auto now_ms = to_ms(context->clock.surely_reached());
   auto state = context->configs.reviews.get();
   for (auto& [id, draft] : state->drafts) {
     if (draft->at != config_draft::stage::scheduled || draft->publish_ms > now_ms

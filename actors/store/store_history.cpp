@@ -18,7 +18,7 @@ void store_state::trim_config_history(steady_time now) {
     return;
   history.trimmed = now;
   send_to_writer(
-    trim_history{to_ms(context->clock.wall()) - std::int64_t{days} * 24 * 3600 * 1000});
+    trim_history{to_ms(context->clock.surely_reached()) - std::int64_t{days} * 24 * 3600 * 1000});
 }
 
 /// Call this before a snapshot of the leader goes to the disk.

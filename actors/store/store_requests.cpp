@@ -59,7 +59,7 @@ void store_state::on(propose& msg) {
     return complete(msg.answer, {ec::unavailable, "too many writes are waiting for the cluster"});
   auto x = writes.next_request();
   x.by = std::move(msg.by);
-  x.at_ms = to_ms(context->clock.wall());
+  x.at_ms = to_ms(context->clock.agreed());
   x.what = std::move(msg.what);
   if (!depends_on_rules(x.what) || !members_understand(wire_level::two_way_links, context->cluster))
     x.rules = 1;

@@ -288,3 +288,14 @@ groups:
           summary: "The {{ $labels.port }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           description: >-
             Replace the certificate file. The node reads it within seconds, without a restart.
+            nacre status says if its authority expires first.
+
+      - alert: NacreClockDiffers
+        expr: abs(nacre_clock_offset_seconds) > 2
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from the others by {{ $value | humanizeDuration }}"
+          description: >-
+            Synchronise the clocks of all nodes, for example with NTP.

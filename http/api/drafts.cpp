@@ -8,6 +8,7 @@
 #include "http/api/review_call.hpp"
 #include "http/api/rollouts.hpp"
 #include "protocol/configs/config_rules.hpp"
+#include "protocol/parse_span.hpp"
 #include "protocol/phrases.hpp"
 #include "protocol/review/draft_author.hpp"
 #include "protocol/review/draft_base.hpp"
@@ -117,13 +118,19 @@ std::string draft_note(const http_call& c, const std::string& key) {
   return std::string(text);
 }
 
-/// The parameter `publishAt`, in which 0 means that there is no time.
+/// The parameter `publishIn`, or else `publishAt`, in which 0 means that there is no time.
 std::int64_t publish_time(const http_call& c, std::int64_t otherwise) {
   auto text = c.optional("publishAt");
-  if (text.empty())
-    return otherwise;
   auto at_ms = parse_int64(text);
-  auto now_ms = to_ms(c.context().clock.wall());
+  auto now_ms = to_ms(c.context().clock.agreed());
+  if (auto delay = c.optional("publishIn"); !delay.empty()) {
+    auto span = parse_span(delay);
+    if (!span)
+      refuse_review(400, "publishIn must be a duration such as 90s, 15m, 12h or 7d");
+    at_ms = now_ms + span->count();
+  } else if (text.empty()) {
+    return otherwise;
+  }
   if (!at_ms)
     refuse_review(400, "publishAt must be a time in milliseconds since 1970");
   if (*at_ms != 0 && (*at_ms <= now_ms || *at_ms > now_ms + draft_days_ahead_max * 86'400'000))

@@ -43,7 +43,7 @@ std::optional<reply> same_token(const http_call& c) {
   auto caller = authenticate(node, {.token = token});
   if (!caller.user || caller.expires_s == 0)
     return std::nullopt;
-  return token_reply(token, caller.expires_s - to_ms(node.clock.wall()) / 1000,
+  return token_reply(token, caller.expires_s - to_ms(node.clock.agreed()) / 1000,
                      caller.user->is_admin, caller.user->name);
 }
 

@@ -37,7 +37,9 @@ std::string redirect_uri_of(const http_call& c) {
   return uri;
 }
 
-std::int64_t seconds_of_call(const http_call& c) { return to_ms(c.context().clock.wall()) / 1000; }
+std::int64_t seconds_of_call(const http_call& c) {
+  return to_ms(c.context().clock.agreed()) / 1000;
+}
 
 /// The path is relative, so that it works on both ports and behind any prefix. Browsers don't send
 /// the part after `#` to servers.

@@ -60,13 +60,13 @@ void read_terms(const http_call& c, override_wish& wish) {
     if (!span || *span <= milliseconds(0) || *span > duration_max)
       refuse_parameter("for must be a duration such as 90s, 15m, 12h or 7d, of at most 366d");
     wish.lasts = *span;
-    wish.terms.until_ms = to_ms(c.context().clock.wall() + *span);
+    wish.terms.until_ms = to_ms(c.context().clock.agreed() + *span);
   }
   if (auto text = c.optional("until"); !text.empty()) {
     if (wish.terms.until_ms != 0)
       refuse_parameter("specify either for or until");
     auto until = parse_int64(text).value_or(0);
-    auto now = c.context().clock.wall();
+    auto now = c.context().clock.agreed();
     if (until < to_ms(now - duration_max) || until > to_ms(now + duration_max))
       refuse_parameter("until must be in milliseconds since 1970, and within 366 days of now");
     wish.terms.until_ms = until;

@@ -214,7 +214,7 @@ private:
 
   void check_users(const json_value& theirs) {
     auto& state = node_->access.table.now().view.state();
-    auto oldest_token_s = static_cast<double>(to_ms(node_->clock.wall())) / 1'000
+    auto oldest_token_s = static_cast<double>(to_ms(node_->clock.agreed())) / 1'000
                           - theirs["tokenSeconds"].number().value_or(0);
     names missing, lacking;
     bool has_new_user = false;

@@ -4,6 +4,7 @@
 
 #include "actors/access/switched_apis.hpp"
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/member_clocks.hpp"
 #include "actors/distro/shown_state.hpp"
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
@@ -56,6 +57,11 @@ void add_member_metrics(metric_families& out, const node_context& node, steady_t
                        "1 if a member refuses this node: they have different secrets, or the node "
                        "was removed from the member list",
                        refusals));
+  auto clock_error = own_clock_error(node.clock, *view).value_or(milliseconds(0));
+  out.push_back(
+    gauges("nacre_clock_offset_seconds",
+           "How far the node's clock is ahead of the others, or 0 if it agrees with most",
+           {{{}, number(to_ms(clock_error)) / 1e3}}));
 }
 
 void add_client_versions(metric_families& out, const connection_table& connections) {

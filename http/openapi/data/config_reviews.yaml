@@ -15,6 +15,7 @@ parameters:
     type: integer
     format: int64
     description: "When to publish, in milliseconds since 1970 and within 366 days. 0 means on approval."
+  publishIn: {type: string, description: "When to publish, as a duration such as `45m`. Overrides `publishAt`."}
   betaIps:
     type: string
     description: "Proposes a beta version for the clients at these addresses, separated by commas."
@@ -46,8 +47,8 @@ operations:
 
   - routes:
       POST /nacre/admin/drafts: submitDraft
-    parameters: [configKeyAdmin, action, content, message.config, publishAt, type.config, betaIps, tag.configWrite,
-                 grayName, casMd5.config, force.config]
+    parameters: [configKeyAdmin, action, content, message.config, publishAt, publishIn, type.config, betaIps,
+                 tag.configWrite, grayName, casMd5.config, force.config]
     unlisted: [configDetails, configAliases, beta, grayRuleExp.refused, grayMatchRuleExp.refused]
     returns: {type: object}
 
@@ -60,8 +61,8 @@ operations:
   - routes:
       POST /nacre/admin/drafts/approve: approveDraft
     description: >-
-      Without `publishAt`, the time in the draft applies. The caller must be allowed to write the configuration.
-    parameters: [id!, digest!, publishAt]
+      Without a time, the one in the draft applies. The caller must be allowed to write the configuration.
+    parameters: [id!, digest!, publishAt, publishIn]
     returns: {type: object}
 
   - routes:
