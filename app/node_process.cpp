@@ -11,6 +11,7 @@
 #include "actors/access/local_credential.hpp"
 #include "actors/caf/actor_threads.hpp"
 #include "actors/caf/batch_threads.hpp"
+#include "actors/distro/cluster_context.hpp"
 #include "actors/distro/readiness.hpp"
 #include "actors/node/node.hpp"
 #include "actors/sites/feed_page.hpp"
@@ -358,6 +359,8 @@ void node_process::serve() {
       logs::node.info("node-stopping on signal {}", signal);
       return;
     }
+    if (!closed_peer().empty())
+      return;
     update_memory_use(context_->memory.all);
     charts_.update();
     first_start_->update();
@@ -374,6 +377,10 @@ void node_process::serve() {
       root_end = end_of_root(spawn_node(system_, context_)); // it takes over the children
     }
   }
+}
+
+std::string node_process::closed_peer() const {
+  return context_->cluster ? context_->cluster->closed_peer.get() : "";
 }
 
 void node_process::stop() {

@@ -176,6 +176,7 @@ public:
     add_contradictions(errors_, values_);
     stop_at(errors_);
     validate(values_);
+    values_.access.is_unset = !assigned_.contains("nacos.core.auth.enabled");
     auto lines = warnings();
     if (auto line = warning_about_database(); !line.empty())
       lines.insert(lines.begin(), line);

@@ -301,6 +301,8 @@ struct oidc_options {
 /// Logins and permissions.
 struct access_options {
   bool enabled = false;
+  /// No source has a value for `enabled`.
+  bool is_unset = false;
   std::optional<bool> admin_enabled;
   std::optional<bool> console_enabled;
   std::string token_key;

@@ -59,9 +59,19 @@ bool receive_frame(const node_context& node, const std::string& from, std::strin
   return !node.cluster->now()->was_removed(from);
 }
 
+bool may_join(const node_context& node, const peer_info& peer) {
+  auto store = node.store.view.get();
+  bool is_new = !node.warm_up.is_restart && (!store || store->group == 0);
+  if (peer.needs_logins && node.options.access.is_unset && is_new)
+    node.cluster->closed_peer.set(peer.address);
+  return node.cluster->closed_peer.get().empty();
+}
+
 link_handlers handlers_of(std::shared_ptr<const node_context> node) {
   link_handlers x;
   x.run_id = node->run_id;
+  x.needs_logins = node->options.access.enabled;
+  x.may_use = [node](const peer_info& peer) { return may_join(*node, peer); };
   x.admits = [node](const std::string& address) {
     return !node->cluster->now()->was_removed(address);
   };

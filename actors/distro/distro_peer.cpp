@@ -61,6 +61,11 @@ public:
     return !other || other->listed_as.empty() || !are_different_hosts(other->listed_as, address_);
   }
 
+  bool may_use(const peer_info& peer) const override {
+    auto node = node_.lock();
+    return node && may_join(*node, peer);
+  }
+
   void on_open(const peer_info& peer) override {
     tell(link_opened{dial_, peer.address, peer.level, peer.release, peer.ip});
   }

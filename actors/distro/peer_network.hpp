@@ -19,6 +19,8 @@ struct peer_info {
   std::string release = {};
   /// The address at which it was reached. Only for dialled links.
   std::string ip = {};
+  /// It has `nacos.core.auth.enabled=true`. Earlier releases don't say.
+  bool needs_logins = false;
 };
 
 /// The likely cause of a refused link, which selects the remedy. It is not sent to the peer.
@@ -31,6 +33,9 @@ public:
 
   /// Whether the node with this name can be the one that was dialled. If not, the link fails.
   virtual bool expects(const std::string& /*name*/) const { return true; }
+
+  /// The peer has proved its identity. @returns whether this node may use the link
+  virtual bool may_use(const peer_info& /*peer*/) const { return true; }
 
   /// Both sides have proved their identity. Frames may be sent.
   virtual void on_open(const peer_info& peer) = 0;
@@ -70,6 +75,10 @@ public:
 struct link_handlers {
   /// Identifies this run of the process, so that the node notices when it dials itself.
   std::uint64_t run_id = 0;
+  /// See `peer_info::needs_logins`.
+  bool needs_logins = false;
+  /// See `peer_listener::may_use`.
+  std::function<bool(const peer_info& peer)> may_use = [](const peer_info&) { return true; };
   /// Whether the node at `address` may join. Only removed members may not.
   std::function<bool(const std::string& address)> admits;
   /// A link opened. `back` sends frames to the peer over the same link. It is null if the peer's
@@ -88,6 +97,10 @@ struct node_context;
 /// Passes a frame to the actor of the peer that sent it. Any thread.
 /// @returns false if the peer was removed from the cluster
 bool receive_frame(const node_context& node, const std::string& from, std::string frame);
+
+/// False if this node would open a closed cluster: the peer needs logins, while this node is new
+/// and lacks that option. It then uses no further link, and has to exit. Any thread.
+bool may_join(const node_context& node, const peer_info& peer);
 
 /// The handlers that connect the links of a node with its actors.
 link_handlers handlers_of(std::shared_ptr<const node_context> node);

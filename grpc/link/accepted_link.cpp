@@ -192,13 +192,14 @@ const link_refusal* accepted_link::on_hello(const wire::Payload& message) {
                       && header(message, link_header::hint)
                            == secret_hint(identity.previous_value, said_.dialer_nonce);
   secret_ = has_previous ? &identity.previous_value : &identity.value;
-  peer_ = {said_.dialer, level_of(message), release_of(message)};
+  peer_ = {said_.dialer, level_of(message), release_of(message), {}, needs_logins(message)};
   auto reply = make_link_message(link_message::challenge);
   set_header(reply, link_header::nonce, said_.acceptor_nonce);
   set_header(reply, link_header::proof, link_proof(link_role::acceptor, identity, *secret_, said_));
   set_header(reply, link_header::name, desk_->self);
   set_header(reply, link_header::level, std::to_string(static_cast<std::uint32_t>(node_level)));
   set_header(reply, link_header::release, own_build().text());
+  set_needs_logins(reply, desk_->handlers.needs_logins);
   phase_ = phase::proving;
   frames_.send_message(*this, serialized(reply));
   return nullptr;
@@ -215,6 +216,8 @@ const link_refusal* accepted_link::on_proof(const wire::Payload& message) {
   // Check this after the proof, so that strangers can't find out which nodes belong to the cluster.
   if (!desk_->handlers.admits(said_.dialer))
     return &removed;
+  if (!desk_->handlers.may_use(peer_))
+    return &stopping;
   phase_ = phase::proved;
   handshake_timer_.cancel();
   if (auto older = desk_->install(said_.dialer, self(), ip_))

@@ -168,6 +168,7 @@ void dialed_link::say_hello() {
   set_header(hello, link_header::release, own_build().text());
   set_header(hello, link_header::run, std::to_string(settings_->run_id));
   set_header(hello, link_header::hint, secret_hint(settings_->identity.value, said_.dialer_nonce));
+  set_needs_logins(hello, settings_->needs_logins);
   frames_.send_message(*this, serialized(hello));
 }
 
@@ -218,7 +219,9 @@ void dialed_link::on_challenge(const wire::Payload& message) {
   if (!name.empty() && !is_expected(name))
     return end(outdated_address(name));
   peer_ = {name.empty() ? said_.acceptor : name, level_of(message), release_of(message),
-           connection_ ? connection_->remote_ip() : ""};
+           connection_ ? connection_->remote_ip() : "", needs_logins(message)};
+  if (listener_ && !listener_->may_use(peer_))
+    return end("this node is stopping");
   auto proof = make_link_message(link_message::proof);
   set_header(proof, link_header::proof, link_proof(link_role::dialer, identity, *secret, said_));
   frames_.send_message(*this, serialized(proof));

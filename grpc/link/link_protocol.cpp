@@ -33,6 +33,14 @@ wire_level level_of(const wire::Payload& message) {
   return wire_level{level};
 }
 
+void set_needs_logins(wire::Payload& message, bool x) {
+  set_header(message, link_header::auth, x ? "true" : "false");
+}
+
+bool needs_logins(const wire::Payload& message) {
+  return header(message, link_header::auth) == "true";
+}
+
 std::size_t cut_frame(std::string frame, std::vector<outgoing_message>& messages) {
   auto before = messages.size();
   std::size_t begin = 0;

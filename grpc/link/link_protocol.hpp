@@ -16,14 +16,14 @@
 /// link that it accepted.
 ///
 ///     dialer                                            acceptor
-///     NacreHello  version, from, to, nonce, level, hint, run, release  ──►
-///                                  ◄──  NacreChallenge  nonce, proof, name, level, release
+///     NacreHello  version, from, to, nonce, level, hint, run, release, auth  ──►
+///                                  ◄──  NacreChallenge  nonce, proof, name, level, release, auth
 ///     NacreProof  proof            ──►
 ///                                  ◄──  NacreWelcome
 ///     NacrePart … NacreFrame       ──►  ◄──  NacrePart … NacreFrame
 ///
 /// The fields of the handshake are headers of the envelope. Release 0.1.0 does not send `level`,
-/// `hint`, `run`, `name` and `release`, and accepts no frames from the acceptor.
+/// `hint`, `run`, `name`, `release` and `auth`, and accepts no frames from the acceptor.
 ///
 /// Frames are split into parts, so that messages can be small. Otherwise, a stranger could make a
 /// node buffer a message as large as a frame.
@@ -68,6 +68,8 @@ inline constexpr const char* release = "release";
 inline constexpr const char* hint = "hint";
 /// Identifies the dialer's run of the process, see `link_handlers::run_id`.
 inline constexpr const char* run = "run";
+/// `true` or `false`, see `peer_info::needs_logins`.
+inline constexpr const char* auth = "auth";
 } // namespace link_header
 
 /// The acceptor's reason for the only refusal that is about TLS. Its status code doesn't show that.
@@ -105,6 +107,9 @@ std::string release_of(const wire::Payload& message);
 
 /// The peer's `node_level`. The first level if the message has none.
 wire_level level_of(const wire::Payload& message);
+
+void set_needs_logins(wire::Payload& message, bool x);
+bool needs_logins(const wire::Payload& message);
 
 /// Splits a frame into messages and appends them. @returns their number
 std::size_t cut_frame(std::string frame, std::vector<outgoing_message>& messages);
