@@ -1,6 +1,7 @@
 """A new Debian system in a folder, and the checks of an installed nacre that all packages share."""
 
 import contextlib
+import gzip
 import os
 import platform
 import shlex
@@ -23,6 +24,7 @@ DATA = "var/lib/nacre"
 # Of the packages that tests make.
 VERSIONS = ("0.1.0+1", "0.2.0~dev+99990101000000")
 WARNING = "everyone who can reach port 8848"
+APACHE_TERMS = "TERMS AND CONDITIONS FOR USE, REPRODUCTION, AND DISTRIBUTION"
 
 
 def own_suite():
@@ -156,6 +158,18 @@ def check_no_default_file(machine, *installer):
 def make_deb(build, version, folder):
     execute("cpack", "--config", build / "CPackConfig.cmake", "-G", "DEB", "-R", version, "-B", folder)
     return next(folder.glob(f"nacre_{version}_*.deb"))
+
+
+def check_documents_of_deb(package, files):
+    """Checks what lintian requires of them. `files` is the folder with the extracted package."""
+    name, version = (execute("dpkg-deb", "--field", package, x).strip() for x in ("Package", "Version"))
+    folder = files / "usr/share/doc" / name
+    licences = (folder / "copyright").read_text()
+    for terms in (APACHE_TERMS, "TERMS AND CONDITIONS FOR COPYING"):
+        check(terms not in licences, f"the copyright file has the full text of a common licence: {terms}")
+    check_equal(execute("dpkg-parsechangelog", "-l", folder / "changelog.gz", "-S", "Version").strip(), version,
+                "the version in the changelog")
+    check(gzip.decompress((folder / "NEWS.gz").read_bytes()).startswith(b"# Changelog"), "the release notes")
 
 
 def check_life_of_deb(machine, name, first, second):

@@ -21,7 +21,15 @@ from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT, absolute, main
 from tests.system.cluster.names import replace_files
 from tests.system.package.booted import BootedMachine, new_system
-from tests.system.package.machine import DATA, PROPERTIES, VERSIONS, check_life_of_deb, execute, make_deb
+from tests.system.package.machine import (
+    DATA,
+    PROPERTIES,
+    VERSIONS,
+    check_documents_of_deb,
+    check_life_of_deb,
+    execute,
+    make_deb,
+)
 
 APP = {"dataId": "app.yaml", "group": "G"}
 PASSWORD, SECRET = "a-password", "the secret of this test"
@@ -204,6 +212,7 @@ def check_binary(run, package):
 def test(run):
     site = Site(run)
     check_binary(run, site.first)
+    check_documents_of_deb(site.first, run.folder / "files")
     try:
         site.prepare_machines()
     except Unavailable as reason:

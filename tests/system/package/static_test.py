@@ -11,12 +11,14 @@ from tests.harness.checks import Unavailable, check, check_equal
 from tests.harness.program import ROOT, main, require
 from tests.harness.releases import built
 from tests.system.package.machine import (
+    APACHE_TERMS,
     DATA,
     EXPOSURE_MAX,
     PROPERTIES,
     VERSIONS,
     WARNING,
     check_backup,
+    check_documents_of_deb,
     check_life_of_deb,
     check_no_default_file,
     debian,
@@ -58,6 +60,8 @@ def test_all_forms_have_the_same_program(run):
         check(all(f"\n{x} " in listed for x in ("glibc", "openssl", "sqlite3", "nghttp2", "zlib")), listed)
         licences = (folder / "archive/share/nacre/licences.txt").read_text()
         check("GNU LESSER GENERAL PUBLIC LICENSE" in licences, "the text of glibc's licence")
+        check(APACHE_TERMS in licences, "the text of the Apache licence")
+        check_documents_of_deb(deb, folder / "deb")
 
 
 def check_deb(run, suite):
