@@ -4,6 +4,7 @@
 #include <climits>
 #include <memory>
 #include <string_view>
+#include <utility>
 
 #include <arpa/inet.h>
 #include <ifaddrs.h>
@@ -135,21 +136,20 @@ match compare(const own_identity& own, const std::string& member) {
 } // namespace
 
 std::string first_own_ip() {
+  std::string found = "127.0.0.1";
   ifaddrs* list = nullptr;
   if (getifaddrs(&list) != 0)
-    return "127.0.0.1";
-  std::string found = "127.0.0.1";
-  unsigned best = UINT_MAX;
+    return found;
+  std::pair best(true, UINT_MAX);
   for (auto x = list; x; x = x->ifa_next) {
-    if (!x->ifa_addr || x->ifa_addr->sa_family != AF_INET || (x->ifa_flags & IFF_UP) == 0
-        || (x->ifa_flags & IFF_LOOPBACK) != 0)
+    if (!x->ifa_addr || (x->ifa_flags & IFF_UP) == 0 || (x->ifa_flags & IFF_LOOPBACK) != 0)
       continue;
-    char text[INET_ADDRSTRLEN];
-    auto& address = reinterpret_cast<sockaddr_in*>(x->ifa_addr)->sin_addr;
-    auto index = if_nametoindex(x->ifa_name);
-    if (index < best && inet_ntop(AF_INET, &address, text, sizeof text)) {
-      best = index;
-      found = text;
+    auto text = numeric(*x->ifa_addr);
+    std::pair rank(x->ifa_addr->sa_family == AF_INET6, if_nametoindex(x->ifa_name));
+    bool is_link_local = text.starts_with("fe80:");
+    if (rank < best && !text.empty() && !is_link_local) {
+      best = rank;
+      found = std::move(text);
     }
   }
   freeifaddrs(list);

@@ -10,7 +10,7 @@
 namespace nacre {
 
 /// The IPv4 address of the network interface with the lowest index that is up and not loopback.
-/// 127.0.0.1 if there is none (Nacos `InetUtils`).
+/// Without one, such an IPv6 address that is not link-local, or else 127.0.0.1 (Nacos `InetUtils`).
 std::string first_own_ip();
 
 /// Finds the addresses of hosts. Tests replace it.

@@ -256,7 +256,7 @@ double http_call::form_double_or(std::string_view key, double otherwise) const {
 
 std::string http_call::own_address() const {
   auto& cluster = context().cluster;
-  return cluster ? cluster->self : env.own_ip + ':' + std::to_string(context().options.http.port);
+  return cluster ? cluster->self : join_host_port(env.own_ip, context().options.http.port);
 }
 
 std::string_view http_call::agent() const {
