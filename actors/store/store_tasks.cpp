@@ -6,6 +6,8 @@
 #include <ostream>
 #include <set>
 
+#include <unistd.h>
+
 #include "actors/store/config_effects.hpp"
 #include "actors/store/config_writes.hpp"
 #include "actors/store/durable_files.hpp"
@@ -192,7 +194,14 @@ std::uintmax_t size_of_store(const fs::path& source) {
 }
 
 /// Commands that only read put their copy here.
-fs::path reading_place() { return fs::temp_directory_path() / "nacre-store"; }
+fs::path reading_place() {
+  std::error_code failed;
+  auto folder = fs::temp_directory_path(failed);
+  if (failed || access(folder.c_str(), W_OK) != 0)
+    throw store_error(
+      "this command needs a writable folder for temporary files. Set TMPDIR to one");
+  return folder / "nacre-store";
+}
 
 void require_new(const fs::path& file) {
   std::error_code failed;
