@@ -89,13 +89,23 @@ text_table message_table(const json_value& before, const json_value& now, const 
   return rows;
 }
 
+std::string read_messages(node_client& node) {
+  try {
+    return node.get("/nacre/admin/actors/messages");
+  } catch (const failure& failed) {
+    // Earlier releases take the end of the path for an ID.
+    if (std::string_view(failed.what()) == "the actor id must be a number")
+      throw node.unknown_command();
+    throw;
+  }
+}
+
 void list_messages(call& c) {
-  constexpr auto messages_path = "/nacre/admin/actors/messages";
-  auto first = c.node().get(messages_path);
+  auto first = read_messages(c.node());
   if (c["--output"] == "json")
     return c.show(first, "");
   pause(std::chrono::seconds(1));
-  auto second = c.node().get(messages_path);
+  auto second = read_messages(c.node());
   auto kind = c["--kind"];
   std::ranges::replace(kind, '_', '-');
   c.show(second, message_table(json_answer(first).root(), json_answer(second).root(), kind));

@@ -47,6 +47,9 @@ public:
   /// Host and port, for messages.
   const std::string& name() const { return name_; }
 
+  /// The error for a call that the node's release lacks.
+  failure unknown_command() const;
+
 private:
   std::string target_of(const std::string& path) const;
   /// A sentence that says how to solve this connection problem. Empty if there is no advice.
