@@ -197,7 +197,7 @@ std::uintmax_t size_of_store(const fs::path& source) {
 fs::path reading_place() {
   std::error_code failed;
   auto folder = fs::temp_directory_path(failed);
-  if (failed || access(folder.c_str(), W_OK) != 0)
+  if (failed || ::access(folder.c_str(), W_OK) != 0)
     throw store_error(
       "this command needs a writable folder for temporary files. Set TMPDIR to one");
   return folder / "nacre-store";
