@@ -27,8 +27,9 @@ class Client:
         self.ended = False
         self.news = threading.Condition()
 
-    def start(self, kit, address, namespace, folder, user=None, within_s=TIMEOUT_S, variables=None):
-        """`user` is a name with a password, or nothing. `variables` are added to the environment."""
+    def start(self, kit, address, namespace, folder, user=None, within_s=TIMEOUT_S, variables=None, host=None):
+        """`user` is a name with a password, or nothing. `variables` are added to the environment.
+        On a `host` of a `Network`, the process ends with the thread that has started it."""
         self.folder = folder
         os.makedirs(folder, exist_ok=True)
         command, environment = kit.command(folder, address, namespace)
@@ -44,6 +45,7 @@ class Client:
                 stderr=self.log,
                 text=True,
                 encoding="utf-8",
+                preexec_fn=(lambda: host.enter_as("localhost")) if host else None,
             )
             self.reader = threading.Thread(target=self.read, daemon=True)
             self.reader.start()
