@@ -14,6 +14,7 @@
 
 #include "actors/base/cell.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/tables/caller_table.hpp"
 #include "actors/tables/client_versions.hpp"
 #include "actors/tables/connection_login.hpp"
 #include "protocol/configs/config_entry.hpp"
@@ -116,6 +117,7 @@ struct connection {
   std::atomic<bool> watches{false};
   cell<connection_client_actor> actor;
   connection_login login;
+  connected_caller caller;
   /// Whether `may_push` has ever refused it a push.
   std::atomic<bool> missed_pushes{false};
   connection_rows rows;

@@ -13,6 +13,7 @@ void add_bridge_users_command(command_table& table);
 void add_bridge_finish_commands(command_table& table);
 void add_bridge_setup_commands(command_table& table);
 void add_bridge_status_commands(command_table& table);
+void add_callers_command(command_table& table);
 void add_changes_command(command_table& table);
 void add_cluster_commands(command_table& table);
 void add_config_check_command(command_table& table);

@@ -46,6 +46,7 @@ command_table all_commands(void (*add_more)(command_table&)) {
                    add_actors_command,
                    add_top_command,
                    add_user_commands,
+                   add_callers_command,
                    add_whoami_command,
                    add_bridge_setup_commands,
                    add_bridge_status_commands,

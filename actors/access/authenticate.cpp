@@ -88,21 +88,24 @@ authenticated refused(std::string_view why) {
   return {authenticated::state::refused, nullptr, why};
 }
 
-authenticated accepted(const node_context& node, const access_view::user* user,
-                       std::int64_t expires_s = 0) {
-  if (!user->unlinked_entries.empty())
-    link_new_entries(node, *user);
+authenticated accepted(const access_view::user* user, std::int64_t expires_s = 0) {
   return {authenticated::state::known, user, {}, expires_s};
 }
 
-authenticated by_provider_token(const node_context& node, std::string_view token) {
-  thread_local verified_tokens<provider_view> tokens;
+enum class login_use : std::uint8_t { deciding, observing };
+
+authenticated by_provider_token(const node_context& node, std::string_view token, login_use use) {
+  // One for each use, because a known token isn't admitted again.
+  thread_local verified_tokens<provider_view> admitted, observed;
+  auto& tokens = use == login_use::deciding ? admitted : observed;
   auto& provider = node.access.provider.get().view;
   auto now_s = seconds(node.clock.agreed());
   auto verify = [&]() -> std::variant<token_claims, std::string_view> {
     auto read = read_provider_token(token, provider->keys, node.options.access.oidc, now_s);
     if (auto* valid = std::get_if<provider_claims>(&read))
-      return token_claims{admit_outside_user(node, valid->user, false), valid->expires_s};
+      return token_claims{use == login_use::deciding ? admit_outside_user(node, valid->user, false)
+                                                     : node.access.table.identity_of(valid->user),
+                          valid->expires_s};
     return std::get<std::string_view>(read);
   };
   auto claims = tokens.read(token, provider, now_s, verify);
@@ -113,14 +116,14 @@ authenticated by_provider_token(const node_context& node, std::string_view token
   }
   auto& valid = *std::get<const token_claims*>(claims);
   auto* user = node.access.table.find(valid.user);
-  return user ? accepted(node, user, valid.expires_s) : refused(phrases::no_login);
+  return user ? accepted(user, valid.expires_s) : refused(phrases::no_login);
 }
 
-authenticated by_token(const node_context& node, std::string_view token) {
+authenticated by_token(const node_context& node, std::string_view token, login_use use) {
   if (is_local_credential(node, token))
     return {authenticated::state::known, &local_administrator()};
   if (node.options.access.uses_oidc() && !has_nacos_header(token))
-    return by_provider_token(node, token);
+    return by_provider_token(node, token, use);
   thread_local verified_tokens<std::vector<std::string>> tokens;
   auto& keys = node.access.table.now().token_keys;
   auto now_s = seconds(node.clock.agreed());
@@ -139,7 +142,7 @@ authenticated by_token(const node_context& node, std::string_view token) {
   // Another site with the same key and user has set the password at another time.
   if (password_from_s && *password_from_s < user->tokens_from_s && group == own_group(node))
     return refused(expired);
-  return accepted(node, user, expires_s);
+  return accepted(user, expires_s);
 }
 
 authenticated by_password(const node_context& node, const credentials& x) {
@@ -170,7 +173,18 @@ authenticated by_ldap(const node_context& node, const credentials& x) {
   if (!identity)
     return {authenticated::state::unchecked};
   auto* user = identity->empty() ? nullptr : node.access.table.find(*identity);
-  return user ? accepted(node, user) : refused(phrases::no_login);
+  return user ? accepted(user) : refused(phrases::no_login);
+}
+
+authenticated identify(const node_context& node, const credentials& x, login_use use) {
+  if (!x.token.empty())
+    return by_token(node, x.token, use);
+  if (is_for_ldap(node, x.user))
+    return by_ldap(node, x);
+  // No user can have such a name or password, so there is nothing to check.
+  if (x.user.empty() || x.user.size() > name_bytes_max || check_password(x.password))
+    return refused(phrases::no_login);
+  return by_password(node, x);
 }
 
 } // namespace
@@ -194,14 +208,25 @@ bool knows_users(const node_context& node) {
 }
 
 authenticated authenticate(const node_context& node, const credentials& x) {
-  if (!x.token.empty())
-    return by_token(node, x.token);
-  if (is_for_ldap(node, x.user))
-    return by_ldap(node, x);
-  // No user can have such a name or password, so there is nothing to check.
-  if (x.user.empty() || x.user.size() > name_bytes_max || check_password(x.password))
-    return refused(phrases::no_login);
-  return by_password(node, x);
+  auto who = identify(node, x, login_use::deciding);
+  if (who.user && !who.user->unlinked_entries.empty())
+    link_new_entries(node, *who.user);
+  return who;
+}
+
+authenticated peek_at_login(const node_context& node, const credentials& x) {
+  return identify(node, x, login_use::observing);
+}
+
+std::optional<seen_login> as_seen(const credentials& x, const authenticated& who) {
+  if (who.user == &local_administrator())
+    return std::nullopt;
+  if (who.user)
+    return seen_login{login_state::valid, who.user};
+  if (x.token.empty() && x.user.empty())
+    return seen_login{login_state::none};
+  return seen_login{who.what == authenticated::state::unchecked ? login_state::unchecked
+                                                                : login_state::invalid};
 }
 
 void request_check(const node_context& node, const credentials& x, std::string address,

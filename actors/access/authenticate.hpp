@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -62,6 +63,13 @@ inline constexpr std::string_view users_unknown =
 
 /// Never waits, any thread.
 authenticated authenticate(const node_context& node, const credentials& x);
+
+/// What `authenticate` would find, for the `caller_table`. Links no account, and logs nothing.
+authenticated peek_at_login(const node_context& node, const credentials& x);
+
+/// @param who the result of `authenticate` or `peek_at_login`
+/// @returns nothing for the local credential, which is no caller
+std::optional<seen_login> as_seen(const credentials& x, const authenticated& who);
 
 /// Passes unchecked login data to the actor that can check it, see `check_login` and `check_token`.
 /// @param address the peer of the connection

@@ -73,6 +73,8 @@ std::vector<json_value> listed_versions(const json_value& list) {
 }
 
 error check_permission(const node_context& node, const author& by, const access_request& x) {
+  if (by.observe)
+    by.observe(x);
   if (by.identity.empty() || is_allowed(node.access.table.find(by.identity), x))
     return {};
   std::string what = x.needed.what == protection::kind::naming

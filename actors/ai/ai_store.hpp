@@ -41,6 +41,8 @@ struct author {
   std::string text;
   /// For `access_table::find`. Empty if the author may do everything.
   std::string identity = {};
+  /// Is told each permission that `check_permission` looks for. May be empty.
+  std::function<void(const access_request&)> observe = {};
 };
 
 /// Refuses what the author may not do besides changing the server or agent that the request names.

@@ -103,7 +103,9 @@ public:
   }
 
   void operator()(const replicated::access_changed& x) const {
-    context_->access.table.set(x.now);
+    auto& access = context_->access;
+    access.table.set(x.now);
+    access.callers.set_recording(access.table.now().view.has_admin(), context_->clock.steady());
     if (auto keeper = context_->access.keeper.get(); keeper && !x.now->users.empty())
       caf::anon_send(keeper, users_changed{});
     complete(answer_);

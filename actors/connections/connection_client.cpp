@@ -300,6 +300,7 @@ void connection_client_state::on(const client_disconnected& msg) {
     self->send(context->configs.listeners.get(), listening_client_gone{connection});
   if (!context->stopping && has_moved(msg.why))
     return outlast_client();
+  context->access.callers.adopt(connection->caller, connection->info.id);
   // Remove the connection from the table first. Otherwise, a service that restarts now would take
   // over its data.
   context->connections.table.remove(connection->info.id);
@@ -449,6 +450,7 @@ connection_table::admission open_connection(caf::actor_system& system,
   auto now = context->clock.steady();
   if (!context->memory.all.admits(now))
     return connection_table::admission::no_memory;
+  connection->caller.is_earlier = !context->access.callers.is_recording();
   auto admission =
     context->connections.table.add(connection, opts.connections_max, opts.connections_per_ip_max);
   auto& refused = context->connections.refused;

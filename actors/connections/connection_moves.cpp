@@ -106,8 +106,10 @@ void connection_client_state::remove_moved(steady_time now) {
   std::erase_if(kept_until, [now](auto& x) { return x.second <= now; });
   bool is_last = kept_until.empty() && now >= *moved_until;
   // First, as when a connection closes: a service that restarts now would take over the data.
-  if (is_last)
+  if (is_last) {
+    context->access.callers.adopt(connection->caller, connection->info.id);
     context->connections.table.remove(connection->info.id);
+  }
   for (auto& x : due) {
     publications.erase(x->lease->service);
     send_withdrawal(x->lease, {change_reason::connection_closed});

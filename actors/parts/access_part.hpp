@@ -8,6 +8,7 @@
 #include "actors/base/cell.hpp"
 #include "actors/interfaces.hpp"
 #include "actors/tables/access_table.hpp"
+#include "actors/tables/caller_table.hpp"
 #include "actors/tables/known_logins.hpp"
 #include "actors/tables/outside_logins.hpp"
 #include "protocol/log_limiter.hpp"
@@ -19,14 +20,20 @@ struct provider_version {
   std::shared_ptr<const provider_view> view = std::make_shared<const provider_view>();
 };
 
+/// Counts requests without a valid login or permission.
+struct refused_requests {
+  void add(steady_time now) {
+    ++total;
+    last = now;
+  }
+
+  std::atomic<std::uint64_t> total{0};
+  std::atomic<steady_time> last{never};
+};
+
 /// Users and their permissions.
 struct access_part {
   explicit access_part(const access_options& options) : table(options) {}
-
-  void count_refused_registration(steady_time now) {
-    ++refused_registrations;
-    registration_refused_at = now;
-  }
 
   access_table table;
   known_logins logins;
@@ -41,9 +48,11 @@ struct access_part {
   /// Limits the lines about single users.
   mutable log_limiter login_notes{20};
 
-  /// Registrations and heartbeats without a valid login or permission, and when the last one came.
-  std::atomic<std::uint64_t> refused_registrations{0};
-  std::atomic<steady_time> registration_refused_at{never};
+  /// Registrations and heartbeats.
+  refused_requests refused_registrations;
+  /// Subscriptions, lists, configurations and listeners.
+  refused_requests refused_reads;
+  caller_table callers;
 
   cell<access_keeper_actor> keeper;
   cell<ldap_keeper_actor> ldap;

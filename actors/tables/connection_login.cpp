@@ -2,11 +2,11 @@
 
 namespace nacre {
 
-bool connection_login::facts::describe(const access_view::user& x) const {
+bool login_facts::describe(const access_view::user& x) const {
   return x.tokens_from_s == tokens_from_s && x.identity() == identity && x.mark == password_mark;
 }
 
-const access_view::user* connection_login::facts::user_in(const access_table& access) const {
+const access_view::user* login_facts::user_in(const access_table& access) const {
   auto* user = access.find(identity);
   return user && describe(*user) ? user : nullptr;
 }
@@ -16,8 +16,7 @@ void connection_login::presented(const access_table& access, const access_view::
   auto known = facts_.get();
   if (known && known->describe(who))
     return;
-  auto fresh =
-    std::make_shared<const facts>(facts{who.identity(), is_local, who.mark, who.tokens_from_s});
+  auto fresh = std::make_shared<const login_facts>(login_facts::of(who, is_local));
   if (reads || !known || (!known->is_local && !known->user_in(access)))
     facts_.set(std::move(fresh));
 }

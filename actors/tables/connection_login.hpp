@@ -9,6 +9,23 @@
 
 namespace nacre {
 
+/// A login that was valid. A new password changes the last two fields, and so does a new user with
+/// the same name.
+struct login_facts {
+  std::string identity;
+  bool is_local = false;
+  std::string password_mark;
+  std::int64_t tokens_from_s = 0;
+
+  static login_facts of(const access_view::user& x, bool is_local = false) {
+    return {x.identity(), is_local, x.mark, x.tokens_from_s};
+  }
+
+  bool describe(const access_view::user& x) const;
+  /// Null if the login is revoked.
+  const access_view::user* user_in(const access_table& access) const;
+};
+
 /// The login that decides which pushes a gRPC connection gets. It outlasts the expiry of its token,
 /// because SDKs that only listen send no new one. Thread-safe.
 class connection_login {
@@ -23,19 +40,7 @@ public:
   bool allows(const access_table& access, const access_request& x) const;
 
 private:
-  /// A new password changes the last two, and so does a new user with the same name.
-  struct facts {
-    std::string identity;
-    bool is_local;
-    std::string password_mark;
-    std::int64_t tokens_from_s;
-
-    bool describe(const access_view::user& x) const;
-    /// Null if the login is revoked.
-    const access_view::user* user_in(const access_table& access) const;
-  };
-
-  cell<std::shared_ptr<const facts>> facts_;
+  cell<std::shared_ptr<const login_facts>> facts_;
 };
 
 } // namespace nacre

@@ -94,8 +94,19 @@ groups:
         annotations:
           summary: "Applications can't register, because they have no valid login or permission"
           description: >-
-            nacre audit --result refused lists the clients. Give these applications a user with
-            write permission.
+            nacre users callers lists the clients. Give these applications a user with write
+            permission.
+
+      - alert: NacreReadsRefused
+        expr: sum without (instance) (rate(nacre_reads_refused_total[1m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Applications can't read services or configurations, because they have no valid login or permission"
+          description: >-
+            nacre users callers lists the clients. Give these applications a user with read
+            permission.
 
       # --- cluster ---
 

@@ -45,7 +45,8 @@ ai::author author_of(const rpc_call& call) {
   auto& ip = call.client->info.client_ip;
   bool is_unlimited = call.identity() == local_administrator().name
                       && !call.context().access.table.find(call.identity());
-  return {call.user, ip, asked_by(call.user, ip), is_unlimited ? "" : call.identity()};
+  return {call.user, ip, asked_by(call.user, ip), is_unlimited ? "" : call.identity(),
+          need_observer(call)};
 }
 
 /// Answers a query from memory, or in the row's queue if a content is long or on the disk.

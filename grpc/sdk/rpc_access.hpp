@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "actors/access/authenticate.hpp"
@@ -24,9 +25,12 @@ struct unchecked_login {
 };
 
 /// The login is in the headers of the envelope or, rarely, in those of the body.
-authenticated sender_of(const rpc_call& call, const parsed_body& body);
+credentials login_of(const rpc_call& call, const parsed_body& body);
 /// The same without parsing the body.
-authenticated sender_of_long(const rpc_call& call);
+kept_credentials login_of_long(const rpc_call& call);
+
+/// Throws `unchecked_login` instead of returning that state.
+authenticated sender_with(const rpc_call& call, const credentials& login);
 
 /// Lets the token of a request that needs no login replace a revoked login of its connection.
 void note_optional_token(const rpc_call& call);
@@ -35,17 +39,45 @@ void note_optional_token(const rpc_call& call);
 /// @param reads the request is an allowed query or subscription
 void note_sender(rpc_call& call, const access_view::user& who, bool reads);
 
-// Whether a user may send a request. One function for each type of request.
-bool may_send(const access_view::user& who, const access_rule& rule, const empty_request& x);
-/// Checks requests for one service and for lists of services. Lists need a permission for the whole
-/// group.
-bool may_send(const access_view::user& who, const access_rule& rule, const named_request& x);
+/// Returns whether to go on with the next one.
+using need_visitor = std::function<bool(const access_request&)>;
+
+// Visit each permission that a request needs, and return false if the visitor does. One function
+// for each type of request.
+bool visit_needs(const access_rule& rule, const empty_request& x, const need_visitor& visit);
+/// Requests for one service and for lists of services. Lists need a permission for the whole group.
+bool visit_needs(const access_rule& rule, const named_request& x, const need_visitor& visit);
 /// The permission must cover everything that the pattern can match, also later ones.
-bool may_send(const access_view::user& who, const access_rule& rule, const fuzzy_watch_request& x);
-bool may_send(const access_view::user& who, const access_rule& rule, const config_request& x);
-bool may_send(const access_view::user& who, const access_rule& rule, const ai_request& x);
+bool visit_needs(const access_rule& rule, const fuzzy_watch_request& x, const need_visitor& visit);
+bool visit_needs(const access_rule& rule, const config_request& x, const need_visitor& visit);
+bool visit_needs(const access_rule& rule, const ai_request& x, const need_visitor& visit);
 /// Each configuration needs a permission.
-bool may_send(const access_view::user& who, const access_rule& rule,
-              const config_listen_request& x);
+bool visit_needs(const access_rule& rule, const config_listen_request& x,
+                 const need_visitor& visit);
+
+template <class Request>
+bool may_send(const access_view::user& who, const access_rule& rule, const Request& request) {
+  return visit_needs(rule, request, [&](auto& x) { return is_allowed(&who, x); });
+}
+
+// --- the `caller_table` ---
+
+/// @param lacking what the login doesn't allow, or null
+void note_caller(const rpc_call& call, const seen_login& login, const access_request* lacking);
+
+/// Records the login of a request, and all that it lacks.
+template <class Request>
+void observe_request(const rpc_call& call, const seen_login& login, const access_rule& rule,
+                     const Request& request) {
+  note_caller(call, login, nullptr);
+  visit_needs(rule, request, [&](const access_request& x) {
+    if (!is_allowed(login.user, x))
+      call.client->caller.note_need(x);
+    return true;
+  });
+}
+
+/// Records further permissions that a handler looks for. The result may outlive the call.
+std::function<void(const access_request&)> need_observer(const rpc_call& call);
 
 } // namespace nacre

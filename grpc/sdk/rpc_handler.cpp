@@ -18,7 +18,12 @@ std::string_view why_forbidden(const authenticated& who) {
 void rpc_handler::handle_long(rpc_call& call) const {
   if (is_protected(call)) {
     require_data(call);
-    if (auto who = sender_of_long(call); !may_be_allowed(who.user, rule_.needed, rule_.action)) {
+    auto login = login_of_long(call);
+    auto who = sender_with(call, login.get());
+    if (!may_be_allowed(who.user, rule_.needed, rule_.action)) {
+      auto lacking = unread_request(rule_.needed, rule_.action);
+      if (auto seen = is_observed(call) ? as_seen(login.get(), who) : std::nullopt)
+        note_caller(call, *seen, &lacking);
       if (who.user)
         note_sender(call, *who.user, false);
       audit_unread_refusal(call, rule_, why_forbidden(who));
@@ -79,8 +84,11 @@ void rpc_handler::refuse(const rpc_call& call, const authenticated& who) const {
   if (!knows_users(call.context()))
     call.refuse(failure(response_, rpc_error::server_error, users_unknown, defaults_),
                 users_unknown);
-  if (rule_.needed.what == protection::kind::naming && rule_.action == access_action::write)
-    call.context().access.count_refused_registration(call.context().clock.steady());
+  auto& node = call.context();
+  if (rule_.action == access_action::read)
+    node.access.refused_reads.add(node.clock.steady());
+  else if (rule_.needed.what == protection::kind::naming)
+    node.access.refused_registrations.add(node.clock.steady());
   auto why = why_forbidden(who);
   call.refuse(failure(response_, rpc_error::forbidden, why, defaults_), why);
 }

@@ -66,12 +66,19 @@ private:
   /// Answers the request and leaves if its sender may not send it.
   template <class Request>
   void check(rpc_call& call, const parsed_body& body, const Request& request) const {
-    authenticated who;
-    bool is_allowed = !is_protected(call);
-    if (!is_allowed) {
-      who = sender_of(call, body);
-      is_allowed = who.user && may_send(*who.user, rule_, request);
-    }
+    if (is_protected(call))
+      decide(call, login_of(call, body), request);
+    else if (is_observed(call))
+      observe(call, login_of(call, body), request);
+    call.audit = audited_request(call, request);
+  }
+
+  template <class Request>
+  void decide(rpc_call& call, const credentials& login, const Request& request) const {
+    auto who = sender_with(call, login);
+    bool is_allowed = who.user && may_send(*who.user, rule_, request);
+    if (auto seen = is_observed(call) ? as_seen(login, who) : std::nullopt)
+      is_allowed ? note_caller(call, *seen, nullptr) : observe_request(call, *seen, rule_, request);
     if (!is_allowed) {
       if constexpr (std::is_same_v<Request, instance_request>)
         log_refused_registration(call.context(), request.key(), call.client->info.remote_ip, who);
@@ -83,7 +90,13 @@ private:
       note_sender(call, *who.user, is_allowed && rule_.action == access_action::read);
     if (!is_allowed)
       refuse(call, who);
-    call.audit = audited_request(call, request);
+  }
+
+  /// Records what `decide` would do.
+  template <class Request>
+  void observe(const rpc_call& call, const credentials& login, const Request& request) const {
+    if (auto seen = as_seen(login, peek_at_login(call.context(), login)))
+      observe_request(call, *seen, rule_, request);
   }
 
   /// Answers the request and leaves if it needs configurations, and this node serves none.
@@ -93,6 +106,10 @@ private:
   }
   void require_configs(const rpc_call& call) const;
   bool is_protected(const rpc_call& call) const;
+  bool is_observed(const rpc_call& call) const {
+    return call.context().access.callers.is_recording()
+           && rule_.needed.what != protection::kind::open;
+  }
   [[noreturn]] void refuse(const rpc_call& call, const authenticated& who) const;
 
   access_rule rule_;

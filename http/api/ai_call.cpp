@@ -1,5 +1,6 @@
 #include "http/api/ai_call.hpp"
 
+#include "http/server/observe_caller.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/copy_json.hpp"
 
@@ -34,7 +35,7 @@ std::string ai_json(const http_call& c, std::string_view name) {
 
 ai::author ai_author(const http_call& c) {
   return {c.caller ? c.caller->name : "", c.source_ip(), c.asked_by(),
-          c.caller && !c.caller->is_admin ? c.caller->identity() : ""};
+          c.caller && !c.caller->is_admin ? c.caller->identity() : "", need_observer(c)};
 }
 
 bool is_partial_search(const http_call& c) { return c.optional("search") == "blur"; }

@@ -39,6 +39,7 @@ const std::vector<api_topic>& api_topics() {
     {"Users", user_calls},
     {"Roles", role_calls},
     {"Permissions", permission_calls},
+    {"Callers that would be refused", caller_calls},
     {"The caller", me_calls},
     {"Health of the node", state_calls},
     {"Health of the cluster", status_calls},

@@ -46,6 +46,7 @@ std::vector<api_call> me_calls();
 
 // Services and configurations together
 std::vector<api_call> search_calls();
+std::vector<api_call> caller_calls();
 std::vector<api_call> change_calls();
 
 // The node and its cluster

@@ -3,6 +3,7 @@
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/config_call.hpp"
+#include "http/server/observe_caller.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/phrases.hpp"
 #include "protocol/request_sizes.hpp"
@@ -53,9 +54,19 @@ milliseconds patience_of(const http_call& c) {
 
 /// Each configuration needs a permission, not only one of them.
 void require_permissions(const http_call& c, const std::vector<config_and_version>& lines) {
-  for (auto& x : lines)
-    if (!may_access(c, x.key, access_action::read))
-      throw refusal{container_error(403, phrases::no_permission, c.request.uri)};
+  bool is_refused = false;
+  for (auto& x : lines) {
+    auto& key = x.key;
+    bool may_read = may_access(c, key, access_action::read);
+    if (!may_read || !c.caller)
+      observe_need(c,
+                   {needs_config, access_action::read, key.namespace_id, key.group, key.data_id});
+    is_refused = is_refused || !may_read;
+  }
+  if (!is_refused)
+    return;
+  c.context().access.refused_reads.add(c.context().clock.steady());
+  throw refusal{container_error(403, phrases::no_permission, c.request.uri)};
 }
 
 /// The memory that a poll needs beyond the free amount.
@@ -158,13 +169,14 @@ std::vector<api_call> config_listener_calls() {
   constexpr auto one = uncached(named_config);
   constexpr auto all = uncached(all_in_namespace);
   constexpr call_details cached{.config = named_config};
+  constexpr call_details polls{.config = named_config, .only_reads = true};
   constexpr call_details by_key{.config = config_in_key};
   constexpr auto listeners = "Lists the clients that listen to a configuration";
   constexpr auto listened = "Lists the configurations that a client listens to";
   return {
     // `poll_call` checks the permission for each configuration.
     {post, "/v1/cs/configs/listener", main_api, poll_call, v1, needs_login(reveals::permitted),
-     cost::small, "Waits until one of the listed configurations changes", cached},
+     cost::small, "Waits until one of the listed configurations changes", polls},
 
     {get, "/v1/cs/configs/listener", main_api, list_listeners, v1, needs_config, cost::report,
      listeners, cached},

@@ -7,6 +7,7 @@
 #include "http/api/config_check.hpp"
 #include "http/api/review_call.hpp"
 #include "http/api/rollouts.hpp"
+#include "http/server/observe_caller.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/parse_span.hpp"
 #include "protocol/phrases.hpp"
@@ -102,7 +103,10 @@ config_draft_ptr required_draft(const http_call& c, std::optional<access_action>
   auto draft = c.context().configs.reviews.get()->find(static_cast<std::uint64_t>(*id));
   if (!draft)
     refuse_review(404, "there is no draft " + std::to_string(*id));
-  if (action && !may_access(c, key_of(draft->what), *action))
+  const auto& key = key_of(draft->what);
+  if (action)
+    observe_need(c, {needs_config, *action, key.namespace_id, key.group, key.data_id});
+  if (action && !may_access(c, key, *action))
     refuse_review(403, std::string("this needs the permission to ")
                          + (action == access_action::read ? "read" : "write")
                          + " the configuration of the draft");

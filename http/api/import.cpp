@@ -8,6 +8,7 @@
 #include "http/api/config_transfer.hpp"
 #include "http/api/record_import.hpp"
 #include "http/server/check_access.hpp"
+#include "http/server/observe_caller.hpp"
 #include "import/read_sql.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/phrases.hpp"
@@ -25,7 +26,10 @@ constexpr auto use_the_command = ". Use the command nacre import, which reads th
 
 /// Without a caller, the call needs no login. Consoles look for the start of the error.
 void require_admin_for_sql(const http_call& c) {
-  if (c.caller && !c.caller->is_admin && uploaded_file(c))
+  if (!uploaded_file(c))
+    return;
+  observe_need(c, {needs_admin, access_action::write});
+  if (c.caller && !c.caller->is_admin)
     throw refusal{container_error(403,
                                   std::string(phrases::no_permission)
                                     + " Only an administrator can upload an SQL file"

@@ -7,6 +7,7 @@
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
 #include "http/api/standby_feed.hpp"
+#include "http/server/observe_caller.hpp"
 #include "net/gzip.hpp"
 #include "protocol/sites/config_feed.hpp"
 #include "protocol/sites/move_evidence.hpp"
@@ -53,6 +54,7 @@ std::vector<watch_pattern> permitted_patterns(const http_call& c) {
     auto x = text.size() > watch_text_bytes_max ? std::nullopt : parse_watch_pattern(text);
     if (!x)
       refuse_parameter("match must have the form namespace>>group>>name");
+    observe_need(c, {needs_naming, access_action::read, x->namespace_id, x->group, x->name});
     if (!rights.may_read(service_key_view{x->namespace_id, x->group, x->name}))
       throw refusal{
         own_error(403, c.caller->name + " may not read the services " + services_of_pattern(text))};
@@ -107,6 +109,8 @@ void write_group(json_writer& out, const http_call& c, const read_rights& rights
     refuse_parameter("group must have the form namespace/group/digest");
   config_group group{std::string(parts[0]), std::string(parts[1])};
   auto digest = parts.size() > 2 ? parts[2] : std::string_view();
+  if (!group.is_whole_namespace())
+    observe_need(c, {needs_config, access_action::read, group.namespace_id, group.group});
   out.begin_object();
   if (group.is_whole_namespace() ? !rights.may_read_configs_of(group.namespace_id)
                                  : !rights.may_read(group.key())) {

@@ -123,7 +123,10 @@ void add_group(metric_families& out, const node_context& node) {
 void add_logins(metric_families& out, const node_context& node) {
   out.push_back(counters("nacre_registrations_refused_total",
                          "Registrations and heartbeats without a valid login or permission",
-                         {{{}, number(node.access.refused_registrations.load())}}));
+                         {{{}, number(node.access.refused_registrations.total.load())}}));
+  out.push_back(counters("nacre_reads_refused_total",
+                         "Queries, subscriptions and listeners without a valid login or permission",
+                         {{{}, number(node.access.refused_reads.total.load())}}));
   // With the group, an alert only compares the nodes of one cluster.
   auto store = node.store.view.get();
   std::vector<sample> rows;

@@ -2,6 +2,8 @@
 
 #include "actors/access/log_refusal.hpp"
 #include "config/base64.hpp"
+#include "http/server/observe_caller.hpp"
+#include "http/server/request_need.hpp"
 #include "http/server/router.hpp"
 #include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
@@ -10,46 +12,15 @@ namespace nacre {
 
 namespace {
 
-/// The service that the request needs a permission for.
-service_ref protected_service(const http_call& c, const api_call& found) {
-  if (found.more.service) {
-    if (auto named = found.more.service(c))
-      return named;
-  } else if (!is_blank(c.params.find("serviceName").value_or(""))) {
-    return c.service();
-  }
-  // The handler reports that the name is missing.
-  return make_service_ref({c.namespace_id(), "", ""});
+bool may_send(const http_call& c, const api_call& found, const access_view::user* who) {
+  return who && with_need(c, found, [&](const access_request& x) { return is_allowed(who, x); });
 }
 
-bool may_send(const http_call& c, const api_call& found, const access_view::user* who) {
-  access_request x{found.needs, found.action()};
-  if (who && x.needed.what == protection::kind::config) {
-    auto key = found.more.config(c);
-    x.namespace_id = key.namespace_id;
-    x.group = key.group;
-    x.name = key.data_id;
-    return is_allowed(who, x);
-  }
-  if (who && x.needed.what == protection::kind::ai) {
-    auto named = found.more.ai(c);
-    x.namespace_id = named.namespace_id;
-    x.name = named.name;
-    return is_allowed(who, x);
-  }
-  if (!who || x.needed.what != protection::kind::naming)
-    return is_allowed(who, x);
-  if (!found.more.service && !c.v1_service.name.empty()) { // frequent, so avoid the look-up below
-    x.namespace_id = c.namespace_id();
-    x.group = c.v1_service.group;
-    x.name = c.v1_service.name;
-    return is_allowed(who, x);
-  }
-  auto service = protected_service(c, found);
-  x.namespace_id = service->namespace_id;
-  x.group = service->group;
-  x.name = service->name;
-  return is_allowed(who, x);
+/// What applications read, unlike operators and their tools.
+bool is_read_of_client(const api_call& x) {
+  using enum protection::kind;
+  return x.scope == main_api && x.style != api_style::own && x.action() == access_action::read
+         && x.needs.shows != reveals::nothing && x.needs.what != admin && x.needs.what != fixed;
 }
 
 void log_if_hidden(const http_call& c, const api_call& found, const authenticated& who) {
@@ -114,6 +85,15 @@ bool is_protected(const http_call& c, const api_call& row) {
              || access.protects(console_api));
 }
 
+bool would_be_protected(const http_call& c, const api_call& row) {
+  auto& opts = c.context().options.access;
+  auto is_on = [&](access_scope x) {
+    return (x != admin_api || opts.admin_enabled != false)
+           && (x != console_api || opts.console_enabled != false);
+  };
+  return is_on(row.scope) || is_on(c.routes->port()) || row.needs.what == protection::kind::admin;
+}
+
 credentials login_of(http_call& c, const api_call& found) {
   auto login = c.credentials();
   // Here, the parameters `username` and `password` describe the user to change, not the caller.
@@ -152,9 +132,12 @@ read_caller reader_of(http_call& c) {
   return {user ? user->identity() : "", user == &local_administrator(), c.request.remote_ip};
 }
 
-std::optional<reply> check_access(http_call& c, const api_call& found, const authenticated& who) {
+std::optional<reply> check_access(http_call& c, const api_call& found, const credentials& login,
+                                  const authenticated& who) {
   set_caller(c, who.user);
-  if (may_send(c, found, who.user))
+  bool may = may_send(c, found, who.user);
+  observe_checked(c, found, login, who, may ? access_result::allowed : access_result::refused);
+  if (may)
     return std::nullopt;
   return refuse_access(c, found, who);
 }
@@ -163,8 +146,11 @@ reply refuse_access(http_call& c, const api_call& found, const authenticated& wh
   set_caller(c, who.user);
   if (!knows_users(c.context()))
     return container_error(503, users_unknown, c.request.uri);
+  auto& node = c.context();
   if (found.more.registers)
-    c.context().access.count_refused_registration(c.context().clock.steady());
+    node.access.refused_registrations.add(node.clock.steady());
+  else if (is_read_of_client(found))
+    node.access.refused_reads.add(node.clock.steady());
   log_if_hidden(c, found, who);
   return container_error(403, refusal_text(found, who), c.request.uri);
 }

@@ -17,6 +17,10 @@ enum class login_result : std::uint8_t { none, right, wrong };
 /// of the port asks for one, and any switch does for the calls of administrators.
 bool is_protected(const http_call& c, const api_call& row);
 
+/// Whether `is_protected` would hold with `nacos.core.auth.enabled` and the other options as they
+/// are.
+bool would_be_protected(const http_call& c, const api_call& row);
+
 /// What the request contains to prove who sent it. Valid as long as `c`.
 credentials login_of(http_call& c, const api_call& found);
 
@@ -29,7 +33,9 @@ authenticated sender_of(const http_call& c, const credentials& login, login_resu
 read_caller reader_of(http_call& c);
 
 /// Sets `c.caller`, and refuses the request if `who` may not send it.
-std::optional<reply> check_access(http_call& c, const api_call& found, const authenticated& who);
+/// @param found a row that is not open to all
+std::optional<reply> check_access(http_call& c, const api_call& found, const credentials& login,
+                                  const authenticated& who);
 
 /// Sets `c.caller`, and returns the error for a caller who may not send the request.
 reply refuse_access(http_call& c, const api_call& found, const authenticated& who);

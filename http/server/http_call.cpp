@@ -263,6 +263,8 @@ std::string_view http_call::agent() const {
   return request.user_agent.empty() ? request.client_version : request.user_agent;
 }
 
+std::string_view http_call::raw_source_ip() const { return told_source(request); }
+
 std::string http_call::source_ip() const {
   auto from = shortened(told_source(request), 64); // the committed history stores it
   make_valid_utf8(from);

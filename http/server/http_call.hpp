@@ -33,6 +33,13 @@ struct known_caller {
   const std::string& identity() const { return outside_identity.empty() ? name : outside_identity; }
 };
 
+/// The sender of a request in the `caller_table`.
+struct observed_caller {
+  std::uint64_t key = 0;
+  /// Empty without a valid login.
+  std::string identity;
+};
+
 /// Thrown by `http_call::defer`.
 struct deferred_call {};
 
@@ -118,6 +125,8 @@ public:
 
   /// The client's address as proxies report it, so it can be any UTF-8 text of up to 64 bytes.
   std::string source_ip() const;
+  /// The same as it was sent, in any bytes.
+  std::string_view raw_source_ip() const;
 
   /// Who sent the request, for logs and histories: `alice@10.0.0.5`, or only the address if the
   /// call needed no login.
@@ -184,6 +193,8 @@ public:
   grouped_parts v1_service;
   /// Set if the call needed a login.
   std::optional<known_caller> caller;
+  /// Set if the call is recorded. Only for `observe_caller.hpp`.
+  std::optional<observed_caller> observed;
   /// The decoded header `Authorization: Basic`. Set by the check of the login.
   std::string basic_login;
   /// How much of this call is recorded. The handlers of frequent calls reduce it.

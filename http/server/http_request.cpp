@@ -29,6 +29,7 @@ void http_request::set_header(std::string_view name, std::string_view value) {
     {"betaIps", &http_request::beta_ips},
     {"casMd5", &http_request::cas_md5},
     {"Vipserver-Tag", &http_request::client_tag},
+    {"Client-AppName", &http_request::client_app},
     {"Long-Pulling-Timeout", &http_request::poll_timeout},
     {"Long-Pulling-Timeout-No-Hangup", &http_request::poll_without_waiting},
   };

@@ -63,6 +63,7 @@ struct http_request {
   std::string_view beta_ips;
   std::string_view cas_md5;
   std::string_view client_tag;
+  std::string_view client_app;
   std::string_view poll_timeout;
   std::string_view poll_without_waiting;
   /// The peer of the connection: the client or a proxy.
@@ -70,33 +71,13 @@ struct http_request {
 
   /// All views, for code that copies their texts.
   auto texts() {
-    return std::array{&method_name,
-                      &uri,
-                      &query,
-                      &body,
-                      &content_type,
-                      &user_agent,
-                      &client_version,
-                      &forwarded_for,
-                      &real_ip,
-                      &authorization,
-                      &access_token,
-                      &username,
-                      &password,
-                      &host,
-                      &accept_encoding,
-                      &known_versions,
-                      &origin,
-                      &fetch_site,
-                      &forwarded,
-                      &forwarded_host,
-                      &next_method,
-                      &next_headers,
-                      &beta_ips,
-                      &cas_md5,
-                      &client_tag,
-                      &poll_timeout,
-                      &poll_without_waiting};
+    return std::array{&method_name,  &uri,           &query,           &body,
+                      &content_type, &user_agent,    &client_version,  &forwarded_for,
+                      &real_ip,      &authorization, &access_token,    &username,
+                      &password,     &host,          &accept_encoding, &known_versions,
+                      &origin,       &fetch_site,    &forwarded,       &forwarded_host,
+                      &next_method,  &next_headers,  &beta_ips,        &cas_md5,
+                      &client_tag,   &client_app,    &poll_timeout,    &poll_without_waiting};
   }
 
   /// The size of all texts, which a copy needs.

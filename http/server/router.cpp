@@ -9,6 +9,7 @@
 #include "http/server/kept_request.hpp"
 #include "http/server/live_reads.hpp"
 #include "http/server/missing_calls.hpp"
+#include "http/server/observe_caller.hpp"
 #include "http/server/relay.hpp"
 #include "http/server/request_body.hpp"
 #include "http/server/web_pages.hpp"
@@ -225,13 +226,16 @@ std::optional<reply> router::check_and_call(http_call& c, const api_call& found,
   if (!is_read(c.request.method))
     if (auto refused = refuse_foreign_page(c.request, c.context().options.http.allowed_origins))
       return refused;
-  if (found.needs.what != protection::kind::open && is_protected(c, found)) {
+  bool is_open = found.needs.what == protection::kind::open;
+  if (!is_open && is_protected(c, found)) {
     auto login = login_of(c, found);
     auto who = sender_of(c, login, made.login);
     if (who.what == authenticated::state::unchecked)
       return check_password(c, login, made);
-    if (auto refused = check_access(c, found, who))
+    if (auto refused = check_access(c, found, login, who))
       return refused;
+  } else if (!is_open) {
+    observe_open(c, found);
   }
   if (found.style != api_style::own)
     if (auto refused = check_parameters(c, found))
@@ -291,8 +295,10 @@ std::optional<reply> router::answer_long(http_call& c, std::string_view path, de
     auto who = sender_of(c, login, made.login);
     if (who.what == authenticated::state::unchecked)
       return check_password(c, login, made);
-    if (!may_be_allowed(who.user, row.needs, row.action()))
+    if (!may_be_allowed(who.user, row.needs, row.action())) {
+      observe_checked(c, row, login, who, access_result::refused_unread);
       return refuse_access(c, row, who);
+    }
     checked.emplace(login);
     c.params = {};
   }

@@ -34,8 +34,8 @@ constexpr milliseconds lead_max = 5s;
 /// For how long a refused link is reported.
 constexpr milliseconds refusal_shown = 60s;
 
-/// The same for a registration, which some SDKs don't repeat.
-constexpr milliseconds refused_registration_shown = std::chrono::hours(1);
+/// The same for a client's request, which some SDKs don't repeat.
+constexpr milliseconds refused_request_shown = std::chrono::hours(1);
 
 /// Below this, the data folder needs more space soon.
 constexpr std::uintmax_t free_bytes_min = 512 * 1024 * 1024;
@@ -86,7 +86,7 @@ public:
       warning("console-open", self_, std::string(open_console_text),
               std::string(open_console_remedy));
     check_login_provider();
-    check_refused_registrations();
+    check_refused_requests();
     check_withheld_pushes();
     add_discovery_problems(all_, node_, self_);
     add_site_problems(all_, node_, self_);
@@ -281,14 +281,23 @@ private:
   }
 
   /// Only a warning, because anyone can send such requests.
-  void check_refused_registrations() {
-    auto last = node_.access.registration_refused_at.load();
-    if (last != never && now_ - last < refused_registration_shown)
+  void check_refused_requests() {
+    auto is_recent = [&](const refused_requests& x) {
+      auto last = x.last.load();
+      return last != never && now_ - last < refused_request_shown;
+    };
+    if (is_recent(node_.access.refused_registrations))
       warning("registrations-refused", self_,
               "it has refused registrations or heartbeats in the last hour, because they had no "
               "valid login or permission",
-              "nacre audit --result refused lists the clients. Give these applications a user with "
-              "write permission");
+              "nacre users callers lists the clients. Give these applications a user with write "
+              "permission");
+    if (is_recent(node_.access.refused_reads))
+      warning("reads-refused", self_,
+              "it has refused queries, subscriptions or listeners in the last hour, because they "
+              "had no valid login or permission",
+              "nacre users callers lists the clients. Give these applications a user with read "
+              "permission");
   }
 
   void check_withheld_pushes() {

@@ -71,4 +71,9 @@ struct access_request {
   std::string_view name{};
 };
 
+/// Stands for a request whose names are not known.
+constexpr access_request unread_request(protection needed, access_action action) {
+  return {needed, action, "*"};
+}
+
 } // namespace nacre

@@ -12,10 +12,6 @@ namespace {
 constexpr std::string_view public_namespace = "public";
 constexpr std::size_t resource_chars_max = 512;
 
-std::string_view namespace_or_public(std::string_view id) {
-  return id.empty() ? public_namespace : id;
-}
-
 std::string_view type_of(const protection& x) {
   using enum protection::kind;
   return x.what == naming ? ":naming/" : x.what == ai ? ":ai/" : ":config/";
@@ -31,6 +27,16 @@ std::string resource_in_namespace(const access_request& x) {
 }
 
 } // namespace
+
+std::string_view namespace_or_public(std::string_view id) {
+  return id.empty() ? public_namespace : id;
+}
+
+std::string resource_of(const access_request& x) {
+  if (x.needed.what == protection::kind::fixed)
+    return std::string(x.needed.resource);
+  return std::string(namespace_or_public(x.namespace_id)) + ':' + resource_in_namespace(x);
+}
 
 bool matches_wildcards(std::string_view text, std::string_view pattern) {
   auto first = pattern.find('*');
@@ -68,7 +74,7 @@ bool resource_pattern::matches(const access_request& x) const {
   if (namespace_id_)
     return matches_wildcards(ns, *namespace_id_)
            && (rest_ == "*:*" || matches_wildcards(resource_in_namespace(x), rest_));
-  return rest_ == "*" || matches_wildcards(std::string(ns) + ':' + resource_in_namespace(x), rest_);
+  return rest_ == "*" || matches_wildcards(resource_of(x), rest_);
 }
 
 bool resource_pattern::reaches(std::string_view namespace_id) const {

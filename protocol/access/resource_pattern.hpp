@@ -27,6 +27,12 @@ private:
   std::string rest_;
 };
 
+/// `public` for an empty id.
+std::string_view namespace_or_public(std::string_view id);
+
+/// The resource of the narrowest permission for a service, a configuration or a fixed resource.
+std::string resource_of(const access_request& x);
+
 /// Whether `text` matches `pattern`, in which `*` stands for any text.
 bool matches_wildcards(std::string_view text, std::string_view pattern);
 

@@ -67,6 +67,8 @@ void compare(const json_value& expected, const json_value& actual, const std::st
 
 /// Tokens by their names in a recording.
 using tokens = std::map<std::string_view, std::string>;
+/// The name of the token for requests that were recorded without one.
+constexpr std::string_view usual_token = "usual";
 
 /// A recorded client and its position in the recording.
 class player {
@@ -104,6 +106,8 @@ private:
     if (auto seconds = x["wait"].number())
       node_.ahead = node_.ahead.load() + milliseconds(static_cast<int>(*seconds * 1000));
     auto message = sdk_client::payload(type_, body);
+    if (tokens_.contains(usual_token))
+      (*message.mutable_metadata()->mutable_headers())["accessToken"] = tokens_.at(usual_token);
     if (auto name = x["token"].string())
       (*message.mutable_metadata()->mutable_headers())["accessToken"] =
         name->empty() ? "" : tokens_.at(*name);
@@ -197,10 +201,10 @@ void play(live_node& node, const json_value& recording, const tokens& known = {}
 }
 
 /// The same for sessions whose steps depend on each other. `turns` has the session of each step.
-void play_in_turns(live_node& node, const json_value& recording) {
+void play_in_turns(live_node& node, const json_value& recording, const tokens& known = {}) {
   std::list<player> players;
   for (auto& session : recording["sessions"].elements())
-    players.emplace_back(node, tokens(), session.elements());
+    players.emplace_back(node, known, session.elements());
   for (auto& turn : recording["turns"].elements()) {
     auto next = std::next(players.begin(), static_cast<long>(turn.number().value_or(0)));
     REQUIRE_MESSAGE(next->step(60s), "a push is missing");
@@ -269,6 +273,24 @@ TEST_CASE("responses equal those in recorded gRPC sessions about configurations"
     play_in_turns(node, recording);
   });
   CHECK(files == 12);
+}
+
+TEST_CASE("responses stay the same while an open node records its callers") {
+  for (auto* folder : {"grpc", "config-grpc"})
+    for (bool has_token : {false, true})
+      for_each_recording(folder, [&](const json_value& recording) {
+        auto opts = with_access({});
+        opts.access.enabled = false;
+        live_node node(opts);
+        auto& context = *node.context;
+        set_users(context.access.table, {{"nacos", {}}, {"visitor", {}}});
+        context.access.callers.set_recording(true, context.clock.steady());
+        tokens login;
+        if (has_token)
+          login[usual_token] = token_of("visitor", context.clock.wall());
+        folder == std::string_view("grpc") ? play(node, recording, login)
+                                           : play_in_turns(node, recording, login);
+      });
 }
 
 TEST_CASE("with authentication, responses equal those in recorded gRPC sessions of Nacos") {

@@ -208,7 +208,7 @@ TEST_CASE("a refused registration is logged once, however often the client repea
   }
   node.ask("BatchInstanceRequest", any_body + std::string(short_body_bytes, ' '), {});
   node.ask("ServiceQueryRequest", any_body, {});
-  CHECK(node.context->access.refused_registrations == 21);
+  CHECK(node.context->access.refused_registrations.total == 21);
   auto lines = log.lines("registration-refused 10.0.0.1 of ns1@@g@@orders");
   REQUIRE(lines.size() == 2);
   CHECK(lines[0].find("user not found!") != lines[0].npos);

@@ -420,7 +420,7 @@ TEST_CASE("a client that repeats a refused registration is logged once") {
     node.ask_as(lone, http_method::get, "/nacos/v1/ns/instance/list?serviceName=s");
     node.ask_as("", http_method::post, "/nacos/v3/client/ns/instance?serviceName=");
   }
-  CHECK(node.context->access.refused_registrations == 12);
+  CHECK(node.context->access.refused_registrations.total == 12);
   CHECK(log.count("registration-refused") == 2);
   CHECK(log.count("10.9.9.9 of public@@DEFAULT_GROUP@@s: the user lone has no permission to write")
         == 1);
