@@ -67,6 +67,17 @@ test("a user is added, gets permissions and another password, and is removed", a
   await becomes(accepts(name, "second"), false);
 });
 
+test("a caller without a login is listed with what it lacks, and its text stays text", async page => {
+  const path = `http://${plan.nodes.at(-1)}/nacos/v1/cs/configs?group=G&dataId=wanted.yaml`;
+  const headers = { "Client-AppName": "<b>shop</b>", "X-Real-IP": "10.9.9.9" };
+  assert.equal((await fetch(path, { headers })).status, 403);
+  await open(page, "users?tab=callers", "table");
+  const caller = row(page, /10\.9\.9\.9/);
+  await caller.getByText("no login").waitFor();
+  await caller.getByText("<b>shop</b>").waitFor();
+  await caller.getByText("public:G:config/wanted.yaml").waitFor();
+});
+
 test("a role is added, changed and removed", async page => {
   await open(page, "users?tab=roles", "table");
   await button(page, "Create role…").click();

@@ -150,6 +150,7 @@ const pagesForUsers = [
   { name: "drafts-table", place: `drafts?ns=${finance.id}`, content: "table" },
   { name: "draft", place: `drafts/1?ns=${finance.id}`, content: ".cm-content" },
   { name: "roles", place: "users?tab=roles", content: "table" },
+  { name: "callers", place: "users?tab=callers", content: "section.stack" },
 ];
 
 /** What an administrator can open. */

@@ -11,6 +11,7 @@ import { openDialog } from "../../parts/dialog";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { phrase, plural, sentence, t } from "../../words/language";
+import { Callers } from "./callers";
 import { inWords } from "./in-words";
 import { isAdmin, permissionsOf, useAccess, type Access, type Permission } from "./lists";
 import { MayTest } from "./may-test";
@@ -214,7 +215,7 @@ const AllUsers: Page = ({ place }) => {
     );
   const access = known.answer;
   const admins = access.users.filter(x => isAdmin(x.roles)).length;
-  const tab = place.query.get("tab") === "roles" ? "roles" : "users";
+  const tab = ["roles", "callers"].find(x => x === place.query.get("tab")) ?? "users";
   return (
     <>
       <Head
@@ -239,9 +240,11 @@ const AllUsers: Page = ({ place }) => {
               {t("Create user…")}
             </Act>
           ) : (
-            <Act kind="main" onClick={() => openDialog(<AddRole access={access} />)}>
-              {t("Create role…")}
-            </Act>
+            tab === "roles" && (
+              <Act kind="main" onClick={() => openDialog(<AddRole access={access} />)}>
+                {t("Create role…")}
+              </Act>
+            )
           )
         }
       />
@@ -249,12 +252,15 @@ const AllUsers: Page = ({ place }) => {
         tabs={[
           { id: "users", title: t("Users"), count: access.users.length },
           { id: "roles", title: t("Roles") },
+          { id: "callers", title: t("Callers") },
         ]}
         current={tab}
         href={id => to("users", "", { tab: id })}
       />
-      {tab === "users" ? <Users access={access} /> : <Roles access={access} />}
-      <Terminal commands={["nacre users list", "nacre users permissions"]} />
+      {tab === "users" && <Users access={access} />}
+      {tab === "roles" && <Roles access={access} />}
+      {tab === "callers" && <Callers />}
+      <Terminal commands={["nacre users list", "nacre users permissions", "nacre users callers"]} />
     </>
   );
 };

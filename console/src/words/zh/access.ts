@@ -23,6 +23,17 @@ export const access: Readonly<Record<string, string>> = {
   "A role grants permissions to all its users. Permissions granted directly to a user are stored in a role with the user's name.":
     "角色相同的用户权限相同。直接授权的用户拥有同名的角色。",
   Role: "角色",
+  Callers: "调用方",
+  "With authentication, {0} of {1} callers in the last hour would be refused. Programs that call less often are not listed.":
+    "开启鉴权后，最近一小时的 {1} 个调用方中有 {0} 个会被拒绝。调用间隔更长的程序不会列出。",
+  "{0} has connections from before it recorded callers. Restart these applications.":
+    "{0} 上有些连接建立于开始记录调用方之前，请重启这些应用。",
+  "The list of {0} starts {1}.": "{0} 的列表始于{1}。",
+  "no login": "未登录",
+  "invalid login": "登录无效",
+  "unchecked login": "登录未校验",
+  "Last call": "最近调用",
+  "Missing permissions": "缺少的权限",
   "all configurations": "所有配置",
   "all services": "所有服务",
   "{0} in group {1}": "分组 {1} 的 {0}",
