@@ -17,11 +17,11 @@ class Authority:
         # Newer versions of Python reject an authority without a key usage.
         make_certificate(name, self.file, self.key, "-addext", "keyUsage=keyCertSign", *options)
 
-    def issue(self, host, common_name="server"):
+    def issue(self, host, common_name="server", options=()):
         """@param host such as IP:127.0.0.1
         @returns the files of the certificate and its key"""
         stem = f"{self.file.stem}-{common_name}-{host.replace(':', '-')}"
         file, key = (self.folder / f"{stem}.{x}" for x in ("pem", "key"))
         make_certificate(common_name, file, key, "-CA", self.file, "-CAkey", self.key,
-                         "-addext", f"subjectAltName={host}", "-addext", "basicConstraints=CA:FALSE")
+                         "-addext", f"subjectAltName={host}", "-addext", "basicConstraints=CA:FALSE", *options)
         return file, key

@@ -20,6 +20,7 @@ FAULTS = {
     "NacreServiceUnavailable": ("3m", [('nacre_services_unavailable{instance="a"}', "1x10 0", "1x2 0x2 1x2 0"),
                                        ('nacre_services_unavailable{instance="b"}', 0, "0x11 1x2 0x2 1x2 0")]),
     "NacreRegistrationsRefused": ("5m10s", [("nacre_registrations_refused_total", 7, "0+1")]),
+    "NacreReadsRefused": ("5m10s", [("nacre_reads_refused_total", 7, "0+1")]),
     "NacreNodeNeedsNoLogin": ("15m", [('nacre_login_required{instance="a",api="client",raft_group="1"}', 1, 0),
                                       ('nacre_login_required{instance="b",api="client",raft_group="1"}', 1, 1),
                                       ('nacre_login_required{instance="c",api="client",raft_group="2"}', 0, 0)]),
@@ -39,6 +40,7 @@ FAULTS = {
     "NacreMirrorStale": ("10s", [('nacre_site_mirror_age_seconds{site="east"}', 1, 61)]),
     "NacreDiskFull": ("10s", [("nacre_store_fails", 0, 1)]),
     "NacreDiskAlmostFull": ("5m", [("nacre_disk_free_bytes", 2e9, 5e8), ("nacre_disk_size_bytes", 1e11, 1e11)]),
+    "NacreClockDiffers": ("2m", [("nacre_clock_offset_seconds", 0, -600)]),
     "NacreCertificateExpires": ("10s", [('nacre_certificate_expiry_timestamp_seconds{port="http"}', 2e6, 1e6)]),
 }
 SCRAPES = 400

@@ -41,6 +41,28 @@ def play_on_one(node, scenarios, test_node):
     node.stop()
 
 
+def play_observed(node, scenarios, login):
+    """An administrator makes the node record its callers, which must change no answer."""
+    node.start()
+    check(node.set_password("nacos", "secret")[0] == 0, "the administrator is created")
+    admin = node.await_login("nacos", "secret")
+    if login == "visitor":
+        node.request("POST", "/nacos/v3/auth/user", accessToken=admin, username=login, password="secret")
+        token = node.await_login(login, "secret")
+        for scenario in scenarios:
+            add_header(scenario.steps, "accessToken", token)
+    side_by_side(scenarios, lambda x: x.play_all(node))
+    callers = node.get("/nacre/admin/callers", accessToken=admin)["callers"]
+    user = None if login == "none" else login
+    check(any(x["user"] == user and x["needs"] for x in callers), f"the calls were not observed: {callers}")
+    node.stop()
+
+
+def add_header(steps, name, value):
+    for step in steps:
+        step["request"].setdefault("headers", {})[name] = value
+
+
 def play_with_restarts(node, scenarios, how):
     node.start()
     for number in range(1, max(len(x.steps) for x in scenarios) + 1):
@@ -120,6 +142,9 @@ def test(run):
     elif options.restarts:
         scenarios = [kind(x, unfit_for_restarts) for x in files_of(options.files)]
         play_with_restarts(run.node(), scenarios, options.restarts)
+    elif options.observed:
+        scenarios = [kind(x) for x in files_of(options.files)]
+        play_observed(run.node(), scenarios, options.observed)
     elif options.nodes:
         scenarios = [kind(x, why_it_waits) for x in files_of(options.files)]
         play_on_cluster(run.cluster(options.nodes), scenarios)
@@ -134,6 +159,8 @@ def add_options(parser):
     ways = parser.add_mutually_exclusive_group()
     ways.add_argument("--restarts", choices=("stop", "kill"), help="end the node between steps with SIGTERM or SIGKILL")
     ways.add_argument("--nodes", type=int, metavar="COUNT", help="use a cluster")
+    ways.add_argument("--observed", choices=("none", "visitor"),
+                      help="the open node has an administrator. Calls have no login, or one without permissions")
     ways.add_argument("--auth", action="store_true", help="the scenarios have logins. Each folder gets its own node")
     ways.add_argument("--test-node", type=program.absolute, metavar="PROGRAM",
                       help="use this node, which knows whether handlers read parameters without a description")
