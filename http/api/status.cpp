@@ -8,10 +8,10 @@
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/peer_answers.hpp"
+#include "http/metrics/certificates.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/server_status.hpp"
 #include "http/status/auth_differences.hpp"
-#include "http/status/certificates.hpp"
 #include "http/status/cluster_problems.hpp"
 
 namespace nacre {

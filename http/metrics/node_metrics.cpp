@@ -8,11 +8,11 @@
 #include "actors/distro/shown_state.hpp"
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
+#include "http/metrics/certificates.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/metrics/metric_families.hpp"
 #include "http/metrics/service_outages.hpp"
 #include "http/server/server_status.hpp"
-#include "http/status/certificates.hpp"
 
 namespace nacre {
 

@@ -11,7 +11,7 @@
 #include "config/version.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/server_status.hpp"
-#include "http/status/certificates.hpp"
+#include "http/status/certificate_problems.hpp"
 #include "http/status/data_folder_problems.hpp"
 #include "http/status/discovery_problems.hpp"
 #include "http/status/site_problems.hpp"

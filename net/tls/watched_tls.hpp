@@ -9,7 +9,7 @@
 
 #include "net/tls/own_certificate.hpp"
 #include "net/tls/tls_context.hpp"
-#include "protocol/certificate_state.hpp"
+#include "protocol/port_counters.hpp"
 
 namespace nacre {
 

@@ -1,10 +1,9 @@
 #pragma once
 
-#include <string>
 #include <string_view>
 #include <vector>
 
-#include "http/status/problems.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 
@@ -21,8 +20,5 @@ struct port_certificate {
 
 /// Only of the ports that use TLS.
 std::vector<port_certificate> certificates_of(const node_context& node);
-
-void add_certificate_problems(std::vector<problem>& all, const node_context& node,
-                              const std::string& self);
 
 } // namespace nacre

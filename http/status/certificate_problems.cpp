@@ -1,15 +1,12 @@
-#include "http/status/certificates.hpp"
+#include "http/status/certificate_problems.hpp"
 
-#include <utility>
+#include "http/metrics/certificates.hpp"
 
 namespace nacre {
 
 using namespace std::chrono_literals;
 
 namespace {
-
-/// Renewed certificates are usually replaced earlier.
-constexpr milliseconds certificate_notice = 30 * 24h;
 
 std::string time_until_expiry(milliseconds left) {
   return left >= 48h  ? std::to_string(left / 24h) + " days"
@@ -32,25 +29,6 @@ problem expiry_problem(const port_certificate& x, wall_time now, const std::stri
 }
 
 } // namespace
-
-bool port_certificate::expires_soon(wall_time now) const {
-  return expires_at < now + certificate_notice;
-}
-
-std::vector<port_certificate> certificates_of(const node_context& node) {
-  auto& connections = node.connections;
-  const std::pair<std::string_view, const certificate_state*> ports[] = {
-    {"http", &connections.http_certificate},
-    {"grpc", &connections.grpc_port.certificate},
-    {"cluster", &connections.cluster_port.certificate},
-    {"xds", &node.discovery.xds.port.certificate},
-  };
-  std::vector<port_certificate> all;
-  for (auto& [port, state] : ports)
-    if (auto expires_s = state->expires_s.load(); expires_s != 0)
-      all.push_back({port, wall_time(milliseconds(expires_s * 1'000)), state});
-  return all;
-}
 
 void add_certificate_problems(std::vector<problem>& all, const node_context& node,
                               const std::string& self) {
