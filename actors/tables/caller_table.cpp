@@ -100,10 +100,10 @@ void caller_table::set_recording(bool x, steady_time now) {
 }
 
 void caller_table::note(std::uint64_t key, const seen_login& login, const access_request* lacking,
-                        const name_source& names, steady_time now) {
+                        const name_source& names, steady_time until) {
   std::lock_guard guard(lock_);
   auto& x = renew(key);
-  x.record.last = now;
+  x.record.last = std::max(x.record.last, until);
   if (x.record.note(login, lacking, names))
     make_room_for(x);
 }

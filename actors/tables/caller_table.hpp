@@ -53,6 +53,7 @@ struct caller_facts {
 struct caller_record {
   /// Null before its first request.
   std::shared_ptr<const caller_facts> facts;
+  /// The end of its latest request, which is in the future during a long poll.
   steady_time last = never;
 
   /// @param lacking what the login doesn't allow, or null
@@ -97,8 +98,9 @@ public:
   /// No later request is missing. `never` while the node doesn't record.
   steady_time complete_since() const { return complete_since_; }
 
+  /// @param until when the request ends at the latest
   void note(std::uint64_t key, const seen_login& login, const access_request* lacking,
-            const name_source& names, steady_time now);
+            const name_source& names, steady_time until);
   void note_need(std::uint64_t key, const access_request& x);
 
   /// Takes over the record of a connection that ends.

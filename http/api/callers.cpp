@@ -63,14 +63,15 @@ std::string_view name_of_login(login_state x) {
 
 void write_caller(json_writer& out, const node_clock& clock, const judged_caller& x) {
   auto& facts = *x.record.facts;
+  auto idle = std::max(clock.steady() - x.record.last, milliseconds(0));
   out.begin_object().field("address", facts.address);
   x.user.empty() ? out.null_field("user") : out.field("user", x.user);
   out.field("login", name_of_login(x.login))
     .field("app", facts.app)
     .field("version", facts.version)
     .field("connected", x.is_connected)
-    .field("lastAt", to_ms(clock.wall(x.record.last)))
-    .field("idleMs", to_ms(clock.steady() - x.record.last))
+    .field("lastAt", to_ms(clock.wall() - idle))
+    .field("idleMs", to_ms(idle))
     .key("needs")
     .begin_array();
   for (auto* need : x.needs)

@@ -4,6 +4,7 @@ import http.client
 import json
 import sys
 import time
+import urllib.parse
 
 from tests.harness import grpc_wire
 from tests.harness.cases import add_names, cases_of, run_cases
@@ -140,6 +141,18 @@ def test_the_command_follows_repairs(run):
     check("there is no user" in callers(node, "shpo", "--within", "1s", status=0), "a mistyped user")
     manage(node, admin, "PUT", "user", username="shop", newPassword="another")
     check("(invalid login)" in callers(node, "--within", "1s", status=UNHEALTHY), "a revoked token")
+
+
+def test_a_waiting_long_poll_is_listed_for_any_time(run):
+    node = run.node()
+    node.start()
+    admin = create_admin(node)
+    connection = http.client.HTTPConnection(node.address)
+    connection.request("POST", f"{CONFIGS}/listener", urllib.parse.urlencode({"Listening-Configs": LISTENED}),
+                       {"Content-Type": "application/x-www-form-urlencoded", "Long-Pulling-Timeout": "600000"})
+    wait_for(lambda: in_trouble(node, admin), "the poll has arrived")
+    time.sleep(1)
+    check(NAME in callers(node, "--within", "1s", status=UNHEALTHY), "the need of the poll")
 
 
 def test_only_administrators_get_the_list(run):
