@@ -1,6 +1,7 @@
 // nacre users callers: who would be refused by authentication, on any node.
 #include <algorithm>
 #include <iostream>
+#include <tuple>
 
 #include "cli/all_nodes.hpp"
 #include "cli/call.hpp"
@@ -34,8 +35,9 @@ bool would_be_refused(const json_value& x) {
 text_table::cells row_of_caller(const json_value& x) {
   auto login = cell(x["login"]);
   auto app = x["app"].string().value_or("");
-  auto lacks = join_list(x["needs"].elements(), ", ",
-                         [](auto& one) { return cell(one["action"]) + ' ' + cell(one["resource"]); });
+  auto lacks = join_list(x["needs"].elements(), ", ", [](auto& one) {
+    return cell(one["action"]) + ' ' + cell(one["resource"]);
+  });
   return {login == "valid" ? cell(x["user"]) : '(' + (login == "none" ? "no" : login) + " login)",
           cell(x["address"]),
           app.empty() || app == "unknown" || app == "-" ? cell(x["version"]) : std::string(app),
@@ -53,7 +55,8 @@ std::string gap_in_callers(const node_answer& x) {
     return "it records callers only once there is an administrator. Run nacre password nacos";
   if (auto count = integer(x.answer["earlierConnections"]); count > 0)
     return "it has " + counted(count, "connection")
-           + " from before it recorded. Restart these applications, or drain the node and undo that";
+           + " from before it recorded. Restart these applications, or drain the node and undo "
+             "that";
   if (x.answer["complete"].boolean() != true)
     return "its list only goes back to " + time_text(integer(x.answer["completeSince"]))
            + ". Wait, or use a shorter --within";
@@ -77,7 +80,9 @@ void show_callers(call& c) {
       if (!c["USER"].empty() || would_be_refused(one))
         shown.push_back(one);
   }
-  std::stable_partition(shown.begin(), shown.end(), would_be_refused);
+  std::ranges::stable_sort(shown, {}, [](const json_value& x) {
+    return std::tuple(!would_be_refused(x), cell(x["address"]), cell(x["user"]));
+  });
   text_table rows({"USER", "ADDRESS", "APPLICATION", "LAST", "LACKS"});
   for (auto& x : shown)
     rows.add(row_of_caller(x));
@@ -88,7 +93,8 @@ void show_callers(call& c) {
     std::cerr << "warning: there is no user " << in_quotes(c["USER"]) << ", see nacre users\n";
   if (c["--output"] != "json" && c["--output"] != "name")
     c.out << "With authentication, " << refused << " of " << counted(found, "caller")
-          << " in the last " << (within == default_callers_time ? "hour" : span_text(within.count()))
+          << " in the last "
+          << (within == default_callers_time ? "hour" : span_text(within.count()))
           << " would be refused. Programs that call less often are not listed." << std::endl;
   for (auto& x : nodes)
     if (auto gap = gap_in_callers(x); !gap.empty()) {

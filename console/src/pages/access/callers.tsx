@@ -67,6 +67,7 @@ export function Callers() {
   const rows = answers.flatMap(({ node, answer }) =>
     answer.callers.filter(isRefused).map((x, i) => ({ ...x, key: `${node} ${i}` })),
   );
+  rows.sort((a, b) => a.address.localeCompare(b.address));
   return (
     <section class="stack">
       <p>
