@@ -233,6 +233,7 @@ TEST_CASE("a node sends no endpoints until it has caught up after a pause") {
   cluster.start_all();
   auto provider = cluster.connect(1);
   cluster.publish(provider, "shop", "10.0.0.1");
+  cluster.run(1s);
   auto call = std::make_shared<fake_call>();
   auto client = std::make_shared<xds_client>("10.1.1.1", 5000, call);
   REQUIRE(open_xds_stream(cluster.sys, cluster.nodes[0].context, client).empty());

@@ -232,9 +232,10 @@ TEST_CASE("without authentication, only the management of users needs a login") 
   protected_api node{options()};
   for (auto& x : all_requests()) {
     CAPTURE(x.target);
-    bool manages_users = (x.target.find("/auth") != x.target.npos
-                          || x.target.starts_with("/nacre/admin/account-links"))
-                         && x.needed.what != protection::kind::open;
+    bool manages_users =
+      (x.target.find("/auth") != x.target.npos || x.target.starts_with("/nacre/admin/account-links")
+       || x.target.starts_with("/nacre/admin/callers"))
+      && x.needed.what != protection::kind::open;
     CHECK(node.result("", x.method, x.target) == (manages_users ? "user not found!" : "passed"));
     CHECK((node.result("invalid", x.method, x.target) == "passed") != manages_users);
   }
