@@ -33,7 +33,8 @@ def test_the_dashboard_the_alerts_and_the_documentation_use_series_that_exist(no
                          f"nacos.plugin.auth.ldap.url=ldap://{node.address}", "nacos.plugin.auth.ldap.base-dn=dc=test"])
     known |= families(node)
     # Only in a cluster:
-    known |= {"nacre_member_state", "nacre_member_drained", "nacre_member_refuses", "nacre_replication_lag_seconds"}
+    known |= {"nacre_member_state", "nacre_member_drained", "nacre_member_refuses", "nacre_replication_lag_seconds",
+              "nacre_clock_offset_seconds"}
     alerts = (ROOT / "deploy/prometheus/nacre-alerts.yml").read_text()
     dashboard = json.loads((ROOT / "deploy/grafana/nacre.json").read_text())
     expressions = [x["expr"] for panel in dashboard["panels"] for x in panel.get("targets", ())]
