@@ -5,7 +5,7 @@
 
 namespace nacre {
 
-/// What a node knows about the certificate of one port. Any thread.
+/// The state of one port's TLS certificate. Any thread.
 struct certificate_state {
   /// When it becomes invalid, in seconds since 1970. 0 without TLS.
   std::atomic<std::int64_t> expires_s{0};

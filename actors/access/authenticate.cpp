@@ -95,7 +95,7 @@ authenticated accepted(const access_view::user* user, std::int64_t expires_s = 0
 enum class login_use : std::uint8_t { deciding, observing };
 
 authenticated by_provider_token(const node_context& node, std::string_view token, login_use use) {
-  // One for each use, because a known token isn't admitted again.
+  // Separate caches: a token that was only observed must still pass `admit_outside_user`.
   thread_local verified_tokens<provider_view> admitted, observed;
   auto& tokens = use == login_use::deciding ? admitted : observed;
   auto& provider = node.access.provider.get().view;

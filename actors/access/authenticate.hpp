@@ -64,7 +64,7 @@ inline constexpr std::string_view users_unknown =
 /// Never waits, any thread.
 authenticated authenticate(const node_context& node, const credentials& x);
 
-/// What `authenticate` would find, for the `caller_table`. Links no account, and logs nothing.
+/// Like `authenticate`, but doesn't link accounts or write to the log. For the `caller_table`.
 authenticated peek_at_login(const node_context& node, const credentials& x);
 
 /// @param who the result of `authenticate` or `peek_at_login`

@@ -41,7 +41,7 @@ struct author {
   std::string text;
   /// For `access_table::find`. Empty if the author may do everything.
   std::string identity = {};
-  /// Is told each permission that `check_permission` looks for. May be empty.
+  /// If set, `check_permission` calls it with each permission that it checks.
   std::function<void(const access_request&)> observe = {};
 };
 

@@ -20,7 +20,7 @@ struct clock_source {
 /// Clocks that differ by less count as equal.
 inline constexpr milliseconds clock_tolerance{2'000};
 
-/// What the wall clocks of a cluster with three or more members show.
+/// The result of comparing the wall clocks of three or more members.
 struct clock_opinion {
   /// The time on which more than half of the members agree. If there is none, the earliest time.
   wall_time time{};
@@ -36,7 +36,7 @@ public:
   wall_time wall() const { return source_.wall(); }
 
   /// For decisions and stored times: the wall clock, unless most members agree on another time.
-  /// Unlike the common time, it returns as soon as their clocks are corrected.
+  /// Unlike the common time, it can go back when their clocks are corrected.
   wall_time agreed() const {
     auto own = wall();
     auto offset = majority_offset_.load();

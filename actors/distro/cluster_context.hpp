@@ -39,7 +39,7 @@ struct cluster_context {
   /// The data on this node's disk shows that its cluster had other members. Set before the actors
   /// start.
   bool had_members = false;
-  /// The peer because of which `may_join` has failed. Otherwise empty.
+  /// The address of the peer that made `may_join` fail, or empty.
   cell<std::string> closed_peer;
   std::shared_ptr<peer_network> network;
   cell<membership_actor> membership;

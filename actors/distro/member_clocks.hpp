@@ -17,7 +17,7 @@ void follow_most(hybrid_clock& common, std::vector<wall_time> clocks, steady_tim
 /// to serve before any peer has sent its time.
 void follow_members(const node_clock& clock, const cluster_view& view, bool must_serve);
 
-/// Nothing with fewer than three members: then nobody can tell which clock is wrong.
+/// Returns nothing for fewer than three members, because they can't tell which clock is wrong.
 std::optional<clock_opinion> opinion_of_members(wall_time own, const cluster_view& view,
                                                 steady_time now);
 

@@ -15,7 +15,7 @@
 #include "protocol/access/caller_needs.hpp"
 #include "protocol/time.hpp"
 
-/// Who calls this node, and what authentication refuses them or would refuse. No decision about a
+/// Records the callers of this node, with their logins and missing permissions. No decision about a
 /// request depends on it.
 namespace nacre {
 

@@ -306,7 +306,7 @@ public:
   /// Whether fuzzy watches report the service.
   bool is_present() const { return !publications.empty() || foreign_instances() > 0; }
 
-  /// What the list of these clusters has lost.
+  /// Returns since when the list of these clusters has been empty or unusable.
   list_loss loss_of(std::string_view clusters) const;
 
   /// The list response for `wanted`. `cache_millis` is part of it.

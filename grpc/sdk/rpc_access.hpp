@@ -39,7 +39,7 @@ void note_optional_token(const rpc_call& call);
 /// @param reads the request is an allowed query or subscription
 void note_sender(rpc_call& call, const access_view::user& who, bool reads);
 
-/// Returns whether to go on with the next one.
+/// Is called with a required permission. Returns false to skip the remaining ones.
 using need_visitor = std::function<bool(const access_request&)>;
 
 // Visit each permission that a request needs, and return false if the visitor does. One function

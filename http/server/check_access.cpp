@@ -16,7 +16,7 @@ bool may_send(const http_call& c, const api_call& found, const access_view::user
   return who && with_need(c, found, [&](const access_request& x) { return is_allowed(who, x); });
 }
 
-/// What applications read, unlike operators and their tools.
+/// Whether this is a read of applications, rather than of operators and their tools.
 bool is_read_of_client(const api_call& x) {
   using enum protection::kind;
   return x.scope == main_api && x.style != api_style::own && x.action() == access_action::read

@@ -31,7 +31,7 @@ STACK_OF(X509) * sent_chain(SSL_CTX* server) {
   return chain;
 }
 
-/// The verdict reports an expiry as a time, so the verification goes on to find other flaws.
+/// Ignores expired certificates, so that other errors are found. The expiry is reported separately.
 int overlook_expiry(int is_valid, X509_STORE_CTX* check) {
   return is_valid == 1 || X509_STORE_CTX_get_error(check) == X509_V_ERR_CERT_HAS_EXPIRED ? 1 : 0;
 }
