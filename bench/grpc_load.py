@@ -110,23 +110,23 @@ class Client:
         return data[:at]
 
 
-def naming_request(kind: str, service: str, **more: object) -> bytes:
+def naming_request(kind: str, service: str, token: str = "", **more: object) -> bytes:
     common: dict[str, object] = {"headers": {}, "module": "naming", "namespace": "public",
                                  "groupName": "DEFAULT_GROUP", "serviceName": service}
-    return payload(kind, common | more)
+    return payload(kind, common | more, token)
 
 
-def registration(fleet: Fleet, number: int, weight: int) -> bytes:
-    return registration_in(fleet.service(number), fleet.ip(number), weight, fleet.metadata)
+def registration(fleet: Fleet, number: int, weight: int, token: str = "") -> bytes:
+    return registration_in(fleet.service(number), fleet.ip(number), weight, fleet.metadata, token)
 
 
-def registration_in(service: str, ip: str, weight: int, metadata: Mapping[str, str]) -> bytes:
+def registration_in(service: str, ip: str, weight: int, metadata: Mapping[str, str], token: str = "") -> bytes:
     instance = {
         "ip": ip, "port": 8080, "weight": weight, "metadata": metadata,
         "healthy": True, "enabled": True, "ephemeral": True, "clusterName": "DEFAULT",
         "instanceHeartBeatInterval": 5000, "instanceHeartBeatTimeOut": 15000,
         "ipDeleteTimeout": 30000, "instanceIdGenerator": "simple"}
-    return naming_request("InstanceRequest", service, type="registerInstance", instance=instance)
+    return naming_request("InstanceRequest", service, token, type="registerInstance", instance=instance)
 
 
 def registrations(fleet: Fleet, client: int, clients: int, weights: tuple[int, ...] = (2,)
@@ -142,8 +142,8 @@ def registrations(fleet: Fleet, client: int, clients: int, weights: tuple[int, .
                        .replace(fleet.ip(0).encode(), fleet.ip(i).encode()))
 
 
-def query(fleet: Fleet, number: int) -> bytes:
-    return naming_request("ServiceQueryRequest", fleet.service(number), cluster="",
+def query(fleet: Fleet, number: int, token: str = "") -> bytes:
+    return naming_request("ServiceQueryRequest", fleet.service(number), token, cluster="",
                           healthyOnly=False, udpPort=0)
 
 

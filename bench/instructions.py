@@ -22,8 +22,9 @@ from bench.grpc_load import Client, query, registration
 from bench.http_load import Fleet
 from bench.server import ROOT, SETTINGS, await_ready, stop_on_signals
 from tests.harness.grpc_wire import payload
-from tests.harness.nodes import Node
+from tests.harness.nodes import AUTH_ON, Node
 from tests.harness.processes import PROCESSES
+from tests.harness.users import add_user, create_admin
 
 Cases = dict[str, Callable[[int], None]]  # each sends the request with this number
 FLEET = Fleet(100, 1000)
@@ -51,13 +52,14 @@ def yaml_of(number: int) -> str:
     return f"release: {number}\ngateway:\n  routes:\n{routes}"
 
 
-def http_cases(port: int) -> Cases:
+def http_cases(port: int, token: str) -> Cases:
     connection = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
+    headers = HEADERS | ({"accessToken": token} if token else {})
 
     def send(method: str, path: str, number: int, **more: object) -> None:
         form = urllib.parse.urlencode({"serviceName": name_of(number), "namespaceId": "public", **more})
         path, body = (f"{path}?{form}", None) if method == "GET" else (path, form)
-        connection.request(method, "/nacos/v1/ns/instance" + path, body, HEADERS)
+        connection.request(method, "/nacos/v1/ns/instance" + path, body, headers)
         response = connection.getresponse()
         text = response.read()
         if response.status != 200 or b'"code":20404' in text:
@@ -77,7 +79,7 @@ def http_cases(port: int) -> Cases:
 
     def publish(number: int, extension: str, content: str) -> None:
         form = {"dataId": f"app-{number % FLEET.services}{extension}", "group": "G", "content": content}
-        connection.request("POST", "/nacos/v1/cs/configs", urllib.parse.urlencode(form), HEADERS)
+        connection.request("POST", "/nacos/v1/cs/configs", urllib.parse.urlencode(form), headers)
         if (text := connection.getresponse().read()) != b"true":
             raise SystemExit(f"a publish failed: {text!r}")
 
@@ -86,7 +88,7 @@ def http_cases(port: int) -> Cases:
             "yaml": lambda number: publish(number, ".yaml", yaml_of(number))}
 
 
-def grpc_cases(port: int) -> Cases:
+def grpc_cases(port: int, token: str) -> Cases:
     # A client has at most one instance of a service.
     clients = [Client(port + 1000) for _ in range(FLEET.instances // FLEET.services)]
 
@@ -97,9 +99,9 @@ def grpc_cases(port: int) -> Cases:
             raise SystemExit(f"a gRPC call failed: {answer!r}")
 
     return {
-        "register": lambda x: send(x, registration(FLEET, x % FLEET.instances, weight_of(x))),
+        "register": lambda x: send(x, registration(FLEET, x % FLEET.instances, weight_of(x), token)),
         "beat": lambda x: send(x, payload("HealthCheckRequest", {})),
-        "query": lambda x: send(x, query(FLEET, x)),
+        "query": lambda x: send(x, query(FLEET, x, token)),
     }
 
 
@@ -136,11 +138,13 @@ def count(node: Node, send: Callable[[int], None], first: int) -> tuple[float, s
 
 
 def measure(program: str, part: str, wanted: list[str], rounds: int, profiles: pathlib.Path | None,
-            settings: list[str]) -> dict[str, float]:
+            settings: list[str], logins: str | None) -> dict[str, float]:
     """Returns the instructions per request of each wanted case, in its cheapest round."""
     figures = {}
+    settings = [*settings, AUTH_ON] if logins == "required" else settings
     with tempfile.TemporaryDirectory() as name, under_callgrind(program, pathlib.Path(name), settings) as node:
-        for case, send in PARTS[part](node.port).items():
+        token = add_user(node, create_admin(node), "shop", ("public:*:*", "rw")) if logins else ""
+        for case, send in PARTS[part](node.port, token).items():
             if case not in wanted and (wanted or case == "yaml"):  # it would double the time of a run
                 continue
             for number in range(FLEET.instances):  # creates the instances, and fills caches
@@ -165,12 +169,15 @@ def main() -> None:
                         help="an option of the first program only")
     parser.add_argument("--publishes", dest="cases", action="store_const", const=["publish", "yaml"],
                         default=[], help="only the publishes of a text and of YAML")
+    parser.add_argument("--logins", choices=["required", "observed"],
+                        help="sends a user's token to nodes with authentication, or to open ones")
     options = parser.parse_args()
     stop_on_signals()
     print(f"{'per request:':14} {'nacre':>9}" + (f" {'before':>9}  ratio" if options.before else ""))
     for part in ["http"] if options.cases else PARTS:
-        now = measure(options.nacre, part, options.cases, options.rounds, options.profiles, options.set)
-        before = measure(options.before, part, options.cases, options.rounds, None, []) if options.before else {}
+        now = measure(options.nacre, part, options.cases, options.rounds, options.profiles, options.set, options.logins)
+        before = options.before and measure(options.before, part, options.cases, options.rounds, None, [],
+                                            options.logins)
         for case, figure in now.items():
             other = f" {before[case]:9,.0f}  {figure / before[case]:.3f}" if before else ""
             print(f"{part + ' ' + case:14} {figure:9,.0f}{other}", flush=True)

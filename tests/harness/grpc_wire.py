@@ -50,10 +50,12 @@ def field(number, data):
     return varint(number << 3 | 2) + varint(len(data)) + data
 
 
-def payload(kind, body):
+def payload(kind, body, token=""):
     """A message of one type, in its envelope, with gRPC's length in front."""
     text = body if isinstance(body, bytes) else json.dumps(body).encode()
     metadata = field(3, kind.encode()) + field(8, b"127.0.0.1")
+    if token:
+        metadata += field(7, field(1, b"accessToken") + field(2, token.encode()))
     message = field(2, metadata) + field(3, field(2, text))
     return b"\x00" + struct.pack(">I", len(message)) + message
 

@@ -13,6 +13,7 @@ from tests.harness.commands import UNHEALTHY
 from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
 from tests.harness.program import main
 from tests.harness.sdk import Sdk
+from tests.harness.users import add_user, create_admin, manage
 from tests.system.guards.rows import grpc_types, http_rows
 from tests.system.logins.namespaces import GROUP, NAME, NAMED, SPACE, USUAL, fill
 
@@ -27,25 +28,6 @@ ONLY_WITH_LOGINS = ("/drafts/approve", "/drafts/reject")
 GRPC_BODY = {**NAMED, "namespace": SPACE, "pageNo": 1, "pageSize": 100, "subscribe": True, "watchType": "WATCH",
              "groupKeyPattern": f"{SPACE}>>{GROUP}>>*", "promptKey": NAME, "listen": True,
              "configListenContexts": [{"tenant": SPACE, "group": GROUP, "dataId": NAME}]}
-
-
-def create_admin(node):
-    wait_for(lambda: node.set_password("nacos", "secret")[0] == 0, "the administrator is created")
-    return node.await_login("nacos", "secret")
-
-
-def manage(node, admin, method, what, **form):
-    status, text = node.request(method, f"/nacos/v3/auth/{what}", accessToken=admin, **form)
-    check_equal(status, 200, f"{method} {what} {form}: {text}")
-
-
-def add_user(node, admin, name, *permissions):
-    """@returns a token"""
-    manage(node, admin, "POST", "user", username=name, password="secret")
-    manage(node, admin, "POST", "role", username=name, role=name)
-    for resource, action in permissions:
-        manage(node, admin, "POST", "permission", role=name, resource=resource, action=action)
-    return node.await_login(name, "secret")
 
 
 def in_trouble(node, admin):
