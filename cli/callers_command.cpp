@@ -6,6 +6,7 @@
 #include "cli/all_nodes.hpp"
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
+#include "cli/traces.hpp"
 #include "cli/units.hpp"
 #include "cli/user_calls.hpp"
 #include "config/config_error.hpp"
@@ -34,13 +35,12 @@ bool would_be_refused(const json_value& x) {
 
 text_table::cells row_of_caller(const json_value& x) {
   auto login = cell(x["login"]);
-  auto app = x["app"].string().value_or("");
   auto lacks = join_list(x["needs"].elements(), ", ", [](auto& one) {
     return cell(one["action"]) + ' ' + cell(one["resource"]);
   });
   return {login == "valid" ? cell(x["user"]) : '(' + (login == "none" ? "no" : login) + " login)",
           cell(x["address"]),
-          app.empty() || app == "unknown" || app == "-" ? cell(x["version"]) : std::string(app),
+          application_name(x["app"], x["version"]),
           x["connected"].boolean() == true ? "connected" : span_text(integer(x["idleMs"])),
           lacks.empty() ? "-" : lacks};
 }

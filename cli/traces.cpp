@@ -22,10 +22,14 @@ std::string joined_trace(call& c, const std::string& changes_max) {
     {{"namespaceId", c.namespace_id()}, {"joined", "true"}, {"limit", changes_max}});
 }
 
+std::string application_name(const json_value& app, const json_value& agent) {
+  auto name = cell(app);
+  return name.empty() || name == "-" || name == "unknown" ? cell(agent) : name;
+}
+
 std::string subscriber_name(const json_value& x) {
-  auto app = cell(x["app"]);
-  bool is_named = !app.empty() && app != "-" && app != "unknown";
-  return with_visible_characters((is_named ? app : cell(x["agent"])) + " at " + cell(x["address"]));
+  return with_visible_characters(application_name(x["app"], x["agent"]) + " at "
+                                 + cell(x["address"]));
 }
 
 void warn_of_empty_list(const std::string& service) {

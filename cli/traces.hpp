@@ -13,6 +13,9 @@ std::string trace_path(const std::string& service);
 /// The trace of the whole cluster for the argument `SERVICE`.
 std::string joined_trace(call& c, const std::string& changes_max);
 
+/// The name that a client has given itself, or else its SDK.
+std::string application_name(const json_value& app, const json_value& agent);
+
 /// `billing at 10.7.2.1`
 std::string subscriber_name(const json_value& x);
 

@@ -1,9 +1,13 @@
 #pragma once
 
 #include <atomic>
+#include <chrono>
 #include <cstdint>
 
 namespace nacre {
+
+/// How long before a certificate expires the warnings start. Renewals usually come earlier.
+inline constexpr std::chrono::days certificate_notice{30};
 
 /// The state of one port's TLS certificate. Any thread.
 struct certificate_state {

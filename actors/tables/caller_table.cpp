@@ -26,20 +26,17 @@ bool caller_record::note(const seen_login& login, const access_request* lacking,
                          const name_source& names) {
   bool has_login =
     facts && facts->login == login.state && (!login.user || facts->user.describe(*login.user));
-  bool has_need = !lacking || (facts && facts->needs.covers(*lacking));
-  if (has_login && has_need)
-    return false;
-  auto next = facts ? *facts : caller_facts();
-  auto told = names();
-  set_caller_name(next.address, told.address);
-  set_caller_name(next.app, told.app);
-  set_caller_name(next.version, told.version);
-  next.login = login.state;
-  next.user = login.user ? login_facts::of(*login.user) : login_facts();
-  if (!has_need)
-    next.needs.add(*lacking);
-  facts = std::make_shared<const caller_facts>(std::move(next));
-  return true;
+  if (!has_login) {
+    auto next = facts ? *facts : caller_facts();
+    auto told = names();
+    set_caller_name(next.address, told.address);
+    set_caller_name(next.app, told.app);
+    set_caller_name(next.version, told.version);
+    next.login = login.state;
+    next.user = login.user ? login_facts::of(*login.user) : login_facts();
+    facts = std::make_shared<const caller_facts>(std::move(next));
+  }
+  return (lacking && note_need(*lacking)) || !has_login;
 }
 
 bool caller_record::note_need(const access_request& x) {

@@ -43,10 +43,7 @@ publication_ptr service_view::publication_of(const client_id& client) const {
 }
 
 const instance_override* service_view::override_of(const instance& published) const {
-  if (overrides)
-    if (auto i = overrides->find(published.metadata_id()); i != overrides->end())
-      return i->second.get();
-  return nullptr;
+  return overrides ? override_in(overrides, published.metadata_id()) : nullptr;
 }
 
 bool service_view::is_enabled(const instance& published) const {

@@ -4,6 +4,7 @@
 #include "http/api/api_topics.hpp"
 #include "http/api/config_call.hpp"
 #include "http/server/observe_caller.hpp"
+#include "http/server/poll_patience.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/phrases.hpp"
 #include "protocol/request_sizes.hpp"
@@ -14,11 +15,6 @@ namespace nacre {
 namespace {
 
 constexpr std::size_t lines_max = 10'000;
-
-/// Clients expect the answer a little before their own timeout.
-constexpr milliseconds answer_earlier{500};
-constexpr milliseconds patience_min{10'000};
-constexpr milliseconds patience_max{600'000};
 
 [[noreturn]] void refuse_poll() { throw refusal{text_error(400, "caused: invalid probeModify;")}; }
 
@@ -42,14 +38,6 @@ std::vector<config_and_version> read_lines(const http_call& c, std::string_view 
                       std::string(words[2])});
   }
   return result;
-}
-
-/// How long the request waits for a change.
-milliseconds patience_of(const http_call& c) {
-  if (c.request.poll_timeout.empty() || equals_ignore_case(c.request.poll_without_waiting, "true"))
-    return milliseconds(0);
-  auto wanted = milliseconds(parse_int64(c.request.poll_timeout).value_or(0)) - answer_earlier;
-  return std::clamp(wanted, patience_min, patience_max);
 }
 
 /// Each configuration needs a permission, not only one of them.
@@ -90,7 +78,7 @@ std::optional<reply> poll_call(http_call& c) {
   auto configs = read_lines(c, text);
   require_permissions(c, configs);
   http_config_reader reader(c);
-  poll_configs poll{reader.ip, std::string(reader.who.tag), std::move(configs), patience_of(c),
+  poll_configs poll{reader.ip, std::string(reader.who.tag), std::move(configs), poll_patience(c.request),
                     nullptr};
   poll.memory = c.context().memory.hold_request(c.request.remote_ip, counted_bytes(poll));
   if (!poll.memory)

@@ -165,14 +165,6 @@ std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
   return plans;
 }
 
-/// @returns null if there is none
-const instance_override* override_in(const override_table_ptr& all, std::string_view id) {
-  if (all)
-    if (auto i = all->find(id); i != all->end())
-      return i->second.get();
-  return nullptr;
-}
-
 /// When one of these overrides was last set. 0 if there is none.
 std::int64_t latest_change(const std::set<std::string_view>& ids, const override_table_ptr& all) {
   std::int64_t latest = 0;

@@ -4,11 +4,6 @@
 
 namespace nacre {
 
-bool port_certificate::expires_soon(wall_time now) const {
-  constexpr std::chrono::hours notice(30 * 24); // renewals usually come earlier
-  return expires_at < now + notice;
-}
-
 std::vector<port_certificate> certificates_of(const node_context& node) {
   auto& connections = node.connections;
   const std::pair<std::string_view, const certificate_state*> ports[] = {

@@ -14,8 +14,8 @@ struct port_certificate {
   wall_time expires_at{};
   const certificate_state* state = nullptr;
 
-  /// Whether it expires within a month, or has expired.
-  bool expires_soon(wall_time now) const;
+  /// Also true once it has expired.
+  bool expires_soon(wall_time now) const { return expires_at < now + certificate_notice; }
 };
 
 /// Only of the ports that use TLS.

@@ -1,11 +1,9 @@
 #include "http/server/observe_caller.hpp"
 
-#include <algorithm>
-
 #include "http/server/check_access.hpp"
+#include "http/server/poll_patience.hpp"
 #include "http/server/request_need.hpp"
 #include "http/server/router.hpp"
-#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -13,15 +11,6 @@ namespace {
 
 bool is_observed(const http_call& c) {
   return c.context().access.callers.is_recording() && !c.internal();
-}
-
-/// A long poll is a call for as long as its client waits, so a report of a short time has it too.
-milliseconds duration_of_call(const http_call& c) {
-  constexpr std::int64_t wait_ms_max = 600'000;
-  if (c.request.poll_timeout.empty() || !c.row->more.only_reads)
-    return milliseconds(0);
-  return milliseconds(
-    std::clamp<std::int64_t>(parse_int64(c.request.poll_timeout).value_or(0), 0, wait_ms_max));
 }
 
 /// @param asked null if it is known to be allowed, or can't be read
@@ -35,8 +24,10 @@ void note_http_caller(http_call& c, const seen_login& login, const access_reques
   };
   auto& node = c.context();
   auto key = caller_table::key_of(c.raw_source_ip(), login);
+  // A long poll is a call for as long as it waits, so that a report of a short time has it too.
+  auto duration = c.row->more.only_reads ? poll_patience(c.request) : milliseconds(0);
   node.access.callers.note(key, login, is_lacking ? asked : nullptr, names,
-                           node.clock.steady() + duration_of_call(c));
+                           node.clock.steady() + duration);
   c.observed = {key, login.user ? login.user->identity() : std::string()};
 }
 

@@ -15,9 +15,6 @@ namespace {
 /// How often the files are checked.
 constexpr auto files_interval = 5s;
 
-/// How long before a certificate expires the warnings start.
-constexpr auto expiry_notice = 30 * 24h;
-
 /// Times and sizes, which show whether a file has changed.
 std::string signs_of(const tls_settings& settings) {
   std::string signs;
@@ -115,7 +112,7 @@ certificate_verdict watched_tls::judge(time now) {
 
 void watched_tls::log_verdict(const certificate_verdict& x, time now) {
   bool is_rejected = x.flaw && !state_.is_excused;
-  if (now < next_warning_ || (now + expiry_notice < x.end && !is_rejected))
+  if (now < next_warning_ || (now + certificate_notice < x.end && !is_rejected))
     return;
   next_warning_ = now + 24h;
   auto days = std::chrono::duration_cast<std::chrono::hours>(x.end - now) / 24h;

@@ -90,6 +90,15 @@ const cluster_metadata& cluster_of(const service_metadata_ptr& service, std::str
 using override_table = std::map<std::string, std::shared_ptr<const instance_override>, std::less<>>;
 using override_table_ptr = std::shared_ptr<const override_table>;
 
+/// @param all may be null
+/// @returns null if there is none
+inline const instance_override* override_in(const override_table_ptr& all, std::string_view id) {
+  if (all)
+    if (auto i = all->find(id); i != all->end())
+      return i->second.get();
+  return nullptr;
+}
+
 /// A change of the override of one instance. `metadata_id` is `ip:port:cluster`.
 struct override_change {
   enum class kind : std::uint8_t {
