@@ -105,9 +105,16 @@ void caller_table::note(std::uint64_t key, const seen_login& login, const access
     make_room_for(x);
 }
 
-void caller_table::note_need(std::uint64_t key, const access_request& x) {
-  std::lock_guard guard(lock_);
-  if (auto i = by_key_.find(key); i != by_key_.end() && i->second->record.note_need(x))
+void caller_table::note_request(std::uint64_t key, const access_table& access,
+                                const access_request& x) {
+  std::unique_lock guard(lock_);
+  auto i = by_key_.find(key);
+  auto facts = i == by_key_.end() ? nullptr : i->second->record.facts;
+  guard.unlock(); // a user may have many permissions
+  if (!facts || is_allowed(facts->user.user_in(access), x))
+    return;
+  guard.lock();
+  if (i = by_key_.find(key); i != by_key_.end() && i->second->record.note_need(x))
     make_room_for(*i->second);
 }
 

@@ -101,7 +101,8 @@ public:
   /// @param until when the request ends at the latest
   void note(std::uint64_t key, const seen_login& login, const access_request* lacking,
             const name_source& names, steady_time until);
-  void note_need(std::uint64_t key, const access_request& x);
+  /// A further permission that a noted request looks for, whether or not its login has it.
+  void note_request(std::uint64_t key, const access_table& access, const access_request& x);
 
   /// Takes over the record of a connection that ends.
   void adopt(connected_caller& x, std::string_view connection_id);

@@ -33,13 +33,6 @@ struct known_caller {
   const std::string& identity() const { return outside_identity.empty() ? name : outside_identity; }
 };
 
-/// The sender of a request in the `caller_table`.
-struct observed_caller {
-  std::uint64_t key = 0;
-  /// Empty without a valid login.
-  std::string identity;
-};
-
 /// Thrown by `http_call::defer`.
 struct deferred_call {};
 
@@ -193,8 +186,8 @@ public:
   grouped_parts v1_service;
   /// Set if the call needed a login.
   std::optional<known_caller> caller;
-  /// Set if the call is recorded. Only for `observe_caller.hpp`.
-  std::optional<observed_caller> observed;
+  /// The sender's key in the `caller_table`, if the call is recorded. For `observe_caller.hpp`.
+  std::optional<std::uint64_t> observed;
   /// The decoded header `Authorization: Basic`. Set by the check of the login.
   std::string basic_login;
   /// How much of this call is recorded. The handlers of frequent calls reduce it.

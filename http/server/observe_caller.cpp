@@ -28,7 +28,7 @@ void note_http_caller(http_call& c, const seen_login& login, const access_reques
   auto duration = c.row->more.only_reads ? poll_patience(c.request) : milliseconds(0);
   node.access.callers.note(key, login, is_lacking ? asked : nullptr, names,
                            node.clock.steady() + duration);
-  c.observed = {key, login.user ? login.user->identity() : std::string()};
+  c.observed = key;
 }
 
 void note_with_need(http_call& c, const api_call& found, const seen_login& login) {
@@ -37,11 +37,6 @@ void note_with_need(http_call& c, const api_call& found, const seen_login& login
   } catch (const refusal&) { // an invalid name fails with any permission
     note_http_caller(c, login, nullptr);
   }
-}
-
-void note_further_need(node_context& node, const observed_caller& who, const access_request& x) {
-  if (!is_allowed(node.access.table.find(who.identity), x))
-    node.access.callers.note_need(who.key, x);
 }
 
 } // namespace
@@ -67,14 +62,14 @@ void observe_checked(http_call& c, const api_call& found, const credentials& log
 
 void observe_need(const http_call& c, const access_request& x) {
   if (c.observed)
-    note_further_need(c.context(), *c.observed, x);
+    c.context().access.callers.note_request(*c.observed, c.context().access.table, x);
 }
 
 std::function<void(const access_request&)> need_observer(const http_call& c) {
   if (!c.observed)
     return {};
-  return [node = c.env.context, who = *c.observed](const access_request& x) {
-    note_further_need(*node, who, x);
+  return [node = c.env.context, key = *c.observed](const access_request& x) {
+    node->access.callers.note_request(key, node->access.table, x);
   };
 }
 
