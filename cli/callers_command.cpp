@@ -22,9 +22,9 @@ constexpr milliseconds default_callers_time = std::chrono::hours(1);
 
 milliseconds time_within(const call& c) {
   auto span = c.has("--within") ? parse_span(c["--within"]) : default_callers_time;
-  if (!span || *span <= milliseconds(0))
+  if (!span || *span <= milliseconds(0) || *span > std::chrono::days(366))
     throw failure("--within can't be " + in_quotes(c["--within"])
-                    + ", expected a duration such as 5m or 1h",
+                    + ", expected a duration such as 5m or 1h, of at most 366d",
                   exit_status::wrong_usage);
   return *span;
 }
@@ -46,7 +46,7 @@ text_table::cells row_of_caller(const json_value& x) {
 }
 
 /// Why the node's list may lack callers, and what to do. Empty if it is complete.
-std::string gap_in_callers(const node_answer& x) {
+std::string gap_in_callers(const node_answer& x, bool is_of_user) {
   if (x.status == 404)
     return "its release doesn't record callers. Upgrade it";
   if (!x.problem.empty())
@@ -55,8 +55,11 @@ std::string gap_in_callers(const node_answer& x) {
     return "it records callers only once there is an administrator. Run nacre password nacos";
   if (auto count = integer(x.answer["earlierConnections"]); count > 0)
     return "it has " + counted(count, "connection")
-           + " from before it recorded. Restart these applications, or drain the node and undo "
-             "that";
+           + " from before it recorded, or before a permission was removed. Restart these "
+             "applications, or drain the node and undo that";
+  if (auto count = integer(x.answer["unchecked"]); is_of_user && count > 0)
+    return "it has " + counted(count, "caller")
+           + " with an unchecked password, and so with an unknown user. See nacre users callers";
   if (x.answer["complete"].boolean() != true)
     return "its list only goes back to " + time_text(integer(x.answer["completeSince"]))
            + ". Wait, or use a shorter --within";
@@ -80,6 +83,8 @@ void show_callers(call& c) {
       if (!c["USER"].empty() || would_be_refused(one))
         shown.push_back(one);
   }
+  if (found == 0 && !c["USER"].empty() && !user_exists(c.node(), c["USER"]))
+    throw failure("there is no user " + in_quotes(c["USER"]) + ", see nacre users");
   std::ranges::stable_sort(shown, {}, [](const json_value& x) {
     return std::tuple(!would_be_refused(x), cell(x["address"]), cell(x["user"]));
   });
@@ -89,15 +94,13 @@ void show_callers(call& c) {
   c.show(json, rows);
   if (auto wanted = c["USER"].empty() ? refused : found; std::ssize(shown) < wanted)
     std::cerr << "warning: the list has only " << shown.size() << " of " << wanted << " callers\n";
-  if (found == 0 && !c["USER"].empty() && !user_exists(c.node(), c["USER"]))
-    std::cerr << "warning: there is no user " << in_quotes(c["USER"]) << ", see nacre users\n";
   if (c["--output"] != "json" && c["--output"] != "name")
     c.out << "With authentication, " << refused << " of " << counted(found, "caller")
           << " in the last "
           << (within == default_callers_time ? "hour" : span_text(within.count()))
           << " would be refused. Programs that call less often are not listed." << std::endl;
   for (auto& x : nodes)
-    if (auto gap = gap_in_callers(x); !gap.empty()) {
+    if (auto gap = gap_in_callers(x, !c["USER"].empty()); !gap.empty()) {
       std::cerr << "nacre: callers of " << printable(x.node)
                 << " may be missing: " << with_visible_characters(gap) << '\n';
       c.status = exit_status::failed;

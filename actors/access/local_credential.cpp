@@ -10,7 +10,7 @@
 namespace nacre {
 
 void create_local_credential(node_context& node) {
-  auto secret = random_secret();
+  auto secret = std::string(local_credential_prefix) + random_secret();
   try {
     write_secret_file(local_credential_file(node.options.data_dir),
                       std::string(credential_header).append("Bearer ").append(secret).append("\n"));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/access/apply_access.hpp"
 #include "actors/changes/state_publisher.hpp"
 #include "actors/naming/history_entries.hpp"
 #include "actors/naming/service.hpp"
@@ -103,9 +104,7 @@ public:
   }
 
   void operator()(const replicated::access_changed& x) const {
-    auto& access = context_->access;
-    access.table.set(x.now);
-    access.callers.set_recording(access.table.now().view.has_admin(), context_->clock.steady());
+    apply_access(*context_, x.now);
     if (auto keeper = context_->access.keeper.get(); keeper && !x.now->users.empty())
       caf::anon_send(keeper, users_changed{});
     complete(answer_);

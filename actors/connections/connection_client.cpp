@@ -300,7 +300,7 @@ void connection_client_state::on(const client_disconnected& msg) {
     self->send(context->configs.listeners.get(), listening_client_gone{connection});
   if (!context->stopping && has_moved(msg.why))
     return outlast_client();
-  context->access.callers.adopt(connection->caller, connection->info.id);
+  context->access.callers.adopt(connection->caller, connection->info.id, context->clock.steady());
   // Remove the connection from the table first. Otherwise, a service that restarts now would take
   // over its data.
   context->connections.table.remove(connection->info.id);

@@ -107,7 +107,7 @@ void connection_client_state::remove_moved(steady_time now) {
   bool is_last = kept_until.empty() && now >= *moved_until;
   // First, as when a connection closes: a service that restarts now would take over the data.
   if (is_last) {
-    context->access.callers.adopt(connection->caller, connection->info.id);
+    context->access.callers.adopt(connection->caller, connection->info.id, context->clock.steady());
     context->connections.table.remove(connection->info.id);
   }
   for (auto& x : due) {

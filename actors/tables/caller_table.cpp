@@ -40,6 +40,7 @@ bool caller_record::note(const seen_login& login, const access_request* lacking,
 }
 
 bool caller_record::note_need(const access_request& x) {
+  last_need = last;
   if (!facts || facts->needs.covers(x))
     return false;
   auto next = *facts;
@@ -64,8 +65,8 @@ std::size_t caller_record::bytes() const {
 void connected_caller::note(const seen_login& login, const access_request* lacking,
                             const name_source& names, steady_time now) {
   std::lock_guard guard(lock_);
-  record_.note(login, lacking, names);
   record_.last = now;
+  record_.note(login, lacking, names);
 }
 
 void connected_caller::note_need(const access_request& x) {
@@ -118,10 +119,11 @@ void caller_table::note_request(std::uint64_t key, const access_table& access,
     make_room_for(*i->second);
 }
 
-void caller_table::adopt(connected_caller& x, std::string_view connection_id) {
+void caller_table::adopt(connected_caller& x, std::string_view connection_id, steady_time now) {
   auto record = x.get();
   if (!record.facts)
     return;
+  record.last = record.last_need = now; // its subscriptions have lasted until now
   {
     std::lock_guard guard(lock_);
     auto& added = renew(keyed_hash({"", connection_id})); // no address is empty
@@ -129,6 +131,13 @@ void caller_table::adopt(connected_caller& x, std::string_view connection_id) {
     make_room_for(added);
   }
   x.clear(); // last, so that a report finds it in at least one place
+}
+
+void caller_table::doubt(const std::set<std::string>& users) {
+  std::lock_guard guard(lock_);
+  for (auto& x : rows_)
+    if (users.contains(x.record.facts->user.identity))
+      leave_out(x.record);
 }
 
 std::vector<caller_record> caller_table::all(steady_time since) const {
@@ -149,14 +158,18 @@ caller_table::row& caller_table::renew(std::uint64_t key) {
   return *i->second;
 }
 
+void caller_table::leave_out(const caller_record& x) {
+  if (is_recording())
+    complete_since_ = std::max(complete_since(), x.last + milliseconds(1));
+}
+
 void caller_table::make_room_for(row& x) {
   bytes_ -= x.bytes;
   x.bytes = x.record.bytes();
   bytes_ += x.bytes;
   while (rows_.size() > callers_max || bytes_ > bytes_max) {
     auto& oldest = rows_.front();
-    if (is_recording())
-      complete_since_ = std::max(complete_since(), oldest.record.last + milliseconds(1));
+    leave_out(oldest.record);
     bytes_ -= oldest.bytes;
     by_key_.erase(oldest.key);
     rows_.pop_front();

@@ -6,6 +6,7 @@
 #include <list>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -55,7 +56,10 @@ struct caller_record {
   std::shared_ptr<const caller_facts> facts;
   /// The end of its latest request, which is in the future during a long poll.
   steady_time last = never;
+  /// The same for requests with a need. Those of a connection last until it closes.
+  steady_time last_need = never;
 
+  /// Set `last` before.
   /// @param lacking what the login doesn't allow, or null
   /// @returns whether the facts have changed
   bool note(const seen_login& login, const access_request* lacking, const name_source& names);
@@ -75,7 +79,8 @@ public:
   caller_record get() const;
   void clear();
 
-  /// The connection opened before the node recorded, so it may have needs that it won't repeat.
+  /// The connection opened before the node recorded, or before its user lost a permission. So it
+  /// may have needs that it won't repeat.
   std::atomic<bool> is_earlier{false};
 
 private:
@@ -105,7 +110,10 @@ public:
   void note_request(std::uint64_t key, const access_table& access, const access_request& x);
 
   /// Takes over the record of a connection that ends.
-  void adopt(connected_caller& x, std::string_view connection_id);
+  void adopt(connected_caller& x, std::string_view connection_id, steady_time now);
+
+  /// These users have lost permissions, so their earlier requests may have unrecorded needs.
+  void doubt(const std::set<std::string>& users);
 
   /// Those that have called since then.
   std::vector<caller_record> all(steady_time since) const;
@@ -120,6 +128,8 @@ private:
   // The callers of these have locked the table.
   /// Adds the row if it is missing, and makes it the newest.
   row& renew(std::uint64_t key);
+  /// The requests of this caller no longer count as recorded.
+  void leave_out(const caller_record& x);
   /// Call this after its facts have changed. It may remove any row.
   void make_room_for(row& x);
 

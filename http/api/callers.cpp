@@ -22,8 +22,10 @@ struct judged_caller {
   bool is_in_trouble() const { return login != login_state::valid || !needs.empty(); }
 };
 
-judged_caller judge_caller(const access_table& access, caller_record record, bool is_connected) {
+judged_caller judge_caller(const access_table& access, caller_record record, bool is_connected,
+                           steady_time since) {
   auto& facts = *record.facts;
+  bool has_needs = record.last_need >= since;
   judged_caller x{std::move(record), is_connected, facts.login};
   auto* user = x.login == login_state::valid ? facts.user.user_in(access) : nullptr;
   if (user)
@@ -31,7 +33,7 @@ judged_caller judge_caller(const access_table& access, caller_record record, boo
   else if (x.login == login_state::valid)
     x.login = login_state::invalid; // revoked since
   for (auto& need : facts.needs.all())
-    if (!is_allowed(user, need.request()))
+    if (has_needs && !is_allowed(user, need.request()))
       x.needs.push_back(&need);
   return x;
 }
@@ -48,11 +50,11 @@ found_callers find_callers(const node_context& node, steady_time since) {
   for (auto& x : node.connections.table.with_moved()) {
     bool is_connected = !x->moved && !x->ended;
     found.earlier_connections += is_connected && x->caller.is_earlier ? 1 : 0;
-    if (auto record = x->caller.get(); record.facts && (is_connected || record.last >= since))
-      found.all.push_back(judge_caller(access.table, std::move(record), is_connected));
+    if (auto record = x->caller.get(); record.facts)
+      found.all.push_back(judge_caller(access.table, std::move(record), is_connected, never));
   }
   for (auto& x : access.callers.all(since))
-    found.all.push_back(judge_caller(access.table, std::move(x), false));
+    found.all.push_back(judge_caller(access.table, std::move(x), false, since));
   return found;
 }
 
@@ -100,6 +102,7 @@ std::optional<reply> list_callers(http_call& c) {
   auto since = node.clock.steady() - time_of_callers(c);
   auto [all, earlier_connections] = find_callers(node, since);
   auto complete_since = node.access.callers.complete_since(); // last, as it only rises
+  auto unchecked = std::ranges::count(all, login_state::unchecked, &judged_caller::login);
   if (auto user = c.optional("user"); !user.empty())
     std::erase_if(all, [&](auto& x) { return x.user != user; });
   std::ranges::stable_sort(all, {}, [](const judged_caller& x) {
@@ -111,6 +114,7 @@ std::optional<reply> list_callers(http_call& c) {
   complete_since == never ? out.null() : out.integer(to_ms(node.clock.wall(complete_since)));
   out.field("complete", complete_since != never && complete_since <= since)
     .field("earlierConnections", earlier_connections)
+    .field("unchecked", unchecked)
     .field("found", all.size())
     .field("inTrouble", std::ranges::count_if(all, &judged_caller::is_in_trouble))
     .key("callers")

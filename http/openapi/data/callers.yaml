@@ -20,7 +20,10 @@ schemas:
       complete: {type: boolean, description: Whether that covers `withinMs`.}
       earlierConnections:
         type: integer
-        description: Connections that opened before the node recorded. Their needs may be missing.
+        description: >-
+          Connections that opened before the node recorded, or before their user lost a permission. Their needs may be
+          missing.
+      unchecked: {type: integer, description: Callers with an unchecked password. Any of them may be `user`.}
       found: {type: integer}
       inTrouble: {type: integer, description: "Callers that have a need, or no valid login. They come first."}
       callers:
@@ -48,6 +51,7 @@ schemas:
       completeSince: 1798907289000
       complete: true
       earlierConnections: 0
+      unchecked: 0
       found: 1
       inTrouble: 1
       callers:

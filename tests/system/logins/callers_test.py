@@ -124,9 +124,81 @@ def test_the_command_follows_repairs(run):
     manage(node, admin, "POST", "permission", role="shop", resource="public:G:config/shop.yaml", action="r")
     check("shop-app" not in callers(node, "--within", "1s", status=0), "a repaired caller is listed")
     check("shop-app" in callers(node, "shop", "--within", "1s", status=0), "the callers of a user")
-    check("there is no user" in callers(node, "shpo", "--within", "1s", status=0), "a mistyped user")
+    check("there is no user" in callers(node, "shpo", "--within", "1s", status=1), "a mistyped user")
     manage(node, admin, "PUT", "user", username="shop", newPassword="another")
     check("(invalid login)" in callers(node, "--within", "1s", status=UNHEALTHY), "a revoked token")
+
+
+def await_recorded(node, admin, span_ms):
+    wait_for(lambda: json.loads(node.request("GET", CALLERS, accessToken=admin, withinMs=span_ms)[1]).get("complete"),
+             f"{node.address} has recorded")
+
+
+def test_a_removed_permission_leaves_the_list_incomplete(run):
+    node = run.node()
+    node.start()
+    admin = create_admin(node)
+    tokens = {x: add_user(node, admin, x, ("*", "rw")) for x in ("shop", "web", "unused")}
+    silent = Sdk(node, tokens["shop"])
+    silent.listen("shop.yaml")
+    await_recorded(node, admin, 1000)
+    manage(node, admin, "DELETE", "permission", role="unused", resource="*", action="rw")
+    callers(node, "--within", "1s", status=0)
+
+    before = node.get(CALLERS, accessToken=admin)["completeSince"]
+    node.request("GET", CONFIGS, dataId="a", group="G", accessToken=tokens["web"])
+    manage(node, admin, "DELETE", "role", role="web", username="web")
+    check(node.get(CALLERS, accessToken=admin)["completeSince"] >= before + 990, "the list has the call over HTTP")
+
+    manage(node, admin, "DELETE", "permission", role="shop", resource="*", action="rw")
+    await_recorded(node, admin, 1000)
+    check("a permission was removed" in callers(node, "--within", "1s", status=INCOMPLETE), "the silent listener")
+
+
+def test_a_need_lasts_as_long_as_it_is_asked_for(run):
+    node = run.node()
+    node.start()
+    admin = create_admin(node)
+    token = add_user(node, admin, "shop", ("public:G:config/right", "r"))
+
+    def count_after_a_right_call(span_ms):
+        node.request("GET", CONFIGS, dataId="right", group="G", accessToken=token)
+        answer = node.get(CALLERS, accessToken=admin, withinMs=span_ms, user="shop")
+        return answer["found"], answer["inTrouble"]
+
+    node.request("GET", CONFIGS, dataId="typo", group="G", accessToken=token)
+    check_equal(count_after_a_right_call(600_000), (1, 1), "callers, and those in trouble")
+    wait_for(lambda: count_after_a_right_call(1000) == (1, 0), "the need is too old")
+
+    silent = Sdk(node, token, app="silent")
+    silent.listen("typo")
+    time.sleep(1)
+    closed_ms = time.time() * 1000
+    silent.close()
+    wait_for(lambda: any(x["app"] == "silent" and not x["connected"] and x["lastAt"] > closed_ms - 500
+                         for x in in_trouble(node, admin)),
+             "the connection has had its need until it closed")
+
+
+def test_a_user_may_be_behind_an_unchecked_password(run):
+    node = run.node()
+    node.start()
+    admin = create_admin(node)
+    manage(node, admin, "POST", "user", username="old", password="secret")
+    node.request("GET", CONFIGS, dataId="a", group="G", username="old", password="secret")
+    check("unchecked password" in callers(node, "old", status=INCOMPLETE), "the advice")
+
+
+def test_the_local_credential_of_an_earlier_run_is_no_caller(run):
+    node = run.node()
+    node.start()
+    admin = create_admin(node)
+    earlier = node.read_secret("local-credential").split()[-1]
+    node.stop()
+    node.start(same_data=True)
+    node.request("GET", "/nacre/admin/status", accessToken=earlier)
+    check_equal(in_trouble(node, admin), [], "callers in trouble")
+    check_equal(node.request("GET", CALLERS, accessToken=earlier)[0], 403, "status with that credential")
 
 
 def test_a_waiting_long_poll_is_listed_for_any_time(run):
@@ -155,18 +227,14 @@ def test_a_stopped_or_restarted_node_leaves_the_list_incomplete(run):
     first, last = nodes[0], nodes[2]
     admin = create_admin(first)
 
-    def await_recorded(node, span_ms):
-        wait_for(lambda: json.loads(node.request("GET", CALLERS, accessToken=admin, withinMs=span_ms)[1]).get("complete"),
-                 f"{node.address} has recorded")
-
     for node in nodes:
-        await_recorded(node, 1000)
+        await_recorded(node, admin, 1000)
     callers(first, "--within", "1s", status=0)
     last.stop()
     check(last.address in callers(first, "--within", "1s", status=INCOMPLETE), "the stopped node is named")
     began = time.monotonic()
     last.start(same_data=True)
-    await_recorded(last, 0)
+    await_recorded(last, admin, 0)
     check(last.address in callers(first, "--within", f"{int(time.monotonic() - began) + 60}s", status=INCOMPLETE),
           "the restarted node is named")
     last.request("GET", CONFIGS, dataId="a", group="G")

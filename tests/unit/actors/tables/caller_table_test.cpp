@@ -53,9 +53,9 @@ TEST_CASE("a connection keeps its needs when its login changes, and when it clos
   connection.note({login_state::invalid}, &x, no_caller_names, call_time(1));
   connection.note({login_state::valid, &ann}, nullptr, no_caller_names, call_time(2));
   caller_table table;
-  table.adopt(connection, "1");
+  table.adopt(connection, "1", call_time(9));
   CHECK_FALSE(connection.get().facts);
-  auto all = table.all(call_time(2));
+  auto all = table.all(call_time(9));
   REQUIRE(all.size() == 1);
   CHECK(all[0].facts->user.identity == "ann");
   CHECK(all[0].facts->needs.covers(x));
