@@ -59,18 +59,32 @@ bool receive_frame(const node_context& node, const std::string& from, std::strin
   return !node.cluster->now()->was_removed(from);
 }
 
-bool may_join(const node_context& node, const peer_info& peer) {
+closed_group closed_group_of(const node_context& node) {
+  if (!node.options.access.enabled)
+    return std::nullopt;
   auto store = node.store.view.get();
-  bool is_new = !node.warm_up.is_restart && (!store || store->group == 0);
-  if (peer.needs_logins && node.options.access.is_unset && is_new)
-    node.cluster->closed_peer.set(peer.address);
+  if (!store || !store->has_data.has_value())
+    return node.cluster->group_on_disk;
+  // A node that has only run alone must not stop a cluster that it is added to.
+  return store->voter_count > 1 ? store->group : 0;
+}
+
+bool may_join(const node_context& node, const peer_info& peer) {
+  if (peer.closed && node.options.access.is_unset) {
+    auto store = node.store.view.get();
+    if (!store || !store->has_data.has_value())
+      return false;
+    bool is_outside = store->group == 0 || (*peer.closed != 0 && *peer.closed != store->group);
+    if (!*store->has_data && is_outside)
+      node.cluster->closed_peer.set(peer.address);
+  }
   return node.cluster->closed_peer.get().empty();
 }
 
 link_handlers handlers_of(std::shared_ptr<const node_context> node) {
   link_handlers x;
   x.run_id = node->run_id;
-  x.needs_logins = node->options.access.enabled;
+  x.own_group = [node] { return closed_group_of(*node); };
   x.may_use = [node](const peer_info& peer) { return may_join(*node, peer); };
   x.admits = [node](const std::string& address) {
     return !node->cluster->now()->was_removed(address);

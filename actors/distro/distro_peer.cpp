@@ -61,6 +61,11 @@ public:
     return !other || other->listed_as.empty() || !are_different_hosts(other->listed_as, address_);
   }
 
+  closed_group own_group() const override {
+    auto node = node_.lock();
+    return node ? closed_group_of(*node) : closed_group();
+  }
+
   bool may_use(const peer_info& peer) const override {
     auto node = node_.lock();
     return node && may_join(*node, peer);

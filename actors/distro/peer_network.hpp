@@ -3,11 +3,16 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "actors/messages/distro.hpp"
 
 namespace nacre {
+
+/// Set if a node has `nacos.core.auth.enabled=true`: the Raft group that it shares with other
+/// nodes, or 0.
+using closed_group = std::optional<std::uint64_t>;
 
 /// How a peer introduces itself while a link opens.
 struct peer_info {
@@ -19,8 +24,8 @@ struct peer_info {
   std::string release = {};
   /// The address at which it was reached. Only for dialled links.
   std::string ip = {};
-  /// It has `nacos.core.auth.enabled=true`. Earlier releases don't say.
-  bool needs_logins = false;
+  /// Earlier releases don't say.
+  closed_group closed = {};
 };
 
 /// The likely cause of a refused link, which selects the remedy. It is not sent to the peer.
@@ -33,6 +38,9 @@ public:
 
   /// Whether the node with this name can be the one that was dialled. If not, the link fails.
   virtual bool expects(const std::string& /*name*/) const { return true; }
+
+  /// What this node says about itself.
+  virtual closed_group own_group() const { return {}; }
 
   /// The peer has proved its identity. @returns whether this node may use the link
   virtual bool may_use(const peer_info& /*peer*/) const { return true; }
@@ -75,9 +83,8 @@ public:
 struct link_handlers {
   /// Identifies this run of the process, so that the node notices when it dials itself.
   std::uint64_t run_id = 0;
-  /// See `peer_info::needs_logins`.
-  bool needs_logins = false;
-  /// See `peer_listener::may_use`.
+  // See `peer_listener`:
+  std::function<closed_group()> own_group = [] { return closed_group(); };
   std::function<bool(const peer_info& peer)> may_use = [](const peer_info&) { return true; };
   /// Whether the node at `address` may join. Only removed members may not.
   std::function<bool(const std::string& address)> admits;
@@ -98,8 +105,12 @@ struct node_context;
 /// @returns false if the peer was removed from the cluster
 bool receive_frame(const node_context& node, const std::string& from, std::string frame);
 
-/// False if this node would open a closed cluster: the peer needs logins, while this node is new
-/// and lacks that option. It then uses no further link, and has to exit. Any thread.
+/// Any thread.
+closed_group closed_group_of(const node_context& node);
+
+/// False if this node would open a closed cluster: it has neither data nor a value for the option,
+/// and would join a peer that needs logins. It then uses no further link, and has to exit. Also
+/// false for such a peer until this node has read its data. Any thread.
 bool may_join(const node_context& node, const peer_info& peer);
 
 /// The handlers that connect the links of a node with its actors.

@@ -208,6 +208,8 @@ void store_state::add_problem(store_view& x) const {
 void store_state::publish_view() {
   auto now = context->clock.steady();
   store_view x;
+  if (identity.self != raft::nobody)
+    x.has_data = !has_no_data();
   x.leader = address_of(leader());
   x.votes_here = votes_here();
   x.can_write = x.votes_here && now >= disk.failed_at + disk_probation;

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,8 @@ using data_holders = std::map<std::string, std::uint64_t>;
 struct store_view {
   /// Identifies the group. 0 until this node has joined one.
   std::uint64_t group = 0;
+  /// Nothing until the store has read its disk.
+  std::optional<bool> has_data = {};
   std::uint64_t term = 0;
   /// `host:port`. Empty if there is no leader, or this node doesn't know it.
   std::string leader;

@@ -168,7 +168,8 @@ void dialed_link::say_hello() {
   set_header(hello, link_header::release, own_build().text());
   set_header(hello, link_header::run, std::to_string(settings_->run_id));
   set_header(hello, link_header::hint, secret_hint(settings_->identity.value, said_.dialer_nonce));
-  set_needs_logins(hello, settings_->needs_logins);
+  if (listener_)
+    set_closed_group(hello, listener_->own_group());
   frames_.send_message(*this, serialized(hello));
 }
 
@@ -219,9 +220,9 @@ void dialed_link::on_challenge(const wire::Payload& message) {
   if (!name.empty() && !is_expected(name))
     return end(outdated_address(name));
   peer_ = {name.empty() ? said_.acceptor : name, level_of(message), release_of(message),
-           connection_ ? connection_->remote_ip() : "", needs_logins(message)};
+           connection_ ? connection_->remote_ip() : "", closed_group_in(message)};
   if (listener_ && !listener_->may_use(peer_))
-    return end("this node is stopping");
+    return end("this node is starting or stopping");
   auto proof = make_link_message(link_message::proof);
   set_header(proof, link_header::proof, link_proof(link_role::dialer, identity, *secret, said_));
   frames_.send_message(*this, serialized(proof));

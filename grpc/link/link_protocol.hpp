@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -68,7 +69,7 @@ inline constexpr const char* release = "release";
 inline constexpr const char* hint = "hint";
 /// Identifies the dialer's run of the process, see `link_handlers::run_id`.
 inline constexpr const char* run = "run";
-/// `true` or `false`, see `peer_info::needs_logins`.
+/// Only from a node with authentication, see `closed_group`.
 inline constexpr const char* auth = "auth";
 } // namespace link_header
 
@@ -108,8 +109,8 @@ std::string release_of(const wire::Payload& message);
 /// The peer's `node_level`. The first level if the message has none.
 wire_level level_of(const wire::Payload& message);
 
-void set_needs_logins(wire::Payload& message, bool x);
-bool needs_logins(const wire::Payload& message);
+void set_closed_group(wire::Payload& message, std::optional<std::uint64_t> x);
+std::optional<std::uint64_t> closed_group_in(const wire::Payload& message);
 
 /// Splits a frame into messages and appends them. @returns their number
 std::size_t cut_frame(std::string frame, std::vector<outgoing_message>& messages);

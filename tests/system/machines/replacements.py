@@ -3,7 +3,7 @@
 import signal
 import time
 
-from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
 from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
 
 SECRET = "password: of-the-database"
@@ -70,6 +70,52 @@ def test_new_nodes_exit_at_each_start(nodes):
         for node in replaced:
             check_exits(node, [old])
     check(old.runs(), "the old node has exited")
+
+
+def test_a_new_node_exits_although_it_has_run_alone(nodes):
+    start_closed(nodes)
+    *peers, new = nodes
+    new.kill()
+    of_cluster, new.options = new.options, ["--mode", "standalone"]
+    new.start()
+    new.stop()
+    new.options = of_cluster
+    new.launch(same_data=True)
+    check_exits(new, peers)
+
+
+def test_new_nodes_exit_although_they_have_formed_a_group(nodes):
+    start_closed(nodes)
+    old, *replaced = nodes
+    wait_for(lambda: old.metric("nacre_store_voters") == 3, "all nodes vote")
+    old.process.send_signal(signal.SIGSTOP)
+    for node in replaced:
+        node.kill()
+    start_all(replaced)
+    wait_for(lambda: all(x.metric("nacre_raft_has_leader") for x in replaced), "they have a leader")
+    old.process.send_signal(signal.SIGCONT)
+    for node in replaced:
+        check_exits(node, [old])
+    old.kill()
+    for node in replaced:
+        node.launch(same_data=True)
+    old.launch(same_data=True, settings=[AUTH_ON])
+    for node in replaced:
+        check_exits(node, [old])
+
+
+def test_a_closed_node_that_has_run_alone_stops_no_open_cluster(nodes):
+    start_all(nodes)
+    *others, new = nodes
+    wait_for(lambda: all(x.metric("nacre_store_voters") == 3 for x in nodes), "all nodes vote")
+    new.kill()
+    of_cluster, new.options = new.options, ["--mode", "standalone"]
+    new.start(settings=[AUTH_ON])
+    new.stop()
+    new.options = of_cluster
+    new.launch(same_data=True, settings=[AUTH_ON])
+    wait_for(lambda: new.log_text().count("link-accepted") >= 2, "the nodes are linked")
+    throughout(lambda: check(all(x.runs() for x in others), "a node has exited"), 3)
 
 
 def test_a_new_node_joins_if_the_option_is_false(nodes):
