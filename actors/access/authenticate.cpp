@@ -126,7 +126,7 @@ authenticated by_token(const node_context& node, std::string_view token, login_u
     return by_provider_token(node, token, use);
   thread_local verified_tokens<std::vector<std::string>> tokens;
   auto& keys = node.access.table.now().token_keys;
-  auto now_s = seconds(node.clock.agreed());
+  auto now_s = seconds(node.clock.surely_reached());
   auto claims = tokens.read(token, keys, now_s, [&] { return read_token(token, *keys, now_s); });
   if (auto* error = std::get_if<std::string_view>(&claims))
     return refused(*error);
@@ -253,7 +253,7 @@ std::string issue_token(const node_context& node, const std::string& identity) {
   auto* user = node.access.table.find(identity);
   if (!user || keys->empty())
     return {};
-  auto now = seconds(node.clock.agreed());
+  auto now = seconds(node.clock.maybe_reached());
   token_claims claims{identity, now + node.access.table.token_seconds(), now};
   if (user->outside_identity.empty()) {
     claims.group = own_group(node);

@@ -20,10 +20,11 @@ struct clock_source {
 /// Clocks that differ by less count as equal.
 inline constexpr milliseconds clock_tolerance{2'000};
 
-/// The result of comparing the wall clocks of three or more members.
+/// The result of comparing the wall clocks of three or more members. If more than half of them
+/// agree on a time, both fields have it.
 struct clock_opinion {
-  /// The time on which more than half of the members agree. If there is none, the earliest time.
-  wall_time time{};
+  wall_time earliest{};
+  wall_time latest{};
   bool has_majority = false;
 };
 
@@ -46,20 +47,30 @@ public:
     return abs(own - most) <= clock_tolerance ? own : most;
   }
 
-  /// For deadlines whose effects can't be undone. As `agreed`, but while the members disagree, it
-  /// follows the slowest clock.
+  // As `agreed`, but while the members disagree, these two let no deadline end early.
+
+  /// For checking a deadline: the slowest clock.
   wall_time surely_reached() const {
     auto offset = earliest_offset_.load();
     return offset == unknown ? agreed() : std::min(wall(), at_offset(offset));
   }
 
+  /// For setting a deadline: the fastest clock.
+  wall_time maybe_reached() const {
+    auto offset = latest_offset_.load();
+    return offset == unknown ? agreed() : std::max(wall(), at_offset(offset));
+  }
+
   /// @param now the time of the steady clock at which the opinion holds
   void follow(const std::optional<clock_opinion>& x, steady_time now) {
-    auto offset = x ? to_ms(x->time) - to_ms(now) : unknown;
-    // In this order, so that a reader never finds both unknown in between.
-    bool has_majority = x && x->has_majority;
-    (has_majority ? majority_offset_ : earliest_offset_) = offset;
-    (has_majority ? earliest_offset_ : majority_offset_) = unknown;
+    bool is_disputed = x && !x->has_majority;
+    // In this order, so that a reader never finds all unknown in between.
+    if (!is_disputed)
+      majority_offset_ = x ? to_ms(x->earliest) - to_ms(now) : unknown;
+    earliest_offset_ = is_disputed ? to_ms(x->earliest) - to_ms(now) : unknown;
+    latest_offset_ = is_disputed ? to_ms(x->latest) - to_ms(now) : unknown;
+    if (is_disputed)
+      majority_offset_ = unknown;
   }
 
   /// As `wall`, for the steps of traces.
@@ -85,6 +96,7 @@ private:
   /// The time of the `clock_opinion` minus the steady clock, so that it outlasts a jump of `wall`.
   std::atomic<std::int64_t> majority_offset_{unknown};
   std::atomic<std::int64_t> earliest_offset_{unknown};
+  std::atomic<std::int64_t> latest_offset_{unknown};
 };
 
 } // namespace nacre

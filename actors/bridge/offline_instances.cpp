@@ -74,7 +74,7 @@ void offline_instances::take_catalog(const std::vector<catalog_service>& theirs)
         is_offline_by_guess(*x) || (is_hold(*x) && x->until_ms == 0 && !is_offline);
       if (is_outdated && x->set_by == by_ && !registered_in_nacre(node_, *service, id))
         hold(*service, id, x->weight,
-             is_offline ? 0 : to_ms(node_.clock.agreed()) + hold_outlasts_ms);
+             is_offline ? 0 : to_ms(node_.clock.maybe_reached()) + hold_outlasts_ms);
     }
   }
 }

@@ -43,8 +43,8 @@ std::optional<clock_opinion> opinion_of_members(wall_time own, const cluster_vie
   auto majority = view.members().size() / 2 + 1;
   for (std::size_t i = 0; i + majority <= clocks.size(); ++i)
     if (clocks[i + majority - 1] - clocks[i] <= clock_tolerance)
-      return clock_opinion{clocks[i + majority / 2], true};
-  return clock_opinion{clocks.front(), false};
+      return clock_opinion{clocks[i + majority / 2], clocks[i + majority / 2], true};
+  return clock_opinion{clocks.front(), clocks.back(), false};
 }
 
 std::optional<milliseconds> own_clock_error(const node_clock& clock, const cluster_view& view) {

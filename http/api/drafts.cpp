@@ -131,7 +131,7 @@ std::int64_t publish_time(const http_call& c, std::int64_t otherwise) {
     auto span = parse_span(delay);
     if (!span)
       refuse_review(400, "publishIn must be a duration such as 90s, 15m, 12h or 7d");
-    at_ms = now_ms + span->count();
+    at_ms = to_ms(c.context().clock.maybe_reached()) + span->count();
   } else if (text.empty()) {
     return otherwise;
   }

@@ -41,10 +41,10 @@ std::optional<reply> same_token(const http_call& c) {
   auto& node = c.context();
   auto token = c.credentials().token;
   auto caller = authenticate(node, {.token = token});
-  if (!caller.user || caller.expires_s == 0)
+  auto left_s = caller.expires_s - to_ms(node.clock.maybe_reached()) / 1000;
+  if (!caller.user || left_s < 0) // the local credential has no end, and is no token
     return std::nullopt;
-  return token_reply(token, caller.expires_s - to_ms(node.clock.agreed()) / 1000,
-                     caller.user->is_admin, caller.user->name);
+  return token_reply(token, left_s, caller.user->is_admin, caller.user->name);
 }
 
 std::optional<reply> login(http_call& c) {

@@ -60,7 +60,7 @@ void read_terms(const http_call& c, override_wish& wish) {
     if (!span || *span <= milliseconds(0) || *span > duration_max)
       refuse_parameter("for must be a duration such as 90s, 15m, 12h or 7d, of at most 366d");
     wish.lasts = *span;
-    wish.terms.until_ms = to_ms(c.context().clock.agreed() + *span);
+    wish.terms.until_ms = to_ms(c.context().clock.maybe_reached() + *span);
   }
   if (auto text = c.optional("until"); !text.empty()) {
     if (wish.terms.until_ms != 0)

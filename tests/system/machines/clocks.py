@@ -7,6 +7,7 @@ from tests.harness.checks import NeedsPlainBuild, Unavailable, check, check_equa
 from tests.harness.commands import run
 from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
 from tests.harness.processes import is_emulated, is_sanitized
+from tests.harness.users import create_admin
 from tests.system.linearizable.clock import Clock, built_library
 
 HOUR_S = 3600
@@ -88,6 +89,46 @@ def test_a_wrong_clock_ends_no_override_before_the_third_node_starts(nodes):
 
     wait_for(leads, "the node with the wrong clock leads")
     check_stays_offline(wrong)
+
+
+def test_a_node_restarts_with_a_wrong_clock_while_another_is_down(nodes):
+    clocks = start_with_clocks(nodes, AUTH_ON)
+    wrong, right, down = nodes
+    wrong.token = right.token = create_admin(right)
+    for ip in ("10.0.0.1", "10.0.0.2"):
+        right.register("shop", ip, ephemeral="false")
+    down.stop()
+    for ahead_s in (8 * HOUR_S, -8 * HOUR_S):
+        wrong.stop()
+        clocks[wrong].step_to(ahead_s)
+        wrong.start(same_data=True, settings=[AUTH_ON])
+        wait_for(lambda: wrong.metric("nacre_raft_has_leader") and wrong.metric("nacre_clock_offset_seconds"),
+                 "it knows the other clock")
+        wait_for(lambda: wrong.request("GET", "/nacre/admin/namespaces")[0] == 200, "it accepts the earlier token")
+    right.token = wrong.await_login("nacos", "secret")
+    check_equal(len(listed(right)), 2, "instances, with a token from the slow node")
+    run(wrong, "offline", "shop", "10.0.0.2:8080", "--for", "5m", "--yes")
+    check_stays_offline(right)
+
+
+def test_a_node_that_starts_alone_with_a_wrong_clock_keeps_its_history(nodes):
+    clocks = start_with_clocks(nodes)
+    wrong = nodes[0]
+    for number in range(4):
+        wrong.publish("app.yaml", f"a: {number}")
+
+    def versions():
+        return wrong.get("/nacos/v1/cs/history", search="accurate", dataId="app.yaml", group="G")["totalCount"]
+
+    before = versions()
+    for node in nodes:
+        node.stop()
+    clocks[wrong].step_to(40 * 24 * HOUR_S)
+    wrong.launch(same_data=True)
+    time.sleep(WATCH_S)
+    start_all(nodes[1:], same_data=True)
+    wrong.await_ready()
+    throughout(lambda: check_equal(versions(), before, "versions"), WATCH_S)
 
 
 def test_one_clock_spoils_no_token_and_publishes_no_draft(nodes):
