@@ -23,6 +23,8 @@ struct certificate_state {
   std::atomic<bool> is_excused{false};
 
   void note_acceptance() { is_excused = flaw.load() != nullptr; }
+  /// Why other nodes would reject it. Null if they wouldn't.
+  const char* rejection() const { return is_excused ? nullptr : flaw.load(); }
 };
 
 /// Counts events on the connections of a gRPC port since the start of the node. Any thread.

@@ -301,6 +301,16 @@ groups:
             Replace the certificate file. The node reads it within seconds, without a restart.
             nacre status says if its authority expires first.
 
+      - alert: NacreCertificateInvalid
+        expr: nacre_certificate_invalid == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Other nodes would reject the certificate of {{ $labels.instance }}"
+          description: >-
+            Repair it before you restart any node. nacre status says what it lacks.
+
       - alert: NacreClockDiffers
         expr: abs(nacre_clock_offset_seconds) > 2
         for: 2m

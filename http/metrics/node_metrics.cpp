@@ -102,6 +102,10 @@ void add_certificates(metric_families& out, const node_context& node) {
   if (!rows.empty())
     out.push_back(gauges("nacre_certificate_expiry_timestamp_seconds",
                          "When the certificate of a port expires", rows));
+  if (auto& x = node.connections.cluster_port.certificate; x.expires_s != 0)
+    out.push_back(gauges("nacre_certificate_invalid",
+                         "1 if other nodes would reject the certificate of this node",
+                         {{{}, x.rejection() ? 1.0 : 0.0}}));
 }
 
 void add_group(metric_families& out, const node_context& node) {

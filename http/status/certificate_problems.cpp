@@ -37,7 +37,7 @@ void add_certificate_problems(std::vector<problem>& all, const node_context& nod
     auto of_port = " of its " + std::string(x.port) + " port";
     if (x.expires_soon(now))
       all.push_back(expiry_problem(x, now, self));
-    if (auto* flaw = x.state->flaw.load(); flaw && !x.state->is_excused)
+    if (auto* flaw = x.state->rejection())
       all.push_back(
         {"certificate-invalid", true, self,
          "other nodes would reject the certificate" + of_port + ": " + flaw,

@@ -69,13 +69,26 @@ certificate_verdict judge_as(SSL_CTX* client, SSL_CTX* server, const std::string
     for (int i = 1; i < sk_X509_num(chain); ++i)
       end = std::min(end, expiry_of(sk_X509_value(chain, i)));
     verdict = verdict_of(own, end);
-    if (!names_host(own, host))
-      verdict.flaw = "it does not contain the node's address";
   } else {
     verdict.flaw = X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get()));
   }
+  if (!names_host(own, host))
+    verdict.flaw = "it does not contain the node's address";
   ERR_clear_error();
   return verdict;
+}
+
+bool is_trusted_alike(SSL_CTX* a, SSL_CTX* b) {
+  auto* first = SSL_CTX_get0_certificate(a);
+  auto* second = SSL_CTX_get0_certificate(b);
+  if (X509_cmp(first, second) == 0)
+    return true;
+  auto* first_key = X509_get0_authority_key_id(first);
+  auto* second_key = X509_get0_authority_key_id(second);
+  return first_key && second_key && ASN1_OCTET_STRING_cmp(first_key, second_key) == 0
+         && X509_issuer_name_cmp(first, second) == 0
+         && (X509_get_extension_flags(second) & EXFLAG_SS) == 0
+         && sk_X509_num(sent_chain(a)) == sk_X509_num(sent_chain(b));
 }
 
 } // namespace nacre

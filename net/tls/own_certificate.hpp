@@ -25,4 +25,7 @@ certificate_verdict judge_alone(SSL_CTX* server);
 certificate_verdict judge_as(SSL_CTX* client, SSL_CTX* server, const std::string& host,
                              std::chrono::system_clock::time_point now);
 
+/// Whether a client that trusts the certificate of one server also trusts that of the other.
+bool is_trusted_alike(SSL_CTX* a, SSL_CTX* b);
+
 } // namespace nacre

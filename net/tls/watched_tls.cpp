@@ -33,10 +33,6 @@ tls_context dialer_of(const tls_settings& x) {
   return x.own_host.empty() || accepts_any ? nullptr : client_tls(x);
 }
 
-bool has_same_certificate(SSL_CTX* a, SSL_CTX* b) {
-  return X509_cmp(SSL_CTX_get0_certificate(a), SSL_CTX_get0_certificate(b)) == 0;
-}
-
 } // namespace
 
 watched_tls::watched_tls(boost::asio::io_context& io, tls_settings settings, maker make,
@@ -86,7 +82,7 @@ void watched_tls::reload_changed_files() {
     dialer_ = dialer_of(settings_);
     files_seen_ = signs;
     state_.fails_to_reload = false;
-    if (dialer_ && !has_same_certificate(next.get(), context_.get()))
+    if (dialer_ && !is_trusted_alike(next.get(), context_.get()))
       state_.is_excused = false;
     std::lock_guard guard(lock_);
     context_.swap(next);
@@ -111,7 +107,7 @@ certificate_verdict watched_tls::judge(time now) {
 }
 
 void watched_tls::log_verdict(const certificate_verdict& x, time now) {
-  bool is_rejected = x.flaw && !state_.is_excused;
+  bool is_rejected = state_.rejection() != nullptr;
   if (now < next_warning_ || (now + certificate_notice < x.end && !is_rejected))
     return;
   next_warning_ = now + 24h;

@@ -73,6 +73,9 @@ def test_a_bad_renewal_is_an_error_while_the_links_are_open(nodes):
     files.show(*root.issue("IP:127.0.0.9", options=LONG))
     await_flaw(node, "does not contain the node's address")
     check_equal(node.attempt("status", "--server", node.port)[0], 10, "exit status of nacre status")
+    check_equal(node.metric("nacre_certificate_invalid"), 1, "the metric")
+    status, text = node.attempt("drain", "--wait", "--server", node.port)
+    check(status != 0 and "certificate" in text and node.is_ready(), text)
     indirect = intermediate.issue(THIS_HOST, options=LONG)
     files.show(*indirect)
     await_flaw(node, "unable to get local issuer certificate")
@@ -137,9 +140,15 @@ def test_the_authority_is_changed_as_the_manual_says(nodes):
 
 def test_nodes_may_trust_only_the_certificates_of_the_others(nodes):
     authorities = [Authority(x.folder, f"own-{i}", *LONG) for i, x in enumerate(nodes)]
-    for node, own in zip(nodes, authorities):
+    for node, own in zip(nodes, authorities, strict=True):
         files = Files([node], own)
         files.trust(*(x for x in authorities if x is not own))
         node.launch(settings=files.settings)
     for node in nodes:
         wait_for(lambda: node.is_ready() and node.get("/nacre/admin/status")["healthy"], "the node is healthy")
+    reloads = node.log_text().count("tls-reloaded")
+    files.show(*own.issue(THIS_HOST, options=LONG))
+    wait_for(lambda: node.log_text().count("tls-reloaded") >= reloads + 2, "the last node has renewed its certificate")
+    check_equal(problems(node), {}, "problems after a good renewal")
+    files.show(*own.issue("IP:127.0.0.9", options=LONG))
+    await_flaw(node, "does not contain the node's address")

@@ -41,6 +41,7 @@ FAULTS = {
     "NacreDiskFull": ("10s", [("nacre_store_fails", 0, 1)]),
     "NacreDiskAlmostFull": ("5m", [("nacre_disk_free_bytes", 2e9, 5e8), ("nacre_disk_size_bytes", 1e11, 1e11)]),
     "NacreClockDiffers": ("2m", [("nacre_clock_offset_seconds", 0, -600)]),
+    "NacreCertificateInvalid": ("2m", [("nacre_certificate_invalid", 0, 1)]),
     "NacreCertificateExpires": ("10s", [('nacre_certificate_expiry_timestamp_seconds{port="http"}', 2e6, 1e6)]),
 }
 SCRAPES = 400

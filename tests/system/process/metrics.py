@@ -26,7 +26,7 @@ def test_the_dashboard_the_alerts_and_the_documentation_use_series_that_exist(no
     node.request("POST", "/nacre/admin/sites", name="east", servers=node.address)
     node.request("POST", "/nacre/admin/sites/home", home="east", store="1")
     wait_for(lambda: "nacre_bridge_differences" in families(node), "the bridge compares both sides")
-    known = families(node) | {"nacre_certificate_expiry_timestamp_seconds"}  # only with TLS
+    known = families(node) | {"nacre_certificate_expiry_timestamp_seconds", "nacre_certificate_invalid"}  # TLS
     node.stop()
     nacos.stop()
     node.start(settings=["nacos.core.auth.enabled=true", "nacos.core.auth.system.type=ldap",
