@@ -39,8 +39,7 @@ text_table::cells row_of_caller(const json_value& x) {
     return cell(one["action"]) + ' ' + cell(one["resource"]);
   });
   return {login == "valid" ? cell(x["user"]) : '(' + (login == "none" ? "no" : login) + " login)",
-          cell(x["address"]),
-          application_name(x["app"], x["version"]),
+          cell(x["address"]), application_name(x["app"], x["version"]),
           x["connected"].boolean() == true ? "connected" : span_text(integer(x["idleMs"])),
           lacks.empty() ? "-" : lacks};
 }

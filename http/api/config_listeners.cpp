@@ -78,8 +78,8 @@ std::optional<reply> poll_call(http_call& c) {
   auto configs = read_lines(c, text);
   require_permissions(c, configs);
   http_config_reader reader(c);
-  poll_configs poll{reader.ip, std::string(reader.who.tag), std::move(configs), poll_patience(c.request),
-                    nullptr};
+  poll_configs poll{reader.ip, std::string(reader.who.tag), std::move(configs),
+                    poll_patience(c.request), nullptr};
   poll.memory = c.context().memory.hold_request(c.request.remote_ip, counted_bytes(poll));
   if (!poll.memory)
     return failure_v1({ec::limit_reached, "too many requests in flight, try again later"});
