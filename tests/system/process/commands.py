@@ -130,6 +130,14 @@ def test_commands_report_errors_in_one_line(node):
     run(node, "services", "--context", "unknown", status=3, server=False)
 
 
+def test_store_check_names_the_variable_for_temporary_files(node):
+    node.start()
+    node.stop()
+    done = subprocess.run([node.binary, "store", "check", node.data], env={"TMPDIR": str(node.folder / "missing")},
+                          capture_output=True, text=True, timeout=TIMEOUT_S, check=False)
+    check(done.returncode == 1 and "TMPDIR" in done.stderr, done)
+
+
 def test_commands_show_a_cluster(node):
     nodes = cluster(node.binary, node.folder, [node.log] * 3)
     try:

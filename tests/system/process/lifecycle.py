@@ -7,6 +7,7 @@ import os
 import pathlib
 import pty
 import resource
+import shutil
 import signal
 import socket
 import stat
@@ -16,11 +17,11 @@ import threading
 import time
 import urllib.parse
 
-from tests.harness.checks import TIMEOUT_S, NeedsPlainBuild, check, check_equal, eventually, wait_for
+from tests.harness.checks import TIMEOUT_S, NeedsPlainBuild, Unavailable, check, check_equal, eventually, wait_for
 from tests.harness.processes import PROCESSES, is_emulated, is_sanitized
 from tests.harness.sdk import awaited
 from tests.harness.sdk_clients import SdkClients
-from tests.system.process.programs import write_program
+from tests.system.process.programs import with_mounts, write_program
 from tests.system.process.timed import timed
 
 
@@ -83,6 +84,19 @@ def test_the_log_names_the_address_that_is_listened_on(node):
     node.stop()
     serves = f"node-started http://127.0.0.1:{node.port}/nacos and gRPC on {node.port + 1000}, standalone"
     check(serves in node.log_text(), serves)
+
+
+def test_a_machine_with_only_ipv6_logs_that_address(node):
+    if not shutil.which("ip") or not pathlib.Path("/proc/net/if_inet6").exists():
+        raise Unavailable("needs ip and IPv6")
+    node.environment["UNSHARE"] = "--net"
+    node.binary = with_mounts(node.folder / "with-ipv6", node.binary, """
+ip link set lo up && ip link add eth0 type veth peer name unused && ip link set eth0 up &&
+ip address add fd00::7/64 dev eth0 nodad""")
+    node.launch()
+    wait_for(lambda: "node-started" in node.log_text(), "the node has started")
+    check(f"node-started http://[fd00::7]:{node.port}/nacos" in node.log_text(), node.log_text())
+    node.stop()
 
 
 def start_and_fail(node, *options, folder=None):
