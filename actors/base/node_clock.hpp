@@ -26,6 +26,8 @@ struct clock_opinion {
   wall_time earliest{};
   wall_time latest{};
   bool has_majority = false;
+  /// Most members have not been heard yet.
+  bool is_premature = false;
 };
 
 /// The clocks of one node. Thread-safe.
@@ -61,6 +63,10 @@ public:
     return offset == unknown ? agreed() : std::max(wall(), at_offset(offset));
   }
 
+  /// The node has just started, and can't know yet whether its clock is wrong. So it must do
+  /// nothing for a deadline that can't be undone.
+  bool awaits_others() const { return awaits_others_; }
+
   /// @param now the time of the steady clock at which the opinion holds
   void follow(const std::optional<clock_opinion>& x, steady_time now) {
     bool is_disputed = x && !x->has_majority;
@@ -71,6 +77,7 @@ public:
     latest_offset_ = is_disputed ? to_ms(x->latest) - to_ms(now) : unknown;
     if (is_disputed)
       majority_offset_ = unknown;
+    awaits_others_ = x && x->is_premature;
   }
 
   /// As `wall`, for the steps of traces.
@@ -97,6 +104,7 @@ private:
   std::atomic<std::int64_t> majority_offset_{unknown};
   std::atomic<std::int64_t> earliest_offset_{unknown};
   std::atomic<std::int64_t> latest_offset_{unknown};
+  std::atomic<bool> awaits_others_{false};
 };
 
 } // namespace nacre

@@ -1,6 +1,7 @@
 #include "actors/distro/member_clocks.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "actors/distro/distro_rules.hpp"
 
@@ -44,7 +45,11 @@ std::optional<clock_opinion> opinion_of_members(wall_time own, const cluster_vie
   for (std::size_t i = 0; i + majority <= clocks.size(); ++i)
     if (clocks[i + majority - 1] - clocks[i] <= clock_tolerance)
       return clock_opinion{clocks[i + majority / 2], clocks[i + majority / 2], true};
-  return clock_opinion{clocks.front(), clocks.back(), false};
+  auto never_tells = [&](const member& x) {
+    return !x.wall_offset && x.was_reached && x.level < wire_level::node_conditions;
+  };
+  auto heard = std::ssize(clocks) + std::ranges::count_if(view.members(), never_tells);
+  return clock_opinion{clocks.front(), clocks.back(), false, std::cmp_less(heard, majority)};
 }
 
 std::optional<milliseconds> own_clock_error(const node_clock& clock, const cluster_view& view) {

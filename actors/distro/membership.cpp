@@ -77,6 +77,8 @@ void membership_state::start(node_context_ptr ctx) {
     if (!x.listed_as.empty())
       listed.addresses.push_back(x.listed_as);
   on(listed);
+  auto& clock = context->clock;
+  clock.follow(opinion_of_members(clock.wall(), *cluster.now(), waiting_since), waiting_since);
   self->delayed_send(self, review_interval, caf::tick_atom_v);
 }
 

@@ -40,6 +40,8 @@ void override_keeper_state::start(node_context_ptr ctx) {
 
 void override_keeper_state::on(const end_overrides&) {
   self->delayed_send(self, end_interval, end_overrides{});
+  if (context->clock.awaits_others())
+    return;
   auto now = to_ms(context->clock.surely_reached());
   for (auto& service : context->naming.metadata.services_with_ended_overrides(now)) {
     auto overrides = context->naming.metadata.overrides(service->view());

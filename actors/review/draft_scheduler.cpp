@@ -27,7 +27,8 @@ void draft_scheduler_state::on(const caf::tick_atom&) {
   self->delayed_send(self, due_drafts_interval, caf::tick_atom_v);
   auto now = context->clock.steady();
   std::erase_if(proposed, [&](auto& x) { return now - x.second >= due_draft_patience; });
-  if (auto group = context->store.view.get(); !group || !group->leads_here)
+  if (auto group = context->store.view.get();
+      !group || !group->leads_here || context->clock.awaits_others())
     return;
   auto now_ms = to_ms(context->clock.surely_reached());
   auto state = context->configs.reviews.get();

@@ -14,9 +14,7 @@ constexpr milliseconds trim_interval{600'000};
 
 void store_state::trim_config_history(steady_time now) {
   auto days = context->options.configs.history_days;
-  // A member that has just started may not know yet that its clock is wrong.
-  bool knows_time = !context->cluster || (leader() != raft::nobody && now - began >= trim_interval);
-  if (days == 0 || !knows_time || now - history.trimmed < trim_interval)
+  if (days == 0 || context->clock.awaits_others() || now - history.trimmed < trim_interval)
     return;
   history.trimmed = now;
   send_to_writer(
