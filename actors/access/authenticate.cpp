@@ -65,10 +65,14 @@ private:
     added_bytes_ = 0;
   }
 
-  /// Allows look-ups without a copy of the token.
+  /// Allows look-ups without a copy of the token. It ends with its signature, which is enough to
+  /// tell tokens apart.
   struct text_hash {
     using is_transparent = void;
-    std::size_t operator()(std::string_view x) const { return std::hash<std::string_view>()(x); }
+    std::size_t operator()(std::string_view x) const {
+      constexpr std::size_t hashed_bytes = 16;
+      return std::hash<std::string_view>()(x.substr(x.size() - std::min(x.size(), hashed_bytes)));
+    }
   };
 
   /// The keys that the known tokens were verified with.
