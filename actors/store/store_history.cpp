@@ -14,7 +14,8 @@ constexpr milliseconds trim_interval{600'000};
 
 void store_state::trim_config_history(steady_time now) {
   auto days = context->options.configs.history_days;
-  if (days == 0 || context->clock.awaits_others() || now - history.trimmed < trim_interval)
+  bool knows_time = leader() != raft::nobody && !context->clock.awaits_others();
+  if (days == 0 || !knows_time || now - history.trimmed < trim_interval)
     return;
   history.trimmed = now;
   send_to_writer(
