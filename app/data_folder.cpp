@@ -71,8 +71,8 @@ void open_store(node_context& context) {
     throw store_error(opts.data_dir.string()
                       + " belongs to a cluster, and this node alone can't form its majority. Start "
                         "it with --members, or take a backup and restore it into an empty folder");
-  if (context.cluster && found && found->member.group().voters.size() > 1)
-    context.cluster->group_on_disk = found->identity.group;
+  if (context.cluster)
+    context.cluster->had_members = found && found->member.group().voters.size() > 1;
   context.warm_up.is_restart = found.has_value();
   context.store.disk = std::move(disk);
   if (found)

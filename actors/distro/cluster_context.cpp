@@ -64,9 +64,9 @@ closed_group closed_group_of(const node_context& node) {
     return std::nullopt;
   auto store = node.store.view.get();
   if (!store || !store->has_data.has_value())
-    return node.cluster->group_on_disk;
-  // A node that has only run alone must not stop a cluster that it is added to.
-  return store->voter_count > 1 ? store->group : 0;
+    return unread_group;
+  // A node that was only started alone once must not stop a cluster that it is added to.
+  return store->voter_count > 1 || store->has_admin ? store->group : 0;
 }
 
 bool may_join(const node_context& node, const peer_info& peer) {
@@ -74,7 +74,9 @@ bool may_join(const node_context& node, const peer_info& peer) {
     auto store = node.store.view.get();
     if (!store || !store->has_data.has_value())
       return false;
-    bool is_outside = store->group == 0 || (*peer.closed != 0 && *peer.closed != store->group);
+    if (!*store->has_data && peer.closed == unread_group)
+      return false;
+    bool is_outside = store->group == 0 || (peer.closed != 0U && peer.closed != store->group);
     if (!*store->has_data && is_outside)
       node.cluster->closed_peer.set(peer.address);
   }

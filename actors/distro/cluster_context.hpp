@@ -36,9 +36,9 @@ struct cluster_context {
   link_refusals refusals;
   /// Only `membership` ticks.
   pause_detector pauses;
-  /// The Raft group of the data on this node's disk, if it had other members. Otherwise 0. Set
-  /// before the actors start.
-  std::uint64_t group_on_disk = 0;
+  /// The data on this node's disk shows that its cluster had other members. Set before the actors
+  /// start.
+  bool had_members = false;
   /// The address of the peer that made `may_join` fail, or empty.
   cell<std::string> closed_peer;
   std::shared_ptr<peer_network> network;

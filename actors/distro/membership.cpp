@@ -338,7 +338,7 @@ milliseconds membership_state::load_patience() const {
   auto& members = view->members();
   bool all_answer = std::all_of(members.begin(), members.end(),
                                 [](const member& x) { return x.state == member_state::up; });
-  return !table->own.loaded && context->cluster->group_on_disk != 0 && !all_answer
+  return !table->own.loaded && context->cluster->had_members && !all_answer
            ? std::max(opts.load_patience, opts.rejoin_patience)
            : opts.load_patience;
 }

@@ -10,9 +10,11 @@
 
 namespace nacre {
 
-/// Set if a node has `nacos.core.auth.enabled=true`: the Raft group that it shares with other
-/// nodes, or 0.
+/// Set if a node has `nacos.core.auth.enabled=true`: its Raft group, or 0 if that has neither other
+/// members nor an administrator.
 using closed_group = std::optional<std::uint64_t>;
+/// The node has not read its data yet.
+inline constexpr std::uint64_t unread_group = UINT64_MAX;
 
 /// How a peer introduces itself while a link opens.
 struct peer_info {
@@ -110,7 +112,7 @@ closed_group closed_group_of(const node_context& node);
 
 /// False if this node would open a closed cluster: it has neither data nor a value for the option,
 /// and would join a peer that needs logins. It then uses no further link, and has to exit. Also
-/// false for such a peer until this node has read its data. Any thread.
+/// false for such a peer until both have read their data. Any thread.
 bool may_join(const node_context& node, const peer_info& peer);
 
 /// The handlers that connect the links of a node with its actors.

@@ -22,6 +22,7 @@ struct store_view {
   std::uint64_t group = 0;
   /// Nothing until the store has read its disk.
   std::optional<bool> has_data = {};
+  bool has_admin = false;
   std::uint64_t term = 0;
   /// `host:port`. Empty if there is no leader, or this node doesn't know it.
   std::string leader;

@@ -70,8 +70,7 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
   x.context->cluster = std::make_shared<cluster_context>(x.address, incarnation, members);
   x.context->cluster->network = net->of(x.address);
   auto stored = x.disk->fails.empty() ? x.disk->load() : std::nullopt;
-  if (stored && stored->member.group().voters.size() > 1)
-    x.context->cluster->group_on_disk = stored->identity.group;
+  x.context->cluster->had_members = stored && stored->member.group().voters.size() > 1;
   x.context->store.disk = x.disk;
   x.context->store.awaited_before = x.disk->awaited;
   x.context->prober = x.prober;

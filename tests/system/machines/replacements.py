@@ -104,6 +104,19 @@ def test_new_nodes_exit_although_they_have_formed_a_group(nodes):
         check_exits(node, [old])
 
 
+def test_new_nodes_exit_if_a_single_node_grows_into_a_cluster(nodes):
+    old, *added = nodes
+    of_cluster, old.options = old.options, ["--mode", "standalone"]
+    start_closed([old])
+    old.stop()
+    start_all(added)
+    wait_for(lambda: all(x.metric("nacre_raft_has_leader") for x in added), "they have a leader")
+    old.options = of_cluster
+    old.launch(same_data=True, settings=[AUTH_ON])
+    for node in added:
+        check_exits(node, [old])
+
+
 def test_a_closed_node_that_has_run_alone_stops_no_open_cluster(nodes):
     start_all(nodes)
     *others, new = nodes
