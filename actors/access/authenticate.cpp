@@ -22,6 +22,9 @@ namespace {
 
 constexpr std::string_view expired = "token expired!";
 
+/// How long another node's slow clock can keep an expired token valid. It covers all time zones.
+constexpr std::chrono::hours token_dispute_max{14};
+
 /// Names have at most 50 characters.
 constexpr std::size_t name_bytes_max = 200;
 
@@ -130,7 +133,7 @@ authenticated by_token(const node_context& node, std::string_view token, login_u
     return by_provider_token(node, token, use);
   thread_local verified_tokens<std::vector<std::string>> tokens;
   auto& keys = node.access.table.now().token_keys;
-  auto now_s = seconds(node.clock.surely_reached());
+  auto now_s = seconds(node.clock.surely_reached(token_dispute_max));
   auto claims = tokens.read(token, keys, now_s, [&] { return read_token(token, *keys, now_s); });
   if (auto* error = std::get_if<std::string_view>(&claims))
     return refused(*error);

@@ -52,9 +52,13 @@ public:
   // As `agreed`, but while the members disagree, these two let no deadline end early.
 
   /// For checking a deadline: the slowest clock.
-  wall_time surely_reached() const {
+  /// @param behind_max how far it may be behind this node's clock
+  wall_time surely_reached(milliseconds behind_max = milliseconds::max()) const {
     auto offset = earliest_offset_.load();
-    return offset == unknown ? agreed() : std::min(wall(), at_offset(offset));
+    if (offset == unknown)
+      return agreed();
+    auto own = wall();
+    return own - std::clamp(own - at_offset(offset), milliseconds(0), behind_max);
   }
 
   /// For setting a deadline: the fastest clock.
