@@ -226,7 +226,7 @@ authenticated peek_at_login(const node_context& node, const credentials& x) {
 }
 
 std::optional<seen_login> as_seen(const credentials& x, const authenticated& who) {
-  if (who.user ? who.user == &local_administrator() : x.token.starts_with(local_credential_prefix))
+  if (who.user == &local_administrator())
     return std::nullopt;
   if (who.user)
     return seen_login{login_state::valid, who.user};

@@ -128,6 +128,8 @@ void caller_table::adopt(connected_caller& x, std::string_view connection_id, st
     std::lock_guard guard(lock_);
     auto& added = renew(keyed_hash({"", connection_id})); // no address is empty
     added.record = std::move(record);
+    if (x.is_earlier)
+      leave_out(added.record);
     make_room_for(added);
   }
   x.clear(); // last, so that a report finds it in at least one place

@@ -1,5 +1,6 @@
 #include "http/server/observe_caller.hpp"
 
+#include "actors/access/local_credential.hpp"
 #include "http/server/check_access.hpp"
 #include "http/server/poll_patience.hpp"
 #include "http/server/request_need.hpp"
@@ -11,6 +12,14 @@ namespace {
 
 bool is_observed(const http_call& c) {
   return c.context().access.callers.is_recording() && !c.internal();
+}
+
+/// A command that has read the local credential before the node restarted is no caller.
+std::optional<seen_login> seen_over_http(const api_call& found, const credentials& login,
+                                         const authenticated& who) {
+  if (found.style == api_style::own && login.token.starts_with(local_credential_prefix))
+    return std::nullopt;
+  return as_seen(login, who);
 }
 
 /// @param asked null if it is known to be allowed, or can't be read
@@ -45,13 +54,13 @@ void observe_open(http_call& c, const api_call& found) {
   if (!is_observed(c) || !would_be_protected(c, found))
     return;
   auto login = login_of(c, found);
-  if (auto seen = as_seen(login, peek_at_login(c.context(), login)))
+  if (auto seen = seen_over_http(found, login, peek_at_login(c.context(), login)))
     note_with_need(c, found, *seen);
 }
 
 void observe_checked(http_call& c, const api_call& found, const credentials& login,
                      const authenticated& who, access_result result) {
-  auto seen = is_observed(c) ? as_seen(login, who) : std::nullopt;
+  auto seen = is_observed(c) ? seen_over_http(found, login, who) : std::nullopt;
   if (!seen)
     return;
   if (result == access_result::refused)

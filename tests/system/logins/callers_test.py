@@ -153,6 +153,9 @@ def test_a_removed_permission_leaves_the_list_incomplete(run):
     manage(node, admin, "DELETE", "permission", role="shop", resource="*", action="rw")
     await_recorded(node, admin, 1000)
     check("a permission was removed" in callers(node, "--within", "1s", status=INCOMPLETE), "the silent listener")
+    silent.close()
+    wait_for(lambda: node.get(CALLERS, accessToken=admin)["earlierConnections"] == 0, "the connection has closed")
+    check(node.get(CALLERS, accessToken=admin)["completeSince"] >= before + 1990, "the list has that connection")
 
 
 def test_a_need_lasts_as_long_as_it_is_asked_for(run):
@@ -199,6 +202,8 @@ def test_the_local_credential_of_an_earlier_run_is_no_caller(run):
     node.request("GET", "/nacre/admin/status", accessToken=earlier)
     check_equal(in_trouble(node, admin), [], "callers in trouble")
     check_equal(node.request("GET", CALLERS, accessToken=earlier)[0], 403, "status with that credential")
+    node.request("GET", CONFIGS, dataId="a", group="G", accessToken=earlier)
+    check_equal([x["login"] for x in in_trouble(node, admin)], ["invalid"], "a script that has kept it")
 
 
 def test_a_waiting_long_poll_is_listed_for_any_time(run):
