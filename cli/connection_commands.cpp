@@ -105,6 +105,9 @@ void drain(call& c) {
   json_answer answer(json);
   for (auto& x : answer.root()["silentNodes"].elements())
     std::cerr << "nacre: warning: " << printable(cell(x)) << " doesn't answer\n";
+  if (answer.root()["certificateInvalid"].boolean() == true)
+    std::cerr << "nacre: warning: the node may not return, because its certificate is invalid. See "
+                 "nacre status\n";
   auto state = can_stop(c, json) ? " can be stopped"
                                  : " is waiting for " + with_visible_characters(awaited_in(json));
   c.out << c.node().name() << state << '\n';

@@ -58,12 +58,6 @@ void add_needs_of_group(drain_progress& progress, const node_context& context) {
   }
 }
 
-bool lacks_valid_certificate(const node_context& context) {
-  auto& x = context.connections.cluster_port.certificate;
-  return x.rejection()
-         || (x.expires_s != 0 && x.expires_s <= to_ms(context.clock.agreed()) / 1'000);
-}
-
 } // namespace
 
 std::string start_draining(node_context& context, bool forced) {
@@ -74,8 +68,6 @@ std::string start_draining(node_context& context, bool forced) {
   }
   if (!forced && nodes_for_clients(context).empty())
     return "no other node is ready to take the clients";
-  if (!forced && lacks_valid_certificate(context))
-    return "it couldn't return, as other nodes would reject its certificate. See nacre status";
   context.draining_is_forced = forced;
   context.draining_since = context.clock.steady();
   context.discovery.xds.update_port();

@@ -23,7 +23,9 @@ std::optional<reply> show_progress(http_call& c) {
     for (auto& x : view->members())
       if (x.address != view->self() && !x.is_connected())
         out.string(x.address);
-  out.end_array().field("canStop", since != never && awaited.empty()).end_object();
+  auto& certificate = node.connections.cluster_port.certificate;
+  out.end_array().field("certificateInvalid", certificate.rejection() != nullptr);
+  out.field("canStop", since != never && awaited.empty()).end_object();
   return json_reply(out.take());
 }
 

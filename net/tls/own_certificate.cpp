@@ -72,8 +72,14 @@ certificate_verdict judge_as(SSL_CTX* client, SSL_CTX* server, const std::string
   } else {
     verdict.flaw = X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get()));
   }
+  // The check above stops at an unknown authority, which other nodes may trust.
+  auto now_s = std::chrono::system_clock::to_time_t(now);
   if (!names_host(own, host))
     verdict.flaw = "it does not contain the node's address";
+  else if (X509_check_purpose(own, X509_PURPOSE_SSL_SERVER, 0) != 1)
+    verdict.flaw = "it is not valid for servers";
+  else if (X509_cmp_time(X509_get0_notBefore(own), &now_s) > 0)
+    verdict.flaw = "it is not valid yet";
   ERR_clear_error();
   return verdict;
 }
