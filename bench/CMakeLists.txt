@@ -18,7 +18,11 @@ add_test(NAME bench_replication COMMAND Python3::Interpreter -m bench.replicatio
 add_test(NAME bench_cluster COMMAND Python3::Interpreter -m bench.cluster --nacre $<TARGET_FILE:nacre> --rounds 1
                                     --seconds 1 --instances 1000 --grpc-services 20 --clients 150 --returning 100)
 add_test(NAME bench_crowd_return COMMAND Python3::Interpreter -m bench.crowd_return --nacre $<TARGET_FILE:nacre>
-                                         --clients 100)
+                                         --rounds 1 --providers 120 --subscribers 60 --others 60 --users 3 --key-bits 2048)
+add_test(NAME bench_arrivals COMMAND Python3::Interpreter -m bench.arrivals --nacre $<TARGET_FILE:nacre> --rounds 1
+                                     --instances 120 --spread-ms 300)
+add_test(NAME bench_config_growth COMMAND Python3::Interpreter -m bench.config_growth --nacre $<TARGET_FILE:nacre>
+                                          --rounds 1 --configs 1000)
 add_test(NAME bench_ten_million COMMAND Python3::Interpreter -m bench.ten_million --nacre $<TARGET_FILE:nacre>
                                         --instances 10000 --rounds 1 --seconds 1)
 add_test(NAME bench_discovery COMMAND Python3::Interpreter -m bench.discovery --nacre $<TARGET_FILE:nacre>
@@ -26,5 +30,6 @@ add_test(NAME bench_discovery COMMAND Python3::Interpreter -m bench.discovery --
 add_test(NAME bench_sites COMMAND Python3::Interpreter -m bench.sites --nacre $<TARGET_FILE:nacre> --services 1000
                                   --followers 2 --branches 3 --seconds 1)
 set_tests_properties(bench_memory_parts bench_compare bench_figures bench_instructions bench_large_lists
-                     bench_replication bench_cluster bench_crowd_return bench_ten_million bench_discovery bench_sites
+                     bench_replication bench_cluster bench_crowd_return bench_arrivals bench_config_growth
+                     bench_ten_million bench_discovery bench_sites
                      PROPERTIES LABELS bench TIMEOUT 300 RUN_SERIAL ON WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

@@ -7,8 +7,6 @@ return  the clients of a killed node register again, in ten services or in one
 
 import argparse
 import asyncio
-import os
-import statistics
 from collections.abc import Callable
 from contextlib import closing
 from typing import Any
@@ -17,9 +15,9 @@ from bench.cluster_bulk import bulk
 from bench.cluster_clients import return_after_kill, site
 from bench.cluster_nodes import Cluster, OtherCluster
 from bench.http_load import Fleet
+from bench.rounds import Figures, add_rounds, report
 from tests.harness import program
 
-Figures = dict[str, float]
 Load = Callable[[Cluster, argparse.Namespace], Figures]
 LOADS: list[tuple[str, Load]] = [
     ("bulk", bulk),
@@ -37,17 +35,6 @@ def run_load(run: Any, load: Load, server: str) -> Figures:
     return figures
 
 
-def report(rounds: dict[str, list[Figures]]) -> None:
-    for what in rounds["nacre"][0]:
-        line = f"{what:48}"
-        for server, figures in rounds.items():
-            line += f"  {server} {statistics.median(x[what] for x in figures):7.1f}"
-            if server != "nacre":
-                ratios = [own[what] / x[what] for own, x in zip(rounds["nacre"], figures)]
-                line += f"  ratio {statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f})"
-        print(line)
-
-
 def measure(run: Any) -> None:
     """The servers alternate, so that other load on the machine disturbs all."""
     options = run.options
@@ -62,16 +49,13 @@ def measure(run: Any) -> None:
 
 def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--only", choices=dict(LOADS), help="one part (default: all)")
-    parser.add_argument("--before", type=program.absolute, default=os.environ.get("BEFORE") or None,
-                        help="another build (default: $BEFORE)")
     parser.add_argument("--other", type=program.absolute, metavar="SCRIPT", help="starts a node of another registry")
-    for name, default, text in (("rounds", 5, "rounds per server"),
-                                ("seconds", 20, "length of a rest or deployment"),
-                                ("instances", 100_000, "instances that are registered over HTTP"),
-                                ("grpc-services", 1_000, "services of the gRPC load"),
-                                ("clients", 3_000, "clients of the site"),
-                                ("returning", 10_000, "clients of the killed node")):
-        parser.add_argument(f"--{name}", type=int, default=default, help=f"{text} (default: {default})")
+    add_rounds(parser,
+               ("seconds", 20, "length of a rest or deployment"),
+               ("instances", 100_000, "instances that are registered over HTTP"),
+               ("grpc-services", 1_000, "services of the gRPC load"),
+               ("clients", 3_000, "clients of the site"),
+               ("returning", 10_000, "clients of the killed node"))
 
 
 if __name__ == "__main__":

@@ -48,7 +48,10 @@ def start_cluster(run, count=3, auth=None, properties=None):
         return running_cluster(run.options, count, auth, properties)
     password = None if auth is False else secrets.token_hex(16)
     properties = {**nacos_server.auth_properties(bool(password)), **(properties or {})}
-    command = command_of(run.options)
+    return start_members(run, count, command_of(run.options), password, properties)
+
+
+def start_members(run, count, command, password, properties):
     members = [nacos_server.Nacos(run, f"nacos-{x + 1}", command, password, properties) for x in range(count)]
     for member in members:
         member.members = members
