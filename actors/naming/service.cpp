@@ -5,7 +5,6 @@
 
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/distro_rules.hpp"
-#include "actors/distro/warm_up.hpp"
 #include "actors/naming/history_entries.hpp"
 #include "logging/logs.hpp"
 
@@ -17,13 +16,6 @@ namespace {
 
 /// How long a restarted service waits before it asks silent shards again.
 constexpr auto rebuild_retry = 200ms;
-
-/// Maximum time for which a subscriber's first list is held back. SDKs wait 3 s for a response.
-constexpr auto first_list_patience = 2s;
-
-/// Most providers return within this part of the warm-up. Later, waiting would only slow down the
-/// start of applications.
-constexpr auto quick_return = 10s;
 
 /// Records from a Distro or Raft snapshot aren't traced, because they would fill the ring.
 bool is_from_snapshot(const client_id& client, const change_cause& cause) {
@@ -148,26 +140,6 @@ void service_state::complete_when_rebuilt(const ticket_ptr& answer) {
     rebuild->waiting.push_back(answer);
   else
     complete(answer);
-}
-
-bool service_state::waits_for_first_list(const subscriber& who) const {
-  auto key = table->key()->view();
-  if (rebuild || present || !is_awaited(*context, key, context->naming.directory.find(key).get()))
-    return false;
-  auto* caller = find_warm_up_caller(who.as_caller());
-  auto began = context->warm_up.began.load();
-  return caller && caller->waits_for_first_list
-         && (began == never || context->clock.steady() - began < quick_return);
-}
-
-void service_state::on(const release_first_lists&) {
-  auto now = context->clock.steady();
-  // The timer has another clock, and may be a little early.
-  auto end =
-    std::ranges::find_if(first_lists, [&](auto& x) { return !present && x.first > now + 100ms; });
-  for (auto i = first_lists.begin(); i != end; ++i)
-    complete(i->second);
-  first_lists.erase(first_lists.begin(), end);
 }
 
 /// Only ephemeral instances are rejected: a persistent one makes the service persistent.
@@ -360,53 +332,6 @@ void service_state::on(const client_deregister_service& msg) {
     notify_moved(*gone, true);
     end_superseded(*gone);
   }
-  note_use();
-}
-
-/// A subscriber gets the list in the response, and again in a push after the merge window. The
-/// second list corrects an SDK that stored the response after a newer push.
-void service_state::on(const client_subscribe_service& msg) {
-  auto& lease = msg.who->lease;
-  bool is_new = !table->subscribers().find(lease->client);
-  // SDKs for gRPC drop a list that is not newer than theirs, which may be from another server.
-  bool needs_new_time = is_new && lease->client.kind == client_kind::connection;
-  if (table->subscribe(msg.who)) {
-    if (needs_new_time)
-      table->show_as_of(context->next_ref_time());
-    if (is_new)
-      remember(change_kind::subscribed, {}, lease);
-    if (!rebuild)
-      publish_view();
-    self->delayed_send(self, context->options.push.merge_window,
-                       first_push_due{lease, needs_new_time});
-  }
-  if (!msg.answer || !waits_for_first_list(*msg.who))
-    return complete_when_rebuilt(msg.answer);
-  self->delayed_send(self, first_list_patience, release_first_lists{});
-  first_lists.emplace_back(context->clock.steady() + first_list_patience, msg.answer);
-}
-
-void service_state::on(const first_push_due& msg) {
-  auto known = table->subscribers().find(msg.lease->client);
-  if (!known || (*known)->lease != msg.lease || rebuild) // a rebuilt service pushes to all
-    return;
-  auto who = *known;
-  if (msg.needs_new_time) {
-    table->show_as_of(context->next_ref_time());
-    publish_view();
-  }
-  self->send(context->push.engine.get(), service_subscribed{std::move(who)});
-}
-
-void service_state::on(const client_unsubscribe_service& msg) {
-  auto known = table->subscribers().find(msg.lease->client);
-  if (!known || (*known)->lease != msg.lease)
-    return complete_when_rebuilt(msg.answer);
-  table->unsubscribe(msg.lease->client);
-  remember(change_kind::unsubscribed, msg.cause, msg.lease);
-  if (!rebuild)
-    publish_view();
-  complete_when_rebuilt(msg.answer);
   note_use();
 }
 
