@@ -91,6 +91,9 @@ struct first_push_due {
   bool needs_new_time = false;
 };
 
+/// INTERNAL: the subscribers of a long list have waited long enough to share its rendering.
+struct rendering_due {};
+
 /// The service was removed, with its settings. Instances that were registered since then stay, and
 /// create it again.
 struct delete_service {

@@ -7,6 +7,7 @@
 #include "actors/base/clocks.hpp"
 #include "actors/base/local_message.hpp"
 #include "actors/tables/publication.hpp"
+#include "actors/tables/service_view.hpp"
 
 /// Messages to the actors of `push/`.
 namespace nacre {
@@ -23,6 +24,8 @@ struct service_changed {
 struct service_subscribed {
   static constexpr const char* event = "ServiceSubscribedEvent";
   subscriber_ptr who;
+  /// The view whose long list it shares with others. Null means the newest one.
+  service_view_ptr view = nullptr;
 };
 
 /// A restarted channel has lost its pending pushes, so all of its subscribers get the current

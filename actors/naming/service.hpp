@@ -3,6 +3,7 @@
 #include <array>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "actors/actor_base.hpp"
@@ -30,6 +31,7 @@ struct service_state : actor_state, numerous_tag {
   void on(const time_jumped& msg);
   void on(const release_first_lists& msg);
   void on(const first_push_due& msg);
+  void on(const rendering_due& msg);
   void on(const shard_asks_rows& msg);
   void on(const verify_connection& msg);
   void on(const client_moved& msg);
@@ -47,6 +49,17 @@ private:
     std::vector<bool> heard;
     std::vector<ticket_ptr> waiting;
     service_view_ptr last_view;
+  };
+
+  /// The subscribers of a long list that wait for its next rendering. Each change discards the
+  /// rendered list, so otherwise each of them would need its own.
+  struct shared_rendering {
+    std::vector<ticket_ptr> answers;
+    std::vector<first_push_due> pushes;
+    /// That of the last rendering.
+    std::uint64_t revision = 0;
+    /// When another revision may be rendered.
+    steady_time not_before{};
   };
 
   /// Adds a publication that was acknowledged before. It is hidden if the service can't list it.
@@ -68,6 +81,14 @@ private:
   void finish_change(bool visible, const ticket_ptr& answer);
   /// Completes `answer`. While the service is being rebuilt, waits until queries return the change.
   void complete_when_rebuilt(const ticket_ptr& answer);
+  /// The same for an answer that renders the list.
+  void answer_with_list(const ticket_ptr& answer);
+  /// @param names_view all get the current view, instead of the newest one when they are served
+  void push_first(std::span<const first_push_due> due, bool names_view);
+  /// Creates `sharing` if the list is long. @returns whether it exists
+  bool shares_renderings();
+  /// Call this after adding an answer or a push to `sharing`.
+  void render_when_due();
   /// Whether the answer to this subscriber waits for a publisher, see `warm_up_caller`.
   bool waits_for_first_list(const subscriber& who) const;
   /// After a restart: takes over the data of connections from the last view.
@@ -111,6 +132,7 @@ private:
   node_context_ptr context;
   std::optional<service_table> table;
   std::unique_ptr<rebuilding> rebuild;
+  std::unique_ptr<shared_rendering> sharing;
   share counted{};
   /// `foreign` of the published view.
   source_choice_ptr shown_foreign;

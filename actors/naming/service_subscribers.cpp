@@ -1,5 +1,6 @@
 // The part of `service` that answers subscribers, and gives them their first push.
 #include <algorithm>
+#include <utility>
 
 #include "actors/distro/warm_up.hpp"
 #include "actors/naming/service.hpp"
@@ -16,6 +17,14 @@ constexpr auto first_list_patience = 2s;
 /// Most providers return within this part of the warm-up. Later, waiting would only slow down the
 /// start of applications.
 constexpr auto quick_return = 10s;
+
+/// The time between two renderings for subscribers. It is many times as long as one takes.
+milliseconds pause_after_rendering(const service_view& x) {
+  constexpr std::size_t instances_per_ms = 10;
+  constexpr milliseconds pause_max{250};
+  return std::min(milliseconds((x.instances + x.foreign_instances()) / instances_per_ms),
+                  pause_max);
+}
 
 } // namespace
 
@@ -37,33 +46,84 @@ void service_state::on(const client_subscribe_service& msg) {
                        first_push_due{lease, needs_new_time});
   }
   if (!msg.answer || !waits_for_first_list(*msg.who))
-    return complete_when_rebuilt(msg.answer);
+    return answer_with_list(msg.answer);
   self->delayed_send(self, first_list_patience, release_first_lists{});
   first_lists.emplace_back(context->clock.steady() + first_list_patience, msg.answer);
 }
 
 void service_state::on(const first_push_due& msg) {
-  auto known = table->subscribers().find(msg.lease->client);
-  if (!known || (*known)->lease != msg.lease || rebuild) // a rebuilt service pushes to all
+  if (rebuild) // a rebuilt service pushes to all
     return;
-  auto who = *known;
-  if (msg.needs_new_time) {
+  if (!shares_renderings())
+    return push_first({&msg, 1}, false);
+  sharing->pushes.push_back(msg);
+  render_when_due();
+}
+
+void service_state::push_first(std::span<const first_push_due> due, bool names_view) {
+  auto subscriber_of = [this](const first_push_due& x) {
+    auto known = table->subscribers().find(x.lease->client);
+    return known && (*known)->lease == x.lease ? *known : nullptr;
+  };
+  if (std::ranges::any_of(due, [&](auto& x) { return x.needs_new_time && subscriber_of(x); })) {
     table->show_as_of(context->next_ref_time());
     publish_view();
   }
-  self->send(context->push.engine.get(), service_subscribed{std::move(who)});
+  auto view = names_view ? context->naming.directory.find(table->key()->view()) : nullptr;
+  for (auto& x : due)
+    if (auto who = subscriber_of(x))
+      self->send(context->push.engine.get(), service_subscribed{std::move(who), view});
 }
 
 void service_state::on(const client_unsubscribe_service& msg) {
   auto known = table->subscribers().find(msg.lease->client);
   if (!known || (*known)->lease != msg.lease)
-    return complete_when_rebuilt(msg.answer);
+    return answer_with_list(msg.answer);
   table->unsubscribe(msg.lease->client);
   remember(change_kind::unsubscribed, msg.cause, msg.lease);
   if (!rebuild)
     publish_view();
-  complete_when_rebuilt(msg.answer);
+  answer_with_list(msg.answer);
   note_use();
+}
+
+// --- long lists ---
+
+bool service_state::shares_renderings() {
+  if (!sharing && table->has_long_list())
+    sharing = std::make_unique<shared_rendering>();
+  return sharing != nullptr;
+}
+
+void service_state::answer_with_list(const ticket_ptr& answer) {
+  if (!answer || rebuild || !shares_renderings())
+    return complete_when_rebuilt(answer);
+  sharing->answers.push_back(answer);
+  render_when_due();
+}
+
+void service_state::render_when_due() {
+  if (sharing->answers.size() + sharing->pushes.size() > 1)
+    return; // the first one has set the timer
+  auto delay = sharing->not_before - context->clock.steady();
+  if (delay > 0ms && sharing->revision != table->revision())
+    self->delayed_send(self, delay, rendering_due{});
+  else
+    on(rendering_due{});
+}
+
+void service_state::on(const rendering_due&) {
+  auto view = context->naming.directory.find(table->key()->view());
+  if (!sharing || !view)
+    return;
+  view->lists.get(); // only then do later views of this revision share its lists
+  for (auto& answer : std::exchange(sharing->answers, {}))
+    complete(answer);
+  push_first(std::exchange(sharing->pushes, {}), true);
+  if (!table->has_long_list())
+    sharing = nullptr;
+  else if (std::exchange(sharing->revision, view->revision) != view->revision)
+    sharing->not_before = context->clock.steady() + pause_after_rendering(*view);
 }
 
 // --- while the node warms up ---

@@ -105,6 +105,7 @@ public:
   const subscriber_set& subscribers() const { return view_->subscribers; }
   const source_choice_ptr& foreign() const { return view_->foreign; }
   bool is_present() const { return view_->is_present(); }
+  bool has_long_list() const { return view_->has_long_list(); }
   const service_ref& key() const { return view_->key; }
   const service_metadata_ptr& metadata() const { return view_->metadata; }
 

@@ -13,6 +13,7 @@
 #include "actors/tables/history.hpp"
 #include "actors/tables/lease.hpp"
 #include "actors/tables/metadata_store.hpp"
+#include "actors/tables/query_rounds.hpp"
 #include "actors/tables/repetition_filter.hpp"
 #include "actors/tables/trace_ring.hpp"
 
@@ -35,6 +36,7 @@ struct naming_part {
   history_book history;
   trace_ring trace;
   change_ranking changes;
+  query_rounds queries;
   snowflake_ids instance_ids;
   /// Finds out which refusals are logged already.
   repetition_filter refused_registrations{milliseconds(600'000)};

@@ -66,7 +66,7 @@ void push_engine_state::on(const service_subscribed& msg) {
     return run();
   }
   packets.clear();
-  if (auto view = context->naming.directory.find(service->view()))
+  if (auto view = msg.view ? msg.view : context->naming.directory.find(service->view()))
     push_to(*view, msg.who, now);
 }
 

@@ -323,11 +323,14 @@ public:
   /// The instances that an SDK would call, for DNS and xDS.
   const service_targets_ptr& targets() const;
 
+  bool has_long_list() const {
+    constexpr std::uint32_t quick_instances_max = 50;
+    return instances + foreign_instances() > quick_instances_max;
+  }
+
   /// Whether `rendered` would take too long for an I/O thread.
   bool is_slow_to_render(const instance_selection& wanted, std::int64_t cache_millis) const {
-    constexpr std::uint32_t quick_instances_max = 50;
-    return instances + foreign_instances() > quick_instances_max
-           && !has_rendered(wanted, cache_millis);
+    return has_long_list() && !has_rendered(wanted, cache_millis);
   }
 
   /// The instance that an ip:port client published for its own address, without overrides. Null if

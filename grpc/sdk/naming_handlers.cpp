@@ -226,13 +226,16 @@ void query_service(const rpc_call& call, const list_request& request) {
   auto& node = call.context();
   auto least_time = node.least_ref_time();
   auto view = node.naming.directory.find(request.key());
+  auto cache_millis = node.naming.metadata.switches()->default_push_cache_millis;
+  instance_selection wanted{request.clusters, request.healthy_only, true};
+  bool is_slow = view && view->is_slow_to_render(wanted, cache_millis);
+  if (is_slow)
+    query_rounds::share(view, least_time);
   if (auto why =
         why_withheld(node, call.client->as_caller(), request.key(), view.get(), request.clusters);
       why != obstacle::none)
     return withhold_list(call, request, why);
-  auto cache_millis = node.naming.metadata.switches()->default_push_cache_millis;
-  instance_selection wanted{request.clusters, request.healthy_only, true};
-  if (view && view->is_slow_to_render(wanted, cache_millis) && call.may_defer())
+  if (is_slow && call.may_defer())
     return call.defer(rpc_error::over_threshold);
   call.reply(query_response, success_body(list_of(node, *call.client, request.key(), view.get(),
                                                   wanted, cache_millis, least_time)));
