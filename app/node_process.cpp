@@ -278,6 +278,7 @@ bool node_process::start() {
 
 void node_process::start_actors() {
   context_->has_threads_for_disk = true;
+  context_->access.checks_at_once = std::max<std::size_t>(1, usable_cores() / 2);
   context_->prober = std::make_shared<asio_prober>(context_->options.health.probes_max);
   context_->push.datagrams = udp_;
   context_->bridges.network =

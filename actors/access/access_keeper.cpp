@@ -1,7 +1,9 @@
 #include "actors/access/access_keeper.hpp"
 
 #include <algorithm>
+#include <future>
 #include <utility>
+#include <vector>
 
 #include "actors/distro/cluster_context.hpp"
 #include "protocol/access/password.hpp"
@@ -24,6 +26,14 @@ constexpr long changes_per_user_max = 3;
 /// Interval at which logins are looked at that have to wait after failures.
 constexpr milliseconds retry_interval{100};
 
+/// After a wrong password, only one is checked at a time for this long. So more cores don't help
+/// with guessing.
+constexpr milliseconds single_checks_for{5'000};
+
+outcome login_result_of(bool is_right) {
+  return is_right ? outcome{} : outcome{ec::login_refused, phrases::no_login};
+}
+
 outcome too_many_logins() {
   return {ec::unavailable, "too many logins are waiting, please try again"};
 }
@@ -37,6 +47,8 @@ void access_keeper_state::start(node_context_ptr ctx) {
 }
 
 void access_keeper_state::on(check_login& msg) {
+  if (answer_if_known(msg)) // it has arrived during the check of an equal one
+    return;
   if (auto removed = logins.add(std::move(msg), context->clock.steady()))
     complete(removed->answer, too_many_logins());
   check_soon();
@@ -82,29 +94,67 @@ void access_keeper_state::on(const check_passwords&) {
     complete(x.answer, too_many_logins());
   if (!changes.empty())
     change_next_password();
-  auto next = logins.take(now);
-  if (next)
-    check(*next);
-  if (next || !changes.empty())
+  auto next = take_logins(now);
+  check(next);
+  if (!next.empty() || !changes.empty())
     check_soon();
   else if (logins.size() > 0 && !std::exchange(is_checking, true))
     self->delayed_send(self, retry_interval, check_passwords{});
 }
 
-void access_keeper_state::check(const check_login& x) {
-  auto user = context->access.table.now().view.find(x.user);
-  auto hash = user ? user->password_hash : std::string();
-  auto& known = context->access.logins;
-  auto is_right = known.find(x.user, x.password, hash, context->clock.steady());
-  if (!is_right) { // otherwise, the same client has sent more than one request
-    is_right = matches_password(x.password, hash);
-    known.add(x.user, x.password, hash, *is_right, context->clock.steady());
-    logins.note_result(x, *is_right, context->clock.steady());
+std::vector<check_login> access_keeper_state::take_logins(steady_time now) {
+  auto at_once = now < single_until ? 1 : context->access.checks_at_once;
+  std::vector<check_login> taken;
+  while (taken.size() < at_once) {
+    auto next = logins.take(now, taken);
+    if (!next)
+      break;
+    if (!answer_if_known(*next))
+      taken.push_back(std::move(*next));
   }
+  return taken;
+}
+
+std::string access_keeper_state::hash_of(const std::string& user) const {
+  auto* found = context->access.table.now().view.find(user);
+  return found ? found->password_hash : std::string();
+}
+
+bool access_keeper_state::answer_if_known(const check_login& x) {
+  auto is_right =
+    context->access.logins.find(x.user, x.password, hash_of(x.user), context->clock.steady());
+  if (is_right)
+    complete(x.answer, login_result_of(*is_right));
+  return is_right.has_value();
+}
+
+void access_keeper_state::check(const std::vector<check_login>& all) {
+  std::vector<std::string> hashes;
+  std::vector<std::future<bool>> results;
+  for (auto& x : all) {
+    hashes.push_back(hash_of(x.user));
+    // This thread does the first, and those for which no thread can be started.
+    auto where =
+      results.empty() ? std::launch::deferred : std::launch::async | std::launch::deferred;
+    results.push_back(
+      std::async(where, [&x, hash = hashes.back()] { return matches_password(x.password, hash); }));
+  }
+  for (std::size_t i = 0; i < all.size(); ++i)
+    finish_check(all[i], hashes[i], results[i].get());
+}
+
+void access_keeper_state::finish_check(const check_login& x, const std::string& hash,
+                                       bool is_right) {
+  auto now = context->clock.steady();
+  context->access.logins.add(x.user, x.password, hash, is_right, now);
+  logins.note_result(x, is_right, now);
+  if (!is_right)
+    single_until = now + single_checks_for;
   // The check takes long, and a token would belong to the password that is set now.
-  if (auto* now = context->access.table.now().view.find(x.user); now && now->password_hash != hash)
+  if (auto* user = context->access.table.now().view.find(x.user);
+      user && user->password_hash != hash)
     return complete(x.answer, {ec::unavailable, "the password has just changed, please try again"});
-  complete(x.answer, *is_right ? outcome{} : outcome{ec::login_refused, phrases::no_login});
+  complete(x.answer, login_result_of(is_right));
 }
 
 void access_keeper_state::change_next_password() {

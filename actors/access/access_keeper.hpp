@@ -2,6 +2,7 @@
 
 #include <deque>
 #include <string>
+#include <vector>
 
 #include "actors/access/login_queue.hpp"
 #include "actors/actor_base.hpp"
@@ -32,7 +33,16 @@ private:
   /// are sorted in before the next check.
   void check_soon();
   void change_next_password();
-  void check(const check_login& x);
+  /// Removes the logins to check now.
+  std::vector<check_login> take_logins(steady_time now);
+  /// Empty for an unknown user.
+  std::string hash_of(const std::string& user) const;
+  /// @returns whether the login is answered, with the result of an earlier check
+  bool answer_if_known(const check_login& x);
+  /// Checks each on a thread of its own, and waits for all.
+  void check(const std::vector<check_login>& all);
+  /// @param hash that the password was compared with
+  void finish_check(const check_login& x, const std::string& hash, bool is_right);
   void propose_token_key();
 
   access_keeper_actor::pointer self;
@@ -41,6 +51,8 @@ private:
   /// New passwords to be hashed.
   std::deque<set_password> changes;
   bool is_checking = false;
+  /// Until then, only one password is checked at a time.
+  steady_time single_until{};
 };
 
 access_keeper_actor::behavior_type

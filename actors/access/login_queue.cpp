@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocol/access/crypto.hpp"
 #include "protocol/access/outside_user.hpp"
 #include "protocol/text/letters.hpp"
 
@@ -10,6 +11,8 @@ namespace nacre {
 namespace {
 
 constexpr std::size_t logins_max = 200;
+/// Further equal logins take another place.
+constexpr std::size_t sharing_max = 1'000;
 /// Shorter than the timeouts of most clients, and longer than `wait_max`.
 constexpr milliseconds login_patience{6'000};
 
@@ -37,22 +40,73 @@ std::pair<std::string, std::string> failure_key(const check_login& x) {
 
 } // namespace
 
+class login_queue::shared_answer : public ticket {
+public:
+  ~shared_answer() override { complete_if_dropped(); }
+
+  std::vector<ticket_ptr> callers;
+
+private:
+  void deliver(outcome result) override {
+    for (auto& x : std::exchange(callers, {}))
+      nacre::complete(x, result);
+  }
+};
+
 std::optional<check_login> login_queue::add(check_login x, steady_time now) {
-  auto place = std::find_if(lanes_.begin(), lanes_.end(),
-                            [&](auto& lane) { return lane.address == x.address; });
-  if (place == lanes_.end())
-    place = lanes_.insert(place, {x.address, {}});
-  auto& entries = place->entries;
-  auto round = entries.empty() ? 0 : entries.front().round;
-  for (auto& other : entries)
-    if (other.what.user == x.user)
-      round = std::max(round, other.round + 1);
-  auto next_round =
-    std::find_if(entries.begin(), entries.end(), [&](auto& other) { return other.round > round; });
-  entries.insert(next_round, {std::move(x), now, round});
+  if (share(x, now))
+    return std::nullopt;
+  auto all = std::make_shared<shared_answer>();
+  all->callers.push_back(std::exchange(x.answer, all));
+  insert({std::move(x), std::move(all), now, 0});
   if (++size_ <= logins_max)
     return std::nullopt;
   return remove_last_of_longest();
+}
+
+std::list<login_queue::lane>::iterator login_queue::lane_of(const std::string& address) {
+  return std::ranges::find(lanes_, address, &lane::address);
+}
+
+bool login_queue::share(check_login& x, steady_time now) {
+  auto is_equal = [&](const entry& other) {
+    return other.what.user == x.user && same_secret(other.what.password, x.password)
+           && other.all->callers.size() < sharing_max;
+  };
+  for (auto there = lanes_.begin(); there != lanes_.end(); ++there) {
+    auto equal = std::ranges::find_if(there->entries, is_equal);
+    if (equal == there->entries.end())
+      continue;
+    equal->all->callers.push_back(std::move(x.answer));
+    // It moves to the better place, or a busy or failing address would hold up all others.
+    auto here = lane_of(x.address);
+    if (std::pair(has_to_wait(x, now), here == lanes_.end() ? 1 : here->entries.size() + 1)
+        < std::pair(has_to_wait(equal->what, now), there->entries.size())) {
+      auto moved = std::move(*equal);
+      there->entries.erase(equal);
+      if (there->entries.empty())
+        lanes_.erase(there);
+      moved.what.address = x.address;
+      moved.since = now;
+      insert(std::move(moved));
+    }
+    return true;
+  }
+  return false;
+}
+
+void login_queue::insert(entry x) {
+  auto place = lane_of(x.what.address);
+  if (place == lanes_.end())
+    place = lanes_.insert(place, {x.what.address, {}});
+  auto& entries = place->entries;
+  x.round = entries.empty() ? 0 : entries.front().round;
+  for (auto& other : entries)
+    if (other.what.user == x.what.user)
+      x.round = std::max(x.round, other.round + 1);
+  auto next_round =
+    std::ranges::find_if(entries, [&](auto& other) { return other.round > x.round; });
+  entries.insert(next_round, std::move(x));
 }
 
 check_login login_queue::remove_last_of_longest() {
@@ -67,11 +121,15 @@ check_login login_queue::remove_last_of_longest() {
   return removed;
 }
 
-std::optional<check_login> login_queue::take(steady_time now) {
+std::optional<check_login> login_queue::take(steady_time now, std::span<const check_login> beside) {
+  auto is_due = [&](const entry& x) {
+    return !has_to_wait(x.what, now) && std::ranges::none_of(beside, [&](auto& other) {
+      return failure_key(other) == failure_key(x.what);
+    });
+  };
   for (auto lane = lanes_.begin(); lane != lanes_.end(); ++lane) {
     auto& entries = lane->entries;
-    auto next = std::find_if(entries.begin(), entries.end(),
-                             [&](auto& x) { return !has_to_wait(x.what, now); });
+    auto next = std::ranges::find_if(entries, is_due);
     if (next == entries.end())
       continue;
     auto taken = std::move(next->what);

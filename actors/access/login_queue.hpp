@@ -4,7 +4,9 @@
 #include <deque>
 #include <list>
 #include <map>
+#include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -16,7 +18,8 @@ namespace nacre {
 
 /// Decides whose password is checked next. A check takes long on purpose, and anybody can ask for
 /// one. So client addresses take turns, as do the users of one address, and a user whose password
-/// is wrong again and again has to wait. One thread at a time.
+/// is wrong again and again has to wait. Logins with the same user and password count as one, whose
+/// answer goes to all. One thread at a time.
 class login_queue {
 public:
   /// Adds a login. If there are too many, the last one of the address with the most is removed.
@@ -24,7 +27,8 @@ public:
   std::optional<check_login> add(check_login x, steady_time now);
 
   /// Removes the login to check now. Nothing if there is none, or if all of them have to wait.
-  std::optional<check_login> take(steady_time now);
+  /// @param beside are checked at the same time. Their users get no second attempt meanwhile
+  std::optional<check_login> take(steady_time now, std::span<const check_login> beside = {});
 
   /// Removes the logins that have waited for so long that their clients give up.
   std::vector<check_login> take_expired(steady_time now);
@@ -35,8 +39,12 @@ public:
   std::size_t size() const { return size_; }
 
 private:
+  class shared_answer;
+
   struct entry {
+    /// Its answer is `all`.
     check_login what;
+    std::shared_ptr<shared_answer> all;
     steady_time since;
     /// Users take turns: in each round, every user has one login.
     std::size_t round;
@@ -53,6 +61,10 @@ private:
     steady_time last{};
   };
 
+  std::list<lane>::iterator lane_of(const std::string& address);
+  /// Adds `x` to an equal login. @returns false if none is waiting
+  bool share(check_login& x, steady_time now);
+  void insert(entry x);
   bool has_to_wait(const check_login& x, steady_time now) const;
   check_login remove_last_of_longest();
 

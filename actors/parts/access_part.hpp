@@ -37,6 +37,8 @@ struct access_part {
 
   access_table table;
   known_logins logins;
+  /// How many passwords are checked in parallel. Set before the actors start.
+  std::size_t checks_at_once = 1;
   nacre::outside_logins outside_logins;
   /// Written by the `oidc_keeper`.
   published<provider_version> provider{std::make_shared<const provider_version>()};

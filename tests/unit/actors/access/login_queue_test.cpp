@@ -2,6 +2,7 @@
 
 #include <doctest/doctest.h>
 
+#include "actors/base/joined_tickets.hpp"
 #include "tests/kit/times.hpp"
 
 TEST_SUITE_BEGIN("login-queue");
@@ -11,11 +12,21 @@ namespace {
 using namespace nacre;
 using namespace nacre::test;
 
+/// Outlives the queue, which answers what is left.
+struct counted_answers {
+  int accepted = 0;
+};
+
 /// A queue that shows logins as `user@address`.
-struct named_queue : login_queue {
-  /// @returns the login that had to give way
+struct named_queue : counted_answers, login_queue {
+  /// Each has another password. @returns the login that had to give way
   std::string add(const std::string& user, const std::string& address, std::int64_t now_ms = 0) {
-    return shown(login_queue::add({user, "password", address, nullptr}, at(now_ms)));
+    return shown(login_queue::add({user, std::to_string(++added_), address, nullptr}, at(now_ms)));
+  }
+  /// The same with one password for all. Counts the successful answers.
+  void add_equal(const std::string& user, const std::string& address) {
+    auto answer = ticket_for([this](const outcome& x) { accepted += x.ok() ? 1 : 0; });
+    CHECK_FALSE(login_queue::add({user, "password", address, std::move(answer)}, at(0)));
   }
   std::string take(std::int64_t now_ms = 0) { return shown(login_queue::take(at(now_ms))); }
 
@@ -35,6 +46,8 @@ private:
   static std::string shown(const std::optional<check_login>& x) {
     return x ? x->user + '@' + x->address : "";
   }
+
+  int added_ = 0;
 };
 
 } // namespace
@@ -113,6 +126,42 @@ TEST_CASE_FIXTURE(named_queue, "logins expire when their clients have given up")
   CHECK(take_expired(at(6'000)).size() == 2);
   CHECK(size() == 1);
   CHECK(take_all(6'000) == "b@1");
+}
+
+TEST_CASE_FIXTURE(named_queue, "equal logins take one place, and all get its answer") {
+  for (int i = 0; i < 600; ++i)
+    add_equal("a", std::to_string(i));
+  add_equal("b", "0");
+  add("a", "1");
+  CHECK(size() == 3);
+  complete(login_queue::take(at(0))->answer);
+  CHECK(accepted == 600);
+}
+
+TEST_CASE_FIXTURE(named_queue, "a busy or failing address doesn't hold up an equal login") {
+  for (int i = 0; i < 10; ++i) {
+    add(std::to_string(i), "busy");
+    fail("b", "failing", 0);
+  }
+  add_equal("a", "busy");
+  add_equal("b", "failing");
+  add_equal("a", "1");
+  add_equal("b", "2");
+  add_equal("b", "failing");
+  CHECK(take() == "0@busy");
+  CHECK(take() == "a@1");
+  CHECK(take() == "b@2");
+  CHECK(size() == 9);
+}
+
+TEST_CASE_FIXTURE(named_queue, "parallel checks give a user at one address only one attempt") {
+  for (auto user : {"a", "A", "b"})
+    add(user, "1");
+  std::vector<check_login> taken;
+  while (auto next = login_queue::take(at(0), taken))
+    taken.push_back(*next);
+  CHECK(taken.size() == 2);
+  CHECK(take_all() == "A@1");
 }
 
 TEST_SUITE_END();
