@@ -8,7 +8,6 @@
 #include <sqlite3.h>
 
 #include "actors/store/sealed_row.hpp"
-#include "actors/store/sqlite_statement.hpp"
 #include "actors/store/sqlite_transaction.hpp"
 #include "protocol/configs/named_content.hpp"
 
@@ -49,7 +48,7 @@ bool has_spare_table(sqlite3* database) {
 } // namespace
 
 config_archive::config_archive(sqlite3* database, fair_lock& in_use)
-  : database_(database), in_use_(in_use) {}
+  : database_(database), in_use_(in_use), statements_(database) {}
 
 void config_archive::create_tables() {
   execute_sql(database_,
@@ -105,29 +104,18 @@ void config_archive::try_transaction(Work work) {
 
 // --- writing ---
 
-/// The statements of one transaction. Preparing one takes longer than running it.
-struct config_archive::writer {
-  explicit writer(sqlite3* database)
-    : row(database, "INSERT OR REPLACE INTO config VALUES (?, ?)"),
-      event(database, "INSERT OR IGNORE INTO config_history VALUES (?, ?, ?, ?)"),
-      size(database, "INSERT OR IGNORE INTO config_history_size VALUES (?, ?)"),
-      events(database,
-             "SELECT number, bytes FROM config_history WHERE key = ? ORDER BY number DESC") {}
+void config_archive::put_row(std::uint64_t place, const std::string& bytes) {
+  statements_.of("INSERT OR REPLACE INTO config VALUES (?, ?)")
+    ->bind(1, place)
+    .bind(2, bytes)
+    .run();
+}
 
-  void put(std::uint64_t place, const std::string& bytes) {
-    row.bind(1, place).bind(2, bytes).run();
-  }
-
-  sqlite_statement row;
-  sqlite_statement event;
-  sqlite_statement size;
-  sqlite_statement events;
-};
-
-void config_archive::put_event(writer& to, const config_event& x, const std::string& bytes) {
-  to.put(x.number * places + event_place, bytes);
+void config_archive::put_event(const config_event& x, const std::string& bytes) {
+  put_row(x.number * places + event_place, bytes);
   auto key = text_of(x.key);
-  to.event.bind(1, key)
+  statements_.of("INSERT OR IGNORE INTO config_history VALUES (?, ?, ?, ?)")
+    ->bind(1, key)
     .bind(2, x.number)
     .bind(3, static_cast<std::uint64_t>(x.at_ms))
     .bind(4, x.before.bytes)
@@ -135,23 +123,28 @@ void config_archive::put_event(writer& to, const config_event& x, const std::str
   if (sqlite3_changes(database_) == 0)
     return;                                                   // the log has repeated it
   auto size = x.before.bytes + bytes.size() + 2 * key.size(); // two indexes contain the key
-  to.size.bind(1, x.number).bind(2, size).run();
+  statements_.of("INSERT OR IGNORE INTO config_history_size VALUES (?, ?)")
+    ->bind(1, x.number)
+    .bind(2, size)
+    .run();
   if (sqlite3_changes(database_) > 0)
     counted_bytes_ += size;
 }
 
-void config_archive::put_content(writer& to, const configs::effect& change) {
+void config_archive::put_content(const configs::effect& change) {
   auto first = change.content_number * places;
   std::optional<sqlite_statement> spare;
   if (change.events.empty() && is_damaged_)
     spare.emplace(database_, "INSERT OR REPLACE INTO config_spare VALUES (?, ?)");
   else if (change.events.empty())
     remove_places(first, first + event_place - 1);
-  auto& insert = spare ? *spare : to.row;
   auto part_bytes = limits_.part_bytes;
   for (std::size_t at = 0; at <= change.content->size(); at += part_bytes) {
     auto part = sealed(change.content->substr(at, part_bytes));
-    insert.bind(1, first + at / part_bytes).bind(2, part).run();
+    if (spare)
+      spare->bind(1, first + at / part_bytes).bind(2, part).run();
+    else
+      put_row(first + at / part_bytes, part);
   }
 }
 
@@ -164,34 +157,36 @@ void config_archive::add(const std::vector<configs::effect>& changes) {
   if (needed.empty())
     return;
   transaction([&] {
-    writer to(database_);
     for (auto* next : needed) {
       auto& change = *next;
       if (change.content)
-        put_content(to, change);
+        put_content(change);
       for (auto& x : change.events)
-        put_event(to, x, to_row(x));
+        put_event(x, to_row(x));
       if (!change.events.empty() && !is_damaged_)
-        trim(change.key, to.events);
+        trim(change.key);
     }
     trim_total();
   });
 }
 
 /// Removes the oldest changes beyond the limits.
-void config_archive::trim(const config_key& key, sqlite_statement& events) {
+void config_archive::trim(const config_key& key) {
   auto text = text_of(key);
-  std::vector<std::uint64_t> old;
-  std::size_t count = 0, bytes = 0;
-  events.bind(1, text);
-  while (events.step()) {
-    bytes += events.number(1);
-    if (++count > limits_.events_max || bytes > limits_.bytes_max)
-      old.push_back(events.number(0));
-  }
-  events.reset();
-  for (auto number : old)
+  auto sum = statements_.of("SELECT count(*), sum(bytes) FROM config_history WHERE key = ?");
+  sum->bind(1, text).step();
+  auto count = sum->number(0), bytes = sum->number(1);
+  sum = nullptr;
+  for (; count > limits_.events_max || bytes > limits_.bytes_max; --count) {
+    auto oldest =
+      statements_.of("SELECT number, bytes FROM config_history WHERE key = ? ORDER BY number");
+    if (!oldest->bind(1, text).step())
+      return;
+    auto number = oldest->number(0);
+    bytes -= oldest->number(1);
+    oldest = nullptr;
     remove_event(number);
+  }
 }
 
 /// Removes the oldest changes that count, whichever configuration they belong to.
@@ -199,18 +194,18 @@ void config_archive::trim_total(std::uint64_t bytes_max) {
   auto before = counted_bytes_.load();
   while (!is_damaged_ && counted_bytes_ > limits_.total_bytes_max
          && before - counted_bytes_ < bytes_max) {
-    sqlite_statement oldest(database_, "SELECT number FROM config_history_size ORDER BY number");
-    if (!oldest.step())
+    auto oldest = statements_.of("SELECT number FROM config_history_size ORDER BY number");
+    if (!oldest->step())
       return;
-    auto number = oldest.number(0);
-    oldest.reset();
+    auto number = oldest->number(0);
+    oldest = nullptr;
     remove_event(number);
   }
 }
 
 void config_archive::remove_places(std::uint64_t first, std::uint64_t last) {
-  sqlite_statement(database_, "DELETE FROM config WHERE place BETWEEN ? AND ?")
-    .bind(1, first)
+  statements_.of("DELETE FROM config WHERE place BETWEEN ? AND ?")
+    ->bind(1, first)
     .bind(2, last)
     .run();
 }
@@ -220,11 +215,10 @@ void config_archive::remove_event(std::uint64_t number) {
   if (auto x = find_event(number); x && x->before)
     remove_places(x->before.number * places, x->before.number * places + event_place - 1);
   remove_places(number * places + event_place, number * places + event_place);
-  sqlite_statement(database_, "DELETE FROM config_history WHERE number = ?").bind(1, number).run();
-  sqlite_statement size(database_,
-                        "DELETE FROM config_history_size WHERE number = ? RETURNING bytes");
-  for (size.bind(1, number); size.step();)
-    counted_bytes_ -= size.number(0);
+  statements_.of("DELETE FROM config_history WHERE number = ?")->bind(1, number).run();
+  auto size = statements_.of("DELETE FROM config_history_size WHERE number = ? RETURNING bytes");
+  for (size->bind(1, number); size->step();)
+    counted_bytes_ -= size->number(0);
 }
 
 void config_archive::remove_before(std::int64_t ms) {
@@ -304,9 +298,9 @@ bool config_archive::has_content(const config_version& version) const {
 }
 
 std::optional<config_event> config_archive::find_event(std::uint64_t number) const {
-  sqlite_statement found(database_, "SELECT bytes FROM config WHERE place = ?");
-  found.bind(1, number * places + event_place);
-  return found.step() ? event_in(found.blob(0)) : std::nullopt;
+  auto found = statements_.of("SELECT bytes FROM config WHERE place = ?");
+  found->bind(1, number * places + event_place);
+  return found->step() ? event_in(found->blob(0)) : std::nullopt;
 }
 
 std::optional<config_event> config_archive::event(std::uint64_t number) const {
@@ -429,7 +423,6 @@ sound_rows config_archive::read_rows(const char* select, const config_gap& gap) 
 
 void config_archive::add_rows(const std::vector<config_row>& rows, const config_gap& left) {
   transaction([&] {
-    writer to(database_);
     // A part that is here may belong to a verified content.
     sqlite_statement part(database_, "INSERT OR IGNORE INTO config VALUES (?, ?)");
     for (auto& x : rows)
@@ -437,7 +430,7 @@ void config_archive::add_rows(const std::vector<config_row>& rows, const config_
         if (is_intact(x.bytes))
           part.bind(1, x.place).bind(2, x.bytes).run();
       } else if (auto event = event_in(x.bytes)) {
-        put_event(to, *event, x.bytes);
+        put_event(*event, x.bytes);
       }
     put_gap(left);
     trim_total();

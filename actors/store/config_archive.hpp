@@ -8,14 +8,13 @@
 #include <vector>
 
 #include "actors/store/fair_lock.hpp"
+#include "actors/store/sqlite_statement.hpp"
 #include "protocol/configs/config_change.hpp"
 #include "protocol/wire/store_message.hpp"
 
 struct sqlite3;
 
 namespace nacre {
-
-class sqlite_statement;
 
 /// The changes of one configuration, newest first.
 struct config_history {
@@ -114,24 +113,22 @@ public:
   void add_rows(const std::vector<config_row>& rows, const config_gap& left);
 
 private:
-  struct writer;
-
   template <class Work>
   void transaction(Work work);
   template <class Work>
   void try_transaction(Work work);
   void put_gap(const config_gap& x);
-  /// @param events searches the changes of a configuration
-  void trim(const config_key& key, sqlite_statement& events);
+  void put_row(std::uint64_t place, const std::string& bytes);
+  void trim(const config_key& key);
   /// @param bytes_max it stops after it has removed this much
   void trim_total(std::uint64_t bytes_max = UINT64_MAX);
-  void put_content(writer& to, const configs::effect& change);
+  void put_content(const configs::effect& change);
   std::optional<std::string> find_content(const config_version& version) const;
   /// @param select returns the parts of a content between two places
   std::optional<std::string> read_parts(const char* select, const config_version& version) const;
   /// @param select returns the places and rows between two places
   sound_rows read_rows(const char* select, const config_gap& gap) const;
-  void put_event(writer& to, const config_event& x, const std::string& bytes);
+  void put_event(const config_event& x, const std::string& bytes);
   void remove_places(std::uint64_t first, std::uint64_t last);
   void remove_event(std::uint64_t number);
   bool has_event(const std::string& key, std::uint64_t number) const;
@@ -139,6 +136,8 @@ private:
 
   sqlite3* const database_;
   fair_lock& in_use_;
+  /// Needs `in_use_`.
+  mutable kept_statements statements_;
   limits limits_;
   /// The sum of the table `config_history_size`.
   std::atomic<std::uint64_t> counted_bytes_{0};

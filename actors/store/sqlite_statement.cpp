@@ -66,6 +66,11 @@ void sqlite_statement::check(int code) const {
     fail(code, sqlite3_errmsg(database_));
 }
 
+kept_statements::in_use kept_statements::of(const char* sql) {
+  auto& found = known_.try_emplace(sql, database_, sql).first->second;
+  return {&found, [](sqlite_statement* x) { sqlite3_reset(x->statement_); }};
+}
+
 void execute_sql(sqlite3* database, const char* sql) {
   char* text = nullptr;
   auto code = sqlite3_exec(database, sql, nullptr, nullptr, &text);

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <string>
 
 #include "actors/store/store_disk.hpp"
@@ -43,10 +45,29 @@ public:
   std::string blob(int column) const;
 
 private:
+  friend class kept_statements;
+
   void check(int code) const;
 
   sqlite3* database_;
   sqlite3_stmt* statement_ = nullptr;
+};
+
+/// Frequent statements, as preparing one takes longer than running it. One thread at a time. Must
+/// be destroyed before the database is closed.
+class kept_statements {
+public:
+  /// Resets the statement, also after an error.
+  using in_use = std::unique_ptr<sqlite_statement, void (*)(sqlite_statement*)>;
+
+  explicit kept_statements(sqlite3* database) : database_(database) {}
+
+  /// @param sql a literal, whose statement is not in use
+  in_use of(const char* sql);
+
+private:
+  sqlite3* database_;
+  std::map<const char*, sqlite_statement> known_;
 };
 
 /// Runs statements without values and results.
