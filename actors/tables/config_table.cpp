@@ -70,11 +70,17 @@ std::uint64_t config_table::version() const {
 }
 
 std::vector<config_entry_ptr> config_table::all(std::string_view namespace_id) const {
+  return all_with(
+    [&](auto& key) { return namespace_id.empty() || key.namespace_id == namespace_id; });
+}
+
+std::vector<config_entry_ptr>
+config_table::all_with(const std::function<bool(const config_key&)>& is_wanted) const {
   std::vector<config_entry_ptr> result;
   {
     std::shared_lock guard(lock_);
     for (auto& [key, x] : entries_)
-      if (namespace_id.empty() || key.namespace_id == namespace_id)
+      if (is_wanted(key))
         result.push_back(x.entry);
   }
   std::sort(result.begin(), result.end(), [](auto& a, auto& b) { return a->id < b->id; });

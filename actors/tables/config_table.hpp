@@ -3,6 +3,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -33,6 +34,10 @@ public:
 
   /// All entries, or those of one namespace, in the order in which they were created.
   std::vector<config_entry_ptr> all(std::string_view namespace_id = {}) const;
+
+  /// The same for the keys that `is_wanted` accepts. It runs under the lock.
+  std::vector<config_entry_ptr>
+  all_with(const std::function<bool(const config_key&)>& is_wanted) const;
 
   /// Calls `f(const config_entry_ptr&)` with each entry, in no particular order, until it returns
   /// false. Runs under the lock.
