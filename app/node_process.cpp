@@ -56,7 +56,7 @@ constexpr auto disk_interval = 5s;
 
 std::size_t actor_thread_count(const options& opts) {
   return opts.actor_threads != 0 ? opts.actor_threads
-                                 : std::max<std::size_t>(1, usable_cores() / 2);
+                                 : std::max<std::size_t>(1, planned_cores() / 2);
 }
 
 /// Returns when the root actor has started its children.
@@ -278,7 +278,7 @@ bool node_process::start() {
 
 void node_process::start_actors() {
   context_->has_threads_for_disk = true;
-  context_->access.checks_at_once = std::max<std::size_t>(1, usable_cores() / 2);
+  context_->access.checks_at_once = std::max<std::size_t>(1, planned_cores() / 2);
   context_->prober = std::make_shared<asio_prober>(context_->options.health.probes_max);
   context_->push.datagrams = udp_;
   context_->bridges.network =

@@ -370,7 +370,7 @@ std::vector<option_row> node_rows() {
       {.keys = {"nacre.actor-threads"},
        .flag = "--actor-threads",
        .help =
-         "Worker threads for actors. 0: half of the cores that the process may use, at least 1."},
+         "Worker threads for actors. 0: half of the cores that the process may use, from 1 to 8."},
       at(&options::actor_threads), 0, 1'024),
     exact_number({.keys = {"nacos.core.snowflake.worker-id"},
                   .help =
@@ -419,11 +419,11 @@ std::vector<option_row> address_rows() {
 std::vector<option_row> http_rows() {
   constexpr auto http = &options::http;
   return {
-    number(
-      {.keys = {"nacre.http.io-threads"},
-       .flag = "--io-threads",
-       .help = "Threads that read and write sockets. 0: one per core that the process may use."},
-      at(http, &http_options::io_threads), 0, 1'024),
+    number({.keys = {"nacre.http.io-threads"},
+            .flag = "--io-threads",
+            .help = "Threads that read and write sockets. 0: one per core that the process may "
+                    "use, at most 16."},
+           at(http, &http_options::io_threads), 0, 1'024),
     number({.keys = {"nacre.http.connections-max"},
             .help = "Open HTTP connections. At the limit, idle connections are closed for new "
                     "ones. The limit is lower if the process may not open enough files."},

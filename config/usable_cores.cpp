@@ -34,4 +34,9 @@ std::size_t usable_cores() {
   return std::max<std::size_t>(1, std::min(allowed_cores(), read_cgroup_limits().cores));
 }
 
+std::size_t planned_cores(std::size_t usable) {
+  constexpr std::size_t cores_max = 16;
+  return std::min(usable, cores_max);
+}
+
 } // namespace nacre

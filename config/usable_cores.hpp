@@ -8,4 +8,8 @@ namespace nacre {
 /// affinity and the CPU time that its control groups allow.
 std::size_t usable_cores();
 
+/// The number of cores from which the default numbers of threads follow. More threads would only
+/// need descriptors and memory.
+std::size_t planned_cores(std::size_t usable = usable_cores());
+
 } // namespace nacre

@@ -5,6 +5,8 @@
 
 #include <sys/resource.h>
 
+#include "config/usable_cores.hpp"
+
 namespace nacre {
 
 std::size_t usable_descriptors() {
@@ -27,7 +29,9 @@ void fit_polls(options& opts) {
 } // namespace
 
 bool fit_connections(options& opts, std::size_t descriptors) {
-  constexpr std::size_t own = 64;
+  constexpr std::size_t of_node = 54, per_io_thread = 5;
+  auto io_threads = opts.http.io_threads != 0 ? opts.http.io_threads : planned_cores();
+  auto own = of_node + per_io_thread * std::max<std::size_t>(io_threads, 2);
   fit_polls(opts);
   auto left = descriptors - std::min(descriptors, descriptors / 8 + own);
   auto& http = opts.http.connections_max;

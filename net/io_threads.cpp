@@ -12,7 +12,7 @@ namespace nacre {
 
 io_threads::io_threads(std::size_t count) {
   if (count == 0)
-    count = usable_cores();
+    count = planned_cores();
   for (std::size_t i = 0; i < count; ++i)
     threads_.push_back(std::make_unique<running_thread>());
   // The first thread accepts all connections.

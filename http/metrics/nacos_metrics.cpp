@@ -173,7 +173,7 @@ void add_grpc_threads(metric_families& out, const http_call& c) {
   if (node.cluster)
     for (auto& x : node.cluster->peers.all())
       frames += x->counters.frames_received;
-  auto threads = node.options.http.io_threads != 0 ? node.options.http.io_threads : usable_cores();
+  auto threads = node.options.http.io_threads != 0 ? node.options.http.io_threads : planned_cores();
   std::vector<sample> rows;
   auto add = [&](const char* port, std::uint64_t done, std::int64_t active) {
     const std::pair<const char*, double> values[] = {

@@ -17,6 +17,7 @@ TEST_CASE("limits of connections are lowered to fit the file descriptors") {
   for (std::size_t descriptors : {20'000, 1'024, 256, 10}) {
     CAPTURE(descriptors);
     options few;
+    few.http.io_threads = 2;
     CHECK(fit_connections(few, descriptors));
     CHECK(few.http.connections_max >= 1);
     CHECK(few.connections.connections_max >= 1);
@@ -30,6 +31,7 @@ TEST_CASE("limits of connections are lowered to fit the file descriptors") {
 TEST_CASE("DNS keeps its connections unless descriptors are very scarce") {
   for (auto [descriptors, wanted] : {std::pair(20'000U, 1'000U), std::pair(1'024U, 104U)}) {
     options opts;
+    opts.http.io_threads = 2;
     opts.dns.enabled = true;
     CHECK(fit_connections(opts, descriptors));
     CHECK(opts.dns.connections_max == wanted);
