@@ -90,7 +90,7 @@ private:
   member_check members_;
   request_queues queues_;
   /// No request waits behind these if the disk hangs.
-  work_queue file_writes_{work_queue::bounds()};
+  work_queue file_writes_{"nacre-files", work_queue::bounds()};
   const api_environment environment_;
   chart_sampler charts_;
   io_threads io_;

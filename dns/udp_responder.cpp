@@ -11,6 +11,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/v6_only.hpp>
 
+#include "config/thread_name.hpp"
 #include "dns/zone.hpp"
 #include "protocol/discovery/dns_message.hpp"
 
@@ -68,6 +69,7 @@ udp_responder::~udp_responder() {
 }
 
 void udp_responder::run() {
+  name_thread("nacre-dns");
   std::minstd_rand random(std::random_device{}());
   std::array<char, dns_udp_bytes_max> query{};
   alignas(cmsghdr) std::array<char, CMSG_SPACE(sizeof(in6_pktinfo))> control{};

@@ -11,6 +11,7 @@
 
 #include <spdlog/async.h>
 
+#include "config/thread_name.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {
@@ -129,7 +130,11 @@ private:
 };
 
 background_file::background_file(std::unique_ptr<log_destination> file, const disk_policy& policy)
-  : thread_(std::make_shared<spdlog::details::thread_pool>(policy.waiting_max, 1, block_signals)),
+  : thread_(std::make_shared<spdlog::details::thread_pool>(policy.waiting_max, 1,
+                                                           [] {
+                                                             block_signals();
+                                                             name_thread("nacre-log");
+                                                           })),
     writer_(std::make_shared<writer>(std::move(file), policy, *thread_)),
     logger_(std::make_shared<spdlog::async_logger>("file", writer_, thread_)) {}
 

@@ -6,6 +6,7 @@
 
 #include <boost/asio/post.hpp>
 
+#include "config/thread_name.hpp"
 #include "config/usable_cores.hpp"
 
 namespace nacre {
@@ -26,7 +27,10 @@ io_threads::~io_threads() { stop(); }
 void io_threads::start() {
   try {
     for (auto& x : threads_)
-      x->thread = std::thread([&io = x->io] { io.run(); });
+      x->thread = std::thread([&io = x->io] {
+        name_thread("nacre-io");
+        io.run();
+      });
   } catch (...) {
     stop(); // otherwise, `on_each` would wait for the threads that could not start
     throw;

@@ -8,7 +8,7 @@
 #include <caf/logger.hpp>
 #include <caf/resumable.hpp>
 
-#include <pthread.h>
+#include "config/thread_name.hpp"
 
 namespace nacre {
 
@@ -62,8 +62,9 @@ caf::actor_system::module* actor_threads::make(caf::actor_system& system,
 }
 
 template <class F>
-std::thread actor_threads::started(F run) {
-  return std::thread([this, run] {
+std::thread actor_threads::started(const char* name, F run) {
+  return std::thread([this, name, run] {
+    name_thread(name);
     system().thread_started();
     run();
     system().thread_terminates();
@@ -72,9 +73,8 @@ std::thread actor_threads::started(F run) {
 
 void actor_threads::start() try {
   for (std::size_t i = 0; i < num_workers(); ++i)
-    threads_.push_back(started([this] { run_actors(); }));
-  clock_thread_ = started([this] { delayed_.run(); });
-  pthread_setname_np(clock_thread_.native_handle(), "nacre-delayed");
+    threads_.push_back(started("nacre-actors", [this] { run_actors(); }));
+  clock_thread_ = started("nacre-delayed", [this] { delayed_.run(); });
   abstract_coordinator::start();
 } catch (const std::system_error& failure) {
   // CAF aborts if its constructor fails. The node has not changed anything yet.

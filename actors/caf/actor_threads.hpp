@@ -51,7 +51,7 @@ protected:
 private:
   /// Runs `run` in a new thread and calls the actor system's thread hooks for it.
   template <class F>
-  std::thread started(F run);
+  std::thread started(const char* name, F run);
 
   /// Runs actors until it takes null from the queue.
   void run_actors();

@@ -28,6 +28,7 @@
 #include "actors/store/store.hpp"
 #include "actors/store/store_writer.hpp"
 #include "actors/xds/xds_catalog.hpp"
+#include "config/thread_name.hpp"
 
 namespace nacre {
 
@@ -44,6 +45,9 @@ void node_state::add(Cell& cell, Function function, Args... args) {
   // Store the handle before the actor starts, because others send their answers to this handle.
   auto begin = [&cell, function](pointer actor, node_context_ptr ctx, Args... its,
                                  start_info_ptr origin) {
+    if constexpr (requires { State::has_own_thread; })
+      if (ctx->has_threads_for_disk)
+        name_thread(State::name);
     cell.set(caf::actor_cast<handle>(actor));
     return function(actor, std::move(ctx), its..., std::move(origin));
   };

@@ -9,6 +9,8 @@
 #include <thread>
 #include <utility>
 
+#include "config/thread_name.hpp"
+
 namespace nacre {
 
 namespace fs = std::filesystem;
@@ -45,6 +47,7 @@ struct space_reader::state {
 
 void space_reader::start(const std::shared_ptr<state>& x) {
   std::thread([x] {
+    name_thread("nacre-disk-use");
     auto found = x->read();
     std::lock_guard guard(x->lock);
     x->last = found;

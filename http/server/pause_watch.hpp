@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "actors/base/pause_detector.hpp"
+#include "config/thread_name.hpp"
 
 namespace nacre {
 
@@ -22,6 +23,7 @@ public:
 
 private:
   void tick_until(const std::stop_token& stop) {
+    name_thread("nacre-pauses");
     std::mutex lock;
     std::condition_variable_any stopped;
     for (std::unique_lock guard(lock); !stop.stop_requested(); detector_.tick(steady_now()))

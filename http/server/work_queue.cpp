@@ -9,13 +9,15 @@
 
 #include "actors/base/refusal_counter.hpp"
 #include "actors/caf/batch_threads.hpp"
+#include "config/thread_name.hpp"
 
 namespace nacre {
 
 struct work_queue::state : std::enable_shared_from_this<state> {
   explicit state(bounds x) : limits(x) {}
 
-  void run() {
+  void run(const char* name) {
+    name_thread(name);
     set_batch_work(true); // don't interrupt the I/O threads, which answer short requests
     while (auto job = next_job())
       job(limits.slots != 0 ? take_slot() : nullptr);
@@ -70,8 +72,8 @@ struct work_queue::state : std::enable_shared_from_this<state> {
   bool stopped = false;
 };
 
-work_queue::work_queue(bounds limits)
-  : state_(std::make_shared<state>(limits)), thread_(&state::run, state_) {}
+work_queue::work_queue(const char* name, bounds limits)
+  : state_(std::make_shared<state>(limits)), thread_(&state::run, state_, name) {}
 
 outcome work_queue::post(const std::string& address, queued_job job) {
   auto& x = *state_;

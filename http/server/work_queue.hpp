@@ -22,7 +22,8 @@ public:
     milliseconds slot_timeout{5'000};
   };
 
-  explicit work_queue(bounds limits);
+  /// @param name of its thread
+  work_queue(const char* name, bounds limits);
   ~work_queue() { stop(); }
 
   /// @returns `ec::unavailable` after `stop`, or if too many jobs are waiting, in total or from

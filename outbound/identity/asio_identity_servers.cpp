@@ -10,6 +10,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/thread_pool.hpp>
 
+#include "config/thread_name.hpp"
 #include "net/http_client.hpp"
 #include "net/resolve.hpp"
 #include "net/tls/trusting_context.hpp"
@@ -128,7 +129,10 @@ public:
     : opts_(std::move(opts)),
       ldap_servers_(parse_ldap_urls(opts_.ldap.urls)),
       workers_(opts_.uses_ldap() ? ldap_requests_max : 1),
-      thread_([this] { io_.run(); }) {}
+      thread_([this] {
+        name_thread("nacre-identity");
+        io_.run();
+      }) {}
 
   ~asio_identity_servers() override {
     workers_.stop();

@@ -5,6 +5,7 @@
 #include <pthread.h>
 #include <sys/resource.h>
 
+#include "config/thread_name.hpp"
 #include "outbound/probe/probe_loop.hpp"
 
 namespace nacre {
@@ -25,7 +26,10 @@ std::size_t bounded(std::size_t sockets_max) {
 } // namespace
 
 asio_prober::asio_prober(std::size_t sockets_max)
-  : loop_(std::make_unique<probe_loop>(bounded(sockets_max))), thread_([this] { loop_->run(); }) {
+  : loop_(std::make_unique<probe_loop>(bounded(sockets_max))), thread_([this] {
+      name_thread("nacre-probes");
+      loop_->run();
+    }) {
   pthread_setname_np(thread_.native_handle(), "nacre-probe");
 }
 

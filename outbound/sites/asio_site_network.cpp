@@ -7,6 +7,7 @@
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 
+#include "config/thread_name.hpp"
 #include "net/gzip.hpp"
 #include "net/http_client.hpp"
 #include "protocol/access/crypto.hpp"
@@ -90,7 +91,10 @@ public:
 
 private:
   asio::executor_work_guard<asio::io_context::executor_type> keeps_running_{io.get_executor()};
-  std::thread thread_{[this] { io.run(); }};
+  std::thread thread_{[this] {
+    name_thread("nacre-sites");
+    io.run();
+  }};
 };
 
 /// Each site has its own loop, so that the silent name servers of one don't delay the others.

@@ -118,10 +118,8 @@ def test_paused_leader_refuses_old_writes_over_grpc(site):
 
 
 def actor_thread_of(node):
-    """It has no name, but the node starts it just before the thread for delayed messages."""
-    threads = list(pathlib.Path(f"/proc/{node.process.pid}/task").iterdir())
-    names = [(x / "comm").read_text().strip() for x in threads]
-    return int(threads[names.index("nacre-delayed") - 1].name)
+    threads = pathlib.Path(f"/proc/{node.process.pid}/task").iterdir()
+    return next(int(x.name) for x in threads if (x / "comm").read_text() == "nacre-actors\n")
 
 
 def leader_and_follower_with_one_actor_thread(site):

@@ -12,7 +12,7 @@ using namespace nacre;
 TEST_CASE("jobs of different addresses take turns") {
   std::promise<void> may_begin, ended;
   std::string order;
-  work_queue queue({.waiting_max = 100});
+  work_queue queue("queue", {.waiting_max = 100});
   queue.post("z", [begins = may_begin.get_future().share()](auto&) { begins.wait(); });
   for (std::string name : {"a1", "a2", "a3", "b1", "b2", "c1"})
     queue.post(name.substr(0, 1), [&order, name](auto&) { order += name + ' '; });
@@ -27,7 +27,7 @@ TEST_CASE("jobs of different addresses take turns") {
 TEST_CASE("one address can't fill the queue") {
   std::promise<void> begun, may_end, last;
   auto end = may_end.get_future();
-  work_queue queue({.waiting_max = 100});
+  work_queue queue("queue", {.waiting_max = 100});
   queue.post("a", [&](auto&) {
     begun.set_value();
     end.wait();
@@ -54,7 +54,7 @@ TEST_CASE("a job waits until an earlier one has released its slot") {
   std::promise<void> both_held;
   std::promise<bool> third;
   std::atomic<bool> is_released{false};
-  work_queue queue({.slots = 2, .slot_timeout = std::chrono::hours(1)});
+  work_queue queue("queue", {.slots = 2, .slot_timeout = std::chrono::hours(1)});
   queue.post("a", [&](auto& slot) { first = slot; });
   queue.post("a", [&](auto& slot) {
     second = slot;
@@ -75,7 +75,8 @@ TEST_CASE("a slot that is never released blocks neither the queue nor its stop")
   auto has_timeout = false;
   SUBCASE("the queue") { has_timeout = true; }
   SUBCASE("the stop") {}
-  work_queue queue({.slots = 1, .slot_timeout = milliseconds(has_timeout ? 10 : 3'600'000)});
+  work_queue queue("queue",
+                   {.slots = 1, .slot_timeout = milliseconds(has_timeout ? 10 : 3'600'000)});
   queue.post("a", [&](auto& slot) {
     kept = slot;
     held.set_value();
