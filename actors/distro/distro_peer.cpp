@@ -508,9 +508,13 @@ void distro_peer_state::on_peer(node_report& msg) {
 void distro_peer_state::on_peer(node_condition& msg) {
   auto now = context->clock.steady();
   context->clock.common.observe(msg.clock, now);
-  auto sent = now - context->clock.common.age_of(msg.clock, now);
-  notify_membership(condition_reported{peer->address, milliseconds(msg.wall_ms - to_ms(sent)),
-                                       std::move(msg.failing_writers)});
+  // A report also seems old if this node's own wrong clock has moved the common time forward. The
+  // peer's clock would then seem to agree with that one.
+  auto age = context->clock.common.age_of(msg.clock, now);
+  std::optional<milliseconds> wall_offset;
+  if (age <= clock_tolerance)
+    wall_offset = milliseconds(msg.wall_ms - to_ms(now - age));
+  notify_membership(condition_reported{peer->address, wall_offset, std::move(msg.failing_writers)});
 }
 
 // --- clients ---

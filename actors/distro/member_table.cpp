@@ -228,7 +228,8 @@ void member_table::apply(const drain_reported& msg) {
 /// A member's own report overrides what other nodes report about it.
 void member_table::apply(const condition_reported& msg, steady_time now) {
   if (auto x = find(msg.peer)) {
-    x->wall_offset = msg.wall_offset;
+    if (msg.wall_offset)
+      x->wall_offset = msg.wall_offset;
     x->writes_failed_at = never;
   }
   for (auto& address : msg.failing_writers)

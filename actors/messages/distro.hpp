@@ -71,7 +71,8 @@ struct drain_reported {
 struct condition_reported {
   std::string peer;
   /// Its wall clock minus this node's steady clock.
-  milliseconds wall_offset{0};
+  /// Nothing if the report is too old to tell.
+  std::optional<milliseconds> wall_offset;
   std::vector<std::string> failing_writers;
 };
 
