@@ -486,6 +486,7 @@ func join(how command) any {
 		x.Store(0)
 	}
 	for _, c := range clients {
+		c.hasLacked.Store(false)
 		for _, port := range how.LostPorts {
 			if c.connection != nil && c.connection.port == port {
 				c.connection.Close()
