@@ -18,14 +18,6 @@ constexpr auto first_list_patience = 2s;
 /// start of applications.
 constexpr auto quick_return = 10s;
 
-/// The time between two renderings for subscribers. It is many times as long as one takes.
-milliseconds pause_after_rendering(const service_view& x) {
-  constexpr std::size_t instances_per_ms = 10;
-  constexpr milliseconds pause_max{250};
-  return std::min(milliseconds((x.instances + x.foreign_instances()) / instances_per_ms),
-                  pause_max);
-}
-
 } // namespace
 
 /// A subscriber gets the list in the response, and again in a push after the merge window. The
@@ -123,7 +115,7 @@ void service_state::on(const rendering_due&) {
   if (!table->has_long_list())
     sharing = nullptr;
   else if (std::exchange(sharing->revision, view->revision) != view->revision)
-    sharing->not_before = context->clock.steady() + pause_after_rendering(*view);
+    sharing->not_before = context->clock.steady() + view->rendering_pause();
 }
 
 // --- while the node warms up ---

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 
@@ -10,6 +11,7 @@ namespace nacre {
 
 /// Lets queries that wait for a long list at the same time share one rendering of it. A round takes
 /// queries until the first of them runs. So each view that they share is newer than all of them.
+/// If a list is rendered again and again, the next round waits a little, and so takes more queries.
 class query_rounds {
 public:
   /// Adds a query to the open round. Thread-safe.
@@ -23,9 +25,16 @@ public:
 private:
   struct round;
 
+  void begin();
+  void note_rendering(const service_view& view);
+
   static thread_local round* running_;
   std::mutex lock_;
   std::weak_ptr<round> open_;
+  // Only for the thread that runs the queries:
+  /// Until when another rendering of each service counts as a repeated one.
+  std::map<service_ref, steady_time> rendered_;
+  steady_time next_begin_{};
 };
 
 } // namespace nacre

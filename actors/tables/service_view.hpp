@@ -328,6 +328,13 @@ public:
     return instances + foreign_instances() > quick_instances_max;
   }
 
+  /// The time between two renderings of a list that keeps changing. One takes a small part of it.
+  milliseconds rendering_pause() const {
+    constexpr std::size_t instances_per_ms = 10;
+    constexpr milliseconds pause_max{250};
+    return std::min(milliseconds((instances + foreign_instances()) / instances_per_ms), pause_max);
+  }
+
   /// Whether `rendered` would take too long for an I/O thread.
   bool is_slow_to_render(const instance_selection& wanted, std::int64_t cache_millis) const {
     return has_long_list() && !has_rendered(wanted, cache_millis);
