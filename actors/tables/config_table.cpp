@@ -41,6 +41,8 @@ std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
     auto& known = place->second;
     if (is_new) {
       ordered_.insert(&*place);
+      known.place = dense_.size();
+      dense_.push_back(&*place);
       ++per_namespace_[key.namespace_id];
       ++per_group_[key.group];
     }
@@ -51,6 +53,9 @@ std::uint64_t config_table::set(const config_key& key, config_entry_ptr entry) {
   if (auto place = entries_.find(key); place != entries_.end()) {
     rollouts_ -= rollouts_of(place->second.entry);
     ordered_.erase(&*place);
+    dense_.back()->second.place = place->second.place;
+    dense_[place->second.place] = dense_.back();
+    dense_.pop_back();
     entries_.erase(place);
     count_down(per_namespace_, key.namespace_id);
     count_down(per_group_, key.group);
@@ -79,9 +84,9 @@ config_table::all_with(const std::function<bool(const config_key&)>& is_wanted) 
   std::vector<config_entry_ptr> result;
   {
     std::shared_lock guard(lock_);
-    for (auto& [key, x] : entries_)
-      if (is_wanted(key))
-        result.push_back(x.entry);
+    for (auto* x : dense_)
+      if (is_wanted(x->first))
+        result.push_back(x->second.entry);
   }
   std::sort(result.begin(), result.end(), [](auto& a, auto& b) { return a->id < b->id; });
   return result;

@@ -80,6 +80,8 @@ private:
   struct counted_entry {
     config_entry_ptr entry;
     std::uint64_t changes = 0;
+    /// In `dense_`.
+    std::size_t place = 0;
   };
   std::unordered_map<config_key, counted_entry, key_hash> entries_;
 
@@ -92,6 +94,8 @@ private:
   };
   /// The rows of `entries_`.
   std::set<const row*, key_order> ordered_;
+  /// The same, mostly in the order of their memory. So a search doesn't wait for each of them.
+  std::vector<row*> dense_;
   std::map<std::string, std::size_t> per_namespace_;
   std::map<std::string, std::size_t> per_group_;
   std::map<std::string, config_capacity> capacities_;
