@@ -135,6 +135,17 @@ void service_state::finish_change(bool visible, const ticket_ptr& answer) {
   complete_when_rebuilt(answer);
 }
 
+void service_state::finish_change_of(std::uint64_t revision, const ticket_ptr& answer) {
+  bool visible = table->revision() != revision;
+  if (!visible && !rebuild)
+    publish_view(); // operators see who publishes an instance
+  finish_change(visible, answer);
+}
+
+bool service_state::clients_move() const {
+  return context->cluster && context->cluster->now()->some_owner_is_down();
+}
+
 void service_state::complete_when_rebuilt(const ticket_ptr& answer) {
   if (rebuild && answer)
     rebuild->waiting.push_back(answer);
@@ -155,7 +166,7 @@ void service_state::refuse_request(const client_register_service& msg) {
 publish_result service_state::keep(const publication_ptr& x) {
   if (!x->ephemeral() && table->kind() == service_kind::ephemeral)
     become_persistent();
-  auto done = table->publish(x, context->next_ref_time());
+  auto done = table->publish(x, context->next_ref_time(), clients_move());
   if (done != publish_result::conflict)
     return done;
   if (table->hidden().empty() && !rebuild)
@@ -227,13 +238,15 @@ void service_state::remember_change(const publication* before, const publication
 }
 
 void service_state::on(const client_register_service& msg) {
-  auto done = msg.is_request ? table->publish(msg.what, context->next_ref_time()) : keep(msg.what);
+  auto revision = table->revision();
+  auto done = msg.is_request ? table->publish(msg.what, context->next_ref_time(), clients_move())
+                             : keep(msg.what);
   if (done == publish_result::conflict && msg.is_request)
     return refuse_request(msg);
   bool is_change = done == publish_result::added || done == publish_result::updated;
   if (is_change)
     remember_change(done.before.get(), msg.what.get(), msg.cause);
-  finish_change(is_change, msg.answer);
+  is_change ? finish_change_of(revision, msg.answer) : finish_change(false, msg.answer);
   if (is_change) {
     notify_moved(*msg.what, false);
     end_superseded(*msg.what);
@@ -325,9 +338,11 @@ void service_state::on(const client_deregister_service& msg) {
   if (!known || known->lease != msg.lease)
     return finish_change(false, msg.answer);
   bool on_request = msg.cause.why == change_reason::request;
-  auto gone = table->withdraw(msg.lease->client, context->next_ref_time(), on_request);
+  auto revision = table->revision();
+  auto gone =
+    table->withdraw(msg.lease->client, context->next_ref_time(), on_request, clients_move());
   remember_change(gone.get(), nullptr, msg.cause);
-  finish_change(true, msg.answer);
+  finish_change_of(revision, msg.answer);
   if (on_request) {
     notify_moved(*gone, true);
     end_superseded(*gone);

@@ -79,6 +79,10 @@ private:
   void publish_view();
   /// Publishes the change if it is visible, notifies subscribers, and completes `answer`.
   void finish_change(bool visible, const ticket_ptr& answer);
+  /// The same for a change of publications. @param revision before it
+  void finish_change_of(std::uint64_t revision, const ticket_ptr& answer);
+  /// Whether the clients of a failed node are returning.
+  bool clients_move() const;
   /// Completes `answer`. While the service is being rebuilt, waits until queries return the change.
   void complete_when_rebuilt(const ticket_ptr& answer);
   /// The same for an answer that renders the list.

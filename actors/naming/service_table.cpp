@@ -172,7 +172,24 @@ void apply_terms(const publication& x, const override_table* overrides,
     exempt_from_beat_checks(*metadata) || (settings && exempt_from_beat_checks(settings->metadata));
 }
 
-publish_result service_table::publish(const publication_ptr& x, wall_time now) {
+bool service_table::has_twin(const publication& x) {
+  auto is_plain = [](const publication& y) {
+    return is_connection(y) && y.instances.size() == 1
+           && y.instances.front().generator != id_generator::snowflake;
+  };
+  if (!is_plain(x) || is_copy(x) || view_->copies > 0)
+    return false;
+  auto others = sharing_address(x);
+  std::erase(others, &x);
+  if (others.empty())
+    return false;
+  view_->lists.get(); // the next view shares them, as its own would have another order
+  return std::ranges::all_of(others, [&](auto* y) {
+    return is_plain(*y) && same_instance(y->instances.front(), x.instances.front());
+  });
+}
+
+publish_result service_table::publish(const publication_ptr& x, wall_time now, bool may_move) {
   // Copies belong to a connection, but stand for instances of either kind.
   bool is_ephemeral =
     is_copy(*x) && !x->instances.empty() ? x->instances.front().ephemeral : x->ephemeral();
@@ -186,6 +203,7 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now) {
   if (before && same_publication(*before, *x))
     return {publish_result::unchanged, std::move(before)};
   apply_terms(*x, view_->overrides.get(), view_->metadata.get());
+  bool keeps_lists = may_move && !before && has_twin(*x);
   auto& next = change();
   if (!next.hidden.empty())
     next.hidden = next.hidden.without(x->lease->client);
@@ -206,7 +224,8 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now) {
   next.unusable += unusable_in(*x) - (before ? unusable_in(*before) : 0);
   next.connections += !before && is_connection(*x) ? 1 : 0;
   next.copies += !before && is_copy(*x) ? 1 : 0;
-  touch(next, now);
+  if (!keeps_lists)
+    touch(next, now);
   return {before ? publish_result::updated : publish_result::added, std::move(before)};
 }
 
@@ -224,10 +243,12 @@ std::vector<publication_ptr> service_table::show_hidden(wall_time now) {
   return all;
 }
 
-publication_ptr service_table::withdraw(const client_id& client, wall_time now, bool on_request) {
+publication_ptr service_table::withdraw(const client_id& client, wall_time now, bool on_request,
+                                        bool may_move) {
   auto gone = publication_of(client);
   if (!gone)
     return nullptr;
+  bool keeps_lists = may_move && has_twin(*gone);
   auto& next = change();
   if (next.hidden.find(client)) {
     next.hidden = next.hidden.without(client);
@@ -246,7 +267,8 @@ publication_ptr service_table::withdraw(const client_id& client, wall_time now, 
   next.unusable -= unusable_in(*gone);
   next.connections -= is_connection(*gone) ? 1 : 0;
   next.copies -= is_copy(*gone) ? 1 : 0;
-  touch(next, now);
+  if (!keeps_lists)
+    touch(next, now);
   return gone;
 }
 

@@ -40,7 +40,10 @@ public:
     touch(*view_, now);
   }
 
-  publish_result publish(const publication_ptr& x, wall_time now);
+  /// @param may_move the client may be changing its connection. If another one has the same
+  /// instance,
+  ///   the lists and the revision then stay as they are. Finding that out takes time
+  publish_result publish(const publication_ptr& x, wall_time now, bool may_move = false);
 
   /// Keeps an ephemeral publication until the service is no longer persistent.
   void hide(const publication_ptr& x);
@@ -49,7 +52,8 @@ public:
   std::vector<publication_ptr> show_hidden(wall_time now);
 
   /// @returns what the client had published, null if nothing
-  publication_ptr withdraw(const client_id& client, wall_time now, bool on_request = false);
+  publication_ptr withdraw(const client_id& client, wall_time now, bool on_request = false,
+                           bool may_move = false);
 
   /// @returns whether the subscription is new or differs from the client's previous one
   bool subscribe(const subscriber_ptr& x);
@@ -116,6 +120,8 @@ private:
   const address_index* addresses();
   /// Adds the publication of a client that has none.
   static void add(service_view& to, const publication_ptr& x);
+  /// Whether other connections publish the instance of `x`, so that lists are the same without it.
+  bool has_twin(const publication& x);
   /// Call this after a change at this site.
   static void touch(service_view& x, wall_time now);
   /// Gives `x` a new revision and time.

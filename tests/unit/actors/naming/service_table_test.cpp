@@ -444,4 +444,29 @@ TEST_CASE("a batch that becomes empty is a loss of instances") {
   CHECK(table.make_view()->has_lost_instances);
 }
 
+TEST_CASE("an instance that only moves to another connection changes no list") {
+  auto connection = [](const char* id) { return client_id{id, 0, client_kind::connection}; };
+  auto published = [&](const char* id, double weight) {
+    auto x = make_instance(client(1));
+    x.weight = weight;
+    return make_publication(make_lease(connection(id)), {x});
+  };
+  service_table table(service, wall_at(1000));
+  table.publish(published("old", 1), wall_at(1000), true);
+  auto before = table.make_view();
+  table.publish(published("new", 1), wall_at(2000), true);
+  CHECK(table.withdraw(connection("old"), wall_at(3000), false, true));
+  auto moved = table.make_view();
+  CHECK(moved->publication_of(connection("new")));
+  CHECK(moved->revision == before->revision);
+  CHECK(moved->hosts_of({}) == before->hosts_of({}));
+
+  table.publish(published("heavier", 2), wall_at(4000), true);
+  CHECK(table.revision() == before->revision + 1);
+  table.withdraw(connection("new"), wall_at(5000), false, true);
+  table.withdraw(connection("heavier"), wall_at(6000), false, true);
+  CHECK(table.revision() == before->revision + 3);
+  CHECK(table.make_view()->hosts_of({})->count == 0);
+}
+
 TEST_SUITE_END();
