@@ -91,7 +91,7 @@ void access_keeper_state::on(const check_passwords&) {
   is_checking = false;
   auto now = context->clock.steady();
   for (auto& x : logins.take_expired(now))
-    complete(x.answer, too_many_logins());
+    complete(x, too_many_logins());
   if (!changes.empty())
     change_next_password();
   auto next = take_logins(now);

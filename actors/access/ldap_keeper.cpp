@@ -77,7 +77,7 @@ void ldap_keeper_state::on(const timer_fired& msg) {
 void ldap_keeper_state::ask_servers() {
   auto now = context->clock.steady();
   for (auto& x : logins.take_expired(now))
-    complete(x.answer, ldap_is_busy());
+    complete(x, ldap_is_busy());
   while (running < identity_servers::ldap_requests_max) {
     auto next = logins.take(now);
     if (!next)

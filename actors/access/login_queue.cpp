@@ -16,6 +16,9 @@ constexpr std::size_t sharing_max = 1'000;
 /// Shorter than the timeouts of most clients, and longer than `wait_max`.
 constexpr milliseconds login_patience{6'000};
 
+/// A check that many have asked for outlasts them, so that its result is known when they try again.
+constexpr milliseconds shared_check_patience{30'000};
+
 /// Failures without a wait.
 constexpr unsigned free_failures = 5;
 /// The wait after the next failure. It doubles with each further one.
@@ -44,12 +47,14 @@ class login_queue::shared_answer : public ticket {
 public:
   ~shared_answer() override { complete_if_dropped(); }
 
-  std::vector<ticket_ptr> callers;
+  /// With their arrival, the oldest first.
+  std::deque<std::pair<steady_time, ticket_ptr>> callers;
+  bool was_shared = false;
 
 private:
   void deliver(outcome result) override {
     for (auto& x : std::exchange(callers, {}))
-      nacre::complete(x, result);
+      nacre::complete(x.second, result);
   }
 };
 
@@ -57,7 +62,7 @@ std::optional<check_login> login_queue::add(check_login x, steady_time now) {
   if (share(x, now))
     return std::nullopt;
   auto all = std::make_shared<shared_answer>();
-  all->callers.push_back(std::exchange(x.answer, all));
+  all->callers.emplace_back(now, std::exchange(x.answer, all));
   insert({std::move(x), std::move(all), now, 0});
   if (++size_ <= logins_max)
     return std::nullopt;
@@ -77,7 +82,9 @@ bool login_queue::share(check_login& x, steady_time now) {
     auto equal = std::ranges::find_if(there->entries, is_equal);
     if (equal == there->entries.end())
       continue;
-    equal->all->callers.push_back(std::move(x.answer));
+    equal->all->callers.emplace_back(now, std::move(x.answer));
+    equal->all->was_shared = true;
+    equal->since = now;
     // It moves to the better place, or a busy or failing address would hold up all others.
     auto here = lane_of(x.address);
     if (std::pair(has_to_wait(x, now), here == lanes_.end() ? 1 : here->entries.size() + 1)
@@ -87,7 +94,6 @@ bool login_queue::share(check_login& x, steady_time now) {
       if (there->entries.empty())
         lanes_.erase(there);
       moved.what.address = x.address;
-      moved.since = now;
       insert(std::move(moved));
     }
     return true;
@@ -144,17 +150,18 @@ std::optional<check_login> login_queue::take(steady_time now, std::span<const ch
   return std::nullopt;
 }
 
-std::vector<check_login> login_queue::take_expired(steady_time now) {
-  std::vector<check_login> expired;
+std::vector<ticket_ptr> login_queue::take_expired(steady_time now) {
+  std::vector<ticket_ptr> expired;
   for (auto& [address, entries] : lanes_) {
-    auto first = std::stable_partition(entries.begin(), entries.end(),
-                                       [&](auto& x) { return now - x.since < login_patience; });
-    for (auto x = first; x != entries.end(); ++x)
-      expired.push_back(std::move(x->what));
-    entries.erase(first, entries.end());
+    for (auto& x : entries)
+      for (auto& all = x.all->callers; !all.empty() && now - all.front().first >= login_patience;
+           all.pop_front())
+        expired.push_back(std::move(all.front().second));
+    size_ -= std::erase_if(entries, [&](auto& x) {
+      return now - x.since >= (x.all->was_shared ? shared_check_patience : login_patience);
+    });
   }
   lanes_.remove_if([](auto& lane) { return lane.entries.empty(); });
-  size_ -= expired.size();
   return expired;
 }
 

@@ -31,7 +31,8 @@ public:
   std::optional<check_login> take(steady_time now, std::span<const check_login> beside = {});
 
   /// Removes the logins that have waited for so long that their clients give up.
-  std::vector<check_login> take_expired(steady_time now);
+  /// @returns their answers
+  std::vector<ticket_ptr> take_expired(steady_time now);
 
   /// Remembers the result of a check.
   void note_result(const check_login& x, bool is_right, steady_time now);
@@ -45,6 +46,7 @@ private:
     /// Its answer is `all`.
     check_login what;
     std::shared_ptr<shared_answer> all;
+    /// When the latest of them arrived.
     steady_time since;
     /// Users take turns: in each round, every user has one login.
     std::size_t round;

@@ -76,12 +76,13 @@ TEST_CASE_FIXTURE(keeper_fixture, "waiting logins and changes are limited") {
   std::vector<pending_write> logins;
   logins.reserve(202);
   for (int i = 0; i < 202; ++i)
-    logins.push_back(log_in("ann", "secret"));
+    logins.push_back(log_in("ann", std::to_string(i)));
   std::vector<pending_write> changes;
   changes.reserve(4);
   for (int i = 0; i < 4; ++i)
     changes.push_back(set(set_password::kind::new_user, "ann", "secret"));
-  settle();
+  advance(3s); // the first ones fail, and then the others have to wait
+  std::erase_if(logins, [](auto& x) { return !x.done(); });
   auto count = [](auto& all, ec code) {
     return std::count_if(all.begin(), all.end(), [&](auto& x) { return x.code() == code; });
   };
@@ -89,6 +90,35 @@ TEST_CASE_FIXTURE(keeper_fixture, "waiting logins and changes are limited") {
   CHECK(logins.back().results->at(0).text == "too many logins are waiting, please try again");
   CHECK(count(changes, ec::unavailable) == 1);
   CHECK(count(changes, ec::none) == 1);
+}
+
+TEST_CASE_FIXTURE(keeper_fixture, "a password that has changed passes no shared check") {
+  set(set_password::kind::first_admin, "nacos", "old");
+  settle();
+  context->access.checks_at_once = 4;
+  auto during = log_in("nacos", "old");
+  auto changed = set(set_password::kind::change, "nacos", "new");
+  while (!changed.done())
+    REQUIRE(step());
+  std::array after{log_in("nacos", "old", "1"), log_in("nacos", "new", "2"),
+                   log_in("nacos", "old", "3"), log_in("nacos", "new", "4")};
+  settle();
+  CHECK(during.done());
+  for (std::size_t i = 0; i < after.size(); ++i)
+    CHECK(after[i].code() == (i % 2 == 0 ? ec::login_refused : ec::none));
+}
+
+TEST_CASE_FIXTURE(keeper_fixture, "after a wrong password, only one is checked at a time") {
+  context->access.checks_at_once = 4;
+  std::vector<pending_write> logins;
+  logins.reserve(6);
+  for (int i = 0; i < 6; ++i)
+    logins.push_back(log_in(std::to_string(i), "guess"));
+  std::vector<std::ptrdiff_t> answered{0};
+  while (step())
+    if (auto count = std::ranges::count_if(logins, &pending_write::done); count != answered.back())
+      answered.push_back(count);
+  CHECK(answered == std::vector<std::ptrdiff_t>{0, 4, 5, 6});
 }
 
 TEST_CASE_FIXTURE(keeper_fixture, "a user who keeps failing waits, and others don't") {

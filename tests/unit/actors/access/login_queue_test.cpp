@@ -164,4 +164,13 @@ TEST_CASE_FIXTURE(named_queue, "parallel checks give a user at one address only 
   CHECK(take_all() == "A@1");
 }
 
+TEST_CASE_FIXTURE(named_queue, "a shared check keeps its place when its clients give up") {
+  add_equal("a", "1");
+  add_equal("a", "1");
+  CHECK(take_expired(at(6'000)).size() == 2);
+  CHECK(size() == 1);
+  CHECK(take_expired(at(30'000)).empty());
+  CHECK(size() == 0);
+}
+
 TEST_SUITE_END();
