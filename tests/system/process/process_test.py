@@ -11,6 +11,7 @@ from tests.system.process import (
     access,
     commands,
     console,
+    crowds,
     demo_cluster,
     documentation,
     earlier_uses,
@@ -38,7 +39,7 @@ from tests.system.process.timed import is_timed
 
 MODULES = (lifecycle, udp_push, reports, store, old_data, demo_cluster, documentation, health, installed, access,
            commands, console, surprises, operators, metrics, service_manager, logs, heal, earlier_uses, large_answers,
-           transfers, network_backup, wall_clock, settings, warm_up)
+           transfers, network_backup, wall_clock, settings, warm_up, crowds)
 AT_A_TIME = 8
 
 
