@@ -2,7 +2,7 @@
 
 import time
 
-from tests.harness.checks import check
+from tests.harness.checks import check, wait_for
 from tests.system.naming.site import (
     MARGIN_S,
     POLL_S,
@@ -132,3 +132,18 @@ def test_client_moves_right_after_the_crash_of_its_node(site):
     time.sleep(5)  # the application runs for a while
     change(sdk)
     check_replaced([b, c])
+
+
+def test_a_client_that_only_returns_causes_no_push(site):
+    (a, b, c), client = cluster_with_client(site, ["shop"])
+    consumer, returned = site.sdk(c), site.sdk(b)
+    consumer.subscribe("shop")
+    wait_for(lambda: consumer.pushed() == [IP, WITNESS], "the first push has arrived")
+    a.kill()
+    client.close()
+    await_state([b, c], a, "DOWN")
+    before = len(consumer.pushes())
+    returned.register("shop", IP)
+    check_none_for(TWO_COMPARISONS_S, lambda: consumer.pushes()[before:], "no push arrives")
+    returned.deregister("shop", IP)
+    wait_for(lambda: consumer.pushed() == [WITNESS], "the next change is pushed")
