@@ -25,7 +25,8 @@ def arrive(run: Any, binary: str, is_mixed: bool) -> tuple[float, int]:
     """Returns the CPU time of the node in ms, and the calls that failed or were slow."""
     size = run.options.instances
     providers = [provider(x) for x in range(size - size // 3, size)]
-    consumers = [{"needs": LARGE, "asks": run.options.asks, "listSize": size}] * (len(providers) // 2)
+    list_size = size if run.options.asks == "subscribe" else size - len(providers)
+    consumers = [{"needs": LARGE, "asks": run.options.asks, "listSize": list_size}] * (len(providers) // 2)
     mixed = [x for i, consumer in enumerate(consumers) for x in (providers[2 * i], consumer, providers[2 * i + 1])]
     with running(binary) as node:
         clients = Clients(run)

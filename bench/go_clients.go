@@ -171,6 +171,7 @@ type connection struct {
 	nextStream uint32
 	answers    chan message // closed when the connection is lost
 	lost       atomic.Bool
+	awaitsList atomic.Bool // in the next response
 }
 
 // send ignores errors, because receive notices them too.
@@ -213,6 +214,9 @@ func (c *connection) receive(onList func(message)) {
 		case ends && (isPush || answer == nil):
 			return
 		case ends:
+			if c.awaitsList.Load() { // here, so that it can't replace a later push
+				onList(grpcMessage(answer))
+			}
 			c.answers <- grpcMessage(answer)
 			answer = nil
 		}
@@ -252,7 +256,7 @@ type client struct {
 	Provides, IP   string // no service: it registers nothing
 	Needs          string // a service, or empty
 	Asks           string // for that service: "subscribe", or once with "grpc" or "http"
-	ListSize       int    // of its full list
+	ListSize       int    // of its full list, or the least that a query must return
 	User, Password string // no user: it doesn't log in
 
 	token              string
@@ -342,15 +346,24 @@ func (c *client) logIn(port int, limit time.Time) bool {
 	return succeeded
 }
 
-func (c *client) askForList(x *connection, limit time.Time) (list message, succeeded bool) {
+func (c *client) askForList(x *connection, limit time.Time) (succeeded bool) {
+	x.awaitsList.Store(true)
+	defer x.awaitsList.Store(false)
+	var list message
 	switch c.Asks {
 	case "http":
 		form := url.Values{"serviceName": {c.Needs}, "accessToken": {c.token}}
-		return fetch("GET", x.port, "/nacos/v1/ns/instance/list?"+form.Encode(), redoInterval, limit)
+		list, succeeded = fetch("GET", x.port, "/nacos/v1/ns/instance/list?"+form.Encode(), redoInterval, limit)
 	case "grpc":
-		return c.call(x, "ServiceQueryRequest", c.request(c.Needs, ""), limit)
+		list, succeeded = c.call(x, "ServiceQueryRequest", c.request(c.Needs, ""), limit)
+	default:
+		_, succeeded = c.call(x, "SubscribeServiceRequest", c.request(c.Needs, `"subscribe":true,"clusters":"",`), limit)
+		return succeeded
 	}
-	return c.call(x, "SubscribeServiceRequest", c.request(c.Needs, `"subscribe":true,"clusters":"",`), limit)
+	if succeeded && list.healthyInstances() < c.ListSize {
+		log.Fatalf("the list of %s lacks instances", c.Needs)
+	}
+	return succeeded
 }
 
 // attempt connects, registers and subscribes. It returns nil if that fails.
@@ -394,12 +407,8 @@ func (c *client) attempt(port int, how command, limit time.Time) (joined *connec
 			return nil
 		}
 	}
-	if c.Needs != "" {
-		list, succeeded := c.askForList(x, limit)
-		if !succeeded {
-			return nil
-		}
-		c.onList(list)
+	if c.Needs != "" && !c.askForList(x, limit) {
+		return nil
 	}
 	s.SetDeadline(time.Time{})
 	return x
