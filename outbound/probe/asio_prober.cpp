@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include <pthread.h>
 #include <sys/resource.h>
 
 #include "config/thread_name.hpp"
@@ -27,11 +26,9 @@ std::size_t bounded(std::size_t sockets_max) {
 
 asio_prober::asio_prober(std::size_t sockets_max)
   : loop_(std::make_unique<probe_loop>(bounded(sockets_max))), thread_([this] {
-      name_thread("nacre-probes");
+      name_thread("nacre-probe");
       loop_->run();
-    }) {
-  pthread_setname_np(thread_.native_handle(), "nacre-probe");
-}
+    }) {}
 
 asio_prober::~asio_prober() {
   loop_->stop();
