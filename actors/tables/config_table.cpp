@@ -74,20 +74,18 @@ std::uint64_t config_table::version() const {
   return version_;
 }
 
-std::vector<config_entry_ptr> config_table::all(std::string_view namespace_id) const {
-  return all_with(
-    [&](auto& key) { return namespace_id.empty() || key.namespace_id == namespace_id; });
-}
-
 std::vector<config_entry_ptr>
-config_table::all_with(const std::function<bool(const config_key&)>& is_wanted) const {
+config_table::all(std::string_view namespace_id,
+                  const std::function<bool(const config_entry_ptr&)>& is_wanted) const {
   std::vector<config_entry_ptr> result;
   {
     std::shared_lock guard(lock_);
     for (auto* x : dense_)
-      if (is_wanted(x->first))
+      if (namespace_id.empty() || x->first.namespace_id == namespace_id)
         result.push_back(x->second.entry);
   }
+  if (is_wanted)
+    std::erase_if(result, std::not_fn(is_wanted));
   std::sort(result.begin(), result.end(), [](auto& a, auto& b) { return a->id < b->id; });
   return result;
 }

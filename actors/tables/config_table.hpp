@@ -33,11 +33,10 @@ public:
   std::uint64_t version_of(std::string_view namespace_id, std::string_view group) const;
 
   /// All entries, or those of one namespace, in the order in which they were created.
-  std::vector<config_entry_ptr> all(std::string_view namespace_id = {}) const;
-
-  /// The same for the keys that `is_wanted` accepts. It runs under the lock.
+  /// @param is_wanted selects among them. It may be slow, as it runs without the lock
   std::vector<config_entry_ptr>
-  all_with(const std::function<bool(const config_key&)>& is_wanted) const;
+  all(std::string_view namespace_id = {},
+      const std::function<bool(const config_entry_ptr&)>& is_wanted = {}) const;
 
   /// Calls `f(const config_entry_ptr&)` with each entry, in no particular order, until it returns
   /// false. Runs under the lock.

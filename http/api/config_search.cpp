@@ -38,18 +38,14 @@ std::vector<config_entry_ptr> find_configs(const http_call& c) {
   auto types = c.search_text(c.first_of({"types", "type"}, ""));
   auto content = c.search_text(c.first_of({"config_detail", "configDetail"}, ""),
                                http_call::searched_content_bytes_max);
-  auto namespace_id = named_config(c).namespace_id;
-  auto found = c.context().configs.table.all_with([&](const config_key& x) {
-    return (namespace_id.empty() || x.namespace_id == namespace_id)
-           && matches(x.data_id, data_id, has_patterns) && matches(x.group, group, has_patterns);
-  });
-  std::erase_if(found, [&](auto& entry) {
+  return c.context().configs.table.all(named_config(c).namespace_id, [&](auto& entry) {
     auto& x = entry->formal;
-    return !x || !matches(x.detail("appName"), app, has_patterns)
-           || !has_any(x.detail("config_tags"), tags) || !has_any(x.type(), types)
-           || (!content.empty() && !matches_wildcards(content_of(c, x), content));
+    return x && matches(entry->key.data_id, data_id, has_patterns)
+           && matches(entry->key.group, group, has_patterns)
+           && matches(x.detail("appName"), app, has_patterns)
+           && has_any(x.detail("config_tags"), tags) && has_any(x.type(), types)
+           && (content.empty() || matches_wildcards(content_of(c, x), content));
   });
-  return found;
 }
 
 } // namespace nacre
