@@ -98,7 +98,7 @@ void service_state::render_when_due() {
   if (sharing->answers.size() + sharing->pushes.size() > 1)
     return; // the first one has set the timer
   auto delay = sharing->not_before - context->clock.steady();
-  if (delay > 0ms && sharing->revision != table->revision())
+  if (delay > 0ms && sharing->revision != table->revision() && table->subscribers().size() > 1)
     self->delayed_send(self, delay, rendering_due{});
   else
     on(rendering_due{});

@@ -127,6 +127,8 @@ bool push_engine_state::push_to(const service_view& view, const subscriber_ptr& 
     try_again(doubt_check);
     return false;
   }
+  if (view.has_long_list())
+    context->naming.queries.note_push(view.ref_time);
   bool is_pushed = false;
   bool uses_grpc = client.kind == client_kind::connection;
   for (auto& clusters : who->clusters) {

@@ -1,8 +1,8 @@
 #include "actors/tables/query_rounds.hpp"
 
 #include <algorithm>
+#include <map>
 #include <thread>
-#include <tuple>
 #include <utility>
 
 namespace nacre {
@@ -33,7 +33,6 @@ std::function<void(const std::function<void()>&)> query_rounds::join() {
 
 void query_rounds::begin() {
   std::this_thread::sleep_for(next_begin_ - steady_now());
-  std::erase_if(rendered_, [now = steady_now()](auto& x) { return x.second < now; });
   std::lock_guard guard(lock_);
   open_.reset();
 }
@@ -41,18 +40,18 @@ void query_rounds::begin() {
 void query_rounds::share(service_view_ptr& view, wall_time& least_ref_time) {
   if (!running_)
     return;
-  auto [shared, is_first] = running_->views.try_emplace(view->key, view, least_ref_time);
-  std::tie(view, least_ref_time) = shared->second;
-  if (is_first)
-    running_->owner.note_rendering(*view);
-}
-
-void query_rounds::note_rendering(const service_view& view) {
+  auto& owner = running_->owner;
+  auto& [shared_view, shared_time] = running_->views[view->key];
+  if (!shared_view || to_ms(std::max(shared_view->ref_time, shared_time)) < owner.pushed_ms_) {
+    shared_view = view;
+    shared_time = least_ref_time;
+    return;
+  }
   // Shorter than for subscribers, because the queries of other long lists wait too.
-  auto pause = view.rendering_pause() / 3;
-  auto now = steady_now();
-  if (!rendered_.insert_or_assign(view.key, now + 2 * pause).second)
-    next_begin_ = std::max(next_begin_, now + pause);
+  if (shared_view->revision != view->revision)
+    owner.next_begin_ = std::max(owner.next_begin_, steady_now() + view->rendering_pause() / 3);
+  view = shared_view;
+  least_ref_time = shared_time;
 }
 
 } // namespace nacre

@@ -17,8 +17,9 @@ struct long_list_fixture : node_fixture {
   }
 
   /// Appends the size of its list to `answered`.
-  void subscribe_once() {
-    auto lease = make_lease(key("shop"), {"127.0.0.1", ++port, client_kind::ephemeral}, now());
+  void subscribe_once(bool is_new = true) {
+    port += is_new ? 1 : 0;
+    auto lease = make_lease(key("shop"), {"127.0.0.1", port, client_kind::ephemeral}, now());
     auto answer = std::make_shared<called_ticket>(
       [this](const outcome&) { answered.push_back(newest()->instances); });
     subscriber_ptr who = new subscriber(lease, {""}, "app", "agent");
@@ -89,6 +90,26 @@ TEST_CASE_FIXTURE(long_list_fixture,
   add(1);
   auto later = begin_query();
   CHECK(later() == 62);
+  CHECK(second() == 61);
+}
+
+TEST_CASE_FIXTURE(long_list_fixture, "the only subscriber of a long list never waits") {
+  add(1'000);
+  for (int i = 0; i < 3; ++i) {
+    subscribe_once(i == 0);
+    add(1);
+  }
+  CHECK(answered == list_sizes{1'000, 1'001, 1'002});
+}
+
+TEST_CASE_FIXTURE(long_list_fixture, "a waiting query gets no list that is older than a push") {
+  add(60);
+  subscribe_once();
+  advance(2s);
+  auto first = begin_query();
+  auto second = begin_query();
+  CHECK(first() == 60);
+  add(1);
   CHECK(second() == 61);
 }
 
