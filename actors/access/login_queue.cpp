@@ -17,6 +17,7 @@ constexpr std::size_t sharing_max = 1'000;
 constexpr milliseconds login_patience{6'000};
 
 /// A check that many have asked for outlasts them, so that its result is known when they try again.
+/// Meanwhile, it gives way to all others.
 constexpr milliseconds shared_check_patience{30'000};
 
 /// Failures without a wait.
@@ -64,7 +65,7 @@ std::optional<check_login> login_queue::add(check_login x, steady_time now) {
   auto all = std::make_shared<shared_answer>();
   all->callers.emplace_back(now, std::exchange(x.answer, all));
   insert({std::move(x), std::move(all), now, 0});
-  if (++size_ <= logins_max)
+  if (++size_ <= logins_max || drop_abandoned())
     return std::nullopt;
   return remove_last_of_longest();
 }
@@ -115,6 +116,10 @@ void login_queue::insert(entry x) {
   entries.insert(next_round, std::move(x));
 }
 
+bool login_queue::drop_abandoned() {
+  return take_first([](const entry& x) { return x.all->callers.empty(); }).has_value();
+}
+
 check_login login_queue::remove_last_of_longest() {
   auto longest = std::max_element(lanes_.rbegin(), lanes_.rend(), [](auto& a, auto& b) {
     return a.entries.size() < b.entries.size();
@@ -133,9 +138,14 @@ std::optional<check_login> login_queue::take(steady_time now, std::span<const ch
       return failure_key(other) == failure_key(x.what);
     });
   };
+  auto awaited = take_first([&](const entry& x) { return !x.all->callers.empty() && is_due(x); });
+  return awaited ? awaited : take_first(is_due);
+}
+
+std::optional<check_login> login_queue::take_first(const std::function<bool(const entry&)>& fits) {
   for (auto lane = lanes_.begin(); lane != lanes_.end(); ++lane) {
     auto& entries = lane->entries;
-    auto next = std::ranges::find_if(entries, is_due);
+    auto next = std::ranges::find_if(entries, fits);
     if (next == entries.end())
       continue;
     auto taken = std::move(next->what);

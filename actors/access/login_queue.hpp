@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <deque>
+#include <functional>
 #include <list>
 #include <map>
 #include <memory>
@@ -68,6 +69,10 @@ private:
   bool share(check_login& x, steady_time now);
   void insert(entry x);
   bool has_to_wait(const check_login& x, steady_time now) const;
+  /// Addresses take turns.
+  std::optional<check_login> take_first(const std::function<bool(const entry&)>& fits);
+  /// Removes a check for which nobody waits. @returns false if there is none
+  bool drop_abandoned();
   check_login remove_last_of_longest();
 
   /// The first one is next.

@@ -173,4 +173,13 @@ TEST_CASE_FIXTURE(named_queue, "a shared check keeps its place when its clients 
   CHECK(size() == 0);
 }
 
+TEST_CASE_FIXTURE(named_queue, "checks whose clients have given up delay nobody") {
+  for (int i = 0; i < 400; ++i)
+    add_equal(std::to_string(i / 2), "1");
+  CHECK(take_expired(at(6'000)).size() == 400);
+  CHECK(add("new", "1", 6'000) == "");
+  CHECK(take(6'000) == "new@1");
+  CHECK(size() == 199);
+}
+
 TEST_SUITE_END();
