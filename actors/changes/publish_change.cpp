@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/access/apply_access.hpp"
+#include "actors/changes/apply_access.hpp"
 #include "actors/changes/state_publisher.hpp"
 #include "actors/naming/history_entries.hpp"
 #include "actors/naming/service.hpp"

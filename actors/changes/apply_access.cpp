@@ -1,4 +1,4 @@
-#include "actors/access/apply_access.hpp"
+#include "actors/changes/apply_access.hpp"
 
 #include <algorithm>
 #include <set>
