@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <future>
 #include <stdexcept>
+#include <thread>
 
 #include <caf/all.hpp>
 
@@ -278,6 +279,9 @@ bool node_process::start() {
 
 void node_process::start_actors() {
   context_->has_threads_for_disk = true;
+  context_->naming.queries.wait_until = [](steady_time x) {
+    std::this_thread::sleep_for(x - steady_now());
+  };
   context_->access.checks_at_once = std::max<std::size_t>(1, planned_cores() / 2);
   context_->prober = std::make_shared<asio_prober>(context_->options.health.probes_max);
   context_->push.datagrams = udp_;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <thread>
 #include <utility>
 
 namespace nacre {
@@ -32,12 +31,13 @@ std::function<void(const std::function<void()>&)> query_rounds::join() {
 }
 
 void query_rounds::begin() {
-  std::this_thread::sleep_for(next_begin_ - steady_now());
+  wait_until(next_begin_);
   std::lock_guard guard(lock_);
   open_.reset();
 }
 
-void query_rounds::share(service_view_ptr& view, wall_time& least_ref_time) {
+void query_rounds::share(service_view_ptr& view, wall_time& least_ref_time,
+                         const node_clock& clock) {
   if (!running_)
     return;
   auto& owner = running_->owner;
@@ -49,7 +49,7 @@ void query_rounds::share(service_view_ptr& view, wall_time& least_ref_time) {
   }
   // Shorter than for subscribers, because the queries of other long lists wait too.
   if (shared_view->revision != view->revision)
-    owner.next_begin_ = std::max(owner.next_begin_, steady_now() + view->rendering_pause() / 3);
+    owner.next_begin_ = std::max(owner.next_begin_, clock.steady() + view->rendering_pause() / 3);
   view = shared_view;
   least_ref_time = shared_time;
 }

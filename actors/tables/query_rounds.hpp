@@ -7,6 +7,7 @@
 #include <mutex>
 
 #include "actors/base/fetch_max.hpp"
+#include "actors/base/node_clock.hpp"
 #include "actors/tables/service_view.hpp"
 
 namespace nacre {
@@ -25,7 +26,10 @@ public:
 
   /// Replaces both with those of an earlier query of this service in the running round, if any.
   /// @param least_ref_time was read before `view`
-  static void share(service_view_ptr& view, wall_time& least_ref_time);
+  static void share(service_view_ptr& view, wall_time& least_ref_time, const node_clock& clock);
+
+  /// Pauses the calling thread. Set before queries arrive.
+  std::function<void(steady_time)> wait_until = [](steady_time) {};
 
 private:
   struct round;

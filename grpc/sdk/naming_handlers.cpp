@@ -230,7 +230,7 @@ void query_service(const rpc_call& call, const list_request& request) {
   instance_selection wanted{request.clusters, request.healthy_only, true};
   bool is_slow = view && view->is_slow_to_render(wanted, cache_millis);
   if (is_slow)
-    query_rounds::share(view, least_time);
+    query_rounds::share(view, least_time, node.clock);
   if (auto why =
         why_withheld(node, call.client->as_caller(), request.key(), view.get(), request.clusters);
       why != obstacle::none)

@@ -179,7 +179,7 @@ rendered_list_ptr list_of(const http_call& c, const service_key_view& key,
   list_caller caller{.agent = c.agent()};
   bool is_slow = view && view->is_slow_to_render(wanted, cache_millis);
   if (is_slow)
-    query_rounds::share(view, least_time);
+    query_rounds::share(view, least_time, c.context().clock);
   auto why = why_withheld(c.context(), caller, key, view.get(), wanted.clusters);
   if (subscribes && (why != obstacle::none || is_slow))
     subscribe_by_query(c, key, wanted.clusters, *subscribes);

@@ -38,7 +38,7 @@ struct long_list_fixture : node_fixture {
     return [this, in_round = context->naming.queries.join()] {
       auto view = newest();
       wall_time least{};
-      in_round([&] { query_rounds::share(view, least); });
+      in_round([&] { query_rounds::share(view, least, context->clock); });
       return view->instances;
     };
   }
@@ -111,6 +111,24 @@ TEST_CASE_FIXTURE(long_list_fixture, "a waiting query gets no list that is older
   CHECK(first() == 60);
   add(1);
   CHECK(second() == 61);
+}
+
+TEST_CASE_FIXTURE(long_list_fixture, "the queue only pauses once sharing has saved a rendering") {
+  milliseconds pause{0};
+  context->naming.queries.wait_until = [&](steady_time x) { pause = std::max(x - now(), 0ms); };
+  add(600);
+  for (int i = 0; i < 3; ++i) {
+    begin_query()();
+    add(1);
+    CHECK(pause == 0ms);
+  }
+  auto first = begin_query();
+  auto second = begin_query();
+  first();
+  add(1);
+  second();
+  begin_query()();
+  CHECK(pause == 20ms);
 }
 
 TEST_SUITE_END();
