@@ -4,7 +4,6 @@
 #include <cstdlib>
 #include <future>
 #include <stdexcept>
-#include <thread>
 
 #include <caf/all.hpp>
 
@@ -279,9 +278,8 @@ bool node_process::start() {
 
 void node_process::start_actors() {
   context_->has_threads_for_disk = true;
-  context_->naming.queries.wait_until = [](steady_time x) {
-    std::this_thread::sleep_for(x - steady_now());
-  };
+  context_->naming.queries.wait_until =
+    std::bind_front(&work_queue::pause_until, &queues_.of(queue_kind::list));
   context_->access.checks_at_once = std::max<std::size_t>(1, planned_cores() / 2);
   context_->prober = std::make_shared<asio_prober>(context_->options.health.probes_max);
   context_->push.datagrams = udp_;

@@ -30,7 +30,7 @@ request_queues::request_queues() {
 }
 
 outcome request_queues::post(queue_kind kind, const std::string& address, queued_job job) {
-  return queues_.at(kind).post(address, std::move(job));
+  return of(kind).post(address, std::move(job));
 }
 
 void request_queues::stop() {

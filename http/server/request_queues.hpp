@@ -12,6 +12,7 @@ public:
   request_queues();
 
   outcome post(queue_kind kind, const std::string& address, queued_job job);
+  work_queue& of(queue_kind kind) { return queues_.at(kind); }
   void stop();
 
 private:

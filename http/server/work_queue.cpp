@@ -96,6 +96,12 @@ outcome work_queue::post(const std::string& address, queued_job job) {
   return {};
 }
 
+void work_queue::pause_until(steady_time end) {
+  std::unique_lock guard(state_->lock);
+  if (auto left = end - steady_now(); left > milliseconds(0))
+    state_->changed.wait_for(guard, left, [this] { return state_->stopped; });
+}
+
 void work_queue::stop() {
   decltype(state::waiting) dropped; // destroyed without the lock, because that may post answers
   {

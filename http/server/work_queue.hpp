@@ -30,6 +30,9 @@ public:
   ///          this client address
   outcome post(const std::string& address, queued_job job);
 
+  /// For a job: blocks until then, or until `stop`.
+  void pause_until(steady_time end);
+
   /// Drops all waiting jobs, and returns when the current one is done.
   void stop();
 
