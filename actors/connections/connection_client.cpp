@@ -237,6 +237,7 @@ void connection_client_state::push_view(const service_view& view, const std::str
   auto body = request_body(
     id, "naming",
     list_for_grpc(&view, view.key->view(), {clusters, false, true}, cache_millis, {}, &list));
+  context->naming.queries.note_push(view);
   if (auto* who = subscription_of(view.key))
     who->note_sent(clusters, list);
   if (!connection->link->send({"NotifySubscriberRequest", std::move(body)})) {

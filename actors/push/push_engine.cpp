@@ -127,8 +127,6 @@ bool push_engine_state::push_to(const service_view& view, const subscriber_ptr& 
     try_again(doubt_check);
     return false;
   }
-  if (view.has_long_list())
-    context->naming.queries.note_push(view.ref_time);
   bool is_pushed = false;
   bool uses_grpc = client.kind == client_kind::connection;
   for (auto& clusters : who->clusters) {
@@ -154,6 +152,7 @@ const udp_push_task& push_engine_state::packet(const service_view& view,
                                                const std::string& clusters) {
   auto [i, is_new] = packets.try_emplace(clusters);
   if (is_new) {
+    context->naming.queries.note_push(view);
     auto cache_millis = context->naming.metadata.switches()->default_push_cache_millis;
     auto list = view.rendered({clusters, false, true}, cache_millis);
     i->second.clusters = clusters;

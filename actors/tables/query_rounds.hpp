@@ -21,8 +21,11 @@ public:
   /// @returns a function that runs the query in that round. Only one thread may call these
   std::function<void(const std::function<void()>& query)> join();
 
-  /// A long list with this time is pushed. Queries get no earlier one afterwards. Thread-safe.
-  void note_push(wall_time ref_time) { fetch_max(pushed_ms_, to_ms(ref_time)); }
+  /// This view is pushed. Queries get no earlier one afterwards. Thread-safe.
+  void note_push(const service_view& x) {
+    if (x.has_long_list())
+      fetch_max(pushed_ms_, to_ms(x.ref_time));
+  }
 
   /// Replaces both with those of an earlier query of this service in the running round, if any.
   /// @param least_ref_time was read before `view`

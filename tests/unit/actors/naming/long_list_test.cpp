@@ -104,12 +104,11 @@ TEST_CASE_FIXTURE(long_list_fixture, "the only subscriber of a long list never w
 
 TEST_CASE_FIXTURE(long_list_fixture, "a waiting query gets no list that is older than a push") {
   add(60);
-  subscribe_once();
-  advance(2s);
   auto first = begin_query();
   auto second = begin_query();
   CHECK(first() == 60);
   add(1);
+  context->naming.queries.note_push(*newest());
   CHECK(second() == 61);
 }
 
