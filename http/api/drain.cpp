@@ -7,6 +7,11 @@ namespace nacre {
 
 namespace {
 
+bool has_invalid_certificate(const node_context& node) {
+  auto& x = node.connections.cluster_port.certificate;
+  return x.rejection() || (x.expires_s != 0 && x.expires_s <= to_ms(node.clock.wall()) / 1'000);
+}
+
 std::optional<reply> show_progress(http_call& c) {
   auto& node = c.context();
   auto since = node.draining_since.load();
@@ -23,8 +28,7 @@ std::optional<reply> show_progress(http_call& c) {
     for (auto& x : view->members())
       if (x.address != view->self() && !x.is_connected())
         out.string(x.address);
-  auto& certificate = node.connections.cluster_port.certificate;
-  out.end_array().field("certificateInvalid", certificate.rejection() != nullptr);
+  out.end_array().field("certificateInvalid", has_invalid_certificate(node));
   out.field("canStop", since != never && awaited.empty()).end_object();
   return json_reply(out.take());
 }
