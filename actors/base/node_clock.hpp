@@ -26,7 +26,7 @@ struct clock_opinion {
   wall_time earliest{};
   wall_time latest{};
   bool has_majority = false;
-  /// Most members have not been heard yet.
+  /// Most voters have not been heard yet.
   bool is_premature = false;
 };
 

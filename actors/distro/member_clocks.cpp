@@ -32,7 +32,7 @@ void follow_members(const node_clock& clock, const cluster_view& view, bool must
 }
 
 std::optional<clock_opinion> opinion_of_members(wall_time own, const cluster_view& view,
-                                                steady_time now) {
+                                                std::size_t voters, steady_time now) {
   constexpr std::size_t members_min = 3;
   if (view.members().size() < members_min)
     return std::nullopt;
@@ -49,7 +49,8 @@ std::optional<clock_opinion> opinion_of_members(wall_time own, const cluster_vie
     return !x.wall_offset && x.was_reached && x.level < wire_level::node_conditions;
   };
   auto heard = std::ssize(clocks) + std::ranges::count_if(view.members(), never_tells);
-  return clock_opinion{clocks.front(), clocks.back(), false, std::cmp_less(heard, majority)};
+  auto awaited = voters == 0 ? majority : std::min(majority, voters / 2 + 1);
+  return clock_opinion{clocks.front(), clocks.back(), false, std::cmp_less(heard, awaited)};
 }
 
 std::optional<milliseconds> own_clock_error(const node_clock& clock, const cluster_view& view) {

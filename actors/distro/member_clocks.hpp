@@ -18,8 +18,9 @@ void follow_most(hybrid_clock& common, std::vector<wall_time> clocks, steady_tim
 void follow_members(const node_clock& clock, const cluster_view& view, bool must_serve);
 
 /// Returns nothing for fewer than three members, because they can't tell which clock is wrong.
+/// @param voters of the Raft group, which may be fewer than the members. 0 if that is unknown
 std::optional<clock_opinion> opinion_of_members(wall_time own, const cluster_view& view,
-                                                steady_time now);
+                                                std::size_t voters, steady_time now);
 
 /// How far this node's clock is ahead of the others, if it differs from most running members.
 std::optional<milliseconds> own_clock_error(const node_clock& clock, const cluster_view& view);

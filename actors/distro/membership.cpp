@@ -78,7 +78,7 @@ void membership_state::start(node_context_ptr ctx) {
       listed.addresses.push_back(x.listed_as);
   on(listed);
   auto& clock = context->clock;
-  clock.follow(opinion_of_members(clock.wall(), *cluster.now(), waiting_since), waiting_since);
+  clock.follow(opinion_of_members(clock.wall(), *cluster.now(), 0, waiting_since), waiting_since);
   self->delayed_send(self, review_interval, caf::tick_atom_v);
 }
 
@@ -248,7 +248,8 @@ void membership_state::follow_clocks() {
   auto& clock = context->clock;
   auto view = context->cluster->now();
   auto now = clock.steady();
-  clock.follow(opinion_of_members(clock.wall(), *view, now), now);
+  auto group = context->store.view.get();
+  clock.follow(opinion_of_members(clock.wall(), *view, group ? group->voter_count : 0, now), now);
   follow_members(clock, *view, table->own.loaded);
   milliseconds offset(to_ms(context->next_ref_time()) - to_ms(context->clock.steady()));
   if (offset - std::exchange(time_offset, offset) < time_jump)

@@ -91,6 +91,18 @@ def test_a_wrong_clock_ends_no_override_before_the_third_node_starts(nodes):
     check_stays_offline(wrong)
 
 
+def test_overrides_end_while_a_single_node_waits_for_further_members(nodes):
+    first = nodes[0]
+    of_cluster, first.options = first.options, ["--mode", "standalone"]
+    first.start()
+    first.publish("app.yaml", "a: 1")
+    first.stop()
+    first.options = of_cluster
+    first.start(same_data=True)
+    take_offline(first, "2s")
+    wait_for(lambda: len(listed(first)) == 2, "the override has ended")
+
+
 def test_a_node_restarts_with_a_wrong_clock_while_another_is_down(nodes):
     clocks = start_with_clocks(nodes, AUTH_ON)
     wrong, right, down = nodes
