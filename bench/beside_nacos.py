@@ -77,7 +77,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--rounds", type=int, default=10, help="that count, per case and server (default: 10)")
     parser.add_argument("--seconds", type=int, default=1, help="of each round (default: 1)")
     parser.add_argument("--services", type=int, default=1_000, help="each has ten instances (default: 1000)")
-    parser.add_argument("--providers", type=int, default=500, help="of the cluster's large service (default: 500)")
+    parser.add_argument("--providers", type=int, default=300, help="of the cluster's large service (default: 300)")
     parser.add_argument("--only", choices=["standalone", "cluster"], help="one part (default: both)")
     parser.set_defaults(nacos=None, nacos_command=None)
 

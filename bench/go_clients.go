@@ -258,8 +258,8 @@ type client struct {
 	Asks           string // for that service: "subscribe", or once with "grpc" or "http"
 	ListSize       int    // of its full list, or the least that a query must return
 	User, Password string // no user: it doesn't log in
+	Token          string // if it has logged in already
 
-	token              string
 	connection         *connection  // nil unless it has joined
 	fullSince          atomic.Int64 // in nanoseconds of Unix time. 0 while its list isn't full
 	wasFull, hasLacked atomic.Bool
@@ -309,7 +309,12 @@ func repeated(pause time.Duration, limit time.Time, call func() (string, bool)) 
 func (c *client) call(x *connection, kind, body string, limit time.Time) (answer message, succeeded bool) {
 	succeeded = repeated(redoInterval, limit, func() (string, bool) {
 		var isOpen bool
-		if answer, isOpen = x.call(kind, c.token, body); !isOpen {
+		answer, isOpen = x.call(kind, c.Token, body)
+		for isOpen && bytes.Contains(answer.data, []byte(`"errorCode":301`)) { // the SDK waits for its setup
+			time.Sleep(setupPause)
+			answer, isOpen = x.call(kind, c.Token, body)
+		}
+		if !isOpen {
 			return "the connection was lost", false
 		} else if head := answer.head(); !bytes.Contains(head, []byte(`"resultCode":200`)) {
 			return fmt.Sprintf("%s: %.300q", kind, head), true
@@ -342,7 +347,7 @@ func (c *client) logIn(port int, limit time.Time) bool {
 	answer, succeeded := fetch("POST", port, "/nacos/v3/auth/user/login?"+form.Encode(), loginInterval, limit)
 	var login struct{ AccessToken string }
 	json.Unmarshal(answer.data, &login)
-	c.token = login.AccessToken
+	c.Token = login.AccessToken
 	return succeeded
 }
 
@@ -352,7 +357,7 @@ func (c *client) askForList(x *connection, limit time.Time) (succeeded bool) {
 	var list message
 	switch c.Asks {
 	case "http":
-		form := url.Values{"serviceName": {c.Needs}, "accessToken": {c.token}}
+		form := url.Values{"serviceName": {c.Needs}, "accessToken": {c.Token}}
 		list, succeeded = fetch("GET", x.port, "/nacos/v1/ns/instance/list?"+form.Encode(), redoInterval, limit)
 	case "grpc":
 		list, succeeded = c.call(x, "ServiceQueryRequest", c.request(c.Needs, ""), limit)
@@ -416,7 +421,7 @@ func (c *client) attempt(port int, how command, limit time.Time) (joined *connec
 
 // join tries the nodes in turn, and pauses longer after each round.
 func (c *client) join(number int, how command, limit time.Time) {
-	if c.User != "" && (c.token == "" || how.LogsIn) && !c.logIn(how.Ports[number%len(how.Ports)], limit) {
+	if c.User != "" && (c.Token == "" || how.LogsIn) && !c.logIn(how.Ports[number%len(how.Ports)], limit) {
 		return
 	}
 	for tries, pause := 0, retryPauseStep; time.Now().Before(limit); tries++ {
@@ -489,20 +494,22 @@ func forEach(all []*client, atOnce, spreadMs int, action func(int, *client)) {
 	running.Wait()
 }
 
-// join connects the new clients, and those of the lost nodes.
+// join connects the new clients, and those that have lost their connection or node.
 func join(how command) any {
 	for _, x := range []*atomic.Int64{&failedAttempts, &wasted, &failedCalls, &slowCalls} {
 		x.Store(0)
 	}
+	isLost := map[int]bool{}
+	for _, port := range how.LostPorts {
+		isLost[port] = true
+	}
 	for _, c := range clients {
 		c.hasLacked.Store(false)
-		for _, port := range how.LostPorts {
-			if c.connection != nil && c.connection.port == port {
-				c.connection.Close()
-				c.connection = nil
-				c.fullSince.Store(0)
-				c.wasFull.Store(false)
-			}
+		if c.connection != nil && (isLost[c.connection.port] || c.connection.lost.Load()) {
+			c.connection.Close()
+			c.connection = nil
+			c.fullSince.Store(0)
+			c.wasFull.Store(false)
 		}
 	}
 	joinedAt = time.Now()

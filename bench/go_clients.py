@@ -3,6 +3,7 @@
 import json
 import random
 import subprocess
+import time
 from collections.abc import Sequence
 from functools import partial
 from typing import Any
@@ -16,7 +17,7 @@ from tests.harness.users import manage
 
 Client = dict[str, Any]  # the fields of `client` in go_clients.go
 LARGE, SMALL_SIZE, PASSWORD = "large", 10, "secret"
-LIMIT_S = 600
+LIMIT_S = 180
 
 
 class Clients:
@@ -52,7 +53,11 @@ class Clients:
 
     def await_full_lists(self) -> Any:
         """Returns the report."""
-        return eventually(lambda: (x := self.ask("report"))["waiting"] == 0 and x, LIMIT_S, "all lists are full")
+        deadline = time.monotonic() + LIMIT_S
+        while (report := self.ask("report"))["waiting"]:
+            check(time.monotonic() < deadline, f"{report['waiting']} lists aren't full, {report['lost']} connections are lost")
+            time.sleep(0.05)
+        return report
 
     def close(self) -> None:
         PROCESSES.end(self.process)
