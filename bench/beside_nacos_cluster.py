@@ -6,10 +6,9 @@ import time
 from typing import Any
 
 from bench.crowd_return import AFTERMATH_S, storm
-from bench.go_clients import LIMIT_S, PASSWORD, Clients, add_users, cpu_ms, site
+from bench.go_clients import PASSWORD, Clients, add_users, cpu_ms, site
 from bench.http_load import Fleet
 from bench.rounds import Figures
-from tests.harness.checks import eventually
 from tests.harness.nodes import AUTH_ON, start_all
 from tests.harness.peers import nacos, nacos_server
 from tests.harness.processes import memory_kib
@@ -44,10 +43,10 @@ def measure_cluster(run: Any, nodes: list[Any], admin: str) -> Figures:
     tokens = {x: nodes[0].log_in(x, PASSWORD) for x in users}  # Nacos would check the password of each client
     clients = [x | {"token": tokens[x["user"]]} for x in site(size, size // 2, size // 2, users)]
     crowd.add(clients)
-    # The second time warms up what returning clients need. A cold Nacos drops some connections.
+    # The second time warms up what returning clients need.
     for lost in ([], nodes[:1]):
         crowd.join(nodes, lost, atOnce=10)
-        eventually(lambda: crowd.join(nodes, atOnce=10) and not crowd.ask("report")["waiting"], LIMIT_S, "all lists are full")
+        crowd.await_full_lists()
     time.sleep(5 * AFTERMATH_S)
     figures[f"cluster: MB per node, {len(clients):,} clients"] = max(memory_kib(x.process.pid) for x in nodes) * 1024 / 1e6
     killed, *others = nodes

@@ -20,6 +20,7 @@ from tests.harness.users import create_admin
 
 # Pushes that follow the last full list count too.
 AFTERMATH_S = 2
+STORM_S = 45
 
 
 def tls_settings(run: Any) -> list[str]:
@@ -43,12 +44,15 @@ def storm(crowd: Clients, nodes: list[Any], lost: list[Any], **how: Any) -> Figu
     """The clients of the `lost` nodes connect to the running ones."""
     nodes_ms, generator_ms = cpu_ms(*nodes), cpu_ms(crowd)
     crowd.join(nodes, lost, **how)
-    crowd.await_full_lists()
-    time.sleep(AFTERMATH_S)
-    report = crowd.await_full_lists()
+    report = crowd.await_lists(STORM_S)
+    if not report["waiting"]:
+        time.sleep(AFTERMATH_S)
+        report = crowd.await_lists(STORM_S)
     return {"CPU ms of the nodes": cpu_ms(*nodes) - nodes_ms,
             "CPU ms of the generator": cpu_ms(crowd) - generator_ms,
             "seconds until all lists are full": report["fullSeconds"],
+            "lists that never got full": report["waiting"],
+            "dropped connections": report["dropped"],
             "calls that failed": report["failedCalls"],
             "calls over 3 s": report["slowCalls"],
             "failed attempts to connect": report["failedAttempts"],
@@ -66,9 +70,7 @@ def kill_one(run: Any, crowd: Clients, nodes: list[Node], user: str, **how: Any)
     figures = storm(crowd, others, [killed], **how)
     waits_ms = sorted(observers.ask("report")["waitsMs"])
     observers.close()
-    report = crowd.ask("report")
-    check_equal(report["lacking"], 0, "clients whose list lacked an instance")
-    check_equal(report["lost"], 0, "clients that lost their connection")
+    check_equal(crowd.ask("report")["lacking"], 0, "clients whose list lacked an instance")
     return figures | {"ms of other queries, 99th percentile": waits_ms[len(waits_ms) * 99 // 100]}
 
 
@@ -91,6 +93,8 @@ def measure_build(run: Any, binary: str) -> Figures:
             node.kill()
         start_nodes(nodes, settings)
         parts["restart"] = storm(crowd, nodes, nodes, logsIn=True, **how)
+    for figures in parts.values():
+        check_equal((figures["lists that never got full"], figures["dropped connections"]), (0, 0), "lists and connections")
     crowd.close()
     for node in filter(Node.runs, nodes):
         node.kill()

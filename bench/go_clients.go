@@ -449,6 +449,7 @@ type command struct {
 	Ports, LostPorts                   []int // of HTTP
 	AtOnce, LimitMs, SpreadMs, PauseMs int
 	TLS, LogsIn                        bool
+	Continues                          bool // the counts and the time go on
 
 	// Of "register", "publish" and "create":
 	Rounds int
@@ -463,8 +464,8 @@ var (
 	lastFailure atomic.Value
 
 	// Since the last "join":
-	joinedAt                                       time.Time
-	failedAttempts, wasted, failedCalls, slowCalls atomic.Int64
+	joinedAt                                                time.Time
+	failedAttempts, wasted, failedCalls, slowCalls, dropped atomic.Int64
 )
 
 func ms(x int) time.Duration { return time.Duration(x) * time.Millisecond }
@@ -496,27 +497,33 @@ func forEach(all []*client, atOnce, spreadMs int, action func(int, *client)) {
 
 // join connects the new clients, and those that have lost their connection or node.
 func join(how command) any {
-	for _, x := range []*atomic.Int64{&failedAttempts, &wasted, &failedCalls, &slowCalls} {
-		x.Store(0)
+	began := time.Now()
+	if !how.Continues {
+		joinedAt = began
+		for _, x := range []*atomic.Int64{&failedAttempts, &wasted, &failedCalls, &slowCalls, &dropped} {
+			x.Store(0)
+		}
 	}
 	isLost := map[int]bool{}
 	for _, port := range how.LostPorts {
 		isLost[port] = true
 	}
 	for _, c := range clients {
-		c.hasLacked.Store(false)
+		c.hasLacked.Store(how.Continues && c.hasLacked.Load())
 		if c.connection != nil && (isLost[c.connection.port] || c.connection.lost.Load()) {
+			if how.Continues {
+				dropped.Add(1)
+			}
 			c.connection.Close()
 			c.connection = nil
 			c.fullSince.Store(0)
 			c.wasFull.Store(false)
 		}
 	}
-	joinedAt = time.Now()
 	isAbsent := func(c *client) bool { return c.connection == nil }
 	absent := those(isAbsent)
-	forEach(absent, how.AtOnce, how.SpreadMs, func(i int, c *client) { c.join(i, how, joinedAt.Add(ms(how.LimitMs))) })
-	return map[string]any{"clients": len(absent), "seconds": time.Since(joinedAt).Seconds(), "missing": len(those(isAbsent))}
+	forEach(absent, how.AtOnce, how.SpreadMs, func(i int, c *client) { c.join(i, how, began.Add(ms(how.LimitMs))) })
+	return map[string]any{"missing": len(those(isAbsent))}
 }
 
 // write lets each client make one change per round. It returns the number of calls.
@@ -577,7 +584,7 @@ func report() any {
 		"waiting":        len(those(func(c *client) bool { return c.Asks == "subscribe" && c.fullSince.Load() == 0 })),
 		"fullSeconds":    lastFull.Sub(joinedAt).Seconds(),
 		"lacking":        len(those(func(c *client) bool { return c.hasLacked.Load() })),
-		"lost":           len(those(func(c *client) bool { return c.connection != nil && c.connection.lost.Load() })),
+		"dropped":        dropped.Load(),
 		"waitsMs":        waitsMs,
 	}
 }

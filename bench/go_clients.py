@@ -29,6 +29,7 @@ class Clients:
             program.require("go")
             subprocess.run(["go", "build", "-o", path, ROOT / "bench/go_clients.go"], check=True)
         self.process = PROCESSES.start([path], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.last_join: dict[str, Any] = {}
 
     def ask(self, command: str, **arguments: Any) -> Any:
         print(json.dumps({"do": command, **arguments}), file=self.process.stdin, flush=True)
@@ -44,19 +45,25 @@ class Clients:
         self.add(clients)
         self.join(nodes, atOnce=50, **how)
 
-    def join(self, nodes: Sequence[Any], lost: Sequence[Any] = (), **how: Any) -> Any:
+    def join(self, nodes: Sequence[Any], lost: Sequence[Any] = (), **how: Any) -> None:
         """Connects the new clients, and those of the lost nodes. Without `atOnce`, none waits for another."""
-        how = {"atOnce": 1_000_000, "limitMs": 1000 * LIMIT_S, **how}
-        joined = self.ask("join", ports=[x.port for x in nodes], lostPorts=[x.port for x in lost], **how)
+        how = {"atOnce": 1_000_000, "limitMs": 1000 * LIMIT_S, "ports": [x.port for x in nodes], **how}
+        self.last_join = how | {"spreadMs": 0}
+        joined = self.ask("join", lostPorts=[x.port for x in lost], **how)
         check_equal(joined["missing"], 0, f"clients that could not join ({self.ask('report')['lastFailure']})")
-        return joined
+
+    def await_lists(self, limit_s: float) -> Any:
+        """Until all are full, or for this time. Dropped clients connect again meanwhile. Returns the report."""
+        deadline = time.monotonic() + limit_s
+        while True:
+            self.ask("join", **self.last_join, continues=True)
+            if not (report := self.ask("report"))["waiting"] or time.monotonic() > deadline:
+                return report
+            time.sleep(0.05)
 
     def await_full_lists(self) -> Any:
-        """Returns the report."""
-        deadline = time.monotonic() + LIMIT_S
-        while (report := self.ask("report"))["waiting"]:
-            check(time.monotonic() < deadline, f"{report['waiting']} lists aren't full, {report['lost']} connections are lost")
-            time.sleep(0.05)
+        report = self.await_lists(LIMIT_S)
+        check_equal(report["waiting"], 0, "subscribers without a full list")
         return report
 
     def close(self) -> None:
