@@ -43,7 +43,7 @@ class Clients:
     def settle(self, clients: list[Client], nodes: Sequence[Any], **how: Any) -> None:
         """Adds the clients, which join without overloading the nodes."""
         self.add(clients)
-        self.join(nodes, atOnce=50, **how)
+        self.join(nodes, atOnce=200, **how)
 
     def join(self, nodes: Sequence[Any], lost: Sequence[Any] = (), **how: Any) -> None:
         """Connects the new clients, and those of the lost nodes. Without `atOnce`, none waits for another."""

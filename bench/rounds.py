@@ -35,8 +35,9 @@ def compare_builds(run: Any, load: Callable[[Any, str], Figures]) -> None:
     """`load` gets the program. The builds alternate, so that other load on the machine disturbs both."""
     builds = {name: str(x) for name in ("nacre", "before") if (x := getattr(run.options, name))}
     rounds: dict[str, list[Figures]] = {name: [] for name in builds}
-    for _ in range(run.options.rounds):
+    for number in range(run.options.rounds):
         for name, binary in builds.items():
             rounds[name].append(load(run, binary))
+            print(f"round {number + 1}, {name}:", *(f"{x:.1f}" for x in rounds[name][-1].values()))
             run.close_logs(run.logs)
     report(rounds)
