@@ -95,11 +95,10 @@ def test_overrides_end_while_a_single_node_waits_for_further_members(nodes):
     first = nodes[0]
     of_cluster, first.options = first.options, ["--mode", "standalone"]
     first.start()
-    first.publish("app.yaml", "a: 1")
+    take_offline(first, "5s")
     first.stop()
     first.options = of_cluster
     first.start(same_data=True)
-    take_offline(first, "2s")
     wait_for(lambda: len(listed(first)) == 2, "the override has ended")
 
 
