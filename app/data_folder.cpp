@@ -45,7 +45,7 @@ void create_data_folder(const std::filesystem::path& folder) {
   create_folders(folder);
   constexpr auto others = fs::perms::group_all | fs::perms::others_all;
   if ((fs::status(folder).permissions() & others) != fs::perms::none)
-    logs::store.warn(
+    logs::store.info( // no warning, as Docker creates its volumes like this
       "data-folder-readable-by-others {}: other users can list its files, but can't read "
       "those that the node writes. To prevent this, run chmod 700 on it",
       folder.string());

@@ -90,6 +90,16 @@ def test_an_existing_cluster_of_two_pods(run, network):
     publish(pods[0])
 
 
+def test_a_pod_stops_while_it_counts(run, network):
+    """As process 1, the script needs a handler. Here it would end without one, but not with this status."""
+    (pod,) = new_pods(run, network, 1)
+    pod.write_names({})
+    pod.start(["bash", START, *OPTIONS], VARIABLES)
+    eventually(lambda: "counting the pods" in pod.output(), TIMEOUT_S, "it counts")
+    pod.process.terminate()
+    check_equal(pod.process.wait(TIMEOUT_S), 143, "exit status")
+
+
 def test(run):
     network = Network(0)
     run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(run, network))

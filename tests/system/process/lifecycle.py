@@ -212,7 +212,7 @@ def test_a_folder_that_was_there_stays_as_open_as_it_is(node):
     folder = node.folder / "node-data-2"
     check_equal(stat.filemode(folder.stat().st_mode), "drwx------", "a new folder")
     node.stop()
-    check_equal(node.log_text().count("data-folder-readable-by-others"), 1, "warnings")
+    check_equal(node.log_text().count("data-folder-readable-by-others"), 1, "log lines")
 
 
 def slow_reader(node):
