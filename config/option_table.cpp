@@ -1267,6 +1267,10 @@ std::vector<option_row> cluster_time_rows() {
        .help =
          "Silence after which a node is DOWN. Other nodes become responsible for its clients."},
       at(x, &cluster_options::down_after), 10, hour_ms),
+    number({.keys = {"nacre.cluster.election-timeout-ms"},
+            .help = "Silence of the Raft leader after which the others elect a new one. Each waits "
+                    "up to twice as long. Raise it on slow or overloaded machines."},
+           at(x, &cluster_options::election_timeout), least_election_timeout.count(), 10'000),
     number({.keys = {"nacre.cluster.unlisted-voters-after-ms"},
             .help = "Time that a node that is missing from the member list keeps its vote."},
            at(x, &cluster_options::unlisted_voters_after), 0, year_ms),

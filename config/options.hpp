@@ -208,6 +208,8 @@ struct limit_options {
 /// Minimum length of `cluster_options::identity_value`. Shorter ones can be guessed.
 constexpr std::size_t identity_chars_min = 16;
 
+constexpr milliseconds least_election_timeout{300};
+
 /// Has no effect on a standalone node.
 struct cluster_options : grpc_tls_options {
   /// Entries like `host[:port]`, always separated by commas.
@@ -232,6 +234,7 @@ struct cluster_options : grpc_tls_options {
   milliseconds heartbeat_interval{1'000};
   milliseconds suspicious_after{3'000};
   milliseconds down_after{10'000};
+  milliseconds election_timeout = least_election_timeout;
   /// Long enough for the slowest SDK, that of Python, to register again.
   milliseconds dead_clients_after{45'000};
   milliseconds silent_clients_after{180'000};
@@ -245,6 +248,12 @@ struct cluster_options : grpc_tls_options {
   std::size_t chunk_bytes_max = 1024 * 1024;
   /// If there are very many removals, the oldest ones are forgotten earlier.
   milliseconds tombstone_term{600'000};
+
+  /// Extends a time that is meant to outlast an election with the least timeout. An election can
+  /// take two rounds, and a round twice the timeout.
+  milliseconds outlasting_election(milliseconds usual) const {
+    return usual + 4 * (election_timeout - least_election_timeout);
+  }
 };
 
 /// Users of LDAP servers.

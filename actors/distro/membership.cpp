@@ -263,7 +263,8 @@ void membership_state::follow_clocks() {
 void membership_state::check_writes(steady_time now) {
   if (can_write(*context) && reaches_leader(*context))
     could_write = now;
-  table->own.writes_fail = now - could_write > write_patience;
+  table->own.writes_fail =
+    now - could_write > context->options.cluster.outlasting_election(write_patience);
 }
 
 void membership_state::review() {

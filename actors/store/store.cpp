@@ -89,6 +89,9 @@ void store_state::on(const store_loaded& msg) {
   raft::settings how;
   how.self = identity.self;
   how.seed = random();
+  // The heartbeat stays, as it must satisfy members with the least timeout too.
+  how.election_min = context->options.cluster.election_timeout;
+  how.election_max = 2 * how.election_min;
   how.chunk_bytes = context->store.sizes.snapshot_chunk_bytes;
   core.emplace(how, std::move(found.member), context->clock.steady());
   if (was_alone && members && members->listed().size() > 1) {
@@ -176,7 +179,7 @@ bool store_state::has_caught_up_at(std::uint64_t index) const {
 
 void store_state::show_if_without_leader(steady_time now) {
   bool lacks_all = state_at == 0 && disk.failure.empty() && members->any_keeps_something(now);
-  auto patience = lacks_all ? blank_showing_patience : showing_patience;
+  auto patience = outlasting_election(lacks_all ? blank_showing_patience : showing_patience);
   // A node whose disk fails can't follow a leader, so it doesn't matter when there was one.
   auto alone_since = disk.failure.empty() ? std::max(began, without_leader_since) : began;
   if (!shown && identity.self != raft::nobody && !is_restart(origin) && !configs.is_loading
@@ -374,6 +377,10 @@ void store_state::offer_state() {
 }
 
 // --- time ---
+
+milliseconds store_state::outlasting_election(milliseconds usual) const {
+  return context->options.cluster.outlasting_election(usual);
+}
 
 void store_state::on(const caf::tick_atom&) {
   schedule_tick();

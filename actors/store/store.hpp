@@ -1,5 +1,6 @@
 #pragma once
 
+#include <deque>
 #include <memory>
 #include <optional>
 #include <random>
@@ -91,6 +92,7 @@ private:
   void disk_works();
   void disk_fails(const std::string& why);
   void schedule_tick();
+  milliseconds outlasting_election(milliseconds usual) const;
 
   // --- store_requests.cpp: requests that wait for the group ---
   void send_writes();
@@ -213,6 +215,7 @@ private:
   void add_contents(store_view& x) const;
   void log_leader(steady_time now);
   void write_members(json_writer& out) const;
+  void note_lost_leadership(steady_time now);
 
   store_actor::pointer self;
   node_context_ptr context;
@@ -300,6 +303,8 @@ private:
   /// The group that this node left, until its log is deleted from the disk.
   std::uint64_t left_group = 0;
   steady_time without_leader_since{};
+  /// When this node recently lost the leadership without handing it over, while all nodes ran.
+  std::deque<steady_time> lost_leaderships;
   /// When any node was last known to have a leader.
   steady_time leader_heard{};
   /// The commit index of the group when this node joined it, and whether queries include it.

@@ -213,7 +213,7 @@ std::optional<raft::membership> store_members::founding(raft::member_id own, ste
     if (!is_fresh(x, now))
       continue;
     // A store that has voted in a group can't join until there is a leader, so don't wait for it.
-    bool is_stuck = x.idle_since != never && now - x.idle_since >= blank_group_patience;
+    bool is_stuck = x.idle_since != never && now - x.idle_since >= blank_group_patience();
     // Compare only the sizes, as nodes may list the same members by different names.
     if (x.said.members.size() != listed_.size() || is_stuck)
       continue;

@@ -33,8 +33,6 @@ public:
   /// After a node has announced that it stops, other hellos don't revoke this for a while: they may
   /// be older ones that arrive late. Short, because the node may be back soon.
   static constexpr milliseconds stop_term{300};
-  /// After this time without a leader, a group without any log entry counts as failed.
-  static constexpr milliseconds blank_group_patience{10'000};
   /// A member that is at no listed address may be moving to another one for this long. After that,
   /// it is removed if it has no vote, or if a listed node needs its place. Otherwise, it keeps its
   /// vote for `cluster_options::unlisted_voters_after`.
@@ -71,6 +69,10 @@ public:
   const std::vector<std::string>& listed() const { return listed_; }
   /// The size of the cluster according to its operators.
   std::size_t expected_voters() const { return std::max(listed_.size(), terms_.replicas); }
+  /// After this time without a leader, a group without any log entry counts as failed.
+  milliseconds blank_group_patience() const {
+    return terms_.outlasting_election(milliseconds(10'000));
+  }
   /// Whether voters may give up their votes so that the others remain a majority.
   bool shrinks_on_stop() const;
 
@@ -96,6 +98,8 @@ public:
   /// Whether this node and all reachable ones are more than half of the listed nodes.
   bool hears_majority(steady_time now) const;
   bool hears_all(steady_time now) const { return reachable(now) + 1 >= listed_.size(); }
+  /// Whether a listed node is known to have stopped or crashed.
+  bool is_any_gone() const { return !gone_.empty(); }
   /// Whether that store is reachable and is not about to stop.
   bool stays(raft::member_id id, steady_time now) const;
   /// The number of voters that stay, without `self`.

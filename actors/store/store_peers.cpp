@@ -208,7 +208,7 @@ void store_state::begin_a_group() {
   auto now = context->clock.steady();
   if (identity.self == raft::nobody || founding || !is_blank() || leader() != raft::nobody)
     return;
-  if (core && never_voted() && now - without_leader_since >= store_members::blank_group_patience)
+  if (core && never_voted() && now - without_leader_since >= members->blank_group_patience())
     return leave_group("it has not elected a leader in time");
   if (!core) {
     if (auto voters = members->founding(identity.self, now, random())) {
@@ -298,7 +298,7 @@ void store_state::join_other_group() {
   bool others_count_on_it = (leader() != raft::nobody && core->changes_members())
                             || (group.has_voter(identity.self) && group.voters.size() > 1);
   bool is_stuck =
-    leader() == raft::nobody && now - without_leader_since >= store_members::blank_group_patience;
+    leader() == raft::nobody && now - without_leader_since >= members->blank_group_patience();
   if (!others_count_on_it || is_stuck)
     leave_group("it has no data, and gives way to the group of " + other);
 }

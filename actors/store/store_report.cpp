@@ -93,7 +93,8 @@ void store_state::note_participation(steady_time now) {
 }
 
 void store_state::note_facts(steady_time now) {
-  auto patience = members->hears_majority(now) ? beginning_patience : lonely_patience;
+  auto patience =
+    members->hears_majority(now) ? outlasting_election(beginning_patience) : lonely_patience;
   auto& x = facts;
   x.has_data = !has_no_data();
   x.has_whole_state = has_whole_state() || !holds(store_rule::refuse_when_incomplete);
@@ -103,7 +104,7 @@ void store_state::note_facts(steady_time now) {
     x.has_joined || votes_here() || does_without_disk(now) || now - leader_heard >= patience;
   // A restarted actor has not published the state whose contents it loads.
   x.loads_contents = configs.is_loading && (shown || !standing().is_ready);
-  x.is_leaderless = now - without_leader_since >= leader_patience;
+  x.is_leaderless = now - without_leader_since >= outlasting_election(leader_patience);
   x.lacks_voters = core && members->lacks_majority(core->entries().members(), identity.self, now);
   x.reaches_all = members->hears_all(now);
   x.reaches_leader = members->any_has_leader(now);
@@ -205,9 +206,21 @@ void store_state::add_problem(store_view& x) const {
   }
 }
 
+/// Only the former leader can tell a slow node from a crash or a transfer.
+void store_state::note_lost_leadership(steady_time now) {
+  bool has_lost = members && core && published.leads_here && !core->leads();
+  bool is_planned = now < transfer_until || leaving.is_announced;
+  if (has_lost && !is_planned && hindrance().empty() && !members->is_any_gone())
+    lost_leaderships.push_back(now);
+  while (!lost_leaderships.empty() && now - lost_leaderships.front() > lost_leadership_term)
+    lost_leaderships.pop_front();
+}
+
 void store_state::publish_view() {
   auto now = context->clock.steady();
+  note_lost_leadership(now);
   store_view x;
+  x.lost_leaderships = lost_leaderships.size();
   if (identity.self != raft::nobody)
     x.has_data = !has_no_data();
   x.has_admin = state.access().has_admin();
@@ -267,7 +280,7 @@ void store_state::add_contents(store_view& x) const {
 void store_state::log_leader(steady_time now) {
   auto id = leader();
   auto address = address_of(id);
-  auto patience = logged_leader ? leader_patience : first_leader_patience;
+  auto patience = outlasting_election(logged_leader ? leader_patience : first_leader_patience);
   bool is_sure = id != raft::nobody ? !address.empty() : now - without_leader_since >= patience;
   std::pair news(id, id != raft::nobody ? core->term() : 0);
   if (!is_sure || news == logged_leader)

@@ -127,7 +127,7 @@ void store_state::expire(steady_time now) {
     complete(std::exchange(removing, {})->answer, why(true));
   if (transfer && transfer_until <= now)
     complete(std::exchange(transfer, nullptr),
-             {ec::unavailable, "the other node did not become the leader within 1 s"});
+             {ec::unavailable, "the other node did not become the leader in time"});
 }
 
 // --- linearizable reads (dissertation §6.4) ---
@@ -222,7 +222,7 @@ void store_state::on(transfer_leadership& msg) {
 void store_state::hand_over(raft::member_id to, ticket_ptr answer) {
   logs::store.info("store-leadership-transfer to {}", members->address_of(to));
   transfer = std::move(answer);
-  transfer_until = context->clock.steady() + transfer_patience;
+  transfer_until = context->clock.steady() + outlasting_election(transfer_patience);
   work_later();
 }
 
@@ -253,8 +253,8 @@ bool store_state::is_needed(steady_time now) {
   bool may_grow = std::any_of(group.learners.begin(), group.learners.end(),
                               [&](auto id) { return members->stays(id, now); });
   bool may_change = (may_grow || members->shrinks_on_stop()) && any_answers
-                    && now - without_leader_since < leaderless_patience
-                    && now - leaving.group_changed < step_patience;
+                    && now - without_leader_since < outlasting_election(leaderless_patience)
+                    && now - leaving.group_changed < outlasting_election(step_patience);
   return !can_lead && may_change;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -15,6 +16,8 @@ enum class store_standing : std::uint8_t;
 /// Maps the address of each member whose last hello reported data to the group of that member.
 using data_holders = std::map<std::string, std::uint64_t>;
 
+inline constexpr std::chrono::minutes lost_leadership_term{10};
+
 /// The state of the Raft group as this node knows it. Immutable, published by the `store` actor for
 /// all threads.
 struct store_view {
@@ -27,6 +30,9 @@ struct store_view {
   /// `host:port`. Empty if there is no leader, or this node doesn't know it.
   std::string leader;
   bool leads_here = false;
+  /// How often this node has lost the leadership within `lost_leadership_term`, while all nodes
+  /// ran.
+  std::size_t lost_leaderships = 0;
   /// Voters whose address is known.
   std::vector<std::string> voters;
   /// This node is a voter and has applied everything that was committed when it joined.

@@ -25,6 +25,19 @@ problem missing_leader(const store_view& group, const std::string& self) {
             + std::string(recovery_steps)};
 }
 
+/// A single pause or network failure is no reason to change anything.
+constexpr std::size_t lost_leaderships_max = 2;
+
+problem unstable_leader(const store_view& group, const std::string& self, milliseconds timeout) {
+  return {"leader-unstable", false, self,
+          "it has lost the Raft leadership " + std::to_string(group.lost_leaderships) + " times in "
+            + std::to_string(lost_leadership_term.count())
+            + " minutes while all nodes ran, so writes may have been slow or failed",
+          "give the nodes more CPU, and check the network. If they stay slow, raise "
+          "nacre.cluster.election-timeout-ms (now "
+            + std::to_string(timeout.count()) + ") on all nodes"};
+}
+
 constexpr auto copy_from_others = "start any nodes that are down. Then drain and stop this one, "
                                   "and start it with an empty data folder";
 
@@ -113,6 +126,8 @@ void add_store_problems(std::vector<problem>& all, const node_context& node,
     all.push_back({"store-problem", true, self, group.problem, group.remedy});
   if (group.problem.empty() && !group.leads_here && group.leader.empty())
     all.push_back(missing_leader(group, self));
+  if (group.lost_leaderships > lost_leaderships_max)
+    all.push_back(unstable_leader(group, self, node.options.cluster.election_timeout));
   bool is_alone = !node.cluster || group.expected_voters == 1;
   if (node.store.is_deleted)
     all.push_back(deleted_store(self, is_alone));

@@ -1,5 +1,7 @@
 #include "tests/kit/simulated_cluster.hpp"
 
+#include <array>
+
 #include "protocol/text/json_reader.hpp"
 #include "tests/kit/actor_tree.hpp"
 
@@ -62,7 +64,10 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
   clock_source clocks{[this, i] { return wall_at(epoch_ms + now_ms() + nodes[i].wall_offset_ms); },
                       [this, i] { return steady_of(i); }};
   clocks.precise_wall = [wall = clocks.wall] { return wall().time_since_epoch(); };
-  x.context = std::make_shared<node_context>(node_options, 2, std::move(clocks));
+  auto own_options = node_options;
+  if (mixes_election_timeouts)
+    own_options.cluster.election_timeout = std::array{300ms, 700ms, 2'000ms}[rng() % 3];
+  x.context = std::make_shared<node_context>(own_options, 2, std::move(clocks));
   if (x.time)
     x.context->clock.common.restore(*x.time, steady_of(i));
   x.services.restore(*x.context, x.services.to_bytes());

@@ -150,6 +150,8 @@ public:
   std::shared_ptr<nacos_model> nacos;
   std::shared_ptr<simulated_network> net;
   options node_options;
+  /// Whether each start of a node gets a random election timeout.
+  bool mixes_election_timeouts = false;
   /// How the first node's member list spells the address of the second one. By default, as that
   /// node spells it itself.
   std::map<std::pair<std::size_t, std::size_t>, std::string> spelled;

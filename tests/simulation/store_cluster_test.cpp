@@ -627,6 +627,67 @@ TEST_CASE("store of a cluster: responses to reads of an earlier process run are 
   CHECK_FALSE(read.done());
 }
 
+TEST_CASE("store of a cluster: with the longest election timeout, a group forms and fails over") {
+  under_seeds(
+    [](std::uint64_t seed) {
+      captured_log log;
+      store_cluster cluster(seed);
+      cluster.node_options.cluster.election_timeout = 10s;
+      for (std::size_t i = 0; i < 3; ++i)
+        cluster.start(i);
+      REQUIRE(cluster.run_until([&] { return cluster.all_ready() && cluster.leader(); }, 60s));
+      CHECK(cluster.takes_writes(0));
+      auto first = *cluster.leader();
+      cluster.crash(first);
+      CHECK(!cluster.run_until([&] { return cluster.leader().has_value(); }, 9s));
+      REQUIRE(cluster.run_until([&] { return cluster.leader().has_value(); }, 60s));
+      CHECK(cluster.takes_writes((first + 1) % 3));
+      CHECK(log.count("store-group-created") == 1);
+      CHECK(log.count("store-no-leader") == 0);
+    },
+    20);
+}
+
+TEST_CASE("store of a cluster: only losses of the leadership without a known cause count") {
+  store_cluster cluster(1);
+  cluster.start_all();
+  auto losses = [&] {
+    std::size_t sum = 0;
+    for (std::size_t i = 0; i < 3; ++i)
+      sum += cluster.view_of(i).lost_leaderships;
+    return sum;
+  };
+  auto first = *cluster.leader();
+  SUBCASE("a transfer") {
+    cluster.ask_store(first, transfer_leadership{});
+    cluster.run(3s);
+    CHECK(cluster.leader() != first);
+  }
+  SUBCASE("a failing disk") {
+    cluster.nodes[first].disk->fails = "no space left";
+    CHECK(cluster.takes_writes((first + 1) % 3));
+    CHECK(cluster.leader() != first);
+  }
+  SUBCASE("a crash of the others") {
+    for (auto i : {(first + 1) % 3, (first + 2) % 3})
+      cluster.crash(i);
+    cluster.run(3s);
+    CHECK(!cluster.leader());
+    for (auto i : {(first + 1) % 3, (first + 2) % 3})
+      cluster.start(i);
+    cluster.run(3s);
+  }
+  SUBCASE("a pause, for a while") {
+    cluster.stall(first);
+    cluster.run(1'500ms);
+    cluster.resume(first);
+    cluster.run(1s);
+    CHECK(losses() == 1);
+    cluster.run(lost_leadership_term);
+  }
+  CHECK(losses() == 0);
+}
+
 TEST_CASE("store of a cluster: the log names each new leader once, and the lack of one once") {
   captured_log log;
   store_cluster cluster(1);
@@ -1035,6 +1096,7 @@ TEST_CASE("store of a cluster: no acknowledged write is lost, and all nodes agre
     [](std::uint64_t seed) {
       store_cluster cluster(seed);
       auto& rng = cluster.rng;
+      cluster.mixes_election_timeouts = seed % 3 != 0;
       cluster.start_all();
       cluster.net->now.delay_max_ms = static_cast<std::int64_t>(1 + rng() % 80);
       cluster.net->now.loss = static_cast<double>(rng() % 20) / 100;

@@ -42,6 +42,7 @@ public:
       .events_max = 1 + pick(6), .part_bytes = 50 + pick(500), .rows_bytes = 1 + pick(1'000)};
     // A leader that has restarted doesn't know that a surplus voter was replaced.
     node_options.cluster.unlisted_voters_after = 30s;
+    mixes_election_timeouts = seed % 3 != 0;
     node_options.configs.cache_bytes_max = chance(70) ? pick(2'000) : 1'000'000;
     for (std::size_t i = 0; i < nodes.size(); ++i)
       watch_disk(i);
