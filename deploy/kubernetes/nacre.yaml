@@ -6,6 +6,7 @@ kind: Service
 metadata:
   name: nacre-headless
   labels:
+    app.kubernetes.io/component: headless
     app.kubernetes.io/name: nacre
     app.kubernetes.io/instance: nacre
 spec:
@@ -32,6 +33,7 @@ metadata:
     app.kubernetes.io/name: nacre
     app.kubernetes.io/instance: nacre
 spec:
+  type: ClusterIP
   selector:
     app.kubernetes.io/name: nacre
     app.kubernetes.io/instance: nacre
@@ -126,11 +128,19 @@ spec:
               containerPort: 9848
             - name: cluster
               containerPort: 9849
+          startupProbe:
+            httpGet:
+              path: /nacos/v1/console/health/liveness
+              port: http
+              scheme: HTTP # in all probes, HTTPS if SERVER_SSL_CERTIFICATE is set
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 300
           readinessProbe:
             httpGet:
               path: /nacos/v1/console/health/readiness
               port: http
-              scheme: HTTP # HTTPS if SERVER_SSL_CERTIFICATE is set
+              scheme: HTTP
             periodSeconds: 2
             timeoutSeconds: 3
           livenessProbe:

@@ -15,6 +15,23 @@ secret: ""
 tls:
   secret: "" # an existing secret with tls.crt and tls.key, as cert-manager creates it
 
+# TLS between the nodes: docs/kubernetes.md.
+peerTls:
+  secret: "" # an existing secret with tls.crt, tls.key and ca.crt
+  compatibility: false # also accept nodes without TLS, while you enable it
+
+# The service for clients.
+service:
+  type: ClusterIP # or LoadBalancer, or NodePort
+  nodePort: 30848 # for NodePort. gRPC gets the port 1000 above, where SDKs expect it
+  annotations: {}
+
+# For the Prometheus Operator.
+serviceMonitor:
+  enabled: false
+  labels: {} # those by which your Prometheus selects it
+  tlsConfig: {} # with tls.secret: how Prometheus verifies the certificate
+
 # For programs without an SDK: docs/dns-xds.md.
 discovery:
   dns: false # on port 53 of the service
@@ -37,3 +54,27 @@ resources:
     memory: 128Mi
   limits:
     memory: 1Gi
+
+nodeSelector: {}
+tolerations: []
+affinity: {}
+# The default is one constraint: on different hosts, if possible. Each of yours gets its missing keys.
+topologySpreadConstraints: []
+priorityClassName: ""
+
+commonLabels: {}
+commonAnnotations: {}
+podLabels: {}
+podAnnotations: {}
+
+# Each key replaces that of the default, which meets the Pod Security Standard "restricted".
+podSecurityContext: {}
+securityContext: {}
+# Lets OpenShift choose the user and the group.
+openShift: false
+
+extraVolumes: []
+extraVolumeMounts: []
+
+# Each key replaces that of the default, which allows 10 minutes.
+startupProbe: {}

@@ -17,7 +17,19 @@ OTHER_VALUES = (
     "imagePullSecrets[0].name=registry", "secret=other", "storage.size=5Gi",
     "storage.className=fast", "env[0].name=NACRE_LOG_LEVEL", "env[0].value=debug",
     "tls.secret=nacre-tls", "discovery.dns=true", "discovery.xds=true", "discovery.namespaces=prod",
+    "peerTls.secret=peers", "service.type=NodePort", "service.annotations.a=service", "serviceMonitor.enabled=true",
+    "serviceMonitor.labels.release=prometheus", "serviceMonitor.tlsConfig.serverName=nacre",
+    "nodeSelector.disk=ssd", "tolerations[0].operator=Exists", "priorityClassName=high",
+    "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey=rack",
+    "topologySpreadConstraints[0].whenUnsatisfiable=DoNotSchedule", "topologySpreadConstraints[1].topologyKey=zone",
+    "commonLabels.team=platform", "commonAnnotations.b=all", "podLabels.tier=base", "podAnnotations.c=pod",
+    r"podLabels.app\.kubernetes\.io/name=other", "openShift=true", "podSecurityContext.supplementalGroups[0]=5",
+    "securityContext.readOnlyRootFilesystem=false", "extraVolumes[0].name=conf", "extraVolumes[0].configMap.name=conf",
+    "extraVolumeMounts[0].name=conf", "extraVolumeMounts[0].mountPath=/home/nacos/conf",
+    "startupProbe.failureThreshold=900",
 )
+# `helm upgrade --reuse-values` from the first chart leaves out all other values.
+FIRST_VALUES = {"image", "imagePullSecrets", "replicas", "secret", "domain", "env", "storage", "resources"}
 
 
 def run(*command):
@@ -33,7 +45,7 @@ def run(*command):
 
 def probe_schemes(objects):
     container = objects["StatefulSet", "nacre"]["spec"]["template"]["spec"]["containers"][0]
-    return {container[x]["httpGet"]["scheme"] for x in ("readinessProbe", "livenessProbe")}
+    return {container[x]["httpGet"]["scheme"] for x in ("startupProbe", "readinessProbe", "livenessProbe")}
 
 
 def check_restore_pod(pod, statefulset):
@@ -52,6 +64,42 @@ def check_restore_pod(pod, statefulset):
             sys.exit(f"the pod for a restore has {seen} instead of {wanted}")
 
 
+def check_other_values(default, other):
+    plain, changed = (x["StatefulSet", "nacre"]["spec"] for x in (default, other))
+    metadata, pod = changed["template"]["metadata"], changed["template"]["spec"]
+    container = pod["containers"][0]
+    plain_container = plain["template"]["spec"]["containers"][0]
+    service, monitor = other["Service", "nacre"], other["ServiceMonitor", "nacre"]
+    variables = {x["name"]: x.get("value") for x in container["env"]}
+    scraped = [name for (kind, name), x in other.items() if kind == "Service"
+               and monitor["spec"]["selector"]["matchLabels"].items() <= x["metadata"]["labels"].items()]
+    pairs = [
+        # Kubernetes refuses an upgrade that changes these.
+        (changed["selector"], plain["selector"]),
+        (changed["volumeClaimTemplates"][0]["metadata"], {"name": "data"}),
+        (metadata["labels"], plain["selector"]["matchLabels"] | {"team": "platform", "tier": "base"}),
+        (metadata["annotations"], {"b": "all", "c": "pod"}),
+        ({x["metadata"]["labels"]["team"] for x in other.values()}, {"platform"}),
+        (service["metadata"]["annotations"], {"a": "service", "b": "all"}),
+        ([x.get("nodePort") for x in service["spec"]["ports"][:2]], [30848, 31848]),
+        ([pod["nodeSelector"], pod["tolerations"], pod["priorityClassName"], [*pod["affinity"]]],
+         [{"disk": "ssd"}, [{"operator": "Exists"}], "high", ["podAntiAffinity"]]),
+        ([(x["topologyKey"], x["whenUnsatisfiable"], x["labelSelector"]) for x in pod["topologySpreadConstraints"]],
+         [("kubernetes.io/hostname", "DoNotSchedule", plain["selector"]), ("zone", "ScheduleAnyway", plain["selector"])]),
+        ({*pod["securityContext"]}, {"runAsNonRoot", "fsGroupChangePolicy", "seccompProfile", "supplementalGroups"}),
+        (container["securityContext"], plain_container["securityContext"] | {"readOnlyRootFilesystem": False}),
+        (container["startupProbe"]["failureThreshold"], 900),
+        ({x["name"] for x in container["volumeMounts"]}, {"data", "tmp", "tls", "peer-tls", "conf"}),
+        ({x["name"] for x in pod["volumes"]}, {"tmp", "tls", "peer-tls", "conf"}),
+        (variables["NACOS_REMOTE_PEER_RPC_TLS_COMPATIBILITY"], "false"),
+        (scraped, ["nacre-headless"]),
+        ([monitor["spec"]["endpoints"][0][x] for x in ("scheme", "tlsConfig")], ["https", {"serverName": "nacre"}]),
+    ]
+    for seen, wanted in pairs:
+        if seen != wanted:
+            sys.exit(f"with other values, the chart has {seen} instead of {wanted}")
+
+
 def check(helm):
     def objects(text):
         return {(x["kind"], x["metadata"]["name"]): x for x in yaml.safe_load_all(text) if x}
@@ -66,9 +114,11 @@ def check(helm):
     restore = yaml.safe_load(RESTORE.read_text(encoding="utf-8"))
     check_restore_pod(restore, chart["StatefulSet", "nacre"])
     for x in [*plain.values(), *chart.values(), *other.values(), restore]:
-        for version in KUBERNETES:
+        for version in KUBERNETES if x["kind"] != "ServiceMonitor" else ():  # the validator lacks its schema
             kubernetes_validate.validate(x, version, strict=True)
-    if render("tls=null", "discovery=null") != chart:
+    check_other_values(chart, other)
+    later_values = yaml.safe_load((CHART / "values.yaml").read_text(encoding="utf-8")).keys() - FIRST_VALUES
+    if render(*(f"{x}=null" for x in later_values)) != chart:
         sys.exit("helm upgrade --reuse-values changes more than the given value")
     ports = {(x["port"], x.get("protocol")) for x in other["Service", "nacre"]["spec"]["ports"]}
     if not ports >= {(53, "UDP"), (53, None), (18848, None)}:

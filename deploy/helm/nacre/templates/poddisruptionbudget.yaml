@@ -2,10 +2,9 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ .Release.Name }}
-  labels:
-    {{- include "nacre.labels" . | nindent 4 }}
+  {{- include "nacre.metadata" (dict "root" .) | nindent 2 }}
 spec:
   maxUnavailable: 1
   selector:
     matchLabels:
-      {{- include "nacre.labels" . | nindent 6 }}
+      {{- include "nacre.selectorLabels" . | nindent 6 }}

@@ -3,14 +3,13 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ .Release.Name }}-headless
-  labels:
-    {{- include "nacre.labels" . | nindent 4 }}
+  {{- include "nacre.metadata" (dict "root" . "labels" (dict "app.kubernetes.io/component" "headless")) | nindent 2 }}
 spec:
   clusterIP: None
   # A node is ready only after it has reached the others, so they need its name before that.
   publishNotReadyAddresses: true
   selector:
-    {{- include "nacre.labels" . | nindent 4 }}
+    {{- include "nacre.selectorLabels" . | nindent 4 }}
   ports:
     - name: http
       port: 8848
@@ -21,20 +20,29 @@ spec:
 ---
 # For clients.
 {{- $discovery := .Values.discovery | default dict }}
+{{- $service := .Values.service | default dict }}
+{{- $type := $service.type | default "ClusterIP" }}
+{{- $nodePort := $service.nodePort | default 30848 | int }}
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ .Release.Name }}
-  labels:
-    {{- include "nacre.labels" . | nindent 4 }}
+  {{- include "nacre.metadata" (dict "root" . "annotations" $service.annotations) | nindent 2 }}
 spec:
+  type: {{ $type }}
   selector:
-    {{- include "nacre.labels" . | nindent 4 }}
+    {{- include "nacre.selectorLabels" . | nindent 4 }}
   ports:
     - name: http
       port: 8848
+      {{- if eq $type "NodePort" }}
+      nodePort: {{ $nodePort }}
+      {{- end }}
     - name: grpc
       port: 9848
+      {{- if eq $type "NodePort" }}
+      nodePort: {{ add $nodePort 1000 }}
+      {{- end }}
     {{- if $discovery.dns }}
     - name: dns
       port: 53

@@ -1,46 +1,36 @@
-{{- /* Values from before an upgrade lack these. */}}
 {{- $discovery := .Values.discovery | default dict }}
 {{- $tls := (.Values.tls | default dict).secret }}
+{{- $peerTls := .Values.peerTls | default dict }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ .Release.Name }}
-  labels:
-    {{- include "nacre.labels" . | nindent 4 }}
+  {{- include "nacre.metadata" (dict "root" .) | nindent 2 }}
 spec:
   replicas: {{ .Values.replicas }}
   serviceName: {{ .Release.Name }}-headless
   podManagementPolicy: Parallel
   selector:
     matchLabels:
-      {{- include "nacre.labels" . | nindent 6 }}
+      {{- include "nacre.selectorLabels" . | nindent 6 }}
   template:
     metadata:
-      labels:
-        {{- include "nacre.labels" . | nindent 8 }}
+      {{- include "nacre.metadata" (dict "root" . "labels" .Values.podLabels "annotations" .Values.podAnnotations) | nindent 6 }}
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 180
-      {{- with .Values.imagePullSecrets }}
-      imagePullSecrets:
-        {{- toYaml . | nindent 8 }}
+      {{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
+      {{- with index $.Values $key }}
+      {{- dict $key . | toYaml | nindent 6 }}
+      {{- end }}
       {{- end }}
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 1000
-        runAsGroup: 1000
-        fsGroup: 1000
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
+        {{- include "nacre.overlay" (list (include "nacre.defaultPodSecurityContext" . | fromYaml) .Values.podSecurityContext) | nindent 8 }}
       topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              {{- include "nacre.labels" . | nindent 14 }}
+        {{- range .Values.topologySpreadConstraints | default (list dict) }}
+        - {{ include "nacre.overlay" (list (include "nacre.defaultSpread" $ | fromYaml) .) | indent 10 | trim }}
+        {{- end }}
       containers:
         - name: nacre
           image: "{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}"
@@ -73,6 +63,18 @@ spec:
             - name: NACOS_REMOTE_SERVER_RPC_TLS_CERTPRIVATEKEY
               value: /home/nacos/tls/tls.key
             {{- end }}
+            {{- if $peerTls.secret }}
+            - name: NACOS_REMOTE_PEER_RPC_TLS_ENABLETLS
+              value: "true"
+            - name: NACOS_REMOTE_PEER_RPC_TLS_CERTCHAINFILE
+              value: /home/nacos/peer-tls/tls.crt
+            - name: NACOS_REMOTE_PEER_RPC_TLS_CERTPRIVATEKEY
+              value: /home/nacos/peer-tls/tls.key
+            - name: NACOS_REMOTE_PEER_RPC_TLS_TRUSTCOLLECTIONCERTFILE
+              value: /home/nacos/peer-tls/ca.crt
+            - name: NACOS_REMOTE_PEER_RPC_TLS_COMPATIBILITY
+              value: {{ $peerTls.compatibility | default false | quote }}
+            {{- end }}
             {{- if $discovery.dns }}
             - name: NACOS_NAMING_DNS_ENABLED
               value: "true"
@@ -100,6 +102,8 @@ spec:
               containerPort: 9848
             - name: cluster
               containerPort: 9849
+          startupProbe:
+            {{- include "nacre.overlay" (list (include "nacre.defaultStartupProbe" . | fromYaml) .Values.startupProbe) | nindent 12 }}
           readinessProbe:
             httpGet:
               path: /nacos/v1/console/health/readiness
@@ -108,12 +112,8 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 3
           livenessProbe:
-            httpGet:
-              path: /nacos/v1/console/health/liveness
-              port: http
-              scheme: {{ if $tls }}HTTPS{{ else }}HTTP{{ end }}
+            {{- include "nacre.liveness" . | nindent 12 }}
             periodSeconds: 10
-            timeoutSeconds: 5
             failureThreshold: 6
           lifecycle:
             preStop:
@@ -123,10 +123,7 @@ spec:
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
           securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
+            {{- include "nacre.overlay" (list (include "nacre.defaultSecurityContext" . | fromYaml) .Values.securityContext) | nindent 12 }}
           volumeMounts:
             - name: data
               mountPath: /home/nacos/data
@@ -137,14 +134,27 @@ spec:
               mountPath: /home/nacos/tls
               readOnly: true
             {{- end }}
+            {{- if $peerTls.secret }}
+            - name: peer-tls
+              mountPath: /home/nacos/peer-tls
+              readOnly: true
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
       volumes:
         - name: tmp
           emptyDir: {}
-        {{- with $tls }}
-        - name: tls
+        {{- range $name, $secret := dict "tls" $tls "peer-tls" $peerTls.secret }}
+        {{- if $secret }}
+        - name: {{ $name }}
           secret:
-            secretName: {{ . }}
+            secretName: {{ $secret }}
             defaultMode: 0440
+        {{- end }}
+        {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}
   volumeClaimTemplates:
     - metadata:
