@@ -1,0 +1,35 @@
+# A cluster of three nodes on one Docker host: see docs/container.md.
+name: nacre
+
+x-node: &node
+  image: nacre
+  pull_policy: never # there is no public image
+  restart: always
+  stop_grace_period: 60s
+  environment:
+    NACOS_SERVERS: nacre1:8848 nacre2:8848 nacre3:8848
+    NACOS_AUTH_IDENTITY_KEY: x-nacre-node
+    NACOS_AUTH_IDENTITY_VALUE: ${CLUSTER_SECRET:?put CLUSTER_SECRET=... into .env}
+
+services:
+  nacre1:
+    <<: *node
+    build: # the image of all nodes
+      context: ..
+      dockerfile: packaging/container/Containerfile
+    hostname: nacre1
+    ports: ["8848:8848", "9848:9848", "8080:8080"]
+    volumes: ["data1:/home/nacos/data"]
+  nacre2:
+    <<: *node
+    hostname: nacre2
+    volumes: ["data2:/home/nacos/data"]
+  nacre3:
+    <<: *node
+    hostname: nacre3
+    volumes: ["data3:/home/nacos/data"]
+
+volumes:
+  data1:
+  data2:
+  data3:
