@@ -639,7 +639,8 @@ TEST_CASE("store of a cluster: with the longest election timeout, a group forms 
       CHECK(cluster.takes_writes(0));
       auto first = *cluster.leader();
       cluster.crash(first);
-      CHECK(!cluster.run_until([&] { return cluster.leader().has_value(); }, 9s));
+      cluster.run(9s);
+      CHECK(!cluster.leader());
       REQUIRE(cluster.run_until([&] { return cluster.leader().has_value(); }, 60s));
       CHECK(cluster.takes_writes((first + 1) % 3));
       CHECK(log.count("store-group-created") == 1);
