@@ -25,7 +25,7 @@ constexpr milliseconds first_leader_patience{10'000};
 constexpr milliseconds lonely_patience{5'000};
 constexpr milliseconds beginning_patience{30'000};
 
-/// Each follower lags for a moment, and for longer under load.
+/// Each follower lags for a moment, and for longer under load or during an election.
 constexpr milliseconds lag_patience{3'000};
 
 /// On a full disk, some writes succeed between those that fail.
@@ -144,7 +144,7 @@ void store_state::note_lag(steady_time now) {
   auto newest = members->newest_state(identity.group, has_leader ? leader() : raft::nobody, now);
   if (has_leader && !core->leads() && core->group_commit() > newest.index)
     newest = {core->group_commit(), address_of(leader())};
-  bool is_late = now - lag.since >= lag_patience;
+  bool is_late = now - lag.since >= outlasting_election(lag_patience);
   if (newest.index <= own)
     lag = {};
   else if (own >= lag.wanted.index)

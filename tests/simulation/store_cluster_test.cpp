@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "actors/tables/store_standing.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/wire/cluster_codec.hpp"
 #include "tests/kit/captured_log.hpp"
@@ -647,6 +648,24 @@ TEST_CASE("store of a cluster: with the longest election timeout, a group forms 
       CHECK(log.count("store-no-leader") == 0);
     },
     20);
+}
+
+TEST_CASE("store of a cluster: a follower that lags serves reads during a long election") {
+  store_cluster cluster(1);
+  cluster.node_options.cluster.election_timeout = 4s;
+  for (std::size_t i = 0; i < 3; ++i)
+    cluster.start(i);
+  REQUIRE(cluster.run_until([&] { return cluster.all_ready() && cluster.leader(); }, 60s));
+  cluster.run(2s);
+  auto first = *cluster.leader();
+  auto follower = (first + 1) % 3;
+  cluster.cut_way(first, follower);
+  CHECK(cluster.takes_writes(first));
+  cluster.run(500ms);
+  cluster.crash(first);
+  CHECK_FALSE(cluster.run_until(
+    [&] { return cluster.context(follower).store.standing != store_standing::current; }, 20s));
+  CHECK(cluster.all_show_the_same());
 }
 
 TEST_CASE("store of a cluster: only losses of the leadership without a known cause count") {
