@@ -153,7 +153,9 @@ bool core::transfer(member_id to) {
   if (!leads() || x == progress_.end() || !log_.members().has_voter(to))
     return false;
   transfer_to_ = to;
-  transfer_until_ = now_ + how_.election_max;
+  // Writes wait meanwhile, and the successor doesn't wait for its own timeout.
+  constexpr milliseconds transfer_max{2'000};
+  transfer_until_ = now_ + std::min(how_.election_max, transfer_max);
   finish_transfer(to);
   return true;
 }

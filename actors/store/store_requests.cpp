@@ -222,7 +222,8 @@ void store_state::on(transfer_leadership& msg) {
 void store_state::hand_over(raft::member_id to, ticket_ptr answer) {
   logs::store.info("store-leadership-transfer to {}", members->address_of(to));
   transfer = std::move(answer);
-  transfer_until = context->clock.steady() + outlasting_election(transfer_patience);
+  auto patience = std::min(outlasting_election(transfer_patience), request_timeout);
+  transfer_until = context->clock.steady() + patience;
   work_later();
 }
 

@@ -668,6 +668,24 @@ TEST_CASE("store of a cluster: a follower that lags serves reads during a long e
   CHECK(cluster.all_show_the_same());
 }
 
+TEST_CASE("store of a cluster: a transfer to a hung node fails no write, whatever the timeout") {
+  store_cluster cluster(1);
+  cluster.node_options.cluster.election_timeout = 10s;
+  for (std::size_t i = 0; i < 3; ++i)
+    cluster.start(i);
+  REQUIRE(cluster.run_until([&] { return cluster.all_ready() && cluster.leader(); }, 60s));
+  auto first = *cluster.leader();
+  auto hung = (first + 1) % 3;
+  cluster.stall(hung);
+  transfer_leadership order;
+  order.to = cluster.nodes[hung].address;
+  auto transfer = cluster.ask_store(first, std::move(order));
+  CHECK(cluster.takes_writes(first));
+  REQUIRE(cluster.run_until([&] { return transfer.done(); }, 2s));
+  CHECK(transfer.code() == ec::unavailable);
+  cluster.resume(hung);
+}
+
 TEST_CASE("store of a cluster: only losses of the leadership without a known cause count") {
   store_cluster cluster(1);
   cluster.start_all();
