@@ -13,6 +13,8 @@ EXPIRY = 'nacre_certificate_expiry_timestamp_seconds{port="cluster"}'
 DAY_S = 86_400
 # A node that was paused for this long loads the cluster's data again.
 PAUSE_S = 12
+# A starting node waits this long for a member that only others reach.
+LINK_PATIENCE_S = 30
 
 
 class Files:
@@ -121,6 +123,23 @@ def test_a_node_keeps_serving_when_its_links_fail(nodes):
     files.show(*root.issue(THIS_HOST, options=LONG))
     wait_for(lambda: survivor.get("/nacre/admin/status")["healthy"] and all(x.is_ready() for x in nodes),
              "good files repair the cluster")
+
+
+def test_a_wrong_certificate_stops_the_rollout_that_enables_tls(nodes):
+    plain, second, first = nodes
+    root = Authority(plain.folder, "root", *LONG)
+    files = Files(nodes, root)
+    files.show(*root.issue("IP:127.0.0.9", options=LONG))
+    settings = [*files.settings, f"{TLS}.compatibility=true"]
+    start_all(nodes)
+    first.stop()
+    first.start(same_data=True, settings=settings)
+    second.stop()
+    second.launch(same_data=True, settings=settings)
+    throughout(lambda: check(not second.is_ready(), "the next node would be restarted"), LINK_PATIENCE_S + 5)
+    plain.publish("app.yaml", "a: 1")
+    files.show(*root.issue(THIS_HOST, options=LONG))
+    second.await_ready()
 
 
 def test_the_authority_is_changed_as_the_manual_says(nodes):
