@@ -33,7 +33,6 @@ metadata:
     app.kubernetes.io/name: nacre
     app.kubernetes.io/instance: nacre
 spec:
-  type: ClusterIP
   selector:
     app.kubernetes.io/name: nacre
     app.kubernetes.io/instance: nacre

@@ -22,7 +22,7 @@ peerTls:
 
 # The service for clients.
 service:
-  type: ClusterIP # or LoadBalancer, or NodePort
+  type: "" # LoadBalancer or NodePort. Default: ClusterIP, or the type that you have set with kubectl
   nodePort: 30848 # for NodePort. gRPC gets the port 1000 above, where SDKs expect it
   annotations: {}
 

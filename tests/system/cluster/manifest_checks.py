@@ -77,6 +77,8 @@ def check_other_values(default, other):
         # Kubernetes refuses an upgrade that changes these.
         (changed["selector"], plain["selector"]),
         (changed["volumeClaimTemplates"][0]["metadata"], {"name": "data"}),
+        # An upgrade must not undo a type that an operator has set by hand.
+        ([x["Service", "nacre"]["spec"].get("type") for x in (default, other)], [None, "NodePort"]),
         (metadata["labels"], plain["selector"]["matchLabels"] | {"team": "platform", "tier": "base"}),
         (metadata["annotations"], {"b": "all", "c": "pod"}),
         ({x["metadata"]["labels"]["team"] for x in other.values()}, {"platform"}),

@@ -21,7 +21,7 @@ spec:
 # For clients.
 {{- $discovery := .Values.discovery | default dict }}
 {{- $service := .Values.service | default dict }}
-{{- $type := $service.type | default "ClusterIP" }}
+{{- $type := $service.type | default "" }}
 {{- $nodePort := $service.nodePort | default 30848 | int }}
 apiVersion: v1
 kind: Service
@@ -29,7 +29,9 @@ metadata:
   name: {{ .Release.Name }}
   {{- include "nacre.metadata" (dict "root" . "annotations" $service.annotations) | nindent 2 }}
 spec:
-  type: {{ $type }}
+  {{- with $type }}
+  type: {{ . }}
+  {{- end }}
   selector:
     {{- include "nacre.selectorLabels" . | nindent 4 }}
   ports:
