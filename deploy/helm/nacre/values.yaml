@@ -24,6 +24,7 @@ peerTls:
 service:
   type: "" # LoadBalancer or NodePort. Default: ClusterIP, or the type that you have set with kubectl
   nodePort: 30848 # for NodePort. gRPC gets the port 1000 above, where SDKs expect it
+  loadBalancerSourceRanges: []
   annotations: {}
 
 # For the Prometheus Operator.

@@ -26,7 +26,7 @@ OTHER_VALUES = (
     r"podLabels.app\.kubernetes\.io/name=other", "openShift=true", "podSecurityContext.supplementalGroups[0]=5",
     "securityContext.readOnlyRootFilesystem=false", "extraVolumes[0].name=conf", "extraVolumes[0].configMap.name=conf",
     "extraVolumeMounts[0].name=conf", "extraVolumeMounts[0].mountPath=/home/nacos/conf",
-    "startupProbe.failureThreshold=900",
+    "startupProbe.failureThreshold=900", "service.loadBalancerSourceRanges[0]=192.0.2.0/24",
 )
 # `helm upgrade --reuse-values` from the first chart leaves out all other values.
 FIRST_VALUES = {"image", "imagePullSecrets", "replicas", "secret", "domain", "env", "storage", "resources"}
@@ -83,6 +83,7 @@ def check_other_values(default, other):
         (metadata["annotations"], {"b": "all", "c": "pod"}),
         ({x["metadata"]["labels"]["team"] for x in other.values()}, {"platform"}),
         (service["metadata"]["annotations"], {"a": "service", "b": "all"}),
+        (service["spec"]["loadBalancerSourceRanges"], ["192.0.2.0/24"]),
         ([x.get("nodePort") for x in service["spec"]["ports"][:2]], [30848, 31848]),
         ([pod["nodeSelector"], pod["tolerations"], pod["priorityClassName"], [*pod["affinity"]]],
          [{"disk": "ssd"}, [{"operator": "Exists"}], "high", ["podAntiAffinity"]]),

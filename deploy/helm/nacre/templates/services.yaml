@@ -32,6 +32,10 @@ spec:
   {{- with $type }}
   type: {{ . }}
   {{- end }}
+  {{- with $service.loadBalancerSourceRanges }}
+  loadBalancerSourceRanges:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
   selector:
     {{- include "nacre.selectorLabels" . | nindent 4 }}
   ports:
