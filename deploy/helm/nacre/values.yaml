@@ -42,7 +42,7 @@ discovery:
 # Domain of the Kubernetes cluster.
 domain: cluster.local
 
-# More environment variables. docs/options.md lists them.
+# More environment variables. docs/options.md lists them. They take precedence over the secret.
 env: []
 
 storage:

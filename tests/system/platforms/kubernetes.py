@@ -62,6 +62,10 @@ class Release:
         else:
             shutil.copytree(ROOT / CHART, chart)
 
+    def set_option(self, name, value):
+        (script,) = blocks_in("kubernetes.md", "Change an option")
+        self.run(re.sub(r'"NACRE_\w+":"\w+"', f'"{name}":"{value}"', script) + ROLLOUT)
+
     def await_healthy(self, pods=3):
         self.terminal.repeat_until_success(
             f"kubectl wait --for=condition=Ready {' '.join(f'pod/nacre-{i}' for i in range(pods))}")
@@ -139,12 +143,11 @@ def delete_all_pods(release):
 def scale_up_and_down(release):
     release.run(f"{UPGRADE} --set replicas=5; {ROLLOUT}")
     release.await_healthy(5)
-    shrinks = json.dumps([{"name": "NACRE_CLUSTER_SHRINK_ON_STOP", "value": "true"}])
-    release.run(f"{UPGRADE} --set-json 'env={shrinks}'; {ROLLOUT}")
+    release.set_option("NACRE_CLUSTER_SHRINK_ON_STOP", "true")
     release.run("kubectl scale statefulset/nacre --replicas=3")
     release.run(f"kubectl wait --for=delete pod/nacre-3 pod/nacre-4 --timeout={release.terminal.patience_s}s")
     release.run(f"{UPGRADE} --set replicas=3; {ROLLOUT}")
-    release.run(f"{UPGRADE} --set-json 'env=[]'; {ROLLOUT}")
+    release.set_option("NACRE_CLUSTER_SHRINK_ON_STOP", "false")
 
 
 def restore(release):
