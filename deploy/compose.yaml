@@ -6,6 +6,7 @@ x-node: &node
   pull_policy: never # there is no public image
   restart: always
   stop_grace_period: 60s
+  env_file: .env # further options: docs/options.md
   environment:
     NACOS_SERVERS: nacre1:8848 nacre2:8848 nacre3:8848
     NACOS_AUTH_IDENTITY_KEY: x-nacre-node
