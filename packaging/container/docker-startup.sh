@@ -5,7 +5,9 @@
 # They may call it with any shell.
 [ -n "${BASH_VERSION:-}" ] || exec bash "$0" "$@"
 set -euo pipefail
-trap 'exit 143' TERM # process 1 ignores signals that it has no handler for
+# Process 1 ignores signals that it has no handler for.
+trap 'exit 130' INT
+trap 'exit 143' TERM
 home=/home/nacos
 
 # Mounted folders often belong to root. nacre doesn't run as root if it may change the user.
