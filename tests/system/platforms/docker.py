@@ -9,7 +9,7 @@ from tests.harness.checks import check, check_equal
 from tests.harness.guides import blocks_in
 from tests.system.platforms.terminal import Terminal
 
-CONFIG = "/nacos/v1/cs/configs?dataId=db&group=G"
+CONFIG = "localhost:8848/nacos/v1/cs/configs?dataId=db&group=G"
 READINESS = "localhost:8848/nacos/v1/console/health/readiness"
 
 
@@ -38,13 +38,16 @@ class Docker:
         finally:
             self.terminal.attempt(self.renamed(script))
 
-    def publish(self, content):
-        self.repeat_until_success(f"curl -fsS -m 10 '{self.host}:8848{CONFIG}' -d content={content}")
+    def curl(self, node):
+        """Runs in a container, because the host's port might lead to somebody else's node."""
+        return f"cd deploy; docker {'exec' if node == 'nacre' else 'compose exec'} {node} curl -sS -m 60"
 
-    def check_content(self, content, curl):
-        """`curl` reaches a node as localhost."""
-        self.repeat_until_success(f"{curl} -fsS -m 10 {READINESS}")
-        check_equal(self.run(f"{curl} -sS -m 60 'localhost:8848{CONFIG}'"), content, "the configuration")
+    def publish(self, content, node):
+        self.repeat_until_success(f"{self.curl(node)} -f '{CONFIG}' -d content={content}")
+
+    def check_content(self, content, node):
+        self.repeat_until_success(f"{self.curl(node)} -f {READINESS}")
+        check_equal(self.run(f"{self.curl(node)} '{CONFIG}'"), content, "the configuration")
 
 
 def check_no_warning(log):
@@ -60,11 +63,11 @@ def run_and_restore(docker):
         docker.repeat_until_success(probe.replace("localhost", f"-f -m 10 {docker.host}"))
         check_equal(docker.run("docker exec nacre nacre status").splitlines()[0], "The node is healthy.", "the status")
         check_no_warning(docker.run("docker logs nacre"))
-        docker.publish("old")
+        docker.publish("old", "nacre")
         docker.run(back_up)
-        docker.publish("new")
+        docker.publish("new", "nacre")
         docker.run(restore)
-        docker.check_content("old", "docker exec nacre curl")
+        docker.check_content("old", "nacre")
         docker.run("docker stop nacre")
         check_equal(docker.run("docker wait nacre").strip(), "0", "exit status")
 
@@ -91,13 +94,13 @@ def compose_and_restore(docker):
     back_up, _, restore = blocks_in("container.md", "Restore a backup")
     with docker.removing("cd deploy; docker compose down --volumes"):
         docker.run(start)
-        docker.publish("old")
+        docker.publish("old", "nacre1")
         docker.run("cd deploy; " + re.sub(r"docker (exec|cp) nacre", r"docker compose \1 nacre1", back_up))
-        docker.publish("new")
+        docker.publish("new", "nacre1")
         docker.run(f"cd deploy; {restore}")
         for node in ("nacre1", "nacre2", "nacre3"):
-            docker.check_content("old", f"cd deploy; docker compose exec {node} curl")
-        docker.publish("newer")
+            docker.check_content("old", node)
+        docker.publish("newer", "nacre1")
         docker.repeat_until_success("cd deploy; docker compose exec nacre3 nacre status")
 
 

@@ -51,7 +51,7 @@ class Release:
             self.run(f"kubectl label namespace {self.namespace} pod-security.kubernetes.io/enforce=restricted")
             yield
         finally:
-            self.terminal.attempt("kubectl get pods -o wide; kubectl logs --prefix --tail 15 -l app.kubernetes.io/name")
+            self.terminal.attempt("kubectl get pods -o wide; timeout 60 kubectl logs --prefix -l app.kubernetes.io/name")
             self.run(f"kubectl delete namespace {self.namespace}")
 
     def copy_chart(self, commit=None):

@@ -7,6 +7,8 @@ Docker      The ports 8848, 9848 and 8080 of the host must be free, and are publ
 Kubernetes  This machine must reach the addresses of services. The cluster must provide seven volumes.
             Needs kubectl, helm, Java, Maven, and the history of this repository."""
 
+import re
+
 from tests.clients.sdks import kits
 from tests.harness.checks import check
 from tests.harness.program import absolute, main, require
@@ -30,7 +32,8 @@ def add_options(parser):
 
 def install(options):
     check(options.docker or options.kubeconfig, "specify --docker or --kubeconfig")
-    check(":" in options.image.rpartition("/")[2], "the image needs a tag")
+    # Removing the test's own tag would delete an image that has no other.
+    check(re.fullmatch(r"(?!sha256:)[^@]+:[\w.-]+", options.image), "the image needs a name and a tag")
     if options.docker:
         require("docker", "curl")
     if options.kubeconfig:
