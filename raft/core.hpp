@@ -113,7 +113,7 @@ public:
   /// Changes the group. @param next differs in at most one voter (§4.1) @returns nothing if the
   /// group can't be changed now
   std::optional<position> change_members(membership next);
-  /// Hands the leadership to that voter (§3.10), or gives up after `election_max`. @returns false
+  /// Hands the leadership to that voter (§3.10), or gives up after a short time. @returns false
   /// if `to` is not another voter
   bool transfer(member_id to);
   /// Sets whether this member leaves elections to others for a while, because one of them should
