@@ -136,6 +136,7 @@ def test_a_wrong_certificate_stops_the_rollout_that_enables_tls(nodes):
     first.start(same_data=True, settings=settings)
     second.stop()
     second.launch(same_data=True, settings=settings)
+    wait_for(lambda: second.log_text().count("node-started") == 2, "the second node has started")
     throughout(lambda: check(not second.is_ready(), "the next node would be restarted"), LINK_PATIENCE_S + 5)
     plain.publish("app.yaml", "a: 1")
     files.show(*root.issue(THIS_HOST, options=LONG))
