@@ -335,11 +335,8 @@ cluster_view_ptr member_table::view(steady_time now) {
     detect_state(x, now);
   detect_minority(now);
   // A bad certificate doesn't heal with time, and must stop a rolling restart.
-  bool fails_tls = std::any_of(members_.begin(), members_.end(), [](auto& x) {
-    return x.is_only_reached_by_others() && x.fails_tls();
-  });
-  own.awaits_links =
-    own.awaits_links && (fails_tls || now - began_ < link_patience) && may_lack_links();
+  bool is_patient = has_invalid_certificate || now - began_ < link_patience;
+  own.awaits_links = own.awaits_links && is_patient && may_lack_links();
   // Forget nodes that joined without being listed, once their connections are lost.
   std::erase_if(members_, [](auto& x) { return x.listed_as.empty() && x.lost; });
   if (members_ != last_->members() || removed_ != last_->removed() || own != last_->own())

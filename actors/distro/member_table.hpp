@@ -49,6 +49,8 @@ public:
 
   /// The status of this node.
   own_state own;
+  /// Whether other nodes would reject this node's certificate.
+  bool has_invalid_certificate = false;
 
   /// The cluster at this time. Returns the same object as last time if nothing has changed.
   cluster_view_ptr view(steady_time now);

@@ -270,6 +270,8 @@ void membership_state::check_writes(steady_time now) {
 void membership_state::review() {
   auto& cluster = *context->cluster;
   auto before = cluster.now();
+  table->has_invalid_certificate =
+    context->connections.cluster_port.certificate.rejection() != nullptr;
   auto next = table->view(context->clock.steady());
   if (next == before)
     return;
