@@ -26,7 +26,7 @@ OTHER_VALUES = (
     r"podLabels.app\.kubernetes\.io/name=other", "openShift=true", "podSecurityContext.supplementalGroups[0]=5",
     "securityContext.readOnlyRootFilesystem=false", "extraVolumes[0].name=conf", "extraVolumes[0].configMap.name=conf",
     "extraVolumeMounts[0].name=conf", "extraVolumeMounts[0].mountPath=/home/nacos/conf",
-    "startupProbe.failureThreshold=900", "service.loadBalancerSourceRanges[0]=192.0.2.0/24",
+    "startupProbe.failureThreshold=900",
 )
 # `helm upgrade --reuse-values` from the first chart leaves out all other values.
 FIRST_VALUES = {"image", "imagePullSecrets", "replicas", "secret", "domain", "env", "storage", "resources"}
@@ -83,7 +83,6 @@ def check_other_values(default, other):
         (metadata["annotations"], {"b": "all", "c": "pod"}),
         ({x["metadata"]["labels"]["team"] for x in other.values()}, {"platform"}),
         (service["metadata"]["annotations"], {"a": "service", "b": "all"}),
-        (service["spec"]["loadBalancerSourceRanges"], ["192.0.2.0/24"]),
         ([x.get("nodePort") for x in service["spec"]["ports"][:2]], [30848, 31848]),
         ([pod["nodeSelector"], pod["tolerations"], pod["priorityClassName"], [*pod["affinity"]]],
          [{"disk": "ssd"}, [{"operator": "Exists"}], "high", ["podAntiAffinity"]]),
@@ -120,6 +119,9 @@ def check(helm):
         for version in KUBERNETES if x["kind"] != "ServiceMonitor" else ():  # the validator lacks its schema
             kubernetes_validate.validate(x, version, strict=True)
     check_other_values(chart, other)
+    balancer = render("service.type=LoadBalancer", "service.loadBalancerSourceRanges[0]=192.0.2.0/24")
+    if balancer["Service", "nacre"]["spec"].get("loadBalancerSourceRanges") != ["192.0.2.0/24"]:
+        sys.exit("the load balancer accepts all sources")
     later_values = yaml.safe_load((CHART / "values.yaml").read_text(encoding="utf-8")).keys() - FIRST_VALUES
     if render(*(f"{x}=null" for x in later_values)) != chart:
         sys.exit("helm upgrade --reuse-values changes more than the given value")
