@@ -70,7 +70,7 @@ class Release:
         self.terminal.repeat_until_success(
             f"kubectl wait --for=condition=Ready {' '.join(f'pod/nacre-{i}' for i in range(pods))}")
         self.terminal.repeat_until_success("kubectl exec nacre-0 -- nacre status")
-        store = json.loads(self.run("kubectl exec nacre-0 -- nacre store --json"))
+        store = json.loads(self.run("kubectl exec nacre-0 -- nacre store -o json"))
         check_equal(sum(x["votes"] for x in store["members"]), pods, "voters")
 
     def await_application(self):
