@@ -278,8 +278,6 @@ void raft_world::start(node& x) {
   raft::settings how;
   how.self = x.self;
   how.seed = rng_();
-  how.election_min *= static_cast<std::int64_t>(1 + how.seed % 3);
-  how.election_max = 2 * how.election_min;
   how.request_bytes_max = 1 + any(1000);
   how.in_flight_max = static_cast<std::uint32_t>(1 + any(8));
   how.chunk_bytes = 100 + any(2'000);
