@@ -91,7 +91,7 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
 void simulated_cluster::start_all() {
   for (std::size_t i = 0; i < nodes.size(); ++i)
     start(i);
-  REQUIRE(run_until([this] { return all_ready(); }, 10s));
+  REQUIRE(run_until([this] { return all_ready(); }, node_options.cluster.outlasting_election(10s)));
   run(2s);
 }
 

@@ -634,9 +634,7 @@ TEST_CASE("store of a cluster: with the longest election timeout, a group forms 
       captured_log log;
       store_cluster cluster(seed);
       cluster.node_options.cluster.election_timeout = 10s;
-      for (std::size_t i = 0; i < 3; ++i)
-        cluster.start(i);
-      REQUIRE(cluster.run_until([&] { return cluster.all_ready() && cluster.leader(); }, 60s));
+      cluster.start_all();
       CHECK(cluster.takes_writes(0));
       auto first = *cluster.leader();
       cluster.crash(first);
@@ -653,10 +651,7 @@ TEST_CASE("store of a cluster: with the longest election timeout, a group forms 
 TEST_CASE("store of a cluster: a follower that lags serves reads during a long election") {
   store_cluster cluster(1);
   cluster.node_options.cluster.election_timeout = 4s;
-  for (std::size_t i = 0; i < 3; ++i)
-    cluster.start(i);
-  REQUIRE(cluster.run_until([&] { return cluster.all_ready() && cluster.leader(); }, 60s));
-  cluster.run(2s);
+  cluster.start_all();
   auto first = *cluster.leader();
   auto follower = (first + 1) % 3;
   cluster.cut_way(first, follower);
@@ -671,9 +666,7 @@ TEST_CASE("store of a cluster: a follower that lags serves reads during a long e
 TEST_CASE("store of a cluster: a transfer to a hung node fails no write, whatever the timeout") {
   store_cluster cluster(1);
   cluster.node_options.cluster.election_timeout = 10s;
-  for (std::size_t i = 0; i < 3; ++i)
-    cluster.start(i);
-  REQUIRE(cluster.run_until([&] { return cluster.all_ready() && cluster.leader(); }, 60s));
+  cluster.start_all();
   auto first = *cluster.leader();
   auto hung = (first + 1) % 3;
   cluster.stall(hung);
