@@ -697,8 +697,7 @@ TEST_CASE("a starting node waits for a link to a member that other nodes hear") 
     CHECK(awaited_at(29'999) == "c:1");
     CHECK(awaited_at(30'000).empty());
   }
-  SUBCASE("for longer if TLS fails, but only while its own certificate is invalid") {
-    x.table.apply(link_changed{"c:1", false, link_end::tls_failed, "why"}, at(200));
+  SUBCASE("for longer while its own certificate is invalid") {
     x.table.has_invalid_certificate = true;
     CHECK(awaited_at(60'000) == "c:1");
     x.table.has_invalid_certificate = false;
