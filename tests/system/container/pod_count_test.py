@@ -1,6 +1,7 @@
 """Nacos' Helm chart doesn't set NACOS_REPLICAS, so the start script of the image counts the pods."""
 
 import shutil
+import signal
 import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
@@ -92,12 +93,12 @@ def test_an_existing_cluster_of_two_pods(run, network):
 
 def test_a_pod_stops_while_it_counts(run, network):
     """As process 1, the script needs a handler. Here it would end without one, but not with this status."""
-    (pod,) = new_pods(run, network, 1)
-    pod.write_names({})
-    pod.start(["bash", START, *OPTIONS], VARIABLES)
-    eventually(lambda: "counting the pods" in pod.output(), TIMEOUT_S, "it counts")
-    pod.process.terminate()
-    check_equal(pod.process.wait(TIMEOUT_S), 143, "exit status")
+    for pod, stop in zip(new_pods(run, network, 2), (signal.SIGTERM, signal.SIGINT), strict=True):
+        pod.write_names({})
+        pod.start(["bash", START, *OPTIONS], VARIABLES)
+        eventually(lambda: "counting the pods" in pod.output(), TIMEOUT_S, "it counts")
+        pod.process.send_signal(stop)
+        check_equal(pod.process.wait(TIMEOUT_S), 128 + stop, f"exit status after {stop.name}")
 
 
 def test(run):
