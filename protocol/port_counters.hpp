@@ -25,6 +25,10 @@ struct certificate_state {
   void note_acceptance() { is_excused = flaw.load() != nullptr; }
   /// Why other nodes would reject it. Null if they wouldn't.
   const char* rejection() const { return is_excused ? nullptr : flaw.load(); }
+  /// Whether it would be rejected, or has expired. @param now_s since 1970
+  bool is_invalid(std::int64_t now_s) const {
+    return rejection() || (expires_s != 0 && expires_s <= now_s);
+  }
 };
 
 /// Counts events on the connections of a gRPC port since the start of the node. Any thread.

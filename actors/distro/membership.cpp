@@ -271,7 +271,7 @@ void membership_state::review() {
   auto& cluster = *context->cluster;
   auto before = cluster.now();
   table->has_invalid_certificate =
-    context->connections.cluster_port.certificate.rejection() != nullptr;
+    context->connections.cluster_port.certificate.is_invalid(to_ms(context->clock.wall()) / 1'000);
   auto next = table->view(context->clock.steady());
   if (next == before)
     return;

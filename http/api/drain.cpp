@@ -7,11 +7,6 @@ namespace nacre {
 
 namespace {
 
-bool has_invalid_certificate(const node_context& node) {
-  auto& x = node.connections.cluster_port.certificate;
-  return x.rejection() || (x.expires_s != 0 && x.expires_s <= to_ms(node.clock.wall()) / 1'000);
-}
-
 std::optional<reply> show_progress(http_call& c) {
   auto& node = c.context();
   auto since = node.draining_since.load();
@@ -28,7 +23,9 @@ std::optional<reply> show_progress(http_call& c) {
     for (auto& x : view->members())
       if (x.address != view->self() && !x.is_connected())
         out.string(x.address);
-  out.end_array().field("certificateInvalid", has_invalid_certificate(node));
+  auto& certificate = node.connections.cluster_port.certificate;
+  out.end_array().field("certificateInvalid",
+                        certificate.is_invalid(to_ms(node.clock.wall()) / 1'000));
   out.field("canStop", since != never && awaited.empty()).end_object();
   return json_reply(out.take());
 }

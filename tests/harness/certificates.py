@@ -25,3 +25,12 @@ class Authority:
         make_certificate(common_name, file, key, "-CA", self.file, "-CAkey", self.key,
                          "-addext", f"subjectAltName={host}", "-addext", "basicConstraints=CA:FALSE", *options)
         return file, key
+
+    def issue_expired(self, host):
+        """Like `issue`. Signed in a second step, because `openssl req` refuses a lifetime of 0 days."""
+        unsigned, file, key = (self.folder / f"expired.{x}" for x in ("in", "pem", "key"))
+        make_certificate("server", unsigned, key, "-addext", f"subjectAltName={host}",
+                         "-addext", "basicConstraints=CA:FALSE", "-addext", "authorityKeyIdentifier=none")
+        subprocess.run(["openssl", "x509", "-in", unsigned, "-out", file, "-CA", self.file, "-CAkey", self.key,
+                        "-days", "0"], check=True, capture_output=True, timeout=120)
+        return file, key

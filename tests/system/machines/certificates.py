@@ -125,11 +125,11 @@ def test_a_node_keeps_serving_when_its_links_fail(nodes):
              "good files repair the cluster")
 
 
-def test_a_wrong_certificate_stops_the_rollout_that_enables_tls(nodes):
+def stops_the_rollout_that_enables_tls(nodes, issue):
     plain, second, first = nodes
     root = Authority(plain.folder, "root", *LONG)
     files = Files(nodes, root)
-    files.show(*root.issue("IP:127.0.0.9", options=LONG))
+    files.show(*issue(root))
     settings = [*files.settings, f"{TLS}.compatibility=true"]
     start_all(nodes)
     first.stop()
@@ -141,6 +141,14 @@ def test_a_wrong_certificate_stops_the_rollout_that_enables_tls(nodes):
     plain.publish("app.yaml", "a: 1")
     files.show(*root.issue(THIS_HOST, options=LONG))
     second.await_ready()
+
+
+def test_a_wrong_certificate_stops_the_rollout(nodes):
+    stops_the_rollout_that_enables_tls(nodes, lambda root: root.issue("IP:127.0.0.9", options=LONG))
+
+
+def test_an_expired_certificate_stops_the_rollout(nodes):
+    stops_the_rollout_that_enables_tls(nodes, lambda root: root.issue_expired(THIS_HOST))
 
 
 def test_the_authority_is_changed_as_the_manual_says(nodes):
