@@ -44,6 +44,8 @@ std::string step_details(const json_value& x) {
   auto action = cell(x["action"]);
   if (auto words = words_before_peer.find(action); words != words_before_peer.end() && x["peer"])
     return ", " + words->second + cell(x["peer"]);
+  if (action == "started")
+    return ", client " + cell(x["client"]);
   if (action == "loaded")
     return ", " + counted(integer(x["records"]), "record") + " of all services from "
            + cell(x["peer"]);
@@ -54,7 +56,7 @@ std::string step_line(const json_value& x, std::size_t node_width) {
   auto ms = x["offsetMicros"].number().value_or(0) / 1e3;
   std::ostringstream out;
   out << std::setw(9) << (ms < 0 ? "" : "+") + decimal_text(ms, 1) << " ms  " << std::left
-      << std::setw(static_cast<int>(node_width)) << cell(x["node"]) << "  " << std::setw(15)
+      << std::setw(static_cast<int>(node_width)) << cell(x["node"]) << "  " << std::setw(17)
       << cell(x["actor"]) << "  " << cell(x["event"]) << step_details(x)
       << (x["merged"] ? " (with a later change)" : "");
   return with_visible_characters(out.str());

@@ -68,6 +68,8 @@ lease_ptr connection_client_state::new_lease(const service_ref& service) {
 bool connection_client_state::send_publish(const publication_ptr& x, change_cause cause,
                                            ticket_ptr answer) {
   bool is_request = cause.why == change_reason::request;
+  cause.first =
+    first_step_of<connection_client_state, registration_started>(context->clock.precise_wall());
   return send_to_service(
     self, context, x->lease->service,
     client_register_service{x, std::move(cause), std::move(answer), is_request}, is_request);
@@ -109,6 +111,8 @@ void connection_client_state::on(const withdraw_instances& msg) {
 
 void connection_client_state::send_withdrawal(const lease_ptr& lease, change_cause cause,
                                               ticket_ptr answer) {
+  cause.first =
+    first_step_of<connection_client_state, removal_started>(context->clock.precise_wall());
   cause.id = records->ended(lease, record_state::removed, cause.why);
   send_to_service(self, context, lease->service,
                   client_deregister_service{lease, std::move(cause), std::move(answer)});

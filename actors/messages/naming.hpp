@@ -25,6 +25,7 @@ struct change_cause {
   change_id id = {};
   /// `by` is the node that has sent the change.
   bool is_from_peer = false;
+  first_step first = {};
 };
 
 // --- to a service ---

@@ -64,9 +64,18 @@ change_id client_shard_state::record(const publication_ptr& row, const publicati
   return {as.version, as.state};
 }
 
+template <class Event>
+first_step client_shard_state::start_of(const lease& x, const stamp& as) const {
+  if (as.how == stamp::kind::told || x.client.kind == client_kind::persistent)
+    return {};
+  return first_step_of<client_shard_state, Event>(context->clock.precise_wall());
+}
+
 void client_shard_state::commit(const publication_ptr& row, const publication_ptr& before,
                                 const stamp& as, change_cause cause, ticket_ptr answer) {
   auto& lease = row->lease;
+  cause.first = as.how == stamp::kind::same ? start_of<health_change_started>(*lease, as)
+                                            : start_of<registration_started>(*lease, as);
   table.put(row, lease->renewed);
   bool new_lease = !before || before->lease != lease;
   if (new_lease && lease->client.kind == client_kind::ephemeral)
@@ -94,6 +103,7 @@ change_id client_shard_state::forget(const lease_ptr& lease, const stamp& as) {
 
 void client_shard_state::retract(const lease_ptr& lease, const stamp& as, change_cause cause,
                                  ticket_ptr answer) {
+  cause.first = start_of<removal_started>(*lease, as);
   if (auto id = forget(lease, as); id.number != 0)
     cause.id = id;
   send_to_service(self, context, lease->service,

@@ -91,6 +91,9 @@ private:
   /// Like `retract`, for a publication that the service does not have.
   change_id forget(const lease_ptr& lease, const stamp& as);
   change_id record(const publication_ptr& row, const publication_ptr& before, const stamp& as);
+  /// This shard's step in the trace, unless the change began at another node or in Raft.
+  template <class Event>
+  first_step start_of(const lease& x, const stamp& as) const;
 
   void ask_registry();
   void finish_recovery();

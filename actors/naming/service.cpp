@@ -232,6 +232,7 @@ void service_state::remember_change(const publication* before, const publication
     return;
   step.set_client(lease->client);
   step.why = cause.why;
+  step.set_first(cause.first);
   if (cause.is_from_peer)
     step.peer = cause.by;
   context->naming.trace.add(std::move(step));

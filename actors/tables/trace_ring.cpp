@@ -6,9 +6,22 @@
 
 namespace nacre {
 
+namespace {
+
+trace_step step_before(const trace_step& x) {
+  return {.type = x.first_type,
+          .at = x.at - std::chrono::microseconds(x.micros_since_first),
+          .service = x.service,
+          .has_port = x.has_port,
+          .port = x.port,
+          .client = x.client};
+}
+
+} // namespace
+
 std::string_view to_string(step_action x) {
-  constexpr std::string_view names[] = {"committed", "applied", "queued",   "sent",  "compared",
-                                        "requested", "loaded",  "notified", "pushed"};
+  constexpr std::string_view names[] = {"committed", "applied", "queued",   "sent",   "compared",
+                                        "requested", "loaded",  "notified", "pushed", "started"};
   return names[static_cast<std::size_t>(x)];
 }
 
@@ -40,15 +53,20 @@ void trace_ring::add(const step_type& type, std::chrono::microseconds at, const 
 trace_ring::excerpt trace_ring::find(const service_key& service, std::size_t limit) const {
   std::lock_guard guard(lock_);
   excerpt found{{}, lost_until_};
+  auto take = [&](const trace_step& x) {
+    bool fits = found.steps.size() < limit;
+    if (fits)
+      found.steps.push_back(x);
+    else
+      found.lost_until = x.at;
+    return fits;
+  };
   for (auto i = steps_.size(); i-- > 0;) {
     auto& x = steps_[(oldest_ + i) % steps_max];
     if (x.service != service.hash && x.type->action != step_action::loaded)
       continue;
-    if (found.steps.size() == limit) {
-      found.lost_until = x.at;
+    if (!take(x) || (x.first_type && !take(step_before(x))))
       break;
-    }
-    found.steps.push_back(x);
   }
   std::ranges::reverse(found.steps);
   return found;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstdint>
@@ -30,6 +31,7 @@ enum class step_action : std::uint8_t {
   loaded,
   notified,
   pushed,
+  started,
 };
 
 std::string_view to_string(step_action x);
@@ -42,6 +44,30 @@ struct step_type {
 
 template <class State, class Event, step_action Action>
 inline constexpr step_type step_of{State::name, Event::event, Action};
+
+/// Nacos' names for what the actor of a client starts.
+struct registration_started {
+  static constexpr const char* event = "RegisterInstanceTraceEvent";
+};
+struct removal_started {
+  static constexpr const char* event = "DeregisterInstanceTraceEvent";
+};
+struct health_change_started {
+  static constexpr const char* event = "HealthStateChangeTraceEvent";
+};
+
+/// The step of a client's actor. It travels with the change, and is recorded with the step of the
+/// service: only the service knows whether anything has changed.
+struct first_step {
+  /// Null if the change comes from another node, or from Raft.
+  const step_type* type = nullptr;
+  std::chrono::microseconds at{};
+};
+
+template <class State, class Event>
+first_step first_step_of(std::chrono::microseconds at) {
+  return {&step_of<State, Event, step_action::started>, at};
+}
 
 /// The start of a text, stored in place. So the size of the ring doesn't depend on what clients
 /// send.
@@ -81,6 +107,15 @@ struct trace_step {
   clipped_text client = {};
   /// The first changed instance. Empty for an ip:port client, which has only one.
   clipped_text instance = {};
+  /// The `first_step`, in less space.
+  std::uint32_t micros_since_first = 0;
+  const step_type* first_type = nullptr;
+
+  void set_first(const first_step& x) {
+    first_type = x.type;
+    micros_since_first =
+      static_cast<std::uint32_t>(std::clamp<std::int64_t>((at - x.at).count(), 0, UINT32_MAX));
+  }
 
   void set_client(const client_id& x) {
     client = x.ip.view();
@@ -108,7 +143,7 @@ public:
     std::chrono::microseconds lost_until{};
   };
 
-  /// The latest steps of a service.
+  /// The latest steps of a service. A `first_step` is listed right before the step that has it.
   excerpt find(const service_key& service, std::size_t limit) const;
 
 private:

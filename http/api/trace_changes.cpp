@@ -124,9 +124,19 @@ void add_pushes(traced_change& change, const step_list& all) {
   }
 }
 
+/// A node lists the step of the client's actor right before that of the service.
+void add_starts(traced_change& change, const step_list& all) {
+  for (auto& x : step_list(change))
+    if (auto* before = x.position > 0 ? &all[x.position - 1] : nullptr;
+        before && before->action == "started" && before->node == x.node)
+      add_step(change, *before, x.is_merged);
+}
+
 traced_change in_causal_order(traced_change change) {
   // A client's change goes to its service and to Distro at the same time. Show the service first.
-  auto is_origin = [](auto& x) { return changes_data(x) && x.peer.empty(); };
+  auto is_origin = [](auto& x) {
+    return (x.action == "started" || changes_data(x)) && x.peer.empty();
+  };
   std::ranges::sort(change, {}, [&](auto& x) { return std::pair(!is_origin(x), x.position); });
   std::map<std::string_view, std::deque<reported_step>> lanes;
   for (auto& x : change)
@@ -156,6 +166,7 @@ std::vector<traced_change> find_changes(const std::vector<peer_answer>& traces, 
   if (changes.size() > limit)
     changes.erase(changes.begin(), changes.end() - static_cast<std::ptrdiff_t>(limit));
   for (auto& x : changes) {
+    add_starts(x, all);
     add_merged_syncs(x, all);
     add_pushes(x, all);
     x = in_causal_order(std::move(x));

@@ -39,6 +39,7 @@ test("trace: a registration goes from its node to both others", async page => {
   await register("traced");
   await openTrace(page, "traced");
   await becomes(() => page.getByText("received from").count(), 2);
+  await page.getByText("client-shard · client 10.7.1.9:8080").waitFor();
   assert.match((await arrows(page)).sort().join(), /^(0>1,0>2|1>0,1>2|2>0,2>1)$/);
 });
 

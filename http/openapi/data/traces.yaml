@@ -42,7 +42,7 @@ schemas:
       atMicros: {type: integer, format: int64}
       actor: {type: string}
       event: {type: string}
-      action: {type: string, description: "Such as `applied`, `sent` or `pushed`."}
+      action: {type: string, description: "Such as `started`, `applied`, `sent` or `pushed`."}
       client: {type: string}
       what: {type: string}
       reason: {type: string}

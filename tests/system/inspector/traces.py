@@ -12,6 +12,7 @@ from tests.harness.program import ROOT
 from tests.system.inspector.site import ACTORS, FIRST, SECOND, SERVICE, crash, currency, listed, trace, trace_path
 
 REGISTER, DEREGISTER = "ClientRegisterServiceEvent", "ClientDeregisterServiceEvent"
+REGISTERS, DEREGISTERS = "RegisterInstanceTraceEvent", "DeregisterInstanceTraceEvent"
 VERIFY = ("DistroVerifyExecuteTask", "ClientVerifyFailedEvent")
 
 
@@ -39,6 +40,12 @@ def await_change(node, ip, event, ways_from, service=SERVICE):
         places = [steps.index(x) for x in way]
         check_equal(places, sorted(places), f"the order of {way} in {steps}")
     return steps
+
+
+def check_start(steps, actor, event):
+    """Only the first node has a step of the client's actor, right before that of its service."""
+    check_equal([x for x in steps if x[1] in ("client-shard", "connection-client")], [steps[0]], steps)
+    check_equal((steps[0][1:3], steps[1][:2]), ((actor, event), (steps[0][0], "service")), steps)
 
 
 def push(node):
@@ -109,7 +116,7 @@ def test_a_lost_sync_shows_as_a_repair_by_verify(site):
            (peer.address, "service", REGISTER, owner.address)]
     wait_for(lambda: listed(peer, service), "verify repairs the list")
     steps = await_change(peer, FIRST, REGISTER, lambda _: [way], service)
-    before_sending = steps[1:steps.index(way[1])]
+    before_sending = steps[:steps.index(way[1])]
     check(any(event in VERIFY and to == peer.address for _, _, event, to in before_sending), f"no repair in {steps}")
     command = Command(peer, "trace", service).ends()
     check(peer.address in command.lines_with("repair by verify"), command)
@@ -120,6 +127,7 @@ def test_a_registration_over_http_is_traced(site):
     site.provide(SECOND)
     for x in nodes:
         steps = await_change(x, SECOND, REGISTER, lambda owner: distro_ways(site, owner, REGISTER))
+        check_start(steps, "client-shard", REGISTERS)
     wait_for(lambda: currency(nodes[0]) == [("billing", True)] * 3, "all subscribers have the list")
     command = Command(nodes[-1], "trace", SERVICE, "--last", 1).ends()
     lines = command.output().splitlines()
@@ -133,9 +141,11 @@ def test_a_registration_over_grpc_and_its_end_are_traced(site):
     first, owner, _ = subscribed_cluster(site)
     sdk = site.sdk(owner)
     sdk.register(SERVICE, SECOND)
-    await_change(first, SECOND, REGISTER, lambda _: distro_ways(site, owner.address, REGISTER))
+    steps = await_change(first, SECOND, REGISTER, lambda _: distro_ways(site, owner.address, REGISTER))
+    check_start(steps, "connection-client", REGISTERS)
     sdk.close()
-    await_change(first, SECOND, DEREGISTER, lambda _: distro_ways(site, owner.address, DEREGISTER))
+    steps = await_change(first, SECOND, DEREGISTER, lambda _: distro_ways(site, owner.address, DEREGISTER))
+    check_start(steps, "connection-client", DEREGISTERS)
     change = json.loads(Command(first, "trace", SERVICE, "-o", "json").ends().output())["changes"][-1]
     check_equal((change["what"], change["reason"]), ("removed", "connection closed"), change)
 
@@ -187,7 +197,7 @@ def test_a_heartbeat_has_no_step(site):
     check_equal(json.loads(text)["code"], 10200, text)
     site.provide(SECOND)
     await_change(node, SECOND, REGISTER, lambda _: [])
-    check_equal([x["event"] for x in node.get(trace_path())["steps"]], [REGISTER] * 2, "the steps")
+    check_equal([x["event"] for x in node.get(trace_path())["steps"]], [REGISTERS, REGISTER] * 2, "the steps")
 
 
 def test_the_manual_shows_a_real_trace(site):

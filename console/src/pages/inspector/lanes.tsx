@@ -3,6 +3,7 @@ import { classes, NodeLink, shortNode } from "../../parts/basics";
 import { vars } from "../../parts/signs";
 import { number, plural, sentence, t } from "../../words/language";
 import type { Step, Trace } from "../services/trace";
+import { shortName } from "./actor";
 
 export const isRepair = (x: Step): boolean => x.action === "compared" || x.action === "requested";
 
@@ -12,6 +13,8 @@ export const elapsed = (micros: number): string =>
 function textOf(x: Step): string {
   const peer = shortNode(x.peer ?? "");
   switch (x.action) {
+    case "started":
+      return sentence("client {0}", shortName(x.client ?? ""));
     case "committed":
       return t("committed by a majority");
     case "applied":

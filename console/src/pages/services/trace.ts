@@ -10,6 +10,7 @@ export interface Step {
   /** Nacos' name of the step. */
   event: string;
   action: string;
+  client?: string;
   peer?: string;
   subscribers?: number;
   records?: number;

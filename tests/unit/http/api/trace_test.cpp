@@ -54,14 +54,26 @@ TEST_CASE("a change has its steps up to the push, and a heartbeat has none") {
   node.subscribe("s", "10.9.9.9");
   node.change("port=80");
   CHECK(node.last_change()
-        == "10.0.0.1:80 registered ClientRegisterServiceEvent ServiceChangedEvent PushDelayTask");
+        == "10.0.0.1:80 registered RegisterInstanceTraceEvent ClientRegisterServiceEvent "
+           "ServiceChangedEvent PushDelayTask");
   CHECK(node.beat("s", "10.0.0.1"));
   node.change("port=80");
-  CHECK(node.trace().root()["steps"].size() == 3);
+  CHECK(node.trace().root()["steps"].size() == 4);
   node.change("port=80&enabled=false", http_method::put);
   CHECK(
     node.last_change()
     == "10.0.0.1:80 offline RaftCommit InstanceMetadataEvent ServiceChangedEvent PushDelayTask");
+}
+
+TEST_CASE("the shard starts the changes of an instance without heartbeats") {
+  traced_node node;
+  node.change("port=80");
+  node.advance(20s);
+  CHECK(node.last_change()
+        == "10.0.0.1:80 unhealthy HealthStateChangeTraceEvent ClientRegisterServiceEvent");
+  node.advance(15s);
+  CHECK(node.last_change()
+        == "10.0.0.1:80 removed DeregisterInstanceTraceEvent ClientDeregisterServiceEvent");
 }
 
 TEST_CASE("the trace of a persistent instance starts with its commit") {
@@ -79,13 +91,14 @@ TEST_CASE("a trace says since when it is complete") {
     return node.trace(query).root()["completeSince"].number().value_or(0);
   };
   auto start = since("");
-  CHECK(since("?limit=1") == start + 1'000);
+  CHECK(since("?limit=2") == start + 1'000);
+  CHECK(since("?limit=1") == start + 2'000); // the first step of the last change is missing
   auto& ring = node.context->naming.trace;
   auto other = ring.find(*node.key("s"), 1).steps.at(0);
   ++other.service;
   for (std::size_t i = 1; i < trace_ring::steps_max; ++i)
     ring.add(trace_step(other));
-  CHECK(node.trace().root()["steps"].size() == 1);
+  CHECK(node.trace().root()["steps"].size() == 2);
   CHECK(since("") == start + 1'000);
 }
 
