@@ -9,7 +9,7 @@ from tests.harness.checks import Unavailable, check
 from tests.harness.downloads import installed
 from tests.harness.program import ROOT, absolute
 
-PREVIOUS = "9ac4bbdc"
+PREVIOUS = "b6365f48"
 
 
 def built(downloads, commit, command, product):

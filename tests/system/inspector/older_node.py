@@ -1,27 +1,29 @@
-"""A node of a release without traces."""
+"""A cluster with a node of the previous release."""
 
 from tests.harness.checks import check, check_equal
-from tests.harness.commands import UNHEALTHY, Command
+from tests.harness.commands import Command
 from tests.harness.users import create_admin
 from tests.system.inspector.site import FIRST, SERVICE, listed
-from tests.system.inspector.waits import GIVES_UP_S, offline, provided_cluster
+from tests.system.inspector.traces import REGISTER, await_change, distro_ways
+from tests.system.inspector.waits import offline, provided_cluster
 
 
-def test_an_older_node_is_unknown(site):
-    first, second, older = provided_cluster(site, last_binary=site.run.options.previous)
-    site.subscriber(second, "mall")
-    site.subscriber(older, "billing")
-    command = Command(first, "subscribers", SERVICE).ends()
-    check_equal([command.lines_with(x).split()[-1] for x in ("mall", "billing")], ["current", "unknown"], command)
-    for command in (Command(first, "trace", SERVICE), offline(first, GIVES_UP_S)):
-        unknown = command.ends(UNHEALTHY).lines_with("Unknown:")
-        check_equal([x.address in unknown for x in site.nodes], [False, False, True], command)
-    check_equal(listed(older), [FIRST], "the list of the older node")
+def test_traces_and_waits_include_an_older_node(site):
+    first, _, older = provided_cluster(site, last_binary=site.run.options.previous)
+    for x in site.nodes:
+        site.subscriber(x, "billing")
+    for number, owner in enumerate((first, older)):
+        site.sdk(owner).register(SERVICE, ip := f"127.0.8.{number + 1}")
+        for asked in (first, older):
+            await_change(asked, ip, REGISTER, lambda _: distro_ways(site, owner.address, REGISTER))
+    offline(first).ends()
+    check_equal(listed(older), [FIRST, "127.0.8.1", "127.0.8.2"], "the list of the older node")
+    Command(older, "trace", SERVICE).ends()
 
 
 def test_commands_say_that_a_node_is_older(site):
     first, _, older = provided_cluster(site, last_binary=site.run.options.previous)
-    status, text = first.attempt("actors", "--messages", "--server", older.port)
+    status, text = first.attempt("actors", "1", "--restart", "--server", older.port)
     check(status == 1 and "may be older" in text, text)
     create_admin(first)
     status, text = first.attempt("users", "callers", "--within", "1s", "--server", first.port)

@@ -48,3 +48,10 @@ TEST_CASE("a node that lacks a commit for long is unknown, and so are its subscr
   CHECK(joined(5'000, 7) == std::pair(false, true));
   CHECK(joined(100, 6) == std::pair(false, true));
 }
+
+TEST_CASE("a node of a release without traces is unknown") {
+  std::vector<node_answer> parts = {{"a", "", {}}};
+  parts[0].answer.status = 404;
+  auto text = join_traces(*make_service_ref({"n", "g", "s"}), parts, 1);
+  CHECK(text.find(R"("unknown":"its release has no traces")") != text.npos);
+}
