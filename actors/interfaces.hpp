@@ -323,6 +323,9 @@ using inspector_actor = caf::typed_actor<
   caf::reacts_to<inspect>,
   caf::reacts_to<outline_actors>,
   caf::reacts_to<measure_actors>,
+  caf::reacts_to<restart_actor>,
+  // INTERNAL
+  caf::reacts_to<await_successor>,
   caf::replies_to<find_actor>::with<found_actor>>::extend_with<status_actor>;
 
 /// The root: starts, supervises and stops all other actors.

@@ -1,12 +1,16 @@
 // nacre actors: the actors of one node, and the messages that they handle.
 #include <algorithm>
+#include <iostream>
 #include <map>
+#include <set>
 
 #include "cli/call.hpp"
 #include "cli/command_table.hpp"
 #include "cli/pages.hpp"
 #include "cli/progress.hpp"
 #include "cli/units.hpp"
+#include "config/config_error.hpp"
+#include "config/visible_text.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
@@ -48,6 +52,44 @@ std::string actor_summary(const json_value& x) {
   return integer(x["restarts"]) == 0 ? text : text + "; last failure: " + cell(x["lastFailure"]);
 }
 
+std::string actor_title(const json_value& x) {
+  auto key = cell(x["key"]);
+  return with_visible_characters(cell(x["kind"]) + (key.empty() ? "" : ' ' + key));
+}
+
+void restart_one_actor(call& c) {
+  auto json = c.node().send("POST", "/nacre/admin/actors/" + url_encoded(c["ID"]) + "/restart");
+  json_answer answer(json);
+  auto actor = answer.root()["actor"];
+  auto supervisor = answer.root()["supervisor"];
+  auto text = "Actor " + cell(answer.root()["failedId"]) + " (" + actor_title(actor)
+              + ") failed: " + cell(actor["lastFailure"]) + ".\n";
+  text += "Its supervisor " + cell(supervisor["id"]) + " (" + actor_title(supervisor) + ") ";
+  if (actor["state"].string() == "restarting")
+    text += "delays the restart, because the actor has failed repeatedly.\n";
+  else
+    text += "restarted it as actor " + cell(actor["id"]) + ": "
+            + with_visible_characters(cell(actor["summary"])) + ".\n";
+  c.show(json, text + "Restarts so far: " + cell(actor["restarts"]) + ".\n");
+}
+
+/// No error, because a kind such as `service` may have no actors at the moment.
+void warn_of_unknown_kind(const std::string& kind, const std::set<std::string>& kinds) {
+  if (kind.empty() || kinds.contains(kind))
+    return;
+  std::string names;
+  for (auto& x : kinds)
+    names += (names.empty() ? "" : ", ") + x;
+  std::cerr << "warning: nothing matches the kind " << printable(kind)
+            << ". Available kinds: " << with_visible_characters(names) << '\n';
+}
+
+std::string wanted_kind(const call& c) {
+  auto kind = c["--kind"];
+  std::ranges::replace(kind, '_', '-');
+  return kind;
+}
+
 void list_actors(call& c) {
   auto json = c.node().get("/nacre/admin/actors", {{"kind", c["--kind"]}, {"limit", "10000"}});
   json_answer answer(json);
@@ -59,6 +101,11 @@ void list_actors(call& c) {
   }
   c.show(json, rows);
   warn_of_rows_left_out(rows.size(), answer.root()["count"]);
+  std::set<std::string> kinds;
+  for (auto& [kind, count] : answer.root()["kinds"].members())
+    kinds.emplace(kind);
+  if (rows.size() == 0)
+    warn_of_unknown_kind(wanted_kind(c), kinds);
 }
 
 /// The busiest between the two answers come first.
@@ -106,18 +153,23 @@ void list_messages(call& c) {
     return c.show(first, "");
   pause(std::chrono::seconds(1));
   auto second = read_messages(c.node());
-  auto kind = c["--kind"];
-  std::ranges::replace(kind, '_', '-');
-  c.show(second, message_table(json_answer(first).root(), json_answer(second).root(), kind));
+  json_answer now(second);
+  c.show(second, message_table(json_answer(first).root(), now.root(), wanted_kind(c)));
+  std::set<std::string> kinds;
+  for (auto& x : now.root()["messages"].elements())
+    kinds.insert(cell(x["kind"]));
+  warn_of_unknown_kind(wanted_kind(c), kinds);
 }
 
 void show_actors(call& c) {
+  if (c["ID"].empty() && c.has("--restart"))
+    throw failure("--restart needs the ID of an actor", exit_status::wrong_usage);
   if (c["ID"].empty())
     return c.has("--messages") ? list_messages(c) : list_actors(c);
   if (c.has("--messages"))
     throw failure("messages are counted by kind: use --kind instead of an ID",
                   exit_status::wrong_usage);
-  show_one_actor(c);
+  c.has("--restart") ? restart_one_actor(c) : show_one_actor(c);
 }
 
 } // namespace
@@ -132,7 +184,10 @@ void add_actors_command(command_table& table) {
      .options = {{"--kind", "KIND", "Only actors of this kind, such as service."},
                  {"--messages", "",
                   "List the types of messages, the busiest first. PER SECOND and BUSY are measured "
-                  "for one second. The other columns count from the start of the node."}},
+                  "for one second. The other columns count from the start of the node."},
+                 {"--restart", "",
+                  "Make the actor fail, and show how its supervisor restarts it. Always needs an "
+                  "administrator."}},
      .run = show_actors});
 }
 

@@ -125,6 +125,7 @@ add_program(drain clients.sdks.upgrade_test sdks ALONE TIMEOUT 1200 OPTIONS --st
 add_program(restarts clients.sdks.restart_test sdks ALONE TIMEOUT 1200)
 add_program(migration clients.sdks.migration_test sdks TIMEOUT 1200)
 add_program(offline clients.sdks.offline_test sdks TIMEOUT 1200)
+add_program(actor_restarts clients.sdks.actor_restarts_test sdks TIMEOUT 1200)
 add_program(deployment clients.sdks.deployment_test sdks TIMEOUT 1800)
 add_program(closing clients.sdks.closing_test sdks TIMEOUT 1800)
 add_program(ai clients.sdks.ai_test sdks TIMEOUT 900)

@@ -16,6 +16,8 @@ enum class ec : std::uint8_t {
   kind_conflict,
   service_not_found,
   no_such_actor,
+  /// Operators may not restart actors of this kind.
+  not_restartable,
   service_exists,
   service_not_empty,
   /// A heartbeat without instance data, for an instance that is not registered.

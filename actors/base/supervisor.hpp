@@ -118,6 +118,9 @@ struct children_report {
 /// The exit reason of an actor whose handler has thrown.
 caf::error error_of_exception(caf::scheduled_actor*, std::exception_ptr& thrown);
 
+/// The exit reason of an actor that an operator makes fail. No exit handler can catch it.
+caf::error requested_failure();
+
 /// An exit reason for operators. That of an exception starts with `exception_prefix`.
 std::string failure_text(const caf::actor_system& system, const caf::error& reason);
 inline constexpr std::string_view exception_prefix = "exception";

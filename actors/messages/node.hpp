@@ -82,6 +82,22 @@ struct outline_actors {
 /// Asks the `inspector` to update `actor_loads`.
 struct measure_actors {};
 
+/// Asks the `inspector` to make an actor fail, and to report how its supervisor brings it back.
+struct restart_actor {
+  std::uint64_t id = 0;
+  /// Completed with `ec::none` and the JSON as text.
+  ticket_ptr answer;
+};
+
+/// INTERNAL: look for the actor that replaces the one of a `restart_actor`.
+struct await_successor {
+  restart_actor order;
+  const actor_kind* kind = nullptr;
+  std::string key;
+  std::uint64_t parent = 0;
+  steady_time until{};
+};
+
 /// Asks the `inspector` for an actor by its id.
 struct find_actor {
   std::uint64_t id = 0;

@@ -1,5 +1,7 @@
 #include "actors/node/actor_row.hpp"
 
+#include "actors/node/restartable_kinds.hpp"
+
 namespace nacre {
 
 void actor_row::set_silent(condition x, std::optional<message_meter::running_handler> handler) {
@@ -41,6 +43,7 @@ void actor_row::write(json_writer& out, const node_clock& clock, bool shows_exce
   else
     out.integer(to_ms(clock.wall(last_failure_at)));
   out.field("ageMs", age_ms).field("state", states[static_cast<std::size_t>(state)]);
+  out.field("restartable", can_restart(kind));
   if (stuck)
     out.key("stuck")
       .begin_object()

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "actors/node/node.hpp"
+#include "actors/node/restartable_kinds.hpp"
 
 namespace nacre {
 
@@ -18,6 +19,10 @@ constexpr auto patience = 1s;
 
 /// Maximum number of members of a numerous kind in an outline.
 constexpr std::size_t members_max = 8;
+
+/// How long the answer to a restart waits for the new actor. Less than a relaying node waits.
+constexpr auto restart_patience = 3s;
+constexpr auto restart_check_interval = 20ms;
 
 using condition = actor_row::condition;
 
@@ -372,19 +377,67 @@ void inspector_state::measure(const named_child& x) {
           [finish](const caf::error&) { finish(0); });
 }
 
-caf::result<found_actor> inspector_state::on(const find_actor& msg) {
+void inspector_state::find(std::uint64_t id, std::function<void(const listed*)> use) {
   auto walk = begin_walk();
-  auto& root = walk->supervisors.front().child.actor;
-  if (root->id() == msg.id)
-    return found_actor{root};
-  auto promise = self->make_response_promise<found_actor>();
-  walk->wanted = {"", "", msg.id, 0, 1};
-  walk->at_end = [promise](const walk_ptr& done) mutable {
-    auto& rows = done->rows;
-    promise.deliver(found_actor{rows.empty() ? nullptr : rows.front().child.actor});
+  walk->wanted = {"", "", id, 0, 1};
+  walk->add(walk->supervisors.front());
+  walk->at_end = [use = std::move(use)](const walk_ptr& done) {
+    use(done->rows.empty() ? nullptr : &done->rows.front());
   };
   walk_on(walk);
+}
+
+caf::result<found_actor> inspector_state::on(const find_actor& msg) {
+  auto promise = self->make_response_promise<found_actor>();
+  find(msg.id, [promise](const listed* x) mutable {
+    promise.deliver(found_actor{x ? x->child.actor : nullptr});
+  });
   return promise;
+}
+
+void inspector_state::on(const restart_actor& msg) {
+  find(msg.id, [this, msg](const listed* x) {
+    if (!x)
+      return complete(msg.answer,
+                      {ec::no_such_actor, "no running actor has the id " + std::to_string(msg.id)});
+    auto& [actor, kind, key] = x->child;
+    if (!can_restart(kind->name))
+      return complete(msg.answer, {ec::not_restartable, why_no_restart(kind->name)});
+    self->send_exit(actor, requested_failure());
+    self->send(
+      self, await_successor{msg, kind, key, x->parent, context->clock.steady() + restart_patience});
+  });
+}
+
+/// A supervisor lists its failed children as troubled, also once they run again.
+void inspector_state::on(const await_successor& msg) {
+  walk_briefly([this, msg](const walk_ptr& walk) {
+    auto supervisor = std::ranges::find(walk->rows, msg.parent, &listed::id);
+    auto next = std::ranges::find_if(walk->troubled, [&](const listed& x) {
+      return x.parent == msg.parent && x.child.kind == msg.kind && x.child.key == msg.key
+             && (!x.child.actor || x.id != msg.order.id);
+    });
+    bool has_failed = supervisor != walk->rows.end() && next != walk->troubled.end();
+    if (!(has_failed && next->child.actor) && context->clock.steady() < msg.until)
+      return self->delayed_send(self, restart_check_interval, msg);
+    if (has_failed)
+      return report_restart(msg, *supervisor, *next);
+    complete(msg.order.answer,
+             {ec::unavailable,
+              "the actor was told to fail, but its supervisor has reported no failure yet"});
+  });
+}
+
+void inspector_state::report_restart(const await_successor& msg, const listed& supervisor,
+                                     const listed& successor) {
+  ask_all({supervisor, successor}, [this, msg](const std::vector<actor_row>& rows) {
+    json_writer out;
+    out.begin_object().field("failedId", msg.order.id);
+    for (auto& x : rows)
+      x.write(out.key(x.id == msg.parent ? "supervisor" : "actor"), context->clock, true);
+    out.end_object();
+    complete(msg.order.answer, {ec::none, out.take()});
+  });
 }
 
 inspector_actor::behavior_type inspector(inspector_actor::stateful_pointer<inspector_state> self,

@@ -22,6 +22,8 @@ struct inspector_state : actor_state {
   void on(const inspect& msg);
   void on(const outline_actors& msg);
   void on(const measure_actors& msg);
+  void on(const restart_actor& msg);
+  void on(const await_successor& msg);
   caf::result<found_actor> on(const find_actor& msg);
 
   std::string summary() const { return "creating this report"; }
@@ -43,6 +45,8 @@ private:
   walk_ptr begin_walk();
   /// Finds the actors in trouble, and all that aren't of a numerous kind.
   void walk_briefly(std::function<void(const walk_ptr&)> use);
+  /// Finds one actor. Passes null if there is none.
+  void find(std::uint64_t id, std::function<void(const listed*)> use);
   /// Asks the next supervisor. Completes the search when there is none left, or enough was found.
   void walk_on(const walk_ptr& walk);
   void take_children(tree_walk& walk, const listed& supervisor, children_report report);
@@ -58,6 +62,9 @@ private:
   /// Asks one actor, and passes its row to `use`.
   template <class F>
   void ask(const listed& who, bool detailed, F use);
+
+  void report_restart(const await_successor& msg, const listed& supervisor,
+                      const listed& successor);
 
   /// Asks an actor for the length of its mailbox, unless it has not answered the last question yet.
   void measure(const named_child& x);

@@ -13,6 +13,13 @@ namespace nacre {
 
 namespace {
 
+std::uint64_t actor_id(std::string_view text) {
+  auto id = parse_int64(text);
+  if (!id || *id < 0)
+    refuse_parameter("the actor id must be a number");
+  return static_cast<std::uint64_t>(*id);
+}
+
 inspect inspection_for(const http_call& c) {
   inspect request;
   request.may_see = visible_members(c);
@@ -24,12 +31,8 @@ std::optional<reply> list_actors(http_call& c) {
   request.kind = c.optional("kind");
   std::ranges::replace(request.kind, '_', '-');
   request.key = c.optional("key");
-  if (auto parent = c.optional("parent"); !parent.empty()) {
-    auto id = parse_int64(parent);
-    if (!id || *id < 0)
-      return report_or_error({ec::illegal_value, "the actor id must be a number"});
-    request.parent = static_cast<std::uint64_t>(*id);
-  }
+  if (auto parent = c.optional("parent"); !parent.empty())
+    request.parent = actor_id(parent);
   request.offset = static_cast<std::size_t>(std::max(c.int_or("offset", 0), 0));
   request.limit = static_cast<std::size_t>(std::clamp(c.int_or("limit", 1'000), 0, 10'000));
   request.answer = c.later(report_or_error);
@@ -69,18 +72,22 @@ std::optional<reply> list_messages(http_call& c) {
   return json_reply(out.take());
 }
 
-std::string_view last_segment(const http_call& c) {
-  return c.request.uri.substr(c.request.uri.rfind('/') + 1);
+std::uint64_t id_at_end_of(std::string_view path) {
+  return actor_id(path.substr(path.rfind('/') + 1));
 }
 
 std::optional<reply> show_actor(http_call& c) {
-  auto id = parse_int64(last_segment(c));
-  if (!id || *id < 0)
-    return report_or_error({ec::illegal_value, "the actor id must be a number"});
   auto request = inspection_for(c);
-  request.id = static_cast<std::uint64_t>(*id);
+  request.id = id_at_end_of(c.request.uri);
   request.answer = c.later(report_or_error);
   caf::anon_send(c.context().work.inspector.get(), std::move(request));
+  return std::nullopt;
+}
+
+std::optional<reply> order_restart(http_call& c) {
+  auto path = c.request.uri;
+  auto id = id_at_end_of(path.substr(0, path.rfind("/restart")));
+  caf::anon_send(c.context().work.inspector.get(), restart_actor{id, c.later(report_or_error)});
   return std::nullopt;
 }
 
@@ -206,6 +213,9 @@ std::vector<api_call> actor_calls() {
     {get, "/nacre/admin/actors/*", main_api, show_actor, own, needs_login(reveals::permitted),
      cost::report, "One actor, with its details",
      call_details{.shown_as = "/nacre/admin/actors/{id}"}},
+    {post, "/nacre/admin/actors/*/restart", user_api, order_restart, own, needs_admin, cost::report,
+     "Makes an actor fail, so that its supervisor restarts it",
+     call_details{.for_any_node = true, .shown_as = "/nacre/admin/actors/{id}/restart"}},
     {get, "/nacre/admin/actors/tree", main_api, show_tree, own, needs_login(reveals::permitted),
      cost::report, "All actors of this node at a glance, with totals for services and connections"},
     {get, "/nacre/admin/actors/messages", main_api, list_messages, own,

@@ -11,6 +11,8 @@ reply report_or_error(const outcome& result) {
     return json_reply(result.text);
   if (result.code == ec::review_refused)
     return own_error(403, result.text);
+  if (result.code == ec::not_restartable)
+    return own_error(409, result.text);
   auto status = result.code == ec::unavailable ? 503 : result.code == ec::illegal_value ? 400 : 404;
   return own_error(status, result.text);
 }

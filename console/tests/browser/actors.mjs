@@ -48,6 +48,17 @@ test("actors: the search offers kinds, and stays when the node changes", async p
   await becomes(peers, [first, second].sort());
 });
 
+test("actors: a restart on another node shows the new actor", async page => {
+  const [first, second] = plan.nodes;
+  await open(page, `actors/${second}?tab=list&kind=distro-verify&text=${first}`, "table");
+  assert.equal(await button(page, "Restart…").count(), 0);
+  await button(rows(page), "distro-verify").click();
+  await button(selected(page), "Restart…").click();
+  await button(page.getByRole("dialog"), "Restart").click();
+  await page.getByText(`distro-peer ${first} restarted distro-verify ${first}`).waitFor();
+  await selected(page).getByText("requested by an administrator").waitFor();
+});
+
 test("actors: the list has pages", async page => {
   await open(page, "actors?tab=list", "text=1–50 of");
   await button(page, "Next").click();

@@ -22,6 +22,7 @@ schemas:
       lastFailureAt: {type: integer, format: int64, nullable: true}
       ageMs: {type: integer, format: int64}
       state: {type: string, description: "`running`, `unresponsive` or `restarting`."}
+      restartable: {type: boolean, description: Whether `restartActor` accepts it.}
       stuck:
         type: object
         description: Only while one message takes too long.
@@ -47,6 +48,17 @@ schemas:
         - {id: 31, kind: service, key: "public@@DEFAULT_GROUP@@shop", parent: 19, state: running,
            summary: "1 instances, 0 subscribers, revision 2", mailboxLength: 0, messagesHandled: 1, restarts: 0,
            lastFailure: "", lastFailureAt: null, ageMs: 88}
+  ActorRestart:
+    type: object
+    properties:
+      failedId: {type: integer, format: int64}
+      supervisor: {$ref: Actor}
+      actor: {$ref: Actor}
+    example:
+      failedId: 31
+      supervisor: {id: 19, kind: service-registry, key: "", parent: 4, state: running, summary: "1 services, 1 restarts"}
+      actor: {id: 33, kind: service, key: "public@@DEFAULT_GROUP@@shop", parent: 19, state: running, restarts: 1,
+              lastFailure: requested by an administrator}
   ActorTree:
     type: object
     properties:
@@ -123,6 +135,10 @@ operations:
       GET /nacre/admin/actors/{id}: getActor
     parameters: [id!]
     returns: {$ref: Actor}
+  - routes:
+      POST /nacre/admin/actors/{id}/restart: restartActor
+    parameters: [id!]
+    returns: {$ref: ActorRestart}
   - routes:
       GET /nacre/admin/actors/tree: getActorTree
     returns: {$ref: ActorTree}

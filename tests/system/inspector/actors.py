@@ -77,3 +77,14 @@ def test_messages_are_counted_without_those_of_the_inspector(site):
     command = Command(node, "actors", "--messages", "--kind", "service").ends()
     check("7" in command.lines_with("ClientRegisterServiceEvent").split(), command)
     check_equal({x.split()[0] for x in command.output().splitlines()}, {"KIND", "service"}, command)
+
+
+def test_an_unknown_kind_names_the_kinds(site):
+    node = site.node()
+    node.start()
+    site.sdk(node).register("orders", "127.0.7.1")
+    for more in ([], ["--messages"]):
+        command = Command(node, "actors", "--kind", "connection", *more).ends()
+        check("connection-client" in command.errors(), command)
+        command = Command(node, "actors", "--kind", "connection_client", *more).ends()
+        check("connection-client" in command.output() and not command.errors(), command)

@@ -7,7 +7,7 @@ from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.disks import Disks
 from tests.harness.program import ROOT, absolute, main
 from tests.harness.releases import add_previous, install_previous
-from tests.system.inspector import actors, deployments, older_node, permissions, traces, waits
+from tests.system.inspector import actors, deployments, older_node, permissions, restarts, traces, waits
 from tests.system.inspector.site import Site
 
 # The cases mostly wait.
@@ -28,7 +28,7 @@ def install(options):
 
 
 def test(run):
-    modules = [older_node] if run.options.upgrade else [deployments, waits, actors, traces, permissions]
+    modules = [older_node] if run.options.upgrade else [deployments, waits, actors, restarts, traces, permissions]
 
     def play(case):
         with contextlib.closing(Site(run, disks, case.__name__.removeprefix("test_"))) as site:

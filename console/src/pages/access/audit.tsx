@@ -98,6 +98,7 @@ const subjects = (): [RegExp, string, string, string][] => [
   [/\/role/, t("Assign role"), t("Assign role"), t("Unassign role")],
   [/login/, t("Log in"), t("Log in"), t("Log in")],
   [/\/auth/, t("Create user"), t("Change password"), t("Delete user")],
+  [/\/actors\//, t("Restart actor"), t("Restart actor"), t("Restart actor")],
   [/drain/, t("Drain node"), t("Drain node"), t("Undrain node")],
   [/connections|loader/, t("Rebalance clients"), t("Rebalance clients"), t("Rebalance clients")],
   [/store\/copy/, t("Back up store"), t("Back up store"), t("Back up store")],

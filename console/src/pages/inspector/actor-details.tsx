@@ -5,6 +5,7 @@ import { ButtonLink, When } from "../../parts/basics";
 import { Refused } from "../../parts/waiting";
 import { duration, number, sentence, t } from "../../words/language";
 import { activityOf, hasBacklog, isInTrouble, titleOf, type Actor } from "./actor";
+import { RestartButton } from "./actor-restart";
 
 const entriesMax = 30;
 
@@ -75,9 +76,12 @@ export function ActorDetails({ actor, node }: { actor: Actor; node: string | und
       ) : (
         <Facts of={answer ?? actor} />
       )}
-      {actor.kind === "service" && service && (
-        <ButtonLink href={toService(namespace!, group!, service)}>{t("View service")}</ButtonLink>
-      )}
+      <div class="row">
+        {actor.kind === "service" && service && (
+          <ButtonLink href={toService(namespace!, group!, service)}>{t("View service")}</ButtonLink>
+        )}
+        {!refusal && <RestartButton actor={answer ?? actor} node={node} />}
+      </div>
       {answer?.details !== undefined && (
         <div class="values code">
           <Value of={answer.details} />

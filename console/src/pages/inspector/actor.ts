@@ -9,6 +9,7 @@ export interface Actor {
   /** Older nodes have none. */
   state?: "running" | "unresponsive" | "restarting";
   stuck?: { message: string; forMs: number };
+  restartable?: boolean;
   summary: string;
   messagesHandled: number;
   mailboxLength: number;

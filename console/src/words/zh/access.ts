@@ -109,6 +109,7 @@ export const access: Readonly<Record<string, string>> = {
   "Unassign role": "收回角色",
   "Change password": "修改密码",
   "Delete user": "删除用户",
+  "Restart actor": "重启 Actor",
   "Drain node": "摘除节点",
   "Undrain node": "恢复节点",
   "Rebalance clients": "迁移客户端",

@@ -26,6 +26,16 @@ export const inspector: Readonly<Record<string, string>> = {
   "Restarting after {0}": "正在重启，原因：{0}",
   "Failed {0}: {1}": "{0}出错：{1}",
   "This actor has ended.": "该 Actor 已结束。",
+  Restart: "重启",
+  "Restart…": "重启…",
+  "Restart {0}?": "重启 {0}？",
+  "Log in as an administrator to restart it": "以管理员身份登录后可重启",
+  "The actor fails, and its supervisor starts a new one.":
+    "该 Actor 会失败，随后由其监督者启动一个新的。",
+  "This counts as a failure. Repeated restarts are delayed, and can trigger alerts.":
+    "这会计为一次故障。反复重启会被延迟，并可能触发告警。",
+  "{0} restarted {1}": "{0} 已重启 {1}",
+  "{0} will restart {1} after a delay": "{0} 将在延迟后重启 {1}",
   Tree: "树状图",
   List: "列表",
   Kind: "类型",
@@ -43,6 +53,7 @@ export const inspector: Readonly<Record<string, string>> = {
   "This node's release doesn't count messages.": "该节点的版本不支持消息统计。",
   "100% busy is one thread. Total, share of time and slowest are since startup. Times include waiting for the disk.":
     "繁忙度 100% 表示占满一个线程。总数、耗时占比和最长耗时从节点启动起统计。耗时包含等待磁盘的时间。",
+  "client {0}": "客户端 {0}",
   "committed by a majority": "多数节点已提交",
   applied: "已生效",
   "received from {0}": "来自 {0}",

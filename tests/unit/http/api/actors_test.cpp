@@ -226,4 +226,22 @@ TEST_CASE("a stuck actor is named, also if it blocks the thread of its superviso
   }
 }
 
+TEST_CASE("a restart of an actor that handles no messages is not reported as done") {
+  http_node node(with_access({}));
+  set_users(node.context->access.table, {{"nacos", {}}});
+  auto engine = caf::actor_cast<caf::actor>(node.context->push.engine.get());
+  auto token = token_of("nacos", node.context->clock.wall());
+  auto target = "/nacre/admin/actors/" + std::to_string(engine.id()) + "/restart";
+  auto request = request_of(http_method::post, "POST", target);
+  request.access_token = token;
+  auto sink = std::make_shared<keeping_sink>();
+  node.stall_actor(engine);
+  node.routes.handle(request, sink);
+  node.advance(4s);
+  CHECK(sink->kept.at(0).status == 503);
+  node.resume_actor(engine);
+  node.settle();
+  CHECK(node.context->work.restarts == 1);
+}
+
 TEST_SUITE_END();

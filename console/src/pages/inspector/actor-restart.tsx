@@ -1,0 +1,48 @@
+/** Makes an actor fail, to show its supervisor at work. */
+import { useMe } from "../../api/me";
+import { change } from "../../api/node";
+import { to } from "../../frame/place";
+import { Button, Command } from "../../parts/basics";
+import { Ask, openDialog, say } from "../../parts/dialog";
+import { sentence, t } from "../../words/language";
+import { titleOf, type Actor } from "./actor";
+
+interface Target {
+  actor: Actor;
+  node: string | undefined;
+}
+
+function Restart({ actor, node }: Target) {
+  const path = `nacre/admin/actors/${actor.id}/restart`;
+  return (
+    <Ask
+      title={sentence("Restart {0}?", titleOf(actor))}
+      confirm={t("Restart")}
+      act={async () => {
+        const done = await change<{ supervisor: Actor; actor: Actor }>("POST", path, { node });
+        const names = [titleOf(done.supervisor), titleOf(done.actor)];
+        say(
+          done.actor.state === "restarting"
+            ? sentence("{0} will restart {1} after a delay", ...names)
+            : sentence("{0} restarted {1}", ...names),
+        );
+      }}
+    >
+      <div class="effect">
+        <p class="strong">{t("The actor fails, and its supervisor starts a new one.")}</p>
+        <p class="soft">
+          {t("This counts as a failure. Repeated restarts are delayed, and can trigger alerts.")}
+        </p>
+      </div>
+      <Command text={`nacre actors ${actor.id} --restart${node ? ` --server ${node}` : ""}`} />
+    </Ask>
+  );
+}
+
+export function RestartButton(target: Target) {
+  const me = useMe();
+  if (!me.admin || !target.actor.restartable || target.actor.state === "restarting") return null;
+  // Without authentication, everybody may do what administrators do, except for this and users.
+  if (!me.user) return <a href={to("users")}>{t("Log in as an administrator to restart it")}</a>;
+  return <Button onClick={() => openDialog(<Restart {...target} />)}>{t("Restart…")}</Button>;
+}
