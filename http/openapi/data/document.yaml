@@ -41,7 +41,7 @@ schemas:
     properties:
       code: {type: integer, description: 0 on success.}
       message: {type: string, nullable: true}
-      data: {nullable: true}
+      data: {}
     example: {code: 0, message: success}
   RestResult:
     type: object
@@ -49,7 +49,7 @@ schemas:
     properties:
       code: {type: integer, description: 200 on success. The HTTP status can be 200 after an error too.}
       message: {type: string, nullable: true}
-      data: {nullable: true}
+      data: {}
     example: {code: 200, message: null}
   ServerError:
     type: object

@@ -94,20 +94,20 @@ schemas:
   ServiceWithInstancesV1:
     type: object
     properties:
-      namespace: {nullable: true, description: Always null.}
+      namespace: {description: Always null.}
       serviceName: {type: string}
       groupName: {type: string}
       clusterMap: {type: object, additionalProperties: {$ref: ClusterWithInstancesV1}}
       metadata: {$ref: NamingMetadata}
       protectThreshold: {type: number}
-      selector: {nullable: true, description: Always null.}
-      ephemeral: {nullable: true, description: Always null.}
+      selector: {description: Always null.}
+      ephemeral: {description: Always null.}
   ClusterWithInstancesV1:
     type: object
     properties:
-      clusterName: {nullable: true, description: Always null.}
-      healthChecker: {nullable: true, description: Always null.}
-      metadata: {nullable: true, description: Always null.}
+      clusterName: {description: Always null.}
+      healthChecker: {description: Always null.}
+      metadata: {description: Always null.}
       hosts: {type: array, items: {$ref: CatalogInstanceV1}}
   CatalogInstanceV1:
     type: object

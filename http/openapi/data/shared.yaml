@@ -35,5 +35,5 @@ schemas:
     properties:
       node: {type: string}
       status: {type: integer, description: The HTTP status of its answer.}
-      answer: {nullable: true, description: Its response to the same request.}
+      answer: {description: Its response to the same request.}
       error: {type: string, description: Why it has not answered.}

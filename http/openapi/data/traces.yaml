@@ -112,7 +112,7 @@ schemas:
       node: {type: string}
       unknown: {type: string, description: Why its part of a joined trace is missing.}
       status: {type: integer}
-      answer: {nullable: true}
+      answer: {}
       error: {type: string}
 
 operations:
