@@ -6,7 +6,8 @@ document:
     description: |-
       The HTTP API of nacre, a service registry and configuration store that is compatible with Nacos.
 
-      If authentication is enabled, log in with `POST /v3/auth/user/login`, and use its `accessToken` as a bearer token.
+      Use v3 in new programs, and v1 to wait for changes of configurations.
+      If authentication is enabled, log in with the operation `loginV3`, and use its `accessToken` as a bearer token.
       Fields of a form can also be sent in the query.
       Responses can get new fields in any release.
   security: [{bearer: []}, {accessToken: []}]
