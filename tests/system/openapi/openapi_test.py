@@ -9,7 +9,7 @@ import sys
 from tests.harness import cases, openapi, program
 from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal, wait_for
 from tests.harness.ports import PORTS
-from tests.system.openapi import server_errors, world
+from tests.system.openapi import guide, server_errors, world
 from tests.system.openapi.examples import Examples
 
 SERVED = "/nacre/admin/openapi.json"
@@ -33,9 +33,7 @@ def printed(run):
 
 def play_tour(node, skips_login=False):
     program.require("curl", "jq")
-    page = (program.ROOT / "docs/http-api.md").read_text(encoding="utf-8")
-    tour = page.partition("\n## A tour with curl\n")[2].partition("\n## ")[0]
-    lines = "".join(re.findall(r"^```\n(.*?)^```", tour, re.M | re.S)).splitlines()
+    lines = guide.tour_lines()
     commands = [x[2:].replace("localhost:8848", node.address) for x in lines if x.startswith("$ ")]
     check(commands, "the page has no tour")
     if skips_login:
