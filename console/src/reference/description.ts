@@ -15,6 +15,8 @@ interface Parameter {
 }
 
 interface Operation {
+  operationId: string;
+  tags: string[];
   parameters?: Parameter[];
   requestBody?: { content: Record<string, { schema?: Schema }> };
   security?: unknown;
@@ -23,6 +25,7 @@ interface Operation {
 export interface Description {
   info: { description: string };
   servers: { url: string }[];
+  tags: { name: string; description?: string }[];
   security?: unknown;
   components: { securitySchemes?: unknown };
   paths: Record<string, Record<string, Operation>>;

@@ -1,11 +1,13 @@
 /** Changes to Swagger UI, with the types of the few parts that they use. */
 
 /** A map or list of Immutable.js. */
-interface Collection {
+export interface Collection {
   size: number;
   get(key: string): Collection;
   getIn(path: string[]): string | undefined;
   set(key: string, value: Collection): Collection;
+  delete(key: string): Collection;
+  sortBy(f: (value: Collection) => number): Collection;
   map(f: (value: Collection, key: string) => Collection): Collection;
   filter(f: (value: Collection) => boolean): Collection;
 }
@@ -78,7 +80,7 @@ function opsFilter(topics: Collection, text: string): Collection {
     .filter(x => x.get("operations").size > 0);
 }
 
-type IsShown = (key: string[], byDefault: unknown) => boolean;
+export type IsShown = (key: string[], byDefault: unknown) => boolean;
 
 /** The page has its own search field. During a search, all topics are open. */
 export const search = {

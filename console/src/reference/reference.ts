@@ -5,6 +5,7 @@ import { applyTheme } from "../frame/theme";
 import { adapt, contextPathOf, type Description } from "./description";
 import { multilineContent, omitEmptyFields, search, type Viewer } from "./plugins";
 import { prepareCall, type Call } from "./requests";
+import { addTour, tour } from "./tour";
 
 declare const SwaggerUIBundle: (options: object) => Viewer;
 
@@ -14,6 +15,7 @@ const searchDelayMs = 200;
 function show(description: Description): void {
   const contextPath = contextPathOf(description);
   adapt(description);
+  addTour(description);
   const viewer = SwaggerUIBundle({
     spec: description,
     domNode: place,
@@ -23,7 +25,7 @@ function show(description: Description): void {
     docExpansion: "none",
     defaultModelsExpandDepth: -1,
     displayRequestDuration: true,
-    plugins: [multilineContent, omitEmptyFields, search],
+    plugins: [multilineContent, omitEmptyFields, search, tour],
     requestInterceptor: (call: Call) => prepareCall(call, contextPath),
   });
   const field = document.querySelector<HTMLInputElement>("header input")!;

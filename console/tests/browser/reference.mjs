@@ -12,6 +12,8 @@ const callOf = (page, method, path) =>
 
 async function tryOut(page, method, path) {
   await search(page, `${method} ${path}`);
+  // The search starts after a delay, and the tour may have the same call.
+  await page.locator('[data-tag="Start here"]').waitFor({ state: "detached" });
   const call = callOf(page, method, path);
   await call.locator(".opblock-summary-method").click();
   await button(call, "Try it out").click();
@@ -35,6 +37,43 @@ async function execute(call, fields = {}) {
   );
   return sent;
 }
+
+/** Such as `GET /nacre/admin/status`, from the top of the page. */
+const shownCalls = page =>
+  page
+    .locator(".opblock-summary")
+    .evaluateAll(all =>
+      all.map(
+        x =>
+          `${x.querySelector(".opblock-summary-method").textContent} ${x.querySelector("[data-path]").dataset.path}`,
+      ),
+    );
+
+test("reference: it opens with the tour, whose calls also stay in their topics", async page => {
+  await openReference(page);
+  const first = page.locator(".opblock-tag").first();
+  assert.equal(await first.getAttribute("data-tag"), "Start here");
+  await becomes(() => shownCalls(page), plan.tour);
+  await keepPicture(page, "reference-tour");
+
+  const path = "/nacos/v3/client/ns/instance/list";
+  await search(page, path);
+  await becomes(() => shownCalls(page), [`GET ${path}`]);
+  assert.equal(await first.getAttribute("data-tag"), "Instances");
+  await search(page, "");
+  await becomes(() => shownCalls(page), plan.tour);
+  await first.click();
+  await becomes(() => shownCalls(page), []);
+
+  for (const section of ["Instances", "Start here"]) {
+    await page.goto("about:blank");
+    await openReference(page, `#/${encodeURIComponent(section)}/listInstancesClientV3`);
+    const call = page.locator(".opblock.is-open");
+    assert.match(await call.getAttribute("id"), new RegExp(section.replace(" ", "_")));
+    await button(call, "Try it out").click();
+    await execute(call, { serviceName: "reference" });
+  }
+});
 
 test("reference: a call sends only what the user has entered", async page => {
   const loaded = [];

@@ -5,6 +5,7 @@ import signal
 from tests.harness.sample.site import ADMIN
 from tests.system.console import browser
 from tests.system.console.names import names_of
+from tests.system.openapi.guide import tour_calls
 
 
 def browse(run, site, parts, texts=(), **more):
@@ -22,6 +23,7 @@ def browse(run, site, parts, texts=(), **more):
         "admin": ADMIN if site.has_logins else "",
         "passwords": site.passwords,
         "sample": names_of(site.sample),
+        "tour": tour_calls(),
         **more,
     }
     return browser.browse(run, parts, plan, texts, follow_order)
