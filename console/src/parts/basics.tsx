@@ -105,9 +105,9 @@ export const ConfigLink = ({
 /** The address of a node, without the usual port. */
 export const shortNode = (address: string): string => address.replace(/:8848$/, "");
 
-export const NodeLink = ({ address }: { address: string }) => (
+export const NodeLink = ({ address, showsPort }: { address: string; showsPort?: boolean }) => (
   <a href={to("node", address)}>
-    <code>{shortNode(address)}</code>
+    <code>{showsPort ? address : shortNode(address)}</code>
   </a>
 );
 

@@ -27,8 +27,7 @@ export function addTrouble(page, thrown = strange) {
 }
 
 /** A sync to the first node is lost and repaired, and the third node is silent. */
-export function addRepair(page) {
-  const [first, second, third] = plan.nodes;
+export function addRepair(page, [first, second, third] = plan.nodes) {
   const steps = [
     [0, second, "service", "ClientRegisterServiceEvent", "applied"],
     [100, second, "distro-sync", "DistroDelayTask", "sent", first],

@@ -62,6 +62,14 @@ for (const width of [1366, 375])
     { width },
   );
 
+test("trace: lanes and steps show the port of a node, also the usual one", async page => {
+  const nodes = ["127.0.0.1:8848", "127.0.0.1:8858", "127.0.0.1:8868"];
+  await addRepair(page, nodes);
+  await openTrace(page, orders.name);
+  assert.deepEqual(await page.locator(".lanes ul a").allInnerTexts(), nodes);
+  await page.getByText(`sent to ${nodes[0]}`).first().waitFor();
+});
+
 test("trace: it is only read while it is shown", async page => {
   let isRead = false;
   page.on("request", x => {

@@ -1,5 +1,5 @@
 /** The way of one change as a sequence diagram: a lane for each node, and a row for each step. */
-import { classes, NodeLink, shortNode } from "../../parts/basics";
+import { classes, NodeLink } from "../../parts/basics";
 import { vars } from "../../parts/signs";
 import { number, plural, sentence, t } from "../../words/language";
 import type { Step, Trace } from "../services/trace";
@@ -11,7 +11,7 @@ export const elapsed = (micros: number): string =>
   Math.abs(micros) < 1e6 ? `${number(micros / 1000, 1)} ms` : `${number(micros / 1e6, 2)} s`;
 
 function textOf(x: Step): string {
-  const peer = shortNode(x.peer ?? "");
+  const peer = x.peer ?? "";
   switch (x.action) {
     case "started":
       return sentence("client {0}", shortName(x.client ?? ""));
@@ -75,7 +75,7 @@ function Row({ step: x, arrow, lanes }: { step: Step; arrow: Arrow | undefined; 
         {x.offsetMicros >= 0 && "+"}
         {elapsed(x.offsetMicros)}
       </span>
-      <span class="sr">{shortNode(x.node)}</span>
+      <span class="sr">{x.node}</span>
       <div class="step-event">
         {arrow && (
           <i
@@ -103,7 +103,7 @@ export function Lanes({ steps, nodes }: { steps: Step[]; nodes: Trace["nodes"] }
           return (
             <li key={x} class={isUnknown ? "unknown" : undefined} style={vars({ "--at": i })}>
               <span>
-                <NodeLink address={x} /> {isUnknown && t("unknown")}
+                <NodeLink address={x} showsPort /> {isUnknown && t("unknown")}
               </span>
             </li>
           );
