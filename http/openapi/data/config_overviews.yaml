@@ -62,6 +62,19 @@ schemas:
       name: {type: string}
       clients: {type: string}
       rule: {type: string}
+  SyntaxCheck:
+    type: object
+    required: [format, byType, checked, broken, line, column, reason, refuses, message]
+    properties:
+      format: {type: string, nullable: true, description: Null if the configuration has no format with a check.}
+      byType: {type: boolean, description: Whether the format follows from the type instead of the name.}
+      checked: {type: boolean}
+      broken: {type: boolean, description: "If it is false, `line`, `column` and `reason` are null."}
+      line: {type: integer, nullable: true}
+      column: {type: integer, nullable: true}
+      reason: {type: string, nullable: true}
+      refuses: {type: boolean, description: Whether the namespace refuses a content with a syntax error.}
+      message: {type: string, nullable: true, description: The finding as a sentence.}
 
 operations:
   - routes:
@@ -99,4 +112,4 @@ operations:
       POST /nacre/admin/configs/check: checkConfig
     parameters: [configKeyAdmin, type.config, content]
     unlisted: [configAliases, configDetails, configAuthor, casMd5]
-    returns: {type: object}
+    returns: {$ref: SyntaxCheck}

@@ -25,6 +25,14 @@ parameters:
   digest: {type: string, example: DIGEST_OF_THE_COMPARISON, description: The `digest` that `compareDraft` returned.}
   reason: {type: string, description: "Why the draft is rejected, in up to 256 characters."}
 
+schemas:
+  ReviewChange:
+    type: object
+    required: [done]
+    properties:
+      done: {type: boolean}
+      warnings: {type: array, items: {type: string}}
+
 operations:
   - routes:
       GET /nacre/admin/review: listReviews
@@ -33,12 +41,12 @@ operations:
       PUT /nacre/admin/review: enableReview
     description: The status is 409 if authentication is off.
     parameters: [namespaceId, exemptUsers, exemptGroups]
-    returns: {type: object}
+    returns: {$ref: ReviewChange}
 
   - routes:
       DELETE /nacre/admin/review: disableReview
     parameters: [namespaceId]
-    returns: {type: object}
+    returns: {$ref: ReviewChange}
 
   - routes:
       GET /nacre/admin/drafts: listDrafts

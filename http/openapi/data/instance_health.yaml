@@ -5,6 +5,38 @@ parameters:
   dead_for: {type: string, description: "Only instances that have been unhealthy this long, such as `90s` or `7d`."}
   limit: {type: integer, default: 100, description: "How many instances to return, at most 10000."}
 
+schemas:
+  HealthCheckList:
+    type: object
+    properties:
+      targets: {type: integer, description: "All persistent instances, regardless of the filters."}
+      ours: {type: integer, description: The targets that this node checks.}
+      healthy: {type: integer, description: The healthy ones of `ours`.}
+      failing: {type: integer, description: "Those of `ours` that are still healthy, but have failed their last probe."}
+      underWay: {type: integer, description: Probes that are running.}
+      suspectsItself: {type: boolean, description: Whether this node suspects a local fault.}
+      list: {type: array, items: {$ref: HealthCheckResult}}
+      found: {type: integer, description: The total of all pages.}
+      nodes: {$ref: NodeAnswers}
+  HealthCheckResult:
+    type: object
+    description: Only the node that checks the instance reports its probes. Times are in milliseconds since 1970.
+    properties:
+      namespaceId: {type: string}
+      service: {type: string, description: As `group@@name`.}
+      cluster: {type: string}
+      instance: {type: string, description: "As `ip:port`."}
+      type: {type: string, description: "The type of the check, such as `TCP`."}
+      healthy: {type: boolean}
+      unhealthySince: {type: integer, format: int64}
+      owner: {type: string, description: The node that checks it. Only in a cluster.}
+      address: {type: string, description: What its host name was resolved to.}
+      notProbed: {type: string, description: Why it is not probed.}
+      lastResult: {type: string}
+      lastProbe: {type: integer, format: int64}
+      tookMs: {type: integer, format: int64}
+      intervalMs: {type: integer, format: int64}
+
 operations:
   - routes:
       PUT /v1/ns/health: setHealthV1
@@ -28,4 +60,4 @@ operations:
       GET /nacre/admin/health: listHealthChecks
     parameters: [service.only, dead_for, offset, limit]
     unlisted: [groupName, namespaceId.scope]
-    returns: {type: object}
+    returns: {$ref: HealthCheckList}

@@ -20,4 +20,4 @@ operations:
       GET /nacre/admin/why: explainInstances
     description: Needs `service`, `instance` or both.
     parameters: [service.only, instance, groupName, namespaceId.scope]
-    returns: {type: object}
+    returns: {$ref: Explanation}

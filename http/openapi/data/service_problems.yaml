@@ -77,5 +77,9 @@ operations:
     description: The numbers are in the order of the request. Services that the caller may not read have null.
     parameters: [namespaceId, service.many]
     listedAs: namespaceId, service (up to 100 times)
-    returns: {type: object}
+    returns:
+      type: object
+      properties:
+        subscribers: {type: array, items: {type: integer, nullable: true}}
+        nodes: {$ref: NodeAnswers}
     example: {subscribers: [2, 0]}

@@ -23,7 +23,7 @@ ALTERNATIVES = {
     "(get|delete)McpServer": {"mcpName": "weather"},
     "(get|set)ConfigCapacity": {"group": "pay", "groupName": "pay", "quota": 100},
     "(set|remove)Overrides|explainInstances": {"service": "shop", "weight": 2},
-    "submitDraft": {"content": "timeout: 3s"},
+    "submitDraft|checkConfig": {"content": "timeout: 3s"},
 }
 
 

@@ -24,6 +24,13 @@ def start_with_login(node):
 def add_example_data(node):
     config = {"dataId": "app.yaml", "groupName": "DEFAULT_GROUP", "content": "timeout: 1s"}
     instance = {"serviceName": "shop", "ip": "10.0.0.1", "port": 8080}
-    for path, fields in (("/nacos/v3/admin/cs/config", config), ("/nacos/v3/client/ns/instance", instance)):
-        status, text = node.send_form("POST", path, **fields)
-        check(status == 200, f"POST {path}: {status} {text}")
+    # The node probes it, so it has the node's own address.
+    persistent = {"serviceName": "database", "ip": "127.0.0.1", "port": node.port, "ephemeral": "false"}
+    for method, path, fields in (
+        ("POST", "/nacos/v3/admin/cs/config", config),
+        ("POST", "/nacos/v3/client/ns/instance", instance),
+        ("POST", "/nacos/v3/admin/ns/instance", persistent),
+        ("PUT", "/nacre/admin/overrides", {"service": "shop", "instance": "10.0.0.1:8080", "weight": 3}),
+    ):
+        status, text = node.send_form(method, path, **fields)
+        check(status == 200, f"{method} {path}: {status} {text}")
