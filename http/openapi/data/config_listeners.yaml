@@ -25,7 +25,10 @@ operations:
           The changed configurations, such as `app.yaml%02DEFAULT_GROUP%01`, or nothing after the timeout.
           The body is plain text, in spite of its content type.
         content:
-          # Binary, so that generated clients don't parse it as JSON.
+          # The order keeps generated clients from parsing JSON. OpenAPI Generator takes the first type, and
+          # needs binary. openapi-python-client takes the first type that it knows, and needs text.
+          "*/*": {schema: {type: string, format: binary}}
+          text/plain: {schema: {type: string}}
           application/json: {schema: {type: string, format: binary}}
 
   - routes:

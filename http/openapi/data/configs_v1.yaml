@@ -37,6 +37,8 @@ operations:
       "404":
         description: There is no such configuration. The body is plain text, in spite of its content type.
         content:
+          # Text is first, so that openapi-python-client doesn't parse JSON.
+          text/plain: {schema: {type: string}}
           application/json: {schema: {type: string, format: binary}}
 
   - routes:

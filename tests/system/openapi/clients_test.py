@@ -23,6 +23,15 @@ def test_python(run):
     play_tour(run, run.options.tools / "python", tools.HERE / "clients/tour.py", env=environment)
 
 
+def test_openapi_python_client(run):
+    folder = run.new_folder("httpx")
+    (folder / "nacre.json").write_text(run.options.document, encoding="utf-8")
+    # The generator formats its output with the ruff that is installed next to it.
+    environment = {"PATH": str(run.options.tools), "PYTHONPATH": str(folder)}
+    tools.execute("openapi-python-client", "generate", "--path=nacre.json", "--meta=none", cwd=folder, env=environment)
+    play_tour(run, run.options.tools / "python", tools.HERE / "clients/httpx_tour.py", env=environment)
+
+
 def test_java(run):
     command = ["java", *java.jvm_options(run.new_folder("java")), "-cp", "classes:lib/*"]
     play_tour(run, *command, tools.HERE / "clients/Tour.java", cwd=run.options.clients["java"])

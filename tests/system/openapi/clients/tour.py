@@ -45,3 +45,8 @@ assert [x.ip for x in instances.list_instances_v1("shop").hosts] == ["10.0.0.1"]
 assert instances.deregister_instance_v1(**instance) == "ok"
 assert configs.publish_config_v1("app.yaml", "DEFAULT_GROUP", "timeout: 9s") is True
 assert configs.get_config_v1("app.yaml", "DEFAULT_GROUP") == "timeout: 9s"
+try:
+    configs.get_config_v1("missing.yaml", "DEFAULT_GROUP")
+    sys.exit("a missing configuration was found")
+except nacre.ApiException as refusal:
+    assert (refusal.status, refusal.body.strip()) == (404, "config data not exist"), refusal
