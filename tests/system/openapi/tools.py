@@ -11,6 +11,8 @@ from tests.harness.program import require
 
 HERE = pathlib.Path(__file__).resolve().parent
 GENERATOR = "org.openapitools:openapi-generator-cli:7.16.0"
+# Later major versions need a newer Node.js than Debian 12 has.
+REDOCLY = "@redocly/cli@1.34.21"
 # As in docs/http-api.md.
 GENERATOR_OPTIONS = {
     "python": [],
@@ -34,6 +36,15 @@ def python_tools(downloads):
         fetch([folder / "bin/pip", "install", "-q", "--no-compile", "-r", requirements], folder)
 
     return installed(downloads / "openapi/tools", [requirements], install) / "bin"
+
+
+def redocly(downloads):
+    require("node", "npm")
+
+    def install(folder):
+        fetch(["npm", "install", "--prefix", ".", "--no-audit", "--no-fund", "--ignore-scripts", REDOCLY], folder)
+
+    return installed(downloads / "openapi/redocly", [REDOCLY], install) / "node_modules/.bin/redocly"
 
 
 def generator(downloads):
