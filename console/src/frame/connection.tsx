@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Status } from "../api/answers";
 import { lastAnswerAt, refresh, setPaused, type Connection } from "../api/live";
-import { Button, ButtonLink, shortNode } from "../parts/basics";
+import { Button, ButtonLink } from "../parts/basics";
 import { byCount, clock, duration, phrase, sentence, t } from "../words/language";
 import { to } from "./place";
 
@@ -29,8 +29,8 @@ export function LostLine({ connection, self }: { connection: Connection; self: s
   return (
     <div class="lost row apart">
       <span>
-        <strong role="alert">{sentence("{0} is not responding.", shortNode(self))}</strong>{" "}
-        {ageText(now)} {left > 0 && sentence("Retrying in {0}.", duration(Math.max(1000, left)))}
+        <strong role="alert">{sentence("{0} is not responding.", self)}</strong> {ageText(now)}{" "}
+        {left > 0 && sentence("Retrying in {0}.", duration(Math.max(1000, left)))}
       </span>
       <Button onClick={refresh}>{t("Retry now")}</Button>
     </div>

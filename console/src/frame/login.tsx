@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { useMe } from "../api/me";
 import { logIn, Refusal, setToken } from "../api/node";
 import { startProviderLogin } from "../api/provider";
-import { Command, shortNode, State } from "../parts/basics";
+import { Command, State } from "../parts/basics";
 import { t } from "../words/language";
 import { Logo } from "./logo";
 
@@ -48,7 +48,7 @@ export function Login({
           <Logo />
           nacre
         </h1>
-        <p class="soft">{shortNode(me.self)}</p>
+        <p class="soft">{me.self}</p>
         {hasProvider && (
           <>
             <button

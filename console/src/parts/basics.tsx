@@ -102,12 +102,9 @@ export const ConfigLink = ({
   </a>
 );
 
-/** The address of a node, without the usual port. */
-export const shortNode = (address: string): string => address.replace(/:8848$/, "");
-
-export const NodeLink = ({ address, showsPort }: { address: string; showsPort?: boolean }) => (
+export const NodeLink = ({ address }: { address: string }) => (
   <a href={to("node", address)}>
-    <code>{showsPort ? address : shortNode(address)}</code>
+    <code>{address}</code>
   </a>
 );
 

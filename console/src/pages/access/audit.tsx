@@ -12,7 +12,6 @@ import {
   Head,
   Name,
   ServiceLink,
-  shortNode,
   State,
   Tag,
   Terminal,
@@ -282,7 +281,7 @@ export const AuditPage: Page = () => {
         }
       />
       {missing.length > 0 && (
-        <p class="warns">{sentence("No response from {0}.", missing.map(shortNode).join(", "))}</p>
+        <p class="warns">{sentence("No response from {0}.", missing.join(", "))}</p>
       )}
       <div class="stack">
         <div class="row filters">

@@ -1,7 +1,7 @@
 /** Who would be refused by authentication? */
 import { useLive } from "../../api/live";
 import { answersOf, missingOf, type AllNodes } from "../../api/node";
-import { AddressLink, Name, shortNode, State, When } from "../../parts/basics";
+import { AddressLink, Name, State, When } from "../../parts/basics";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, phrase, sentence, t } from "../../words/language";
@@ -46,13 +46,13 @@ function Gap({ node, answer }: { node: string; answer: CallersAnswer }) {
       <p class="warns">
         {sentence(
           "{0} has connections from before it recorded callers. Restart these applications.",
-          shortNode(node),
+          node,
         )}
       </p>
     );
   if (answer.complete) return null;
   const since = <When at={answer.completeSince ?? Date.now()} />;
-  return <p class="warns">{phrase("The list of {0} starts {1}.", shortNode(node), since)}</p>;
+  return <p class="warns">{phrase("The list of {0} starts {1}.", node, since)}</p>;
 }
 
 export function Callers() {
@@ -78,7 +78,7 @@ export function Callers() {
         )}
       </p>
       {missing.length > 0 && (
-        <p class="warns">{sentence("No response from {0}.", missing.map(shortNode).join(", "))}</p>
+        <p class="warns">{sentence("No response from {0}.", missing.join(", "))}</p>
       )}
       {answers.map(x => (
         <Gap key={x.node} {...x} />

@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import type { Status } from "../../api/answers";
 import { useMe } from "../../api/me";
 import { to } from "../../frame/place";
-import { Choice, Command, Head, shortNode } from "../../parts/basics";
+import { Choice, Command, Head } from "../../parts/basics";
 import { phrase, t } from "../../words/language";
 
 type Way = "curl" | "Spring" | "Dubbo";
@@ -58,7 +58,7 @@ export function FirstHour({ status, children }: { status: Status; children?: Com
         <Step
           isDone
           title={t("Start a node")}
-          text={phrase("{0} is running.", <code>{shortNode(status.self)}</code>)}
+          text={phrase("{0} is running.", <code>{status.self}</code>)}
         />
         <Step
           title={t("Register a service")}

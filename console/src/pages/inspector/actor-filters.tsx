@@ -3,7 +3,6 @@ import { useEffect, useState } from "preact/hooks";
 import { statusPath, type Status } from "../../api/answers";
 import { useLive } from "../../api/live";
 import { go, replaceQuery, to } from "../../frame/place";
-import { shortNode } from "../../parts/basics";
 import { t } from "../../words/language";
 import { useSettled } from "../services/hooks";
 
@@ -21,7 +20,7 @@ export function NodeChoice({ address, query }: { address: string; query: URLSear
       >
         {members.map(x => (
           <option key={x.address} value={x.address}>
-            {shortNode(x.address)}
+            {x.address}
           </option>
         ))}
       </select>

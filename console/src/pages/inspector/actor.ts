@@ -29,14 +29,13 @@ export const hasBacklog = (x: Actor | undefined): boolean => (x?.mailboxLength ?
 /** Unlike the id, this survives a restart. */
 export const identityOf = (x: Actor): string => `${x.parent} ${x.kind} ${x.key}`;
 
-/** Services are `namespace@@group@@name`, those of Dubbo have a package, and nodes the usual port. */
+/** Services are `namespace@@group@@name`, and those of Dubbo have a package. */
 export const shortName = (key: string): string =>
   key
     .split("@@")
     .at(-1)!
     .replace(/^(?:providers|consumers):(?:\w+\.)+/, "")
-    .replace(/^\d{13}_(.+)_(\d+)$/, "$1:$2") // the id of a connection
-    .replace(/:8848$/, "");
+    .replace(/^\d{13}_(.+)_(\d+)$/, "$1:$2"); // the id of a connection
 
 export const titleOf = (x: Actor): string => `${x.kind} ${shortName(x.key)}`.trim();
 

@@ -103,7 +103,7 @@ export function Lanes({ steps, nodes }: { steps: Step[]; nodes: Trace["nodes"] }
           return (
             <li key={x} class={isUnknown ? "unknown" : undefined} style={vars({ "--at": i })}>
               <span>
-                <NodeLink address={x} showsPort /> {isUnknown && t("unknown")}
+                <NodeLink address={x} /> {isUnknown && t("unknown")}
               </span>
             </li>
           );

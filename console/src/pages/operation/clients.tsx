@@ -3,16 +3,7 @@ import { useLive } from "../../api/live";
 import { answersOf, change, missingOf, type AllNodes } from "../../api/node";
 import type { Page } from "../../frame/frame";
 import { Act } from "../../parts/act";
-import {
-  AddressLink,
-  Command,
-  Head,
-  NodeLink,
-  Section,
-  shortNode,
-  State,
-  Terminal,
-} from "../../parts/basics";
+import { AddressLink, Command, Head, NodeLink, Section, State, Terminal } from "../../parts/basics";
 import { Ask, openDialog, say } from "../../parts/dialog";
 import { Meter } from "../../parts/signs";
 import { Table } from "../../parts/table";
@@ -81,7 +72,7 @@ function Spread({ nodes }: { nodes: NodeCount[] }) {
       <div class="effect">
         {nodes.map(x => (
           <div key={x.node} class="row apart">
-            <code>{shortNode(x.node)}</code>
+            <code>{x.node}</code>
             <span>
               {number(x.clients)} → {number(each)}
             </span>
@@ -170,7 +161,7 @@ export const ClientsPage: Page = () => {
         }
       />
       {missing.length > 0 && (
-        <p class="warns">{sentence("No response from {0}.", missing.map(shortNode).join(", "))}</p>
+        <p class="warns">{sentence("No response from {0}.", missing.join(", "))}</p>
       )}
       <div class="columns">
         <div>

@@ -1,5 +1,4 @@
 /** The nodes on a circle, and the links between them. The table of members has the same data. */
-import { shortNode } from "../../parts/basics";
 import { duration, number, t } from "../../words/language";
 import type { MemberRow } from "./cluster";
 
@@ -95,7 +94,7 @@ export function ClusterMap({
               {works(x) ? (x.clients === undefined ? "–" : number(x.clients)) : t("down")}
             </text>
             <text x={left} y={isAbove ? top - 40 : top + 50} text-anchor="middle">
-              {shortNode(x.address)}
+              {x.address}
             </text>
             {x.leader && (
               <text class="faint" x={left + 42} y={top + 4}>

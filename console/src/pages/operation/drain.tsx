@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { useMe } from "../../api/me";
 import { change, get } from "../../api/node";
-import { Command, shortNode } from "../../parts/basics";
+import { Command } from "../../parts/basics";
 import { Ask, say } from "../../parts/dialog";
 import { number, phrase, plural, sentence, t } from "../../words/language";
 import type { MemberRow } from "./cluster";
@@ -33,12 +33,12 @@ function DrainProgress({ node }: { node: string }) {
     );
     return () => clearTimeout(timer);
   }, [last, node]);
-  if (!progress) return <>{sentence("Draining {0}", shortNode(node))}</>;
+  if (!progress) return <>{sentence("Draining {0}", node)}</>;
   return (
     <>
       {progress.canStop
-        ? sentence("{0} is safe to stop", shortNode(node))
-        : sentence("{0} is waiting for {1}", shortNode(node), progress.waitsFor.join(", "))}
+        ? sentence("{0} is safe to stop", node)
+        : sentence("{0} is waiting for {1}", node, progress.waitsFor.join(", "))}
     </>
   );
 }
@@ -54,7 +54,7 @@ export function Drain({
 }) {
   const takers = others.filter(x => x.state === "UP");
   const moving = node.clients ?? 0;
-  const name = shortNode(node.address);
+  const name = node.address;
   return (
     <Ask
       title={sentence("Drain {0}?", name)}
@@ -83,7 +83,7 @@ export function Drain({
             </p>
             {(moving > 0 ? takers : []).map(x => (
               <div key={x.address} class="row apart">
-                <code>{shortNode(x.address)}</code>
+                <code>{x.address}</code>
                 <span>
                   {number(x.clients ?? 0)} →{" "}
                   {number(Math.round((x.clients ?? 0) + moving / takers.length))}
@@ -100,7 +100,7 @@ export function Drain({
         </p>
       </div>
       <Command
-        text={`nacre drain --wait${node.address === self ? "" : ` --server ${shortNode(node.address)}`}`}
+        text={`nacre drain --wait${node.address === self ? "" : ` --server ${node.address}`}`}
       />
     </Ask>
   );
@@ -110,17 +110,17 @@ export function Undrain({ node }: { node: string }) {
   const { self } = useMe();
   return (
     <Ask
-      title={sentence("Undrain {0}?", shortNode(node))}
+      title={sentence("Undrain {0}?", node)}
       confirm={t("Undrain")}
       act={async () => {
         await putBack(node);
-        say(sentence("{0} is back in service", shortNode(node)));
+        say(sentence("{0} is back in service", node));
       }}
     >
       <div class="effect">
         <p>{t("New clients can connect again. Existing clients return after a rebalance.")}</p>
       </div>
-      <Command text={`nacre drain --undo${node === self ? "" : ` --server ${shortNode(node)}`}`} />
+      <Command text={`nacre drain --undo${node === self ? "" : ` --server ${node}`}`} />
     </Ask>
   );
 }

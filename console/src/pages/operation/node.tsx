@@ -4,15 +4,7 @@ import { useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import type { Page } from "../../frame/frame";
 import { to } from "../../frame/place";
-import {
-  AddressLink,
-  ButtonLink,
-  Head,
-  Section,
-  shortNode,
-  State,
-  Terminal,
-} from "../../parts/basics";
+import { AddressLink, ButtonLink, Head, Section, State, Terminal } from "../../parts/basics";
 import { Meter } from "../../parts/signs";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
@@ -165,7 +157,7 @@ export const NodePage: Page = ({ place }) => {
   const head = (answer?: preact.ComponentChildren) => (
     <Head
       crumbs={[<a href={to("cluster")}>{t("Cluster")}</a>]}
-      title={<code>{shortNode(address)}</code>}
+      title={<code>{address}</code>}
       answer={answer}
       actions={<ButtonLink href={to("actors", address)}>{t("Actors")}</ButtonLink>}
     />

@@ -1,7 +1,7 @@
 /** Whether all nodes have the same instances. */
 import { useRead } from "../../api/live";
 import { useMe } from "../../api/me";
-import { Button, NodeLink, Section, shortNode, State } from "../../parts/basics";
+import { Button, NodeLink, Section, State } from "../../parts/basics";
 import { Table, type Column } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, sentence, t } from "../../words/language";
@@ -129,13 +129,13 @@ function Differences({ of: x, self }: { of: ComparedNode; self: string }) {
   const nameOf = (side: Side | undefined) =>
     side ? `${t(side.state)}: ${side.instances.join(", ")}` : t("none");
   return (
-    <Section title={sentence("Differences on {0}", shortNode(x.node))}>
+    <Section title={sentence("Differences on {0}", x.node)}>
       <Table
-        label={sentence("Differences on {0}", shortNode(x.node))}
+        label={sentence("Differences on {0}", x.node)}
         columns={[
           { title: t("Client"), cell: y => <code>{y.client}</code> },
-          { title: shortNode(self), phone: "whole", cell: y => nameOf(y.here) },
-          { title: shortNode(x.node), phone: "whole", cell: y => nameOf(y.there) },
+          { title: self, phone: "whole", cell: y => nameOf(y.here) },
+          { title: x.node, phone: "whole", cell: y => nameOf(y.there) },
         ]}
         rows={x.differences!}
         keyOf={y => `${y.client}${y.connection}`}
