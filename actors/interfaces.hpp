@@ -49,7 +49,8 @@ using service_actor = caf::typed_actor<
   caf::reacts_to<release_first_lists>,
   caf::reacts_to<first_push_due>,
   caf::reacts_to<rendering_due>,
-  // INTERNAL: stop if the service is no longer used; ask shards again that have not answered.
+  caf::reacts_to<rows_overdue>,
+  // INTERNAL: stop if the service is no longer used.
   caf::reacts_to<caf::tick_atom>>::extend_with<status_actor>;
 
 /// One per node: supervises the services. It doesn't spawn them, see `service_registry.hpp`.

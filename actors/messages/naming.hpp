@@ -95,6 +95,9 @@ struct first_push_due {
 /// INTERNAL: the subscribers of a long list have waited long enough to share its rendering.
 struct rendering_due {};
 
+/// INTERNAL: a restarted service asks the shards again that have not answered.
+struct rows_overdue {};
+
 /// The service was removed, with its settings. Instances that were registered since then stay, and
 /// create it again.
 struct delete_service {

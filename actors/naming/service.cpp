@@ -434,7 +434,12 @@ void service_state::ask_silent_shards() {
   for (std::size_t i = 0; i < rebuild->heard.size(); ++i)
     if (!rebuild->heard[i])
       self->send(context->naming.shards[i].get(), service_asks_rows{table->key()});
-  self->delayed_send(self, rebuild_retry, caf::tick_atom_v);
+  self->delayed_send(self, rebuild_retry, rows_overdue{});
+}
+
+void service_state::on(const rows_overdue&) {
+  if (rebuild)
+    ask_silent_shards();
 }
 
 void service_state::take_connection_rows(const service_view& last) {
@@ -520,8 +525,6 @@ void service_state::note_use() {
 }
 
 void service_state::on(const caf::tick_atom&) {
-  if (rebuild)
-    return ask_silent_shards();
   end_watched = false;
   if (table->is_present())
     return;

@@ -36,6 +36,7 @@ struct service_state : actor_state, numerous_tag {
   void on(const verify_connection& msg);
   void on(const client_moved& msg);
   void on(const shard_gives_rows& msg);
+  void on(const rows_overdue& msg);
   void on(const caf::tick_atom& msg);
 
   std::string key() const { return table->key()->full_name(); }

@@ -85,6 +85,19 @@ TEST_CASE("a service stays ephemeral or persistent (Nacos EphemeralClientOperati
   CHECK(node.shown("s") == "10.0.0.1+");
 }
 
+TEST_CASE("the actor of an empty service also stops if it has been restarted") {
+  node_fixture node;
+  node.register_instance("s", "10.0.0.1");
+  node.settle();
+  node.deregister("s", "10.0.0.1");
+  node.settle();
+  caf::anon_send_exit(node.context->naming.directory.find_actor(node.key("s")->view()),
+                      caf::exit_reason::kill);
+  node.settle();
+  node.advance(65s, 1s);
+  CHECK(node.context->naming.directory.size() == 0);
+}
+
 TEST_CASE("an empty service is removed from the lists after its term, and its actor stops") {
   node_fixture node;
   node.register_instance("s", "10.0.0.1");
