@@ -68,8 +68,9 @@ lease_ptr connection_client_state::new_lease(const service_ref& service) {
 bool connection_client_state::send_publish(const publication_ptr& x, change_cause cause,
                                            ticket_ptr answer) {
   bool is_request = cause.why == change_reason::request;
-  cause.first =
-    first_step_of<connection_client_state, registration_started>(context->clock.precise_wall());
+  if (is_request) // otherwise, it only repeats an earlier one for a repair
+    cause.first =
+      first_step_of<connection_client_state, registration_started>(context->clock.precise_wall());
   return send_to_service(
     self, context, x->lease->service,
     client_register_service{x, std::move(cause), std::move(answer), is_request}, is_request);
