@@ -64,13 +64,11 @@ void restart_one_actor(call& c) {
   auto supervisor = answer.root()["supervisor"];
   auto text = "Actor " + cell(answer.root()["failedId"]) + " (" + actor_title(actor)
               + ") failed: " + cell(actor["lastFailure"]) + ".\n";
-  text += "Its supervisor " + cell(supervisor["id"]) + " (" + actor_title(supervisor) + ") ";
-  if (actor["state"].string() == "restarting")
-    text += "delays the restart, because the actor has failed repeatedly.\n";
-  else
-    text += "restarted it as actor " + cell(actor["id"]) + ": "
-            + with_visible_characters(cell(actor["summary"])) + ".\n";
-  c.show(json, text + "Restarts so far: " + cell(actor["restarts"]) + ".\n");
+  text += "Its supervisor " + cell(supervisor["id"]) + " (" + actor_title(supervisor)
+          + ") restarted it as actor " + cell(actor["id"]) + ": "
+          + with_visible_characters(cell(actor["summary"])) + ".\n";
+  c.show(json,
+         text + "It has been restarted " + counted(integer(actor["restarts"]), "time") + ".\n");
 }
 
 /// No error, because a kind such as `service` may have no actors at the moment.

@@ -16,7 +16,7 @@ enum class ec : std::uint8_t {
   kind_conflict,
   service_not_found,
   no_such_actor,
-  /// Operators may not restart actors of this kind.
+  /// Operators may not restart this actor.
   not_restartable,
   service_exists,
   service_not_empty,

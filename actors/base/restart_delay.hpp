@@ -21,10 +21,14 @@ public:
       failures_ = 0;
     last_ = now;
     ++restarts_;
-    if (failures_++ == 0)
-      return std::chrono::milliseconds(0);
-    return std::min(delay_max, milliseconds(50ll << std::min(failures_ - 2, 10u)));
+    delay_ = failures_++ == 0
+               ? milliseconds(0)
+               : std::min(delay_max, milliseconds(50ll << std::min(failures_ - 2, 10u)));
+    return delay_;
   }
+
+  /// Until when another failure would have to wait longer than `of_a_loop`.
+  steady_time loops_until() const { return delay_ >= of_a_loop ? last_ + forget_after : never; }
 
   /// Number of restarts so far.
   std::uint32_t restarts() const { return restarts_; }
@@ -33,6 +37,7 @@ private:
   static constexpr milliseconds forget_after{60'000};
 
   steady_time last_{};
+  milliseconds delay_{};
   std::uint32_t failures_ = 0;
   std::uint32_t restarts_ = 0;
 };

@@ -29,6 +29,8 @@ struct start_info {
   std::string last_failure;
   /// When it failed.
   steady_time last_failure_at = never;
+  /// See `restart_delay`.
+  steady_time loops_until = never;
 };
 
 /// Null if the actor starts for the first time and was not spawned by its supervisor.
@@ -205,7 +207,7 @@ public:
       return std::make_shared<const start_info>(start_info{self_->id(), 0, ""});
     auto& x = i->second;
     return std::make_shared<const start_info>(
-      start_info{self_->id(), x.delay.restarts(), x.reason, x.at});
+      start_info{self_->id(), x.delay.restarts(), x.reason, x.at, x.delay.loops_until()});
   }
 
   /// @param text returns the text of a child's key

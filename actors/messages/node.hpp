@@ -85,6 +85,8 @@ struct measure_actors {};
 /// Asks the `inspector` to make an actor fail, and to report how its supervisor brings it back.
 struct restart_actor {
   std::uint64_t id = 0;
+  /// The answer has to go back through another node.
+  bool is_relayed = false;
   /// Completed with `ec::none` and the JSON as text.
   ticket_ptr answer;
 };

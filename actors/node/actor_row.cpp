@@ -1,6 +1,6 @@
 #include "actors/node/actor_row.hpp"
 
-#include "actors/node/restartable_kinds.hpp"
+#include "actors/node/restart_rules.hpp"
 
 namespace nacre {
 

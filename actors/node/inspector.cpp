@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "actors/node/node.hpp"
-#include "actors/node/restartable_kinds.hpp"
+#include "actors/node/restart_rules.hpp"
 
 namespace nacre {
 
@@ -20,7 +20,7 @@ constexpr auto patience = 1s;
 /// Maximum number of members of a numerous kind in an outline.
 constexpr std::size_t members_max = 8;
 
-/// How long the answer to a restart waits for the new actor. Less than a relaying node waits.
+/// How long the answer to a restart waits for the new actor.
 constexpr auto restart_patience = 3s;
 constexpr auto restart_check_interval = 20ms;
 
@@ -396,17 +396,24 @@ caf::result<found_actor> inspector_state::on(const find_actor& msg) {
 }
 
 void inspector_state::on(const restart_actor& msg) {
-  find(msg.id, [this, msg](const listed* x) {
-    if (!x)
-      return complete(msg.answer,
-                      {ec::no_such_actor, "no running actor has the id " + std::to_string(msg.id)});
-    auto& [actor, kind, key] = x->child;
-    if (!can_restart(kind->name))
-      return complete(msg.answer, {ec::not_restartable, why_no_restart(kind->name)});
-    self->send_exit(actor, requested_failure());
-    self->send(
-      self, await_successor{msg, kind, key, x->parent, context->clock.steady() + restart_patience});
+  walk_briefly([this, msg](const walk_ptr& walk) {
+    bool is_looping = std::ranges::any_of(walk->troubled, [&](const listed& x) {
+      return x.id == msg.id && x.failures && context->clock.steady() < x.failures->loops_until;
+    });
+    find(msg.id, [this, msg, is_looping](const listed* x) { restart(msg, x, is_looping); });
   });
+}
+
+void inspector_state::restart(const restart_actor& msg, const listed* found, bool is_looping) {
+  if (!found)
+    return complete(msg.answer,
+                    {ec::no_such_actor, "no running actor has the id " + std::to_string(msg.id)});
+  auto& [actor, kind, key] = found->child;
+  if (auto why = why_no_restart({kind->name, msg.is_relayed, is_looping}); !why.empty())
+    return complete(msg.answer, {ec::not_restartable, std::move(why)});
+  self->send_exit(actor, requested_failure());
+  auto until = context->clock.steady() + restart_patience;
+  self->send(self, await_successor{msg, kind, key, found->parent, until});
 }
 
 /// A supervisor lists its failed children as troubled, also once they run again.
@@ -415,16 +422,16 @@ void inspector_state::on(const await_successor& msg) {
     auto supervisor = std::ranges::find(walk->rows, msg.parent, &listed::id);
     auto next = std::ranges::find_if(walk->troubled, [&](const listed& x) {
       return x.parent == msg.parent && x.child.kind == msg.kind && x.child.key == msg.key
-             && (!x.child.actor || x.id != msg.order.id);
+             && x.child.actor && x.id != msg.order.id;
     });
-    bool has_failed = supervisor != walk->rows.end() && next != walk->troubled.end();
-    if (!(has_failed && next->child.actor) && context->clock.steady() < msg.until)
-      return self->delayed_send(self, restart_check_interval, msg);
-    if (has_failed)
-      return report_restart(msg, *supervisor, *next);
-    complete(msg.order.answer,
-             {ec::unavailable,
-              "the actor was told to fail, but its supervisor has reported no failure yet"});
+    if (supervisor != walk->rows.end() && next != walk->troubled.end())
+      report_restart(msg, *supervisor, *next);
+    else if (context->clock.steady() < msg.until)
+      self->delayed_send(self, restart_check_interval, msg);
+    else
+      complete(msg.order.answer,
+               {ec::unavailable,
+                "the actor was told to fail, but its supervisor has not reported a restart yet"});
   });
 }
 

@@ -7,6 +7,7 @@
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
+#include "http/server/internal_read.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -87,7 +88,9 @@ std::optional<reply> show_actor(http_call& c) {
 std::optional<reply> order_restart(http_call& c) {
   auto path = c.request.uri;
   auto id = id_at_end_of(path.substr(0, path.rfind("/restart")));
-  caf::anon_send(c.context().work.inspector.get(), restart_actor{id, c.later(report_or_error)});
+  bool is_relayed = c.internal() && c.internal()->is_relayed;
+  caf::anon_send(c.context().work.inspector.get(),
+                 restart_actor{id, is_relayed, c.later(report_or_error)});
   return std::nullopt;
 }
 

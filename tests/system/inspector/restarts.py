@@ -1,6 +1,5 @@
 """`nacre actors ID --restart`: who may use it, on which actors, and what it shows."""
 
-import json
 import re
 
 from tests.harness.checks import check, check_equal, wait_for
@@ -76,6 +75,8 @@ def test_another_node_passes_a_restart_on(site):
     other.await_login("nacos", "secret")
     check_equal(restart(node, engine, node=other.address)[0], 403, "the status without a login")
     check_equal(restart(node, engine, node=other.address, accessToken=admin)[0], 200, "the status")
+    peer = actor(other, "distro-peer", node.address)
+    check_equal(restart(node, peer, node=other.address, accessToken=admin)[0], 409, "the status for their link")
     check_equal([actor(x, "push-engine")["restarts"] for x in (node, other)], [0, 1], "the restarts")
 
 
@@ -91,19 +92,10 @@ def test_other_kinds_and_unknown_ids_are_refused(site):
     check_equal([x["kind"] for x in node.get(ACTORS)["actors"] if x["restarts"]], ["push-engine"], "failed actors")
 
 
-def test_repeated_restarts_are_delayed(site):
+def test_a_fifth_restart_in_a_row_is_refused(site):
     node = standalone(site)
     admin = create_admin(node)
     site.provide(FIRST)
-
-    def is_delayed():
-        row = actor(node, "service")
-        if row["state"] != "running":
-            return False
-        status, text = restart(node, row, accessToken=admin)
-        check_equal((status, listed(node)), (200, [FIRST]), text)
-        return json.loads(text)["actor"]["state"] == "restarting"
-
-    wait_for(is_delayed, "a delay outlasts the request")
-    wait_for(lambda: actor(node, "service")["state"] == "running", "the service runs again")
-    check_equal(listed(node), [FIRST], "the list")
+    statuses = [restart(node, actor(node, "service"), accessToken=admin)[0] for _ in range(5)]
+    check_equal((statuses, listed(node)), ([200] * 4 + [409], [FIRST]), "the statuses, and the list")
+    check_equal(restart(node, actor(node, "push-engine"), accessToken=admin)[0], 200, "the status for another actor")

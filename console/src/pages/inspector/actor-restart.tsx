@@ -20,18 +20,15 @@ function Restart({ actor, node }: Target) {
       confirm={t("Restart")}
       act={async () => {
         const done = await change<{ supervisor: Actor; actor: Actor }>("POST", path, { node });
-        const names = [titleOf(done.supervisor), titleOf(done.actor)];
-        say(
-          done.actor.state === "restarting"
-            ? sentence("{0} will restart {1} after a delay", ...names)
-            : sentence("{0} restarted {1}", ...names),
-        );
+        say(sentence("{0} restarted {1}", titleOf(done.supervisor), titleOf(done.actor)));
       }}
     >
       <div class="effect">
         <p class="strong">{t("The actor fails, and its supervisor starts a new one.")}</p>
         <p class="soft">
-          {t("This counts as a failure. Repeated restarts are delayed, and can trigger alerts.")}
+          {t(
+            "This counts as a failure. Calls in progress may fail, and repeated restarts trigger an alert.",
+          )}
         </p>
       </div>
       <Command text={`nacre actors ${actor.id} --restart${node ? ` --server ${node}` : ""}`} />

@@ -32,10 +32,9 @@ export const inspector: Readonly<Record<string, string>> = {
   "Log in as an administrator to restart it": "以管理员身份登录后可重启",
   "The actor fails, and its supervisor starts a new one.":
     "该 Actor 会失败，随后由其监督者启动一个新的。",
-  "This counts as a failure. Repeated restarts are delayed, and can trigger alerts.":
-    "这会计为一次故障。反复重启会被延迟，并可能触发告警。",
+  "This counts as a failure. Calls in progress may fail, and repeated restarts trigger an alert.":
+    "这会计为一次故障。正在进行的调用可能失败，反复重启会触发告警。",
   "{0} restarted {1}": "{0} 已重启 {1}",
-  "{0} will restart {1} after a delay": "{0} 将在延迟后重启 {1}",
   Tree: "树状图",
   List: "列表",
   Kind: "类型",

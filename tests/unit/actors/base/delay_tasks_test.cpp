@@ -314,4 +314,15 @@ TEST_CASE("the delay of restarts is reset after a minute without failures") {
   CHECK(delay.restarts() == 5);
 }
 
+TEST_CASE("a loop of failures starts with the fourth, and ends a minute after the last") {
+  restart_delay delay;
+  for (int i = 0; i < 3; ++i)
+    delay.next(at(i));
+  CHECK(delay.loops_until() == never);
+  delay.next(at(1'000));
+  CHECK(delay.loops_until() == at(61'000));
+  CHECK(delay.next(at(61'001)) == milliseconds(0));
+  CHECK(delay.loops_until() == never);
+}
+
 TEST_SUITE_END();
