@@ -150,6 +150,16 @@ def test_a_registration_over_grpc_and_its_end_are_traced(site):
     check_equal((change["what"], change["reason"]), ("removed", "connection closed"), change)
 
 
+def test_a_replaced_instance_is_no_removal(site):
+    node = site.node()
+    node.start()
+    sdk = site.sdk(node)
+    for ip in (FIRST, SECOND):
+        sdk.register(SERVICE, ip)
+    check_equal([(x["what"], x["instances"]) for x in trace(node)["changes"]], [("registered", 1), ("updated", 2)],
+                "the changes")
+
+
 def test_persistent_instances_and_overrides_start_with_their_commit(site):
     node = subscribed_cluster(site, ephemeral="false")[0]
     site.provide(SECOND, ephemeral="false")
