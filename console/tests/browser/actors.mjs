@@ -57,6 +57,7 @@ test("actors: a restart on another node shows the new actor", async page => {
   await button(page.getByRole("dialog"), "Restart").click();
   await page.getByText(`distro-peer ${first} restarted distro-verify ${first}`).waitFor();
   await selected(page).getByText("requested by an administrator").waitFor();
+  await page.getByText(`nacre actors --server ${second}`).waitFor();
 });
 
 test("actors: the list has pages", async page => {

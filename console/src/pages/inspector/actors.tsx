@@ -87,6 +87,8 @@ const Actors: Page = ({ place: { name, query } }) => {
     if (tab === "messages") go(to("actors", name));
     choose(x);
   };
+  const commands =
+    tab === "messages" ? ["nacre actors --messages"] : ["nacre actors", `nacre actors ${shown.id}`];
   const showPart = (x: Part) =>
     x.actor ? choose(x.actor) : go(to("actors", name, { tab: "list", kind: x.kind }));
   return (
@@ -114,11 +116,7 @@ const Actors: Page = ({ place: { name, query } }) => {
         )}
       </div>
       <Terminal
-        commands={
-          tab === "messages"
-            ? ["nacre actors --messages"]
-            : ["nacre actors", `nacre actors ${shown.id}`]
-        }
+        commands={commands.map(x => (node ? `${x} --server ${node}` : x))}
       />
     </>
   );
