@@ -5,16 +5,15 @@ import contextlib
 import signal
 import time
 
-from tests.harness.checks import SLOWNESS, TIMEOUT_S, check, check_equal, throughout, wait_for
+from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
 from tests.harness.commands import UNHEALTHY, Command
 from tests.harness.processes import PROCESSES
 from tests.system.inspector.site import FIRST, SECOND, SERVICE, currency, listed, trace_path
 from tests.system.process.udp_push import Subscriber
 
 OVERRIDES = "/nacre/admin/overrides"
-# The tests would otherwise wait 45 s for clients that move.
-MOVE_S = 12 * SLOWNESS
-SHORT_MOVE = f"nacre.cluster.dead-clients-after-ms={MOVE_S * 1000}"
+# How long a command waits for clients that move.
+MOVE_S = 45
 # A command polls several times within this time.
 WATCHED_S = 2
 
@@ -142,7 +141,7 @@ def check_awaits_a_late_subscriber(site, node, cause):
 
 def cluster_with_subscriber(site):
     """@returns a node, and the one of the subscriber"""
-    first, _, last = site.cluster(SHORT_MOVE)
+    first, _, last = site.cluster()
     site.provide(FIRST, SECOND)
     site.subscriber(last, "billing")
     return first, last
@@ -151,7 +150,7 @@ def cluster_with_subscriber(site):
 def test_the_clients_of_a_restarted_node_are_awaited_even_if_it_lost_its_disk(site):
     node, restarted = cluster_with_subscriber(site)
     restarted.stop()
-    restarted.start(settings=[SHORT_MOVE])
+    restarted.start()
     check_awaits_a_late_subscriber(site, node, f"{restarted.address} has restarted")
 
 
@@ -159,7 +158,7 @@ def test_the_clients_of_a_restarted_single_node_are_awaited(site):
     node = site.node()
     node.start()
     node.stop()
-    node.start(same_data=True, settings=[SHORT_MOVE])
+    node.start(same_data=True)
     site.provide(FIRST, SECOND)
     check_awaits_a_late_subscriber(site, node, "has restarted")
 

@@ -8,8 +8,6 @@ from tests.system.inspector.site import FIRST, SECOND, SERVICE, currency, listed
 
 # For commands that must fail.
 GIVES_UP_S = 6 * SLOWNESS
-# Ends before a node closes a silent connection, which takes no longer with sanitizers.
-STILL_CONNECTED_S = 6
 # A command polls several times within this time.
 WATCHED_S = 2
 SURVEY_S = 5
@@ -38,12 +36,18 @@ def test_a_frozen_node_is_never_done(site):
 def test_a_frozen_subscriber_is_named(site):
     first, second, third = provided_cluster(site)
     site.subscriber(second, "mall")
-    site.subscriber(third, "billing", acknowledges=False)
+    frozen = site.subscriber(third, "billing", acknowledges=False)
     check_equal(currency(first), [("billing", True), ("mall", True)], "the answer to a subscription counts")
-    for command in (offline(first, STILL_CONNECTED_S).ends(UNHEALTHY), Command(first, "trace", SERVICE).ends()):
+
+    def finish(command, status=0):
+        """The node would close a connection that is silent for long."""
+        wait_for(lambda: frozen.call("HealthCheckRequest", {}) and command.process.poll() is not None, "its end")
+        return command.ends(status)
+
+    for command in (finish(offline(first, GIVES_UP_S), UNHEALTHY), finish(Command(first, "trace", SERVICE))):
         check("billing at 127.0.0.1" in command.lines_with("Late:") and not command.lines_with("mall"), command)
     check_equal(listed(third), [FIRST], "the instance stays offline")
-    command = Command(first, "subscribers", SERVICE).ends()
+    command = finish(Command(first, "subscribers", SERVICE))
     check("late for" in command.lines_with("billing") and command.lines_with("mall").endswith("current"), command)
 
 
