@@ -79,15 +79,9 @@ bool same_settings(const service_metadata& a, const service_metadata& b) {
 } // namespace
 
 void add_to_step(trace_step& step, const change& x) {
-  auto adds_or_removes = [](change_kind what) {
-    return what == change_kind::registered || what == change_kind::removed;
-  };
   if (!step.what)
     step.what = x.what;
-  bool replaces = step.what != x.what && adds_or_removes(*step.what) && adds_or_removes(x.what);
-  if (replaces)
-    step.what = change_kind::updated;
-  else if (step.what != x.what || x.about.empty() || x.what == change_kind::cluster_changed)
+  if (step.what != x.what || x.about.empty() || x.what == change_kind::cluster_changed)
     return;
   auto comma = x.about.find(',');
   if (step.count++ == 0)
