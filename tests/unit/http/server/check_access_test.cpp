@@ -228,16 +228,17 @@ TEST_CASE("only probes, metrics, the start page and what leads to a login are op
   CHECK(open == expected);
 }
 
-TEST_CASE("without authentication, only the management of users needs a login") {
+TEST_CASE("without authentication, only user management and restarts of actors need a login") {
   protected_api node{options()};
   for (auto& x : all_requests()) {
     CAPTURE(x.target);
-    bool manages_users =
+    bool needs_user =
       (x.target.find("/auth") != x.target.npos || x.target.starts_with("/nacre/admin/account-links")
-       || x.target.starts_with("/nacre/admin/callers"))
+       || x.target.starts_with("/nacre/admin/callers")
+       || x.target.starts_with("/nacre/admin/actors/x/restart"))
       && x.needed.what != protection::kind::open;
-    CHECK(node.result("", x.method, x.target) == (manages_users ? "user not found!" : "passed"));
-    CHECK((node.result("invalid", x.method, x.target) == "passed") != manages_users);
+    CHECK(node.result("", x.method, x.target) == (needs_user ? "user not found!" : "passed"));
+    CHECK((node.result("invalid", x.method, x.target) == "passed") != needs_user);
   }
 }
 
