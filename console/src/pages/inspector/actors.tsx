@@ -115,9 +115,7 @@ const Actors: Page = ({ place: { name, query } }) => {
           </div>
         )}
       </div>
-      <Terminal
-        commands={commands.map(x => (node ? `${x} --server ${node}` : x))}
-      />
+      <Terminal commands={commands.map(x => (node ? `${x} --server ${node}` : x))} />
     </>
   );
 };
