@@ -7,6 +7,7 @@ import signal
 
 from tests.harness.checks import Failed, check, check_equal, wait_for
 from tests.harness.commands import NOT_FOUND, UNHEALTHY, Command
+from tests.harness.grpc_wire import registration
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT
 from tests.system.inspector.site import ACTORS, FIRST, SECOND, SERVICE, crash, currency, listed, trace, trace_path
@@ -158,6 +159,23 @@ def test_a_replaced_instance_is_no_removal(site):
         sdk.register(SERVICE, ip)
     check_equal([(x["what"], x["instances"]) for x in trace(node)["changes"]], [("registered", 1), ("updated", 2)],
                 "the changes")
+
+
+def test_a_repeated_registration_shows_no_request(site):
+    """A connection repeats it for a service that was down."""
+    node = site.cluster(last_binary=site.run.options.test_node)[-1]
+    site.provide(FIRST)
+    sdk, attempts = site.sdk(node), itertools.count(1)
+
+    def repeated():
+        crash(node, "service", SERVICE, attempt := next(attempts))
+        ip = f"127.0.8.{attempt}"
+        sdk.try_to_call("InstanceRequest", registration(SERVICE, ip))
+        wait_for(lambda: ip in listed(node), "the service has the instance")
+        return [x for x in trace(node)["changes"] if x.get("reason") == "restart"]
+
+    [change] = wait_for(repeated, "a registration while the service is down")
+    check_equal(change["steps"][0]["actor"], "service", change)
 
 
 def test_persistent_instances_and_overrides_start_with_their_commit(site):
