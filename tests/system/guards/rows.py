@@ -61,4 +61,5 @@ class Switches:
         of_api = (admin if row.path.startswith("/v3/admin/")
                   else console if row.path.startswith("/v3/console/") else self.enabled)
         of_administrators = row.needs == "administrator" and (self.enabled or admin or console)
-        return row.needs != "nothing" and (of_port or of_api or of_administrators or row.topic in USER_MANAGEMENT)
+        always = row.topic in USER_MANAGEMENT or (row.topic == "Actors" and row.path.endswith("/restart"))
+        return row.needs != "nothing" and (of_port or of_api or of_administrators or always)
