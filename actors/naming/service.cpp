@@ -219,7 +219,8 @@ void service_state::remember_change(const publication* before, const publication
   if (is_connection(lease->client.kind)) { // only connections can publish several instances
     auto is_listed = [this](const instance& x) { return table->has_address_of(x); };
     auto changes = instance_changes(before, now, is_listed);
-    bool is_mixed = std::ranges::any_of(changes, [&](auto& x) { return x.what != changes.front().what; });
+    bool is_mixed =
+      std::ranges::any_of(changes, [&](auto& x) { return x.what != changes.front().what; });
     for (auto& x : changes) {
       add_to_step(step, {is_mixed ? change_kind::updated : x.what, x.about});
       remember(x.what, cause, lease, std::move(x.about));
