@@ -79,14 +79,15 @@ def test(run):
             await_list(members, users, ips, f"the restart of {kind} {key} on {node.address}")
     steps = [step for x in members for step in x.get(f"/nacre/admin/services/{SERVICE}/trace")["steps"]]
     check(any(x["action"] in ("compared", "requested") for x in steps), "a restart has dropped a pending change")
+    for x in users:  # before any of them stops, which removes its instance
+        complete = [watch.wanted <= heard for heard in x.lists()]
+        check(all(complete[complete.index(True):]), f"the listener of {x.kit.name} never misses a provider")
     watch.stop()
     wrong = watch.wrong
     for x in users:
         x.stop()
         print(f"{x.kit.name}: {x.calls} calls, the longest took {x.longest_s:.1f} s", flush=True)
         wrong += [f"{x.kit.name}: {text}" for text in x.wrong]
-        complete = [watch.wanted <= heard for heard in x.lists()]
-        check(all(complete[complete.index(True):]), f"the listener of {x.kit.name} never misses a provider")
     for x in members:
         wrong += check_published(x, users)
     check(not wrong, "\n  ".join(wrong[:50]))
