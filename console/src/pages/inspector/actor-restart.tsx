@@ -39,7 +39,7 @@ function Restart({ actor, node }: Target) {
 export function RestartButton(target: Target) {
   const me = useMe();
   if (!me.admin || !target.actor.restartable || target.actor.state === "restarting") return null;
-  // Without authentication, everybody may do what administrators do, except for this and users.
+  // Without authentication, `admin` is true for everyone, but a restart still needs a login.
   if (!me.user) return <a href={to("users")}>{t("Log in as an administrator to restart it")}</a>;
   return <Button onClick={() => openDialog(<Restart {...target} />)}>{t("Restart…")}</Button>;
 }
