@@ -10,6 +10,7 @@
 #include "cli/progress.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/visible_text.hpp"
 #include "protocol/text/text.hpp"
 
@@ -75,11 +76,8 @@ void restart_one_actor(call& c) {
 void warn_of_unknown_kind(const std::string& kind, const std::set<std::string>& kinds) {
   if (kind.empty() || kinds.contains(kind))
     return;
-  std::string names;
-  for (auto& x : kinds)
-    names += (names.empty() ? "" : ", ") + x;
   std::cerr << "warning: nothing matches the kind " << printable(kind)
-            << ". Available kinds: " << with_visible_characters(names) << '\n';
+            << ". Available kinds: " << with_visible_characters(join_list(kinds, ", ")) << '\n';
 }
 
 std::string wanted_kind(const call& c) {

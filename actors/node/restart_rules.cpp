@@ -1,21 +1,17 @@
 #include "actors/node/restart_rules.hpp"
 
 #include <algorithm>
+#include <array>
+
+#include "config/join_list.hpp"
 
 namespace nacre {
 
 namespace {
 
 /// tests/clients/sdks/actor_restarts_test.py restarts each of them under real clients.
-constexpr std::string_view restartable_kinds[] = {"service",     "push-engine",   "distro-peer",
-                                                  "distro-sync", "distro-verify", "distro-load"};
-
-std::string restartable_kinds_text() {
-  std::string text;
-  for (auto x : restartable_kinds)
-    text.append(text.empty() ? "" : ", ").append(x);
-  return text;
-}
+constexpr auto restartable_kinds = std::to_array<std::string_view>(
+  {"service", "push-engine", "distro-peer", "distro-sync", "distro-verify", "distro-load"});
 
 } // namespace
 
@@ -24,7 +20,8 @@ bool can_restart(std::string_view kind) { return std::ranges::count(restartable_
 std::string why_no_restart(const restart_case& x) {
   if (!can_restart(x.kind))
     return "restarting an actor of kind " + std::string(x.kind)
-           + " could interrupt clients. These kinds can be restarted: " + restartable_kinds_text();
+           + " could interrupt clients. These kinds can be restarted: "
+           + join_list(restartable_kinds, ", ");
   if (x.is_relayed && x.kind == "distro-peer")
     return "this restart interrupts a link between nodes. Send it directly to the actor's node";
   if (x.is_looping)
