@@ -27,6 +27,7 @@ actor_status status_of(Self* self, const status_request& msg) {
     status.restarts = state.origin->restarts;
     status.last_failure = state.origin->last_failure;
     status.last_failure_at = state.origin->last_failure_at;
+    status.loops_until = state.origin->loops_until;
   }
   status.age_ms =
     std::chrono::duration_cast<std::chrono::milliseconds>(self->clock().now() - state.started)

@@ -41,6 +41,8 @@ struct actor_status {
   std::string last_failure;
   /// `never` if none has failed.
   steady_time last_failure_at = never;
+  /// See `restart_delay`.
+  steady_time loops_until = never;
   std::int64_t age_ms = 0;
   /// A JSON object; empty unless asked for.
   std::string details;

@@ -396,24 +396,23 @@ caf::result<found_actor> inspector_state::on(const find_actor& msg) {
 }
 
 void inspector_state::on(const restart_actor& msg) {
-  walk_briefly([this, msg](const walk_ptr& walk) {
-    bool is_looping = std::ranges::any_of(walk->troubled, [&](const listed& x) {
-      return x.id == msg.id && x.failures && context->clock.steady() < x.failures->loops_until;
+  find(msg.id, [this, msg](const listed* x) {
+    if (!x)
+      return complete(msg.answer,
+                      {ec::no_such_actor, "no running actor has the id " + std::to_string(msg.id)});
+    ask(*x, false, [this, msg, who = *x](const actor_row& row) {
+      restart(msg, who, context->clock.steady() < row.loops_until);
     });
-    find(msg.id, [this, msg, is_looping](const listed* x) { restart(msg, x, is_looping); });
   });
 }
 
-void inspector_state::restart(const restart_actor& msg, const listed* found, bool is_looping) {
-  if (!found)
-    return complete(msg.answer,
-                    {ec::no_such_actor, "no running actor has the id " + std::to_string(msg.id)});
-  auto& [actor, kind, key] = found->child;
+void inspector_state::restart(const restart_actor& msg, const listed& who, bool is_looping) {
+  auto& [actor, kind, key] = who.child;
   if (auto why = why_no_restart({kind->name, msg.is_relayed, is_looping}); !why.empty())
     return complete(msg.answer, {ec::not_restartable, std::move(why)});
   self->send_exit(actor, requested_failure());
   auto until = context->clock.steady() + restart_patience;
-  self->send(self, await_successor{msg, kind, key, found->parent, until});
+  self->send(self, await_successor{msg, kind, key, who.parent, until});
 }
 
 /// A supervisor lists its failed children as troubled, also once they run again.

@@ -63,7 +63,7 @@ private:
   template <class F>
   void ask(const listed& who, bool detailed, F use);
 
-  void restart(const restart_actor& msg, const listed* found, bool is_looping);
+  void restart(const restart_actor& msg, const listed& who, bool is_looping);
   void report_restart(const await_successor& msg, const listed& supervisor,
                       const listed& successor);
 
