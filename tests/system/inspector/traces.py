@@ -161,6 +161,18 @@ def test_a_replaced_instance_is_no_removal(site):
                 "the changes")
 
 
+def test_a_batch_counts_all_instances_that_it_changes(site):
+    node = site.node()
+    node.start()
+    sdk = site.sdk(node)
+    for numbers, weight in ((range(1, 13), 1), (range(8, 20), 1), (range(8, 19), 2), (range(8, 12), 2)):
+        instances = [{"ip": f"10.0.0.{x}", "port": 8080, "weight": weight} for x in numbers]
+        sdk.call("BatchInstanceRequest",
+                 {"serviceName": SERVICE, "type": "batchRegisterInstance", "instances": instances})
+    check_equal([(x["what"], x["instances"]) for x in trace(node)["changes"]],
+                [("registered", 12), ("updated", 14), ("updated", 12), ("removed", 7)], "the changes")
+
+
 def test_a_repeated_registration_shows_no_request(site):
     """A connection repeats it for a service that was down."""
     node = site.cluster(last_binary=site.run.options.test_node)[-1]
