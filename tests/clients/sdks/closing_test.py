@@ -26,6 +26,8 @@ GROUP, PASSWORD = "DEFAULT_GROUP", "Closing-test-1"
 DRAIN_ENDS_WITHIN_S = 180 + TIMEOUT_S
 # Two periods in which Java 1.4 queries its services, in case a refused subscriber is only late.
 WATCHED_S = 20
+# A long poll of Java 1.4 counts as a call until its timeout, even if the application has stopped.
+LONG_POLL_S = 30
 # How the SDKs report a missing login or permission. Go gives no reason for a refused registration.
 REFUSAL = re.compile(r"\b403\b|user not found|token invalid|authorization failed|access token failed|'refused'")
 
@@ -284,14 +286,15 @@ def refuses_nothing_after_repairs(site):
         site.allow(x, needs_of(callers))
     for x in restarted:
         x.client.kill()
-    stopped_at = time.monotonic()
+    silent_at = time.monotonic() + LONG_POLL_S
     for x in restarted:
         x.start(site.nodes, PASSWORD)
+    time.sleep(max(silent_at - time.monotonic(), 0))
     site.await_requests()
 
     def report():
-        """For the whole time since the applications with a bad login have stopped."""
-        return site.nodes[0].attempt("users", "callers", "--within", f"{max(int(time.monotonic() - stopped_at), 1)}s")
+        """For the whole time since the last call with a bad login has ended."""
+        return site.nodes[0].attempt("users", "callers", "--within", f"{max(int(time.monotonic() - silent_at), 1)}s")
 
     try:
         wait_for(lambda: report()[0] == 0, "nacre users callers succeeds")
