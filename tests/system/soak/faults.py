@@ -29,6 +29,8 @@ def schedule(kinds, count, rng):
 class Faults:
     KINDS = ["kill_leader", "kill_follower", "kill_all", "rolling_restart", "freeze", "partition", "one_way_partition",
              "packet_loss", "lose_site_link"]
+    # These can take the leadership from a node that keeps running.
+    DEPOSING = {"freeze", "partition", "one_way_partition", "packet_loss"}
 
     def __init__(self, world, services, rng):
         self.world, self.network, self.nodes = world, world.network, world.nodes

@@ -82,6 +82,8 @@ class Soak:
 
         if any(x.is_exhausted() for x in self.verdicts.ledgers):
             not_judged(f"writes during {kind}, because all keys were used before it")
+        if kind in Faults.DEPOSING:
+            self.verdicts.lasting_warnings.add("leader-unstable")
         for victim, symptoms in getattr(self.faults, kind)():
             note, repair_at = victim, time.monotonic() + duration_s
             for service in deployed:

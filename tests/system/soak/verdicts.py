@@ -20,6 +20,8 @@ class Verdicts:
         self.services, self.writers, self.consumers, self.resolvers = services, writers, consumers, resolvers
         self.ledgers = [x for writer in writers for x in writer.ledgers]
         self.counts = collections.Counter()
+        # They describe earlier faults, and so outlast a repair.
+        self.lasting_warnings = set()
 
     def check_recovery(self):
         self.clock.await_none(self.status_problems, RECOVERY_S)
@@ -48,7 +50,9 @@ class Verdicts:
     def status_problems(self):
         """Warnings count too, because nothing is wrong after a repair."""
         reports = {x: self.world.status(x) for x in self.world.nodes}
-        return [f"nacre status on {node.ip}: {x}" for node, x in reports.items() if x != (0, [])]
+        return [f"nacre status on {node.ip}: {exit_status}, {problems}"
+                for node, (exit_status, problems) in reports.items()
+                if exit_status != 0 or any(x["name"] not in self.lasting_warnings for x in problems)]
 
     def check_writes(self, ledger):
         def still_wrong():
