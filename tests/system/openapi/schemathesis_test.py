@@ -9,8 +9,8 @@ from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
 from tests.harness.linux import has_own_network
 from tests.system.openapi import tools, world
 
-# These drain the node, or make it call others.
-LEFT_OUT = re.compile(r"POST /nacre/admin/(drain|(bridges|sites)(/preview)?)")
+# These drain the node, make an actor fail, or make the node call others.
+LEFT_OUT = re.compile(r"POST /nacre/admin/(drain|actors/\{id}/restart|(bridges|sites)(/preview)?)")
 CHECKS = ("status_code_conformance", "response_headers_conformance", "body_conforms", "no_fault_of_the_server",
           "still_logged_in")
 
