@@ -54,6 +54,17 @@ struct throwing_sink final : datagram_sink {
   }
 };
 
+/// Sends the request as the user `nacos`. @returns where the response will be
+std::shared_ptr<keeping_sink> request_restart(http_node& node, std::uint64_t actor) {
+  auto token = token_of("nacos", node.context->clock.wall());
+  auto target = "/nacre/admin/actors/" + std::to_string(actor) + "/restart";
+  auto request = request_of(http_method::post, "POST", target);
+  request.access_token = token;
+  auto sink = std::make_shared<keeping_sink>();
+  node.routes.handle(request, sink);
+  return sink;
+}
+
 } // namespace
 
 TEST_CASE("the tree of actors lists a few services, but counts all of them and their messages") {
@@ -230,18 +241,37 @@ TEST_CASE("a restart of an actor that handles no messages is not reported as don
   http_node node(with_access({}));
   set_users(node.context->access.table, {{"nacos", {}}});
   auto engine = caf::actor_cast<caf::actor>(node.context->push.engine.get());
-  auto token = token_of("nacos", node.context->clock.wall());
-  auto target = "/nacre/admin/actors/" + std::to_string(engine.id()) + "/restart";
-  auto request = request_of(http_method::post, "POST", target);
-  request.access_token = token;
-  auto sink = std::make_shared<keeping_sink>();
   node.stall_actor(engine);
-  node.routes.handle(request, sink);
+  auto sink = request_restart(node, engine.id());
   node.advance(4s);
   CHECK(sink->kept.at(0).status == 503);
   node.resume_actor(engine);
   node.settle();
   CHECK(node.context->work.restarts == 1);
+}
+
+TEST_CASE("a fifth restart is refused for a minute, also if many other actors have failed since") {
+  constexpr int others = 150;
+  http_node node(with_access({}));
+  set_users(node.context->access.table, {{"nacos", {}}});
+  register_services(node, "s", 1 + others);
+  auto service = [&](int i) {
+    return node.context->naming.directory.find_actor(node.key("s" + std::to_string(i))->view());
+  };
+  auto restart = [&] {
+    auto sink = request_restart(node, service(0).id());
+    node.advance(1s);
+    return sink->kept.at(0).status;
+  };
+  for (int i = 0; i < 4; ++i)
+    REQUIRE(restart() == 200);
+  for (int i = 1; i <= others; ++i)
+    caf::anon_send_exit(service(i), caf::exit_reason::kill);
+  node.advance(1s);
+  CHECK(restart() == 409);
+  node.advance(60s);
+  register_services(node, "s", 1);
+  CHECK(restart() == 200);
 }
 
 TEST_SUITE_END();
