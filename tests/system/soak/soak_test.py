@@ -82,6 +82,8 @@ class Soak:
 
         if any(x.is_exhausted() for x in self.verdicts.ledgers):
             not_judged(f"writes during {kind}, because all keys were used before it")
+        if kind in Faults.DEPOSING:
+            self.verdicts.lasting_warnings.add("leader-unstable")
         for victim, symptoms in getattr(self.faults, kind)():
             note, repair_at = victim, time.monotonic() + duration_s
             for service in deployed:
@@ -91,8 +93,6 @@ class Soak:
             for symptom in symptoms:
                 self.faults.await_report(symptom)
             time.sleep(max(0, repair_at - time.monotonic()))
-        if kind in Faults.DEPOSING:
-            self.verdicts.allow_unstable_leader()
         for deployment in deployments or deploy():
             deployment.result()
         self.verdicts.check_recovery()

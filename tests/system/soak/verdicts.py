@@ -2,8 +2,6 @@
 
 import collections
 import contextlib
-import math
-import time
 
 from tests.harness.checks import Failed
 from tests.system.sites.applications import START_S
@@ -14,8 +12,6 @@ from tests.system.soak.writers import Configurations
 INSTANCES_S = 190 + 10
 # Of each writer between two checks, so that histories fill up as early on a slow machine.
 PUBLISHES_MIN = 30
-# docs/admin-api.md: how long a lost leadership counts towards `leader-unstable`.
-UNSTABLE_S = 10 * 60
 
 
 class Verdicts:
@@ -24,10 +20,8 @@ class Verdicts:
         self.services, self.writers, self.consumers, self.resolvers = services, writers, consumers, resolvers
         self.ledgers = [x for writer in writers for x in writer.ledgers]
         self.counts = collections.Counter()
-        self.unstable_until = -math.inf
-
-    def allow_unstable_leader(self):
-        self.unstable_until = time.monotonic() + UNSTABLE_S
+        # They describe earlier faults, and so outlast a repair.
+        self.lasting_warnings = set()
 
     def check_recovery(self):
         self.clock.await_none(self.status_problems, RECOVERY_S)
@@ -54,12 +48,11 @@ class Verdicts:
         self.counts["recoveries"] += 1
 
     def status_problems(self):
-        """Warnings count too, except for `leader-unstable` while a recent fault explains it."""
-        allowed = ["leader-unstable"] if time.monotonic() < self.unstable_until else []
+        """Warnings count too, except for `lasting_warnings`."""
         reports = {x: self.world.status(x) for x in self.world.nodes}
         return [f"nacre status on {node.ip}: {exit_status}, {problems}"
                 for node, (exit_status, problems) in reports.items()
-                if exit_status != 0 or any(x["name"] not in allowed for x in problems)]
+                if exit_status != 0 or any(x["name"] not in self.lasting_warnings for x in problems)]
 
     def check_writes(self, ledger):
         def still_wrong():
