@@ -95,7 +95,7 @@ def listen(case, client, key):
             lambda: case.node.get(path, **key.command())["lisentersGroupkeyStatus"],
             f"the node knows a listener of {key}",
         )
-    time.sleep(case.kit.starts_to_listen_within_s)
+    time.sleep(case.kit.starts_to_listen_within_s + case.kit.drops_notifications_for_s)
 
 
 def received(client, key):
@@ -134,6 +134,7 @@ def listens(case):
         if is_reported:
             times.append(receives(listener, key, content, since))
             wanted[key].append(content)
+            time.sleep(kit.drops_notifications_for_s)
 
     change(publish, ORDERS, "second")
     # It was missing until now.

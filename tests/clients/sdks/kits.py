@@ -66,6 +66,8 @@ class Kit:
     repeats_calls = True
     # How long a new listener may miss changes.
     starts_to_listen_within_s = 0
+    # How long it may drop notifications after a listen request or a change.
+    drops_notifications_for_s = 0
     # Whether a listener is called when a configuration is created or removed.
     reports_config_existence = True
     # The content that it returns and reports if there is no configuration.
@@ -280,6 +282,7 @@ class Go(Kit):
     registers_batches = True
     compares_and_sets = True
     missing_config = ""
+    drops_notifications_for_s = 1
     is_back_within_s = 10
     variants = {"accepting-empty": {"DRIVER_ACCEPTS_EMPTY_LISTS": "1"}}
 
