@@ -106,7 +106,7 @@ int run_node(loaded_options& loaded) {
 int main(int argc, char** argv) {
   choose_hash_key();
   try {
-    if (auto status = cli::run(argc, argv, cli::all_commands(add_app_commands)))
+    if (auto status = cli::run(argc, argv, add_app_commands))
       return *status;
     auto loaded = load_options(argc, argv, process_environment());
     if (!loaded.answer.empty()) {

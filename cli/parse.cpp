@@ -58,19 +58,24 @@ bool starts_with(const words& line, std::size_t at, const std::string& name) {
                 exit_status::wrong_usage);
 }
 
-/// Finds a command about this machine, such as `--data-dir x backup FILE`.
-/// @returns null if the line starts a node, or if it is wrong, which the node reports
-const command* find_after_node_options(const command_table& table, words line) {
+/// @returns no words if the line asks for help or the version, or is wrong: the node answers that
+words after_node_options(words line) {
   try {
     auto node = take_node_options(line);
     std::erase_if(line, [](auto& word) { return word.starts_with('-'); });
-    auto found = std::find_if(table.begin(), table.end(), [&](auto& x) {
-      return x.on != machine::any && starts_with(line, 0, x.name);
-    });
-    return found == table.end() || node.help || node.version ? nullptr : &*found;
+    return node.help || node.version ? words{} : line;
   } catch (const config_error&) {
-    return nullptr;
+    return {};
   }
+}
+
+/// Finds a command about this machine, such as `--data-dir x backup FILE`.
+const command* find_after_node_options(const command_table& table, const words& line) {
+  auto rest = after_node_options(line);
+  auto found = std::find_if(table.begin(), table.end(), [&](auto& x) {
+    return x.on != machine::any && starts_with(rest, 0, x.name);
+  });
+  return found == table.end() ? nullptr : &*found;
 }
 
 /// Whether the command asks a running node. Otherwise, it works on this machine.
@@ -112,6 +117,10 @@ void read_arguments(const command& what, const words& rest, parsed& result) {
 }
 
 } // namespace
+
+bool has_only_options(const words& line) {
+  return first_word(line) == line.size() && after_node_options(line).empty();
+}
 
 words with_list(const command_table& table, words line) {
   auto at = first_word(line);

@@ -20,6 +20,9 @@ struct parsed {
   command_line node = {};
 };
 
+/// Whether no word of the line can be the name of a command.
+bool has_only_options(const words& line);
+
 /// Adds the word `list` if the line has only the name of a group of commands, as in `nacre users`.
 words with_list(const command_table& table, words line);
 

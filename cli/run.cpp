@@ -32,13 +32,18 @@ exit_status run(const command_table& table, const command& what, const words& li
 
 } // namespace
 
-std::optional<int> run(int argc, const char* const* argv, const command_table& table) {
+std::optional<int> run(int argc, const char* const* argv, void (*add_more)(command_table&)) {
   auto end = [](const std::exception& error, exit_status status) {
     std::cerr << "nacre: " << error.what() << std::endl;
     return static_cast<int>(status);
   };
   try {
-    auto line = with_list(table, {argv + std::min(argc, 1), argv + argc});
+    words typed(argv + std::min(argc, 1), argv + argc);
+    // A node doesn't build the table, which would keep the code of all commands resident.
+    if (has_only_options(typed))
+      return std::nullopt;
+    auto table = all_commands(add_more);
+    auto line = with_list(table, typed);
     auto* what = find_command(table, line);
     if (!what)
       return std::nullopt;

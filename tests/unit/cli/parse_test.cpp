@@ -45,6 +45,17 @@ TEST_CASE("a line without a command belongs to the node") {
   CHECK(command_in({"--help"}) == "");
 }
 
+TEST_CASE("a line with only options needs no table of commands") {
+  CHECK(has_only_options({}));
+  CHECK(has_only_options({"--port", "9000"}));
+  CHECK(has_only_options({"--data-dir", "backup", "--set", "nacre.mode=cluster"}));
+  CHECK(has_only_options({"--data-dir"}));
+  CHECK(has_only_options({"--help", "restore"}));
+  CHECK_FALSE(has_only_options({"services", "--help"}));
+  CHECK_FALSE(has_only_options({"-n", "test", "servces"}));
+  CHECK_FALSE(has_only_options({"--data-dir", "a", "backup", "copy"}));
+}
+
 TEST_CASE("commands are found by one or two words, also after common options") {
   CHECK(command_in({"services"}) == "services");
   CHECK(command_in({"--port", "9000", "services"}) == "services");
