@@ -4,6 +4,7 @@ container runtimes, and on old and foreign processors. Needs root."""
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 
@@ -65,8 +66,21 @@ def test_the_files_are_static_and_hardened(systems):
     check_equal(set(re.findall(r"LOAD .* (0x\w+)\n", text)), {"0x10000"}, "the alignment fits pages of 64 KiB")
 
 
+def installed_copy(program, folder):
+    """Written in small pieces, as tar does. After another test has read the original from disk, Linux
+    may cache it in blocks of megabytes, and counts a whole block as resident if any of it is used."""
+    copy = folder / "nacre"
+    with open(program, "rb") as source, open(copy, "wb") as target:
+        shutil.copyfileobj(source, target)
+    copy.chmod(0o755)
+    return copy
+
+
 def test_an_idle_node_is_small(systems):
     node = systems.run.node()
+    node.binary = str(installed_copy(systems.run.nacre, systems.run.new_folder("program")))
+    # As for the journal or a terminal, the log then has a queue, which it lacks for a file.
+    node.runner = ["sh", "-c", 'exec "$@" >/dev/null', "sh"]
     node.start()
     resident = memory_kib(node.process.pid) * 1024
     check(resident <= 20_000_000, f"{resident} bytes are resident")
