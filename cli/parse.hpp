@@ -20,7 +20,7 @@ struct parsed {
   command_line node = {};
 };
 
-/// Whether no word of the line can be the name of a command.
+/// Whether the line is left to the node, whatever commands there are.
 bool has_only_options(const words& line);
 
 /// Adds the word `list` if the line has only the name of a group of commands, as in `nacre users`.

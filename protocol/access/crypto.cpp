@@ -60,8 +60,8 @@ std::string to_base64url(std::string_view bytes) {
 
 std::string random_bytes(std::size_t size) {
   std::string bytes(size, '\0');
-  // OpenSSL's generator needs megabytes of memory, so it only stands in where the kernel's call
-  // fails, as it does before Linux 3.17.
+  // Starting OpenSSL costs memory, so it only stands in where the kernel's call fails, as it does
+  // before Linux 3.17.
   if (getentropy(bytes.data(), size) != 0
       && RAND_bytes(reinterpret_cast<unsigned char*>(bytes.data()), static_cast<int>(size)) != 1)
     throw std::runtime_error("OpenSSL has no random numbers");
