@@ -13,6 +13,7 @@ from tests.harness.nodes import Node
 from tests.harness.ports import PORTS, is_free
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT
+from tests.system.process.timed import timed
 
 SCRIPT = ROOT / "scripts" / "cluster"
 
@@ -33,7 +34,9 @@ def start_script(node, first_port, **variables):
     )
 
 
+@timed
 def test_the_demo_cluster_does_not_start_if_a_port_is_taken(node):
+    """The script only waits for a fixed time, and the node must fail within it."""
     # The first node's HTTP port, and the last one's port for other nodes.
     for offset in (0, 1021):
         first = free_ports()
@@ -63,6 +66,7 @@ def test_the_demo_cluster_prints_how_to_start_a_killed_node_again(node):
         again.port = first + 10
         again.process = PROCESSES.start(shlex.split(commands[1]), stdout=node.log, stderr=node.log)
         wait_for(again.is_ready, "the node that was killed is ready")
+        wait_for(lambda: again.request("GET", "/nacre/admin/status")[0] != 503, "it knows its users")
         check_equal(again.request("GET", "/nacre/admin/status")[0], 403, "a request without a login")
         start_file = pathlib.Path(shlex.split(commands[1])[-1])
         secret = re.search(r"VALUE=(\w+)", start_file.read_text())[1]
