@@ -2,11 +2,11 @@
 
 #include <caf/all.hpp>
 
-#include "actors/access/switched_apis.hpp"
 #include "actors/distro/cluster_context.hpp"
 #include "actors/distro/member_clocks.hpp"
 #include "actors/distro/shown_state.hpp"
 #include "actors/limit_figures.hpp"
+#include "actors/switched_apis.hpp"
 #include "config/version.hpp"
 #include "http/metrics/certificates.hpp"
 #include "http/metrics/disk_space.hpp"

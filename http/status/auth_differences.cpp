@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "actors/access/switched_apis.hpp"
+#include "actors/switched_apis.hpp"
 #include "protocol/access/crypto.hpp"
 
 namespace nacre {
