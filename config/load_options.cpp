@@ -441,7 +441,7 @@ private:
     auto names = environment_names(row);
     for (auto name = names.rbegin(); name != names.rend(); ++name)
       if (auto value = variable(*name); value && (!is_empty(*value) || row.empty_counts))
-        assign(row, "environment variable " + *name, row.keys[0], *value, *value);
+        assign_named(row, *name, "environment variable " + *name, row.keys[0], *value, *value);
   }
 
   void apply_flag(const option_row& row) {
@@ -460,10 +460,26 @@ private:
       if (options scratch; is_empty(value) && !row.set(scratch, ""))
         return;
       // An error shows the value as it was written: a placeholder may stand for a secret.
-      assign(row, entry.source, entry.key, value, entry.value);
+      assign_named(row, entry.key, entry.source, entry.key, value, entry.value);
     } catch (const placeholder_error& error) {
       throw config_error(entry.source + ": " + entry.key + ": " + error.what());
     }
+  }
+
+  /// Like `assign`, with the rules of `option_row::is_renamed`. @param name a key or a variable
+  void assign_named(const option_row& row, const std::string& name, const std::string& source,
+                    const std::string& key, std::string_view value, std::string_view shown) {
+    if (!row.is_renamed)
+      return assign(row, source, key, value, shown);
+    auto& earlier = names_in_effect_[&row];
+    bool is_other = !earlier.empty() && canonical_key(earlier) != canonical_key(name);
+    if (is_other && is_empty(value))
+      return;
+    auto before = row.get(values_);
+    assign(row, source, key, value, shown);
+    if (is_other && row.get(values_) != before)
+      warnings_.push_back(source + ": " + key + " replaces the different value of " + earlier);
+    earlier = is_empty(value) ? "" : name;
   }
 
   void assign(const option_row& row, const std::string& source, const std::string& key,
@@ -577,6 +593,8 @@ private:
   options values_;
   /// The first key of each option that a source has set.
   std::set<std::string> assigned_;
+  /// The key or variable that has given each renamed option its value.
+  std::map<const option_row*, std::string> names_in_effect_;
   std::vector<std::string> warnings_;
   error_list errors_;
   /// The errors of invalid values, each with the part that its option belongs to.

@@ -31,6 +31,9 @@ struct option_row {
   bool secret = false;
   /// Whether an empty environment variable is a value. Otherwise, it counts as not set.
   bool empty_counts = false;
+  /// Nacos 3.3 has renamed the option, and leaves the earlier key in the file. So an empty value
+  /// never erases that of another name, and different values cause a warning.
+  bool is_renamed = false;
   option_part part = option_part::node;
   /// Sets the option. Returns false, and changes nothing, if the text is invalid.
   std::function<bool(options&, std::string_view)> set = {};

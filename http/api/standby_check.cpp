@@ -208,7 +208,7 @@ private:
     };
     if (std::ranges::any_of(answers, is_refused))
       find("tokens", "this site refuses the tokens of " + name_,
-           "set the same nacos.core.auth.plugin.nacos.token.secret.key on all nodes of both sites");
+           "set the same nacos.plugin.auth.nacos.token.secret.key on all nodes of both sites");
     check_users(theirs);
   }
 

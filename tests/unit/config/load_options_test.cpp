@@ -295,6 +295,41 @@ TEST_CASE_FIXTURE(in_folder, "settings of authentication are checked only if it 
   CHECK(load_text(on, {{"NACOS_AUTH_ADMIN_ENABLE", "false"}}).values.access.admin_enabled == false);
 }
 
+TEST_CASE_FIXTURE(in_folder, "the names of Nacos 3.3 win, and no empty value erases another name") {
+  const std::string earlier = "nacos.core.auth.plugin.nacos.token.secret.key=";
+  const std::string current = "nacos.plugin.auth.nacos.token.secret.key=";
+  auto both = load_text(current + "CURRENT\n" + earlier + "RETIRED");
+  CHECK(both.values.access.token_key == "CURRENT");
+  CHECK(both.warnings
+        == words{"a.properties:1: nacos.plugin.auth.nacos.token.secret.key replaces the different "
+                 "value of nacos.core.auth.plugin.nacos.token.secret.key"});
+  for (const auto& text :
+       {current + "KEY\n" + earlier, current + "\n" + earlier + "KEY",
+        current + "${NONE:}\n" + earlier + "KEY", current + "KEY\n" + earlier + "KEY"}) {
+    CAPTURE(text);
+    CHECK(load_text(text).values.access.token_key == "KEY");
+    CHECK(load_text(text).warnings.empty());
+  }
+  CHECK(load_text(earlier + "KEY", {}, {"--set", earlier}).values.access.token_key.empty());
+  CHECK(load_text(current + "KEY", {{"NACOS_AUTH_TOKEN", "OTHER"}}).warnings.size() == 1);
+
+  auto access = load_text("nacos.plugin.auth.type=ldap\nnacos.core.auth.system.type=nacos\n"
+                          "nacos.plugin.auth.nacos.token.expire.seconds=60\n"
+                          "nacos.core.auth.plugin.nacos.token.expire.seconds=90")
+                  .values.access;
+  CHECK(access.type == "ldap");
+  CHECK(access.token_seconds == 60);
+  CHECK(load_text("nacos.plugin.auth.type=\nnacos.core.auth.system.type=ldap").values.access.type
+        == "ldap");
+}
+
+TEST_CASE_FIXTURE(in_folder, "a variable with the full name of a key wins over that of the image") {
+  for (const char* name : {"NACOS_CORE_AUTH_PLUGIN_NACOS_TOKEN_SECRET_KEY",
+                           "NACOS_PLUGIN_AUTH_NACOS_TOKEN_SECRET_KEY"})
+    CHECK(load({}, {{name, "FULL"}, {"NACOS_AUTH_TOKEN", "IMAGE"}}).values.access.token_key
+          == "FULL");
+}
+
 TEST_CASE_FIXTURE(in_folder, "quotes and line breaks don't belong to a key for tokens") {
   const std::string key = "dG9rZW4ga2V5IGZvciB0ZXN0cywgMzIgYnl0ZXMgb3IgbW9yZQ==";
   for (const auto& typed :
