@@ -92,9 +92,13 @@ void survey::write_texts(json_writer& out, std::string_view name,
 }
 
 std::string_view unserved_group(std::string_view group) {
-  return group.starts_with("prompt__") ? "prompts: nacre has their files, but no API for them"
-         : group.starts_with("skill_") ? "skills: nacre has their files, but no API for them"
-                                       : "";
+  if (group.starts_with("prompt__"))
+    return "prompts: nacre has their files, but no API for them";
+  if (group.starts_with("skill_"))
+    return "skills: nacre has their files, but no API for them";
+  if (group.starts_with("agentspec__"))
+    return "AgentSpecs: nacre has their files, but no API for them";
+  return {};
 }
 
 } // namespace nacre
