@@ -57,6 +57,8 @@ void finish_move(call& c) {
     if (!why.empty())
       c.out << "warning: " << why << '\n';
   };
+  // Nothing reports this once the bridge is removed.
+  refuse_or_warn(with_visible_characters(state_of_bridge(c, bridge_name(c)).open_error));
   if (!c.has("--yes")) // a comparison can take minutes
     refuse_or_warn(clients_left(c, false));
   auto x = compare_again(c);

@@ -49,7 +49,11 @@ void show_bridges(call& c) {
     out << x.notes_text(notes_shown, "  ");
     for (auto& problem : x.all_problems())
       out << "  problem: " << with_visible_characters(problem) << '\n';
-    if (!obstacle.empty())
+    if (!x.open_error.empty())
+      out << "  problem: " << with_visible_characters(x.open_error) << '\n';
+    else if (!x.open_warning.empty())
+      out << "  warning: " << with_visible_characters(x.open_warning) << '\n';
+    if (!obstacle.empty() || !x.open_error.empty())
       c.status = exit_status::unhealthy;
   }
   c.show(json, out.str());

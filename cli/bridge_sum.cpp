@@ -95,6 +95,9 @@ std::map<std::string, bridge_sum> sums_of(const std::vector<node_answer>& nodes)
       sum.is_paused = x["paused"].boolean().value_or(false);
       sum.is_finished = sum.is_finished || x["finished"].boolean().value_or(false);
       sum.username = x["username"].string().value_or("");
+      if (auto open = x["open"]; open.is_object())
+        (cell(open["severity"]) == "error" ? sum.open_error : sum.open_warning) =
+          cell(open["what"]);
       add_services(sum, node.node, x["services"]);
       add_configs(sum, x["configurations"]);
     }

@@ -41,6 +41,9 @@ struct bridge_sum {
   std::string leader;
   std::string configs;
   std::vector<std::string> problems;
+  /// Set if a node admits callers that Nacos refuses. Copying works, so neither is an `obstacle`.
+  std::string open_error;
+  std::string open_warning;
   /// The nodes that have not answered, so the numbers lack their share.
   std::vector<std::string> missing_nodes;
   /// The overrides that the bridge has made, and the values that it has dropped.

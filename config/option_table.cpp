@@ -943,6 +943,10 @@ std::vector<option_row> access_rows() {
              .help = "The service discovery for Prometheus only lists what its user may read. "
                      "Otherwise, every user gets all instances, as in Nacos."},
             at(x, &access_options::filters_discovery)),
+    boolean({.keys = {"nacre.auth.allow-open-bridges"},
+             .help = "Accepts a bridge to a Nacos that needs a login, although this node needs "
+                     "none. Anybody can then read and change the data of Nacos."},
+            at(x, &access_options::allows_open_bridges)),
   };
 }
 

@@ -322,6 +322,7 @@ struct access_options {
   std::string first_admin_password;
   std::string first_admin_password_file;
   bool filters_discovery = true;
+  bool allows_open_bridges = false;
   ldap_options ldap;
   oidc_options oidc;
 

@@ -46,6 +46,8 @@ struct nacos_query {
   /// Without the context path, such as `/v1/ns/service/names`.
   std::string path;
   std::vector<std::pair<std::string, std::string>> parameters = {};
+  /// It is sent without the bridge's login, so a refusal is an answer and not a `problem`.
+  bool is_anonymous = false;
 };
 /// Returns the request for the generation that a cluster has.
 using nacos_query_for = std::function<nacos_query(nacos_api)>;

@@ -1,7 +1,9 @@
 #include "actors/bridge/service_bridge.hpp"
 
+#include "actors/bridge/anonymous_read.hpp"
 #include "actors/bridge/bridge_node.hpp"
 #include "actors/bridge/override_report.hpp"
+#include "actors/open_bridge.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {
@@ -15,6 +17,8 @@ constexpr milliseconds inventory_interval_max{25'000};
 /// A long list also costs both sides much if it arrives quickly.
 constexpr milliseconds inventory_interval_per_service{1};
 constexpr milliseconds figures_interval{5'000};
+/// Operators can switch Nacos' authentication while it runs.
+constexpr milliseconds login_check_interval{10'000};
 
 /// Whether a link can continue with other settings than before.
 bool has_same_servers(bridge_link a, const bridge_link& b) {
@@ -93,6 +97,8 @@ void service_bridge_state::on(const caf::tick_atom&) {
   for (auto& [name, x] : links) {
     x->from_nacos.check(now);
     x->moved.check(x->to_nacos, now);
+    if (now >= x->next_login_check && may_open_nacos(*context, x->settings))
+      check_login(*x);
     if (state->links.at(name).paused)
       continue;
     x->to_nacos.check(now);
@@ -126,8 +132,21 @@ void service_bridge_state::publish_figures(steady_time now) {
       one.removals_waiting += doubt.instances;
     one.differences = x->comparison.differences();
     one.requests = x->budget.requests();
+    one.login = x->login;
   }
   context->bridges.figures.set(std::move(all));
+}
+
+void service_bridge_state::check_login(link& x) {
+  x.next_login_check = steady_time::max();
+  x.requests.get(x.from_nacos.working_server(), anonymous_read, [this, &x](const nacos_page& page) {
+    auto now = context->clock.steady();
+    x.next_login_check = now + login_check_interval;
+    // The copies stay while Nacos is down, and so does the last answer.
+    if (auto found = login_in({page}); found != nacos_login::unknown || !x.login)
+      x.login = found;
+    publish_figures(now);
+  });
 }
 
 void service_bridge_state::read_names(link& x, steady_time now) {
@@ -199,6 +218,8 @@ void service_bridge_state::on(const survey_nacos& msg) {
   switch (msg.what) {
     case survey_nacos::kind::check:
       return surveys.push_back(check_nacos(given));
+    case survey_nacos::kind::login:
+      return surveys.push_back(check_nacos_login(given));
     case survey_nacos::kind::clients:
       return surveys.push_back(list_nacos_clients(given));
     case survey_nacos::kind::users:

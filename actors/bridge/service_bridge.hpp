@@ -62,10 +62,14 @@ private:
     std::optional<std::set<std::string>> created;
     bool is_reading_namespaces = false;
     std::string namespaces_problem;
+    /// See `bridge_figures`.
+    std::optional<nacos_login> login;
+    steady_time next_login_check = never;
   };
 
   /// Starts and ends links as operators have decided.
   void update_links();
+  void check_login(link& x);
   void read_names(link& x, steady_time now);
   void take_inventory(link& x, const nacos_inventory& found, steady_time started);
   void take_namespaces(link& x, const nacos_inventory& found);

@@ -82,6 +82,7 @@ private:
 std::string_view unserved_group(std::string_view group);
 
 std::unique_ptr<survey> check_nacos(const survey::start& x);
+std::unique_ptr<survey> check_nacos_login(const survey::start& x);
 std::unique_ptr<survey> list_nacos_clients(const survey::start& x);
 std::unique_ptr<survey> copy_nacos_users(const survey::start& x);
 std::unique_ptr<survey> take_over(const survey::start& x, std::size_t server,

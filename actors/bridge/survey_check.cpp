@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <set>
 
+#include "actors/bridge/anonymous_read.hpp"
 #include "actors/bridge/bridge_node.hpp"
 #include "actors/bridge/config_requests.hpp"
 #include "actors/bridge/nacos_access.hpp"
@@ -9,6 +10,8 @@
 #include "actors/bridge/nacos_messages.hpp"
 #include "actors/bridge/page_text.hpp"
 #include "actors/bridge/survey.hpp"
+#include "actors/open_bridge.hpp"
+#include "actors/switched_apis.hpp"
 #include "config/base64.hpp"
 #include "config/join_list.hpp"
 #include "protocol/access/token.hpp"
@@ -24,6 +27,11 @@ constexpr std::size_t betas_at_once = 8;
 
 nacos_query version_query(nacos_api api) {
   return {api == nacos_api::v3 ? "/v3/admin/core/state" : "/v1/console/server/state"};
+}
+
+/// Only Nacos 3 has a switch of its own for such calls.
+nacos_query anonymous_admin_read(nacos_api /*unused*/) {
+  return {.path = "/v3/admin/core/cluster/node/self", .is_anonymous = true};
 }
 
 bool is_signed_with(const std::string& token, const std::vector<std::string>& keys) {
@@ -75,9 +83,46 @@ private:
       note_problem("members", found.problem);
       for (auto& x : found.unnamed)
         note_finding(x, std::string(unnamed_text));
-      read_all_service_names(server_, namespaces_in_use(*node_),
-                             [this](auto& x) { take_services(x); });
+      check_logins();
     });
+  }
+
+  /// Finds callers that Nacos refuses, and nacre would admit.
+  void check_logins() {
+    if (!order_.link.certificate_file.empty() && !node_->options.access.enabled
+        && (node_->options.http.tls.client_auth != "need"
+            || !node_->options.connections.tls_client_auth))
+      notes_.emplace_back("Nacos needs a client certificate, but nacre also serves callers without "
+                          "one: set server.ssl.client-auth=need and "
+                          "nacos.remote.server.rpc.tls.mutualAuthEnable=true");
+    if (!may_open_nacos(*node_, order_.link))
+      return read_services();
+    ask_each(anonymous_read, [this](auto& pages) {
+      auto open = describe_open_bridge(*node_, login_in(pages));
+      if (!open)
+        return check_admin_login();
+      if (node_->options.access.allows_open_bridges)
+        notes_.push_back(open->text());
+      else
+        note_finding("authentication", open->text());
+      read_services();
+    });
+  }
+
+  void check_admin_login() {
+    server_(anonymous_admin_read, [this](const nacos_page& page) {
+      if (page.api == nacos_api::v3 && login_in({page}) == nacos_login::required
+          && !requires_login(*node_, access_scope::admin))
+        notes_.emplace_back("the admin API of Nacos needs a login, but that of nacre doesn't: set "
+                            "nacos.core.auth.admin.enabled and nacos.core.auth.console.enabled to "
+                            "true, and run nacre password nacos");
+      read_services();
+    });
+  }
+
+  void read_services() {
+    read_all_service_names(server_, namespaces_in_use(*node_),
+                           [this](auto& x) { take_services(x); });
   }
 
   void check_token(const std::string& token) {
@@ -90,7 +135,7 @@ private:
     else
       note_finding("tokens", "nacre has another key than Nacos, so applications that move without "
                              "a restart would fail. Give nacre the same "
-                             "nacos.core.auth.plugin.nacos.token.secret.key");
+                             "nacos.plugin.auth.nacos.token.secret.key");
   }
 
   void take_services(const nacos_inventory& found) {

@@ -87,6 +87,8 @@ struct survey_nacos {
   enum class kind : std::uint8_t {
     /// Reports the data that a bridge would copy. Changes nothing.
     check,
+    /// Fails unless Nacos serves clients without a login.
+    login,
     /// Lists the clients that still use Nacos.
     clients,
     /// Copies users with their passwords, roles and permissions.

@@ -15,7 +15,10 @@
 
 namespace nacre {
 
-/// What one bridge does on this node, for metrics.
+/// Whether the clients of a Nacos cluster need a login.
+enum class nacos_login : std::uint8_t { unknown, not_required, required };
+
+/// What one bridge does on this node, for metrics and the status.
 struct bridge_figures {
   bool is_connected = false;
   /// Copies in nacre, and in Nacos.
@@ -28,6 +31,8 @@ struct bridge_figures {
   /// Nothing if another node compares the two sides.
   std::optional<std::size_t> differences;
   std::uint64_t requests = 0;
+  /// Nothing before the first attempt to find out, which only a link that `may_open_nacos` makes.
+  std::optional<nacos_login> login;
 };
 
 /// The exchange of services and configurations with Nacos clusters.

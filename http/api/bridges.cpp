@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/base/joined_tickets.hpp"
+#include "actors/open_bridge.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "protocol/access/crypto.hpp"
@@ -53,12 +54,15 @@ bridge_link read_link(const http_call& c) {
   return x;
 }
 
+reply bridge_changed(const outcome& done) {
+  if (done.code == ec::login_refused)
+    return own_error(409, done.text);
+  return report_or_error(done.ok() ? outcome{ec::none, R"({"done":true})"} : done);
+}
+
 std::optional<reply> change(const http_call& c, bridges::change what) {
-  send_change(
-    c.context(),
-    {replicated::change_bridge{std::move(what)}, c.asked_by(), c.later([](const outcome& done) {
-       return report_or_error(done.ok() ? outcome{ec::none, R"({"done":true})"} : done);
-     })});
+  send_change(c.context(),
+              {replicated::change_bridge{std::move(what)}, c.asked_by(), c.later(bridge_changed)});
   return std::nullopt;
 }
 
@@ -71,6 +75,15 @@ void write_settings(json_writer& out, const bridge_link& x) {
   out.end_array().field("username", x.username).field("paused", x.paused);
 }
 
+void write_open_bridge(json_writer& out, const std::optional<open_bridge>& x) {
+  if (x)
+    out.key("open")
+      .begin_object()
+      .field("severity", x->is_error ? "error" : "warning")
+      .field("what", x->text())
+      .end_object();
+}
+
 /// Lists all bridges, with what this node does for them.
 std::optional<reply> list_bridges(http_call& c) {
   auto state = c.context().bridges.state.get();
@@ -79,6 +92,7 @@ std::optional<reply> list_bridges(http_call& c) {
     links.push_back(x);
   auto answer = c.later(report_or_error);
   bool disk_fails = c.context().store.fails;
+  auto node = c.env.context;
   auto tickets = joined_tickets(2 * links.size(), [=](const std::vector<outcome>& all) {
     auto part = [&](std::size_t i) { return all[i].ok() ? std::string_view(all[i].text) : "null"; };
     json_writer out;
@@ -86,6 +100,7 @@ std::optional<reply> list_bridges(http_call& c) {
     for (std::size_t i = 0; i < links.size(); ++i) {
       write_settings(out.begin_object(), links[i]);
       out.field("finished", state->progress_of(links[i].name).is_finished);
+      write_open_bridge(out, find_open_bridge(*node, links[i].name));
       out.key("services").raw(part(2 * i)).key("configurations").raw(part(2 * i + 1)).end_object();
     }
     complete(answer, {ec::none, out.end_array().end_object().take()});
@@ -103,7 +118,19 @@ std::optional<reply> list_bridges(http_call& c) {
 // --- changes ---
 
 std::optional<reply> add_bridge(http_call& c) {
-  return change(c, bridges::put_link{read_link(c), random_secret().substr(0, mark_chars)});
+  bridges::put_link put{read_link(c), random_secret().substr(0, mark_chars)};
+  if (!may_open_nacos(c.context(), put.link) || c.context().options.access.allows_open_bridges)
+    return change(c, std::move(put));
+  auto add = [put, node = c.env.context, by = c.asked_by(),
+              answer = c.later(bridge_changed)](const outcome& checked) {
+    if (checked.ok())
+      send_change(*node, {replicated::change_bridge{put}, by, answer});
+    else
+      complete(answer, checked);
+  };
+  caf::anon_send(c.context().bridges.services.get(),
+                 survey_nacos{survey_nacos::kind::login, put.link, c.asked_by(), ticket_for(add)});
+  return std::nullopt;
 }
 
 std::optional<reply> remove_bridge(http_call& c) {
@@ -190,7 +217,7 @@ std::vector<api_call> bridge_calls() {
   return {
     {get, "/nacre/admin/bridges", main_api, list_bridges, own, needs_admin, cost::report,
      "The bridges to Nacos clusters, and what this node copies"},
-    {post, "/nacre/admin/bridges", main_api, add_bridge, own, needs_admin, cost::small,
+    {post, "/nacre/admin/bridges", main_api, add_bridge, own, needs_admin, cost::survey,
      "Adds a bridge, or changes its settings"},
     {put, "/nacre/admin/bridges", main_api, pause_bridge, own, needs_admin, cost::small,
      "Pauses or resumes a bridge"},

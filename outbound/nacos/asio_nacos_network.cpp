@@ -116,17 +116,18 @@ public:
       self->find_api(server, [=](const nacos_page& failed, nacos_api api) mutable {
         if (!failed.problem.empty())
           return done(failed);
-        self->after_login(server, [=]() mutable {
-          auto asked = query(api);
-          http_query request{"GET", asked.path};
-          request.fields = std::move(asked.parameters);
-          self->request(server, std::move(request), page_patience, [=](nacos_page x) {
-            x.api = api;
-            x.path = asked.path;
-            x.token = self->token_;
-            done(std::move(x));
-          });
-        });
+        auto asked = query(api);
+        http_query request{"GET", asked.path};
+        request.fields = std::move(asked.parameters);
+        auto take = [=, path = asked.path](nacos_page x) {
+          x.api = api;
+          x.path = path;
+          x.token = self->token_;
+          done(std::move(x));
+        };
+        if (asked.is_anonymous)
+          return self->send(server, std::move(request), version_patience, take);
+        self->after_login(server, [=] { self->request(server, request, page_patience, take); });
       });
     });
   }

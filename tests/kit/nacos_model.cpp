@@ -137,7 +137,7 @@ public:
   }
   void get(std::size_t server, nacos_query_for query,
            std::function<void(nacos_page)> done) override {
-    auto [path, parameters] = query(nacos_api::v2);
+    auto [path, parameters, is_anonymous] = query(nacos_api::v2);
     for (auto& [key, value] : parameters)
       path += (path.find('?') == path.npos ? '?' : '&') + key + '=' + value;
     // This client may have crashed by then.

@@ -26,6 +26,9 @@ operations:
       GET /nacre/admin/bridges: listBridges
   - routes:
       POST /nacre/admin/bridges: setBridge
+    description: >-
+      If this node needs no login, a bridge with a `username` is refused with 409 if the clients of Nacos need one,
+      and with 503 if Nacos doesn't answer. The option `nacre.auth.allow-open-bridges` accepts both.
     parameters: [settings]
   - routes:
       PUT /nacre/admin/bridges: pauseBridge

@@ -1,8 +1,10 @@
 """nacre and Nacos with a proxy between them, and what the tests of a bridge do with both."""
 
+import base64
+import secrets
 import time
 
-from tests.harness.checks import Failed, check, eventually
+from tests.harness.checks import Failed, check, eventually, wait_for
 from tests.harness.nodes import AUTH_ON
 from tests.harness.proxy import Proxy
 
@@ -20,7 +22,8 @@ def shown(server, service="shop"):
 
 
 class Site:
-    """Three nodes of nacre, and Nacos. Without `nacos_port`, another nacre with authentication plays Nacos."""
+    """Three nodes of nacre, and Nacos. Without `nacos_port`, another nacre plays Nacos, and both sides have
+    authentication."""
 
     def __init__(self, run, nacos_port=None):
         self.nodes = run.cluster()
@@ -31,20 +34,29 @@ class Site:
         self.last = 0
 
     def start(self):
+        key = {"NACOS_AUTH_TOKEN": base64.b64encode(secrets.token_bytes(32)).decode()}
         for node in self.nodes:
+            if self.has_login:
+                node.environment = {**node.environment, **key, "NACOS_AUTH_ENABLE": "true"}
             node.launch()
         if self.has_login:
+            self.nacos.environment = key
             self.nacos.start(settings=[AUTH_ON])
             check(self.nacos.set_password("nacos", "first")[0] == 0, "the administrator of Nacos")
             self.nacos.token = self.nacos.log_in("nacos", "first")
         for node in self.nodes:
             node.await_ready()
+        if self.has_login:
+            wait_for(lambda: self.nodes[0].set_password("nacos", "third")[0] == 0, "the administrator of nacre")
+            for node in self.nodes:
+                node.token = node.await_login("nacos", "third")
 
     # --- the operator ---
 
     def command(self, *words, node=0, text=""):
         """@returns exit status and output"""
-        return self.nodes[node].attempt(*words, "--server", f"http://{self.nodes[node].address}", typed=text)
+        asked = self.nodes[node]
+        return asked.attempt(*words, "--port", asked.port, "--data-dir", asked.data, typed=text)
 
     def add_bridge(self):
         words = ["bridge", "add", self.link.url]

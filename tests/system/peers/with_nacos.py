@@ -3,10 +3,11 @@
 import contextlib
 import secrets
 
-from tests.harness.checks import TIMEOUT_S, check, eventually
-from tests.harness.nodes import CONFIGS, INSTANCE
+from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
+from tests.harness.nodes import AUTH_ON, CONFIGS, INSTANCE
 from tests.harness.peers import nacos
-from tests.system.peers.steps import command, content_of, ports_of, publish, register
+from tests.harness.peers.nacos_api import NacosApi
+from tests.system.peers.steps import attempt, content_of, ports_of, publish, register
 
 PORT_IN_NACOS, PORT_IN_NACRE = 8001, 8002
 
@@ -19,9 +20,32 @@ def test_a_bridge_copies_from_and_to_a_nacos_cluster(run):
     check_copies(run, nacos.start_cluster(run)[0])
 
 
-def check_copies(run, old):
+def test_a_nacos_with_open_clients_and_a_closed_admin_api_moves_to_an_open_node(run):
+    old = nacos.start(run, auth=True, properties={"nacos.core.auth.enabled": "false"})
+    check_copies(run, old)
     node = run.node()
     node.start()
+    output = as_administrator(node, "bridge", "check", old.url, "--user", old.user, typed=old.password)
+    check("note: the admin API of Nacos needs a login" in output, output)
+
+
+def test_a_nacos_with_logins_gets_no_bridge_from_an_open_node(run):
+    old = nacos.start(run, auth=True)
+    node = run.node()
+    node.start()
+    for name, wanted in (("check", 10), ("add", 1)):
+        status, output = attempt(node, "bridge", name, old.url, "--user", old.user, typed=old.password)
+        check(status == wanted and "Nacos needs a login" in output and AUTH_ON in output, f"status {status}: {output}")
+    check_equal(node.get("/nacre/admin/bridges")["bridges"], [], "the bridges")
+
+
+def check_copies(run, old):
+    is_closed = NacosApi(old.address, None, None).request("GET", f"{INSTANCE}/list", serviceName="any")[0] == 403
+    node = run.node()
+    node.start(settings=[AUTH_ON] if is_closed else [])
+    if is_closed:
+        node.set_password("nacos", password := secrets.token_hex(16))
+        node.token = node.await_login("nacos", password)
     service = f"nacre-test-{secrets.token_hex(8)}"
     contents = {f"{service}-of-nacos.yaml": "name: 订单\r\n", f"{service}-of-nacre.yaml": "name: 库存\n"}
     of_nacos, of_nacre = contents
@@ -34,10 +58,22 @@ def check_copies(run, old):
         await_all(old.members, service, [PORT_IN_NACOS], {of_nacos: contents[of_nacos]})
 
         login = ["--user", old.user] if old.password else []
-        output = command(node, "bridge", "add", old.urls, *login, typed=f"{old.password or ''}\n")
-        cleanup.callback(command, node, "bridge", "remove", "--yes")
+        output = as_administrator(node, "bridge", "add", old.urls, *login, typed=f"{old.password or ''}\n")
+        cleanup.callback(as_administrator, node, "bridge", "remove", "--yes")
         check("is running" in output, output)
         await_all([node, *old.members], service, [PORT_IN_NACOS, PORT_IN_NACRE], contents)
+        check_equal(node.problem_names(), [], "the problems of nacre")
+        if is_closed:
+            stranger = NacosApi(node.address, None, None)
+            for method in ("GET", "POST"):
+                answer = stranger.request(method, CONFIGS, dataId=of_nacos, group="DEFAULT_GROUP", content="x")
+                check_equal(answer[0], 403, f"a stranger's {method}")
+
+
+def as_administrator(node, *words, typed=""):
+    status, output = node.attempt(*words, "--port", node.port, "--data-dir", node.data, typed=typed)
+    check(status == 0, f"nacre {' '.join(words)}: status {status}\n{output}")
+    return output
 
 
 def await_all(servers, service, ports, contents):

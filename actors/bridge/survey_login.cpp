@@ -1,0 +1,38 @@
+#include "actors/bridge/anonymous_read.hpp"
+#include "actors/bridge/page_text.hpp"
+#include "actors/bridge/survey.hpp"
+#include "actors/open_bridge.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// Precedes a link that `may_open_nacos`.
+class nacos_login_check final : public survey {
+public:
+  explicit nacos_login_check(const start& x) : survey(x) {
+    ask_each(anonymous_read, [this](auto& pages) { complete(order_.answer, verdict(pages)); });
+  }
+
+private:
+  outcome verdict(const std::vector<nacos_page>& pages) const {
+    auto login = login_in(pages);
+    auto open = describe_open_bridge(*node_, login);
+    if (!open)
+      return {};
+    if (login == nacos_login::required)
+      return {ec::login_refused, "nothing was changed: " + open->text()};
+    auto why = failure_of(pages.front());
+    return {ec::unavailable, "nothing was changed: " + order_.link.servers.front() + ": "
+                               + (why.empty() ? unreadable_text(pages.front()) : why) + ". So "
+                               + open->text()};
+  }
+};
+
+} // namespace
+
+std::unique_ptr<survey> check_nacos_login(const survey::start& x) {
+  return std::make_unique<nacos_login_check>(x);
+}
+
+} // namespace nacre
