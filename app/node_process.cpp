@@ -20,7 +20,6 @@
 #include "app/data_folder.hpp"
 #include "app/random_id.hpp"
 #include "config/load_options.hpp"
-#include "config/open_console.hpp"
 #include "config/usable_cores.hpp"
 #include "config/usable_memory.hpp"
 #include "config/version.hpp"
@@ -29,6 +28,7 @@
 #include "http/server/api_table.hpp"
 #include "http/server/relay.hpp"
 #include "http/status/data_folder_problems.hpp"
+#include "http/status/open_access.hpp"
 #include "http/status/store_problems.hpp"
 #include "logging/access_log.hpp"
 #include "logging/logs.hpp"
@@ -131,10 +131,11 @@ void log_public_secret(const options& opts) {
       opts.http.port + cluster_port_offset);
 }
 
-void log_open_console(const options& opts) {
-  if (has_open_console(opts))
-    logs::auth.warn("console-open on port {}: {}; {}", opts.http.console_port, open_console_text,
-                    open_console_remedy);
+void log_open_access(const node_context& node) {
+  for (auto& x : open_access_problems(node, {}))
+    if (x.name == "console-open")
+      logs::auth.warn("console-open on port {}: {}; {}", node.options.http.console_port, x.what,
+                      x.remedy);
 }
 
 void log_data_folder(const node_context& node) {
@@ -271,7 +272,7 @@ bool node_process::start() {
   log_start(opts, context_->own_ip, http_.port(), sdk_->port(), thread_count_);
   log_missing_authentication(context_->access.table);
   log_public_secret(opts);
-  log_open_console(opts);
+  log_open_access(*context_);
   log_data_folder(*context_);
   return true;
 }

@@ -147,6 +147,7 @@ void run_import(call& c) {
                x.problem);
   auto notes = std::exchange(set.notes, {});
   bool is_empty = set.empty();
+  bool is_open = false;
   std::vector<import_part> parts;
   for (auto& body : import_requests(std::move(set), import_request_bytes)) {
     auto& part = parts.emplace_back(import_part{std::move(body)});
@@ -156,7 +157,11 @@ void run_import(call& c) {
     if (part.digest.empty())
       throw failure(c.node().name() + " doesn't respond like a nacre node");
     plan.add(answer.root());
+    is_open = answer.root()["open"].boolean().value_or(false);
   }
+  if (is_open)
+    notes.emplace_back("anybody can read and change this data, until you set "
+                       "nacos.core.auth.enabled=true");
   if (plan.count("skip") > 0 && !c.has("--overwrite"))
     notes.emplace_back("--overwrite replaces configurations and namespaces that exist");
   print_preview(out, plan, notes);

@@ -32,6 +32,7 @@ endfunction()
 set(test_node --test-node $<TARGET_FILE:nacre_test_node>)
 add_program(cluster system.cluster.cluster_test process QUICK)
 add_program(bridge_commands system.bridge.commands_test process QUICK TIMEOUT 900)
+add_program(bridge_access system.bridge.access_test process QUICK)
 add_program(durability system.durability.durability_test process TIMEOUT 1200)
 add_program(naming system.naming.naming_test process TIMEOUT 900)
 add_program(guards system.guards.guards_test process TIMEOUT 1200)
@@ -144,6 +145,7 @@ add_program(upgrade_sdks clients.sdks.upgrade_test upgrade ALONE TIMEOUT 3600 OP
 add_program(upgrade_naming system.naming.naming_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(upgrade_sites system.sites.moves_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(upgrade_inspector system.inspector.inspector_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
+add_program(upgrade_access system.bridge.access_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(go_back data.go_back upgrade TIMEOUT 3600)
 
 # --- peers ---

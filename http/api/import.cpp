@@ -100,6 +100,8 @@ std::string_view name_of(import_step::action x) {
 struct import_report {
   std::vector<import_step> steps;
   std::vector<std::string> notes;
+  /// Whether clients can read what is imported without a login.
+  bool is_open = false;
 
   /// Changes with each action, and with each version that would be replaced.
   std::string digest() const {
@@ -113,7 +115,7 @@ struct import_report {
 
   std::string json() const {
     json_writer out;
-    out.begin_object().field("digest", digest()).key("steps").begin_array();
+    out.begin_object().field("digest", digest()).field("open", is_open).key("steps").begin_array();
     for (auto& x : steps) {
       auto reason = x.reason;
       make_valid_utf8(reason);
@@ -166,7 +168,7 @@ std::optional<reply> import_call(http_call& c) {
   auto terms = terms_of(c);
   auto set = read_import(c);
   auto memory = reserve_plan(c, set);
-  import_report report{{}, std::exchange(set.notes, {})};
+  import_report report{{}, std::exchange(set.notes, {}), !c.context().options.access.enabled};
   report.steps = plan_import(c.context(), std::move(set), terms);
   if (is_preview) {
     c.audit = audited::refusals;

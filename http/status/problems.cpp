@@ -7,13 +7,13 @@
 #include "actors/distro/member_clocks.hpp"
 #include "actors/limit_figures.hpp"
 #include "actors/tables/store_standing.hpp"
-#include "config/open_console.hpp"
 #include "config/version.hpp"
 #include "http/metrics/disk_space.hpp"
 #include "http/server/server_status.hpp"
 #include "http/status/certificate_problems.hpp"
 #include "http/status/data_folder_problems.hpp"
 #include "http/status/discovery_problems.hpp"
+#include "http/status/open_access.hpp"
 #include "http/status/site_problems.hpp"
 #include "http/status/store_problems.hpp"
 #include "protocol/access/password.hpp"
@@ -82,9 +82,7 @@ public:
     check_hidden_instances();
     check_administrator();
     check_published_passwords();
-    if (has_open_console(node_.options))
-      warning("console-open", self_, std::string(open_console_text),
-              std::string(open_console_remedy));
+    std::ranges::move(open_access_problems(node_, self_), std::back_inserter(all_));
     check_login_provider();
     check_refused_requests();
     check_withheld_pushes();
@@ -253,9 +251,12 @@ private:
     bool is_locked = access.protects(access_scope::client)
                      && access.now().view.state().users.empty()
                      && !node_.options.access.has_company_login();
-    all_.push_back({"admin-missing", is_locked, self_,
-                    is_locked ? "authentication is on, but there is no user, so nobody can log in"
-                              : "authentication is on, but there is no local administrator",
+    std::string what = is_locked
+                         ? "authentication is on, but there is no user, so nobody can log in"
+                         : "authentication is on, but there is no local administrator";
+    if (!access.protects(access_scope::client))
+      what += ", so the admin API and the console need no login yet";
+    all_.push_back({"admin-missing", is_locked, self_, std::move(what),
                     "run nacre password nacos on that node, or open its console"});
   }
 

@@ -414,6 +414,21 @@ def test_a_new_store_takes_over_the_copies_of_nacos(node):
     check("nacos-data-unused" not in problems(node), "the warning stays")
 
 
+def test_an_import_into_an_open_node_says_so(node):
+    write(node.folder, {"nacos.sql": scaffold()})
+    write(node.folder / "node-data-2", {"config-data/G/db": "of a kept volume"})
+    for settings in (["nacre.import.initial=nacos.sql"], []):
+        node.start(settings=settings)
+        has(problems(node)["clients-open"], "imported")
+        has(nacre(node, "import", "nacos.sql", "--yes"), "note: anybody can read and change this data")
+        node.stop()
+    node.start(True, ["nacos.core.auth.enabled=false"])
+    check("clients-open" not in problems(node), "the warning stays although the option is set")
+    node.stop()
+    node.start(True, [AUTH_ON])
+    check("anybody" not in nacre(node, "import", "nacos.sql", "--data-dir", node.data, "--port", node.port), "the note stays")
+
+
 def test_a_variable_or_a_file_gives_the_first_password(node):
     node.start(settings=[AUTH_ON])
     node.stop()

@@ -119,3 +119,25 @@ def test_settings_for_the_image_of_nacos_3_warn_of_the_open_console(node):
     check(not warns({**SECRETS, "NACOS_AUTH_CONSOLE_ENABLE": "false"}), "a warning despite the switch")
     check(not warns({**SECRETS, "NACOS_CONSOLE_PORT": "0"}), "a warning without a console port")
     check(not warns({}), "a warning without the secrets")
+
+
+def test_settings_for_the_image_of_nacos_3_warn_of_open_clients_and_the_admin_api(node):
+    def warnings(variables):
+        node.environment = variables
+        node.start()
+        found = {x["name"]: f"{x['what']} {x['remedy']}" for x in node.get("/nacre/admin/status")["problems"]}
+        node.stop()
+        return found
+
+    check("NACOS_AUTH_ENABLE" in warnings(SECRETS)["clients-open"], "the variable is not named")
+    console = {**SECRETS, "NACOS_CONSOLE_PORT": str(PORTS.take()), "NACOS_AUTH_CONSOLE_ENABLE": "true"}
+    open_clients = {**SECRETS, "NACOS_AUTH_ENABLE": "false"}
+    for variables, wanted in (
+        (open_clients, set()),
+        ({**console, "NACOS_AUTH_ADMIN_ENABLE": "true"}, {"clients-open", "admin-missing"}),
+        ({**console, **open_clients}, {"admin-open", "admin-missing"}),
+        ({**open_clients, "NACOS_DEPLOYMENT_TYPE": "server"}, {"admin-open"}),
+        ({**open_clients, "NACOS_DEPLOYMENT_TYPE": "server", "NACOS_AUTH_ADMIN_ENABLE": "false"}, set()),
+    ):
+        check_equal(set(warnings(variables)), wanted, f"the problems with {variables}")
+    check("need no login yet" in warnings(console)["admin-missing"], "the status hides that the console is open")

@@ -1,0 +1,198 @@
+"""A move opens nothing: bridges to a Nacos that needs a login. Another nacre plays Nacos."""
+
+import base64
+import json
+import sys
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
+from tests.harness.ports import PORTS
+from tests.harness.processes import PROCESSES
+from tests.harness.program import main
+from tests.harness.proxy import Proxy
+from tests.harness.releases import add_previous, install_previous
+from tests.system.bridge.site import UNHEALTHY
+
+PASSWORD = "of the administrator"
+WITH_ADMIN = f"nacre.auth.admin-password={PASSWORD}"
+ALLOWED = "nacre.auth.allow-open-bridges=true"
+RETIRED, CURRENT = (base64.b64encode(x * 32).decode() for x in (b"a", b"b"))
+OLD_NAME, NEW_NAME = "nacos.core.auth.plugin.nacos.token.secret.key", "nacos.plugin.auth.nacos.token.secret.key"
+KEY = {"dataId": "db.yaml", "group": "G"}
+
+
+def start_nacos(run, switch=AUTH_ON):
+    nacos = run.node("nacos")
+    nacos.start(settings=[switch, WITH_ADMIN, f"{OLD_NAME}={CURRENT}"])
+    nacos.token = nacos.await_login("nacos", PASSWORD)
+    nacos.publish(KEY["dataId"], "secret")
+    return nacos
+
+
+def started(run, *settings):
+    node = run.node()
+    node.start(settings=settings)
+    return node
+
+
+def nacre(node, *words, status=0):
+    """As with sudo on the node's machine. @returns the output"""
+    seen, output = node.attempt(*words, "--port", node.port, "--data-dir", node.data, typed=f"{PASSWORD}\n")
+    check_equal(seen, status, f"exit status of {words}: {output}")
+    return output
+
+
+def bridge(node, command, url, status=0):
+    return nacre(node, "bridge", command, url, "--user", "nacos", status=status)
+
+
+def severities(node):
+    return [x["severity"] for x in node.get("/nacre/admin/status")["problems"] if x["name"] == "bridge-open"]
+
+
+def await_copy(node, content="secret"):
+    wait_for(lambda: node.request("GET", CONFIGS, **KEY) == (200, content), "nacre has the copy")
+
+
+def names_options(output):
+    check(AUTH_ON in output and ALLOWED in output, f"the options are not named: {output}")
+
+
+def test_an_open_node_refuses_a_bridge_to_a_closed_nacos(run):
+    url, node = f"http://{start_nacos(run).address}", started(run)
+    names_options(bridge(node, "check", url, UNHEALTHY))
+    names_options(bridge(node, "add", url, 1))
+    answer = node.send_form("POST", "/nacre/admin/bridges", servers=url, username="nacos", password=PASSWORD)
+    check_equal(answer[0], 409, "the status of the call")
+    check_equal(node.get("/nacre/admin/bridges")["bridges"], [], "the bridges")
+
+
+def test_a_nacos_that_does_not_answer_is_not_taken_for_open(run):
+    link, node = Proxy(start_nacos(run).port), started(run)
+    for fault in (link.cut, lambda: link.refuse(502, path="/instance/list")):
+        fault()
+        check("it is unknown whether Nacos needs a login" in bridge(node, "add", link.url, 1), "the reason")
+    check_equal(node.get("/nacre/admin/bridges")["bridges"], [], "the bridges")
+
+
+def test_an_open_console_port_counts_too(run):
+    node = started(run, AUTH_ON, "nacos.core.auth.console.enabled=false", f"nacos.console.port={PORTS.take()}")
+    output = bridge(node, "add", f"http://{start_nacos(run).address}", 1)
+    check("nacos.core.auth.console.enabled=true" in output, output)
+
+
+def test_an_operator_can_allow_it(run):
+    url, node = f"http://{start_nacos(run).address}", started(run, ALLOWED)
+    check("note: Nacos needs a login" in bridge(node, "check", url), "the check has no note")
+    bridge(node, "add", url)
+    await_copy(node)
+    check_equal(wait_for(lambda: severities(node), "the status reports it"), ["warning"], "the problems")
+    check(AUTH_ON in nacre(node, "status"), "the warning names no option")
+
+
+def test_a_running_bridge_reports_that_nacos_was_closed(run):
+    nacos, node = start_nacos(run, "nacos.core.auth.admin.enabled=true"), started(run)
+    bridge(node, "check", f"http://{nacos.address}")
+    bridge(node, "add", f"http://{nacos.address}")
+    await_copy(node)
+    check_equal(node.problem_names(), [], "problems while the clients of Nacos need no login")
+    nacos.stop()
+    nacos.start(True, [AUTH_ON, f"{OLD_NAME}={CURRENT}"])
+    check_equal(wait_for(lambda: severities(node), "the status reports it"), ["error"], "the problems")
+    for words in (["status"], ["bridge", "status"], ["bridge", "finish"]):
+        names_options(nacre(node, *words, status=UNHEALTHY))
+    check(node.is_ready(), "the node is not ready")
+    node.stop()
+    node.start(True, [AUTH_ON, WITH_ADMIN])
+    check_equal(node.request("GET", CONFIGS, **KEY)[0], 403, "a stranger's read after the remedy")
+    node.token = node.await_login("nacos", PASSWORD)
+    nacos.publish(KEY["dataId"], "later")
+    await_copy(node, "later")
+    check_equal(severities(node), [], "the problems after the remedy")
+
+
+# --- from the previous release ---
+
+
+def start_previous(run, settings=()):
+    nodes = run.cluster()
+    for node in nodes:
+        node.binary = str(run.options.previous)
+    start_all(nodes, settings=settings)
+    return nodes
+
+
+def restart_each(nodes, binary, settings, judge):
+    for node in nodes:
+        nacre(node, "drain", "--wait")
+        node.stop()
+        node.binary = binary
+        node.start(True, settings)
+        judge()
+
+
+def test_upgrade_keeps_an_open_bridge_running(run):
+    nacos, nodes = start_nacos(run), start_previous(run)
+    bridge(nodes[0], "add", f"http://{nacos.address}")
+    versions = iter(range(len(nodes)))
+
+    def copies():
+        content = f"version {next(versions)}"
+        nacos.publish(KEY["dataId"], content)
+        for node in nodes:
+            await_copy(node, content)
+        check_equal(wait_for(lambda: severities(nodes[0]), "the status reports it"), ["error"], "the problems")
+
+    restart_each(nodes, run.nacre, [], copies)
+
+
+def test_upgrade_after_both_names_of_the_key_are_equal(run):
+    """The step of the changelog. Each node accepts the tokens of all others throughout."""
+
+    def settings(old_name, previous=""):
+        return [AUTH_ON, WITH_ADMIN, f"{OLD_NAME}={old_name}", f"{NEW_NAME}={CURRENT}",
+                f"nacre.auth.previous-token-secret-key={previous}"]
+
+    nodes = start_previous(run, settings(RETIRED))
+    tokens = []
+
+    def accepts_all_tokens():
+        tokens.extend(x.await_login("nacos", PASSWORD) for x in nodes)
+        for node in nodes:
+            for token in tokens:
+                status, text = node.request("GET", "/nacre/admin/me", accessToken=token)
+                check_equal((status, json.loads(text)["user"]), (200, "nacos"), f"a token at {node.address}")
+
+    accepts_all_tokens()
+    restart_each(nodes, nodes[0].binary, settings(RETIRED, CURRENT), accepts_all_tokens)
+    restart_each(nodes, nodes[0].binary, settings(CURRENT, RETIRED), accepts_all_tokens)
+    restart_each(nodes, run.nacre, settings(CURRENT, RETIRED), accepts_all_tokens)
+
+
+def add_options(parser):
+    parser.add_argument("--upgrade", action="store_true", help="run the cases that need the previous release instead")
+    add_previous(parser)
+    add_names(parser)
+
+
+def install(options):
+    if options.upgrade:
+        install_previous(options)
+
+
+def test(run):
+    def play(case):
+        first_log = len(run.logs)
+        try:
+            case(run)
+            run.close_logs(run.logs[first_log:])
+        finally:
+            PROCESSES.kill_all()
+
+    cases = cases_of(sys.modules[__name__], names=run.options.names)
+    run_cases([x for x in cases if x.__name__.startswith("test_upgrade_") == run.options.upgrade], play)
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_options, install)
