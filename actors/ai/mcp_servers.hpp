@@ -60,7 +60,7 @@ struct mcp_release {
   std::string resources = {};
   /// `endpointSpecification`
   std::string endpoint = {};
-  /// Whether a new version becomes the latest. Nothing: as the specification says.
+  /// Whether a new version becomes the latest. Nothing: unless the specification declines.
   std::optional<bool> becomes_latest = {};
   author by = {};
   /// If it is not empty, an update fails unless `md5_of_mcp_server` is still this.

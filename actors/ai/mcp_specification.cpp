@@ -105,7 +105,7 @@ service_ref mcp_specification::named_service(const std::string& space) const {
 
 bool mcp_specification::asks_to_be_latest() const {
   return release_.becomes_latest.value_or(
-    server()["versionDetail"]["is_latest"].boolean().value_or(false));
+    server()["versionDetail"]["is_latest"].boolean().value_or(true));
 }
 
 std::string mcp_specification::remote_json(const service_ref& service,

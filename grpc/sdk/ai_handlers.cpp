@@ -129,12 +129,15 @@ void release_mcp_server(const rpc_call& call, const mcp_release_request& x) {
       return refusal_of(mcp_release_response, *answer);
     return {mcp_release_response, success_body(json_field("mcpId", result.text))};
   });
+  // This SDK sends `is_latest: false` if the application sets nothing.
+  bool cannot_decline = call.client->info.client_version.starts_with("Nacos-Python-Client");
   ai::store_mcp_server(call.env.api.context,
                        {.server = {x.namespace_id, x.name},
                         .specification = x.server,
                         .tools = x.tools,
                         .resources = x.resources,
                         .endpoint = x.endpoint,
+                        .becomes_latest = cannot_decline ? std::optional(true) : std::nullopt,
                         .by = author_of(call)},
                        [answer, done](const ai::error& failed, const std::string& id) {
                          *answer = failed;

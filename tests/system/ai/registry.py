@@ -77,11 +77,11 @@ def leftovers(node):
     return status["services"], status["instances"], node.get("/nacre/admin/configs/list")["total"]
 
 
-def as_sdk(node, *requests, then=lambda: None):
+def as_sdk(node, *requests, then=lambda: None, **client):
     """Sends requests, each a type and a body, and calls `then` while it is connected. @returns all results"""
 
     async def run():
-        sdk = await grpc_wire.connect_sdk(node.port + 1000)
+        sdk = await grpc_wire.connect_sdk(node.port + 1000, **client)
         answers = []
         for kind, body in requests:
             while (answer := (await sdk.call(kind, body))[1])["errorCode"] == 301:

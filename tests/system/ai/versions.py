@@ -36,6 +36,17 @@ def test_lists_describe_the_latest_version(run):
     check_equal([shown(MCP, "enabled"), shown(A2A)], [["next", "2", False], ["next", "2"]], "after a removal")
 
 
+def test_a_release_by_an_sdk_becomes_the_latest_unless_it_declines(run):
+    node = started(run)
+    java, python = "Nacos-Java-Client:v3.1.1", "Nacos-Python-Client:v3.2.0"
+    for sdk, detail, wanted in ((java, {"version": "1"}, "1"), (java, {"version": "2"}, "2"),
+                                (java, {"version": "3", "is_latest": False}, "2"),
+                                (python, {"version": "4", "is_latest": False}, "4")):  # its default
+        specification = {"name": "a", "protocol": "mcp-sse", "versionDetail": detail}
+        as_sdk(node, ("ReleaseMcpServerRequest", {"serverSpecification": specification}), version=sdk)
+        check_equal(server(node, "a")["version"], wanted, f"the latest version after {detail} of {sdk}")
+
+
 def test_the_highest_version_becomes_the_latest(run):
     node = started(run)
     for name, (lower, higher) in enumerate((("2.0.0-rc1", "2.0.0"), ("v9.0", "v10.0"), ("1-rc.2", "1-rc.10"))):

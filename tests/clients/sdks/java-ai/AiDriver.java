@@ -64,7 +64,6 @@ public class AiDriver {
   private static void release(AiService service, String version) throws Exception {
     ServerVersionDetail detail = new ServerVersionDetail();
     detail.setVersion(version);
-    detail.setIs_latest(true);
     McpServerBasicInfo server = new McpServerBasicInfo();
     server.setName(SERVER);
     server.setProtocol("mcp-sse");

@@ -32,10 +32,10 @@ async def error_of(call):
     return 0
 
 
-def server(version, protocol="mcp-streamable", latest=True):
+def server(version, protocol="mcp-streamable"):
     return McpServerBasicInfo(
         name="weather-tools", protocol=protocol, frontProtocol=protocol, description="Forecasts",
-        versionDetail=ServerVersionDetail(version=version, is_latest=latest),
+        versionDetail=ServerVersionDetail(version=version),
         remoteServerConfig=McpServerRemoteServiceConfig(exportPath="/mcp"),
     )
 
@@ -82,7 +82,7 @@ async def use_mcp(service):
     old = await service.get_mcp_server(GetMcpServerParam(mcp_name="weather-tools", version="1.0.0"))
     check(len(old.toolSpec.tools), 1, "the old version is still there")
     await service.release_mcp_server(ReleaseMcpServerParam(
-        server_spec=server("2.0.0", latest=False),
+        server_spec=server("2.0.0"),
         mcp_endpoint_spec=McpEndpointSpec(type="DIRECT", data={"address": "10.1.0.8", "port": "80"})))
     direct = await service.get_mcp_server(GetMcpServerParam(mcp_name="weather-tools", version="2.0.0"))
     check([x.address for x in direct.backendEndpoints], ["10.1.0.8"], "a version has its own address")
