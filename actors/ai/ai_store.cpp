@@ -9,6 +9,7 @@
 
 #include "actors/configs/read_config.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::ai {
@@ -63,6 +64,21 @@ stored_object_ptr read_object(node_context& node, const config_key& key, patienc
   return stored->root().is_object() ? std::move(stored) : nullptr;
 }
 
+std::string name_in_content(node_context& node, const config_entry& list, patience how) {
+  if (!list.formal)
+    return {};
+  if (auto known = node.configs.ai_names.find(list.formal.md5))
+    return *known;
+  if (how == patience::none) // a search may need many lists
+    throw not_in_memory();
+  const stored_object stored(required_content(node, list.formal));
+  auto name = text_of(stored.root()["name"]);
+  if (utf16_length(name) > ai_name_chars_max)
+    name.clear();
+  node.configs.ai_names.keep(list.formal.md5, name);
+  return name;
+}
+
 std::vector<json_value> listed_versions(const json_value& list) {
   std::set<std::string> seen;
   std::vector<json_value> all;
@@ -101,10 +117,13 @@ std::variant<page, error> read_page(node_context& node, const page_query& x, std
                                     std::string_view (*name_of)(const config_entry&),
                                     const std::function<std::string(const json_value&)>& item_of) {
   std::vector<std::pair<std::string, config_key>> all;
-  for (auto& entry : entries_of(node, x.namespace_id, group))
-    if (auto name = name_of(*entry);
-        x.name.empty() || name == x.name || (x.is_part && name.find(x.name) != name.npos))
-      all.emplace_back(name, entry->key);
+  for (auto& entry : entries_of(node, x.namespace_id, group)) {
+    std::string name(name_of(*entry));
+    if (name.empty())
+      name = name_in_content(node, *entry);
+    if (x.name.empty() || name == x.name || (x.is_part && name.find(x.name) != name.npos))
+      all.emplace_back(std::move(name), entry->key);
+  }
   std::sort(all.begin(), all.end());
   page found{{}, all.size()};
   std::size_t bytes = 0;

@@ -80,6 +80,11 @@ using stored_object_ptr = std::unique_ptr<const stored_object>;
 stored_object_ptr read_object(node_context& node, const config_key& key,
                               patience how = patience::disk);
 
+/// The name in the content of a list of versions. Lists from Nacos' archives and data folders lack
+/// the details that have it otherwise. Empty if there is no valid one. @throws missing_content
+std::string name_in_content(node_context& node, const config_entry& list,
+                            patience how = patience::disk);
+
 /// The entries of a list of versions. Each version counts once, because each costs a read, and any
 /// writer can publish such a list.
 std::vector<json_value> listed_versions(const json_value& list);
@@ -105,7 +110,7 @@ struct page_query {
   std::size_t limit = 0;
 };
 
-/// @param name_of reads the name from a list of versions
+/// @param name_of reads the name from the details of a list of versions
 /// @param item_of returns the JSON for a list of versions
 std::variant<page, error> read_page(node_context& node, const page_query& x, std::string_view group,
                                     std::string_view (*name_of)(const config_entry&),

@@ -231,12 +231,13 @@ std::string latest_mcp_version(node_context& node, const mcp_name& server) {
 
 std::variant<page, error> list_mcp_servers(node_context& node, const page_query& x) {
   return read_page(node, x, lists_group, name_in_tags, [&](const json_value& list) {
-    auto latest = text_of(list["latestPublishedVersion"]);
+    auto latest = latest_in(list);
     std::string detail;
     for (auto& one : listed_versions(list))
       if (text_of(one["version"]) == latest)
         detail = with_members(one, {{"is_latest", "true"}});
     return with_members(list, {{"namespaceId", json_string(x.namespace_id)},
+                               {"latestPublishedVersion", json_string(latest)},
                                {"version", json_string(latest)},
                                {"versionDetail", detail}});
   });

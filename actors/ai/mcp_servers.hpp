@@ -31,8 +31,8 @@ struct mcp_query {
 /// The details of a version as JSON, or why there are none.
 std::variant<std::string, error> describe_mcp_server(node_context& node, const mcp_query& x);
 
-/// The name of the server with this id. Empty if there is none.
-std::string name_of_mcp_server(const node_context& node, const std::string& namespace_id,
+/// The name of the server with this id. Empty if there is none. May wait for the disk.
+std::string name_of_mcp_server(node_context& node, const std::string& namespace_id,
                                const std::string& id);
 
 /// Refuses a service of an application unless the author has a permission for it. The services that

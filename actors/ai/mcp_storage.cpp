@@ -1,5 +1,6 @@
 #include "actors/ai/mcp_storage.hpp"
 
+#include "actors/tables/missing_content.hpp"
 #include "protocol/text/copy_json.hpp"
 #include "protocol/text/text.hpp"
 
@@ -17,7 +18,7 @@ std::variant<server_record, error> server_in(const stored_object_ptr& stored,
   x.space = name.namespace_id;
   x.id = text_of(root["id"]);
   x.name = text_of(root["name"]);
-  x.latest = text_of(root["latestPublishedVersion"]);
+  x.latest = latest_in(root);
   for (auto& one : listed_versions(root))
     x.versions.push_back({text_of(one["version"]), text_of(one["release_date"])});
   return x;
@@ -46,6 +47,14 @@ std::string_view name_in_tags(const config_entry& x) {
   return {};
 }
 
+/// Nacos adds an SDK's release without a date, and doesn't publish it. But it answers queries with
+/// the last version (`McpServerOperationService.getMcpServerDetail`), so that one is running.
+std::string latest_in(const json_value& list) {
+  auto all = listed_versions(list);
+  bool is_unpublished = !all.empty() && !all.back()["release_date"].string();
+  return text_of(is_unpublished ? all.back()["version"] : list["latestPublishedVersion"]);
+}
+
 bool has_type(const json_value& field, std::string_view type) {
   return equals_ignore_case(field.string().value_or(""), type);
 }
@@ -62,7 +71,7 @@ void write_versions(json_writer& out, const server_record& x) {
 }
 
 /// Servers that were copied from Nacos have other ids than those of nacre.
-std::optional<config_key> find_list(const node_context& node, const mcp_name& x) {
+std::optional<config_key> find_list(node_context& node, const mcp_name& x, patience waits) {
   auto& table = node.configs.table;
   if (!x.id.empty()) {
     auto key = list_key(x.namespace_id, x.id);
@@ -71,15 +80,20 @@ std::optional<config_key> find_list(const node_context& node, const mcp_name& x)
   auto usual = list_key(x.namespace_id, id_for(x.namespace_id, x.name));
   if (auto entry = table.find(usual); entry && name_in_tags(*entry) == x.name)
     return usual;
-  for (auto& entry : entries_of(node, x.namespace_id, lists_group))
+  auto all = entries_of(node, x.namespace_id, lists_group);
+  for (auto& entry : all)
     if (name_in_tags(*entry) == x.name)
+      return entry->key;
+  // These come last: earlier releases of nacre didn't find them, and have created a second server.
+  for (auto& entry : all)
+    if (name_in_tags(*entry).empty() && name_in_content(node, *entry, waits) == x.name)
       return entry->key;
   return std::nullopt;
 }
 
 std::variant<server_record, error> find_server(node_context& node, const mcp_name& x,
                                                patience waits) {
-  auto key = find_list(node, x);
+  auto key = find_list(node, x, waits);
   return server_in(key ? read_object(node, *key, waits) : nullptr, x);
 }
 
@@ -152,10 +166,17 @@ std::vector<service_ref> services_in(const std::string& space, const json_value&
   return all;
 }
 
-std::string name_of_mcp_server(const node_context& node, const std::string& namespace_id,
+std::string name_of_mcp_server(node_context& node, const std::string& namespace_id,
                                const std::string& id) {
   auto entry = node.configs.table.find(list_key(namespace_id, id));
-  return entry ? std::string(name_in_tags(*entry)) : std::string();
+  if (!entry)
+    return {};
+  try {
+    auto tagged = name_in_tags(*entry);
+    return tagged.empty() ? name_in_content(node, *entry) : std::string(tagged);
+  } catch (const missing_content&) {
+    return {}; // the handler reports it to those who may read all servers
+  }
 }
 
 error check_service_of_mcp_server(const node_context& node, const author& by,

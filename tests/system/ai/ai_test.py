@@ -3,7 +3,7 @@
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
-from tests.system.ai import addresses, concurrent_changes, missing_calls, oversized, versions
+from tests.system.ai import addresses, concurrent_changes, imported, missing_calls, oversized, versions
 
 
 def test(run):
@@ -15,7 +15,8 @@ def test(run):
         finally:
             PROCESSES.kill_all()
 
-    run_cases(cases_of(addresses, versions, concurrent_changes, oversized, missing_calls, names=run.options.names), play)
+    modules = (addresses, versions, imported, concurrent_changes, oversized, missing_calls)
+    run_cases(cases_of(*modules, names=run.options.names), play)
 
 
 if __name__ == "__main__":
