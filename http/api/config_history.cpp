@@ -131,15 +131,23 @@ reply event_reply(http_call& c, const std::optional<config_event>& x) {
 
 std::optional<reply> get_event(http_call& c) { return event_reply(c, find_event(c, "nid")); }
 
-/// The last change of the configuration with this id. In spite of the name of the path, Nacos does
-/// not expect the id of a change.
+/// The last change of the formal version, because scripts publish the answer to all clients. In
+/// spite of the name of the path, Nacos expects the id of the configuration, not that of a change.
 std::optional<reply> get_previous(http_call& c) {
   auto key = required_config(c);
   auto entry = c.context().configs.table.find(key);
   if (!entry || std::to_string(entry->id) != trim(required_text(c, "id")))
     return no_event(c);
-  auto last = visible_history(c.context()).history(key, 0, 1);
-  return last.events.empty() ? no_event(c) : event_reply(c, last.events.front());
+  visible_history all(c.context());
+  // Usually, it is the newest one.
+  for (std::size_t offset = 0, size = 1;; offset += std::exchange(size, history_page_max)) {
+    auto page = all.history(key, offset, size);
+    for (auto& x : page.events)
+      if (x.gray.empty())
+        return event_reply(c, x);
+    if (offset + size >= page.total)
+      return no_event(c);
+  }
 }
 
 /// In v1, one path serves both calls.

@@ -63,6 +63,22 @@ std::optional<reply> show_details(http_call& c) {
   return c.value(out);
 }
 
+/// The rule of a gray version, as JSON text (Nacos `ConfigGrayPersistInfo`).
+std::string gray_rule_text(const gray_version& x) {
+  constexpr auto highest = std::numeric_limits<std::int32_t>::max();
+  json_writer out;
+  out.begin_object().field("version", has_several_conditions(x.rule()) ? "1.1.0" : "1.0.0");
+  if (x.name == beta_name)
+    out.field("type", "beta").field("expr", x.clients).field("priority", highest);
+  else if (x.name == rollout_name)
+    out.field("type", "rollout").field("expr", x.clients).field("priority", -highest - 1);
+  else if (x.rule().empty())
+    out.field("type", "tag").field("expr", x.tag()).field("priority", highest - 1);
+  else
+    out.field("type", "tagv2").field("expr", x.rule()).field("priority", priority_of(x.version));
+  return out.end_object().take();
+}
+
 std::optional<reply> show_beta(http_call& c) {
   constexpr std::string_view message = "query beta ok";
   bool is_v3 = c.row->is_v3();
@@ -79,7 +95,7 @@ std::optional<reply> show_beta(http_call& c) {
     write_details(out, c, *entry, beta->version);
   write_content(out, c, beta->version);
   if (is_v3)
-    out.field("grayName", beta->name).field("grayRule", beta->clients);
+    out.field("grayName", beta->name).field("grayRule", gray_rule_text(*beta));
   else
     out.field("betaIps", beta->clients);
   out.end_object();
@@ -92,22 +108,6 @@ std::string required_gray_name(const http_call& c) {
   if (name.empty())
     refuse_missing(c, "grayName");
   return std::string(name);
-}
-
-/// The rule of a gray version, as JSON text (Nacos `ConfigGrayPersistInfo`).
-std::string gray_rule_text(const gray_version& x) {
-  constexpr auto highest = std::numeric_limits<std::int32_t>::max();
-  json_writer out;
-  out.begin_object().field("version", has_several_conditions(x.rule()) ? "1.1.0" : "1.0.0");
-  if (x.name == beta_name)
-    out.field("type", "beta").field("expr", x.clients).field("priority", highest);
-  else if (x.name == rollout_name)
-    out.field("type", "rollout").field("expr", x.clients).field("priority", -highest - 1);
-  else if (x.rule().empty())
-    out.field("type", "tag").field("expr", x.tag()).field("priority", highest - 1);
-  else
-    out.field("type", "tagv2").field("expr", x.rule()).field("priority", priority_of(x.version));
-  return out.end_object().take();
 }
 
 std::optional<reply> show_gray(http_call& c) {
@@ -153,9 +153,10 @@ std::optional<reply> list_configs(http_call& c) {
   return page_reply(c, page, find_configs(c), [&](json_writer& out, auto& entry) {
     out.begin_object();
     write_config(out, c, *entry, entry->formal);
-    out.field("createTime", entry->created_ms)
-      .field("modifyTime", entry->formal.modified_ms)
-      .end_object();
+    out.field("createTime", entry->created_ms).field("modifyTime", entry->formal.modified_ms);
+    write_or_null(out, "desc", entry->formal.detail("desc"));
+    write_or_null(out, "configTags", entry->formal.detail("config_tags"));
+    out.end_object();
   });
 }
 
@@ -192,8 +193,10 @@ configs::publish_fields sent_version(const http_call& c) {
     x.details["config_tags"] = *tags;
   // SDKs use v1 and only send some details. They would otherwise erase what users have entered.
   if (c.speaks == dialect::result)
-    for (auto name : {"type", "desc", "use", "effect", "schema"})
+    for (auto name : {"type", "use", "effect", "schema"})
       x.details.try_emplace(name);
+  if (c.speaks == dialect::result && !c.row->is_v3()) // since Nacos 3.1, it stays
+    x.details.try_emplace("desc");
   take_message(c, x.details);
   return x;
 }

@@ -69,7 +69,7 @@ schemas:
       desc: {type: string, nullable: true}
       configTags: {type: string, nullable: true}
       grayName: {type: string}
-      grayRule: {type: string}
+      grayRule: {type: string, description: "JSON text with `type`, `version`, `expr` and `priority`."}
     required: [id, dataId, groupName, namespaceId, md5]
     description: Lists have only some of the fields. Only gray versions have `grayName` and `grayRule`.
   ClientConfig:

@@ -57,7 +57,7 @@ operations:
   - routes:
       POST /v3/admin/cs/config: publishConfigV3
       POST /v3/console/cs/config: publishConfigConsoleV3
-    description: Resets `type`, `desc`, `use`, `effect` and `schema` if the request lacks them.
+    description: Resets `type`, `use`, `effect` and `schema` if the request lacks them.
     parameters: [configKeyV3, configPublish]
     returns: {type: boolean}
     example: true

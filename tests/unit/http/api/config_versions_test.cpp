@@ -146,3 +146,46 @@ TEST_CASE("a message belongs to the publish that has created a version") {
 }
 
 TEST_SUITE_END();
+
+TEST_CASE("the previous version is never a gray one") {
+  versions_node node;
+  node.done(post, v3("config", "&content=2"));
+  auto previous = v3("history/previous", "&id=" + std::to_string(node.entry()->id));
+  for (const char* content : {"a", "b", "c"})
+    node.done(post, v3("config", std::string("&tag=blue&content=") + content));
+  CHECK(node.field(previous, "content") == "1");
+  node.done(del, v3("config/gray", "&grayName=tag_blue"));
+  node.advance(1s);
+  CHECK(node.field(previous, "content") == "1");
+}
+
+TEST_CASE("a publish without a description keeps it in v3, and erases it in v2") {
+  versions_node node;
+  for (const std::string api : {"admin", "console"}) {
+    node.done(post, "/nacos/v3/" + api + "/cs/config?dataId=app&groupName=G&content=" + api);
+    CHECK(node.entry()->formal.detail("desc") == "old");
+  }
+  node.done(post, v3("config", "&content=3&desc="));
+  CHECK(node.entry()->formal.detail("desc").empty());
+  node.done(post, v3("config", "&content=4&desc=new"));
+  node.done(post, "/nacos/v2/cs/config?dataId=app&group=G&content=5");
+  CHECK(node.entry()->formal.detail("desc").empty());
+}
+
+TEST_CASE("the list of v3 has descriptions and tags") {
+  versions_node node;
+  json_document list(node.done(http_method::get, v3("config/list")));
+  auto item = list.root()["data"]["pageItems"].elements().at(0);
+  CHECK(item["desc"].string() == "old");
+  CHECK(item["configTags"].string() == "a");
+}
+
+TEST_CASE("the rule of a beta version is JSON text") {
+  versions_node node;
+  auto target = v3("config", "&content=2");
+  auto request = request_of(post, "POST", target);
+  request.beta_ips = "10.0.0.7";
+  CHECK(node.ask(request).status == 200);
+  CHECK(node.field(v3("config/beta"), "grayRule")
+        == R"({"version":"1.0.0","type":"beta","expr":"10.0.0.7","priority":2147483647})");
+}
