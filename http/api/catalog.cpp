@@ -130,6 +130,16 @@ void write_hosts(json_writer& out, const service_view& view,
   out.end_array();
 }
 
+/// The instances that a request of v3 selects. Refuses unknown clusters.
+std::vector<selected_instance> selected_in_v3(const http_call& c, const service_view& view) {
+  auto clusters = c.text("clusterName", "");
+  auto known = cluster_names(view);
+  for (auto cluster : split(clusters, ','))
+    if (!std::binary_search(known.begin(), known.end(), cluster))
+      refuse_not_found(c, "cluster " + shortened(cluster, 64));
+  return view.select({clusters, c.flag("healthyOnly", false), false}).instances;
+}
+
 } // namespace
 
 std::optional<reply> show_in_catalog(http_call& c) {
@@ -236,13 +246,21 @@ std::optional<reply> list_instances_v2(http_call& c) {
 
 std::optional<reply> list_instances_v3(http_call& c) {
   auto view = find_or_refuse(c, *c.service());
-  auto clusters = c.text("clusterName", "");
-  auto known = cluster_names(*view);
-  for (auto cluster : split(clusters, ','))
-    if (!std::binary_search(known.begin(), known.end(), cluster))
-      refuse_not_found(c, "cluster " + shortened(cluster, 64));
   json_writer out;
-  write_hosts(out, *view, view->select({clusters, c.flag("healthyOnly", false), false}).instances);
+  write_hosts(out, *view, selected_in_v3(c, *view));
+  return c.value(out);
+}
+
+std::optional<reply> page_of_instances_v3(http_call& c) {
+  auto service = c.service();
+  auto [page, size] = read_page(c);
+  auto view = find_or_refuse(c, *service);
+  auto all = selected_in_v3(c, *view);
+  json_writer out;
+  begin_page(out, all.size(), page, size);
+  for (auto& x : page_of(all, page, size))
+    write_host(out, view->key->view(), x.effective, x.effective.healthy);
+  out.end_array().end_object();
   return c.value(out);
 }
 

@@ -18,5 +18,6 @@ std::optional<reply> list_instances_v1(http_call& c);
 std::optional<reply> list_instances_v2(http_call& c);
 /// The instances of a service, or of some of its clusters.
 std::optional<reply> list_instances_v3(http_call& c);
+std::optional<reply> page_of_instances_v3(http_call& c);
 
 } // namespace nacre

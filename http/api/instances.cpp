@@ -295,6 +295,8 @@ std::vector<api_call> instance_queries() {
      cost::if_slow(cost::list), list},
     {get, "/v3/admin/ns/instance/list", admin_api, list_instances_v3, naming, needs_naming,
      cost::scan_if<names_large_service>, list_all},
+    {get, "/v3/console/ns/instance/list", console_api, page_of_instances_v3, naming, needs_naming,
+     cost::scan_if<names_large_service>, "Lists all instances of a service, by page"},
 
     {get, "/v1/ns/instance/statuses", main_api, list_states, naming_v1, any_service, cost::scan,
      states},
@@ -342,6 +344,8 @@ std::vector<api_call> instance_calls() {
      replace, v2},
     {put, "/v3/admin/ns/instance", admin_api, update_instance_call, naming, needs_naming,
      cost::small, replace},
+    {put, "/v3/console/ns/instance", console_api, update_instance_call, naming, needs_naming,
+     cost::small, replace},
 
     {patch, "/v1/ns/instance", main_api, patch_instance_v1, naming_v1, needs_naming, cost::small,
      change},
@@ -355,6 +359,8 @@ std::vector<api_call> instance_calls() {
     {del, "/v2/ns/instance", main_api, deregister_instance_call, naming, needs_naming, cost::small,
      remove, v2},
     {del, "/v3/admin/ns/instance", admin_api, deregister_instance_call, naming, needs_naming,
+     cost::small, remove},
+    {del, "/v3/console/ns/instance", console_api, deregister_instance_call, naming, needs_naming,
      cost::small, remove},
     {del, "/v3/client/ns/instance", main_api, deregister_instance_call, naming, needs_naming,
      cost::small, remove},

@@ -168,6 +168,8 @@ std::vector<api_call> member_calls() {
     {get, "/v2/core/cluster/node/list", main_api, list_nodes, result, admin_v2, cost::small, list},
     {get, "/v3/admin/core/cluster/node/list", admin_api, list_nodes, result, cluster_v3,
      cost::small, list},
+    {get, "/v3/console/core/cluster/nodes", console_api, list_nodes_v1, result, cluster_v1,
+     cost::small, list},
     {get, "/v1/ns/operator/servers", main_api, list_servers, naming_v1,
      needs_login(reveals::nothing), cost::small, list},
     {get, "/v1/ns/ops/servers", main_api, list_servers, naming_v1, needs_login(reveals::nothing),

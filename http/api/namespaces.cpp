@@ -130,6 +130,8 @@ std::optional<reply> get_namespace(http_call& c) {
 std::optional<reply> save_namespace(http_call& c, bool must_exist) {
   // The v3 admin API calls a chosen id of a new namespace `customNamespaceId`.
   auto custom = c.params.find("customNamespaceId");
+  if (!custom && c.row->scope == console_api) // which may name no id at all
+    custom = c.optional("namespaceId");
   auto id = custom && !must_exist ? trim(*custom) : required_result(c, "namespaceId", !must_exist);
   auto name = required_result(c, "namespaceName", true);
   auto new_id = id.empty() ? new_uuid(c.env.random) : std::string(id);
@@ -151,6 +153,10 @@ std::optional<reply> delete_namespace_call(http_call& c) {
 std::optional<reply> check_id(http_call& c) {
   auto custom = c.optional("customNamespaceId", c.optional("namespaceId"));
   return c.value(is_taken(c, custom) ? "1" : "0");
+}
+
+std::optional<reply> check_id_for_console(http_call& c) {
+  return c.value(is_taken(c, required_result(c, "customNamespaceId", true)) ? "true" : "false");
 }
 
 std::optional<reply> list_visible_namespaces(http_call& c) {
@@ -186,6 +192,7 @@ std::vector<api_call> namespace_calls() {
   constexpr auto create = "Creates a namespace";
   constexpr auto change = "Changes name and description of a namespace";
   constexpr auto remove = "Deletes a namespace";
+  constexpr auto taken = "Says whether an id is taken";
   return {
     {get, "/v1/console/namespaces", main_api, get_namespaces_v1, rest_result,
      needs_login(reveals::all_names), cost::scan_if<has_many_namespaces>, list},
@@ -228,8 +235,9 @@ std::vector<api_call> namespace_calls() {
     {del, "/v3/console/core/namespace", console_api, delete_namespace_call, result, console,
      cost::small, remove},
 
-    {get, "/v3/admin/core/namespace/check", admin_api, check_id, result, admin, cost::small,
-     "Says whether an id is taken"},
+    {get, "/v3/admin/core/namespace/check", admin_api, check_id, result, admin, cost::small, taken},
+    {get, "/v3/console/core/namespace/exist", console_api, check_id_for_console, result,
+     needs_login(reveals::all_names), cost::small, taken},
 
     {get, "/nacre/admin/namespaces", main_api, list_visible_namespaces, own,
      needs_login(reveals::permitted), cost::scan,

@@ -268,6 +268,8 @@ std::vector<api_call> service_queries() {
      cost::scan_if<names_large_service>, show},
     {get, "/v3/admin/ns/service", admin_api, show_service, naming, needs_naming,
      cost::scan_if<names_large_service>, show},
+    {get, "/v3/console/ns/service", console_api, show_service, naming, needs_naming,
+     cost::scan_if<names_large_service>, show},
 
     {get, "/v1/ns/service/list", main_api, list_service_names, naming_v1, needs_naming,
      cost::scan_if<is_long_page>, names, page},
@@ -280,6 +282,8 @@ std::vector<api_call> service_queries() {
      cost::scan, list, details},
     {get, "/v3/admin/ns/service/list", admin_api, list_services_v3, naming, needs_naming,
      cost::scan, list, details},
+    {get, "/v3/console/ns/service/list", console_api, list_services_v3, naming, needs_naming,
+     cost::scan, list, details},
 
     {get, "/v1/ns/catalog/instances", main_api, list_instances_v1, naming_v1, needs_naming,
      cost::scan_if<names_large_service>, of_cluster},
@@ -290,10 +294,14 @@ std::vector<api_call> service_queries() {
      cost::cluster, subscribers},
     {get, "/v3/admin/ns/service/subscribers", admin_api, list_subscribers, naming, needs_naming,
      cost::cluster, subscribers},
+    {get, "/v3/console/ns/service/subscribers", console_api, list_subscribers, naming, needs_naming,
+     cost::cluster, subscribers},
 
     {get, "/v1/ns/service/selector/types", main_api, list_selector_types, naming_v1,
      needs_login(reveals::nothing), cost::small, selectors},
     {get, "/v3/admin/ns/service/selector/types", admin_api, list_selector_types, naming,
+     needs_login(reveals::nothing), cost::small, selectors},
+    {get, "/v3/console/ns/service/selector/types", console_api, list_selector_types, naming,
      needs_login(reveals::nothing), cost::small, selectors},
   };
 }
@@ -314,6 +322,8 @@ std::vector<api_call> service_calls() {
      create},
     {post, "/v3/admin/ns/service", admin_api, create_service_call, naming, needs_naming,
      cost::small, create},
+    {post, "/v3/console/ns/service", console_api, create_service_call, naming, needs_naming,
+     cost::small, create},
 
     {put, "/v1/ns/service", main_api, update_service_call, naming_v1, needs_naming, cost::small,
      change},
@@ -321,6 +331,8 @@ std::vector<api_call> service_calls() {
      change},
     {put, "/v3/admin/ns/service", admin_api, update_service_call, naming, needs_naming, cost::small,
      change},
+    {put, "/v3/console/ns/service", console_api, update_service_call, naming, needs_naming,
+     cost::small, change},
 
     {del, "/v1/ns/service", main_api, delete_service_call, naming_v1, needs_naming, cost::small,
      remove},
@@ -328,11 +340,15 @@ std::vector<api_call> service_calls() {
      remove},
     {del, "/v3/admin/ns/service", admin_api, delete_service_call, naming, needs_naming, cost::small,
      remove},
+    {del, "/v3/console/ns/service", console_api, delete_service_call, naming, needs_naming,
+     cost::small, remove},
 
     {put, "/v1/ns/cluster", main_api, update_cluster, naming_v1, needs_naming, cost::small,
      change_cluster},
     {put, "/v3/admin/ns/cluster", admin_api, update_cluster, naming, needs_naming, cost::small,
      change_cluster},
+    {put, "/v3/console/ns/service/cluster", console_api, update_cluster, naming, needs_naming,
+     cost::small, change_cluster},
   };
   auto queries = service_queries();
   calls.insert(calls.end(), queries.begin(), queries.end());

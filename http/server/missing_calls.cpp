@@ -37,9 +37,6 @@ constexpr missing_call missing_calls[] = {
   {"/console/ai", no_ai_call},
   {"/admin/core/plugin", no_plugins},
   {"/console/plugin", no_plugins},
-  {"/console/ns", "nacre has no console API for services. Use /v3/admin/ns"},
-  {"/console/core/cluster",
-   "nacre has no console API for nodes. Use /v3/admin/core/cluster/node/list on the main port"},
 };
 
 } // namespace

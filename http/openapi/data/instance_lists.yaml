@@ -108,6 +108,21 @@ schemas:
     properties:
       ips: {type: array, items: {type: string}, description: "Each as `ip:port_healthy`."}
     example: {ips: ["10.0.0.1:8080_true"]}
+  InstancePageV3:
+    type: object
+    required: [totalCount, pageItems]
+    properties:
+      totalCount: {type: integer}
+      pageNumber: {type: integer}
+      pagesAvailable: {type: integer}
+      pageItems: {type: array, items: {$ref: Instance}}
+    example:
+      totalCount: 1
+      pageNumber: 1
+      pagesAvailable: 1
+      pageItems:
+        - {ip: 10.0.0.1, port: 8080, weight: 1, healthy: true, enabled: true, ephemeral: true, clusterName: DEFAULT,
+           serviceName: DEFAULT_GROUP@@shop, metadata: {zone: a}}
 
 operations:
   - routes:
@@ -146,6 +161,10 @@ operations:
     example:
       - {ip: 10.0.0.1, port: 8080, weight: 1, healthy: true, enabled: true, ephemeral: true, clusterName: DEFAULT,
          serviceName: DEFAULT_GROUP@@shop, metadata: {zone: a}}
+  - routes:
+      GET /v3/console/ns/instance/list: listInstancesConsoleV3
+    parameters: [serviceV2, clusterName.any, healthyOnly.instances, pageNo, pageSize]
+    returns: {$ref: InstancePageV3}
   - routes:
       GET /v1/ns/catalog/instances: listCatalogInstancesV1
     parameters: [serviceV1, clusterName.one!, requiredServicePage]

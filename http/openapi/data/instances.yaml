@@ -98,6 +98,7 @@ operations:
   - routes:
       PUT /v2/ns/instance: updateInstanceV2
       PUT /v3/admin/ns/instance: updateInstanceV3
+      PUT /v3/console/ns/instance: updateInstanceConsoleV3
     description: >-
       Replaces the override, which by default outlives the instance by about a minute. Its metadata is added to the
       registered metadata, and that of earlier updates is erased. An omitted `weight` becomes 1 and an omitted
@@ -133,6 +134,7 @@ operations:
   - routes:
       DELETE /v2/ns/instance: deregisterInstanceV2
       DELETE /v3/admin/ns/instance: deregisterInstanceV3
+      DELETE /v3/console/ns/instance: deregisterInstanceConsoleV3
       DELETE /v3/client/ns/instance: deregisterInstanceClientV3
     description: >-
       Also succeeds if there is no such instance. A running SDK keeps its instance, so stop it or set `enabled=false`

@@ -9,6 +9,7 @@ parameters:
 operations:
   - routes:
       GET /v1/core/cluster/nodes: listMembersV1
+      GET /v3/console/core/cluster/nodes: listMembersConsoleV3
     parameters: [keyword]
   - routes:
       GET /v2/core/cluster/node/list: listMembersV2

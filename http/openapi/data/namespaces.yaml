@@ -10,6 +10,7 @@ parameters:
   customNamespaceId.alias: {type: string, description: "Can be sent instead of `namespaceId`, and takes precedence."}
   customNamespaceId.ignored: {type: string, hidden: true, description: Has no effect. An ID can't be changed.}
   customNamespaceId.checked: {type: string, description: The ID for `checkNamespaceIdExist`.}
+  customNamespaceId.given: {type: string, example: dev, description: The ID to check.}
   namespaceId.checked: {type: string, description: The ID to check.}
   namespaceId.shown: {type: string, description: The ID for `show=all`. Omit it for the public namespace.}
   show: {type: string, enum: [all], description: Returns only the namespace `namespaceId`.}
@@ -97,8 +98,11 @@ operations:
   - routes:
       POST /v2/console/namespace: createNamespaceV2
       POST /v3/admin/core/namespace: createNamespaceV3
-      POST /v3/console/core/namespace: createNamespaceConsoleV3
     parameters: [namespaceId.new!, namespaceName!, namespaceDesc, customNamespaceId.alias]
+    returns: {type: boolean, example: true}
+  - routes:
+      POST /v3/console/core/namespace: createNamespaceConsoleV3
+    parameters: [namespaceId.new, namespaceName!, namespaceDesc, customNamespaceId.alias]
     returns: {type: boolean, example: true}
   - routes:
       PUT /v2/console/namespace: updateNamespaceV2
@@ -118,6 +122,10 @@ operations:
       GET /v3/admin/core/namespace/check: checkNamespaceIdV3
     parameters: [namespaceId.checked, customNamespaceId.alias]
     returns: {type: integer, example: 1, description: "1 if the ID is taken, otherwise 0."}
+  - routes:
+      GET /v3/console/core/namespace/exist: checkNamespaceIdConsoleV3
+    parameters: [customNamespaceId.given!]
+    returns: {type: boolean, example: true}
   - routes:
       GET /nacre/admin/namespaces: listNamespaces
     returns: {$ref: VisibleNamespaces}

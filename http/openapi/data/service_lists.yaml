@@ -103,6 +103,7 @@ operations:
     returns: {$ref: ServiceCatalogV1}
   - routes:
       GET /v3/admin/ns/service/list: listServicesV3
+      GET /v3/console/ns/service/list: listServicesConsoleV3
     parameters: [pageNo, pageSize, namespaceId, serviceNameParam, groupNameParam, withInstances, ignoreEmptyService]
     returns: {$ref: ServicePage}
 
@@ -113,6 +114,7 @@ operations:
     returns: {type: object}
   - routes:
       GET /v3/admin/ns/service/subscribers: listSubscribersV3
+      GET /v3/console/ns/service/subscribers: listSubscribersConsoleV3
     description: The field `incomplete` lists nodes whose rows may be missing.
     parameters: [serviceV2, pageNo, pageSize, aggregation]
     returns: {type: object}

@@ -31,6 +31,7 @@ operations:
   - routes:
       POST /v2/ns/service: createServiceV2
       POST /v3/admin/ns/service: createServiceV3
+      POST /v3/console/ns/service: createServiceConsoleV3
     description: >-
       You don't need this call to register instances. Without `ephemeral=true`, the new service is persistent, and
       refuses ephemeral instances.
@@ -44,6 +45,7 @@ operations:
   - routes:
       PUT /v2/ns/service: updateServiceV2
       PUT /v3/admin/ns/service: updateServiceV3
+      PUT /v3/console/ns/service: updateServiceConsoleV3
     description: Omitted settings are reset, including the metadata.
     parameters: [serviceV2, protectThreshold, metadata, selector]
     returns: ok
@@ -55,6 +57,7 @@ operations:
   - routes:
       DELETE /v2/ns/service: deleteServiceV2
       DELETE /v3/admin/ns/service: deleteServiceV3
+      DELETE /v3/console/ns/service: deleteServiceConsoleV3
     description: The service must have no instances.
     parameters: [serviceV2]
     returns: ok
@@ -64,6 +67,7 @@ operations:
     returns: ok
   - routes:
       PUT /v3/admin/ns/cluster: updateServiceClusterV3
+      PUT /v3/console/ns/service/cluster: updateServiceClusterConsoleV3
     parameters: [serviceV2, clusterSettings]
     returns: ok
 
@@ -78,6 +82,7 @@ operations:
   - routes:
       GET /v2/ns/service: getServiceV2
       GET /v3/admin/ns/service: getServiceV3
+      GET /v3/console/ns/service: getServiceConsoleV3
     parameters: [serviceV2]
     returns: {$ref: Service}
   - routes:
@@ -87,5 +92,6 @@ operations:
     example: [none, label]
   - routes:
       GET /v3/admin/ns/service/selector/types: listSelectorTypesV3
+      GET /v3/console/ns/service/selector/types: listSelectorTypesConsoleV3
     returns: {type: array, items: {type: string}}
     example: [none, label]

@@ -15,8 +15,6 @@ REASONS = {
     "client/ai/agents/search": "RAD",
     "admin/ai/import/sources": "no such call",
     "admin/core/plugin/list": "no plug-ins",
-    "console/ns/service/list": "/v3/admin/ns",
-    "console/core/cluster/nodes": "/v3/admin/core/cluster",
 }
 
 

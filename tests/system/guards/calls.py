@@ -35,7 +35,8 @@ ALL = {**USUAL, "namespaceId": SPACE, "tenant": SPACE, "from": SPACE, "to": "pub
 MORE = {
     "/ai/": {"serverSpecification": SERVER, "endpointSpecification": direct(1), "agentCard": card(NAME, "1")},
     "/service/list": {"groupName": GROUP},
-    "/ns/cluster": {"checkPort": 1, "useInstancePort4Check": "true", "healthChecker": {"type": "NONE"}},
+    **dict.fromkeys(("/ns/cluster", "/service/cluster"),
+                    {"checkPort": 1, "useInstancePort4Check": "true", "healthChecker": {"type": "NONE"}}),
     "/switches": {"entry": "defaultCacheMillis", "value": 3000},
     "/gray": {"grayName": "gray", "grayRuleExp": "a=b", "grayMatchRuleExp": "a=b", "grayVersion": "1.0.0"},
     "/configs/check": {"type": "yaml"},

@@ -98,13 +98,13 @@ TEST_CASE("calls of Nacos that nacre lacks get a 501 with the reason") {
         == R"({"code":30000,"message":"nacre has no skills","data":"nacre has no skills"})");
   for (std::string_view path :
        {"/nacos/v3/client/ai/skills", "/nacos/v3/admin/ai/skills/list/", "/nacos/v3/client/ai/mcp",
-        "/nacos/v3/admin/ai/pipelines", "/nacos/v3/admin/core/plugin/list",
-        "/nacos/v3/console/ns/service/list", "/nacos/v3/console/core/cluster/nodes"}) {
+        "/nacos/v3/admin/ai/pipelines", "/nacos/v3/admin/core/plugin/list"}) {
     CAPTURE(path);
     CHECK(node.get(path).status == 501);
   }
-  for (std::string_view path : {"/nacos/v3/console/nsx", "/nacos/v3/admin/core/nosuch", "/nacos/v3",
-                                "/nacos/v2/client/ai/skills", "/v3/client/ai/skills"}) {
+  for (std::string_view path :
+       {"/nacos/v3/console/pluginx", "/nacos/v3/admin/core/nosuch", "/nacos/v3",
+        "/nacos/v2/client/ai/skills", "/v3/client/ai/skills"}) {
     CAPTURE(path);
     CHECK(node.get(path).status == 404);
   }
