@@ -74,10 +74,9 @@ def test_the_permission_for_an_imported_server_also_applies_to_its_id(run):
     node = run.node()
     write_volume(node.folder / "node-data-1")
     node.start(settings=[AUTH_ON])
-    local = ("--port", node.port, "--data-dir", node.data)
-    nacre(node, "password", "nacos", *local, stdin=b"first\n")
+    node.set_password("nacos", "first")
     for user, wanted in (("weather", 200), ("other", 403)):
-        nacre(node, "users", "add", user, *local, stdin=b"second\n")
-        nacre(node, "users", "allow", user, f"public:*:ai/{user}", "r", *local)
+        nacre(node, "users", "add", user, stdin=b"second\n")
+        nacre(node, "users", "allow", user, f"public:*:ai/{user}", "r")
         node.token = node.log_in(user, "second")
         check_equal(node.request("GET", MCP, mcpId=ID)[0], wanted, f"the status for {user}")

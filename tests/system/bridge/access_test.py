@@ -38,7 +38,7 @@ def started(run, *settings):
 
 def nacre(node, *words, status=0):
     """As with sudo on the node's machine. @returns the output"""
-    seen, output = node.attempt(*words, "--port", node.port, "--data-dir", node.data, typed=f"{PASSWORD}\n")
+    seen, output = node.attempt(*words, "--server", node.port, typed=f"{PASSWORD}\n")
     check_equal(seen, status, f"exit status of {words}: {output}")
     return output
 

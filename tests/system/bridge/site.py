@@ -55,8 +55,7 @@ class Site:
 
     def command(self, *words, node=0, text=""):
         """@returns exit status and output"""
-        asked = self.nodes[node]
-        return asked.attempt(*words, "--port", asked.port, "--data-dir", asked.data, typed=text)
+        return self.nodes[node].attempt(*words, "--server", f"http://{self.nodes[node].address}", typed=text)
 
     def add_bridge(self):
         words = ["bridge", "add", self.link.url]

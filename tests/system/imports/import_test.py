@@ -426,7 +426,7 @@ def test_an_import_into_an_open_node_says_so(node):
     check("clients-open" not in problems(node), "the warning stays although the option is set")
     node.stop()
     node.start(True, [AUTH_ON])
-    check("anybody" not in nacre(node, "import", "nacos.sql", "--data-dir", node.data, "--port", node.port), "the note stays")
+    check("anybody" not in nacre(node, "import", "nacos.sql"), "the note stays")
 
 
 def test_a_variable_or_a_file_gives_the_first_password(node):

@@ -7,7 +7,7 @@ from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
 from tests.harness.nodes import AUTH_ON, CONFIGS, INSTANCE
 from tests.harness.peers import nacos
 from tests.harness.peers.nacos_api import NacosApi
-from tests.system.peers.steps import attempt, content_of, ports_of, publish, register
+from tests.system.peers.steps import attempt, command, content_of, ports_of, publish, register
 
 PORT_IN_NACOS, PORT_IN_NACRE = 8001, 8002
 
@@ -25,7 +25,7 @@ def test_a_nacos_with_open_clients_and_a_closed_admin_api_moves_to_an_open_node(
     check_copies(run, old)
     node = run.node()
     node.start()
-    output = as_administrator(node, "bridge", "check", old.url, "--user", old.user, typed=old.password)
+    output = command(node, "bridge", "check", old.url, "--user", old.user, typed=old.password)
     check("note: the admin API of Nacos needs a login" in output, output)
 
 
@@ -58,8 +58,8 @@ def check_copies(run, old):
         await_all(old.members, service, [PORT_IN_NACOS], {of_nacos: contents[of_nacos]})
 
         login = ["--user", old.user] if old.password else []
-        output = as_administrator(node, "bridge", "add", old.urls, *login, typed=f"{old.password or ''}\n")
-        cleanup.callback(as_administrator, node, "bridge", "remove", "--yes")
+        output = command(node, "bridge", "add", old.urls, *login, typed=f"{old.password or ''}\n")
+        cleanup.callback(command, node, "bridge", "remove", "--yes")
         check("is running" in output, output)
         await_all([node, *old.members], service, [PORT_IN_NACOS, PORT_IN_NACRE], contents)
         check_equal(node.problem_names(), [], "the problems of nacre")
@@ -68,12 +68,6 @@ def check_copies(run, old):
             for method in ("GET", "POST"):
                 answer = stranger.request(method, CONFIGS, dataId=of_nacos, group="DEFAULT_GROUP", content="x")
                 check_equal(answer[0], 403, f"a stranger's {method}")
-
-
-def as_administrator(node, *words, typed=""):
-    status, output = node.attempt(*words, "--port", node.port, "--data-dir", node.data, typed=typed)
-    check(status == 0, f"nacre {' '.join(words)}: status {status}\n{output}")
-    return output
 
 
 def await_all(servers, service, ports, contents):
