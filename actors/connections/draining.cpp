@@ -116,6 +116,8 @@ drain_progress progress_of_drain(const node_context& context) {
   };
   std::size_t staying = 0, returned = 0, registering_again = 0;
   for (auto& x : context.connections.table.with_moved()) {
+    if (x->info.id.starts_with(bridge_prefix))
+      continue; // it can't move, and other nodes take over its copies after the stop
     bool came_back = has_returned(x->info.connected_at);
     if (came_back && lasted >= returning)
       continue; // it is asked to move again and again

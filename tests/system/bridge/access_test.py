@@ -125,7 +125,10 @@ def start_previous(run, settings=()):
 
 def restart_each(nodes, binary, settings, judge):
     for node in nodes:
-        nacre(node, "drain", "--wait")
+        nacre(node, "drain")
+        # An earlier release never stops waiting for the client of a bridge.
+        wait_for(lambda: node.get("/nacre/admin/drain")["waitsFor"] in ([], ["1 client to move to other nodes"]),
+                 "the node is drained")
         node.stop()
         node.binary = binary
         node.start(True, settings)
@@ -145,6 +148,7 @@ def test_upgrade_keeps_an_open_bridge_running(run):
         check_equal(wait_for(lambda: severities(nodes[0]), "the status reports it"), ["error"], "the problems")
 
     restart_each(nodes, run.nacre, [], copies)
+    nacre(nodes[0], "drain", "--wait")
 
 
 def test_upgrade_after_both_names_of_the_key_are_equal(run):

@@ -58,6 +58,16 @@ def start(site):
     return ip
 
 
+def restart_a_drained_node(site):
+    node, ips = site.nodes[2], shown(site.nodes[0])
+    status, output = site.command("drain", "--wait", node=2)
+    check(status == 0, f"the drain of a node with a bridge: {output}")
+    node.stop()
+    check_equal(shown(site.nodes[0]), ips, "the copies while the node is stopped")
+    node.start(same_data=True)
+    site.await_status(READY)
+
+
 def make_a_conflict(site, theirs, ours):
     expect(site, "pause", "paused")
     site.await_status("paused")
@@ -143,6 +153,7 @@ def test(run):
     site = Site(run)
     site.start()
     ip = start(site)
+    restart_a_drained_node(site)
     decide_about_a_conflict(site)
     decide_twice_at_the_same_time(site)
     lose_the_only_configuration(site)
