@@ -1,7 +1,6 @@
 """A move opens nothing: bridges to a Nacos that needs a login. Another nacre plays Nacos."""
 
 import base64
-import json
 import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
@@ -165,8 +164,8 @@ def test_upgrade_after_both_names_of_the_key_are_equal(run):
         tokens.extend(x.await_login("nacos", PASSWORD) for x in nodes)
         for node in nodes:
             for token in tokens:
-                status, text = node.request("GET", "/nacre/admin/me", accessToken=token)
-                check_equal((status, json.loads(text)["user"]), (200, "nacos"), f"a token at {node.address}")
+                node.token = token
+                check_equal(node.get("/nacre/admin/me")["user"], "nacos", f"the user of a token at {node.address}")
 
     accepts_all_tokens()
     restart_each(nodes, nodes[0].binary, settings(RETIRED, CURRENT), accepts_all_tokens)
