@@ -78,7 +78,7 @@ def add_options(parser):
 
 def test(run):
     site = Site(run, run.options.nacos)
-    site.start()
+    site.start(is_open=True)  # a node that starts with a full disk knows no users
     wanted = {site.register(site.nacos), site.register(site.nodes[0])}
     site.add_bridge()
     site.await_all(wanted, SETTLED_S, "both sides show both applications")

@@ -22,8 +22,7 @@ def shown(server, service="shop"):
 
 
 class Site:
-    """Three nodes of nacre, and Nacos. Without `nacos_port`, another nacre plays Nacos, and both sides have
-    authentication."""
+    """Three nodes of nacre, and Nacos. Without `nacos_port`, another nacre with authentication plays Nacos."""
 
     def __init__(self, run, nacos_port=None):
         self.nodes = run.cluster()
@@ -33,11 +32,13 @@ class Site:
         self.link = Proxy(self.nacos.port, grpc=True)
         self.last = 0
 
-    def start(self):
+    def start(self, is_open=False):
+        """With `is_open`, the nodes need no login, and accept that the bridge opens Nacos."""
+        is_closed = self.has_login and not is_open
         key = {"NACOS_AUTH_TOKEN": base64.b64encode(secrets.token_bytes(32)).decode()}
         for node in self.nodes:
-            if self.has_login:
-                node.environment = {**node.environment, **key, "NACOS_AUTH_ENABLE": "true"}
+            access = {**key, "NACOS_AUTH_ENABLE": "true"} if is_closed else {"NACRE_AUTH_ALLOW_OPEN_BRIDGES": "true"}
+            node.environment = {**node.environment, **access}
             node.launch()
         if self.has_login:
             self.nacos.environment = key
@@ -46,7 +47,7 @@ class Site:
             self.nacos.token = self.nacos.log_in("nacos", "first")
         for node in self.nodes:
             node.await_ready()
-        if self.has_login:
+        if is_closed:
             wait_for(lambda: self.nodes[0].set_password("nacos", "third")[0] == 0, "the administrator of nacre")
             for node in self.nodes:
                 node.token = node.await_login("nacos", "third")

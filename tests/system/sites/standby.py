@@ -68,7 +68,7 @@ def test_each_remedy_ends_its_finding_and_then_tokens_work_at_the_standby(run):
               "clusters": ["prod/pay (BJ here, SH at east)"]}
     check_equal(findings(west, "east"), wanted, "the findings")
     check_equal(sorted(west.type("sites", "check", "-o", "name", status=10).split()), sorted(wanted), "their names")
-    check_text(west.type("sites", "check", status=10), "remedy: set the same nacos.core.auth.plugin.nacos.token.secret")
+    check_text(west.type("sites", "check", status=10), "remedy: set the same nacos.plugin.auth.nacos.token.secret")
 
     key = common_key()
     for site in (east, west):
