@@ -160,8 +160,8 @@ bool is_lower_version(std::string_view a, std::string_view b) {
   return compare_parts(a_suffix, b_suffix) == std::strong_ordering::less;
 }
 
-std::string time_text(const node_context& node) {
-  auto now = static_cast<std::time_t>(to_ms(node.clock.wall()) / 1000);
+std::string time_text(const node_context& node, milliseconds ago) {
+  auto now = static_cast<std::time_t>(to_ms(node.clock.wall() - ago) / 1000);
   std::tm parts{};
   gmtime_r(&now, &parts);
   std::array<char, 32> text{};

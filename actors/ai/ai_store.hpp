@@ -133,8 +133,8 @@ std::string highest_version(const std::vector<Record>& all) {
     ->version;
 }
 
-/// Now, as `2026-12-01T08:00:00Z`.
-std::string time_text(const node_context& node);
+/// Now, or this long ago, as `2026-12-01T08:00:00Z`. Such texts are sorted by time.
+std::string time_text(const node_context& node, milliseconds ago = {});
 
 /// The instances that can be called, in a fixed order: clients take every difference for a change.
 std::vector<instance> usable_instances(const node_context& node, const service_key_view& service);

@@ -13,6 +13,11 @@ namespace {
 /// A content that reaches this node late changes no version, so answers also expire.
 constexpr milliseconds answers_last{10'000};
 
+/// A new version has this long to register its address.
+constexpr milliseconds version_starts{30'000};
+/// Only this many of the versions that were added last can replace a latest one that is down.
+constexpr std::size_t fallbacks_max = 10;
+
 struct endpoint {
   std::string address;
   std::uint16_t port = 0;
@@ -152,6 +157,49 @@ std::string write_details(node_context& node, const server_record& of,
   return json;
 }
 
+/// A version with its content.
+struct stored_version {
+  const version_record* record = nullptr;
+  stored_object_ptr content;
+};
+
+/// Adds the services of the version to those that the answer depends on.
+stored_version read_version(node_context& node, const server_record& server,
+                            const std::string& version, patience waits, poll_answer& answer) {
+  auto record = std::find_if(server.versions.begin(), server.versions.end(),
+                             [&](auto& one) { return one.version == version; });
+  if (record == server.versions.end())
+    return {};
+  auto content = read_object(node, server_key(server.space, server.id, version), waits);
+  if (content)
+    for (auto& service : services_in(server.space, content->root()))
+      answer.services.emplace_back(service, node.naming.directory.find(service->view()));
+  return {&*record, std::move(content)};
+}
+
+/// The version to return instead of the latest one, if that has no address. It is another one after
+/// a rollback, and if Nacos or an earlier nacre has not published the version that was deployed.
+std::optional<stored_version> running_instead(node_context& node, const server_record& server,
+                                              const stored_version& latest, patience waits,
+                                              poll_answer& answer) {
+  auto service = service_in(server.space, latest.content->root());
+  if (server.versions.size() < 2 || !service || !usable_instances(node, service->view()).empty()
+      || latest.record->released > time_text(node, version_starts))
+    return std::nullopt;
+  if (waits == patience::none)
+    throw not_in_memory();
+  for (std::size_t i = 1; i <= std::min(fallbacks_max, server.versions.size()); ++i) {
+    const auto& version = server.versions[server.versions.size() - i].version;
+    auto other = read_version(node, server, version, waits, answer);
+    auto its_service = other.content ? service_in(server.space, other.content->root()) : nullptr;
+    // A direct address stays after its server has stopped.
+    if (its_service
+        && std::ranges::any_of(usable_instances(node, its_service->view()), &instance::ephemeral))
+      return other;
+  }
+  return std::nullopt;
+}
+
 /// Notes the state before it reads it, so that a change in between makes the answer outdated.
 std::variant<poll_answer, error> render_details(node_context& node, const mcp_query& x) {
   poll_answer answer;
@@ -162,17 +210,14 @@ std::variant<poll_answer, error> render_details(node_context& node, const mcp_qu
     return *missing;
   auto& server = std::get<server_record>(found);
   auto& wanted = x.version.empty() ? server.latest : x.version;
-  auto version = std::find_if(server.versions.begin(), server.versions.end(),
-                              [&](auto& one) { return one.version == wanted; });
-  auto stored = version == server.versions.end()
-                  ? nullptr
-                  : read_object(node, server_key(server.space, server.id, wanted), x.waits);
-  if (!stored)
+  auto version = read_version(node, server, wanted, x.waits, answer);
+  if (!version.content)
     return no_version(server, wanted);
-  for (auto& service : services_in(server.space, stored->root()))
-    answer.services.emplace_back(service, node.naming.directory.find(service->view()));
+  if (x.version.empty())
+    if (auto running = running_instead(node, server, version, x.waits, answer))
+      version = *std::move(running);
   try {
-    answer.json = write_details(node, server, *version, stored->root(), x);
+    answer.json = write_details(node, server, *version.record, version.content->root(), x);
   } catch (const too_large&) {
     return too_large_error("the addresses of this version",
                            "release it with shorter paths and headers, or fewer front ends");
@@ -231,13 +276,12 @@ std::string latest_mcp_version(node_context& node, const mcp_name& server) {
 
 std::variant<page, error> list_mcp_servers(node_context& node, const page_query& x) {
   return read_page(node, x, lists_group, name_in_tags, [&](const json_value& list) {
-    auto latest = latest_in(list);
+    auto latest = text_of(list["latestPublishedVersion"]);
     std::string detail;
     for (auto& one : listed_versions(list))
       if (text_of(one["version"]) == latest)
         detail = with_members(one, {{"is_latest", "true"}});
     return with_members(list, {{"namespaceId", json_string(x.namespace_id)},
-                               {"latestPublishedVersion", json_string(latest)},
                                {"version", json_string(latest)},
                                {"versionDetail", detail}});
   });

@@ -22,7 +22,7 @@ def stored_version(version):
 CONFIGS_OF_NACOS = {
     f"mcp-server-versions/{ID}-mcp-versions.json": {
         **BASIC, "latestPublishedVersion": "1.0.0",
-        "versionDetails": [{"version": "1.0.0", "release_date": "2027-01-04T11:39:53Z"}, {"version": "1.1.0"}]},
+        "versionDetails": [{"version": "1.0.0", "release_date": "2026-01-04T11:39:53Z"}, {"version": "1.1.0"}]},
     **{f"mcp-server/{ID}-{x}-mcp-server.json": stored_version(x) for x in ("1.0.0", "1.1.0")},
     "agent/____:travel_032agent": {**CARD, "latestPublishedVersion": "1.0.0", "versionDetails": [{"version": "1.0.0"}]},
     "agent-version/____:travel_032agent-1.0.0": {**CARD, "url": "http://127.0.0.7/a", "preferredTransport": "JSONRPC"},
@@ -56,6 +56,7 @@ def test_servers_and_agents_of_a_kept_volume_are_found_by_name(run):
     check_equal([found(node, MCP, mcpName="weather", search="accurate"), found(node, MCP, mcpName="eat", search="blur"),
                  found(node, A2A, agentName="travel", search="blur"), found(node, MCP, mcpName="x", search="blur")],
                 [["weather"], ["weather"], ["travel agent"], []], "the searches")
+    check_equal(listed(node, MCP)[0]["latestPublishedVersion"], "1.0.0", "the published version")
     as_sdk(node, release("1.2.0"))
     check_equal([(x["id"], x["version"], len(x["versionDetails"])) for x in listed(node, MCP)], [(ID, "1.2.0", 3)],
                 "the servers after a release")

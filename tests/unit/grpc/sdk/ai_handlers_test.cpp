@@ -47,6 +47,33 @@ std::string query(const std::string& version = "") {
 
 } // namespace
 
+TEST_CASE("after a rollback, queries get the version that runs") {
+  rpc_node node;
+  auto change_address = [&](const std::string& type, const std::string& version) {
+    node.call("McpServerEndpointRequest",
+              R"({"mcpName":"weather","address":"10.0.0.7","port":80,"type":")" + type
+                + R"(","version":")" + version + "\"}");
+  };
+  auto returned = [&](const std::string& version = "") {
+    answer found(node.call("QueryMcpServerRequest", query(version)));
+    return ai::text_of(found.root["mcpServerDetailInfo"]["version"]);
+  };
+  node.call("ReleaseMcpServerRequest", release("1"));
+  change_address("registerEndpoint", "1");
+  node.call("ReleaseMcpServerRequest", release("2"));
+  CHECK(returned() == "2");
+  for (int i = 0; i < 4; ++i) { // the connection stays in use
+    node.advance(10s);
+    returned();
+  }
+  CHECK(returned() == "1");
+  CHECK(returned("2") == "2");
+  change_address("registerEndpoint", "2");
+  CHECK(returned() == "2");
+  change_address("deregisterEndpoint", "");
+  CHECK(returned() == "2");
+}
+
 TEST_CASE("a released MCP server is found, with each of its versions") {
   rpc_node node;
   answer first(node.call("ReleaseMcpServerRequest", release("1.9.0")));
