@@ -148,6 +148,8 @@ import_set read_path(const fs::path& path, const import_place& place) {
   auto set = with_name(path == "-" ? "standard input" : path.string(),
                        [&] { return read_any(path, place); });
   add_named_namespace(set, place);
+  if (std::ranges::any_of(set.configs, [](auto& x) { return x.first.group == "mcp-server"; }))
+    set.note("DIRECT addresses of MCP servers are not included: enter them again");
   return set;
 }
 

@@ -5,7 +5,7 @@ import json
 from tests.harness.checks import check_equal
 from tests.harness.nodes import AUTH_ON
 from tests.system.ai.registry import A2A, MCP, agent, as_sdk, listed, ports, register, server, started
-from tests.system.imports.sql_files import nacre, write
+from tests.system.imports.sql_files import has, nacre, write
 
 ID = "143c91b4-dea6-40ce-962c-cf15d4a5cc29"
 BASIC = {"id": ID, "name": "weather", "protocol": "mcp-streamable", "description": "Forecasts", "enabled": True,
@@ -65,7 +65,7 @@ def test_servers_and_agents_of_a_kept_volume_are_found_by_name(run):
 def test_a_second_server_with_the_name_of_an_imported_one_stays_in_use(run):
     node = started(run)
     [created, _] = as_sdk(node, release("2.0.0"))
-    nacre(node, "import", write_volume(node.folder / "volume"), "--yes")
+    has(nacre(node, "import", write_volume(node.folder / "volume"), "--yes"), "DIRECT addresses")
     check_equal(server(node, "weather")["id"], created["mcpId"], "the server with this name")
     check_equal(node.request("DELETE", MCP, mcpId=created["mcpId"])[0], 200, "the removal")
     check_equal(server(node, "weather")["id"], ID, "the server afterwards")
