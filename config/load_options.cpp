@@ -177,7 +177,6 @@ public:
     stop_at(errors_);
     validate(values_);
     values_.access.is_unset = !assigned_.contains("nacos.core.auth.enabled");
-    values_.access.has_deployment_type = find_placeholder("nacos.deployment.type").has_value();
     auto lines = warnings();
     if (auto line = warning_about_database(); !line.empty())
       lines.insert(lines.begin(), line);

@@ -312,8 +312,6 @@ struct access_options {
   bool enabled = false;
   /// No source has a value for `enabled`.
   bool is_unset = false;
-  /// A source has `nacos.deployment.type`, so the settings were written for Nacos 3.
-  bool has_deployment_type = false;
   std::optional<bool> admin_enabled;
   std::optional<bool> console_enabled;
   std::string token_key;

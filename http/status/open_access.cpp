@@ -40,8 +40,7 @@ std::optional<problem> open_console(const options& opts, const std::string& self
                    "its console needs no login, unlike that of Nacos 3 with the same settings",
                    "set NACOS_AUTH_CONSOLE_ENABLE and NACOS_AUTH_ADMIN_ENABLE to true, and run "
                    "nacre password nacos. To keep it open, set NACOS_AUTH_CONSOLE_ENABLE to false"};
-  // Files of Nacos 2 have the secrets too, but neither of these settings.
-  if (!x.admin_enabled.has_value() && x.console_enabled.value_or(x.has_deployment_type))
+  if (!x.admin_enabled.has_value() && !x.is_unset) // the remedy for clients closes it too
     return problem{"admin-open", false, self,
                    "its admin API needs no login, unlike that of Nacos 3 with the same settings",
                    "set NACOS_AUTH_ADMIN_ENABLE to true, and run nacre password nacos. To keep it "

@@ -133,11 +133,11 @@ def test_settings_for_the_image_of_nacos_3_warn_of_open_clients_and_the_admin_ap
     console = {**SECRETS, "NACOS_CONSOLE_PORT": str(PORTS.take()), "NACOS_AUTH_CONSOLE_ENABLE": "true"}
     open_clients = {**SECRETS, "NACOS_AUTH_ENABLE": "false"}
     for variables, wanted in (
-        (open_clients, set()),
+        (open_clients, {"admin-open"}),
         ({**console, "NACOS_AUTH_ADMIN_ENABLE": "true"}, {"clients-open", "admin-missing"}),
         ({**console, **open_clients}, {"admin-open", "admin-missing"}),
-        ({**open_clients, "NACOS_DEPLOYMENT_TYPE": "server"}, {"admin-open"}),
-        ({**open_clients, "NACOS_DEPLOYMENT_TYPE": "server", "NACOS_AUTH_ADMIN_ENABLE": "false"}, set()),
+        ({**open_clients, "NACOS_AUTH_CONSOLE_ENABLE": "false"}, {"admin-open"}),
+        ({**open_clients, "NACOS_AUTH_ADMIN_ENABLE": "false"}, set()),
     ):
         check_equal(set(warnings(variables)), wanted, f"the problems with {variables}")
     check("need no login yet" in warnings(console)["admin-missing"], "the status hides that the console is open")
