@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <vector>
 
 #include "actors/parts/bridge_part.hpp"
@@ -7,11 +8,17 @@
 /// Finds out whether Nacos needs a login.
 namespace nacre {
 
-/// A client's read without a login. Neither Nacos' `auth_enabled` nor the need for the bridge's
-/// user shows whether clients need one: both also follow the switch of the admin API.
-nacos_query anonymous_read(nacos_api api);
-
 /// @param pages answers to a request without a login. One refusal is enough
 nacos_login login_in(const std::vector<nacos_page>& pages);
+
+/// Sends a request to one or more servers.
+using pages_source =
+  std::function<void(const nacos_query_for&, std::function<void(const std::vector<nacos_page>&)>)>;
+
+/// Sends a client's read without a login. Neither Nacos' `auth_enabled` nor the need for the
+/// bridge's user shows whether clients need one: both also follow the switch of the admin API.
+/// @param done also gets the answer of the first server
+void read_anonymously(const pages_source& ask,
+                      const std::function<void(nacos_login, const nacos_page&)>& done);
 
 } // namespace nacre

@@ -139,11 +139,14 @@ void service_bridge_state::publish_figures(steady_time now) {
 
 void service_bridge_state::check_login(link& x) {
   x.next_login_check = steady_time::max();
-  x.requests.get(x.from_nacos.working_server(), anonymous_read, [this, &x](const nacos_page& page) {
+  auto ask = [&x](const auto& query, auto take) {
+    x.requests.get(x.from_nacos.working_server(), query, [take](auto& page) { take({page}); });
+  };
+  read_anonymously(ask, [this, &x](nacos_login found, const nacos_page& /*unused*/) {
     auto now = context->clock.steady();
     x.next_login_check = now + login_check_interval;
     // The copies stay while Nacos is down, and so does the last answer.
-    if (auto found = login_in({page}); found != nacos_login::unknown || !x.login)
+    if (found != nacos_login::unknown || !x.login)
       x.login = found;
     publish_figures(now);
   });

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "actors/bridge/anonymous_read.hpp"
 #include "actors/bridge/page_text.hpp"
 
 namespace nacre {
@@ -42,6 +43,11 @@ void survey::ask_each(const nacos_query_for& query,
       if (--*left == 0)
         done(*pages);
     });
+}
+
+void survey::find_login(const std::function<void(nacos_login, const nacos_page&)>& done) {
+  read_anonymously([this](const auto& query, auto take) { ask_each(query, std::move(take)); },
+                   done);
 }
 
 /// The servers of the link may have other names than the members, so each is asked which one it is.

@@ -34,6 +34,9 @@ protected:
   void ask_each(const nacos_query_for& query,
                 std::function<void(const std::vector<nacos_page>&)> done);
 
+  /// `read_anonymously` at each server.
+  void find_login(const std::function<void(nacos_login, const nacos_page&)>& done);
+
   struct nacos_members {
     /// Why they are unknown. Empty if they are known.
     std::string problem;

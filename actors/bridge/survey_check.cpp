@@ -97,8 +97,8 @@ private:
                           "nacos.remote.server.rpc.tls.mutualAuthEnable=true");
     if (!may_open_nacos(*node_, order_.link))
       return read_services();
-    ask_each(anonymous_read, [this](auto& pages) {
-      auto open = describe_open_bridge(*node_, login_in(pages));
+    find_login([this](nacos_login login, const nacos_page& /*unused*/) {
+      auto open = describe_open_bridge(*node_, login);
       if (!open)
         return check_admin_login();
       if (node_->options.access.allows_open_bridges)

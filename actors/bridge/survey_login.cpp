@@ -1,4 +1,3 @@
-#include "actors/bridge/anonymous_read.hpp"
 #include "actors/bridge/page_text.hpp"
 #include "actors/bridge/survey.hpp"
 #include "actors/open_bridge.hpp"
@@ -11,20 +10,19 @@ namespace {
 class nacos_login_check final : public survey {
 public:
   explicit nacos_login_check(const start& x) : survey(x) {
-    ask_each(anonymous_read, [this](auto& pages) { complete(order_.answer, verdict(pages)); });
+    find_login([this](auto login, auto& page) { complete(order_.answer, verdict(login, page)); });
   }
 
 private:
-  outcome verdict(const std::vector<nacos_page>& pages) const {
-    auto login = login_in(pages);
+  outcome verdict(nacos_login login, const nacos_page& page) const {
     auto open = describe_open_bridge(*node_, login);
     if (!open)
       return {};
     if (login == nacos_login::required)
       return {ec::login_refused, "nothing was changed: " + open->text()};
-    auto why = failure_of(pages.front());
+    auto why = failure_of(page);
     return {ec::unavailable, "nothing was changed: " + order_.link.servers.front() + ": "
-                               + (why.empty() ? unreadable_text(pages.front()) : why) + ". So "
+                               + (why.empty() ? unreadable_text(page) : why) + ". So "
                                + open->text()};
   }
 };

@@ -15,6 +15,7 @@ from tests.system.bridge.site import UNHEALTHY
 
 PASSWORD = "of the administrator"
 WITH_ADMIN = f"nacre.auth.admin-password={PASSWORD}"
+ADMIN_ONLY = "nacos.core.auth.admin.enabled=true"
 ALLOWED = "nacre.auth.allow-open-bridges=true"
 RETIRED, CURRENT = (base64.b64encode(x * 32).decode() for x in (b"a", b"b"))
 OLD_NAME, NEW_NAME = "nacos.core.auth.plugin.nacos.token.secret.key", "nacos.plugin.auth.nacos.token.secret.key"
@@ -75,6 +76,14 @@ def test_a_nacos_that_does_not_answer_is_not_taken_for_open(run):
     check_equal(node.get("/nacre/admin/bridges")["bridges"], [], "the bridges")
 
 
+def test_a_nacos_without_calls_for_services_is_asked_for_a_configuration(run):
+    for switch, status in ((AUTH_ON, 1), (ADMIN_ONLY, 0)):
+        link = Proxy(start_nacos(run, switch).port, grpc=True)
+        link.refuse(404, path="/v1/ns/")
+        output = bridge(started(run), "add", link.url, status)
+        check("unknown" not in output, output)
+
+
 def test_an_open_console_port_counts_too(run):
     node = started(run, AUTH_ON, "nacos.core.auth.console.enabled=false", f"nacos.console.port={PORTS.take()}")
     output = bridge(node, "add", f"http://{start_nacos(run).address}", 1)
@@ -91,7 +100,7 @@ def test_an_operator_can_allow_it(run):
 
 
 def test_a_running_bridge_reports_that_nacos_was_closed(run):
-    nacos, node = start_nacos(run, "nacos.core.auth.admin.enabled=true"), started(run)
+    nacos, node = start_nacos(run, ADMIN_ONLY), started(run)
     bridge(node, "check", f"http://{nacos.address}")
     bridge(node, "add", f"http://{nacos.address}")
     await_copy(node)
