@@ -100,6 +100,9 @@ void remove_bridge(call& c) {
   }
   c.node().send("DELETE", bridges_path, {{"name", name}});
   c.out << "removed the bridge " << name << " and all copies\n";
+  if (!x.open_error.empty())
+    c.out << "warning: Nacos needed a login, but anybody can read the configurations that stay in "
+             "nacre. Enable authentication\n";
   if (!x.username.empty())
     c.out << "If nacre also has the bridge's user " << printable(x.username)
           << ", and no application needs it, remove it with nacre users remove\n";

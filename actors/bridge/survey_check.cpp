@@ -95,9 +95,12 @@ private:
       notes_.emplace_back("Nacos needs a client certificate, but nacre also serves callers without "
                           "one: set server.ssl.client-auth=need and "
                           "nacos.remote.server.rpc.tls.mutualAuthEnable=true");
-    if (!may_open_nacos(*node_, order_.link))
-      return read_services();
     find_login([this](nacos_login login, const nacos_page& /*unused*/) {
+      if (login == nacos_login::not_required && node_->options.access.enabled)
+        notes_.emplace_back("the clients of Nacos need no login, so the bridge lets anybody read "
+                            "and change the data of nacre there");
+      if (!may_open_nacos(*node_, order_.link))
+        return read_services();
       auto open = describe_open_bridge(*node_, login);
       if (!open)
         return check_admin_login();

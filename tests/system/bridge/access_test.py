@@ -90,6 +90,20 @@ def test_an_open_console_port_counts_too(run):
     check("nacos.core.auth.console.enabled=true" in output, output)
 
 
+def test_the_check_notes_that_an_open_nacos_opens_nacre(run):
+    url, node = f"http://{start_nacos(run, ADMIN_ONLY).address}", started(run, AUTH_ON, f"{NEW_NAME}={CURRENT}")
+    check("note: the clients of Nacos need no login" in bridge(node, "check", url), "the check has no note")
+
+
+def test_the_removal_of_an_open_bridge_warns_of_what_stays(run):
+    url, node = f"http://{start_nacos(run).address}", started(run, ALLOWED)
+    bridge(node, "add", url)
+    node.stop()
+    node.start(True)
+    wait_for(lambda: severities(node), "the status reports it")
+    check("anybody can read the configurations" in nacre(node, "bridge", "remove", "--yes"), "there is no warning")
+
+
 def test_an_operator_can_allow_it(run):
     url, node = f"http://{start_nacos(run).address}", started(run, ALLOWED)
     check("note: Nacos needs a login" in bridge(node, "check", url), "the check has no note")
