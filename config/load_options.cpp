@@ -472,14 +472,14 @@ private:
     if (!row.is_renamed)
       return assign(row, source, key, value, shown);
     auto& earlier = names_in_effect_[&row];
-    bool is_other = !earlier.empty() && canonical_key(earlier) != canonical_key(name);
+    bool is_other = !earlier.value.empty() && earlier.canonical != canonical_key(name);
     if (is_other && is_empty(value))
       return;
     auto before = row.get(values_);
     assign(row, source, key, value, shown);
     if (is_other && row.get(values_) != before)
-      warnings_.push_back(source + ": " + key + " replaces the different value of " + earlier);
-    earlier = is_empty(value) ? "" : name;
+      warnings_.push_back(source + ": " + key + " replaces another value from " + earlier.source);
+    earlier = {name, canonical_key(name), is_empty(value) ? "" : std::string(value), source};
   }
 
   void assign(const option_row& row, const std::string& source, const std::string& key,
@@ -594,7 +594,7 @@ private:
   /// The first key of each option that a source has set.
   std::set<std::string> assigned_;
   /// The key or variable that has given each renamed option its value.
-  std::map<const option_row*, std::string> names_in_effect_;
+  std::map<const option_row*, entry> names_in_effect_;
   std::vector<std::string> warnings_;
   error_list errors_;
   /// The errors of invalid values, each with the part that its option belongs to.

@@ -301,8 +301,8 @@ TEST_CASE_FIXTURE(in_folder, "the names of Nacos 3.3 win, and no empty value era
   auto both = load_text(current + "CURRENT\n" + earlier + "RETIRED");
   CHECK(both.values.access.token_key == "CURRENT");
   CHECK(both.warnings
-        == words{"a.properties:1: nacos.plugin.auth.nacos.token.secret.key replaces the different "
-                 "value of nacos.core.auth.plugin.nacos.token.secret.key"});
+        == words{"a.properties:1: nacos.plugin.auth.nacos.token.secret.key replaces another value "
+                 "from a.properties:2"});
   for (const auto& text :
        {current + "KEY\n" + earlier, current + "\n" + earlier + "KEY",
         current + "${NONE:}\n" + earlier + "KEY", current + "KEY\n" + earlier + "KEY"}) {
