@@ -71,10 +71,7 @@ std::string name_in_content(node_context& node, const config_entry& list, patien
     return *known;
   if (how == patience::none) // a search may need many lists
     throw not_in_memory();
-  auto content = read_content(node, list.formal);
-  if (!content)
-    return {}; // one damaged list must not block the others
-  const stored_object stored(std::move(content));
+  const stored_object stored(required_content(node, list.formal));
   auto name = text_of(stored.root()["name"]);
   if (utf16_length(name) > ai_name_chars_max)
     name.clear();

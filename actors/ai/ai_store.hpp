@@ -81,7 +81,7 @@ stored_object_ptr read_object(node_context& node, const config_key& key,
                               patience how = patience::disk);
 
 /// The name in the content of a list of versions. Lists from Nacos' archives and data folders lack
-/// the details that have it otherwise. Empty if there is no valid one.
+/// the details that have it otherwise. Empty if there is no valid one. @throws missing_content
 std::string name_in_content(node_context& node, const config_entry& list,
                             patience how = patience::disk);
 

@@ -1,5 +1,6 @@
 #include "actors/ai/mcp_storage.hpp"
 
+#include "actors/tables/missing_content.hpp"
 #include "protocol/text/copy_json.hpp"
 #include "protocol/text/text.hpp"
 
@@ -162,8 +163,12 @@ std::string name_of_mcp_server(node_context& node, const std::string& namespace_
   auto entry = node.configs.table.find(list_key(namespace_id, id));
   if (!entry)
     return {};
-  auto tagged = name_in_tags(*entry);
-  return tagged.empty() ? name_in_content(node, *entry) : std::string(tagged);
+  try {
+    auto tagged = name_in_tags(*entry);
+    return tagged.empty() ? name_in_content(node, *entry) : std::string(tagged);
+  } catch (const missing_content&) {
+    return {}; // the handler reports it to those who may read all servers
+  }
 }
 
 error check_service_of_mcp_server(const node_context& node, const author& by,
