@@ -149,7 +149,7 @@ import_set read_path(const fs::path& path, const import_place& place) {
                        [&] { return read_any(path, place); });
   add_named_namespace(set, place);
   if (std::ranges::any_of(set.configs, [](auto& x) { return x.first.group == "mcp-server"; }))
-    set.note("DIRECT addresses of MCP servers are not included: enter them again");
+    set.note("if MCP servers have DIRECT addresses, enter them again: they are not included");
   return set;
 }
 
