@@ -3,6 +3,7 @@
 #include <map>
 
 #include "actors/ai/mcp_storage.hpp"
+#include "actors/tables/missing_content.hpp"
 #include "protocol/text/copy_json.hpp"
 #include "protocol/text/text.hpp"
 
@@ -15,7 +16,7 @@ constexpr milliseconds answers_last{10'000};
 
 /// A new version has this long to register its address.
 constexpr milliseconds version_starts{30'000};
-/// Only this many of the versions that were added last can replace a latest one that is down.
+/// A rollback is noticed if it goes back by at most this many versions.
 constexpr std::size_t fallbacks_max = 10;
 
 struct endpoint {
@@ -177,26 +178,39 @@ stored_version read_version(node_context& node, const server_record& server,
   return {&*record, std::move(content)};
 }
 
-/// The version to return instead of the latest one, if that has no address. It is another one after
-/// a rollback, and if Nacos or an earlier nacre has not published the version that was deployed.
+/// The instances that clients call directly. Empty for other kinds of servers, and disabled ones.
+std::optional<std::vector<instance>>
+instances_of(const node_context& node, const server_record& server, const stored_version& version) {
+  if (!version.content)
+    return std::nullopt;
+  auto root = version.content->root();
+  auto service = service_in(server.space, root);
+  if (!service || !root["enabled"].boolean().value_or(true)
+      || !root["remoteServerConfig"]["frontEndpointConfigList"].elements().empty())
+    return std::nullopt;
+  return usable_instances(node, service->view());
+}
+
+/// The earlier version that runs after a rollback, of which SDKs tell the server nothing.
 std::optional<stored_version> running_instead(node_context& node, const server_record& server,
                                               const stored_version& latest, patience waits,
                                               poll_answer& answer) {
-  auto service = service_in(server.space, latest.content->root());
-  if (server.versions.size() < 2 || !service || !usable_instances(node, service->view()).empty()
-      || latest.record->released > time_text(node, version_starts))
+  const auto earlier = static_cast<std::size_t>(latest.record - server.versions.data());
+  auto own = earlier == 0 ? std::nullopt : instances_of(node, server, latest);
+  if (!own || !own->empty() || latest.record->released > time_text(node, version_starts))
     return std::nullopt;
   if (waits == patience::none)
     throw not_in_memory();
-  for (std::size_t i = 1; i <= std::min(fallbacks_max, server.versions.size()); ++i) {
-    const auto& version = server.versions[server.versions.size() - i].version;
-    auto other = read_version(node, server, version, waits, answer);
-    auto its_service = other.content ? service_in(server.space, other.content->root()) : nullptr;
-    // A direct address stays after its server has stopped.
-    if (its_service
-        && std::ranges::any_of(usable_instances(node, its_service->view()), &instance::ephemeral))
-      return other;
-  }
+  for (std::size_t i = 1; i <= std::min(fallbacks_max, earlier); ++i)
+    try {
+      auto other = read_version(node, server, server.versions[earlier - i].version, waits, answer);
+      // A direct address stays after its server has stopped.
+      if (auto all = instances_of(node, server, other);
+          all && std::ranges::any_of(*all, &instance::ephemeral))
+        return other;
+    } catch (const missing_content&) {
+      continue; // the status reports it, and this query didn't ask for it
+    }
   return std::nullopt;
 }
 
@@ -213,7 +227,7 @@ std::variant<poll_answer, error> render_details(node_context& node, const mcp_qu
   auto version = read_version(node, server, wanted, x.waits, answer);
   if (!version.content)
     return no_version(server, wanted);
-  if (x.version.empty())
+  if (x.for_sdk && x.version.empty()) // tools edit and remove what HTTP returns
     if (auto running = running_instead(node, server, version, x.waits, answer))
       version = *std::move(running);
   try {
@@ -276,12 +290,13 @@ std::string latest_mcp_version(node_context& node, const mcp_name& server) {
 
 std::variant<page, error> list_mcp_servers(node_context& node, const page_query& x) {
   return read_page(node, x, lists_group, name_in_tags, [&](const json_value& list) {
-    auto latest = text_of(list["latestPublishedVersion"]);
+    auto latest = latest_in(list);
     std::string detail;
     for (auto& one : listed_versions(list))
       if (text_of(one["version"]) == latest)
         detail = with_members(one, {{"is_latest", "true"}});
     return with_members(list, {{"namespaceId", json_string(x.namespace_id)},
+                               {"latestPublishedVersion", json_string(latest)},
                                {"version", json_string(latest)},
                                {"versionDetail", detail}});
   });

@@ -19,7 +19,7 @@ struct mcp_name {
 
 struct mcp_query {
   mcp_name server;
-  /// Empty for the latest, or for one that runs instead of it.
+  /// Empty for the latest. After a rollback, SDKs get the one that runs instead.
   std::string version = {};
   /// HTTP clients expect all fields, and gRPC clients none that is null.
   bool with_nulls = false;

@@ -18,7 +18,7 @@ std::variant<server_record, error> server_in(const stored_object_ptr& stored,
   x.space = name.namespace_id;
   x.id = text_of(root["id"]);
   x.name = text_of(root["name"]);
-  x.latest = text_of(root["latestPublishedVersion"]);
+  x.latest = latest_in(root);
   for (auto& one : listed_versions(root))
     x.versions.push_back({text_of(one["version"]), text_of(one["release_date"])});
   return x;
@@ -45,6 +45,14 @@ std::string_view name_in_tags(const config_entry& x) {
     if (tag.starts_with(name_tag))
       return tag.substr(name_tag.size());
   return {};
+}
+
+/// Nacos adds an SDK's release without a date, and doesn't publish it. But it answers queries with
+/// the last version (`McpServerOperationService.getMcpServerDetail`), so that one is running.
+std::string latest_in(const json_value& list) {
+  auto all = listed_versions(list);
+  bool is_unpublished = !all.empty() && !all.back()["release_date"].string();
+  return text_of(is_unpublished ? all.back()["version"] : list["latestPublishedVersion"]);
 }
 
 bool has_type(const json_value& field, std::string_view type) {

@@ -59,6 +59,9 @@ config_key resources_key(const std::string& space, const std::string& id,
 /// The name of the server, from its list of versions. Empty if an import has dropped the tags.
 std::string_view name_in_tags(const config_entry& x);
 
+/// The version that queries get by default.
+std::string latest_in(const json_value& list);
+
 /// The key of a server's list of versions.
 std::optional<config_key> find_list(node_context& node, const mcp_name& x,
                                     patience waits = patience::disk);

@@ -56,7 +56,7 @@ def test_servers_and_agents_of_a_kept_volume_are_found_by_name(run):
     check_equal([found(node, MCP, mcpName="weather", search="accurate"), found(node, MCP, mcpName="eat", search="blur"),
                  found(node, A2A, agentName="travel", search="blur"), found(node, MCP, mcpName="x", search="blur")],
                 [["weather"], ["weather"], ["travel agent"], []], "the searches")
-    check_equal(listed(node, MCP)[0]["latestPublishedVersion"], "1.0.0", "the published version")
+    check_equal(listed(node, MCP)[0]["version"], "1.1.0", "the version in the list")
     as_sdk(node, release("1.2.0"))
     check_equal([(x["id"], x["version"], len(x["versionDetails"])) for x in listed(node, MCP)], [(ID, "1.2.0", 3)],
                 "the servers after a release")

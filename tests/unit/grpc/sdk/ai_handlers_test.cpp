@@ -45,6 +45,14 @@ std::string query(const std::string& version = "") {
   return R"({"mcpName":"weather","version":")" + version + "\"}";
 }
 
+/// The connection stays active, so that its addresses stay.
+void outlast_start_of_version(rpc_node& node) {
+  for (int i = 0; i < 4; ++i) {
+    node.client->active = node.now();
+    node.advance(10s);
+  }
+}
+
 } // namespace
 
 TEST_CASE("after a rollback, queries get the version that runs") {
@@ -62,16 +70,34 @@ TEST_CASE("after a rollback, queries get the version that runs") {
   change_address("registerEndpoint", "1");
   node.call("ReleaseMcpServerRequest", release("2"));
   CHECK(returned() == "2");
-  for (int i = 0; i < 4; ++i) { // the connection stays in use
-    node.advance(10s);
-    returned();
-  }
+  outlast_start_of_version(node);
   CHECK(returned() == "1");
   CHECK(returned("2") == "2");
   change_address("registerEndpoint", "2");
   CHECK(returned() == "2");
   change_address("deregisterEndpoint", "");
   CHECK(returned() == "2");
+}
+
+TEST_CASE("queries don't fall back to a version that is withheld, or from a disabled one") {
+  rpc_node node;
+  auto second = release("2");
+  std::string runs = "1";
+  std::string latest = "2";
+  SUBCASE("withheld") {
+    second.replace(second.find("true"), 4, "false");
+    std::swap(runs, latest);
+  }
+  SUBCASE("disabled") { second.insert(second.find(R"("name")"), R"("enabled":false,)"); }
+  node.call("ReleaseMcpServerRequest", release("1"));
+  node.call("ReleaseMcpServerRequest", second);
+  node.call("McpServerEndpointRequest",
+            R"({"mcpName":"weather","address":"10.0.0.7","port":80,"type":"registerEndpoint",)"
+            R"("version":")"
+              + runs + "\"}");
+  outlast_start_of_version(node);
+  answer found(node.call("QueryMcpServerRequest", query()));
+  CHECK(ai::text_of(found.root["mcpServerDetailInfo"]["version"]) == latest);
 }
 
 TEST_CASE("a released MCP server is found, with each of its versions") {
