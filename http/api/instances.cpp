@@ -305,6 +305,27 @@ std::vector<api_call> instance_queries() {
   };
 }
 
+std::vector<api_call> metadata_batch_calls() {
+  using enum http_method;
+  using enum api_style;
+  constexpr auto tag = "Adds metadata to several instances of a service";
+  constexpr auto untag = "Removes metadata from several instances of a service";
+  return {
+    {put, "/v1/ns/instance/metadata/batch", main_api, change_metadata, naming_v1, needs_naming,
+     cost::batch, tag},
+    {put, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming,
+     cost::batch, tag},
+    {put, "/v3/admin/ns/instance/metadata/batch", admin_api, change_metadata, naming, needs_naming,
+     cost::batch, tag},
+    {del, "/v1/ns/instance/metadata/batch", main_api, change_metadata, naming_v1, needs_naming,
+     cost::batch, untag},
+    {del, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming,
+     cost::batch, untag},
+    {del, "/v3/admin/ns/instance/metadata/batch", admin_api, change_metadata, naming, needs_naming,
+     cost::batch, untag},
+  };
+}
+
 } // namespace
 
 std::vector<api_call> instance_calls() {
@@ -321,8 +342,6 @@ std::vector<api_call> instance_calls() {
   constexpr auto replace = "Overrides weight, state and metadata of an instance";
   constexpr auto change = "Changes weight, state or metadata of an instance";
   constexpr auto remove = "Deregisters an instance";
-  constexpr auto tag = "Adds metadata to several instances of a service";
-  constexpr auto untag = "Removes metadata from several instances of a service";
   std::vector<api_call> calls{
     {post, "/v1/ns/instance", main_api, register_instance_call, naming_v1, needs_naming,
      cost::small, add, registers},
@@ -364,22 +383,9 @@ std::vector<api_call> instance_calls() {
      cost::small, remove},
     {del, "/v3/client/ns/instance", main_api, deregister_instance_call, naming, needs_naming,
      cost::small, remove},
-
-    {put, "/v1/ns/instance/metadata/batch", main_api, change_metadata, naming_v1, needs_naming,
-     cost::batch, tag},
-    {put, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming,
-     cost::batch, tag},
-    {put, "/v3/admin/ns/instance/metadata/batch", admin_api, change_metadata, naming, needs_naming,
-     cost::batch, tag},
-    {del, "/v1/ns/instance/metadata/batch", main_api, change_metadata, naming_v1, needs_naming,
-     cost::batch, untag},
-    {del, "/v2/ns/instance/metadata/batch", main_api, change_metadata, naming, needs_naming,
-     cost::batch, untag},
-    {del, "/v3/admin/ns/instance/metadata/batch", admin_api, change_metadata, naming, needs_naming,
-     cost::batch, untag},
   };
-  auto queries = instance_queries();
-  calls.insert(calls.end(), queries.begin(), queries.end());
+  for (const auto& more : {metadata_batch_calls(), instance_queries()})
+    calls.insert(calls.end(), more.begin(), more.end());
   return calls;
 }
 
