@@ -2,12 +2,10 @@
 
 #include <utility>
 
-#include <boost/asio/connect.hpp>
 #include <boost/asio/post.hpp>
 
 #include "logging/logs.hpp"
 #include "net/plain_address.hpp"
-#include "net/resolve.hpp"
 
 namespace nacre {
 
@@ -49,21 +47,6 @@ constexpr std::string_view tls_on_one_side =
 
 // --- start and end ---
 
-struct http2_connection::dialer {
-  explicit dialer(net::io_context& io) : resolver(io), socket(io) {}
-
-  /// Lookups run one after another. While DNS doesn't answer, those that nobody waits for any more
-  /// would pile up, and a stopping node would wait for all of them.
-  void cancel() {
-    resolver.cancel();
-    boost::system::error_code ignored;
-    socket.close(ignored);
-  }
-
-  tcp::resolver resolver;
-  tcp::socket socket;
-};
-
 http2_connection::http2_connection(http2_worker& worker, stream_socket socket,
                                    connection_place place, greeting welcome)
   : worker_(worker),
@@ -83,7 +66,7 @@ http2_connection::http2_connection(http2_worker& worker)
     began_(worker.now()),
     last_read_(began_),
     stalled_since_(began_),
-    handshake_deadline_(began_),
+    handshake_deadline_(steady_time::max()),
     end_deadline_(began_),
     phase_(phase::connecting) {}
 
@@ -113,37 +96,30 @@ bool http2_connection::watch_socket() {
 void http2_connection::connect(const std::string& host, std::uint16_t port, const tls_context& tls,
                                milliseconds timeout, std::shared_ptr<connection_user> user) {
   port_ = port;
-  handshake_deadline_ = began_ + timeout;
   start_session(std::move(user));
-  dialing_ = std::make_shared<dialer>(worker_.io);
-  resolve(dialing_->resolver, host, port,
-          [self = shared_from_this(), dialing = dialing_, host,
-           tls](boost::system::error_code failed, const resolved_endpoints& found) {
-            if (failed || self->phase_ != phase::connecting)
-              return self->on_connected(failed, host, tls);
-            net::async_connect(dialing->socket, found,
-                               [self, host, tls, dialing](boost::system::error_code unreachable,
-                                                          const tcp::endpoint&) {
-                                 self->on_connected(unreachable, host, tls);
-                               });
-          });
+  connect_to_host(worker_.io, host, port, timeout,
+                  [weak = weak_from_this(), host, tls](connect_result x) {
+                    if (auto self = weak.lock(); self && self->phase_ == phase::connecting)
+                      self->on_connected(std::move(x), host, tls);
+                  });
 }
 
-void http2_connection::on_connected(boost::system::error_code failed, const std::string& host,
+void http2_connection::on_connected(connect_result x, const std::string& host,
                                     const tls_context& tls) {
-  auto dialed = std::exchange(dialing_, nullptr);
-  if (phase_ != phase::connecting)
-    return;
-  if (!failed)
-    socket_ = stream_socket(dialed->socket.release(failed));
-  if (failed) {
-    call_status why{status_code::unavailable,
-                    host + ':' + std::to_string(port_) + ": " + failed.message()};
+  boost::system::error_code failed;
+  if (x.problem.empty())
+    socket_ = stream_socket(x.socket.release(failed));
+  if (failed || !x.problem.empty()) {
+    call_status why{status_code::unavailable, host + ':' + std::to_string(port_) + ": "
+                                                + (failed ? failed.message() : x.problem)};
     phase_ = phase::closed;
     session_->end(why);
-    std::exchange(user_, nullptr)->on_closed(failed == net::error::connection_refused, why);
+    std::exchange(user_, nullptr)->on_closed(x.failure, why);
     return;
   }
+  handshake_deadline_ =
+    worker_.now() + std::chrono::ceil<milliseconds>(x.deadline - std::chrono::steady_clock::now());
+  user_->on_connected();
   phase_ = phase::open;
   socket_.prepare();
   if (!watch_socket())
@@ -165,12 +141,10 @@ void http2_connection::close(const call_status& why) {
   auto self = shared_from_this(); // the socket may hold the last reference
   socket_.shutdown_send();
   socket_.close();
-  if (dialing_)
-    dialing_->cancel();
   std::string().swap(backlog_);
   session_->end(why);
   if (auto user = std::exchange(user_, nullptr)) {
-    user->on_closed(false, why);
+    user->on_closed(connect_failure::other, why);
     // The user may have called this function. Release it later.
     net::post(worker_.io, [user] {});
   }

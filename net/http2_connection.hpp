@@ -7,8 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include <boost/asio/ip/tcp.hpp>
-
+#include "net/connect.hpp"
 #include "net/connection_places.hpp"
 #include "net/http2/http2_session.hpp"
 #include "net/http2_worker.hpp"
@@ -23,6 +22,9 @@ namespace nacre {
 /// when the connection closes.
 class connection_user : public call_handler {
 public:
+  /// TCP has connected. Only for connections that this node opens.
+  virtual void on_connected() {}
+
   /// This node accepts no more calls on the connection.
   virtual void on_go_away() {}
 
@@ -30,8 +32,8 @@ public:
   virtual void on_data_waits() {}
 
   /// The connection has closed, and all its calls are over. No other function is called afterwards.
-  /// @param refused the connection could not be opened, because nothing listens at the address
-  virtual void on_closed(bool refused, const call_status& why) = 0;
+  /// @param failure `other` unless the connection could not be opened
+  virtual void on_closed(connect_failure failure, const call_status& why) = 0;
 };
 
 /// One TCP connection for gRPC: moves bytes between the socket, TLS and the HTTP/2 session, and
@@ -100,14 +102,11 @@ public:
   steady_time idle_since() const;
 
 private:
-  using tcp = boost::asio::ip::tcp;
-
   std::size_t on_ready(readiness what, std::span<char> space) override;
   void on_read(std::string_view bytes) override;
   void on_output() override;
   void start_session(std::shared_ptr<connection_user> user);
-  void on_connected(boost::system::error_code failed, const std::string& host,
-                    const tls_context& tls);
+  void on_connected(connect_result x, const std::string& host, const tls_context& tls);
   /// Registers the socket. @returns false if that failed, and the connection was closed
   bool watch_socket();
   void await_handshake();
@@ -143,9 +142,6 @@ private:
 
   http2_worker& worker_;
   stream_socket socket_;
-  struct dialer;
-  /// Null except while it connects.
-  std::shared_ptr<dialer> dialing_;
   std::optional<connection_place> place_;
   greeting welcome_;
   std::shared_ptr<connection_user> user_;

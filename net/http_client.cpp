@@ -5,7 +5,6 @@
 #include <optional>
 #include <stdexcept>
 
-#include <boost/asio/connect.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -15,7 +14,7 @@
 
 #include "config/version.hpp"
 #include "config/visible_text.hpp"
-#include "net/resolve.hpp"
+#include "net/connect.hpp"
 #include "net/tls/system_authorities.hpp"
 #include "net/tls/trusting_context.hpp"
 #include "protocol/text/json_reader.hpp"
@@ -89,8 +88,7 @@ std::string tunnel_request(const http_address& to) {
          + (login.empty() ? "" : "Proxy-Authorization: " + login + "\r\n") + "\r\n";
 }
 
-/// One request. Its pending operations keep it alive. If a name server does not respond, the lookup
-/// can't be cancelled. Then the deadline reports the failure, and the lookup is ignored.
+/// One request. Its pending operations keep it alive.
 class exchange : public std::enable_shared_from_this<exchange> {
 public:
   /// @param channel the connection to use, which may not be open yet
@@ -98,7 +96,8 @@ public:
   exchange(net::io_context& io, const http_address& to, const http_query& query,
            std::chrono::milliseconds timeout, http_done done, std::shared_ptr<http_channel> channel,
            bool keeps = false)
-    : host_(to.host),
+    : io_(io),
+      host_(to.host),
       peer_host_(to.proxy.host.empty() ? to.host : to.proxy.host),
       peer_port_(to.proxy.host.empty() ? to.port : to.proxy.port),
       tunnel_request_(to.proxy.host.empty() ? "" : tunnel_request(to)),
@@ -108,7 +107,6 @@ public:
       done_(std::move(done)),
       keeps_(keeps),
       channel_(std::move(channel)),
-      resolver_(io),
       deadline_(io),
       request_(request_of(to, query, keeps_)) {}
 
@@ -118,8 +116,11 @@ public:
     file_ = file;
     // Files have no limit. It is not `boost::none`, which would refuse every body.
     head_.body_limit(file.empty() ? text_bytes_max_ : std::numeric_limits<std::uint64_t>::max());
+    if (!socket_.is_open())
+      return connect_to_host(io_, peer_host_, peer_port_, timeout_,
+                             [self = shared_from_this()](auto x) { self->use(std::move(x)); });
     extend_deadline();
-    socket_.is_open() ? send() : look_up();
+    send();
   }
 
   bool is_sent() const { return is_sent_; }
@@ -143,24 +144,24 @@ private:
     tls_ ? operation(*tls_) : operation(socket_);
   }
 
-  void extend_deadline() {
-    deadline_.expires_after(timeout_);
+  void extend_deadline() { set_deadline(std::chrono::steady_clock::now() + timeout_); }
+
+  void set_deadline(std::chrono::steady_clock::time_point at) {
+    deadline_.expires_at(at);
     deadline_.async_wait([self = shared_from_this()](error_code cancelled) {
       if (!cancelled && self->deadline_.expiry() <= std::chrono::steady_clock::now())
         self->finish("no answer within " + std::to_string(self->timeout_.count()) + " ms");
     });
   }
 
-  void look_up() {
-    resolve(resolver_, peer_host_, peer_port_, then([this](auto& found) { connect(found); }));
-  }
-
-  void connect(const resolved_endpoints& found) {
-    net::async_connect(socket_, found, then([this](auto&) {
-                         if (!tls_)
-                           return send();
-                         tunnel_request_.empty() ? shake_hands() : open_tunnel();
-                       }));
+  void use(connect_result x) {
+    if (!x.problem.empty())
+      return finish(x.problem);
+    socket_ = std::move(x.socket);
+    set_deadline(x.deadline);
+    if (!tls_)
+      return send();
+    tunnel_request_.empty() ? shake_hands() : open_tunnel();
   }
 
   void open_tunnel() {
@@ -247,7 +248,6 @@ private:
       return;
     error_code ignored;
     deadline_.cancel();
-    resolver_.cancel();
     http_answer answer{status_, {}};
     if (text_) {
       answer.body = std::move(text_->get().body());
@@ -261,6 +261,7 @@ private:
     done(problem, std::move(answer));
   }
 
+  net::io_context& io_;
   const std::string host_;
   /// The server, or the proxy.
   const std::string peer_host_;
@@ -275,7 +276,6 @@ private:
   tcp::socket& socket_ = channel_->socket;
   std::optional<net::ssl::stream<tcp::socket&>>& tls_ = channel_->tls;
   boost::beast::flat_buffer& in_ = channel_->in;
-  tcp::resolver resolver_;
   net::steady_timer deadline_;
   const http::request<http::string_body> request_;
   http::response_parser<http::empty_body> tunnel_answer_;

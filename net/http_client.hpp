@@ -80,7 +80,7 @@ using http_done = std::function<void(const std::string& problem, http_answer)>;
 
 /// Sends a request on a connection of its own, without waiting. Calls `done` once on the thread of
 /// `io`, unless `io` stops earlier.
-/// @param timeout for the whole request, including the lookup of the host name
+/// @param timeout for the whole request, after the lookup of the host name
 void http_start(boost::asio::io_context& io, const http_address& to, const http_query& query,
                 std::chrono::milliseconds timeout, http_done done);
 

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include <boost/asio/error.hpp>
+#include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 
 namespace nacre {
@@ -37,6 +38,15 @@ void resolve(net::ip::tcp::resolver& resolver, const std::string& host, std::uin
   } catch (const boost::system::system_error& failure) {
     finish(failure.code(), {});
   }
+}
+
+std::pair<error_code, resolved_endpoints> resolve_now(const std::string& host) {
+  net::io_context io(1);
+  net::ip::tcp::resolver resolver(io);
+  std::pair<error_code, resolved_endpoints> result;
+  resolve(resolver, host, 0, [&](error_code failed, auto& found) { result = {failed, found}; });
+  io.run();
+  return result;
 }
 
 } // namespace nacre

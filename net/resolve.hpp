@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <utility>
 
 #include <boost/asio/ip/tcp.hpp>
 
@@ -17,5 +18,8 @@ using resolved_endpoints = boost::asio::ip::tcp::resolver::results_type;
 /// the next one tries again.
 void resolve(boost::asio::ip::tcp::resolver& resolver, const std::string& host, std::uint16_t port,
              std::function<void(boost::system::error_code, const resolved_endpoints&)> done);
+
+/// The same, but waits for the result. The ports are 0.
+std::pair<boost::system::error_code, resolved_endpoints> resolve_now(const std::string& host);
 
 } // namespace nacre

@@ -327,6 +327,11 @@ void membership_state::load_if_needed() {
   }
   if (now - waiting_since < load_patience())
     return;
+  auto is_untried = [&](const member& x) {
+    return x.address != cluster.self && !x.link_open && x.link_failure.empty();
+  };
+  if (std::ranges::any_of(view->members(), is_untried))
+    return stop_loading(); // the lookup of its name takes long
   auto other = view->awaited();
   if (!other)
     return become_loaded("as no member with data responds");

@@ -91,6 +91,8 @@ enum class link_end : std::uint8_t {
   itself,
   /// One node doesn't accept the certificate of the other, or only one uses TLS.
   tls_failed,
+  /// DNS gave no address for its name.
+  unresolved,
 };
 
 /// The link to a peer opened, closed or did not open.

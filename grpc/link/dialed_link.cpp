@@ -67,11 +67,13 @@ public:
   int route_of(std::string_view) const override { return -1; }
   http2_call_ptr take_call(int) override { return nullptr; }
   bool is_known() const override { return true; }
-  void on_closed(bool refused, const call_status& why) override {
+  void on_connected() override { link_->limit_handshake(); }
+  void on_closed(connect_failure failure, const call_status& why) override {
     bool is_tls = why.code == status_code::unauthenticated;
-    link_->on_closed(refused  ? link_end::refused
-                     : is_tls ? link_end::tls_failed
-                              : link_end::closed,
+    link_->on_closed(failure == connect_failure::refused      ? link_end::refused
+                     : failure == connect_failure::unresolved ? link_end::unresolved
+                     : is_tls                                 ? link_end::tls_failed
+                                                              : link_end::closed,
                      why.text);
   }
 
@@ -142,20 +144,22 @@ void dialed_link::connect() {
   auto to = target_of(said_.acceptor);
   if (!to)
     return on_closed(link_end::closed, "its address is not a valid host:port");
-  auto& limits = settings_->limits;
-  handshake_timer_->expires_after(limits.handshake_timeout);
-  handshake_timer_->async_wait([weak = weak_from_this()](boost::system::error_code cancelled) {
-    if (auto link = std::static_pointer_cast<dialed_link>(weak.lock()); link && !cancelled)
-      link->on_late();
-  });
   connection_ = std::make_shared<http2_connection>(worker_);
   auto tls = settings_->tls.get();
-  connection_->connect(to->host, to->port, tls, limits.connect_timeout,
+  connection_->connect(to->host, to->port, tls, settings_->limits.connect_timeout,
                        std::make_shared<user>(self()));
   connection_->session().open(
     shared_from_this(), stream_path,
     {to->host + ':' + std::to_string(to->port), "nacre/" NACRE_VERSION, tls != nullptr});
   say_hello();
+}
+
+void dialed_link::limit_handshake() {
+  handshake_timer_->expires_after(settings_->limits.handshake_timeout);
+  handshake_timer_->async_wait([weak = weak_from_this()](boost::system::error_code cancelled) {
+    if (auto link = std::static_pointer_cast<dialed_link>(weak.lock()); link && !cancelled)
+      link->on_late();
+  });
 }
 
 void dialed_link::say_hello() {

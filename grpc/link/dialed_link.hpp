@@ -58,6 +58,7 @@ private:
 
   std::shared_ptr<dialed_link> self();
   void connect();
+  void limit_handshake();
   void say_hello();
   void on_part(wire::Payload& message);
   /// Whether the node with this name can be the one that was dialled.

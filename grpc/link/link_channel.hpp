@@ -16,7 +16,7 @@ public:
   int route_of(std::string_view path) const override;
   http2_call_ptr take_call(int route) override;
   bool is_known() const override;
-  void on_closed(bool, const call_status&) override {}
+  void on_closed(connect_failure, const call_status&) override {}
 
 private:
   const std::shared_ptr<link_acceptor> acceptor_;

@@ -94,7 +94,7 @@ void client_channel::on_data_waits() {
 
 void client_channel::on_go_away() { end_streams("the node is stopping"); }
 
-void client_channel::on_closed(bool, const call_status&) {
+void client_channel::on_closed(connect_failure, const call_status&) {
   expected_ = false;
   resume_waiting();
 }

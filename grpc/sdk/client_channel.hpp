@@ -70,7 +70,7 @@ public:
   bool hold(std::size_t bytes) override;
   void on_data_waits() override;
   void on_go_away() override;
-  void on_closed(bool refused, const call_status& why) override;
+  void on_closed(connect_failure failure, const call_status& why) override;
 
   // --- connection_link, any thread ---
 

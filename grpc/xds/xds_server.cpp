@@ -50,7 +50,7 @@ public:
         x->end({status_code::unavailable, "the node is stopping"});
   }
 
-  void on_closed(bool, const call_status&) override { calls_.clear(); }
+  void on_closed(connect_failure, const call_status&) override { calls_.clear(); }
 
 private:
   caf::actor_system& system_;

@@ -186,6 +186,10 @@ private:
     if (x.fails_tls())
       return error("member-not-connected", x.address,
                    "this node can't connect to it: " + x.link_failure, remedy_for_tls);
+    if (!x.link_open && !x.left && x.dial_end == link_end::unresolved)
+      return error(x.state == member_state::up ? "member-not-connected" : "member-down", x.address,
+                   "this node can't connect to it: " + x.link_failure,
+                   "check DNS. If the node is stopped, " + remedy_for_stopped(node_, x.address));
     if (x.state == member_state::down || x.seems_stopped())
       return error("member-down", x.address,
                    x.left ? "it was stopped"

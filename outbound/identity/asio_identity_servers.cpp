@@ -4,15 +4,14 @@
 #include <thread>
 #include <utility>
 
-#include <boost/asio/connect.hpp>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/thread_pool.hpp>
 
 #include "config/thread_name.hpp"
+#include "net/connect.hpp"
 #include "net/http_client.hpp"
-#include "net/resolve.hpp"
 #include "net/tls/trusting_context.hpp"
 #include "outbound/identity/ldap_login.hpp"
 #include "protocol/access/crypto.hpp"
@@ -51,36 +50,24 @@ public:
       server_(std::move(server)),
       work_(std::move(work)),
       done_(std::move(done)),
-      resolver_(io),
       socket_(io),
       deadline_(io) {}
 
   void start() {
-    auto self = shared_from_this();
-    deadline_.expires_after(opts_.ldap.timeout);
-    deadline_.async_wait([self](boost::system::error_code cancelled) {
-      if (!cancelled)
-        self->fail("no answer within " + std::to_string(self->opts_.ldap.timeout.count()) + " ms");
-    });
-    resolve(resolver_, server_.host, server_.port,
-            [self](boost::system::error_code failed, const resolved_endpoints& found) {
-              failed ? self->fail(failed.message()) : self->connect(found);
-            });
+    connect_to_host(io_, server_.host, server_.port, opts_.ldap.timeout,
+                    [self = shared_from_this()](connect_result x) { self->log_in(std::move(x)); });
   }
 
 private:
-  void connect(const resolved_endpoints& found) {
-    if (!done_)
-      return;
-    asio::async_connect(socket_, found,
-                        [self = shared_from_this()](boost::system::error_code failed, auto&&) {
-                          failed ? self->fail(failed.message()) : self->log_in();
-                        });
-  }
-
-  void log_in() {
-    if (!done_)
-      return;
+  void log_in(connect_result x) {
+    if (!x.problem.empty())
+      return fail(x.problem);
+    socket_ = std::move(x.socket);
+    deadline_.expires_at(x.deadline);
+    deadline_.async_wait([self = shared_from_this()](boost::system::error_code cancelled) {
+      if (!cancelled)
+        self->fail("no answer within " + std::to_string(self->opts_.ldap.timeout.count()) + " ms");
+    });
     boost::system::error_code failed;
     socket_.set_option(asio::ip::tcp::no_delay(true), failed);
     if (socket_.native_non_blocking(false, failed); failed)
@@ -99,7 +86,6 @@ private:
     if (!done)
       return;
     deadline_.cancel();
-    resolver_.cancel();
     // The shutdown wakes the worker. Its descriptor must stay open until it returns.
     boost::system::error_code ignored;
     if (has_worker_)
@@ -117,7 +103,6 @@ private:
   const service_url server_;
   const ldap_work work_;
   std::function<void(ldap_answer)> done_;
-  asio::ip::tcp::resolver resolver_;
   asio::ip::tcp::socket socket_;
   asio::steady_timer deadline_;
   bool has_worker_ = false;

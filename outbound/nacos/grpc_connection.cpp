@@ -3,7 +3,6 @@
 #include <array>
 #include <optional>
 
-#include <boost/asio/connect.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/ssl.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -12,7 +11,7 @@
 #include <session/silence_watch.hpp>
 
 #include "config/version.hpp"
-#include "net/resolve.hpp"
+#include "net/connect.hpp"
 #include "net/tls/trusting_context.hpp"
 #include "protocol/text/text.hpp"
 
@@ -61,17 +60,14 @@ public:
       listener_(std::move(listener)),
       tls_(trusting_context(to.host, tls, false)),
       stream_(io, tls_),
-      resolver_(io),
       timer_(io) {}
 
-  void start() {
+  void start(net::io_context& io) {
     // nghttp2 needs this protocol, and Nacos' TLS port offers it.
     static constexpr unsigned char h2[] = {2, 'h', '2'};
     SSL_set_alpn_protos(stream_.native_handle(), h2, sizeof h2);
-    limit(connect_patience);
-    resolve(resolver_, to_.host, to_.grpc_port(), then([this](auto& found) {
-              net::async_connect(socket(), found, then([this](auto&) { on_connected(); }));
-            }));
+    connect_to_host(io, to_.host, to_.grpc_port(), connect_patience,
+                    [self = shared_from_this()](auto x) { self->on_connected(std::move(x)); });
   }
 
   void send(std::string type, std::string body, std::function<void(nacos_answer)> done) {
@@ -97,7 +93,11 @@ public:
   }
 
 private:
-  void on_connected() {
+  void on_connected(connect_result x) {
+    if (is_closed_ || !x.problem.empty())
+      return close(x.problem);
+    socket() = std::move(x.socket);
+    limit(x.deadline);
     error_code ignored;
     socket().set_option(tcp::no_delay(true), ignored);
     if (!to_.uses_tls)
@@ -155,11 +155,11 @@ private:
 
   // --- time ---
 
-  void limit(steady_clock::duration patience) {
-    timer_.expires_after(patience);
+  void limit(steady_clock::time_point deadline) {
+    timer_.expires_at(deadline);
     timer_.async_wait([self = shared_from_this()](error_code cancelled) {
       if (!cancelled && !self->session_)
-        self->close("no connection in time");
+        self->close("no TLS handshake in time");
     });
   }
 
@@ -221,7 +221,6 @@ private:
     if (session_)
       session_->end({nacre::error_code::unavailable, why}); // answers all requests
     error_code ignored;
-    resolver_.cancel();
     timer_.cancel();
     socket().close(ignored);
     if (auto listener = std::exchange(listener_, nullptr))
@@ -233,7 +232,6 @@ private:
   std::shared_ptr<nacos_listener> listener_;
   net::ssl::context tls_;
   net::ssl::stream<tcp::socket> stream_;
-  tcp::resolver resolver_;
   net::steady_timer timer_;
   std::optional<sdk::grpc_session> session_;
   steady_clock::time_point wakes_at_{};
@@ -273,7 +271,7 @@ std::shared_ptr<nacos_connection> open_grpc_connection(net::io_context& io, cons
                                                        std::shared_ptr<nacos_listener> listener) {
   try {
     auto x = std::make_shared<connection>(io, to, tls, std::move(token), listener);
-    net::post(io, [x] { x->start(); });
+    net::post(io, [x, &io] { x->start(io); });
     return std::make_shared<handle>(io, std::move(x));
   } catch (const std::exception& x) { // a file for TLS can't be used
     net::post(io, [listener, why = std::string(x.what())] { listener->on_closed(why); });

@@ -80,7 +80,7 @@ public:
   /// It may send as much at once as a client that is set up.
   bool is_known() const override { return true; }
 
-  void on_closed(bool, const call_status&) override {}
+  void on_closed(connect_failure, const call_status&) override {}
 
   void leave() {
     if (auto connection = connection_.lock())

@@ -38,7 +38,7 @@ struct repeating_user final : connection_user {
     return call;
   }
   bool is_known() const override { return true; }
-  void on_closed(bool, const call_status&) override {}
+  void on_closed(connect_failure, const call_status&) override {}
 };
 
 /// Calls a function for each call.
@@ -50,7 +50,7 @@ struct observing_user final : connection_user {
     return std::make_shared<recorded_call>(10'000);
   }
   bool is_known() const override { return true; }
-  void on_closed(bool, const call_status&) override {}
+  void on_closed(connect_failure, const call_status&) override {}
 
   std::function<void()> on_call;
 };
