@@ -1,6 +1,5 @@
 #include "outbound/sites/asio_site_network.hpp"
 
-#include <map>
 #include <mutex>
 #include <thread>
 
@@ -75,29 +74,6 @@ private:
   std::size_t server_ = 0;
 };
 
-/// A thread for connections. Asio looks up all its host names on one more thread, one at a time.
-class site_loop {
-public:
-  site_loop() = default;
-  site_loop(const site_loop&) = delete;
-  site_loop& operator=(const site_loop&) = delete;
-
-  ~site_loop() {
-    io.stop();
-    thread_.join();
-  }
-
-  asio::io_context io;
-
-private:
-  asio::executor_work_guard<asio::io_context::executor_type> keeps_running_{io.get_executor()};
-  std::thread thread_{[this] {
-    name_thread("nacre-sites");
-    io.run();
-  }};
-};
-
-/// Each site has its own loop, so that the silent name servers of one don't delay the others.
 class asio_site_network final : public site_network {
 public:
   asio_site_network() = default;
@@ -105,22 +81,27 @@ public:
   asio_site_network& operator=(const asio_site_network&) = delete;
 
   ~asio_site_network() override {
-    for (auto& [name, x] : loops_)
-      x.io.stop();
+    io_.stop();
+    if (thread_.joinable())
+      thread_.join();
   }
 
   std::shared_ptr<site_link> open(const followed_site& site) override {
-    std::lock_guard guard(lock_);
-    bool gets_own = loops_.size() < loops_max || loops_.contains(site.name);
-    return std::make_shared<asio_site_link>(loops_[gets_own ? site.name : ""].io, site);
+    std::call_once(started_, [this] {
+      thread_ = std::thread([this] {
+        name_thread("nacre-sites");
+        io_.run();
+      });
+    });
+    return std::make_shared<asio_site_link>(io_, site);
   }
 
 private:
-  /// Loops stay, because the end of one would wait for its lookup. Further names share one.
-  static constexpr std::size_t loops_max = 64;
-
-  std::mutex lock_;
-  std::map<std::string, site_loop> loops_;
+  asio::io_context io_;
+  asio::executor_work_guard<asio::io_context::executor_type> keeps_running_{io_.get_executor()};
+  /// Most nodes follow no site, and need no thread.
+  std::once_flag started_;
+  std::thread thread_;
 };
 
 } // namespace
