@@ -8,7 +8,7 @@
 #include <openssl/err.h>
 #include <openssl/x509v3.h>
 
-#include "net/tls/verify_client.hpp"
+#include "net/tls/tls_stream.hpp"
 
 namespace nacre {
 
@@ -31,9 +31,31 @@ STACK_OF(X509) * sent_chain(SSL_CTX* server) {
   return chain;
 }
 
-/// Ignores expired certificates, so that other errors are found. The expiry is reported separately.
-int overlook_expiry(int is_valid, X509_STORE_CTX* check) {
-  return is_valid == 1 || X509_STORE_CTX_get_error(check) == X509_V_ERR_CERT_HAS_EXPIRED ? 1 : 0;
+/// Null unless it is a flaw that no other node can accept, whatever authorities it trusts.
+const char* certain_flaw(int error) {
+  switch (error) {
+    case X509_V_ERR_HOSTNAME_MISMATCH:
+      return "it does not contain the node's address";
+    case X509_V_ERR_IP_ADDRESS_MISMATCH:
+      return "it does not contain the node's address as an IP entry of its SAN";
+    case X509_V_ERR_INVALID_PURPOSE:
+      return "it is not valid for servers";
+    case X509_V_ERR_CERT_NOT_YET_VALID:
+      return "it is not valid yet";
+    default:
+      return nullptr;
+  }
+}
+
+/// Continues after each error, because an unknown authority must not hide a certain flaw.
+int note_flaw(int is_valid, X509_STORE_CTX* check) {
+  auto& flaw = *static_cast<const char**>(X509_STORE_CTX_get_app_data(check));
+  auto error = X509_STORE_CTX_get_error(check);
+  if (is_valid == 1 || error == X509_V_ERR_CERT_HAS_EXPIRED) // the expiry is reported separately
+    return 1;
+  if (const auto* certain = certain_flaw(error); certain || !flaw)
+    flaw = certain ? certain : X509_verify_cert_error_string(error);
+  return 1;
 }
 
 } // namespace
@@ -60,26 +82,20 @@ certificate_verdict judge_as(SSL_CTX* client, SSL_CTX* server, const std::string
     return verdict;
   X509_STORE_CTX_set_default(check.get(), "ssl_server");
   X509_STORE_CTX_set_time(check.get(), 0, std::chrono::system_clock::to_time_t(now));
-  X509_STORE_CTX_set_verify_cb(check.get(), overlook_expiry);
-  X509_VERIFY_PARAM_set_auth_level(X509_STORE_CTX_get0_param(check.get()),
-                                   SSL_CTX_get_security_level(client));
-  if (X509_verify_cert(check.get()) == 1) {
+  X509_STORE_CTX_set_app_data(check.get(), static_cast<void*>(&verdict.flaw));
+  X509_STORE_CTX_set_verify_cb(check.get(), note_flaw);
+  auto* rules = X509_STORE_CTX_get0_param(check.get());
+  X509_VERIFY_PARAM_set_auth_level(rules, SSL_CTX_get_security_level(client));
+  expect_dialed_host(rules, host);
+  if (X509_verify_cert(check.get()) == 1 && !verdict.flaw) {
     auto* chain = X509_STORE_CTX_get0_chain(check.get());
     auto end = expiry_of(own);
     for (int i = 1; i < sk_X509_num(chain); ++i)
       end = std::min(end, expiry_of(sk_X509_value(chain, i)));
     verdict = verdict_of(own, end);
-  } else {
+  } else if (!verdict.flaw) {
     verdict.flaw = X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get()));
   }
-  // The check above stops at an unknown authority, which other nodes may trust.
-  auto now_s = std::chrono::system_clock::to_time_t(now);
-  if (!names_host(own, host))
-    verdict.flaw = "it does not contain the node's address";
-  else if (X509_check_purpose(own, X509_PURPOSE_SSL_SERVER, 0) != 1)
-    verdict.flaw = "it is not valid for servers";
-  else if (X509_cmp_time(X509_get0_notBefore(own), &now_s) > 0)
-    verdict.flaw = "it is not valid yet";
   ERR_clear_error();
   return verdict;
 }

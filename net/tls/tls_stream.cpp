@@ -11,6 +11,14 @@
 
 namespace nacre {
 
+bool expect_dialed_host(X509_VERIFY_PARAM* rules, const std::string& host) {
+  if (X509_VERIFY_PARAM_set1_ip_asc(rules, host.c_str()) == 1)
+    return true;
+  ERR_clear_error();
+  X509_VERIFY_PARAM_set1_host(rules, host.data(), host.size());
+  return false;
+}
+
 /// Lets OpenSSL read from and write to the strings of its `tls_stream`.
 struct tls_stream::pipe {
   static tls_stream& stream(BIO* bio) { return *static_cast<tls_stream*>(BIO_get_data(bio)); }
@@ -66,11 +74,8 @@ tls_stream::tls_stream(SSL_CTX* context) : tls_stream(SSL_new(context)) {
 
 tls_stream::tls_stream(SSL_CTX* context, const std::string& host) : tls_stream(SSL_new(context)) {
   SSL_set_connect_state(ssl_.get());
-  if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl_.get()), host.c_str()) == 1)
-    return;
-  ERR_clear_error();
-  SSL_set1_host(ssl_.get(), host.c_str());
-  SSL_set_tlsext_host_name(ssl_.get(), host.c_str());
+  if (!expect_dialed_host(SSL_get0_param(ssl_.get()), host))
+    SSL_set_tlsext_host_name(ssl_.get(), host.c_str());
 }
 
 tls_stream::~tls_stream() = default;

@@ -8,6 +8,10 @@
 
 namespace nacre {
 
+/// Requires a certificate for the host that a node dials. An IP address needs an IP entry.
+/// @returns whether `host` is one
+bool expect_dialed_host(X509_VERIFY_PARAM* rules, const std::string& host);
+
 /// TLS of one connection, without a socket: encrypts and decrypts strings. Keeps no buffers while
 /// the connection is idle. One thread. Needs only OpenSSL 1.1.1.
 class tls_stream {
