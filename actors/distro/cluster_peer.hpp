@@ -64,6 +64,8 @@ public:
   cell<distro_sync_actor> sync;
   cell<distro_verify_actor> verify;
   cell<distro_load_actor> load;
+  /// The link that it dialled. It outlives the actor, because the peer doesn't dial again.
+  cell<std::shared_ptr<peer_link>> accepted;
   peer_counters counters;
   peer_clients clients;
   /// The address at which this node has last reached it. Empty before that.

@@ -115,6 +115,7 @@ void distro_peer_state::start(node_context_ptr ctx, cluster_peer_ptr other) {
   for (std::size_t i = 0; i < children_count; ++i)
     spawn_child(i);
   dial();
+  choose_link();
   self->delayed_send(self, link_check_interval, caf::tick_atom_v);
 }
 
@@ -183,13 +184,11 @@ void distro_peer_state::on(const link_opened& msg) {
   choose_link();
 }
 
-void distro_peer_state::on(const link_accepted& msg) {
-  accepted = msg.back;
-  choose_link();
-}
+void distro_peer_state::on(const link_accepted&) { choose_link(); }
 
 void distro_peer_state::choose_link() {
   auto is_open = [](auto& x) { return x && x->is_open(); };
+  auto accepted = peer->accepted.get();
   auto next = is_open(dialled) ? dialled : is_open(accepted) ? accepted : nullptr;
   if (next == in_use)
     return;

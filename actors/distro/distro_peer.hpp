@@ -105,9 +105,7 @@ private:
   cluster_peer_ptr peer;
   /// The link that this node dialled. May not be open yet.
   std::shared_ptr<peer_link> dialled;
-  /// The link that the peer dialled.
-  std::shared_ptr<peer_link> accepted;
-  /// The one of these two that frames are sent over. Null if none is open.
+  /// That link or `cluster_peer::accepted`: frames are sent over it. Null if none is open.
   std::shared_ptr<peer_link> in_use;
   std::uint64_t dials = 0;
   milliseconds dial_delay{0};

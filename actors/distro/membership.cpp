@@ -192,8 +192,10 @@ void membership_state::on(const peer_introduced& msg) {
   auto peer = context->cluster->peers.find(msg.name);
   if (!peer)
     return;
-  if (msg.back)
-    self->send(peer->actor.get(), link_accepted{msg.back});
+  if (msg.back) {
+    peer->accepted.set(msg.back);
+    self->send(peer->actor.get(), link_accepted{});
+  }
   report_removals(*peer);
 }
 

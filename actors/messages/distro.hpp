@@ -160,10 +160,8 @@ struct link_opened {
   std::string ip = {};
 };
 
-/// The peer dialled this node. Frames can be sent back over that link.
-struct link_accepted {
-  std::shared_ptr<peer_link> back;
-};
+/// The peer dialled this node. Frames can be sent back over `cluster_peer::accepted`.
+struct link_accepted {};
 
 /// The link has closed, or could not be opened.
 struct link_closed {
