@@ -66,21 +66,24 @@ closed_group closed_group_of(const node_context& node) {
   if (!store || !store->has_data.has_value())
     return unread_group;
   // A node that was only started alone once must not stop a cluster that it is added to.
-  return store->voter_count > 1 || store->has_admin ? store->group : 0;
+  return store->voter_count > 1 ? store->group : store->has_admin ? lone_group : 0;
 }
 
-bool may_join(const node_context& node, const peer_info& peer) {
+join_verdict may_join(const node_context& node, const peer_info& peer) {
   if (peer.closed && node.options.access.is_unset) {
     auto store = node.store.view.get();
     if (!store || !store->has_data.has_value())
-      return false;
+      return join_verdict::not_now;
     if (!*store->has_data && peer.closed == unread_group)
-      return false;
+      return join_verdict::not_now;
+    bool has_clients = node.cluster->replicas.alive() > 0 || node.connections.table.size() > 0;
+    if (!*store->has_data && peer.closed == lone_group && has_clients)
+      return join_verdict::peer_needs_logins;
     bool is_outside = store->group == 0 || (peer.closed != 0U && peer.closed != store->group);
     if (!*store->has_data && is_outside)
       node.cluster->closed_peer.set(peer.address);
   }
-  return node.cluster->closed_peer.get().empty();
+  return node.cluster->closed_peer.get().empty() ? join_verdict::yes : join_verdict::not_now;
 }
 
 link_handlers handlers_of(std::shared_ptr<const node_context> node) {

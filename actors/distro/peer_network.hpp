@@ -15,6 +15,14 @@ namespace nacre {
 using closed_group = std::optional<std::uint64_t>;
 /// The node has not read its data yet.
 inline constexpr std::uint64_t unread_group = UINT64_MAX;
+/// The node has an administrator, but its group has no other members.
+inline constexpr std::uint64_t lone_group = UINT64_MAX - 1;
+
+enum class join_verdict : std::uint8_t { yes, not_now, peer_needs_logins };
+
+inline constexpr const char* lone_node_needs_logins =
+  "a node with authentication that has only run alone can't join a cluster that has clients and no "
+  "value for nacos.core.auth.enabled";
 
 /// How a peer introduces itself while a link opens.
 struct peer_info {
@@ -31,7 +39,7 @@ struct peer_info {
 };
 
 /// The likely cause of a refused link, which selects the remedy. It is not sent to the peer.
-enum class link_refusal_kind { settings, load, removal, certificate };
+enum class link_refusal_kind { settings, load, removal, certificate, logins };
 
 /// Receives the events of a link that this node dialled. Any thread.
 class peer_listener {
@@ -45,7 +53,7 @@ public:
   virtual closed_group own_group() const { return {}; }
 
   /// The peer has proved its identity. @returns whether this node may use the link
-  virtual bool may_use(const peer_info& /*peer*/) const { return true; }
+  virtual join_verdict may_use(const peer_info& /*peer*/) const { return join_verdict::yes; }
 
   /// Both sides have proved their identity. Frames may be sent.
   virtual void on_open(const peer_info& peer) = 0;
@@ -87,7 +95,9 @@ struct link_handlers {
   std::uint64_t run_id = 0;
   // See `peer_listener`:
   std::function<closed_group()> own_group = [] { return closed_group(); };
-  std::function<bool(const peer_info& peer)> may_use = [](const peer_info&) { return true; };
+  std::function<join_verdict(const peer_info& peer)> may_use = [](const peer_info&) {
+    return join_verdict::yes;
+  };
   /// Whether the node at `address` may join. Only removed members may not.
   std::function<bool(const std::string& address)> admits;
   /// A link opened. `back` sends frames to the peer over the same link. It is null if the peer's
@@ -110,10 +120,10 @@ bool receive_frame(const node_context& node, const std::string& from, std::strin
 /// Any thread.
 closed_group closed_group_of(const node_context& node);
 
-/// False if this node would open a closed cluster: it has neither data nor a value for the option,
-/// and would join a peer that needs logins. It then uses no further link, and has to exit. Also
-/// false for such a peer until both have read their data. Any thread.
-bool may_join(const node_context& node, const peer_info& peer);
+/// This node must not open a closed cluster: it may have neither data nor a value for the option,
+/// and would join a peer that needs logins. It then uses no further link, and has to exit, unless
+/// that peer has only run alone and would stop clients. Both read their data first. Any thread.
+join_verdict may_join(const node_context& node, const peer_info& peer);
 
 /// The handlers that connect the links of a node with its actors.
 link_handlers handlers_of(std::shared_ptr<const node_context> node);

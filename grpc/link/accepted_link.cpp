@@ -20,6 +20,8 @@ constexpr link_refusal too_many{status_code::resource_exhausted,
                                 link_refusal_kind::load};
 constexpr link_refusal stopping{status_code::unavailable, "the node is stopping"};
 constexpr link_refusal not_joining{status_code::unavailable, "the node is starting or stopping"};
+constexpr link_refusal needs_logins{status_code::unauthenticated, lone_node_needs_logins,
+                                    link_refusal_kind::logins};
 constexpr link_refusal late{status_code::deadline_exceeded, "no proof of identity in time",
                             link_refusal_kind::load};
 constexpr link_refusal replaced{status_code::aborted, "replaced by a newer link of the same node"};
@@ -217,8 +219,8 @@ const link_refusal* accepted_link::on_proof(const wire::Payload& message) {
   // Check this after the proof, so that strangers can't find out which nodes belong to the cluster.
   if (!desk_->handlers.admits(said_.dialer))
     return &removed;
-  if (!desk_->handlers.may_use(peer_))
-    return &not_joining;
+  if (auto verdict = desk_->handlers.may_use(peer_); verdict != join_verdict::yes)
+    return verdict == join_verdict::not_now ? &not_joining : &needs_logins;
   phase_ = phase::proved;
   handshake_timer_.cancel();
   if (auto older = desk_->install(said_.dialer, self(), ip_))

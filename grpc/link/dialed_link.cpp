@@ -225,7 +225,10 @@ void dialed_link::on_challenge(const wire::Payload& message) {
     return end(outdated_address(name));
   peer_ = {name.empty() ? said_.acceptor : name, level_of(message), release_of(message),
            connection_ ? connection_->remote_ip() : "", closed_group_in(message)};
-  if (listener_ && !listener_->may_use(peer_))
+  auto verdict = listener_ ? listener_->may_use(peer_) : join_verdict::yes;
+  if (verdict == join_verdict::peer_needs_logins)
+    return end(std::string(lone_node_needs_logins));
+  if (verdict != join_verdict::yes)
     return end("this node is starting or stopping");
   auto proof = make_link_message(link_message::proof);
   set_header(proof, link_header::proof, link_proof(link_role::dialer, identity, *secret, said_));
