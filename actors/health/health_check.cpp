@@ -155,7 +155,8 @@ std::optional<probe_order> health_check_state::order_for(const entry& x,
     why = "this node is isolated from the cluster";
   else if (cluster.checker.type == health_checker::kind::none)
     why = "its cluster has no health check";
-  else if (context->options.health.resolve_names && !target_policy::is_literal(address))
+  else if (context->options.health.resolve_names
+           && (x.second.is_outdated || !target_policy::is_literal(address)))
     return probe_order{++last_probe, client.ip.str(), port, nullptr};
   else
     why = policy->refuses(address, port, own_nodes);

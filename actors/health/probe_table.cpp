@@ -108,6 +108,7 @@ void probe_table::start_probe(entry& x, std::uint64_t number, bool resolves_name
 
 void probe_table::postpone(entry& x, std::string why, steady_time now) {
   set_unprobed(x.second, std::move(why));
+  x.second.is_outdated = !x.second.resolved.empty();
   schedule(x, now + varied(unprobed_interval, 0.1));
 }
 
@@ -121,11 +122,13 @@ probe_table::entry* probe_table::finish_probe(std::uint64_t number) {
 }
 
 void probe_table::set_address(entry& x, const probe_answer& answer, steady_time now) {
-  x.second.is_resolving = false;
-  x.second.resolved = answer.address;
-  if (answer.address.empty())
-    set_unprobed(x.second, "its host name does not resolve");
-  schedule(x, answer.address.empty() ? now + resolve_interval : now);
+  auto& target = x.second;
+  target.is_resolving = target.is_outdated = false;
+  if (!answer.address.empty()) // while DNS fails, the last address may still work
+    target.resolved = answer.address;
+  if (target.resolved.empty())
+    set_unprobed(target, "its host name does not resolve");
+  schedule(x, target.resolved.empty() ? now + resolve_interval : now);
 }
 
 std::optional<bool> probe_table::judge(entry& x, const probe_answer& answer, int times,
@@ -135,6 +138,9 @@ std::optional<bool> probe_table::judge(entry& x, const probe_answer& answer, int
   std::optional<bool> verdict;
   change(target, [&] { verdict = target.state.judge(answer, target.is_healthy(), times); });
   target.interval = target.state.next_interval(answer, params);
+  // Not while it is healthy: a slow lookup must not delay the verdict.
+  target.is_outdated =
+    !target.resolved.empty() && !target.is_healthy() && answer.what != probe_answer::kind::ok;
   target.last_ms = now_ms;
   // The second probe varies most, so that targets which were added together spread out.
   schedule(x, now + varied(target.interval, target.last ? 0.1 : 0.5));

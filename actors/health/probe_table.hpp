@@ -35,6 +35,8 @@ public:
     /// The address that its host name resolved to. Empty if it was registered with an address, or
     /// if the name has not been resolved.
     std::string resolved;
+    /// The address is of no use, so the name may have another one by now.
+    bool is_outdated = false;
     bool is_resolving = false;
     check_state state;
     std::optional<probe_answer> last;

@@ -179,7 +179,8 @@ TEST_CASE("targets that may not be probed are skipped, and operators see the rea
   CHECK(text.find("it has a host name") != std::string::npos);
 }
 
-TEST_CASE("a host name is resolved once, and the policy applies to its address") {
+TEST_CASE(
+  "a host name is resolved once while it is healthy, and the policy applies to its address") {
   options opts;
   opts.health.resolve_names = true;
   probing_node node(std::make_shared<memory_disk>(), opts);
@@ -205,6 +206,29 @@ TEST_CASE("a host name is resolved once, and the policy applies to its address")
   node.put("well.example");
   node.advance(10s);
   CHECK(node.shown("p").find("well.example-") != std::string::npos);
+}
+
+TEST_CASE("an unhealthy instance follows its host name, but only to addresses that are allowed") {
+  options opts;
+  opts.health.resolve_names = true;
+  probing_node node(std::make_shared<memory_disk>(), opts);
+  auto& prober = *node.prober;
+  auto is_healthy_with = [&](const std::string& address) {
+    prober.leads_to["db.example"] = address;
+    node.advance(30s);
+    return node.shown("p").find("db.example-") == std::string::npos;
+  };
+  prober.leads_to["db.example"] = "10.0.0.7";
+  node.put("db.example");
+  CHECK(is_healthy_with("10.0.0.7"));
+  prober.says["10.0.0.7"] = scripted_prober::refused();
+  CHECK(!is_healthy_with("")); // its name has gone with it
+  prober.says.erase("10.0.0.7");
+  CHECK(is_healthy_with(""));
+  prober.says["10.0.0.7"] = scripted_prober::refused();
+  CHECK(!is_healthy_with("169.254.169.254"));
+  CHECK(prober.asked.count("169.254.169.254") == 0);
+  CHECK(is_healthy_with("10.0.0.8"));
 }
 
 TEST_CASE("operators see how long a target has been dead, also after a restart") {
