@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "containers/keyed_hash.hpp"
+#include "protocol/access/read_rights.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -107,12 +108,14 @@ void caller_table::note(std::uint64_t key, const seen_login& login, const access
 }
 
 void caller_table::note_request(std::uint64_t key, const access_table& access,
-                                const access_request& x) {
+                                const access_request& x, bool any_suffices) {
   std::unique_lock guard(lock_);
   auto i = by_key_.find(key);
   auto facts = i == by_key_.end() ? nullptr : i->second->record.facts;
   guard.unlock(); // a user may have many permissions
-  if (!facts || is_allowed(facts->user.user_in(access), x))
+  const auto* user = facts ? facts->user.user_in(access) : nullptr;
+  if (!facts || is_allowed(user, x)
+      || (any_suffices && user && read_rights(*user).has_permission_in(x.namespace_id)))
     return;
   guard.lock();
   if (i = by_key_.find(key); i != by_key_.end() && i->second->record.note_need(x))

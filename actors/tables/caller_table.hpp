@@ -107,7 +107,9 @@ public:
   void note(std::uint64_t key, const seen_login& login, const access_request* lacking,
             const name_source& names, steady_time until);
   /// A further permission that a noted request looks for, whether or not its login has it.
-  void note_request(std::uint64_t key, const access_table& access, const access_request& x);
+  /// @param any_suffices whether each permission in the namespace of `x` will do
+  void note_request(std::uint64_t key, const access_table& access, const access_request& x,
+                    bool any_suffices = false);
 
   /// Takes over the record of a connection that ends.
   void adopt(connected_caller& x, std::string_view connection_id, steady_time now);

@@ -1,4 +1,5 @@
 #include "http/api/standby_feed.hpp"
+#include "http/server/observe_caller.hpp"
 
 #include <algorithm>
 #include <set>
@@ -24,6 +25,7 @@ std::vector<std::string> permitted_namespaces(const http_call& c, const read_rig
   for (auto x : named) {
     if (auto why = check_names({.namespace_id = x}); why || x.empty())
       refuse_parameter(why.value_or("a namespace needs a name"));
+    observe_need(c, {needs_naming, access_action::read, x, "*", "*"}, true);
     if (!rights.has_permission_in(x))
       throw refusal{own_error(403, c.caller->name + " may not read " + std::string(x))};
   }

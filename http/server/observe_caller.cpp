@@ -69,9 +69,9 @@ void observe_checked(http_call& c, const api_call& found, const credentials& log
   note_http_caller(c, *seen, result == access_result::allowed ? nullptr : &unread);
 }
 
-void observe_need(const http_call& c, const access_request& x) {
+void observe_need(const http_call& c, const access_request& x, bool any_suffices) {
   if (c.observed)
-    c.context().access.callers.note_request(*c.observed, c.context().access.table, x);
+    c.context().access.callers.note_request(*c.observed, c.context().access.table, x, any_suffices);
 }
 
 std::function<void(const access_request&)> need_observer(const http_call& c) {

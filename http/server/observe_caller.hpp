@@ -19,7 +19,8 @@ void observe_checked(http_call& c, const api_call& found, const credentials& log
                      const authenticated& who, access_result result);
 
 /// Records a further permission that a handler needs, whether or not it checks it.
-void observe_need(const http_call& c, const access_request& x);
+/// @param any_suffices whether each permission in the namespace of `x` will do
+void observe_need(const http_call& c, const access_request& x, bool any_suffices = false);
 
 /// The same as a function that may outlive the call.
 std::function<void(const access_request&)> need_observer(const http_call& c);
