@@ -13,6 +13,12 @@ namespace nacre::sdk {
 
 namespace {
 
+using std::chrono::steady_clock;
+
+/// A caller may have given up by then, so the answer is kept for its next attempts.
+constexpr std::chrono::seconds slow_from{1};
+constexpr std::chrono::seconds slow_answer_lasts{60};
+
 /// @param flags `AI_NUMERICHOST` for an IP address, which needs no name server
 name_lookup::result find_addresses(const std::string& host, std::uint16_t port, int flags) {
   addrinfo hints = {};
@@ -38,7 +44,7 @@ name_lookup::result find_addresses(const std::string& host, std::uint16_t port, 
 }
 
 /// The operating system sorts addresses, so that all clients would use the same server. Keeps those
-/// of the preferred family first.
+/// of the preferred family first, except for one of the other: a firewall may drop a whole family.
 void shuffle(std::vector<socket_address>& x) {
   if (x.empty())
     return;
@@ -48,6 +54,8 @@ void shuffle(std::vector<socket_address>& x) {
   std::minstd_rand random(std::random_device{}());
   std::shuffle(x.begin(), other, random);
   std::shuffle(other, x.end(), random);
+  if (other != x.end())
+    std::rotate(x.begin() + 1, other, other + 1);
 }
 
 } // namespace
@@ -55,17 +63,31 @@ void shuffle(std::vector<socket_address>& x) {
 void name_lookup::find(const std::string& host, std::uint16_t port, done done) {
   if (auto known = find_addresses(host, port, AI_NUMERICHOST); !known.addresses.empty())
     return done(known);
-  std::pair key(host, port);
-  auto& those = (*waiting_)[key];
-  those.push_back(std::move(done));
-  if (those.size() > 1)
-    return; // its thread is still running
-  auto finish = [all_weak = std::weak_ptr(waiting_), key](const result& x) {
+  const target key(host, port);
+  std::erase_if(all_->slow, [](auto& x) { return x.second.ends < steady_clock::now(); });
+  auto [those, is_new] = all_->waiting.try_emplace(key);
+  if (is_new)
+    start(key);
+  auto slow = all_->slow.find(key);
+  if (slow == all_->slow.end())
+    return those->second.push_back(std::move(done));
+  auto kept = slow->second.found;
+  shuffle(kept.addresses);
+  done(kept);
+}
+
+void name_lookup::start(const target& key) {
+  auto finish = [all_weak = std::weak_ptr(all_), key,
+                 began = steady_clock::now()](const result& x) {
     auto all = all_weak.lock();
-    auto node = all ? all->extract(key) : waiting::node_type();
-    if (!node.empty())
-      for (auto& each : node.mapped())
-        each(x);
+    if (!all)
+      return;
+    all->slow.erase(key);
+    if (auto now = steady_clock::now(); now - began >= slow_from && !x.addresses.empty())
+      all->slow[key] = {x, now + slow_answer_lasts};
+    auto node = all->waiting.extract(key);
+    for (auto& each : node.mapped())
+      each(x);
   };
   auto look = [posts = posts_, key, finish] {
     auto x = find_addresses(key.first, key.second, 0);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -26,16 +27,29 @@ public:
   explicit name_lookup(const poll_loop& loop) : posts_(loop.posts()) {}
 
   /// `done` is called once, in the thread of the loop, unless this object is destroyed before. For
-  /// an IP address, that happens inside this function.
+  /// an IP address, and after a slow lookup of this host, that happens inside this function.
   /// @param port added to the addresses
   void find(const std::string& host, std::uint16_t port, done done);
 
 private:
-  /// The functions that wait for a host with a port.
-  using waiting = std::map<std::pair<std::string, std::uint16_t>, std::vector<done>>;
+  using target = std::pair<std::string, std::uint16_t>;
+
+  struct slow_answer {
+    result found;
+    std::chrono::steady_clock::time_point ends;
+  };
+
+  struct lookups {
+    /// Those whose threads run, with the functions that wait for them.
+    std::map<target, std::vector<done>> waiting;
+    /// Each use also starts a new lookup, which replaces the answer.
+    std::map<target, slow_answer> slow;
+  };
+
+  void start(const target& key);
 
   const std::shared_ptr<inbox> posts_;
-  const std::shared_ptr<waiting> waiting_ = std::make_shared<waiting>();
+  const std::shared_ptr<lookups> all_ = std::make_shared<lookups>();
 };
 
 } // namespace nacre::sdk
