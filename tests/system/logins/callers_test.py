@@ -100,6 +100,16 @@ def test_the_prediction_of_each_call_equals_the_decision(run):
     check_equal({x["resource"] for one in left for x in one["needs"]}, {"admin"}, "needs after granting the listed ones")
 
 
+def test_a_standby_needs_some_permission_in_its_namespace(run):
+    node, path = run.node(), "/nacre/sites/standby"
+    node.start()
+    admin = create_admin(node)
+    token = add_user(node, admin, "west", (path, "r"), ("prod:G:config/*", "r"))
+    for space, wanted in (("prod", []), ("test", ["test:*:naming/*"])):
+        node.get(path, namespace=space, accessToken=token)
+        check_equal([x["resource"] for one in in_trouble(node, admin) for x in one["needs"]], wanted, f"needs in {space}")
+
+
 # --- the command ---
 
 

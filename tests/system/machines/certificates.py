@@ -183,3 +183,18 @@ def test_nodes_may_trust_only_the_certificates_of_the_others(nodes):
     await_flaw(node, "not valid for servers")
     files.show(*own.issue("IP:127.0.0.9", options=LONG))
     await_flaw(node, "does not contain the node's address")
+
+
+def test_a_link_that_the_peer_opened_survives_the_restart_of_its_actor(nodes):
+    with_tls, *plain = nodes
+    files = Files(nodes, Authority(with_tls.folder, "root", *LONG))
+    with_tls.launch(settings=[*files.settings, f"{TLS}.compatibility=true"])
+    start_all(plain)
+    wait_for(lambda: with_tls.log_text().count("using the link that it opened") == 2, "it uses the links of the others")
+    for x in with_tls.get("/nacre/admin/actors", kind="distro-peer")["actors"]:
+        status, text = with_tls.attempt("actors", x["id"], "--restart", "--server", with_tls.port)
+        check_equal(status, 0, text)
+    wait_for(lambda: with_tls.log_text().count("using the link that it opened") == 4, "it uses them again")
+    with_tls.register("shop", "10.0.0.1")
+    for node in plain:
+        wait_for(lambda: node.get("/nacos/v1/ns/instance/list", serviceName="shop")["hosts"], "the instance arrives")

@@ -1,0 +1,75 @@
+"""Other servers, which a node, a command or the C++ client knows by name."""
+
+import http.server
+import pathlib
+import socket
+import subprocess
+import threading
+
+from tests.harness.checks import TIMEOUT_S, check_equal, wait_for
+from tests.harness.nodes import AUTH_ON, SHORT_WARM_UP, command_environment
+from tests.harness.processes import PROCESSES
+from tests.harness.users import add_user, create_admin
+from tests.system.names.members import LASTING
+
+ZONES = ("slow", "dual")
+
+
+def test_a_node_reaches_its_address_server(run, _):
+    for zone in ZONES:
+        [node] = run.cluster(1, zone)
+
+        class MemberList(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                self.send_response(200)
+                self.end_headers()
+                self.wfile.write(f"{node.address}\n".encode())
+
+        with http.server.HTTPServer(("127.0.0.1", 0), MemberList) as server:
+            threading.Thread(target=server.serve_forever, daemon=True).start()
+            node.options = ["--mode", "cluster", "--server-ip", node.ip]
+            node.start(settings=["nacos.core.member.lookup.type=address-server", f"address.server.domain=list.{zone}.test",
+                                 f"address.server.port={server.server_port}"])
+            node.stop()
+            server.shutdown()
+
+
+def test_a_node_reaches_its_ldap_server(run, _):
+    for zone in ZONES:
+        node = run.node(zone)
+        with socket.create_server(("127.0.0.1", 0)) as server:
+            server.settimeout(TIMEOUT_S)
+            node.start(settings=[AUTH_ON, "nacos.core.auth.system.type=ldap", "nacos.core.auth.ldap.basedc=dc=test",
+                                 f"nacos.core.auth.ldap.url=ldap://dc.{zone}.test:{server.getsockname()[1]}"])
+            login = threading.Thread(target=node.log_in, args=("ann", "secret"))
+            login.start()
+            server.accept()[0].close()
+        login.join()
+        node.stop()
+
+
+def test_commands_and_sites_reach_a_node(run, _):
+    for zone in ZONES:
+        followed, follower = run.node(zone), run.node(zone)
+        followed.start(settings=[SHORT_WARM_UP])
+        follower.start(settings=[SHORT_WARM_UP])
+        followed.register("shop", "10.0.0.77", metadata=LASTING)
+        status, text = follower.attempt("sites", "add", "east", f"east.{zone}.test:{followed.port}", "--services",
+                                        "public", "--networks", "any", "--server", f"http://west.{zone}.test:{follower.port}")
+        check_equal(status, 0, text)
+        wait_for(lambda: follower.get("/nacos/v1/ns/instance/list", serviceName="shop")["hosts"], "the list arrives")
+        followed.stop()
+        follower.stop()
+
+
+def test_the_cpp_client_logs_in(run, _):
+    node = run.node()
+    node.start(settings=[AUTH_ON])
+    node.token = create_admin(node)
+    add_user(node, node.token, "shop", ("public:*:*", "r"))
+    node.publish("app.yaml", "limit: 7", group="DEFAULT_GROUP")
+    for zone in ZONES:
+        log = run.log(f"reader-{zone}")
+        PROCESSES.start([run.options.reader, f"nacre.{zone}.test:{node.port}", "shop", "secret", "app.yaml"],
+                        env=command_environment(node.folder), stdin=subprocess.PIPE, stdout=log, stderr=log)
+        wait_for(lambda: "limit: 7" in pathlib.Path(log.name).read_text(), f"the client in {zone} has the content")
