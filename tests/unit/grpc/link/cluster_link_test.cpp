@@ -389,8 +389,9 @@ TEST_CASE("an invalid address ends the link") {
                        "127.0.0.1:-2000", ":", "[::1:80"}) {
     CAPTURE(std::string(address));
     dialing_node dialer(address);
-    check_rejected(dialer, link_end::closed,
-                   address[0] == '[' ? "[::1:1081" : "not a valid host:port");
+    bool is_name = address[0] == '[';
+    check_rejected(dialer, is_name ? link_end::unresolved : link_end::closed,
+                   is_name ? "[::1:1081" : "not a valid host:port");
   }
 }
 
