@@ -1,15 +1,9 @@
 #include "net/connect.hpp"
 
 #include <algorithm>
-#include <future>
-#include <map>
-#include <mutex>
-#include <thread>
+#include <memory>
 #include <utility>
 #include <vector>
-
-#include <boost/asio/post.hpp>
-#include <boost/asio/steady_timer.hpp>
 
 #include "net/resolve.hpp"
 
@@ -23,31 +17,6 @@ using std::chrono::steady_clock;
 
 /// RFC 8305 §5
 constexpr std::chrono::milliseconds next_address_after{250};
-constexpr std::chrono::milliseconds lookup_poll_max{50};
-constexpr std::size_t lookups_max = 256;
-
-using lookup = std::shared_future<std::pair<error_code, resolved_endpoints>>;
-
-bool has_ended(const lookup& x) {
-  return x.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
-}
-
-/// Nothing can interrupt a lookup, so each name has a thread that nobody waits for. Callers poll,
-/// because their `io_context` may be gone when it ends. @throws std::system_error
-lookup start_lookup(const std::string& host) {
-  static std::mutex lock;
-  static std::map<std::string, lookup> running;
-  std::lock_guard guard(lock);
-  std::erase_if(running, [](auto& x) { return has_ended(x.second); });
-  if (auto i = running.find(host); i != running.end())
-    return i->second;
-  if (running.size() >= lookups_max)
-    throw std::system_error(std::make_error_code(std::errc::resource_unavailable_try_again));
-  std::packaged_task task([host] { return resolve_now(host); });
-  auto result = task.get_future().share();
-  std::thread(std::move(task)).detach();
-  return running[host] = result;
-}
 
 /// Its pending operations keep it alive.
 class host_dialer : public std::enable_shared_from_this<host_dialer> {
@@ -57,17 +26,14 @@ public:
     : io_(io), host_(std::move(host)), port_(port), timeout_(timeout), done_(std::move(done)) {}
 
   void start() {
-    error_code is_name;
-    if (auto address = boost::asio::ip::make_address(host_, is_name); !is_name) {
-      attempts_.push_back({address, tcp::socket(io_)});
-      return try_next();
-    }
-    try {
-      lookup_ = start_lookup(host_);
-    } catch (const std::system_error& x) {
-      return fail_lookup(x.what());
-    }
-    await_lookup();
+    resolve(timer_, host_, [this, self = shared_from_this()](const resolved_host& found) {
+      for (const auto& x : found.addresses)
+        attempts_.push_back({x, tcp::socket(io_)});
+      if (!attempts_.empty())
+        return try_next();
+      auto problem = found.problem + " in the DNS lookup of " + host_;
+      finish({tcp::socket(io_), {}, std::move(problem), connect_failure::unresolved});
+    });
   }
 
 private:
@@ -84,17 +50,6 @@ private:
       if (self->done_ && number == self->waits_)
         (*self.*step)();
     });
-  }
-
-  void await_lookup() {
-    if (!has_ended(lookup_)) {
-      poll_ = std::min(poll_ * 2, lookup_poll_max);
-      return after(poll_, &host_dialer::await_lookup);
-    }
-    const auto& [failed, found] = lookup_.get();
-    for (const auto& x : found)
-      attempts_.push_back({x.endpoint().address(), tcp::socket(io_)});
-    attempts_.empty() ? fail_lookup(failed.message()) : try_next();
   }
 
   void try_next() {
@@ -138,11 +93,6 @@ private:
     finish({tcp::socket(io_), {}, std::move(problem), failure});
   }
 
-  void fail_lookup(const std::string& why) {
-    finish(
-      {tcp::socket(io_), {}, why + " in the DNS lookup of " + host_, connect_failure::unresolved});
-  }
-
   void finish(connect_result result) {
     timer_.cancel();
     error_code ignored;
@@ -158,8 +108,6 @@ private:
   std::function<void(connect_result)> done_;
   boost::asio::steady_timer timer_{io_};
   std::uint64_t waits_ = 0;
-  lookup lookup_;
-  std::chrono::milliseconds poll_{1};
   std::vector<attempt> attempts_;
   std::size_t started_ = 0;
 };
@@ -168,8 +116,7 @@ private:
 
 void connect_to_host(boost::asio::io_context& io, const std::string& host, std::uint16_t port,
                      std::chrono::milliseconds timeout, std::function<void(connect_result)> done) {
-  boost::asio::post(io, [x = std::make_shared<host_dialer>(io, host, port, timeout,
-                                                           std::move(done))] { x->start(); });
+  std::make_shared<host_dialer>(io, host, port, timeout, std::move(done))->start();
 }
 
 } // namespace nacre

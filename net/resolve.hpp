@@ -1,25 +1,29 @@
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <string>
-#include <utility>
+#include <vector>
 
-#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/ip/address.hpp>
+#include <boost/asio/steady_timer.hpp>
 
 namespace nacre {
 
-using resolved_endpoints = boost::asio::ip::tcp::resolver::results_type;
+struct resolved_host {
+  /// In the order in which they should be tried.
+  std::vector<boost::asio::ip::address> addresses = {};
+  /// Why there are none.
+  std::string problem = {};
+};
 
-/// Finds the endpoints of a host name or an address (IPv6 without brackets). Calls `done` later, on
-/// the resolver's thread, also after the resolver's `cancel`. The resolver must exist until then.
+/// Finds the addresses of a host name or an address (IPv6 without brackets). Calls `done` later, on
+/// the thread of `timer`, which must exist until then.
 ///
-/// For the first name, Asio creates a thread. If the system has none left, this lookup fails, and
-/// the next one tries again.
-void resolve(boost::asio::ip::tcp::resolver& resolver, const std::string& host, std::uint16_t port,
-             std::function<void(boost::system::error_code, const resolved_endpoints&)> done);
+/// Nothing can interrupt a lookup, so each name has a thread that nobody waits for, even at exit.
+void resolve(boost::asio::steady_timer& timer, const std::string& host,
+             std::function<void(const resolved_host&)> done);
 
-/// The same, but waits for the result. The ports are 0.
-std::pair<boost::system::error_code, resolved_endpoints> resolve_now(const std::string& host);
+/// `done` is no longer called. Cancelling would miss a timer that has just expired.
+inline void give_up_lookup(boost::asio::steady_timer& timer) { timer.expires_at({}); }
 
 } // namespace nacre

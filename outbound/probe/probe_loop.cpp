@@ -72,7 +72,7 @@ void probe_loop::on_stop() {
     under_way_.pop_front();
     x->abandon();
   }
-  resolver_.cancel();
+  give_up_lookup(lookup_timer_);
   deadline_timer_.cancel();
   flush_timer_.cancel();
   work_.reset();
@@ -111,21 +111,25 @@ void probe_loop::on_arrived() {
 }
 
 void probe_loop::look_up(waiting x) {
-  auto name = x.order.ip;
-  auto take = [this, x = std::move(x)](error_code failed, const resolved_endpoints& found) {
-    if (is_stopping_)
-      return;
+  lookups_.push_back(std::move(x));
+  if (lookups_.size() == 1)
+    look_up_first();
+}
+
+void probe_loop::look_up_first() {
+  resolve(lookup_timer_, lookups_.front().order.ip, [this](const resolved_host& found) {
+    auto x = std::move(lookups_.front());
+    lookups_.pop_front();
+    const auto& all = found.addresses;
     probe_answer result;
     result.number = x.order.number;
-    result.what = failed ? probe_answer::kind::failed : probe_answer::kind::ok;
-    auto is_v4 = [](auto& entry) { return entry.endpoint().address().is_v4(); };
-    if (auto best = std::find_if(found.begin(), found.end(), is_v4); best != found.end())
-      result.address = best->endpoint().address().to_string();
-    else if (!found.empty())
-      result.address = found.begin()->endpoint().address().to_string();
+    result.what = all.empty() ? probe_answer::kind::failed : probe_answer::kind::ok;
+    if (auto best = std::ranges::find_if(all, &net::ip::address::is_v4); !all.empty())
+      result.address = (best == all.end() ? all.front() : *best).to_string();
     answer(x.batch, std::move(result));
-  };
-  resolve(resolver_, name, 0, std::move(take));
+    if (!lookups_.empty())
+      look_up_first();
+  });
 }
 
 void probe_loop::do_pump() {

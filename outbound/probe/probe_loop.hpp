@@ -63,6 +63,7 @@ private:
   void pump();
   void begin(waiting x);
   void look_up(waiting x);
+  void look_up_first();
 
   void arm_deadlines(moment at);
   void on_deadlines();
@@ -88,8 +89,9 @@ private:
 
   deadline_list step_deadlines_;
   deadline_list whole_deadlines_;
-  /// Resolves one name at a time, on a thread of Asio, because this can take long.
-  boost::asio::ip::tcp::resolver resolver_{io_};
+  /// One at a time, so that instances can't use up the threads for lookups.
+  std::deque<waiting> lookups_;
+  boost::asio::steady_timer lookup_timer_{io_};
   boost::asio::steady_timer deadline_timer_{io_};
   std::optional<moment> armed_;
 

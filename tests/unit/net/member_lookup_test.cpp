@@ -584,16 +584,13 @@ private:
   pthread_attr_t before_;
 };
 
-/// The result of resolving a name: `address:port`, or the error.
-std::string resolved(net::io_context& io, const std::string& host, std::uint16_t port = 80) {
+/// The result of resolving a name: the first address, or the error.
+std::string resolved(net::io_context& io, const std::string& host) {
   std::string answer;
-  tcp::resolver resolver(io);
-  resolve(resolver, host, port,
-          [&](boost::system::error_code failed, const resolved_endpoints& found) {
-            std::ostringstream text;
-            failed ? text << failed.message() : text << found.begin()->endpoint();
-            answer = text.str();
-          });
+  net::steady_timer timer(io);
+  resolve(timer, host, [&](const resolved_host& found) {
+    answer = found.addresses.empty() ? found.problem : found.addresses.front().to_string();
+  });
   CHECK(answer.empty()); // the result arrives later, never during the call
   io.restart();
   io.run();
@@ -605,8 +602,8 @@ std::string resolved(net::io_context& io, const std::string& host, std::uint16_t
 TEST_CASE("an IP address needs no thread to be resolved") {
   no_threads none;
   net::io_context io;
-  CHECK(resolved(io, "10.0.0.1") == "10.0.0.1:80");
-  CHECK(resolved(io, "::1", 8848) == "[::1]:8848");
+  CHECK(resolved(io, "10.0.0.1") == "10.0.0.1");
+  CHECK(resolved(io, "::1") == "::1");
   CHECK(resolved(io, "") == "Host not found (authoritative)");
 }
 
@@ -617,7 +614,7 @@ TEST_CASE("without a free thread, resolving a name fails, and succeeds later") {
     CHECK(resolved(io, "localhost") == "Resource temporarily unavailable");
   }
   auto found = resolved(io, "localhost");
-  CHECK((found == "127.0.0.1:80" || found == "[::1]:80"));
+  CHECK((found == "127.0.0.1" || found == "::1"));
 }
 
 TEST_SUITE_END();
