@@ -94,6 +94,8 @@ void health_check_state::on(const timer_fired& msg) {
   auto own_nodes = nodes();
   auto until = context->clock.steady() + batch_span;
   while (auto x = targets->take_due(until)) {
+    if (targets->start_refresh(*x, last_probe + 1))
+      orders.push_back({++last_probe, x->first.second.ip.str(), 0, nullptr});
     complaint why;
     auto order = order_for(*x, own_nodes, why);
     if (order) {
@@ -155,8 +157,7 @@ std::optional<probe_order> health_check_state::order_for(const entry& x,
     why = "this node is isolated from the cluster";
   else if (cluster.checker.type == health_checker::kind::none)
     why = "its cluster has no health check";
-  else if (context->options.health.resolve_names
-           && (x.second.is_outdated || !target_policy::is_literal(address)))
+  else if (context->options.health.resolve_names && !target_policy::is_literal(address))
     return probe_order{++last_probe, client.ip.str(), port, nullptr};
   else
     why = policy->refuses(address, port, own_nodes);
@@ -178,6 +179,8 @@ std::vector<std::string> health_check_state::nodes() const {
 
 void health_check_state::on(targets_probed& msg) {
   for (auto& answer : msg.answers) {
+    if (targets->finish_refresh(answer))
+      continue;
     if (auto x = targets->finish_probe(answer.number)) {
       if (x->second.is_resolving)
         targets->set_address(*x, answer, context->clock.steady());

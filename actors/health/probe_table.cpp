@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 namespace nacre {
 
@@ -108,8 +109,26 @@ void probe_table::start_probe(entry& x, std::uint64_t number, bool resolves_name
 
 void probe_table::postpone(entry& x, std::string why, steady_time now) {
   set_unprobed(x.second, std::move(why));
-  x.second.is_outdated = !x.second.resolved.empty();
   schedule(x, now + varied(unprobed_interval, 0.1));
+}
+
+bool probe_table::start_refresh(entry& x, std::uint64_t number) {
+  auto& target = x.second;
+  bool works = target.unprobed.empty() && !target.state.failed_last();
+  if (works || target.resolved.empty() || std::exchange(target.is_refreshing, true))
+    return false;
+  refreshes_.emplace(number, x.first);
+  return true;
+}
+
+bool probe_table::finish_refresh(const probe_answer& answer) {
+  auto found = refreshes_.extract(answer.number);
+  if (auto* x = found ? find(found.mapped()) : nullptr) {
+    x->second.is_refreshing = false;
+    if (!answer.address.empty()) // while DNS fails, the last address may still work
+      x->second.resolved = answer.address;
+  }
+  return !found.empty();
 }
 
 probe_table::entry* probe_table::finish_probe(std::uint64_t number) {
@@ -122,13 +141,11 @@ probe_table::entry* probe_table::finish_probe(std::uint64_t number) {
 }
 
 void probe_table::set_address(entry& x, const probe_answer& answer, steady_time now) {
-  auto& target = x.second;
-  target.is_resolving = target.is_outdated = false;
-  if (!answer.address.empty()) // while DNS fails, the last address may still work
-    target.resolved = answer.address;
-  if (target.resolved.empty())
-    set_unprobed(target, "its host name does not resolve");
-  schedule(x, target.resolved.empty() ? now + resolve_interval : now);
+  x.second.is_resolving = false;
+  x.second.resolved = answer.address;
+  if (answer.address.empty())
+    set_unprobed(x.second, "its host name does not resolve");
+  schedule(x, answer.address.empty() ? now + resolve_interval : now);
 }
 
 std::optional<bool> probe_table::judge(entry& x, const probe_answer& answer, int times,
@@ -138,9 +155,6 @@ std::optional<bool> probe_table::judge(entry& x, const probe_answer& answer, int
   std::optional<bool> verdict;
   change(target, [&] { verdict = target.state.judge(answer, target.is_healthy(), times); });
   target.interval = target.state.next_interval(answer, params);
-  // Not while it is healthy: a slow lookup must not delay the verdict.
-  target.is_outdated =
-    !target.resolved.empty() && !target.is_healthy() && answer.what != probe_answer::kind::ok;
   target.last_ms = now_ms;
   // The second probe varies most, so that targets which were added together spread out.
   schedule(x, now + varied(target.interval, target.last ? 0.1 : 0.5));

@@ -35,8 +35,8 @@ public:
     /// The address that its host name resolved to. Empty if it was registered with an address, or
     /// if the name has not been resolved.
     std::string resolved;
-    /// The address is of no use, so the name may have another one by now.
-    bool is_outdated = false;
+    /// Its name is being resolved again, while probes continue.
+    bool is_refreshing = false;
     bool is_resolving = false;
     check_state state;
     std::optional<probe_answer> last;
@@ -70,6 +70,11 @@ public:
   void start_probe(entry& x, std::uint64_t number, bool resolves_name);
   /// The target can't be probed now. Try again later, as settings may change.
   void postpone(entry& x, std::string why, steady_time now);
+
+  /// Its name may have a new address. @returns false if that is not worth a lookup now
+  bool start_refresh(entry& x, std::uint64_t number);
+  /// @returns false if this is another answer
+  bool finish_refresh(const probe_answer& answer);
 
   /// @returns the target of this probe, null if it is no longer awaited
   entry* finish_probe(std::uint64_t number);
@@ -114,6 +119,7 @@ private:
   target_map targets_;
   std::set<std::pair<steady_time, target_key>> due_;
   std::unordered_map<std::uint64_t, target_key> under_way_;
+  std::unordered_map<std::uint64_t, target_key> refreshes_;
   std::size_t unhealthy_ = 0;
   std::size_t ours_ = 0;
   std::size_t healthy_ = 0;

@@ -6,8 +6,9 @@ import socket
 import subprocess
 import threading
 
-from tests.harness.checks import TIMEOUT_S, check_equal, wait_for
+from tests.harness.checks import TIMEOUT_S, check_equal, eventually, wait_for
 from tests.harness.nodes import AUTH_ON, SHORT_WARM_UP, command_environment
+from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 from tests.harness.users import add_user, create_admin
 from tests.system.names.members import LASTING
@@ -60,6 +61,26 @@ def test_commands_and_sites_reach_a_node(run, _):
         wait_for(lambda: follower.get("/nacos/v1/ns/instance/list", serviceName="shop")["hosts"], "the list arrives")
         followed.stop()
         follower.stop()
+
+
+def test_slow_lookups_delay_neither_health_checks_nor_a_stop(run, _):
+    node = run.node()
+    node.unprobed = ""
+    node.start(settings=["nacre.health.resolve-names=true", "nacre.health.allowed-networks=127.0.0.0/8"])
+    ports = [PORTS.take() for _ in range(4)]
+    for port in ports:
+        node.register("db", f"db{port}.slow.test", port, ephemeral="false")
+
+    def healthy():
+        hosts = node.get("/nacos/v1/ns/catalog/instances", serviceName="db", clusterName="DEFAULT", pageNo=1,
+                         pageSize=10)["list"]
+        return [x["port"] for x in hosts if x["healthy"]]
+
+    wait_for(lambda: not healthy(), "all instances are unhealthy")
+    with socket.create_server(("127.0.0.1", ports[0])):
+        # Three checks have to pass, and each would wait for all lookups.
+        eventually(lambda: healthy() == ports[:1], 30, "the instance is healthy again")
+    node.stop()
 
 
 def test_the_cpp_client_logs_in(run, _):
