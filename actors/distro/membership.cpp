@@ -332,8 +332,11 @@ void membership_state::load_if_needed() {
   auto is_untried = [&](const member& x) {
     return x.address != cluster.self && !x.link_open && x.link_failure.empty();
   };
-  if (std::ranges::any_of(view->members(), is_untried))
-    return stop_loading(); // the lookup of its name takes long
+  if (std::ranges::any_of(view->members(), is_untried)) {
+    // The lookup of its name takes long. Afterwards, it needs a moment to report its data.
+    waiting_since = now - load_patience() + heard_lately;
+    return;
+  }
   auto other = view->awaited();
   if (!other)
     return become_loaded("as no member with data responds");
