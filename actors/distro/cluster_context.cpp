@@ -17,6 +17,13 @@ cluster_view_ptr first_view(const std::string& self, std::int64_t incarnation,
   return std::make_shared<const cluster_view>(self, own_state{incarnation}, std::move(members));
 }
 
+/// After a restart, they have not returned yet.
+bool has_clients(const node_context& node) {
+  auto earlier = node.warm_up.remembered.get();
+  return node.cluster->replicas.alive() > 0 || node.connections.table.size() > 0
+         || (earlier && !earlier->empty());
+}
+
 } // namespace
 
 cluster_context::cluster_context(std::string own_address, std::int64_t incarnation,
@@ -76,9 +83,12 @@ join_verdict may_join(const node_context& node, const peer_info& peer) {
       return join_verdict::not_now;
     if (!*store->has_data && peer.closed == unread_group)
       return join_verdict::not_now;
-    bool has_clients = node.cluster->replicas.alive() > 0 || node.connections.table.size() > 0;
-    if (!*store->has_data && peer.closed == lone_group && has_clients)
+    // A client's first write must not end the refusal.
+    auto& refuses = node.cluster->refuses_lone_nodes;
+    if (peer.closed == lone_group && (refuses || (!*store->has_data && has_clients(node)))) {
+      refuses = true;
       return join_verdict::peer_needs_logins;
+    }
     bool is_outside = store->group == 0 || (peer.closed != 0U && peer.closed != store->group);
     if (!*store->has_data && is_outside)
       node.cluster->closed_peer.set(peer.address);

@@ -51,7 +51,9 @@ constexpr auto remedy_for_removal = "add the removed node to the member lists ag
                                     "store remove has succeeded for it, stop it instead";
 constexpr auto remedy_for_settings = "use the same cluster secret and member list on all nodes";
 constexpr auto remedy_for_logins =
-  "stop the added node, and start it with an empty data folder and the options of the others";
+  "to keep the data of the node with authentication, set nacos.core.auth.enabled=true on the "
+  "others. Otherwise, take a backup of it, and start it with an empty data folder and their "
+  "options";
 constexpr auto remedy_for_tls = "check the certificates of both nodes, and the authorities in "
                                 "nacos.remote.peer.rpc.tls.trustCollectionCertFile. Both need TLS";
 

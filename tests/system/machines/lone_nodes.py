@@ -1,8 +1,10 @@
 """A replacement gets authentication and an administrator before it gets the member list."""
 
-from tests.harness.checks import check, throughout, wait_for
-from tests.harness.nodes import start_all
-from tests.system.machines.replacements import check_gives_nothing, start_closed
+import signal
+
+from tests.harness.checks import check, check_equal, throughout, wait_for
+from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
+from tests.system.machines.replacements import SECRET, check_gives_nothing, start_closed
 
 
 def test_a_closed_node_with_an_administrator_stops_no_node_with_clients(nodes):
@@ -15,7 +17,7 @@ def test_a_closed_node_with_an_administrator_stops_no_node_with_clients(nodes):
     start_closed([new])
     new.stop()
     new.options = of_cluster
-    new.launch(same_data=True, settings=["nacos.core.auth.enabled=true"])
+    new.launch(same_data=True, settings=[AUTH_ON])
 
     def check_others():
         for node in others:
@@ -26,7 +28,35 @@ def test_a_closed_node_with_an_administrator_stops_no_node_with_clients(nodes):
     for node in others:
         wait_for(lambda: any("has only run alone" in x["what"] and "empty data folder" in x["remedy"] and x["node"] == new.address
                              for x in node.get("/nacre/admin/status")["problems"]), "the status reports the node")
+    others[0].await_remembered("stock")
+    others[0].stop()
+    others[0].start(same_data=True)
+    throughout(check_others, 2)
     check(not new.is_ready(), "the added node is ready, and refuses the applications")
     new.kill()
     new.start()
     wait_for(lambda: new.get("/nacos/v1/ns/instance/list", serviceName="stock")["hosts"], "the remedy works")
+
+
+def test_a_single_node_keeps_serving_if_its_new_members_refuse_it(nodes):
+    old, *added = nodes
+    of_cluster, old.options = old.options, ["--mode", "standalone"]
+    start_closed([old])
+    old.stop()
+    old.options = of_cluster
+    old.start(same_data=True, settings=[AUTH_ON])
+    old.process.send_signal(signal.SIGSTOP)
+    start_all(added)
+    for node in added:
+        node.register("stock", "10.0.0.1", metadata="preserved.ip.delete.timeout=600000")
+    old.process.send_signal(signal.SIGCONT)
+    wait_for(lambda: old.problem_names().count("member-refuses") == 2, "both refuse it")
+    old.await_ready()
+    wait_for(lambda: added[0].send_form("POST", CONFIGS, dataId="a", group="G", content="1")[0] == 200, "a write")
+
+    def check_apart():
+        check_equal(old.request("GET", CONFIGS, dataId="db.yaml", group="G"), (200, SECRET), "its configuration")
+        for node in added:
+            check_gives_nothing(node)
+
+    throughout(check_apart, 3)
