@@ -977,7 +977,7 @@ std::vector<option_row> ldap_rows() {
           .help = "The attribute with the name of a user."},
          field(&ldap_options::name_attribute), "a name such as uid or sAMAccountName", not_empty),
     number({.keys = ldap_keys("timeout", "timeout"),
-            .help = "Time in which a server has to check a login."},
+            .help = "Time in which a server has to check a login, after the lookup of its name."},
            field(&ldap_options::timeout), 100, 60'000),
     boolean({.keys = ldap_keys("case-sensitive", "case.sensitive"),
              .help = "Names keep the spelling of the server. Otherwise, they are in lower case."},
