@@ -1,5 +1,7 @@
 #include "actors/distro/cluster_context.hpp"
 
+#include <algorithm>
+
 #include "actors/node_context.hpp"
 
 namespace nacre {
@@ -17,11 +19,14 @@ cluster_view_ptr first_view(const std::string& self, std::int64_t incarnation,
   return std::make_shared<const cluster_view>(self, own_state{incarnation}, std::move(members));
 }
 
-/// After a restart, they have not returned yet.
+/// Those of other members count, because they need a majority. So do those that return after a
+/// restart.
 bool has_clients(const node_context& node) {
   auto earlier = node.warm_up.remembered.get();
   return node.cluster->replicas.alive() > 0 || node.connections.table.size() > 0
-         || (earlier && !earlier->empty());
+         || node.configs.polls.load() > 0 || (earlier && !earlier->empty())
+         || std::ranges::any_of(node.cluster->peers.all(),
+                                [](auto& x) { return x->clients.count > 0; });
 }
 
 } // namespace

@@ -4,20 +4,39 @@ import signal
 
 from tests.harness.checks import check, check_equal, throughout, wait_for
 from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
+from tests.harness.sdk import Sdk
 from tests.system.machines.replacements import SECRET, check_gives_nothing, start_closed
 
 
-def test_a_closed_node_with_an_administrator_stops_no_node_with_clients(nodes):
+def start_open(nodes):
     start_all(nodes)
-    *others, new = nodes
     wait_for(lambda: all(x.metric("nacre_store_voters") == 3 for x in nodes), "all nodes vote")
-    others[0].register("stock", "10.0.0.1", metadata="preserved.ip.delete.timeout=600000")
+
+
+def replace_with_lone_node(new):
     new.kill()
     of_cluster, new.options = new.options, ["--mode", "standalone"]
     start_closed([new])
     new.stop()
     new.options = of_cluster
     new.launch(same_data=True, settings=[AUTH_ON])
+
+
+def test_a_closed_node_stops_no_member_of_a_cluster_with_one_subscriber(nodes):
+    start_open(nodes)
+    *others, new = nodes
+    sdk = Sdk(others[0])
+    throughout(lambda: sdk.listen("app.yaml"), 3)  # until its node has told the others
+    replace_with_lone_node(new)
+    throughout(lambda: check(all(x.is_ready() for x in others), "a node has stopped serving"), 5)
+    sdk.close()
+
+
+def test_a_closed_node_with_an_administrator_stops_no_node_with_clients(nodes):
+    start_open(nodes)
+    *others, new = nodes
+    others[0].register("stock", "10.0.0.1", metadata="preserved.ip.delete.timeout=600000")
+    replace_with_lone_node(new)
 
     def check_others():
         for node in others:
