@@ -114,8 +114,8 @@ void probe_table::postpone(entry& x, std::string why, steady_time now) {
 
 bool probe_table::start_refresh(entry& x, std::uint64_t number) {
   auto& target = x.second;
-  bool works = target.unprobed.empty() && !target.state.failed_last();
-  if (works || target.resolved.empty() || std::exchange(target.is_refreshing, true))
+  // A healthy one needs its verdict first, because the new address may not be probed.
+  if (target.is_healthy() || target.resolved.empty() || std::exchange(target.is_refreshing, true))
     return false;
   refreshes_.emplace(number, x.first);
   return true;

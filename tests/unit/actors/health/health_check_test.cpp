@@ -225,7 +225,7 @@ TEST_CASE("an unhealthy instance follows its host name, but only to addresses th
   CHECK(!is_healthy_with("")); // its name has gone with it
   prober.says.erase("10.0.0.7");
   CHECK(is_healthy_with(""));
-  prober.says["10.0.0.7"] = scripted_prober::refused();
+  prober.says["10.0.0.7"] = scripted_prober::silent();
   CHECK(!is_healthy_with("169.254.169.254"));
   CHECK(prober.asked.count("169.254.169.254") == 0);
   CHECK(is_healthy_with("10.0.0.8"));
