@@ -88,12 +88,10 @@ join_verdict may_join(const node_context& node, const peer_info& peer) {
       return join_verdict::not_now;
     if (!*store->has_data && peer.closed == unread_group)
       return join_verdict::not_now;
-    // A client's first write must not end the refusal.
-    auto& refuses = node.cluster->refuses_lone_nodes;
-    if (peer.closed == lone_group && (refuses || (!*store->has_data && has_clients(node)))) {
-      refuses = true;
+    // With data and no other voter, this node may belong to the peer's group.
+    if (peer.closed == lone_group
+        && (*store->has_data ? store->voter_count > 1 : has_clients(node)))
       return join_verdict::peer_needs_logins;
-    }
     bool is_outside = store->group == 0 || (peer.closed != 0U && peer.closed != store->group);
     if (!*store->has_data && is_outside)
       node.cluster->closed_peer.set(peer.address);

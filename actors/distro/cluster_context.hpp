@@ -41,8 +41,6 @@ struct cluster_context {
   bool had_members = false;
   /// The address of the peer that made `may_join` fail, or empty.
   cell<std::string> closed_peer;
-  /// `may_join` has refused a node with `lone_group`.
-  std::atomic<bool> refuses_lone_nodes{false};
   std::shared_ptr<peer_network> network;
   cell<membership_actor> membership;
   cell<beat_relay_actor> beat_relay;

@@ -21,8 +21,8 @@ inline constexpr std::uint64_t lone_group = UINT64_MAX - 1;
 enum class join_verdict : std::uint8_t { yes, not_now, peer_needs_logins };
 
 inline constexpr const char* lone_node_needs_logins =
-  "a node with authentication that has only run alone can't join a cluster that has clients and no "
-  "value for nacos.core.auth.enabled";
+  "a node with authentication that has only run alone can't join a cluster that is in use and has "
+  "no value for nacos.core.auth.enabled";
 
 /// How a peer introduces itself while a link opens.
 struct peer_info {

@@ -51,9 +51,8 @@ constexpr auto remedy_for_removal = "add the removed node to the member lists ag
                                     "store remove has succeeded for it, stop it instead";
 constexpr auto remedy_for_settings = "use the same cluster secret and member list on all nodes";
 constexpr auto remedy_for_logins =
-  "to keep the data of the node with authentication, set nacos.core.auth.enabled=true on the "
-  "others. Otherwise, take a backup of it, and start it with an empty data folder and their "
-  "options";
+  "decide whose data to keep. Take a backup of the other side, stop all its nodes, and start each "
+  "with an empty data folder and the options of the side that you keep";
 constexpr auto remedy_for_tls = "check the certificates of both nodes, and the authorities in "
                                 "nacos.remote.peer.rpc.tls.trustCollectionCertFile. Both need TLS";
 

@@ -78,4 +78,13 @@ def test_a_single_node_keeps_serving_if_its_new_members_refuse_it(nodes):
         for node in added:
             check_gives_nothing(node)
 
+    wait_for(lambda: added[1].request("GET", CONFIGS, dataId="a", group="G")[0] == 200, "both have the write")
+    added[1].stop()
+    added[1].start(same_data=True)
     throughout(check_apart, 3)
+    for node in added:
+        node.stop()
+    start_all(added, settings=[AUTH_ON])
+    for node in added:
+        node.token = old.token
+        wait_for(lambda: node.request("GET", CONFIGS, dataId="db.yaml", group="G") == (200, SECRET), "the remedy works")
