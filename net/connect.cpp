@@ -43,15 +43,6 @@ private:
     error_code failed = {};
   };
 
-  /// Replaces the previous step that waits.
-  void after(steady_clock::duration time, void (host_dialer::*step)()) {
-    timer_.expires_after(time);
-    timer_.async_wait([self = shared_from_this(), step, number = ++waits_](error_code) {
-      if (self->done_ && number == self->waits_)
-        (*self.*step)();
-    });
-  }
-
   void try_next() {
     auto& x = attempts_[started_++];
     auto deadline = steady_clock::now() + timeout_;
@@ -61,8 +52,12 @@ private:
         if (self->done_)
           failed ? self->on_failed() : self->finish({std::move(x.socket), deadline});
       });
-    started_ < attempts_.size() ? after(next_address_after, &host_dialer::try_next)
-                                : after(timeout_, &host_dialer::give_up);
+    bool is_last = started_ == attempts_.size();
+    timer_.expires_after(is_last ? timeout_ : next_address_after);
+    timer_.async_wait([self = shared_from_this(), started = started_, is_last](error_code) {
+      if (self->done_ && started == self->started_) // otherwise, a failure has started the next one
+        is_last ? self->give_up() : self->try_next();
+    });
   }
 
   void on_failed() {
@@ -82,7 +77,7 @@ private:
                           : "no connection within " + std::to_string(timeout_.count()) + " ms";
       auto address = x.address.to_string();
       problem += (problem.empty() ? "" : ", ") + why + (address == host_ ? "" : " at " + address);
-      // An address that this machine has no route to says nothing about the other one.
+      // A missing local route doesn't show whether the server is running.
       if (x.failed == errc::connection_refused)
         is_refused = true;
       else if (x.failed != errc::network_unreachable && x.failed != errc::address_not_available
@@ -107,7 +102,6 @@ private:
   const std::chrono::milliseconds timeout_;
   std::function<void(connect_result)> done_;
   boost::asio::steady_timer timer_{io_};
-  std::uint64_t waits_ = 0;
   std::vector<attempt> attempts_;
   std::size_t started_ = 0;
 };
