@@ -21,7 +21,8 @@ struct open_bridge {
   std::string text() const { return what + ". To close it, " + remedy; }
 };
 
-/// What operators must know about a link that `may_open_nacos`. Nothing if Nacos is open anyway.
+/// Describes the risk of a link for which `may_open_nacos` is true. Nothing if Nacos needs no
+/// login.
 std::optional<open_bridge> describe_open_bridge(const node_context& node, nacos_login login);
 
 /// The same for a running bridge.

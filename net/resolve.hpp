@@ -23,7 +23,7 @@ struct resolved_host {
 void resolve(boost::asio::steady_timer& timer, const std::string& host,
              std::function<void(const resolved_host&)> done);
 
-/// `done` is no longer called. Cancelling would miss a timer that has just expired.
+/// Prevents the call of `done`. The timer's `cancel` would fail if it has just expired.
 inline void give_up_lookup(boost::asio::steady_timer& timer) { timer.expires_at({}); }
 
 } // namespace nacre

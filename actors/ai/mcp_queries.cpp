@@ -178,7 +178,8 @@ stored_version read_version(node_context& node, const server_record& server,
   return {&*record, std::move(content)};
 }
 
-/// The instances that clients call directly. Empty for other kinds of servers, and disabled ones.
+/// The instances that clients call directly. Nothing if the version is disabled, has a front
+/// end, or has no service.
 std::optional<std::vector<instance>>
 instances_of(const node_context& node, const server_record& server, const stored_version& version) {
   if (!version.content)
@@ -191,7 +192,7 @@ instances_of(const node_context& node, const server_record& server, const stored
   return usable_instances(node, service->view());
 }
 
-/// The earlier version that runs after a rollback, of which SDKs tell the server nothing.
+/// Finds the earlier version that is running after a rollback. SDKs don't report rollbacks.
 std::optional<stored_version> running_instead(node_context& node, const server_record& server,
                                               const stored_version& latest, patience waits,
                                               poll_answer& answer) {

@@ -60,7 +60,7 @@ struct mcp_release {
   std::string resources = {};
   /// `endpointSpecification`
   std::string endpoint = {};
-  /// Whether a new version becomes the latest. Nothing: unless the specification declines.
+  /// Whether a new version becomes the latest. By default it does, unless `is_latest` is false.
   std::optional<bool> becomes_latest = {};
   author by = {};
   /// If it is not empty, an update fails unless `md5_of_mcp_server` is still this.

@@ -6,7 +6,7 @@ namespace nacre {
 
 namespace {
 
-/// Precedes a link that `may_open_nacos`.
+/// Runs before a link is added for which `may_open_nacos` is true.
 class nacos_login_check final : public survey {
 public:
   explicit nacos_login_check(const start& x) : survey(x) {

@@ -19,8 +19,8 @@ cluster_view_ptr first_view(const std::string& self, std::int64_t incarnation,
   return std::make_shared<const cluster_view>(self, own_state{incarnation}, std::move(members));
 }
 
-/// Those of other members count, because they need a majority. So do those that return after a
-/// restart.
+/// Includes the clients of other members, which need this node for a majority, and clients that
+/// have not returned since a restart.
 bool has_clients(const node_context& node) {
   auto earlier = node.warm_up.remembered.get();
   return node.cluster->replicas.alive() > 0 || node.connections.table.size() > 0

@@ -120,9 +120,9 @@ bool receive_frame(const node_context& node, const std::string& from, std::strin
 /// Any thread.
 closed_group closed_group_of(const node_context& node);
 
-/// This node must not open a closed cluster: it may have neither data nor a value for the option,
-/// and would join a peer that needs logins. It then uses no further link, and has to exit, unless
-/// that peer has only run alone and would stop clients. Both read their data first. Any thread.
+/// Keeps a node without a value for `nacos.core.auth.enabled` from exposing the data of a peer that
+/// needs logins. If that peer has only run alone and this cluster is in use, it is refused.
+/// Otherwise, a node without data uses no further link, and has to exit. Any thread.
 join_verdict may_join(const node_context& node, const peer_info& peer);
 
 /// The handlers that connect the links of a node with its actors.

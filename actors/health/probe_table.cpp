@@ -114,7 +114,7 @@ void probe_table::postpone(entry& x, std::string why, steady_time now) {
 
 bool probe_table::start_refresh(entry& x, std::uint64_t number) {
   auto& target = x.second;
-  // A healthy one needs its verdict first, because the new address may not be probed.
+  // Wait until it is unhealthy. If the new address is denied, it would stay healthy for good.
   if (target.is_healthy() || target.resolved.empty() || std::exchange(target.is_refreshing, true))
     return false;
   refreshes_.emplace(number, x.first);

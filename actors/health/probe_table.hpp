@@ -71,9 +71,9 @@ public:
   /// The target can't be probed now. Try again later, as settings may change.
   void postpone(entry& x, std::string why, steady_time now);
 
-  /// Its name may have a new address. @returns false if that is not worth a lookup now
+  /// Records a new lookup of its name. @returns false if it needs none, or one is running
   bool start_refresh(entry& x, std::uint64_t number);
-  /// @returns false if this is another answer
+  /// @returns false if the answer doesn't belong to such a lookup
   bool finish_refresh(const probe_answer& answer);
 
   /// @returns the target of this probe, null if it is no longer awaited

@@ -18,7 +18,7 @@ namespace nacre {
 /// Whether the clients of a Nacos cluster need a login.
 enum class nacos_login : std::uint8_t { unknown, not_required, required };
 
-/// What one bridge does on this node, for metrics and the status.
+/// The state of one bridge on this node, for metrics and the status.
 struct bridge_figures {
   bool is_connected = false;
   /// Copies in nacre, and in Nacos.
@@ -31,7 +31,7 @@ struct bridge_figures {
   /// Nothing if another node compares the two sides.
   std::optional<std::size_t> differences;
   std::uint64_t requests = 0;
-  /// Nothing before the first attempt to find out, which only a link that `may_open_nacos` makes.
+  /// Nothing until the first check. A link is only checked if `may_open_nacos` is true.
   std::optional<nacos_login> login;
 };
 

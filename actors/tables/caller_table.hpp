@@ -107,7 +107,7 @@ public:
   void note(std::uint64_t key, const seen_login& login, const access_request* lacking,
             const name_source& names, steady_time until);
   /// A further permission that a noted request looks for, whether or not its login has it.
-  /// @param any_suffices whether each permission in the namespace of `x` will do
+  /// @param any_suffices whether any permission in the namespace of `x` is enough
   void note_request(std::uint64_t key, const access_table& access, const access_request& x,
                     bool any_suffices = false);
 

@@ -19,7 +19,7 @@ void observe_checked(http_call& c, const api_call& found, const credentials& log
                      const authenticated& who, access_result result);
 
 /// Records a further permission that a handler needs, whether or not it checks it.
-/// @param any_suffices whether each permission in the namespace of `x` will do
+/// @param any_suffices whether any permission in the namespace of `x` is enough
 void observe_need(const http_call& c, const access_request& x, bool any_suffices = false);
 
 /// The same as a function that may outlive the call.

@@ -9,7 +9,7 @@
 namespace nacre {
 
 /// Requires a certificate for the host that a node dials. An IP address needs an IP entry.
-/// @returns whether `host` is one
+/// @returns whether `host` is an IP address
 bool expect_dialed_host(X509_VERIFY_PARAM* rules, const std::string& host);
 
 /// TLS of one connection, without a socket: encrypts and decrypts strings. Keeps no buffers while
