@@ -4,6 +4,7 @@ Each machine is a network namespace with its own /etc and /var/lib. `sudo` and `
 replaced by the scripts in `commands/`. HTML comments in a page say what to do with the next block:
 
   <!-- on 1 2 3 -->           run it on these machines at the same time. Default: on machine 1
+  <!-- in turn on 1 2 3 -->   run it on one machine after the other
   <!-- not run: reason -->    skip it
   <!-- after PAGE -->         at the top of a page: run the commands of that page first
 
@@ -129,8 +130,9 @@ class Tester:
         for comment, block in blocks_of(text):
             if comment.startswith("not run"):
                 continue
-            places = [int(x) - 1 for x in comment[3:].split()] if comment.startswith("on ") else [0]
-            with concurrent.futures.ThreadPoolExecutor() as threads:
+            where = re.fullmatch(r"(in turn )?on (.*)", comment)
+            places = [int(x) - 1 for x in where[2].split()] if where else [0]
+            with concurrent.futures.ThreadPoolExecutor(1 if where and where[1] else None) as threads:
                 list(threads.map(lambda place: self.run_block(name, self.machines[place], block), places))
 
     def run_block(self, page, machine, block):
