@@ -162,6 +162,8 @@ export const services: Readonly<Record<string, string>> = {
     "低于保护阈值 {0}，消费者也会得到不健康的实例。",
   "{0} will be notified immediately. In-flight requests can finish.":
     "{0}会立即得到新的列表。正在处理的请求不受影响。",
+  "Calls can still arrive: Spring's load balancer caches instances for about 35 s.":
+    "仍可能有调用到达：Spring 的负载均衡器会将实例缓存约 35 秒。",
   "No changes.": "没有变化：当前已是该状态。",
   "The existing override expires at {0}. After this change, it will not expire.":
     "之前的变更于 {0} 到期。现在将一直有效，直到手动恢复。",

@@ -52,6 +52,11 @@ export function SwitchDialog({
       }}
     >
       <Effects subject={subject} preview={preview} />
+      {!isOnline && (
+        <p class="soft">
+          {t("Calls can still arrive: Spring's load balancer caches instances for about 35 s.")}
+        </p>
+      )}
       <TermsPart chosen={subject.chosen} wish={wish} value={terms} onChange={setTerms} />
 
       {commandsFor(subject, isOnline ? "online" : "offline", optionsOf(terms)).map((x, i) => (
