@@ -12,15 +12,15 @@ NOT_FOUND, UNHEALTHY = 3, 10
 
 
 class Command:
-    """Starts immediately, talks to `node`, and has a home folder of its own."""
+    """Starts immediately, talks to `server` or else to `node`, and has a home folder of its own."""
 
-    def __init__(self, node, *words):
+    def __init__(self, node, *words, server=None):
         self.words = [str(x) for x in words]
         self.home = pathlib.Path(tempfile.mkdtemp(prefix="command-", dir=node.folder))
         with open(self.home / "output", "w") as output, open(self.home / "errors", "w") as errors:
             self.process = PROCESSES.start(
-                [node.binary, *self.words, "--server", node.address], stdin=subprocess.DEVNULL, stdout=output,
-                stderr=errors, env=command_environment(self.home, TZ="UTC"))
+                [node.binary, *self.words, "--server", server or node.address], stdin=subprocess.DEVNULL,
+                stdout=output, stderr=errors, env=command_environment(self.home, TZ="UTC"))
 
     def __str__(self):
         return f"nacre {' '.join(self.words)}\n{self.output()}{self.errors()}"

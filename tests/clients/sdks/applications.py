@@ -15,9 +15,9 @@ SERVICE = {"service": "orders", "group": "DEFAULT_GROUP"}
 CALL_EVERY_S = 0.02
 
 
-def start_sdk(run, kit, nodes, log):
+def start_sdk(run, kit, nodes, log, variables=None):
     client = Client(log)
-    client.start(kit, ",".join(x.address for x in nodes), "public", run.new_folder("home"))
+    client.start(kit, ",".join(x.address for x in nodes), "public", run.new_folder("home"), variables=variables)
     wait_for(lambda: "answer" in client.ask("services", **SERVICE, page=1, size=1), f"{kit.name} is connected")
     return client
 
@@ -66,9 +66,9 @@ class Provider:
 class Consumer:
     """Calls the instances in the subscribed list of its SDK in turn. It never repeats a failed call."""
 
-    def __init__(self, run, kit, nodes):
+    def __init__(self, run, kit, nodes, variables=None):
         self.kit, self.log = kit, run.log(f"consumer-{kit.folder.name}")
-        self.client = start_sdk(run, kit, nodes, self.log)
+        self.client = start_sdk(run, kit, nodes, self.log, variables)
         self.client.call("subscribe", **SERVICE)
         self.calls = 0
         # Counts by the identity of the provider, and by the reason.
@@ -100,5 +100,6 @@ class Consumer:
 
     def stop(self):
         self.is_stopping.set()
-        self.thread.join()
+        if self.thread.is_alive():
+            self.thread.join()
         self.client.kill()
