@@ -32,6 +32,8 @@ enum class distro_rule : std::uint8_t {
   delay_last_loss,
   /// Other nodes learn immediately that an instance is usable again.
   sync_recovery_immediately,
+  /// The warm-up of a service lasts until a usable instance is back.
+  await_usable_instance,
 };
 
 /// Always true. Only the program with the tests replaces this function.

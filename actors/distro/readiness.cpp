@@ -199,11 +199,10 @@ obstacle why_in_doubt(const node_context& node, const service_view* service) {
   if (auto view = node.cluster ? node.cluster->now() : nullptr;
       view && (view->is_cut_off() || is_just_reunited(node, *view)))
     return obstacle::cut_off;
-  if (service && (service->has_instances() || service->has_removals))
-    return obstacle::none;
-  bool is_persistent = service && service->kind == service_kind::persistent;
-  return first_of(why_no_configs(node), // it may lack persistent instances
-                  only_if(!is_persistent && is_warming_up(node), obstacle::warming_up));
+  bool is_unknown = !service || (!service->has_instances() && !service->has_removals);
+  bool is_incomplete = !service || may_lack_instances(*service);
+  return first_of(only_if(is_unknown, why_no_configs(node)), // it may lack persistent instances
+                  only_if(is_incomplete && is_warming_up(node), obstacle::warming_up));
 }
 
 obstacle why_no_empty_list(const node_context& node, const service_view* service) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/distro/cluster_context.hpp"
+#include "actors/distro/distro_rules.hpp"
 
 namespace nacre {
 
@@ -16,15 +17,16 @@ bool has_sure_member(const node_context& node) {
          });
 }
 
-/// After a removal, callers have already replaced their earlier lists, and would keep the removed
-/// instances.
-bool may_lack_instances(const service_view& x, std::string_view clusters) {
-  if (x.has_removals || x.kind == service_kind::persistent)
-    return false;
-  return !x.has_instances() || (!clusters.empty() && !x.has_instances_in(clusters));
-}
-
 } // namespace
+
+bool may_lack_instances(const service_view& x, std::string_view clusters) {
+  if (x.kind == service_kind::persistent)
+    return false;
+  if (!x.has_had_usable && x.foreign_instances() == 0)
+    return x.instances == 0 || holds(distro_rule::await_usable_instance);
+  // After a removal, callers have replaced their earlier lists, and would keep removed instances.
+  return !x.has_removals && !clusters.empty() && !x.has_instances_in(clusters);
+}
 
 milliseconds warm_up_left(const node_context& node) {
   if (node.warm_up.is_over || has_sure_member(node))

@@ -12,6 +12,10 @@ milliseconds warm_up_left(const node_context& node);
 
 inline bool is_warming_up(const node_context& node) { return warm_up_left(node) > milliseconds(0); }
 
+/// Whether the lists that callers have from before the start are better than this one, as long as
+/// providers are returning. An instance that is offline or has weight 0 may be the first one back.
+bool may_lack_instances(const service_view& x, std::string_view clusters = {});
+
 /// Whether the node remembers this service, and waits for its instances in these clusters.
 /// @param service null if it doesn't exist
 bool is_awaited(const node_context& node, const service_key_view& key, const service_view* service,

@@ -55,7 +55,7 @@ bool service_state::load_stored() {
   if (metadata && !metadata->ephemeral && table->kind() == service_kind::ephemeral)
     become_persistent();
   return table->set_stored(context->naming.metadata.overrides(key), std::move(metadata),
-                           context->next_ref_time());
+                           context->next_ref_time(), !context->store.is_shown);
 }
 
 bool service_state::load_foreign() {

@@ -94,6 +94,8 @@ private:
   bool shares_renderings();
   /// Call this after adding an answer or a push to `sharing`.
   void render_when_due();
+  /// Whether the node warms up, and withholds the published view from known SDKs.
+  bool awaits_providers() const;
   /// Whether the answer to this subscriber waits for a publisher, see `warm_up_caller`.
   bool waits_for_first_list(const subscriber& who) const;
   /// After a restart: takes over the data of connections from the last view.
@@ -141,7 +143,7 @@ private:
   share counted{};
   /// `foreign` of the published view.
   source_choice_ptr shown_foreign;
-  /// Answers to subscribers that wait for the first publisher while the node warms up, and until
+  /// Answers to subscribers that wait for a usable instance while the node warms up, and until
   /// when.
   std::vector<std::pair<steady_time, ticket_ptr>> first_lists;
   /// `is_present` of the published view.

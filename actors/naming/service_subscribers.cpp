@@ -120,9 +120,13 @@ void service_state::on(const rendering_due&) {
 
 // --- while the node warms up ---
 
-bool service_state::waits_for_first_list(const subscriber& who) const {
+bool service_state::awaits_providers() const {
   auto key = table->key()->view();
-  if (rebuild || present || !is_awaited(*context, key, context->naming.directory.find(key).get()))
+  return is_awaited(*context, key, context->naming.directory.find(key).get());
+}
+
+bool service_state::waits_for_first_list(const subscriber& who) const {
+  if (rebuild || !awaits_providers())
     return false;
   auto* caller = find_warm_up_caller(who.as_caller());
   auto began = context->warm_up.began.load();
@@ -133,8 +137,8 @@ bool service_state::waits_for_first_list(const subscriber& who) const {
 void service_state::on(const release_first_lists&) {
   auto now = context->clock.steady();
   // The timer has another clock, and may be a little early.
-  auto end =
-    std::ranges::find_if(first_lists, [&](auto& x) { return !present && x.first > now + 100ms; });
+  auto end = std::ranges::find_if(
+    first_lists, [&](auto& x) { return x.first > now + 100ms && awaits_providers(); });
   for (auto i = first_lists.begin(); i != end; ++i)
     complete(i->second);
   first_lists.erase(first_lists.begin(), end);

@@ -53,6 +53,14 @@ void note_departure(service_view& x, const publication& gone) {
   }
 }
 
+void note_usable(service_view& x, const publication& published) {
+  auto is_usable_here = [&](const instance& one) {
+    auto* changed = x.override_of(one);
+    return changed ? is_usable(with_override(one, *changed)) : is_usable(one);
+  };
+  x.has_had_usable = x.has_had_usable || std::ranges::any_of(published.instances, is_usable_here);
+}
+
 instance_losses& change_losses(service_view& x) {
   auto* copy = x.losses ? new instance_losses(*x.losses) : new instance_losses;
   x.losses = copy;
@@ -217,6 +225,7 @@ publish_result service_table::publish(const publication_ptr& x, wall_time now, b
   if (!is_copy(*x) || next.kind == service_kind::undecided)
     next.kind = kind;
   next.listed = true;
+  note_usable(next, *x);
   next.has_removals = next.has_removals || (before && leaves_a_cluster(*before, *x));
   next.instances += size_of(*x) - (before ? size_of(*before) : 0);
   next.unhealthy += unhealthy_in(*x) - (before ? unhealthy_in(*before) : 0);
@@ -322,7 +331,7 @@ subscriber_ptr service_table::unsubscribe(const client_id& client) {
 }
 
 bool service_table::set_stored(override_table_ptr overrides, service_metadata_ptr metadata,
-                               wall_time now) {
+                               wall_time now, bool is_loading) {
   if (overrides == view_->overrides && metadata == view_->metadata)
     return false;
   auto& next = change();
@@ -335,8 +344,11 @@ bool service_table::set_stored(override_table_ptr overrides, service_metadata_pt
     next.kind = next.metadata->ephemeral ? service_kind::ephemeral : service_kind::persistent;
     next.listed = true;
   }
-  next.publications.for_each(
-    [&](const publication_ptr& x) { apply_terms(*x, next.overrides.get(), next.metadata.get()); });
+  next.has_had_usable = next.has_had_usable && !is_loading;
+  next.publications.for_each([&](const publication_ptr& x) {
+    apply_terms(*x, next.overrides.get(), next.metadata.get());
+    note_usable(next, *x);
+  });
   touch(next, now);
   return true;
 }
@@ -383,6 +395,7 @@ void service_table::continue_after(const service_view& last) {
   next.listed = last.listed;
   next.losses = last.losses;
   next.has_removals = last.has_removals;
+  next.has_had_usable = last.has_had_usable;
   next.was_deregistered = last.was_deregistered;
   next.was_taken_offline = last.was_taken_offline;
   next.has_lost_instances = last.has_lost_instances;

@@ -62,8 +62,10 @@ public:
 
   /// Applies the current content of the metadata store. Stored metadata is the same on all nodes:
   /// it makes a service listed and decides whether it is ephemeral.
+  /// @param is_loading the node is starting, so the overrides are older than the instances
   /// @returns whether queries can see a difference
-  bool set_stored(override_table_ptr overrides, service_metadata_ptr metadata, wall_time now);
+  bool set_stored(override_table_ptr overrides, service_metadata_ptr metadata, wall_time now,
+                  bool is_loading = false);
 
   /// Applies what the `site_table` has for this service.
   /// @returns whether queries can see a difference

@@ -77,8 +77,7 @@ std::string feed_page(const node_context& node, const std::vector<watch_pattern>
   for (; next != changes.end() && out.size() < node.options.sites.page_bytes; ++next) {
     auto& [stamp, view] = *next;
     // The end of a pass removes the lists that it has not named.
-    bool has_ended =
-      stamp > at.began && (!is_in_doubt || view->has_removals || view->instances > 0);
+    bool has_ended = stamp > at.began && (!is_in_doubt || view->has_had_usable);
     if (auto list = exported_instances(*view); !list.empty() || has_ended)
       write_feed_list(out, view->key->view(), list);
     at.position = std::min(stamp, last);

@@ -246,6 +246,8 @@ struct service_facts {
   bool was_taken_offline : 1 = false;
   /// Whether an instance has left since the service was last deleted.
   bool has_lost_instances : 1 = false;
+  /// Whether one of `publications` has had a usable instance since the start of this node.
+  bool has_had_usable : 1 = false;
   /// Number of instances in `publications`.
   std::uint32_t instances = 0;
   publication_set publications;

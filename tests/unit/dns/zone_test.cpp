@@ -203,7 +203,7 @@ TEST_CASE("the protection threshold applies to DNS") {
   CHECK(node.look_up("shop.nacos") == "10.0.0.1, 10.0.0.2");
 }
 
-TEST_CASE("a node that has just started never says that a service is missing") {
+TEST_CASE("a node that has just started never says that a service is missing or unusable") {
   name_server node(with_discovery(), name_server::age::warming_up);
   node.advance(71s);
   node.add("shop", "10.0.0.1");
@@ -212,7 +212,7 @@ TEST_CASE("a node that has just started never says that a service is missing") {
     return node.look_up("shop.nacos") + '|' + node.look_up("shop.nacos", type_aaaa) + '|'
            + node.look_up("idle.nacos") + '|' + node.look_up("cart.nacos");
   };
-  CHECK(answers() == "10.0.0.1|||SERVFAIL");
+  CHECK(answers() == "10.0.0.1||SERVFAIL|SERVFAIL");
   node.advance(5s);
   CHECK(answers() == "10.0.0.1|||NXDOMAIN");
 }

@@ -41,6 +41,28 @@ double time_of_list(const std::string& body) {
   return *(list ? list : document.root())["lastRefTime"].number();
 }
 
+/// A node that has just restarted, and a known SDK that has subscribed again.
+struct restarted_node : rpc_node {
+  restarted_node() : rpc_node({}, with_version("Nacos-Go-Client:v2.3.5")) {
+    remember("shop");
+    ask_for(*this, "SubscribeServiceRequest", "shop");
+  }
+
+  void set_override(const std::string& ip, instance_override values) {
+    request_change(
+      *context, replicated::put_overrides{name("shop"), {{ip + ":80:DEFAULT", std::move(values)}}});
+    settle();
+  }
+
+  /// Also checks that pushes agree with queries.
+  bool withholds() {
+    advance(2s);
+    bool is_withheld = kind_of_list(ask_for(*this, "ServiceQueryRequest", "shop")) == "outdated";
+    CHECK(take_push().empty() == is_withheld);
+    return is_withheld;
+  }
+};
+
 } // namespace
 
 TEST_CASE("only known SDKs get a placeholder, and only for a remembered service") {
@@ -86,6 +108,46 @@ TEST_CASE(
   CHECK(of_push > of_response);
   CHECK(time_over_http() == of_push);
   CHECK(static_cast<double>(to_ms(node.find("shop")->changed_at)) == of_change);
+}
+
+TEST_CASE("after a restart, known SDKs keep their lists until a usable instance is back") {
+  restarted_node node;
+  SUBCASE("offline") { node.set_override("1.1.1.1", {1, false, {}}); }
+  SUBCASE("with weight 0") { node.set_override("1.1.1.1", {0, true, {}}); }
+  node.register_instance("shop", "1.1.1.1");
+  CHECK(node.withholds());
+  node.deregister("shop", "1.1.1.1"); // its deployment goes on
+  CHECK(node.withholds());
+  node.register_instance("shop", "1.1.1.2");
+  CHECK_FALSE(node.withholds());
+}
+
+TEST_CASE("the last usable instance can be taken out during the warm-up") {
+  restarted_node node;
+  node.register_instance("shop", "1.1.1.1");
+  CHECK_FALSE(node.withholds());
+  SUBCASE("by an operator") { node.set_override("1.1.1.1", {1, false, {}}); }
+  SUBCASE("by its client") { node.deregister("shop", "1.1.1.1"); }
+  CHECK_FALSE(node.withholds());
+}
+
+TEST_CASE("a list without a usable instance is only withheld during the warm-up") {
+  restarted_node node;
+  node.set_override("1.1.1.1", {1, false, {}});
+  node.register_instance("shop", "1.1.1.1", {{"preserved.ip.delete.timeout", "900000"}});
+  CHECK(node.withholds());
+  node.advance(node.context->options.push.warm_up - 3s, 500ms);
+  CHECK_FALSE(node.withholds());
+}
+
+TEST_CASE("an instance that a starting node gets before its override has never been usable") {
+  restarted_node node;
+  node.context->store.is_shown = false;
+  node.register_instance("shop", "1.1.1.1");
+  node.settle();
+  node.set_override("1.1.1.1", {1, false, {}});
+  node.take_push(); // a real node has no subscribers yet
+  CHECK(node.withholds());
 }
 
 TEST_SUITE_END();
