@@ -54,7 +54,6 @@ public:
     if (stamp == unset)
       return;
     // Steady clocks don't tick at the same moment, so nodes would raise each other in turn.
-    constexpr std::int64_t tick_us = 1'000;
     raise((stamp >> number_bits) - tick_us, at);
     fetch_max(last_us_, stamp >> number_bits);
     has_observed_ = true;
@@ -72,6 +71,14 @@ public:
       now = std::max({now_us(at), last + 1, (at_least >> number_bits) + 1});
     while (!last_us_.compare_exchange_weak(last, now));
     return now << number_bits | number_.load();
+  }
+
+  /// Returns a stamp that is higher than `at_least`. It loses against those that other nodes create
+  /// right afterwards, although their clocks tick at other moments.
+  std::int64_t yielding(steady_time at, std::int64_t at_least) {
+    auto us = std::max(now_us(at) - 2 * tick_us, (at_least >> number_bits) + 1);
+    fetch_max(last_us_, us);
+    return us << number_bits | number_.load();
   }
 
   /// The common time as a stamp, without the node's number.
@@ -101,6 +108,7 @@ public:
   void set_number(std::size_t number) { number_ = static_cast<std::int64_t>(number) & number_max; }
 
 private:
+  static constexpr std::int64_t tick_us = 1'000;
   static constexpr int number_bits = 10;
   static constexpr std::int64_t number_max = (1 << number_bits) - 1;
   static constexpr std::int64_t long_ago_us = INT64_MIN / 2;

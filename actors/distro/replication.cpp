@@ -68,7 +68,11 @@ change_id replicator::ended(const lease_ptr& lease, record_state gone, change_re
   auto now = node_.clock.steady();
   auto known = replicas.find(*lease);
   auto version = known ? known->version : 0;
-  if (gone == record_state::removed || !known)
+  // The client may register again at another node immediately. If its removal was the later request
+  // after all, the instance expires.
+  if (gone == record_state::removed && known && known->what && !is_connection(lease->client.kind))
+    version = node_.clock.common.yielding(now, version);
+  else if (gone == record_state::removed || !known)
     version = node_.clock.common.next(now, version);
   replicas.put({lease, version, gone, nullptr, known ? known->owner : nullptr, now, why});
   return announce(lease, {version, gone});

@@ -784,4 +784,30 @@ TEST_CASE("in a slow network, nodes don't keep a lost member alive through each 
     CHECK(cluster.nodes[i].context->cluster->now()->ring().ring().size() == 4);
 }
 
+TEST_CASE("a registration right after a removal at another node wins") {
+  for (std::size_t removes : {0, 2}) {
+    simulated_cluster cluster(1);
+    cluster.start_all();
+    cluster.register_instance(1, "s", "1.1.1.1");
+    cluster.run(2s);
+    cluster.deregister(removes, "s", "1.1.1.1");
+    cluster.settle();
+    cluster.register_instance(2 - removes, "s", "1.1.1.1");
+    cluster.run(3s);
+    CHECK(cluster.all_show("s", "1.1.1.1+"));
+  }
+}
+
+TEST_CASE("a removal right after a registration wins, also at another node") {
+  for (std::size_t removes : {0, 1, 2}) {
+    simulated_cluster cluster(1);
+    cluster.start_all();
+    cluster.register_instance(0, "s", "1.1.1.1");
+    cluster.settle();
+    cluster.deregister(removes, "s", "1.1.1.1");
+    cluster.run(3s);
+    CHECK(cluster.all_show("s", ""));
+  }
+}
+
 TEST_SUITE_END();
