@@ -78,6 +78,11 @@ std::vector<history_row> merged_history(const std::vector<node_history>& nodes) 
   auto subject = [](const history_row& x) {
     return std::tie(x.namespace_id, x.service, x.what, x.client, x.instances);
   };
+  auto is_copy = [&](const history_row& x) {
+    return x.why == to_string(change_reason::peer) || std::ranges::any_of(nodes, [&](auto& one) {
+             return !x.by.empty() && one.node == x.by;
+           });
+  };
   for (auto& [row, node] : rows) {
     auto same = std::find_if(all.rbegin(), all.rend(), [&, &row = row, &node = node](auto& x) {
       return row.at_ms - x.row.at_ms <= same_change_ms && subject(x.row) == subject(row)
@@ -88,8 +93,8 @@ std::vector<history_row> merged_history(const std::vector<node_history>& nodes) 
       continue;
     }
     same->nodes.insert(node);
-    // The node that found out about the change knows the reason.
-    if (same->row.why == to_string(change_reason::peer))
+    // The node that found out about the change knows the reason and the user.
+    if (same->row.why == to_string(change_reason::peer) || (is_copy(same->row) && !is_copy(row)))
       same->row = row;
   }
   std::vector<history_row> result;

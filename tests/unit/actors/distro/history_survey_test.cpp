@@ -107,4 +107,12 @@ TEST_CASE("a node that has lost its history reports what the others remember") {
   CHECK(missing.empty());
 }
 
+TEST_CASE("a change names the user, and not the node that has passed it on") {
+  auto copy = row(1'000, "removed", "request"), original = copy;
+  copy.by = "b";
+  original.by = "ann@10.0.0.7";
+  CHECK(merged_history({{"a", "", {copy}}, {"b", "", {original}}, {"c", "", {copy}}})
+        == std::vector{original});
+}
+
 TEST_SUITE_END();
