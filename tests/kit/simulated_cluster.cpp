@@ -58,6 +58,15 @@ void simulated_cluster::save_for_restarts() {
     }
 }
 
+void simulated_cluster::join_cluster(std::size_t i, const std::vector<std::string>& members) {
+  auto& x = nodes[i];
+  auto incarnation = to_ms(x.context->clock.wall()) * 1'000 + x.starts;
+  x.context->cluster = std::make_shared<cluster_context>(x.address, incarnation, members);
+  x.context->cluster->network = net->of(x.address);
+  auto stored = x.disk->fails.empty() ? x.disk->load() : std::nullopt;
+  x.context->cluster->had_members = stored && stored->member.group().voters.size() > 1;
+}
+
 void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& listed) {
   auto& x = nodes[i];
   auto members = addresses(i, listed);
@@ -71,11 +80,9 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
   if (x.time)
     x.context->clock.common.restore(*x.time, steady_of(i));
   x.services.restore(*x.context, x.services.to_bytes());
-  auto incarnation = to_ms(x.context->clock.wall()) * 1'000 + ++x.starts;
-  x.context->cluster = std::make_shared<cluster_context>(x.address, incarnation, members);
-  x.context->cluster->network = net->of(x.address);
-  auto stored = x.disk->fails.empty() ? x.disk->load() : std::nullopt;
-  x.context->cluster->had_members = stored && stored->member.group().voters.size() > 1;
+  ++x.starts;
+  if (!is_standalone)
+    join_cluster(i, members);
   x.context->store.disk = x.disk;
   x.context->store.awaited_before = x.disk->awaited;
   x.context->prober = x.prober;
@@ -83,7 +90,8 @@ void simulated_cluster::start(std::size_t i, const std::vector<std::size_t>& lis
   x.context->bridges.network = nacos;
   if (prepare_node)
     prepare_node(i);
-  net->listen(x.address, handlers_of(x.context));
+  if (!is_standalone)
+    net->listen(x.address, handlers_of(x.context));
   spawn_node(sys, x.context);
   settle();
 }
@@ -105,9 +113,9 @@ void simulated_cluster::crash(std::size_t i) {
 }
 
 void simulated_cluster::leave(std::size_t i) {
-  auto& cluster = *nodes[i].context->cluster;
   nodes[i].context->stopping = true;
-  self->request(cluster.membership.get(), caf::infinite, leave_cluster{});
+  if (auto& cluster = nodes[i].context->cluster)
+    self->request(cluster->membership.get(), caf::infinite, leave_cluster{});
   run(step_length);
   crash(i);
 }

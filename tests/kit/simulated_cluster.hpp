@@ -43,6 +43,8 @@ public:
     std::int64_t steady_rate_ppm = 0;
     /// Its actors, while the process is paused.
     std::vector<caf::actor> stalled = {};
+    /// Its machine is lost, so nobody is told that its connections have ended.
+    bool is_silent = false;
   };
 
   explicit simulated_cluster(std::uint64_t seed, std::size_t count = 3);
@@ -63,7 +65,8 @@ public:
   void resume(std::size_t i);
   bool up(std::size_t i) const { return nodes[i].context != nullptr; }
   bool ready(std::size_t i) const {
-    return up(i) && nodes[i].context->cluster->serves() && nodes[i].context->store.is_shown;
+    return up(i) && (is_standalone || nodes[i].context->cluster->serves())
+           && nodes[i].context->store.is_shown;
   }
   bool serves_configs(std::size_t i) const {
     return ready(i) && why_no_configs(*nodes[i].context) == obstacle::none;
@@ -150,6 +153,8 @@ public:
   std::shared_ptr<nacos_model> nacos;
   std::shared_ptr<simulated_network> net;
   options node_options;
+  /// The only node runs without a cluster.
+  bool is_standalone = false;
   /// Whether each start of a node gets a random election timeout.
   bool mixes_election_timeouts = false;
   /// How the first node's member list spells the address of the second one. By default, as that
@@ -181,6 +186,7 @@ protected:
 private:
   std::vector<std::string> addresses(std::size_t by, const std::vector<std::size_t>& members) const;
 
+  void join_cluster(std::size_t i, const std::vector<std::string>& members);
   steady_time steady_of(std::size_t i);
   void save_for_restarts();
 
