@@ -19,12 +19,15 @@ reply report_or_error(const outcome& result) {
 
 void refuse_parameter(std::string_view why) { throw refusal{own_error(400, why)}; }
 
-std::optional<bool> optional_flag(const http_call& c, std::string_view key) {
-  auto text = c.optional(key);
+std::optional<bool> flag_in(std::string_view text, std::string_view key) {
   auto value = parse_boolean(text);
   if (!value && !text.empty())
     refuse_parameter(std::string(key) + " must be true or false");
   return value;
+}
+
+std::optional<bool> optional_flag(const http_call& c, std::string_view key) {
+  return flag_in(c.optional(key), key);
 }
 
 bool read_flag(const http_call& c, std::string_view key) {

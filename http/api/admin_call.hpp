@@ -17,6 +17,9 @@ reply report_or_error(const outcome& result);
 /// nothing. @returns nothing if the parameter is missing or empty
 std::optional<bool> optional_flag(const http_call& c, std::string_view key);
 
+/// The same for the text of a parameter that was already read.
+std::optional<bool> flag_in(std::string_view text, std::string_view key);
+
 /// Like `optional_flag`, with the default false.
 bool read_flag(const http_call& c, std::string_view key);
 

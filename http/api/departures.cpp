@@ -25,7 +25,8 @@ void write_departures(json_writer& out, const node_context& node, std::string_vi
   if (auto began = node.warm_up.began.load(); node.warm_up.is_restart)
     write_if_recent(own_address, "restarted", began == never ? now : began);
   write_if_recent(own_address, "moved", node.connections.subscriber_moved_at);
-  if (auto view = node.cluster ? node.cluster->now() : nullptr) {
+  auto view = node.cluster ? node.cluster->now() : nullptr;
+  if (view) {
     for (auto& x : view->members())
       if (x.dead)
         write(x.address, "stopped", x.died_at);
@@ -35,6 +36,11 @@ void write_departures(json_writer& out, const node_context& node, std::string_vi
       if (x.incarnation != 0)
         write_if_recent(x.address, "stopped", x.died_at);
   }
+  out.end_array().key("down").begin_array();
+  if (view)
+    for (auto& x : view->members())
+      if (x.state == member_state::down && !x.dead)
+        write(x.address, "silent", x.silence_began + node.options.cluster.down_after);
   out.end_array();
 }
 

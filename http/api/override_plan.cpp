@@ -55,6 +55,7 @@ public:
     else
       set_overrides();
     plan_.service = service_.key;
+    plan_.terms = wish_.terms;
     plan_.earlier = service_.overrides;
     if (!plan_.empty())
       compare();

@@ -33,6 +33,7 @@ struct override_plan {
   /// Whether the service has such an override or, if overrides are set, such an instance.
   bool found = false;
   std::vector<override_change> changes;
+  override_terms terms;
   /// Overrides to remove, as `ip:port:cluster`. Also those that would no longer change anything.
   std::vector<std::string> removals;
   /// The overrides of the service before the change. May be null.

@@ -9,20 +9,15 @@
 #include "http/api/caller_rights.hpp"
 #include "http/api/confirmation.hpp"
 #include "http/api/override_plan.hpp"
+#include "http/api/read_override_wish.hpp"
 #include "http/api/service_sites.hpp"
-#include "protocol/parse_span.hpp"
-#include "protocol/text/text.hpp"
+#include "protocol/text/json_reader.hpp"
 
 namespace nacre {
 
 namespace {
 
-constexpr std::size_t reason_bytes_max = 256;
-
-/// Overrides with an end are kept until then, even without an instance. So the end can't be far.
-constexpr milliseconds duration_max = std::chrono::hours(24 * 366);
-
-/// Maximum number of services that one request changes.
+/// Maximum number of services that one request changes, and of the steps of one undo.
 constexpr std::size_t services_max = 5'000;
 
 /// Lists the overrides of a service, or of all services.
@@ -51,61 +46,6 @@ service_ref changed_service(const http_call& c) {
   return service ? service : make_service_ref({c.namespace_id(), "", ""});
 }
 
-void read_terms(const http_call& c, override_wish& wish) {
-  wish.terms.reason = c.optional("reason");
-  if (wish.terms.reason.size() > reason_bytes_max)
-    refuse_parameter("the reason may have at most " + std::to_string(reason_bytes_max) + " bytes");
-  if (auto text = c.optional("for"); !text.empty()) {
-    auto span = parse_span(text);
-    if (!span || *span <= milliseconds(0) || *span > duration_max)
-      refuse_parameter("for must be a duration such as 90s, 15m, 12h or 7d, of at most 366d");
-    wish.lasts = *span;
-    wish.terms.until_ms = to_ms(c.context().clock.maybe_reached() + *span);
-  }
-  if (auto text = c.optional("until"); !text.empty()) {
-    if (wish.terms.until_ms != 0)
-      refuse_parameter("specify either for or until");
-    auto until = parse_int64(text).value_or(0);
-    auto now = c.context().clock.agreed();
-    if (until < to_ms(now - duration_max) || until > to_ms(now + duration_max))
-      refuse_parameter("until must be in milliseconds since 1970, and within 366 days of now");
-    wish.terms.until_ms = until;
-  }
-}
-
-void read_values(const http_call& c, override_wish& wish) {
-  auto& checks = c.context().checks;
-  if (auto text = c.optional("weight"); !text.empty()) {
-    wish.weight = parse_double(text);
-    if (!wish.weight || !(*wish.weight >= 0 && *wish.weight <= 10'000))
-      refuse_parameter("weight must be a number from 0 to 10000");
-  }
-  wish.enabled = optional_flag(c, "enabled");
-  if (auto text = c.optional("metadata"); !text.empty()) {
-    wish.metadata = parse_metadata(text);
-    if (!wish.metadata)
-      refuse_parameter("metadata must be a JSON object with texts");
-    if (auto complaint = checks.metadata(*wish.metadata))
-      refuse_parameter(*complaint);
-  }
-  if (!wish.weight && !wish.enabled && !wish.metadata)
-    refuse_parameter("set enabled, weight or metadata");
-}
-
-override_wish read_wish(const http_call& c) {
-  override_wish wish;
-  wish.address = c.optional("instance");
-  if (wish.address.empty())
-    refuse_parameter("the parameter 'instance' is missing, for example instance=10.0.0.1:8080");
-  wish.cluster = c.optional("cluster");
-  wish.removes = c.request.method == http_method::del;
-  if (!wish.removes) {
-    read_values(c, wish);
-    read_terms(c, wish);
-  }
-  return wish;
-}
-
 // --- applying it ---
 
 /// A requested change, which outlives the request.
@@ -121,6 +61,12 @@ struct override_task {
   bool is_preview = false;
   std::string by;
   ticket_ptr answer;
+
+  bool covers(const service_key& x) const {
+    return service ? service->view() == x.view()
+                   : (namespace_id == "*" || x.namespace_id == namespace_id)
+                       && (group.empty() || x.group == group);
+  }
 };
 
 /// The view of a service. If it has no actor any more, only its overrides are left.
@@ -142,23 +88,19 @@ std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
     else if (site.empty())
       site = site_with_instance(view, x.wish.address);
   };
-  auto is_wanted = [&](const service_ref& service) {
-    return (x.namespace_id == "*" || service->namespace_id == x.namespace_id)
-           && (x.group.empty() || service->group == x.group);
-  };
   std::set<service_ref> named;
   if (x.service)
     named.insert(x.service);
   else
     for (auto& service : x.node->naming.metadata.overridden_services())
-      if (is_wanted(service))
+      if (x.covers(*service))
         named.insert(service);
   for (auto& service : named)
     consider(*view_of(*x.node, service));
   if (!x.service && !x.wish.removes)
     x.node->naming.directory.for_each(
       [&](const service_ref& service, const service_actor&, const service_view_ptr& view) {
-        if (view && is_wanted(service) && !named.contains(service))
+        if (view && x.covers(*service) && !named.contains(service))
           consider(*view);
       });
   std::sort(plans.begin(), plans.end(), [](auto& a, auto& b) { return a.service < b.service; });
@@ -259,6 +201,26 @@ std::vector<replicated::expire_overrides::mark> marks_of(const node_context& nod
   return marks;
 }
 
+/// Proposes all changes before the first one is committed, so that they share their commits.
+void propose_plans(const override_task& x, std::vector<override_plan> plans, std::string json) {
+  std::size_t count = 0;
+  for (auto& plan : plans)
+    count += (plan.changes.empty() ? 0 : 1) + (plan.removals.empty() ? 0 : 1);
+  auto tickets = joined_tickets(count, [json = std::move(json), answer = x.answer](auto& results) {
+    complete(answer, result_of(results, json));
+  });
+  auto send = [&, next = tickets.begin()](replicated::command command) mutable {
+    send_change(*x.node, {std::move(command), x.by, std::move(*next++)});
+  };
+  for (auto& plan : plans) {
+    auto service = replicated::name_of(*plan.service);
+    if (!plan.changes.empty())
+      send(replicated::put_limited_overrides{{service, std::move(plan.changes)}, plan.terms});
+    if (!plan.removals.empty())
+      send(replicated::expire_overrides{service, marks_of(*x.node, plan)});
+  }
+}
+
 void run(const override_task& x) {
   std::string site;
   auto plans = plans_of(x, site);
@@ -276,52 +238,89 @@ void run(const override_task& x) {
   auto json = report(plans, x);
   if (x.is_preview)
     return complete(x.answer, {ec::none, std::move(json)});
-  std::size_t count = 0;
-  for (auto& plan : plans)
-    count += (plan.changes.empty() ? 0 : 1) + (plan.removals.empty() ? 0 : 1);
-  auto tickets = joined_tickets(count, [json = std::move(json), answer = x.answer](auto& results) {
-    complete(answer, result_of(results, json));
-  });
-  auto send = [&, next = tickets.begin()](replicated::command command) mutable {
-    send_change(*x.node, {std::move(command), x.by, std::move(*next++)});
-  };
-  for (auto& plan : plans) {
-    auto service = replicated::name_of(*plan.service);
-    if (!plan.changes.empty())
-      send(replicated::put_limited_overrides{{service, std::move(plan.changes)}, x.wish.terms});
-    if (!plan.removals.empty())
-      send(replicated::expire_overrides{service, marks_of(*x.node, plan)});
-  }
+  propose_plans(x, std::move(plans), std::move(json));
 }
 
-/// PUT sets overrides, and DELETE removes them.
-std::optional<reply> change_overrides(http_call& c) {
+/// The parts of a task that all changes have.
+override_task read_scope(const http_call& c) {
   override_task x;
   x.service = named_service(c, "service");
   if ((x.service != nullptr) == is_everywhere(c))
-    return report_or_error({ec::illegal_value, "either specify a service, or set everywhere=true"});
+    refuse_parameter("either specify a service, or set everywhere=true");
   if (why_no_requests(c.context()) != obstacle::none)
-    return report_or_error({ec::unavailable, "this node is not ready"});
+    throw refusal{report_or_error({ec::unavailable, "this node is not ready"})};
   x.node = c.env.context;
-  x.wish = read_wish(c);
   x.namespace_id = changed_service(c)->namespace_id;
   x.group = c.optional("groupName");
   x.by = c.asked_by();
-  x.is_preview = read_flag(c, "preview");
-  if (x.is_preview)
-    c.audit = audited::refusals;
+  return x;
+}
+
+/// Runs `work`, which answers the call.
+/// @param is_large it must not run on an I/O thread, where the confirmation continues
+void start_task(http_call& c, override_task x, bool is_large,
+                std::function<void(const override_task&)> work) {
   x.answer = c.later(report_or_error);
-  // The confirmation continues on an I/O thread, which must not search all services.
-  auto start = [x, env = c.env, ip = std::string(c.request.remote_ip)] {
-    if (x.service)
-      run(x);
-    else if (auto taken = env.enqueue(queue_kind::scan, ip, 0, [x](auto&) { run(x); }); !taken.ok())
+  auto start = [x, is_large, work = std::move(work), env = c.env,
+                ip = std::string(c.request.remote_ip)] {
+    if (!is_large)
+      work(x);
+    else if (auto taken = env.enqueue(queue_kind::scan, ip, 0, [x, work](auto&) { work(x); });
+             !taken.ok())
       complete(x.answer, std::move(taken));
   };
   if (x.is_preview)
     start();
   else
     after_confirmation(c, x.answer, std::move(start));
+}
+
+/// PUT sets overrides, and DELETE removes them.
+std::optional<reply> change_overrides(http_call& c) {
+  auto x = read_scope(c);
+  auto text_of = [&](std::string_view key) { return std::string(c.optional(key)); };
+  x.wish = read_wish(c.context(), text_of, c.request.method == http_method::del);
+  x.is_preview = read_flag(c, "preview");
+  if (x.is_preview)
+    c.audit = audited::refusals;
+  start_task(c, x, !x.service, run);
+  return std::nullopt;
+}
+
+// --- undoing it ---
+
+using undo_steps = std::vector<std::pair<service_ref, override_wish>>;
+
+undo_steps read_undo_steps(const http_call& c, const override_task& scope) {
+  json_document body(c.request.body);
+  if (!body.root().is_array() || body.root().size() > services_max)
+    refuse_parameter("the body must be a JSON array of at most " + std::to_string(services_max)
+                     + " steps");
+  undo_steps steps;
+  for (auto& step : body.root().elements()) {
+    auto text_of = [&](std::string_view key) { return step[key].scalar_text().value_or(""); };
+    auto [namespace_id, name] = std::pair(text_of("namespaceId"), text_of("service"));
+    auto parts = split_grouped_name(name);
+    auto service = make_service_ref({namespace_id, parts.group, parts.name});
+    if (!scope.covers(*service)) // the permission was checked for the scope
+      refuse_parameter("each step needs a namespaceId and a service that the request covers");
+    steps.emplace_back(service, read_wish(c.context(), text_of, !step["enabled"]));
+  }
+  return steps;
+}
+
+std::optional<reply> undo_overrides(http_call& c) {
+  auto scope = read_scope(c);
+  auto steps = std::make_shared<const undo_steps>(read_undo_steps(c, scope));
+  start_task(c, scope, steps->size() > 1, [steps](const override_task& x) {
+    std::vector<override_plan> plans;
+    for (auto& [service, wish] : *steps)
+      if (auto plan = plan_overrides(*view_of(*x.node, service), wish); !plan.empty())
+        plans.push_back(std::move(plan));
+    json_writer out;
+    out.begin_object().field("changed", plans.size()).end_object();
+    propose_plans(x, std::move(plans), out.take());
+  });
   return std::nullopt;
 }
 
@@ -340,6 +339,8 @@ std::vector<api_call> override_calls() {
     {del, path, main_api, change_overrides, own, needs_naming, cost::batch,
      "Gives instances back what their clients registered",
      call_details{.service = changed_service}},
+    {post, "/nacre/admin/overrides/undo", main_api, undo_overrides, own, needs_naming, cost::batch,
+     "Restores the overrides that a change has replaced", call_details{.service = changed_service}},
   };
 }
 

@@ -81,6 +81,8 @@ schemas:
     description: >-
       The parameters that restore the previous state. It has only `instance` and `cluster` if there was no override.
     properties:
+      namespaceId: {type: string, description: Only in a request.}
+      service: {type: string, description: "Only in a request, as `group@@name`."}
       instance: {type: string}
       cluster: {type: string}
       enabled: {type: boolean}
@@ -107,3 +109,15 @@ operations:
     unlisted: [groupName.scope]
     listedAs: service or everywhere, namespaceId, instance, cluster, preview
     returns: {$ref: OverrideReport}
+  - routes:
+      POST /nacre/admin/overrides/undo: undoOverrides
+    description: >-
+      The parameters are those of the change. The body has the entries of its `undo` lists, each with its service.
+    parameters: [service.changed, everywhere, namespaceId.scope]
+    unlisted: [groupName.scope]
+    listedAs: service or everywhere, namespaceId
+    body:
+      application/json:
+        schema: {type: array, maxItems: 5000, items: {$ref: OverrideUndo}}
+        example: [{namespaceId: public, service: DEFAULT_GROUP@@shop, instance: "10.0.0.1:8080", cluster: DEFAULT}]
+    returns: {type: object, properties: {changed: {type: integer, description: The steps that had an effect.}}}

@@ -22,6 +22,10 @@ schemas:
       subscriberCount: {type: integer, format: int64}
       subscribers: {type: array, items: {$ref: TraceSubscriber}, description: Late ones first.}
       departures: {type: array, items: {$ref: TraceDeparture}, description: Not with `joined`.}
+      down:
+        type: array
+        items: {$ref: TraceDeparture}
+        description: Members that are `DOWN`, but may still run. Not with `joined`.
       moveMs: {type: integer, format: int64, description: How long the clients of a departure are awaited.}
       nodes: {type: array, items: {$ref: TraceNode}, description: Only with `joined` or `node=all`.}
     example:
@@ -103,7 +107,7 @@ schemas:
     description: Clients have left a node, and may not have subscribed again yet.
     properties:
       node: {type: string}
-      cause: {type: string, description: "`stopped`, `restarted`, or `moved` if the node has sent clients away."}
+      cause: {type: string, description: "`stopped`, `restarted`, `silent`, or `moved` if it has sent clients away."}
       remainingMs: {type: integer, format: int64, description: How much longer they are awaited.}
   TraceNode:
     type: object
