@@ -158,6 +158,7 @@ void list_messages(call& c) {
 }
 
 void show_actors(call& c) {
+  c.require_one_node();
   if (c["ID"].empty() && c.has("--restart"))
     throw failure("--restart needs the ID of an actor", exit_status::wrong_usage);
   if (c["ID"].empty())

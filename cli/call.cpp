@@ -40,9 +40,15 @@ const std::string& call::operator[](const std::string& name) const {
 
 node_client& call::node() {
   if (!node_)
-    node_ = std::make_unique<node_client>(choose_server(typed_, load_contexts(contexts_file())),
+    node_ = std::make_unique<node_client>(choose_servers(typed_, load_contexts(contexts_file())),
                                           timeout());
   return *node_;
+}
+
+void call::require_one_node() {
+  if (node().has_several_nodes())
+    throw failure("this command is about one node: use --server with one of " + node().name(),
+                  exit_status::wrong_usage);
 }
 
 local_settings call::node_here() const { return local_options(typed_.node, process_environment()); }

@@ -27,8 +27,8 @@ public:
   /// The node that the options name. Connects when a request is sent.
   node_client& node();
 
-  /// Makes the next request log in again, which a restarted node may need.
-  void forget_login() { node_.reset(); }
+  /// For commands about one node. Fails if the options name several.
+  void require_one_node();
 
   /// The node on this machine, for commands that have the options of a node.
   local_settings node_here() const;

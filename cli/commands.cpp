@@ -69,8 +69,9 @@ command_table all_commands(void (*add_more)(command_table&)) {
 const std::vector<option>& common_options() {
   static const std::vector<option> all = {
     {"--server", "ADDRESS",
-     "The node to ask: a port of this machine, HOST:PORT, or a URL. Default: the context in use, "
-     "or else the node on this machine."},
+     "The node to ask: a port of this machine, HOST:PORT, or a URL. Of several, separated by "
+     "commas, the first one that is ready. Default: the context in use, or else the node on this "
+     "machine."},
     {"--port", "PORT", "Ask the node on this port of this machine."},
     {"--context", "NAME", "The cluster to ask, as added with 'nacre context add'."},
     {"-n,--namespace", "ID", "The namespace. Default: public."},

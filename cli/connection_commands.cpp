@@ -93,6 +93,7 @@ std::string wait_until_drained(call& c, std::string json) {
 }
 
 void drain(call& c) {
+  c.require_one_node();
   if (c.has("--undo")) {
     if (drain_flag(c, c.node().send("DELETE", drain_path), "draining"))
       throw failure(c.node().name() + " is still drained");
@@ -153,6 +154,8 @@ void list_applications(call& c) {
 void list_connections(call& c) {
   if (c.has("--apps"))
     return list_applications(c);
+  if (!c.has("--nodes"))
+    c.require_one_node();
   auto json = c.node().get("/nacre/admin/connections", {{"limit", "10000"}});
   json_answer answer(json);
   if (c.has("--nodes")) {
@@ -171,6 +174,7 @@ void list_connections(call& c) {
 }
 
 void move_connection(call& c) {
+  c.require_one_node();
   c.node().send("POST", "/nacre/admin/connections/move", {{"id", c["ID"]}, {"to", c["--to"]}});
   c.out << "asked to move: " << printable(c["ID"]) << '\n';
 }

@@ -43,7 +43,7 @@ void try_login(call& c, const context& x) {
   parsed asked;
   asked.values["--context"] = x.name;
   try {
-    node_client(choose_server(asked, {.all = {x}}), c.timeout()).log_in();
+    node_client(choose_servers(asked, {.all = {x}}), c.timeout()).log_in();
   } catch (const wrong_password& refused) {
     throw failure(std::string(refused.what())
                   + ". Nothing was stored; to store the password anyway, use --untested");
@@ -62,7 +62,7 @@ void add_context(call& c) {
   x.key_file = file_in(c, "--key-file");
   if (x.cert_file.empty() != x.key_file.empty())
     throw failure("--cert-file and --key-file must be used together", exit_status::wrong_usage);
-  x.server = with_port(x.server);
+  x.server = with_ports(x.server);
   if (!x.user.empty())
     x.password = read_password("Password for " + x.user + ": ");
   bool is_untested = !x.user.empty() && c.has("--untested");
@@ -112,7 +112,8 @@ void add_context_commands(command_table& table) {
      .help = "Gives a cluster a name, for --context and context use. If it needs a login, the "
              "password is read from the terminal or standard input, and stored in a file that "
              "only this user can read.",
-     .arguments = {name, {"SERVER", "HOST:PORT of one node, or a URL."}},
+     .arguments = {name,
+                   {"SERVER", "HOST:PORT or the URL of a node. Separate several with commas."}},
      .options = {{"--user", "USER", "Log in as this user, once now to test the password."},
                  {"--untested", "",
                   "Store the password without a login, such as for a user who doesn't exist yet."},

@@ -20,6 +20,11 @@ private:
   exit_status status_;
 };
 
+/// A request got no answer, and has changed nothing.
+class unreachable : public failure {
+  using failure::failure;
+};
+
 /// The node has checked a login, and refuses it.
 class wrong_password : public failure {
   using failure::failure;

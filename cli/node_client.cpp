@@ -8,6 +8,7 @@
 #include "cli/failure.hpp"
 #include "cli/progress.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/visible_text.hpp"
 #include "protocol/configs/content_format.hpp"
 #include "protocol/phrases.hpp"
@@ -90,12 +91,87 @@ bool confirms_change(std::string_view path, const std::string& body) {
   return body == "true" || (path != "/v1/cs/configs" && text.root().size() > 0);
 }
 
+/// Whether a request can be repeated, because it changes nothing.
+bool is_read(std::string_view method, std::string_view path, const fields& parameters) {
+  return method == "GET" || path == login_path
+         || std::ranges::count(parameters, fields::value_type("preview", "true")) > 0;
+}
+
+bool is_refusal(const http_answer& x) { return x.status == 401 || x.status == 403; }
+
+/// A sentence that says how to solve this connection problem. Empty if there is no advice.
+std::string hint_for(const server& node, std::string_view problem) {
+  if (problem.starts_with("certificate verify failed"))
+    return ". If it was issued by a private CA, see --ca-file in nacre context add --help";
+  // Alerts with which servers refuse the certificate of a client, or the lack of one.
+  if (problem.find(" alert ") != problem.npos
+      && (problem.find("certificate") != problem.npos || problem.find("unknown ca") != problem.npos
+          || problem.find("handshake failure") != problem.npos))
+    return ". It demands a certificate that it trusts, see --cert-file in nacre context add --help";
+  return node.doubt.empty() ? "" : "; " + node.doubt;
+}
+
+/// @throws unreachable
+bool is_ready(const server& node) {
+  // A machine without power rejects nothing, and must not use up the time of the command.
+  constexpr std::chrono::seconds patience{3};
+  try {
+    progress shown("waiting for " + node.name());
+    http_query query{"GET", node.context_path + "/v1/console/health/readiness"};
+    return http_send(node.address, query, {patience, [&] { shown.update(); }}).status == 200;
+  } catch (const std::runtime_error& failed) {
+    throw unreachable(node.name() + " can't be reached: " + failed.what()
+                      + hint_for(node, failed.what()));
+  }
+}
+
 } // namespace
 
-node_client::node_client(server node, std::chrono::milliseconds timeout)
-  : node_(std::move(node)),
+node_client::node_client(std::vector<server> nodes, std::chrono::milliseconds timeout)
+  : nodes_(std::move(nodes)),
     timeout_(timeout),
-    name_(node_.address.host + ':' + std::to_string(node_.address.port)) {}
+    name_(join_list(nodes_, ",", [](const server& x) { return x.name(); })) {}
+
+void node_client::choose_node() {
+  if (has_chosen_ || !has_several_nodes())
+    return;
+  std::vector<std::string> problems;
+  auto chosen = nodes_.end();
+  for (auto x = nodes_.begin(); x != nodes_.end(); ++x)
+    try {
+      if (is_ready(*x)) {
+        chosen = x;
+        break;
+      }
+      chosen = std::min(chosen, x);
+      problems.push_back(x->name() + " is not ready");
+    } catch (const unreachable& failed) {
+      problems.emplace_back(failed.what());
+    }
+  if (chosen == nodes_.end())
+    throw failure(join_list(problems, "; "));
+  std::rotate(nodes_.begin(), chosen, nodes_.end());
+  has_chosen_ = true;
+  name_ = node().name();
+  if (!problems.empty())
+    std::cerr << "nacre: using " << name_ << ": " << join_list(problems, "; ") << '\n';
+}
+
+void node_client::give_up_node() {
+  std::rotate(nodes_.begin(), nodes_.begin() + 1, nodes_.end());
+  has_chosen_ = false;
+}
+
+bool node_client::renew_login(const http_answer& refusal) {
+  if (node().user.empty())
+    return node().read_credential();
+  auto names = [&](const char* phrase) { return refusal.body.find(phrase) != std::string::npos; };
+  if (!names(phrases::token_expired) && !names(phrases::token_invalid))
+    return false;
+  node().authorization.clear();
+  log_in();
+  return true;
+}
 
 std::string node_client::get(const std::string& path, const fields& parameters) {
   auto body = send("GET", path, parameters);
@@ -114,8 +190,26 @@ failure node_client::foreign_answer() const {
 
 std::string node_client::send(const std::string& method, const std::string& path,
                               const fields& parameters, const std::string& json) {
+  for (auto tries_left = nodes_.size() - 1;; --tries_left)
+    try {
+      return send_to_node(method, path, parameters, json);
+    } catch (const unreachable&) {
+      give_up_node();
+      if (tries_left == 0)
+        throw;
+    } catch (const server_failure&) {
+      give_up_node();
+      if (tries_left == 0 || !is_read(method, path, parameters))
+        throw;
+    }
+}
+
+std::string node_client::send_to_node(const std::string& method, const std::string& path,
+                                      const fields& parameters, const std::string& json) {
   log_in();
   auto answer = ask(method, path, parameters, json);
+  if (is_refusal(answer) && renew_login(answer))
+    answer = ask(method, path, parameters, json);
   auto code = error_code(answer.body);
   if (answer.status == 200 && code == 0) {
     if (method != "GET" && !confirms_change(path, answer.body))
@@ -125,9 +219,9 @@ std::string node_client::send(const std::string& method, const std::string& path
     return std::move(answer.body);
   }
   auto reason = reason_in(answer.body);
-  if (answer.status == 401 || answer.status == 403)
+  if (is_refusal(answer))
     throw not_permitted(
-      node_.authorization.empty() && is_about_login(reason)
+      node().authorization.empty() && is_about_login(reason)
         ? name_
             + " needs a login. Use sudo on its own machine, or see nacre context add "
               "--help"
@@ -155,7 +249,7 @@ void node_client::download(const std::string& path, const std::filesystem::path&
   log_in();
   try {
     progress shown("downloading from " + name_);
-    http_download(node_.address, {"GET", target_of(path), node_.authorization}, file,
+    http_download(node().address, {"GET", target_of(path), node().authorization}, file,
                   {timeout_, [&] { shown.update(); }});
   } catch (const std::runtime_error& failed) {
     throw failure(name_ + " can't be copied: " + failed.what());
@@ -163,58 +257,48 @@ void node_client::download(const std::string& path, const std::filesystem::path&
 }
 
 void node_client::log_in() {
-  if (node_.user.empty() || !node_.authorization.empty())
+  choose_node();
+  if (node().user.empty() || !node().authorization.empty())
     return;
-  auto answer = ask("POST", login_path, {{"username", node_.user}, {"password", node_.password}});
+  auto answer = ask("POST", login_path, {{"username", node().user}, {"password", node().password}});
   json_answer text(answer.body);
   auto token = text.root()["accessToken"].string();
   if (answer.status != 200 || !token) {
     auto why =
-      name_ + " refuses the login of " + in_quotes(node_.user) + ": " + refusal_in(answer.body);
-    if (answer.status == 401 || answer.status == 403)
+      name_ + " refuses the login of " + in_quotes(node().user) + ": " + refusal_in(answer.body);
+    if (is_refusal(answer))
       throw wrong_password(why);
     throw failure(why);
   }
-  node_.authorization = "Bearer " + std::string(*token);
+  node().authorization = "Bearer " + std::string(*token);
 }
 
-std::string node_client::target_of(const std::string& path) const {
-  return path.starts_with("/nacre/") ? path : node_.context_path + path;
+std::string node_client::target_of(const std::string& path) {
+  return path.starts_with("/nacre/") ? path : node().context_path + path;
 }
 
 http_answer node_client::ask(const std::string& method, const std::string& path,
                              const fields& parameters, const std::string& json) {
-  http_query query{method, target_of(path), node_.authorization, parameters};
+  http_query query{method, target_of(path), node().authorization, parameters};
   query.json = json;
   auto answer = [&] {
     try {
       progress shown("waiting for " + name_);
-      return http_send(node_.address, query, {timeout_, [&] { shown.update(); }});
+      return http_send(node().address, query, {timeout_, [&] { shown.update(); }});
     } catch (const std::runtime_error& failed) {
       std::string problem = failed.what();
       // TLS 1.3 reports a refused certificate only after the request was sent.
       bool may_have_arrived = dynamic_cast<const unanswered_request*>(&failed) != nullptr
                               && problem.find(" alert ") == problem.npos;
-      if (may_have_arrived && method != "GET" && path != login_path)
+      if (may_have_arrived && !is_read(method, path, parameters))
         throw failure(name_ + " did not confirm the request: " + problem
-                      + "; a write may still take effect" + hint_for(problem));
-      throw failure(name_ + " can't be reached: " + problem + hint_for(problem));
+                      + "; a write may still take effect" + hint_for(node(), problem));
+      throw unreachable(name_ + " can't be reached: " + problem + hint_for(node(), problem));
     }
   }();
-  if (!node_.doubt.empty())
-    std::cerr << "nacre: " << std::exchange(node_.doubt, {}) << std::endl;
+  if (!node().doubt.empty())
+    std::cerr << "nacre: " << std::exchange(node().doubt, {}) << std::endl;
   return answer;
-}
-
-std::string node_client::hint_for(std::string_view problem) const {
-  if (problem.starts_with("certificate verify failed"))
-    return ". If it was issued by a private CA, see --ca-file in nacre context add --help";
-  // Alerts with which servers refuse the certificate of a client, or the lack of one.
-  if (problem.find(" alert ") != problem.npos
-      && (problem.find("certificate") != problem.npos || problem.find("unknown ca") != problem.npos
-          || problem.find("handshake failure") != problem.npos))
-    return ". It demands a certificate that it trusts, see --cert-file in nacre context add --help";
-  return node_.doubt.empty() ? "" : "; " + node_.doubt;
 }
 
 } // namespace nacre::cli

@@ -18,9 +18,13 @@ using fields = std::vector<std::pair<std::string, std::string>>;
 /// Sends requests to a node, and logs in before the first one if its context has a user. Shows the
 /// progress of long ones. Paths start with `/nacre/`, or are those of Nacos without `/nacos`. All
 /// functions throw `failure` with the node's own reason.
+///
+/// Of several nodes, it uses the first one that is ready, until that one fails. It never repeats a
+/// change that may have arrived.
 class node_client {
 public:
-  node_client(server node, std::chrono::milliseconds timeout);
+  /// @param nodes at least one
+  node_client(std::vector<server> nodes, std::chrono::milliseconds timeout);
 
   /// @returns JSON
   std::string get(const std::string& path, const fields& parameters = {});
@@ -34,6 +38,9 @@ public:
   void raise_timeout(std::chrono::milliseconds at_least) {
     timeout_ = std::max(timeout_, at_least);
   }
+  void limit_timeout(std::chrono::milliseconds at_most) { timeout_ = std::min(timeout_, at_most); }
+
+  bool has_several_nodes() const { return nodes_.size() > 1; }
 
   /// Logs in if the context has a user. Requests do this themselves.
   void log_in();
@@ -44,22 +51,31 @@ public:
   /// The error for an answer that no node gives, such as the login page of a proxy.
   failure foreign_answer() const;
 
-  /// Host and port, for messages.
+  /// Host and port of the node in use, for messages. Before the first request, those of all nodes.
   const std::string& name() const { return name_; }
 
   /// The error for a call that the node's release lacks.
   failure unknown_command() const;
 
 private:
-  std::string target_of(const std::string& path) const;
-  /// A sentence that says how to solve this connection problem. Empty if there is no advice.
-  std::string hint_for(std::string_view problem) const;
+  server& node() { return nodes_.front(); }
+  /// Makes the first node that is ready the one in use, or else the first one that answers.
+  void choose_node();
+  /// The next request chooses again, and tries this node last.
+  void give_up_node();
+  /// @returns whether a refused request may succeed with the new login
+  bool renew_login(const http_answer& refusal);
+  std::string send_to_node(const std::string& method, const std::string& path,
+                           const fields& parameters, const std::string& json);
+  std::string target_of(const std::string& path);
   http_answer ask(const std::string& method, const std::string& path, const fields& parameters,
                   const std::string& json = {});
 
-  server node_;
+  /// The first one is in use.
+  std::vector<server> nodes_;
+  bool has_chosen_ = false;
   std::chrono::milliseconds timeout_;
-  const std::string name_;
+  std::string name_;
 };
 
 } // namespace nacre::cli

@@ -8,6 +8,7 @@ namespace nacre::cli {
 namespace {
 
 void list_limits(call& c) {
+  c.require_one_node();
   auto json = c.node().get("/nacre/admin/limits");
   json_answer answer(json);
   text_table rows({"LIMIT", "USE", "MAX", "PEAK", "REFUSED", "LARGEST USER", "OPTION"});

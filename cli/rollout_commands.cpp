@@ -36,12 +36,8 @@ public:
 
   std::string send(const std::string& method, const std::string& path,
                    const fields& parameters) override {
-    try {
-      return send_once(method, path, parameters);
-    } catch (const not_permitted&) {
-      call_.forget_login(); // it may have expired, or belong to an earlier run of the node
-      return send_once(method, path, parameters);
-    }
+    return method == "GET" ? call_.node().get(path, parameters)
+                           : call_.node().send(method, path, parameters);
   }
 
   milliseconds now() override {
@@ -74,12 +70,6 @@ public:
   }
 
 private:
-  std::string send_once(const std::string& method, const std::string& path,
-                        const fields& parameters) {
-    return method == "GET" ? call_.node().get(path, parameters)
-                           : call_.node().send(method, path, parameters);
-  }
-
   call& call_;
 };
 

@@ -1,8 +1,12 @@
 #include "cli/server.hpp"
 
+#include <algorithm>
+#include <utility>
+
 #include "cli/failure.hpp"
 #include "cli/local_node.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "config/local_options.hpp"
 #include "config/url_parts.hpp"
 #include "protocol/text/text.hpp"
@@ -28,17 +32,6 @@ std::optional<std::uint16_t> port_in(const std::string& text) {
   return is_port ? std::optional(static_cast<std::uint16_t>(*number)) : std::nullopt;
 }
 
-/// The secret of the node on this machine. Empty if this user can't read it: without
-/// authentication, the node accepts requests anyway.
-std::string authorization_if_known(const http_address& node,
-                                   const std::filesystem::path& data_dir) {
-  try {
-    return local_authorization(node, data_dir);
-  } catch (const std::runtime_error&) {
-    return {};
-  }
-}
-
 /// The node on this machine.
 /// @param port instead of the configured one
 server local_server(std::optional<std::uint16_t> port) {
@@ -48,41 +41,92 @@ server local_server(std::optional<std::uint16_t> port) {
   if (!found.problem.empty() && found.denied.empty() && !found.names_port)
     throw failure(found.problem + ". To ask a node anyway, use --server");
   auto address = local_address(found.values);
-  auto authorization = authorization_if_known(address, found.values.data_dir);
   auto doubt = listens_as(found.user, address) ? "" : found.doubt();
-  return {.address = std::move(address),
-          .context_path = found.values.http.context_path,
-          .authorization = std::move(authorization),
-          .doubt = std::move(doubt)};
+  server result{.address = std::move(address),
+                .context_path = found.values.http.context_path,
+                .doubt = std::move(doubt),
+                .data_dir = found.values.data_dir};
+  result.read_credential();
+  return result;
 }
 
 /// @param url_port see `parse_server`
-server server_at(const std::string& text, std::uint16_t url_port = 0) {
+server server_at(const std::string& text, std::uint16_t url_port) {
   if (auto port = port_in(text))
     return local_server(port);
   auto result = parse_server(text, url_port);
   if (is_this_machine(result.address.host))
-    result.authorization = authorization_if_known(result.address, {});
+    result.data_dir.emplace();
+  result.read_credential();
   return result;
 }
 
-server server_of(const context& x, const std::string& other_address) {
+/// The addresses in a list with commas.
+std::vector<std::string> addresses_in(const std::string& list) {
+  std::vector<std::string> all;
+  for (auto part : split(list, ','))
+    if (auto address = trim(part); !address.empty())
+      all.emplace_back(address);
+  if (all.empty())
+    throw failure("the server " + in_quotes(list) + " has no address", exit_status::wrong_usage);
+  return all;
+}
+
+/// One address without TLS would get the password in plain text, and only when the others fail.
+void require_one_scheme(const std::vector<server>& all) {
+  auto uses_tls = [](const server& x) { return x.address.tls.enabled; };
+  if (std::ranges::any_of(all, uses_tls) && !std::ranges::all_of(all, uses_tls))
+    throw failure("either all addresses of a list start with https://, or none",
+                  exit_status::wrong_usage);
+}
+
+/// @param url_port see `parse_server`
+std::vector<server> servers_at(const std::string& list, std::uint16_t url_port = 0) {
+  std::vector<server> all;
+  for (auto& x : addresses_in(list))
+    all.push_back(server_at(x, url_port));
+  require_one_scheme(all);
+  return all;
+}
+
+std::vector<server> servers_of(const context& x, const std::string& other_addresses) {
   // Earlier versions stored URLs without a port, and meant the usual one.
-  auto result =
-    other_address.empty() ? server_at(x.server, default_port) : server_at(other_address);
-  result.user = x.user;
-  result.password = x.password;
-  if (!x.ca_file.empty() || !x.cert_file.empty()) {
-    result.address.knows_server = false;
-    result.address.tls =
-      client_tls_settings(result.address.tls.enabled, x.ca_file, x.cert_file, x.key_file);
+  auto all =
+    other_addresses.empty() ? servers_at(x.server, default_port) : servers_at(other_addresses);
+  for (auto& result : all) {
+    result.user = x.user;
+    result.password = x.password;
+    if (!x.ca_file.empty() || !x.cert_file.empty()) {
+      result.address.knows_server = false;
+      result.address.tls =
+        client_tls_settings(result.address.tls.enabled, x.ca_file, x.cert_file, x.key_file);
+    }
+    if (!x.user.empty())
+      result.authorization.clear();
   }
-  if (!x.user.empty())
-    result.authorization.clear();
-  return result;
+  return all;
+}
+
+std::string with_port(const std::string& text) {
+  auto port = ':' + std::to_string(parse_server(text).address.port);
+  auto scheme = text.find("://");
+  auto path = scheme == text.npos ? scheme : text.find('/', scheme + 3);
+  auto place = text.substr(0, path);
+  if (scheme == text.npos || place.ends_with(port))
+    return text;
+  return place + port + (path == text.npos ? "" : text.substr(path));
 }
 
 } // namespace
+
+bool server::read_credential() {
+  try {
+    auto now = data_dir ? local_authorization(address, *data_dir) : authorization;
+    return std::exchange(authorization, now) != now;
+  } catch (const std::runtime_error&) {
+    return false; // without authentication, the node accepts requests anyway
+  }
+}
 
 server parse_server(const std::string& text, std::uint16_t url_port) {
   auto x = split_url(text);
@@ -101,17 +145,18 @@ server parse_server(const std::string& text, std::uint16_t url_port) {
   return result;
 }
 
-std::string with_port(const std::string& text) {
-  auto port = ':' + std::to_string(parse_server(text).address.port);
-  auto scheme = text.find("://");
-  auto path = scheme == text.npos ? scheme : text.find('/', scheme + 3);
-  auto place = text.substr(0, path);
-  if (scheme == text.npos || place.ends_with(port))
-    return text;
-  return place + port + (path == text.npos ? "" : text.substr(path));
+std::string with_ports(const std::string& list) {
+  std::vector<server> servers;
+  std::vector<std::string> addresses;
+  for (auto& x : addresses_in(list)) {
+    servers.push_back(parse_server(x));
+    addresses.push_back(with_port(x));
+  }
+  require_one_scheme(servers);
+  return join_list(addresses, ",");
 }
 
-server choose_server(const parsed& options, const contexts& known) {
+std::vector<server> choose_servers(const parsed& options, const contexts& known) {
   auto address = value_of(options, "--server");
   auto name = value_of(options, "--context");
   if (auto port = value_of(options, "--port"); !port.empty()) {
@@ -122,13 +167,13 @@ server choose_server(const parsed& options, const contexts& known) {
     if (!port_in(port))
       throw failure("--port can't be " + in_quotes(port) + ", expected a number up to 65535",
                     exit_status::wrong_usage);
-    return local_server(port_in(port));
+    return {local_server(port_in(port))};
   }
   if (name.empty() && address.empty())
     name = known.current;
   if (!name.empty() && name != local_context)
-    return server_of(known.find(name), address);
-  return address.empty() ? local_server({}) : server_at(address);
+    return servers_of(known.find(name), address);
+  return address.empty() ? std::vector{local_server({})} : servers_at(address);
 }
 
 } // namespace nacre::cli

@@ -1,6 +1,9 @@
 #pragma once
 
+#include <filesystem>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "cli/contexts.hpp"
 #include "cli/parse.hpp"
@@ -20,17 +23,26 @@ struct server {
   std::string password = {};
   /// Why this may be the wrong node, as a note for the user. Usually empty.
   std::string doubt = {};
+  /// Only for a node on this machine: see `local_authorization`.
+  std::optional<std::filesystem::path> data_dir = {};
+
+  /// Host and port, for messages.
+  std::string name() const { return address.host + ':' + std::to_string(address.port); }
+
+  /// Reads the secret of a node on this machine, which changes with each start.
+  /// @returns whether `authorization` has changed
+  bool read_credential();
 };
 
 /// Reads `HOST`, `HOST:PORT` or a URL. @throws failure
 /// @param url_port the port of a URL without one. 0: that of its scheme
 server parse_server(const std::string& text, std::uint16_t url_port = 0);
 
-/// Adds its port to a URL without one. @throws failure
-std::string with_port(const std::string& text);
+/// Adds the port to each URL of a list that has none. @throws failure
+std::string with_ports(const std::string& list);
 
-/// The server in the options of a command, in its context, or the node on this machine.
-/// @throws failure
-server choose_server(const parsed& options, const contexts& known);
+/// The servers in the options of a command, in its context, or the node on this machine. Never
+/// empty. @throws failure
+std::vector<server> choose_servers(const parsed& options, const contexts& known);
 
 } // namespace nacre::cli

@@ -152,6 +152,7 @@ std::chrono::milliseconds interval_in(const std::string& text) {
 }
 
 void show_top(call& c) {
+  c.require_one_node();
   constexpr auto clear_screen = "\x1B[H\x1B[J";
   constexpr auto cut_lines = "\x1B[?7l", wrap_lines = "\x1B[?7h";
   auto interval = interval_in(c["--interval"]);

@@ -99,7 +99,7 @@ void change_password_here(call& c) {
   auto address = local_address(opts);
   auto secret = local_authorization(address, opts.data_dir);
   node_client node(
-    {.address = address, .context_path = opts.http.context_path, .authorization = secret},
+    {{.address = address, .context_path = opts.http.context_path, .authorization = secret}},
     c.timeout());
   auto password = read_new_password(c);
   if (c["USER"] == admin_name && create_admin(node, secret.substr(secret.rfind(' ') + 1), password))

@@ -6,6 +6,8 @@ namespace nacre::phrases {
 
 inline constexpr auto no_login = "user not found!";
 inline constexpr auto no_login_v3 = "User not found!";
+inline constexpr auto token_invalid = "token invalid!";
+inline constexpr auto token_expired = "token expired!";
 inline constexpr auto no_permission = "authorization failed!";
 inline constexpr auto cas_failed = "Cas publish fail, server md5 may have changed.";
 inline constexpr auto config_changed = "the configuration has another md5";

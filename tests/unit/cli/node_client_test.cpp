@@ -21,6 +21,24 @@ exit_status status_after(const http_answer& answer, const words& line) {
   }
 }
 
+/// A node with this status for its readiness, and another one for all other requests.
+mock_node node_with(unsigned readiness, unsigned others) {
+  return mock_node([=](std::string_view target) {
+    return http_answer{target.ends_with("/readiness") ? readiness : others, R"({"done":true})"};
+  });
+}
+
+cli::node_client client_of(std::initializer_list<std::string> addresses) {
+  std::vector<cli::server> all;
+  for (auto& x : addresses)
+    all.push_back(cli::parse_server(x));
+  return {all, std::chrono::seconds(60)};
+}
+
+std::ptrdiff_t changes_at(const mock_node& node) {
+  return std::ranges::count(node.requests(), "/nacre/change");
+}
+
 } // namespace
 
 TEST_CASE("the status 200 of a proxy confirms no change") {
@@ -84,6 +102,69 @@ TEST_CASE("a write that a proxy has given up on may still take effect") {
                       "late; a write may still take effect");
     CHECK_THROWS_WITH(run_command(node, {"configs", "get", "a"}), "late");
   }
+}
+
+TEST_CASE("of several nodes, commands use the first one that is ready") {
+  collected_errors errors;
+  auto stopped = node_with(200, 200).address();
+  auto drained = node_with(500, 200), ready = node_with(200, 200);
+  client_of({stopped, drained.address(), ready.address()}).send("POST", "/nacre/change");
+  CHECK(changes_at(ready) == 1);
+  CHECK(errors.text().find(stopped + " can't be reached") != std::string::npos);
+  // The status of a cluster matters most when no node is ready.
+  client_of({stopped, drained.address()}).send("POST", "/nacre/change");
+  CHECK(changes_at(drained) == 1);
+  CHECK_THROWS_AS(client_of({stopped, stopped}).get("/nacre/read"), cli::failure);
+}
+
+TEST_CASE("a request only goes to another node if it can't have changed anything") {
+  collected_errors errors;
+  auto failing = node_with(200, 503), working = node_with(200, 200);
+  auto client = [&] { return client_of({failing.address(), working.address()}); };
+  CHECK_NOTHROW(client().get("/nacre/read"));
+  CHECK_NOTHROW(client().send("PUT", "/nacre/dry-run", {{"preview", "true"}}));
+  CHECK_THROWS_AS(client().send("POST", "/nacre/change"), cli::server_failure);
+  CHECK(changes_at(failing) == 1);
+  CHECK(changes_at(working) == 0);
+
+  std::optional<mock_node> first(std::in_place, [](auto) { return http_answer{200, "{}"}; });
+  auto moving = client_of({first->address(), working.address()});
+  moving.get("/nacre/read");
+  first.reset();
+  moving.send("POST", "/nacre/change");
+  CHECK(changes_at(working) == 1);
+}
+
+TEST_CASE("a command logs in again if its token has expired, but not for a missing permission") {
+  for (std::string reason : {"token expired!", "authorization failed!"}) {
+    int requests = 0;
+    mock_node node([&](std::string_view target) {
+      return target.ends_with("/login") ? http_answer{200, R"({"accessToken":"t"})"}
+             : ++requests == 1          ? http_answer{403, R"({"message":")" + reason + "\"}"}
+                                        : http_answer{200, "{}"};
+    });
+    auto server = cli::parse_server(node.address());
+    server.user = "ann";
+    cli::node_client client({server}, std::chrono::seconds(60));
+    if (reason == "token expired!")
+      CHECK_NOTHROW(client.get("/nacre/read"));
+    else
+      CHECK_THROWS_AS(client.get("/nacre/read"), cli::not_permitted);
+  }
+}
+
+TEST_CASE("commands about one node refuse a list") {
+  static const auto table = cli::all_commands([](cli::command_table&) {});
+  auto node = node_with(200, 200);
+  for (auto line : {words{"drain"}, words{"actors", "7", "--restart"}, words{"top"},
+                    words{"limits"}, words{"connections"}, words{"connections", "move", "1"}}) {
+    line.insert(line.end(), {"--server", node.address() + ',' + node.address()});
+    std::ostringstream out;
+    auto* what = cli::find_command(table, line);
+    cli::call one(table, cli::parse(*what, line), out);
+    CHECK_THROWS_AS(what->run(one), cli::failure);
+  }
+  CHECK(node.requests().empty());
 }
 
 TEST_SUITE_END();

@@ -31,28 +31,28 @@ TEST_CASE("a server is a host, a host with a port or a URL") {
 TEST_CASE("a URL without a port has that of its scheme") {
   CHECK(parts_of("https://node1") == "https node1 443 /nacos");
   CHECK(parts_of("http://[::1]/registry") == "http ::1 80 /registry");
-  CHECK(with_port("https://node1/registry/") == "https://node1:443/registry/");
-  CHECK(with_port("http://node1:80") == "http://node1:80");
-  CHECK(with_port("node1") == "node1");
+  CHECK(with_ports("https://node1/registry/") == "https://node1:443/registry/");
+  CHECK(with_ports("http://node1:80") == "http://node1:80");
+  CHECK(with_ports("node1") == "node1");
   // As versions stored it that used the port of nacre.
   contexts known{"old", {{"old", "https://node1"}}};
-  CHECK(choose_server({}, known).address.port == 8848);
+  CHECK(choose_servers({}, known).front().address.port == 8848);
 }
 
 TEST_CASE("--port names a node on this machine, whatever context is in use") {
   contexts known{"other", {{"other", "node1"}}};
-  auto address = choose_server({nullptr, {{"--port", "18400"}}}, known).address;
+  auto address = choose_servers({nullptr, {{"--port", "18400"}}}, known).front().address;
   CHECK(address.host == "127.0.0.1");
   CHECK(address.port == 18400);
   for (auto& [option, value] :
        std::map<std::string, std::string>{{"--server", "node1"}, {"--context", "other"}})
-    CHECK_THROWS_AS(choose_server({nullptr, {{"--port", "1"}, {option, value}}}, known), failure);
-  CHECK_THROWS_AS(choose_server({nullptr, {{"--port", "x"}}}, known), failure);
+    CHECK_THROWS_AS(choose_servers({nullptr, {{"--port", "1"}, {option, value}}}, known), failure);
+  CHECK_THROWS_AS(choose_servers({nullptr, {{"--port", "x"}}}, known), failure);
 }
 
 TEST_CASE("a context shows its own certificate to the server") {
   contexts known{"a", {{"a", "https://node1", "", "", "/ca.pem", "/cert.pem", "/key.pem"}}};
-  auto address = choose_server({}, known).address;
+  auto address = choose_servers({}, known).front().address;
   CHECK(address.tls.certificate == "/cert.pem");
   CHECK(address.tls.key == "/key.pem");
   CHECK_FALSE(address.knows_server);
@@ -63,6 +63,20 @@ TEST_CASE("other texts are no servers") {
                      "user:secret@node1", "user@node1", "a b"}) {
     CAPTURE(text);
     CHECK_THROWS_AS(parse_server(text), failure);
+  }
+}
+
+TEST_CASE("--server and contexts take several addresses") {
+  contexts known{"a", {{"a", with_ports("https://node1, https://node2:8848,"), "ann"}}};
+  CHECK(known.all[0].server == "https://node1:443,https://node2:8848");
+  auto all = choose_servers({}, known);
+  REQUIRE(all.size() == 2);
+  CHECK(all[1].name() == "node2:8848");
+  CHECK(all[1].user == "ann");
+  CHECK(choose_servers({nullptr, {{"--server", "a,[::2]:1,c"}}}, known).size() == 3);
+  for (auto* list : {",", "a,b c", "https://a,b"}) {
+    CHECK_THROWS_AS(choose_servers({nullptr, {{"--server", list}}}, known), failure);
+    CHECK_THROWS_AS(with_ports(list), failure);
   }
 }
 
