@@ -38,6 +38,12 @@ bool moving_clients::note_if_stopped(const std::string& node, const json_value& 
   return false;
 }
 
+void moving_clients::note_ignored(const std::string& node, std::chrono::milliseconds left,
+                                  time_point now) {
+  if (silent_.contains(node))
+    note(node, "is down", now + left);
+}
+
 bool moving_clients::note_answer(const std::string& node, const json_value& trace, time_point now) {
   if (!trace["moveMs"]) // an older release
     return !silent_.contains(node);

@@ -25,6 +25,10 @@ public:
   /// Whether the trace reports that this other node has stopped, so that it has no subscribers.
   bool note_if_stopped(const std::string& node, const json_value& trace, time_point now);
 
+  /// The same for a node that the operator wants to treat as stopped.
+  /// @param left how much longer its clients may need
+  void note_ignored(const std::string& node, std::chrono::milliseconds left, time_point now);
+
   /// The node has answered. @returns false if its earlier subscribers stay unknown
   bool note_answer(const std::string& node, const json_value& trace, time_point now);
 

@@ -1,5 +1,6 @@
 #include "cli/offline_wait.hpp"
 
+#include <algorithm>
 #include <iostream>
 
 #include "cli/progress.hpp"
@@ -13,13 +14,20 @@ namespace nacre::cli {
 offline_wait::offline_wait(call& c, const json_value& preview) try : call_(c) {
   // A node needs several seconds to report that another one is silent.
   c.node().raise_timeout(std::chrono::seconds(10));
+  // If the asked node falls silent, there must be time left to ask another one.
+  if (c.node().has_several_nodes())
+    c.node().limit_timeout(std::chrono::seconds(15));
   for (auto& x : preview["services"].elements()) {
     json_answer traces(traces_of(x));
-    watches_[service_name(x)].expect(answers_of_nodes(traces.root(), c.node().name()),
-                                     std::chrono::steady_clock::now());
+    watch_of(x).expect(answers_of_nodes(traces.root(), c.node().name()),
+                       std::chrono::steady_clock::now());
   }
 } catch (const failure& x) {
   throw failure(std::string(x.what()) + "; nothing was changed", x.status());
+}
+
+offline_watch& offline_wait::watch_of(const json_value& service) {
+  return watches_.try_emplace(service_name(service), call_.has("--ignore-down")).first->second;
 }
 
 std::string offline_wait::traces_of(const json_value& service) {
@@ -32,7 +40,7 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
   std::vector<std::string> instances;
   for (auto& x : service["instances"].elements())
     instances.push_back(cell(x));
-  auto& watch = watches_[service_name(service)];
+  auto& watch = watch_of(service);
   auto now = std::chrono::steady_clock::now();
   std::string json;
   try {
@@ -43,9 +51,13 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
   auto lines =
     watch.missing(answers_of_nodes(json_answer(json).root(), call_.node().name()), instances, now);
   if (watch.has_ended())
-    throw failure("the override in " + printable(service_name(service))
-                    + " has expired or was changed; the instance is no longer offline",
-                  exit_status::unhealthy);
+    throw override_failure("override-ended",
+                           "the override in " + printable(service_name(service))
+                             + " has expired or was changed; the instance is no longer offline");
+  for (auto& node : watch.down_nodes())
+    if (call_.has("--ignore-down") && ignored_.insert(node).second)
+      std::cerr << "Ignored: " << printable(node)
+                << " is down. Subscribers that still use it keep their lists.\n";
   return lines;
 }
 
@@ -81,6 +93,9 @@ std::vector<std::string> offline_wait::await_subscribers(const json_value& chang
     for (auto& line : missing)
       lines.push_back(line
                       + (watches_.size() > 1 ? ", in " + printable(service_name(service)) : ""));
+  lacks_only_down_nodes_ = !call_.has("--ignore-down") && std::ranges::all_of(open, [&](auto& x) {
+    return x.second.size() == watch_of(x.first).down_nodes().size();
+  });
   return lines;
 }
 
@@ -97,8 +112,9 @@ void offline_wait::finish(const json_value& change, override_guard* guard) {
   for (auto& line : missing)
     std::cerr << line << '\n';
   if (!missing.empty())
-    throw failure("not all subscribers have confirmed the new list; the instance stays offline",
-                  exit_status::unhealthy);
+    throw override_failure(
+      lacks_only_down_nodes_ ? "node-down" : "unconfirmed",
+      "not all subscribers have confirmed the new list; the instance stays offline");
   std::cerr << (confirmed == 0 ? "All nodes have the new list. There are no subscribers."
                 : confirmed == 1
                   ? "The only subscriber has the new list."

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 
 #include "cli/offline_watch.hpp"
@@ -20,6 +21,7 @@ public:
   void finish(const json_value& change, override_guard* guard);
 
 private:
+  offline_watch& watch_of(const json_value& service);
   std::string traces_of(const json_value& service);
   std::vector<std::string> missing_in(const json_value& service);
   /// @returns a line for each node or subscriber that has not confirmed in time
@@ -27,6 +29,9 @@ private:
 
   call& call_;
   std::map<std::string, offline_watch> watches_;
+  /// The nodes that the output has named as ignored.
+  std::set<std::string> ignored_;
+  bool lacks_only_down_nodes_ = false;
 };
 
 } // namespace nacre::cli

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <optional>
 
 #include "cli/traces.hpp"
 #include "cli/units.hpp"
@@ -33,6 +34,21 @@ std::vector<json_value> lists_of(const json_value& subscriber) {
 
 std::pair<std::string, std::string> key_of(const json_value& subscriber, const json_value& list) {
   return {cell(subscriber["client"]), std::string(list["clusters"].string().value_or(""))};
+}
+
+/// If most nodes call this one `DOWN`: how much longer its clients may need to move.
+std::optional<std::chrono::milliseconds> time_left_if_down(const std::string& node,
+                                                           const std::vector<node_answer>& traces) {
+  std::size_t votes = 0;
+  std::int64_t left_ms = 0;
+  for (auto& voter : traces)
+    for (auto& x : voter.answer["down"].elements())
+      if (x["node"].string() == node) {
+        ++votes;
+        left_ms = std::max(left_ms, integer(x["remainingMs"]));
+      }
+  return votes * 2 > traces.size() ? std::optional(std::chrono::milliseconds(left_ms))
+                                   : std::nullopt;
 }
 
 } // namespace
@@ -108,7 +124,20 @@ std::string offline_watch::note_node(const node_answer& node, bool has_override,
     return has_override ? "" : "Late: " + node.node + " (lacks the override)";
   bool is_silent = !node.problem.empty() && node.status == 0;
   return "Unknown: " + node.node + " (" + why + ')'
-         + (is_silent ? ". Bring it back, stop it, or remove it from the member list" : "");
+         + (is_silent ? ". Bring it back, or use --ignore-down if it has no clients any more" : "");
+}
+
+bool offline_watch::is_gone(const std::string& node, const std::vector<node_answer>& traces,
+                            time_point now) {
+  if (moving_.note_if_stopped(node, traces[0].answer, now))
+    return true;
+  auto left = time_left_if_down(node, traces);
+  if (!left)
+    return false;
+  down_.insert(node);
+  if (ignores_down_)
+    moving_.note_ignored(node, *left, now);
+  return ignores_down_;
 }
 
 std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& traces,
@@ -121,8 +150,9 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
   // A short-lived subscriber that never had the instance must not fail the command.
   bool skips_subscribers = has_only_moving_left_ && !moving_.awaited(now).empty();
   has_ended_ = true;
+  down_.clear();
   for (auto& node : traces) {
-    if (!node.problem.empty() && moving_.note_if_stopped(node.node, traces[0].answer, now)) {
+    if (!node.problem.empty() && is_gone(node.node, traces, now)) {
       applied_since_.erase(node.node);
       continue;
     }

@@ -16,6 +16,9 @@ class offline_watch {
 public:
   using time_point = moving_clients::time_point;
 
+  /// @param ignores_down nodes that most others call `DOWN` count like stopped ones
+  explicit offline_watch(bool ignores_down = false) : ignores_down_(ignores_down) {}
+
   /// Notes the subscribers before the change, as one that moves is briefly on no node.
   void expect(const std::vector<node_answer>& traces, time_point now = {});
 
@@ -32,6 +35,8 @@ public:
   /// Whether all nodes have answered, and none has the override.
   bool has_ended() const { return has_ended_; }
   bool has_empty_list() const { return has_empty_list_; }
+  /// The nodes that most others call `DOWN` in the latest traces.
+  const std::set<std::string>& down_nodes() const { return down_; }
 
 private:
   /// A client id, and for a client that polls the clusters of one of its lists.
@@ -62,6 +67,11 @@ private:
   std::string note_node(const node_answer& node, bool has_override, time_point now);
   void add_missing_subscribers(std::vector<std::string>& lines);
 
+  /// Whether a node that hasn't answered has no subscribers to wait for.
+  bool is_gone(const std::string& node, const std::vector<node_answer>& traces, time_point now);
+
+  bool ignores_down_;
+  std::set<std::string> down_;
   std::map<std::pair<std::string, std::string>, application> applications_;
   /// By node: the first revision that was seen with the override.
   std::map<std::string, std::int64_t> applied_since_;

@@ -10,6 +10,7 @@
 #include "cli/service_name.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "protocol/text/json_writer.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
@@ -101,29 +102,58 @@ bool stops_calls(const fields& parameters) {
 }
 
 /// Looks at the effect first, and asks if no instance or no end would be left.
-void change(call& c, const std::string& method, fields parameters, const remark& more = {}) {
-  auto preview = !c.has("--yes") || c.has("--wait") ? preview_of(c, method, parameters) : "";
-  json_answer expected(preview);
+/// @param json set to the node's latest answer, also if this fails later
+void apply_change(call& c, const std::string& method, const fields& parameters, const remark& more,
+                  std::string& json) {
+  if (!c.has("--yes") || c.has("--wait"))
+    json = preview_of(c, method, parameters);
+  json_answer expected(json);
   if (!c.has("--yes")) {
     confirm_emptied_services(expected.root());
     if (auto end = removed_end(expected.root()); end != 0)
       confirm_on_terminal("The existing override expires at " + time_text(end)
                           + ". Without --for, it will not expire.\nContinue?");
   }
+  bool is_guarded = !c.has("--yes") && stops_calls(parameters);
   std::optional<offline_wait> wait;
   if (c.has("--wait"))
     wait.emplace(c, expected.root());
-  auto json = c.node().send(method, overrides_path, parameters);
+  // Reading the subscribers takes long enough for a parallel command to make its change.
+  if (wait && is_guarded) {
+    json = preview_of(c, method, parameters);
+    require_same_instances(expected.root(), json_answer(json).root());
+  }
+  json = c.node().send(method, overrides_path, parameters);
   json_answer answer(json);
   if (answer.root()["services"].size() == 0)
     c.require_namespace();
   std::optional<override_guard> guard;
-  if (!c.has("--yes") && stops_calls(parameters))
+  if (is_guarded)
     guard.emplace(c, expected.root(), parameters, answer.root());
-  c.show(json, summary_of(answer.root()) + more.about(answer.root()));
+  if (c["--output"] != "json")
+    c.show(json, summary_of(answer.root()) + more.about(answer.root()));
   c.out.flush();
   if (wait)
     wait->finish(answer.root(), guard ? &*guard : nullptr);
+}
+
+/// Adds the field `failure` to a JSON object.
+std::string with_failure(const std::string& json, const override_failure& x) {
+  json_writer out;
+  out.begin_object().field("reason", x.reason).field("message", x.what()).end_object();
+  return json.substr(0, json.rfind('}')) + R"(,"failure":)" + out.take() + '}';
+}
+
+void change(call& c, const std::string& method, const fields& parameters, const remark& more = {}) {
+  // JSON is printed at the end, so that one object has the change and its result.
+  std::string json;
+  try {
+    apply_change(c, method, parameters, more, json);
+  } catch (const override_failure& x) {
+    c.show(with_failure(json, x), "");
+    throw;
+  }
+  c.show(json, "");
 }
 
 void set(call& c, const target& x, const std::string& field, const std::string& value,
@@ -134,10 +164,14 @@ void set(call& c, const target& x, const std::string& field, const std::string& 
                                        {field, value},
                                        {"reason", c["--reason"]},
                                        {"for", c["--for"]}});
-  change(c, "PUT", std::move(parameters), more);
+  change(c, "PUT", parameters, more);
 }
 
-void take_offline(call& c) { set(c, target_of(c, false), "enabled", "false"); }
+void take_offline(call& c) {
+  if (c.has("--ignore-down") && !c.has("--wait"))
+    throw failure("--ignore-down needs --wait", exit_status::wrong_usage);
+  set(c, target_of(c, false), "enabled", "false");
+}
 
 /// Not a whole command: without all options of this call, it would clear another override.
 std::string how_to_clear() { return "To clear it, use the option --clear of nacre overrides.\n"; }
@@ -161,7 +195,7 @@ void set_weight(call& c) {
 void clear_overrides(call& c) {
   auto parameters = c.has("SERVICE") ? c.admin_service() : everywhere_in(c);
   parameters.emplace_back("instance", c["--clear"]);
-  change(c, "DELETE", std::move(parameters));
+  change(c, "DELETE", parameters);
 }
 
 void list_overrides(call& c) {
@@ -209,6 +243,9 @@ void add_override_commands(command_table& table) {
                              "Wait until all subscribers have confirmed the new list. After "
                              "--timeout (default: 120), name the late ones and exit with status "
                              "10."});
+  offline_options.push_back({"--ignore-down", "",
+                             "With --wait, treat a node that most nodes call DOWN as stopped. If "
+                             "it is only cut off from them, its subscribers keep the instance."});
   table.push_back(
     {.subject = subject,
      .name = "offline",

@@ -6,6 +6,7 @@
 #include "cli/service_name.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "protocol/text/json_writer.hpp"
 
 namespace nacre::cli {
 
@@ -18,13 +19,59 @@ std::map<std::string, json_value> services_by_name(const json_value& answer) {
   return all;
 }
 
-void undo_service(call& c, const json_value& service) {
-  for (auto& step : service["undo"].elements()) {
-    fields parameters = {{"namespaceId", cell(service["namespaceId"])},
-                         {"service", std::string(service["service"].string().value_or(""))}};
-    for (auto& [key, value] : step.members())
-      parameters.emplace_back(key, value.scalar_text().value_or(""));
-    c.node().send(step["enabled"] ? "PUT" : "DELETE", overrides_path, parameters);
+std::set<std::string> emptied_since(const std::map<std::string, json_value>& expected,
+                                    const std::map<std::string, json_value>& now) {
+  std::set<std::string> emptied;
+  for (auto& [name, x] : now)
+    // Once no instance is usable, unhealthy ones count as available.
+    for (auto* count : {"availableAfter", "usableAfter"})
+      if (auto known = expected.find(name);
+          known != expected.end() && integer(known->second[count]) > 0 && integer(x[count]) == 0)
+        emptied.insert(name);
+  return emptied;
+}
+
+override_failure loss_in(const std::set<std::string>& emptied, const char* reason,
+                         const std::string& result) {
+  return {reason,
+          printable(*emptied.begin()) + " has lost its other instances in the meantime; " + result};
+}
+
+/// The parameters of the requests that restore the earlier overrides.
+std::vector<fields> undo_steps(const std::vector<json_value>& services) {
+  std::vector<fields> steps;
+  for (auto& service : services)
+    for (auto& step : service["undo"].elements()) {
+      steps.push_back({{"namespaceId", cell(service["namespaceId"])},
+                       {"service", std::string(service["service"].string().value_or(""))}});
+      for (auto& [key, value] : step.members())
+        steps.back().emplace_back(key, value.scalar_text().value_or(""));
+    }
+  return steps;
+}
+
+/// Nodes hide the loss of a last instance only for a moment, which is too short for one request per
+/// service. @param scope the parameters of the change
+void undo_together(call& c, fields scope, const std::vector<fields>& steps) {
+  std::erase_if(scope, [](auto& x) {
+    return x.first != "service" && x.first != "everywhere" && x.first != "namespaceId"
+           && x.first != "groupName";
+  });
+  json_writer body;
+  body.begin_array();
+  for (auto& step : steps) {
+    body.begin_object();
+    for (auto& [key, value] : step)
+      body.field(key, value);
+    body.end_object();
+  }
+  c.node().send("POST", std::string(overrides_path) + "/undo", scope, body.end_array().take());
+}
+
+void undo_singly(call& c, const std::vector<fields>& steps) {
+  for (auto& step : steps) {
+    bool had_override = std::ranges::any_of(step, [](auto& x) { return x.first == "enabled"; });
+    c.node().send(had_override ? "PUT" : "DELETE", overrides_path, step);
   }
 }
 
@@ -43,6 +90,12 @@ void confirm_emptied_services(const json_value& preview) {
   if (!names.empty())
     confirm(names + " would have no available instance.\nContinue?",
             names + " would have no available instance; use --yes if you want this");
+}
+
+void require_same_instances(const json_value& earlier, const json_value& now) {
+  auto emptied = emptied_since(services_by_name(earlier), services_by_name(now));
+  if (!emptied.empty())
+    throw loss_in(emptied, "undone", "nothing was changed");
 }
 
 override_guard::override_guard(call& c, const json_value& preview, const fields& parameters,
@@ -65,44 +118,42 @@ void override_guard::try_to_check() {
 
 void override_guard::judge(const json_value& now) {
   auto services = services_by_name(now);
-  std::set<std::string> emptied;
-  for (auto& [name, x] : services) {
+  for (auto& [name, x] : services)
     set_at_.try_emplace(name, integer(x["setAt"]));
-    // Once no instance is usable, unhealthy ones count as available.
-    for (auto* count : {"availableAfter", "usableAfter"})
-      if (integer(expected_[name][count]) > 0 && integer(x[count]) == 0)
-        emptied.insert(name);
-  }
-  if (!emptied.empty())
-    throw failure(printable(*emptied.begin()) + " has lost its other instances in the meantime; "
-                    + undo(services, emptied),
-                  exit_status::unhealthy);
+  if (auto emptied = emptied_since(expected_, services); !emptied.empty())
+    throw undo(services, emptied);
 }
 
-std::string override_guard::undo(const by_service& now, const std::set<std::string>& urgent) {
+override_failure override_guard::undo(const by_service& now, const std::set<std::string>& urgent) {
   auto services = answer_["services"].elements();
   if (!std::ranges::all_of(services, [](auto& x) { return x["undo"].is_array(); }))
-    return "this node's release can't undo the change";
+    return loss_in(urgent, "not-undone", "this node's release can't undo the change");
   auto replaced = std::erase_if(services, [&](auto& x) {
     auto known = now.find(service_name(x));
     return known != now.end() && integer(known->second["setAt"]) != set_at_[known->first];
   });
   std::stable_partition(services.begin(), services.end(),
                         [&](auto& x) { return urgent.contains(service_name(x)); });
+  auto steps = undo_steps(services);
   try {
-    for (auto& x : services)
-      undo_service(call_, x);
-  } catch (const failure& x) {
-    return std::string("the change can't be undone: ") + x.what();
+    undo_together(call_, parameters_, steps);
+  } catch (const failure&) {
+    // An earlier release lacks that call, or there are too many steps. Repeating one does no harm.
+    try {
+      undo_singly(call_, steps);
+    } catch (const failure& x) {
+      return loss_in(urgent, "not-undone", std::string("the change can't be undone: ") + x.what());
+    }
   }
   if (replaced > 0)
-    return "overrides that were changed since then stay";
+    return loss_in(urgent, "not-undone", "overrides that were changed since then stay");
   bool was_unused = std::ranges::any_of(services, [&](auto& x) {
     return urgent.contains(service_name(x))
            && integer(x["availableBefore"]) == integer(x["availableAfter"]);
   });
-  return was_unused ? "the instance got no calls before this command either, and stays so"
-                    : "the change was undone";
+  return loss_in(urgent, "undone",
+                 was_unused ? "the instance got no calls before this command either, and stays so"
+                            : "the change was undone");
 }
 
 } // namespace nacre::cli

@@ -11,11 +11,24 @@ namespace nacre::cli {
 
 inline constexpr auto overrides_path = "/nacre/admin/overrides";
 
+/// Ends a command with status 10.
+class override_failure : public failure {
+public:
+  override_failure(const char* why, const std::string& text)
+    : failure(text, exit_status::unhealthy), reason(why) {}
+
+  /// For scripts, which depend on these words.
+  const char* reason;
+};
+
 /// Returns the result of a dry run.
 std::string preview_of(call& c, const std::string& method, fields parameters);
 
 /// Asks for confirmation if a service would lose its last available instance.
 void confirm_emptied_services(const json_value& preview);
+
+/// Fails if a service has lost its other instances since the first of two previews.
+void require_same_instances(const json_value& earlier, const json_value& now);
 
 /// Undoes a change and fails if a service has lost its other instances since the preview. This
 /// happens with parallel commands, because each expects the other instances to remain. A node
@@ -36,8 +49,8 @@ private:
   using by_service = std::map<std::string, json_value>;
 
   void judge(const json_value& now);
-  /// @returns the result, as a text for the error message
-  std::string undo(const by_service& now, const std::set<std::string>& urgent);
+  /// @returns the failure that reports the result
+  override_failure undo(const by_service& now, const std::set<std::string>& urgent);
 
   call& call_;
   by_service expected_;

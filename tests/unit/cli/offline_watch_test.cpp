@@ -69,7 +69,8 @@ TEST_CASE("a subscriber that polls several nodes needs the list from one") {
 
 TEST_CASE("a node is not done if it is silent, or only has an earlier override") {
   CHECK(watched("").missing("", "", 2, "no answer")
-        == "Unknown: n2 (no answer). Bring it back, stop it, or remove it from the member list;");
+        == "Unknown: n2 (no answer). Bring it back, or use --ignore-down if it has no clients "
+           "any more;");
   CHECK(watched("A").missing("", "A", 1) == "Late: n2 (lacks the override);Late: shop at h;");
 }
 
@@ -121,7 +122,7 @@ struct two_nodes {
   }
 
   std::string problem;
-  cli::offline_watch watch = {};
+  cli::offline_watch watch{};
 };
 
 } // namespace
@@ -201,6 +202,27 @@ TEST_CASE("an override has not ended just because the nodes are starting") {
   CHECK_FALSE(watch.has_ended());
   watch.missing({{"n", json_answer(R"({"commit":5})").root()}}, {"i"});
   CHECK(watch.has_ended());
+}
+
+TEST_CASE("on request, a node that most nodes call down counts like a stopped one") {
+  auto missing = [](cli::offline_watch& watch, int after_s, int votes, int remaining_s) {
+    json_answer down(R"({"down":[{"node":"n3","remainingMs":)" + std::to_string(remaining_s * 1'000)
+                     + "}]}");
+    json_answer up("{}");
+    std::vector<cli::node_answer> traces = {
+      {"n1", down.root()}, {"n2", (votes > 1 ? down : up).root()}, {"n3", {}, "not connected"}};
+    auto now = cli::offline_watch::time_point(std::chrono::seconds(1'000 + after_s));
+    if (after_s == 0)
+      watch.expect(traces, now);
+    auto lines = watch.missing(traces, {}, now);
+    return lines.empty() ? "" : lines.front();
+  };
+  cli::offline_watch strict, ignoring(true);
+  CHECK(missing(strict, 0, 2, 0).find("--ignore-down") != std::string::npos);
+  CHECK(strict.down_nodes() == std::set<std::string>{"n3"});
+  CHECK(missing(ignoring, 0, 1, 45).starts_with("Unknown: n3"));
+  CHECK(missing(ignoring, 1, 2, 44).starts_with("Waiting: n3 is down"));
+  CHECK(missing(ignoring, 45, 2, 0) == "");
 }
 
 TEST_SUITE_END();

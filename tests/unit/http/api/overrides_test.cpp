@@ -31,6 +31,19 @@ void register_persistent(http_node& node, const std::string& service, const std:
   node.settle();
 }
 
+reply undo(http_node& node, const std::string& scope, const std::string& steps) {
+  auto target = "/nacre/admin/overrides/undo?" + scope;
+  auto request = test::request_of(post, "POST", target);
+  request.content_type = "application/json";
+  request.body = steps;
+  return node.ask(request);
+}
+
+std::string undo_step(const std::string& service, const std::string& more = "") {
+  return R"({"namespaceId":"public","service":"DEFAULT_GROUP@@)" + service
+         + R"(","instance":"10.0.0.1:80","cluster":"DEFAULT")" + more + '}';
+}
+
 } // namespace
 
 TEST_CASE("an instance that is offline for a while comes back on time") {
@@ -251,6 +264,39 @@ TEST_CASE("the absence of an instance only counts after the warm-up") {
   CHECK(is_kept());
   node.advance(20s, 1s);
   CHECK_FALSE(is_kept());
+}
+
+TEST_CASE("one request undoes a change in several services") {
+  http_node node;
+  for (auto* service : {"cart", "shop"})
+    register_persistent(node, service, "10.0.0.1");
+  node.done(put, path + "everywhere=true&instance=10.0.0.1&enabled=false");
+  auto steps = '[' + undo_step("cart") + ',' + undo_step("gone") + ','
+               + undo_step("shop", R"(,"enabled":true,"weight":0.5,"reason":"new")") + ']';
+  CHECK(test::body_of(undo(node, "everywhere=true", steps)) == R"({"changed":2})");
+  CHECK(consumers_get(node, "cart") + consumers_get(node, "shop") == "10.0.0.110.0.0.1");
+  json_document listed(node.done(http_method::get, path));
+  auto left = listed.root()["overrides"].elements();
+  REQUIRE(left.size() == 1);
+  CHECK(left[0]["weight"].number() == 0.5);
+  CHECK(left[0]["reason"].string() == "new");
+}
+
+TEST_CASE("an undo changes nothing if one step is invalid, or outside of its scope") {
+  http_node node;
+  register_persistent(node, "shop", "10.0.0.1");
+  node.done(put, path + "service=shop&instance=10.0.0.1&enabled=false");
+  auto with = [](const std::string& step) { return '[' + undo_step("shop") + ',' + step + ']'; };
+  for (auto& x : std::vector<std::pair<std::string, std::string>>{
+         {"service=shop", with(undo_step("cart"))},
+         {"everywhere=true&namespaceId=test", with(undo_step("cart"))},
+         {"everywhere=true&groupName=pay", with(undo_step("cart"))},
+         {"everywhere=true", with(undo_step("cart", R"(,"enabled":true,"weight":-1)"))},
+         {"everywhere=true", with("1")},
+         {"everywhere=true", undo_step("shop")},
+         {"", with(undo_step("shop"))}})
+    CHECK_MESSAGE(undo(node, x.first, x.second).status == 400, x.first, x.second);
+  CHECK(consumers_get(node, "shop").empty());
 }
 
 TEST_SUITE_END();
