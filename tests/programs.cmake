@@ -136,6 +136,8 @@ add_program(deployment clients.sdks.deployment_test sdks TIMEOUT 1800)
 add_program(closing clients.sdks.closing_test sdks TIMEOUT 1800)
 add_program(ai clients.sdks.ai_test sdks TIMEOUT 900)
 add_program(rollouts system.publishing.applications_test sdks TIMEOUT 1800)
+add_program(deploy_spring clients.apps.deployment_test sdks TIMEOUT 2400 OPTIONS spring)
+add_program(deploy_dubbo clients.apps.deployment_test sdks TIMEOUT 1800 OPTIONS dubbo)
 add_program(java_configs clients.sdks.configs_test sdks TIMEOUT 900)
 if(TARGET grpc_echo_server)
   add_program(grpc_stacks clients.grpc.grpc_test sdks ALONE TIMEOUT 900

@@ -6,6 +6,7 @@ import signal
 import time
 
 from tests.clients.apps import stacks
+from tests.clients.apps.stacks import START_S
 from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.network import become_a_host
 from tests.harness.ports import PORTS
@@ -15,8 +16,6 @@ from tests.harness.report import Report
 
 # The time limit for a change to appear in the list, and to reach the consumer.
 SHORT_S = 5
-# A JVM that starts on a busy machine.
-START_S = 300
 # Until clients have found the node again: they try at growing pauses and register every 3 s.
 BACK_S = 10
 # How long calls are watched for what should not happen.
@@ -50,19 +49,6 @@ class Case:
         self.node.start(same_data=True, settings=settings)
         credential = self.node.data / "local-credential"
         self.node.token = credential.read_text().split()[-1]
-
-    def add_users(self):
-        """One for each kind of application, with just enough permissions."""
-
-        def post(path, **parameters):
-            status, text = self.node.request("POST", f"/nacos/v1/auth/{path}", **parameters)
-            check(status == 200, f"{path}: {status} {text}")
-
-        for user, permissions in self.stack.permissions.items():
-            post("users", username=user, password=stacks.PASSWORD)
-            post("roles", username=user, role=user)
-            for resource, action in permissions:
-                post("permissions", role=user, resource=f"public:{resource}", action=action)
 
     def start(self, provider, **options):
         if provider.process and provider.process.poll() is None:
@@ -132,7 +118,7 @@ def both_serve(case):
     "two providers and a consumer start, calls reach both"
     case.start_node()
     if case.stack.variant == "users":
-        case.add_users()
+        case.stack.add_users(case.node)
     start = time.monotonic()
     for provider in case.providers:
         case.start(provider)

@@ -14,9 +14,22 @@ from tests.harness.processes import PROCESSES
 HERE = pathlib.Path(__file__).resolve().parent
 GROUP = "DEFAULT_GROUP"
 PASSWORD = "stack-secret"
+# A JVM that starts on a busy machine.
+START_S = 300
 
 Service = collections.namedtuple("Service", "service group")
 Call = collections.namedtuple("Call", "at port text")
+
+
+def add_user(node, user, permissions):
+    def post(path, **parameters):
+        status, text = node.request("POST", f"/nacos/v1/auth/{path}", **parameters)
+        check(status == 200, f"{path}: {status} {text}")
+
+    post("users", username=user, password=PASSWORD)
+    post("roles", username=user, role=user)
+    for resource, action in permissions:
+        post("permissions", role=user, resource=f"public:{resource}", action=action)
 
 
 class Stack(Kit):
@@ -45,9 +58,16 @@ class Stack(Kit):
         defines = [f"-D{key}={value}" for key, value in properties.items()]
         return ["java", *thrift, *defines, "-cp", path, f"stack.{main}", *arguments]
 
+    def add_users(self, node):
+        """One for each kind of application, with just enough permissions."""
+        for user, permissions in self.permissions.items():
+            add_user(node, user, permissions)
+
 
 class Spring(Stack):
     language = "spring"
+    # With its cache, the load balancer notices each change only after up to 35 s.
+    has_cache = False
     services = [[Service("stack-provider", GROUP)]]
     permissions = {
         "provider": [("DEFAULT_GROUP:naming/stack-provider", "w")],
@@ -75,11 +95,11 @@ class Spring(Stack):
             "spring.application.name": f"stack-{role}",
             "spring.cloud.nacos.server-addr": address,
             "spring.cloud.nacos.discovery.ip": "127.0.0.1",
-            # Else each change is heard only when the load balancer's cache of 35 s has run out.
-            "spring.cloud.loadbalancer.cache.enabled": "false",
             "server.port": port,
             "spring.cloud.nacos.discovery.ephemeral": str(self.variant != "persistent").lower(),
         }
+        if not self.has_cache:
+            properties["spring.cloud.loadbalancer.cache.enabled"] = "false"
         if role == "configured":
             properties["spring.config.import"] = "nacos:app.yaml,optional:nacos:app-missing.yaml"
         else:
@@ -92,6 +112,10 @@ class Spring(Stack):
 
 class Spring2023(Spring):
     name = "spring 2023"
+
+
+class SpringWithCache(Spring2023):
+    has_cache = True
 
 
 class Spring2021(Spring):
@@ -202,7 +226,7 @@ class App:
         self.process = None
         folder.mkdir(parents=True)
 
-    def start(self, command):
+    def start(self, command, **process):
         self.process = PROCESSES.start(
             command,
             cwd=self.folder,
@@ -211,6 +235,7 @@ class App:
             stderr=self.log,
             text=True,
             encoding="utf-8",
+            **process,
         )
         threading.Thread(target=self.read, args=[self.process.stdout], daemon=True).start()
 
