@@ -20,7 +20,7 @@ namespace nacre {
 
 namespace {
 
-constexpr std::string_view expired = "token expired!";
+constexpr std::string_view expired = phrases::token_expired;
 
 /// How long another node's slow clock can keep an expired token valid. It covers all time zones.
 constexpr std::chrono::hours token_dispute_max{14};

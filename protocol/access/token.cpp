@@ -6,6 +6,7 @@
 
 #include "config/base64.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/json_writer.hpp"
 
@@ -13,7 +14,7 @@ namespace nacre {
 
 namespace {
 
-constexpr std::string_view malformed = "token invalid!";
+constexpr std::string_view malformed = phrases::token_invalid;
 
 std::optional<token_claims> read_claims(std::string_view json) {
   json_document document(json);
@@ -120,7 +121,7 @@ read_token(std::string_view token, const std::vector<std::string>& keys, std::in
   if (!claims)
     return malformed;
   if (claims->expires_s < now_s)
-    return "token expired!";
+    return phrases::token_expired;
   return std::move(*claims);
 }
 

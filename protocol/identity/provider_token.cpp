@@ -6,6 +6,7 @@
 #include "protocol/access/token.hpp"
 #include "protocol/identity/provider.hpp"
 #include "protocol/identity/provider_claims.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -14,7 +15,7 @@ using namespace std::string_view_literals;
 
 namespace {
 
-constexpr std::string_view invalid_provider_token = "token invalid!";
+constexpr std::string_view invalid_provider_token = phrases::token_invalid;
 constexpr std::size_t provider_token_bytes_max = 32 * 1024;
 /// The provider's clock may be this far ahead.
 constexpr std::int64_t provider_clock_lead_s = 60;
@@ -57,7 +58,7 @@ std::string_view check_provider_claims(const json_value& claims, const oidc_opti
   if (!is_for_client(claims, opts, use.what))
     return "token has another audience";
   if (*expires < now_s)
-    return "token expired!";
+    return phrases::token_expired;
   if (std::max(*issued, time_claim(claims["nbf"]).value_or(0)) > now_s + provider_clock_lead_s)
     return "token is not valid yet";
   if (use.what == token_use::kind::id && (claims["nonce"] || opts.needs_nonce)
