@@ -36,8 +36,7 @@ std::optional<std::string> report_gaps(const store_gaps& gaps) {
     std::cerr << printable(line) << '\n';
   if (gaps.contents.empty())
     return std::nullopt;
-  return "the store lacks the content of "
-         + cli::counted(std::ssize(gaps.contents), "configuration");
+  return "the store lacks the content of " + counted(std::ssize(gaps.contents), "configuration");
 }
 
 store_gaps back_up_running_node(const local_settings& node, const std::string& file,

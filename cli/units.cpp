@@ -16,10 +16,6 @@ std::string span_text(std::int64_t ms) {
                            : in(day, " days");
 }
 
-std::string counted(std::int64_t number, const std::string& noun) {
-  return std::to_string(number) + ' ' + noun + (number == 1 ? "" : "s");
-}
-
 std::string time_text(std::int64_t ms) {
   if (ms <= 0)
     return "-";

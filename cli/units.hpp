@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string>
 
+#include "protocol/text/counted.hpp"
 #include "protocol/text/json_reader.hpp"
 
 /// Numbers as people read them.
@@ -10,9 +11,6 @@ namespace nacre::cli {
 
 /// `950 ms`, `12 s`, `3 min`, `5 h` or `12 days`.
 std::string span_text(std::int64_t ms);
-
-/// `1 service`, but `2 services`.
-std::string counted(std::int64_t number, const std::string& noun);
 
 /// Local time, from milliseconds since 1970. `-` for 0.
 std::string time_text(std::int64_t ms);

@@ -9,6 +9,7 @@
 #include "protocol/access/password.hpp"
 #include "protocol/access/token.hpp"
 #include "protocol/phrases.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -200,7 +201,7 @@ void access_keeper_state::on(const caf::tick_atom&) {
 }
 
 std::string access_keeper_state::summary() const {
-  return std::to_string(context->access.table.now().view.state().users.size()) + " users";
+  return counted(context->access.table.now().view.state().users.size(), "user");
 }
 
 void access_keeper_state::details(json_writer& out) const {

@@ -7,6 +7,7 @@
 #include "logging/logs.hpp"
 #include "protocol/access/outside_user.hpp"
 #include "protocol/phrases.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -140,7 +141,7 @@ std::string ldap_keeper_state::identity_of(const check_login& login,
 std::string ldap_keeper_state::summary() const {
   if (!context->options.access.uses_ldap())
     return "not configured";
-  return problem.empty() ? std::to_string(logins.size() + running) + " logins wait" : problem;
+  return problem.empty() ? counted(logins.size() + running, "login") + " waiting" : problem;
 }
 
 void ldap_keeper_state::details(json_writer& out) const {

@@ -8,6 +8,7 @@
 #include "logging/logs.hpp"
 #include "protocol/identity/provider_claims.hpp"
 #include "protocol/identity/provider_token.hpp"
+#include "protocol/text/counted.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -264,9 +265,8 @@ void oidc_keeper_state::refuse_login(const ticket_ptr& answer, ec code, const st
 std::string oidc_keeper_state::summary() const {
   if (!context->options.access.uses_oidc())
     return "not configured";
-  return problem.empty()
-           ? std::to_string(context->access.provider.get().view->keys.size()) + " keys"
-           : problem;
+  return problem.empty() ? counted(context->access.provider.get().view->keys.size(), "key")
+                         : problem;
 }
 
 void oidc_keeper_state::details(json_writer& out) const {

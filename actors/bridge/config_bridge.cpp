@@ -2,6 +2,7 @@
 
 #include "actors/bridge/bridge_node.hpp"
 #include "actors/distro/cluster_context.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -111,7 +112,7 @@ void config_bridge_state::on(const describe_bridge& msg) {
 }
 
 std::string config_bridge_state::summary() const {
-  return "exchanges the configurations of " + std::to_string(links.size()) + " links to Nacos";
+  return "exchanges the configurations of " + counted(links.size(), "link") + " to Nacos";
 }
 
 void config_bridge_state::details(json_writer& out) const {

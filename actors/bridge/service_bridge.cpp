@@ -5,6 +5,7 @@
 #include "actors/bridge/override_report.hpp"
 #include "actors/open_bridge.hpp"
 #include "logging/logs.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -281,7 +282,7 @@ void service_bridge_state::on(const describe_bridge& msg) {
 }
 
 std::string service_bridge_state::summary() const {
-  return std::to_string(links.size()) + " links to Nacos";
+  return counted(links.size(), "link") + " to Nacos";
 }
 
 void service_bridge_state::details(json_writer& out) const {

@@ -3,6 +3,7 @@
 #include "actors/changes/change_rules.hpp"
 #include "actors/changes/upload.hpp"
 #include "actors/distro/cluster_context.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -46,7 +47,7 @@ void change_keeper_state::on(propose& msg) {
 }
 
 std::string change_keeper_state::summary() const {
-  return std::to_string(proposed) + " changes proposed, " + std::to_string(refused) + " refused";
+  return counted(proposed, "change") + " proposed, " + std::to_string(refused) + " refused";
 }
 
 void change_keeper_state::details(json_writer& out) const {

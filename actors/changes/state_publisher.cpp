@@ -2,6 +2,7 @@
 
 #include "actors/base/countdown.hpp"
 #include "actors/changes/publish_change.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -162,7 +163,8 @@ void state_publisher_state::on(const set_local_switch& msg) {
 // --- status ---
 
 std::string state_publisher_state::summary() const {
-  return std::to_string(pending.size()) + " batches of committed changes waiting to be published";
+  return counted(pending.size(), "batch", "batches")
+         + " of committed changes waiting to be published";
 }
 
 void state_publisher_state::details(json_writer& out) const {

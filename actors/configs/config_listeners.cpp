@@ -7,6 +7,7 @@
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/label_rule.hpp"
 #include "protocol/nacos/naming_response.hpp"
+#include "protocol/text/counted.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -442,8 +443,8 @@ void config_listeners_state::on(const list_listened_configs& msg) {
 }
 
 std::string config_listeners_state::summary() const {
-  return std::to_string(clients.size()) + " configurations with listeners, "
-         + std::to_string(polls.size()) + " long polls";
+  return counted(clients.size(), "configuration") + " with listeners, "
+         + counted(polls.size(), "long poll");
 }
 
 void config_listeners_state::details(json_writer& out) const {

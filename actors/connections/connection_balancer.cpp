@@ -7,6 +7,7 @@
 #include "actors/distro/readiness.hpp"
 #include "actors/store/remaining_voters.hpp"
 #include "logging/logs.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -213,8 +214,7 @@ void connection_balancer_state::rebalance(steady_time now) {
 std::string connection_balancer_state::summary() const {
   if (context->is_draining())
     return "moves all clients to other nodes";
-  return rebalancing ? "moves " + std::to_string(rebalancing->left) + " clients to other nodes"
-                     : "idle";
+  return rebalancing ? "moves " + counted(rebalancing->left, "client") + " to other nodes" : "idle";
 }
 
 void connection_balancer_state::details(json_writer& out) const {

@@ -13,6 +13,7 @@
 #include "logging/logs.hpp"
 #include "protocol/nacos/model_json.hpp"
 #include "protocol/nacos/naming_response.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -406,9 +407,9 @@ void connection_client_state::on(const list_services_of_client& msg) {
 std::string connection_client_state::summary() const {
   auto& rows = connection->rows;
   return connection->info.client_version + ' ' + connection->info.remote_address + ", "
-         + std::to_string(rows.publications.size()) + " publications, "
-         + std::to_string(rows.subscriptions.size()) + " subscriptions, "
-         + std::to_string(pushes->pending()) + " pending pushes";
+         + counted(rows.publications.size(), "publication") + ", "
+         + counted(rows.subscriptions.size(), "subscription") + ", "
+         + counted(pushes->pending(), "pending push", "pending pushes");
 }
 
 void connection_client_state::details(json_writer& out) const {

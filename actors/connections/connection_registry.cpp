@@ -1,6 +1,7 @@
 #include "actors/connections/connection_registry.hpp"
 
 #include "actors/connections/connection_client.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -36,8 +37,7 @@ void connection_registry_state::on(const respawn_connection& msg) {
 }
 
 std::string connection_registry_state::summary() const {
-  return std::to_string(children.size()) + " connections, " + std::to_string(children.restarts())
-         + " restarts";
+  return counted(children.size(), "connection") + ", " + counted(children.restarts(), "restart");
 }
 
 void connection_registry_state::details(json_writer& out) const {

@@ -1,5 +1,7 @@
 #include "actors/connections/fuzzy_watch.hpp"
 
+#include "protocol/text/counted.hpp"
+
 namespace nacre {
 
 void fuzzy_watch_state::start(node_context_ptr ctx) {
@@ -33,7 +35,7 @@ void fuzzy_watch_state::on(const presence_changed& msg) { send_to_watchers(msg);
 void fuzzy_watch_state::on(const config_presence_changed& msg) { send_to_watchers(msg); }
 
 std::string fuzzy_watch_state::summary() const {
-  return std::to_string(watchers.size()) + " connections with fuzzy watches";
+  return counted(watchers.size(), "connection") + " with fuzzy watches";
 }
 
 void fuzzy_watch_state::details(json_writer& out) const { out.field("watchers", watchers.size()); }

@@ -5,6 +5,7 @@
 
 #include "actors/distro/replication.hpp"
 #include "actors/distro/silence_limit.hpp"
+#include "protocol/text/counted.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -186,7 +187,7 @@ void take_renewals(node_context& context, cluster_peer& from, const renewals& ms
 }
 
 std::string beat_relay_state::summary() const {
-  return std::to_string(passed_on) + " heartbeats forwarded";
+  return counted(passed_on, "heartbeat") + " forwarded";
 }
 
 void beat_relay_state::details(json_writer& out) const { out.field("passedOn", passed_on); }

@@ -3,6 +3,7 @@
 #include "actors/base/countdown.hpp"
 #include "actors/distro/replication.hpp"
 #include "logging/logs.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -147,7 +148,7 @@ void distro_load_state::send_parts() {
 }
 
 std::string distro_load_state::summary() const {
-  return loading ? "loading, " + std::to_string(records) + " records so far" : "idle";
+  return loading ? "loading, " + counted(records, "record") + " so far" : "idle";
 }
 
 void distro_load_state::details(json_writer& out) const {

@@ -14,6 +14,7 @@
 #include "actors/distro/subscriber_survey.hpp"
 #include "logging/logs.hpp"
 #include "protocol/model/member_list.hpp"
+#include "protocol/text/counted.hpp"
 #include "protocol/wire/cluster_codec.hpp"
 
 namespace nacre {
@@ -543,8 +544,8 @@ std::string distro_peer_state::summary() const {
   auto view = context->cluster->now();
   auto known = view->find(peer->address);
   return std::string(peer->open() ? "connected" : "not connected") + ", "
-         + std::to_string(known ? known->records : 0) + " records there, "
-         + std::to_string(peer->counters.pending) + " changes pending";
+         + counted(known ? known->records : 0, "record") + " there, "
+         + counted(peer->counters.pending.load(), "change") + " pending";
 }
 
 void distro_peer_state::details(json_writer& out) const {

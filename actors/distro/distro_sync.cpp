@@ -6,6 +6,7 @@
 #include "actors/distro/distro_rules.hpp"
 #include "actors/distro/replication.hpp"
 #include "logging/logs.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -185,8 +186,8 @@ void distro_sync_state::count(steady_time now) {
 }
 
 std::string distro_sync_state::summary() const {
-  return std::to_string(peer->counters.pending) + " changes pending, "
-         + std::to_string(peer->counters.records_sent) + " records sent";
+  return counted(peer->counters.pending.load(), "change") + " pending, "
+         + counted(peer->counters.records_sent.load(), "record") + " sent";
 }
 
 void distro_sync_state::details(json_writer& out) const {

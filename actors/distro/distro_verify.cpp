@@ -5,6 +5,7 @@
 #include <set>
 
 #include "actors/distro/replication.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -129,7 +130,7 @@ void distro_verify_state::on(const verify_listing& msg) {
 }
 
 std::string distro_verify_state::summary() const {
-  return std::to_string(peer->counters.differing) + " buckets differed in the last comparison";
+  return counted(peer->counters.differing.load(), "bucket") + " differed in the last comparison";
 }
 
 void distro_verify_state::details(json_writer& out) const {

@@ -7,6 +7,7 @@
 #include "actors/distro/member_clocks.hpp"
 #include "actors/distro/shown_state.hpp"
 #include "logging/logs.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -412,7 +413,7 @@ std::string membership_state::summary() const {
   auto& members = view->members();
   auto up = std::count_if(members.begin(), members.end(),
                           [](auto& x) { return x.state == member_state::up; });
-  return std::to_string(up) + " of " + std::to_string(members.size()) + " members up, "
+  return std::to_string(up) + " of " + counted(members.size(), "member") + " up, "
          + (view->serves() ? "loaded" : "loading");
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/distro/cluster_context.hpp"
 #include "logging/logs.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -345,7 +346,7 @@ void health_check_state::on(const describe_health& msg) {
 
 std::string health_check_state::summary() const {
   return "probing " + std::to_string(targets->ours()) + " of "
-         + std::to_string(targets->all().size()) + " targets, " + std::to_string(targets->failing())
+         + counted(targets->all().size(), "target") + ", " + std::to_string(targets->failing())
          + " failing" + (suspicion->is_suspicious() ? ", suspects a local fault" : "");
 }
 

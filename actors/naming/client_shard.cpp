@@ -5,6 +5,7 @@
 #include "actors/naming/admission.hpp"
 #include "actors/naming/service.hpp"
 #include "logging/logs.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -439,8 +440,8 @@ void client_shard_state::on(const announce_changes&) { records->flush(); }
 // --- status ---
 
 std::string client_shard_state::summary() const {
-  return std::to_string(table.clients()) + " clients, " + std::to_string(table.publications())
-         + " publications, " + std::to_string(table.subscriptions()) + " subscriptions"
+  return counted(table.clients(), "client") + ", " + counted(table.publications(), "publication")
+         + ", " + counted(table.subscriptions(), "subscription")
          + (suspicion->is_suspicious() ? ", suspects a local fault" : "")
          + (recovery ? ", recovering" : "");
 }

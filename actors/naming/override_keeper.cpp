@@ -7,6 +7,7 @@
 #include "actors/distro/readiness.hpp"
 #include "protocol/bridge/bridge_overrides.hpp"
 #include "protocol/nacos/model_json.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -152,8 +153,8 @@ void override_keeper_state::on(const caf::tick_atom&) {
 // --- status ---
 
 std::string override_keeper_state::summary() const {
-  return std::to_string(context->naming.metadata.overridden_services().size())
-         + " services with overrides";
+  return counted(context->naming.metadata.overridden_services().size(), "service")
+         + " with overrides";
 }
 
 void override_keeper_state::details(json_writer& out) const {

@@ -7,6 +7,7 @@
 #include "actors/distro/distro_rules.hpp"
 #include "actors/naming/history_entries.hpp"
 #include "logging/logs.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -560,8 +561,8 @@ void service_state::retire() {
 }
 
 std::string service_state::summary() const {
-  return std::to_string(table->instances()) + " instances, "
-         + std::to_string(table->subscribers().size()) + " subscribers, revision "
+  return nacre::counted(table->instances(), "instance") + ", "
+         + nacre::counted(table->subscribers().size(), "subscriber") + ", revision "
          + std::to_string(table->revision()) + (rebuild ? ", rebuilding" : "");
 }
 

@@ -1,6 +1,7 @@
 #include "actors/naming/service_registry.hpp"
 
 #include "actors/naming/service.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -50,8 +51,7 @@ void service_registry_state::on(const shard_asks_rows& msg) {
 }
 
 std::string service_registry_state::summary() const {
-  return std::to_string(children.size()) + " services, " + std::to_string(children.restarts())
-         + " restarts";
+  return counted(children.size(), "service") + ", " + counted(children.restarts(), "restart");
 }
 
 void service_registry_state::details(json_writer& out) const {

@@ -29,6 +29,7 @@
 #include "actors/store/store_writer.hpp"
 #include "actors/xds/xds_catalog.hpp"
 #include "config/thread_name.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -162,8 +163,8 @@ void node_state::stop_next() {
 }
 
 std::string node_state::summary() const {
-  return std::to_string(children.size()) + " children, " + std::to_string(children.restarts())
-         + " restarts";
+  return counted(children.size(), "child", "children") + ", "
+         + counted(children.restarts(), "restart");
 }
 
 void node_state::details(json_writer& out) const {

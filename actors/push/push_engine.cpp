@@ -6,6 +6,7 @@
 #include "actors/distro/readiness.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/push_packet.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -204,7 +205,7 @@ std::int64_t push_engine_state::next_packet_ref_time() {
 }
 
 std::string push_engine_state::summary() const {
-  return std::to_string(tasks->pending()) + " services with a push pending";
+  return counted(tasks->pending(), "service") + " with a push pending";
 }
 
 void push_engine_state::details(json_writer& out) const {

@@ -5,6 +5,7 @@
 #include "actors/distro/readiness.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/push_packet.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -159,7 +160,7 @@ void udp_push_state::on(const timer_fired& msg) {
 }
 
 std::string udp_push_state::summary() const {
-  return std::to_string(table->pending()) + " unacknowledged datagrams";
+  return counted(table->pending(), "unacknowledged datagram");
 }
 
 void udp_push_state::details(json_writer& out) const {

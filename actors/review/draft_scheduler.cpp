@@ -5,6 +5,7 @@
 
 #include "actors/base/joined_tickets.hpp"
 #include "actors/review/record_draft.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -55,7 +56,7 @@ std::size_t draft_scheduler_state::scheduled_drafts() const {
 }
 
 std::string draft_scheduler_state::summary() const {
-  return std::to_string(scheduled_drafts()) + " drafts waiting for their time";
+  return counted(scheduled_drafts(), "draft") + " scheduled";
 }
 
 void draft_scheduler_state::details(json_writer& out) const {

@@ -1,5 +1,7 @@
 #include "actors/sites/config_mirror.hpp"
 
+#include "protocol/text/counted.hpp"
+
 namespace nacre {
 
 void config_mirror_state::start(node_context_ptr ctx) {
@@ -53,7 +55,7 @@ void config_mirror_state::run() {
 }
 
 std::string config_mirror_state::summary() const {
-  return std::to_string(context->sites.mirrors.get()->mirrors.size()) + " mirrors";
+  return counted(context->sites.mirrors.get()->mirrors.size(), "mirror");
 }
 
 void config_mirror_state::details(json_writer& out) const {

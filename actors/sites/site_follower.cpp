@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/base/countdown.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -100,7 +101,7 @@ std::string site_follower_state::summary() const {
   auto stale = std::count_if(polls.begin(), polls.end(), [](auto& x) {
     return x.second->status().age.freshness() == site_freshness::stale;
   });
-  return std::to_string(polls.size()) + " sites, " + std::to_string(stale) + " stale";
+  return counted(polls.size(), "site") + ", " + std::to_string(stale) + " stale";
 }
 
 void site_follower_state::details(json_writer& out) const {

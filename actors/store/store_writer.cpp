@@ -4,6 +4,7 @@
 #include "actors/store/config_archive.hpp"
 #include "actors/store/sqlite_statement.hpp"
 #include "logging/logs.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -134,7 +135,7 @@ void store_writer_state::on(const write_history& msg) {
 }
 
 std::string store_writer_state::summary() const {
-  return std::to_string(rounds) + " disk writes, " + std::to_string(failures) + " failures";
+  return counted(rounds, "disk write") + ", " + counted(failures, "failure");
 }
 
 void store_writer_state::details(json_writer& out) const {

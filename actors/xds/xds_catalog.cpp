@@ -6,6 +6,7 @@
 #include "actors/xds/xds_stream.hpp"
 #include "logging/logs.hpp"
 #include "protocol/discovery/service_names.hpp"
+#include "protocol/text/counted.hpp"
 
 namespace nacre {
 
@@ -225,7 +226,7 @@ void xds_catalog_state::refresh_lists(changes& out, bool is_sure) {
 // --- status ---
 
 std::string xds_catalog_state::summary() const {
-  return std::to_string(streams.size()) + " streams, " + std::to_string(names.size()) + " names";
+  return counted(streams.size(), "stream") + ", " + counted(names.size(), "name");
 }
 
 void xds_catalog_state::details(json_writer& out) const {
