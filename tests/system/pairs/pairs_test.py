@@ -7,8 +7,9 @@ import signal
 import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
-from tests.harness.checks import SLOWNESS, check, check_equal, wait_for
+from tests.harness.checks import SLOWNESS, TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.commands import UNHEALTHY, Command
+from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.system.inspector.site import FIRST, SECOND, listed
 from tests.system.pairs.scene import Scene
@@ -21,6 +22,7 @@ MANY_SERVICES = 300 // SLOWNESS
 GIVES_UP_S = 15 * SLOWNESS
 # The cases mostly wait.
 AT_A_TIME = 2
+RACES = 4
 
 
 def addresses(nodes):
@@ -29,6 +31,19 @@ def addresses(nodes):
 
 def reason_of(command):
     return json.loads(command.output())["failure"]["reason"]
+
+
+def race(scene):
+    """Without --wait, the commands mostly make both changes, so that one or both must be undone."""
+    jobs = zip(scene.nodes[1:], (FIRST, SECOND))
+    commands = [Command(node, "offline", "--everywhere", ip, "-o", "json") for node, ip in jobs]
+    failed = [x for x in commands if PROCESSES.wait(x.process, TIMEOUT_S) != 0]
+    check(failed, "both commands have succeeded")
+    scene.failed_commands += failed
+    scene.watch()
+    for ip in (FIRST, SECOND):
+        Command(scene.nodes[0], "online", "--everywhere", ip).ends()
+    scene.await_lists(FIRST, SECOND)
 
 
 def test_silent_node_then_deployment(scene):
@@ -108,6 +123,8 @@ def test_weight_0_then_parallel_deployment(scene):
     """The instance without weight is in every list, but must not count as the one that remains."""
     leader, second, third = scene.begin(FIRST, SECOND, THIRD, services=MANY_SERVICES)
     Command(leader, "weight", "--everywhere", f"{THIRD}:8080", 0).ends()
+    for _ in range(RACES):
+        race(scene)
     with scene.deploying_in_parallel({FIRST: second.address, SECOND: third.address}, "-o", "json"):
         pass
     scene.await_lists(FIRST, SECOND)
