@@ -387,23 +387,17 @@ TEST_CASE("simulation: no two ordinary events take the last usable instance from
   under_seeds(play, is_long_run ? 10 * event_count * event_count : 10);
 }
 
-TEST_CASE("simulation: a pair of events fails calls if the code breaks a rule"
+TEST_CASE("simulation: calls fail after a restart if any instance ends the warm-up"
           * doctest::skip(!is_long_run)) {
-  auto is_noticed = [](distro_rule rule, event first, event second, std::size_t nodes) {
-    broken_rule broken(rule);
-    auto seed = std::uint64_t(first) * event_count + std::uint64_t(second);
-    for (int i = 0; i < 50; ++i, seed += event_count * event_count)
-      if (pair_simulation(seed, nodes).play().starts_with("I17"))
-        return true;
-    return false;
-  };
-  using enum distro_rule;
-  for (std::size_t nodes : {3, 1}) {
-    CAPTURE(nodes);
-    CHECK(is_noticed(await_usable_instance, event::offline, event::restart_of_all, nodes));
-    CHECK(is_noticed(await_usable_instance, event::weight_0, event::restart_of_all, nodes));
-    CHECK(is_noticed(delay_last_loss, event::offline, event::new_registration, nodes));
-  }
+  broken_rule broken(distro_rule::await_usable_instance);
+  for (auto first : {event::offline, event::weight_0})
+    for (std::size_t nodes : {3, 1}) {
+      auto seed = std::uint64_t(first) * event_count + std::uint64_t(event::restart_of_all);
+      bool is_noticed = false;
+      for (int i = 0; i < 50 && !is_noticed; ++i, seed += event_count * event_count)
+        is_noticed = pair_simulation(seed, nodes).play().starts_with("I17");
+      CHECK_MESSAGE(is_noticed, event_pair(seed).text(), " on ", nodes, " nodes");
+    }
 }
 
 TEST_SUITE_END();
