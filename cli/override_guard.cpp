@@ -6,6 +6,7 @@
 #include "cli/service_name.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "config/join_list.hpp"
 #include "protocol/text/json_writer.hpp"
 
 namespace nacre::cli {
@@ -83,10 +84,14 @@ std::string preview_of(call& c, const std::string& method, fields parameters) {
 }
 
 void confirm_emptied_services(const json_value& preview) {
-  std::string names;
+  constexpr std::size_t named_max = 10;
+  std::vector<std::string> emptied;
   for (auto& x : preview["services"].elements())
     if (integer(x["availableBefore"]) > 0 && integer(x["availableAfter"]) == 0)
-      names += (names.empty() ? "" : ", ") + printable(service_name(x));
+      emptied.push_back(printable(service_name(x)));
+  auto names = join_first(named_max, emptied, ", ");
+  if (emptied.size() > named_max)
+    names += " and " + counted(emptied.size() - named_max, "other service");
   if (!names.empty())
     confirm(names + " would have no available instance.\nContinue?",
             names + " would have no available instance; use --yes if you want this");
