@@ -10,28 +10,14 @@
 #include <vector>
 
 #include "actors/node_context.hpp"
+#include "protocol/ai/error.hpp"
+#include "protocol/ai/text_of.hpp"
+#include "protocol/ai/version_order.hpp"
 #include "protocol/text/json_reader.hpp"
 
 /// What the registries of MCP servers and agents have in common. Their data are configurations with
 /// the names and contents of Nacos, because gateways and frameworks read them directly. Any thread.
 namespace nacre::ai {
-
-/// Why a request is refused, in Nacos' words and numbers. No error if the status is 0.
-struct error {
-  int status = 0;
-  int code = 0;
-  std::string text = {};
-
-  explicit operator bool() const { return status != 0; }
-};
-
-// Nacos' codes.
-inline constexpr int missing_parameter = 10000;
-inline constexpr int access_denied = 10001;
-inline constexpr int invalid_parameter = 20002;
-inline constexpr int is_missing = 20004;
-inline constexpr int exists = 20005;
-inline constexpr int server_error = 30000;
 
 /// Who asks for a change.
 struct author {
@@ -55,9 +41,6 @@ inline constexpr std::size_t repeated_bytes_max = 16 * 1024 * 1024;
 struct too_large {};
 /// @param what such as "the addresses of this server"
 error too_large_error(std::string_view what, std::string_view remedy);
-
-/// A scalar as text. Empty if there is none.
-inline std::string text_of(const json_value& x) { return x.scalar_text().value_or(""); }
 
 /// Whether a read may wait for the disk, or parse a long content. Otherwise it throws
 /// `not_in_memory`.
@@ -121,9 +104,6 @@ std::string service_name_of(std::string_view name, std::string_view version);
 
 /// An id that follows from a name, in the form of a UUID.
 std::string id_for(std::string_view namespace_id, std::string_view name);
-
-/// Compares as Semantic Versioning does, and also versions such as `v9` or `2024-11-05`.
-bool is_lower_version(std::string_view a, std::string_view b);
 
 /// @param all records with a `version`, at least one
 template <class Record>
