@@ -164,7 +164,7 @@ def add_options(parser):
     ways.add_argument("--auth", action="store_true", help="the scenarios have logins. Each folder gets its own node")
     ways.add_argument("--test-node", type=program.absolute, metavar="PROGRAM",
                       help="use this node, which knows whether handlers read parameters without a description")
-    parser.add_argument("--config", action="store_true", help="the scenarios are about configurations")
+    parser.add_argument("--config", action="store_true", help="the scenarios are about configurations or the AI registry")
     parser.add_argument("files", nargs="+", type=pathlib.Path, metavar="FILE_OR_FOLDER")
 
 

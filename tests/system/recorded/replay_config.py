@@ -1,5 +1,5 @@
-"""Plays recorded scenarios of configurations. Compares responses like replay.py, but texts must be
-equal to the byte, and the words of a `message` don't count. Steps can contain more:
+"""Plays recorded scenarios of configurations and of the AI registry. Compares responses like replay.py,
+but texts must be equal to the byte, and the words of a `message` don't count. Steps can contain more:
 
 zip       in a request: entries of an archive, sent as the file of the form. In a response: those
           that the archive has

@@ -4,7 +4,7 @@ import json
 import time
 
 from tests.harness.checks import wait_for
-from tests.system.recorded import answers, replay, replay_config
+from tests.system.recorded import answers, replay, replay_config, replay_grpc
 
 # Shorter waits gave the recorded server time to catch up. Longer ones let a timeout of an instance pass.
 CATCH_UP_WAIT_S = 2
@@ -43,8 +43,7 @@ def is_of_ephemeral_instance(step):
     says = request["path"].endswith("/ns/instance/beat") or (
         request["path"].endswith("/ns/instance") and request["method"] in ("POST", "DELETE")
     )
-    accepted = step["response"]["status"] == 200
-    return says and accepted and request["params"].get("ephemeral") != "false"
+    return says and step["response"]["status"] == 200 and request["params"].get("ephemeral") != "false"
 
 
 def await_earlier_writes(node, nodes):
@@ -66,7 +65,8 @@ class Scenario:
     def __init__(self, path, unfit=lambda step: None):
         self.path = path
         text = path.read_text()
-        self.steps = json.loads(text)["steps"]
+        recording = json.loads(text)
+        self.steps = recording["steps"] + replay_grpc.steps_of(recording.get("sessions", ()))
         self.has_short_timeout = "preserved.heart.beat.timeout" in text
         self.cut = None
         self.complaints = []
@@ -146,4 +146,6 @@ class ConfigScenario(Scenario):
         self.values = {}
 
     def differences(self, step, node):
+        if "message" in step["request"]:
+            return replay_grpc.play(node, step, self.values)
         return replay_config.play(node.address, step, self.values)
