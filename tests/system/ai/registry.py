@@ -5,8 +5,18 @@ import json
 
 from tests.harness import grpc_wire
 from tests.harness.checks import check_equal
+from tests.harness.processes import PROCESSES
 
 MCP, A2A = "/nacos/v3/admin/ai/mcp", "/nacos/v3/admin/ai/a2a"
+
+
+def play(run, case):
+    first_log = len(run.logs)
+    try:
+        case(run)
+        run.close_logs(run.logs[first_log:])
+    finally:
+        PROCESSES.kill_all()
 
 
 def started(run, *settings):
