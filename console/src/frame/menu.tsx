@@ -50,7 +50,7 @@ export const menu = (): [string, Entry[]][] => [
       { page: "services", name: t("Services"), picture: "services" },
       { page: "configurations", name: t("Configurations"), picture: "configurations" },
       { page: "drafts", name: t("Reviews"), picture: "drafts" },
-      { page: "ai", name: t("MCP and agents"), picture: "ai" },
+      { page: "ai", name: t("AI registry"), picture: "ai" },
       { page: "clients", name: t("Clients"), picture: "clients", isForAdmins: true },
       { page: "namespaces", name: t("Namespaces"), picture: "namespaces" },
       { page: "reference", name: t("API reference"), picture: "reference" },

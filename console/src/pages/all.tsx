@@ -17,7 +17,7 @@ const pages: Record<string, () => Promise<Page>> = {
   configurations: async () => (await import("./configurations/pages")).ConfigurationsPages,
   drafts: async () => (await import("./review/pages")).DraftsPages,
   compare: async () => (await import("./configurations/compare")).ComparePage,
-  ai: async () => (await import("./ai/registry")).RegistryPage,
+  ai: async () => (await import("./ai/pages")).AiPages,
   clients: async () => (await import("./operation/clients")).ClientsPage,
   namespaces: async () => (await import("./access/namespaces")).NamespacesPage,
   cluster: async () => (await import("./operation/cluster")).ClusterPage,

@@ -32,12 +32,15 @@ export const CodeField = ({
   value,
   onChange,
   complaint,
-}: FieldProps & { complaint: string }) => (
+  rows = 10,
+  placeholder,
+}: FieldProps & { complaint: string; rows?: number; placeholder?: string }) => (
   <label class="wide">
     {label}
     <textarea
       class="field code"
-      rows={10}
+      rows={rows}
+      placeholder={placeholder}
       spellcheck={false}
       aria-invalid={!!complaint}
       value={value}

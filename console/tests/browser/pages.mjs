@@ -12,6 +12,8 @@ import {
   onlyInStaging,
   orders,
   production,
+  prompt,
+  skill,
   staging,
   uncreated,
 } from "./sample.mjs";
@@ -94,6 +96,19 @@ export const pagesOf = namespace => {
     },
     { name: "drafts", place: `drafts?${here}`, content: ".answer" },
     { name: "ai", place: `ai?${here}`, content: `text=${agent}` },
+    { name: "prompt", place: `ai/${prompt}?${here}&kind=prompt`, content: "pre" },
+    { name: "skill", place: `ai/${skill}?${here}&kind=skill`, content: ".files pre" },
+    {
+      name: "skill-versions",
+      place: `ai/${skill}?${here}&kind=skill&tab=versions`,
+      content: "table time",
+    },
+    {
+      name: "skill-labels",
+      place: `ai/${skill}?${here}&kind=skill&tab=labels`,
+      content: "section table",
+    },
+    { name: "skill-missing", place: `ai/nothing?${here}&kind=skill`, content: ".blank" },
     {
       name: "address",
       place: `address/${instance.ip}?${here}`,

@@ -10,6 +10,10 @@ export const {
   awkwardConfigs,
   drafts,
   agent,
+  prompt,
+  skill,
+  agentSpec,
+  markup,
   users,
 } = plan.sample;
 export const { production, staging, finance, uncreated } = plan.sample.namespaces;

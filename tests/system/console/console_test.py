@@ -11,7 +11,7 @@ from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.sample import mall
 from tests.harness.sample.site import Site
-from tests.system.console import browser, other_site, own_features
+from tests.system.console import ai_resources, browser, other_site, own_features
 from tests.system.console.many_services import register_many
 from tests.system.console.names import REFUSING
 from tests.system.console.sdks import connect_sdks
@@ -21,14 +21,16 @@ SERVICES = 100_000
 # The page offers to rebalance so many clients of one node, but nodes don't do that by themselves.
 SDKS = 24
 SHORT = ("page ", "an instance is taken offline", "a change is published to all clients",
-         "syntax: a refusing namespace", "rollout: it reaches", "actors: those in trouble", "reference: a call")
+         "syntax: a refusing namespace", "rollout: it reaches", "actors: those in trouble", "reference: a call",
+         "skills: files")
 CHANGES = ("instances", "services", "configurations", "syntax", "rollouts", "cluster", "bridges")
-DAILY_USE = ("conflicts", "rivals", "ai", "review", "access", "rights", "doubts", "reference")
+DAILY_USE = ("conflicts", "rivals", "ai", "ai-resources", "review", "access", "rights", "doubts", "reference")
 
 
 def start_site(nodes, has_logins, more_services=0, settings=()):
     site = Site(nodes, has_logins, [*settings, f"nacre.configs.refuse-broken={REFUSING}"])
     site.start()
+    ai_resources.add_to(site)
     own_features.add_override(site)
     if has_logins:
         own_features.add_drafts(site)
@@ -72,7 +74,7 @@ def test(run):
         passed = browse_all(run)
     else:
         parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts", "actors",
-                 "reference"]
+                 "ai-resources", "reference"]
         passed = browse(run, start_single(run), parts, run.options.texts or SHORT)
     check(passed, "tests in the browser")
 

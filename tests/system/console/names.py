@@ -6,6 +6,7 @@ import re
 from tests.harness.checks import check
 from tests.harness.program import ROOT
 from tests.harness.sample import mall
+from tests.system.console import ai_resources
 
 # A namespace that refuses broken contents.
 REFUSING = "strict"
@@ -67,5 +68,9 @@ def names_of(sample):
         "refusing": REFUSING,
         "reasons": syntax_reasons(),
         "agent": mall.AGENT,
+        "prompt": ai_resources.PROMPT,
+        "skill": ai_resources.SKILL,
+        "agentSpec": ai_resources.AGENT_SPEC,
+        "markup": ai_resources.MARKUP,
         "users": {"reader": mall.READER.name, "editor": mall.EDITOR.name, "author": mall.AUTHOR.name},
     }

@@ -15,13 +15,13 @@ export function thingInWords(resource: string): string {
         ? kind === "config"
           ? t("all configurations")
           : kind === "ai"
-            ? t("all MCP servers and agents")
+            ? t("all AI resources")
             : t("all services")
         : sentence(
             kind === "config"
               ? "configuration {0}"
               : kind === "ai"
-                ? "MCP server or agent {0}"
+                ? "AI resource {0}"
                 : "service {0}",
             one,
           );

@@ -66,7 +66,7 @@ export function PermissionEditor({
           ["*", t("all resources")],
           ["config/*", t("all configurations")],
           ["naming/*", t("all services")],
-          ["ai/*", t("all MCP servers and agents")],
+          ["ai/*", t("all AI resources")],
         ])}
         <input
           class="field"

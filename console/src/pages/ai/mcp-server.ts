@@ -1,5 +1,4 @@
 /** Reads and changes the latest version of an MCP server. */
-import { may, type Me } from "../../api/me";
 import { change, pathOf, Refusal, send } from "../../api/node";
 import { Conflict, requireUnchanged } from "../../api/unchanged";
 import { t } from "../../words/language";
@@ -37,9 +36,6 @@ export interface StoredServer {
   /** Changes with the server. */
   md5: string;
 }
-
-export const mayChangeServer = (me: Me, namespace: string, name: string): boolean =>
-  may(me, "w", namespace, "DEFAULT_GROUP", `ai/${name}`);
 
 export async function readServer(namespaceId: string, mcpName: string): Promise<StoredServer> {
   const answer = await send("GET", pathOf(mcpPath, { namespaceId, mcpName }));

@@ -1,4 +1,4 @@
-/** Which MCP servers and agents can be called, and where? */
+/** Which MCP servers, agents, prompts, skills and AgentSpecs does a namespace have? */
 import type { ComponentChildren, VNode } from "preact";
 import { useLive, useRead } from "../../api/live";
 import { hasPermissionIn, useMe } from "../../api/me";
@@ -11,14 +11,10 @@ import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
 import { number, plural, sentence, t } from "../../words/language";
 import { curl } from "../services/curl";
-import {
-  mayChangeServer,
-  mcpPath,
-  readServer,
-  type McpServer,
-  type StoredServer,
-  type Tool,
-} from "./mcp-server";
+import { mcpPath, readServer, type McpServer, type StoredServer, type Tool } from "./mcp-server";
+import { PromptDialog } from "./prompt-dialog";
+import { ResourceList, useResources } from "./resource-list";
+import { mayChangeAi } from "./rights";
 import { DeleteServerDialog, ServerDialog } from "./server-dialogs";
 import { DeleteToolDialog, ToolDialog } from "./tool-dialogs";
 
@@ -87,7 +83,7 @@ function ServerButton({
   dialog: (old: StoredServer) => VNode;
   children: string;
 }) {
-  if (!mayChangeServer(useMe(), namespace, name)) return null;
+  if (!mayChangeAi(useMe(), namespace, name)) return null;
   const open = () =>
     readServer(namespace, name).then(
       old => openDialog(dialog(old)),
@@ -175,23 +171,39 @@ export const RegistryPage: Page = ({ place }) => {
   const page = { namespaceId, pageNo: 1, pageSize: shownMax };
   const servers = useLive<Listed<ServerRow>>("v3/console/ai/mcp/list", page);
   const agents = useLive<Listed<AgentRow>>("v3/console/ai/a2a/list", page);
-  const missing = [servers, agents].find(x => !x.answer);
+  const prompts = useResources("prompt", namespaceId);
+  const skills = useResources("skill", namespaceId);
+  const specs = useResources("agentspec", namespaceId);
+  const missing = [servers, agents, prompts, skills, specs].find(x => !x.answer);
   if (missing) return <Waiting of={missing} />;
   const [serverList, agentList] = [servers.answer!, agents.answer!];
+  const counts = {
+    prompt: prompts.answer!.totalCount,
+    skill: skills.answer!.totalCount,
+    agentspec: specs.answer!.totalCount,
+  };
   return (
     <>
       <Head
-        title={t("MCP servers and agents")}
+        title={t("AI registry")}
         answer={sentence(
-          "{0} and {1}.",
+          "{0}, {1}, {2}, {3} and {4}.",
           plural(serverList.totalCount, "MCP server"),
           plural(agentList.totalCount, "agent"),
+          plural(counts.prompt, "prompt"),
+          plural(counts.skill, "skill"),
+          plural(counts.agentspec, "AgentSpec"),
         )}
         actions={
           hasPermissionIn(me, namespaceId, "ai", "w") && (
-            <Act kind="main" onClick={() => openDialog(<ServerDialog namespace={namespaceId} />)}>
-              {t("Create MCP server…")}
-            </Act>
+            <>
+              <Act onClick={() => openDialog(<PromptDialog namespace={namespaceId} />)}>
+                {t("Create prompt…")}
+              </Act>
+              <Act kind="main" onClick={() => openDialog(<ServerDialog namespace={namespaceId} />)}>
+                {t("Create MCP server…")}
+              </Act>
+            </>
           )
         }
       />
@@ -259,6 +271,14 @@ export const RegistryPage: Page = ({ place }) => {
           />
         </Section>
       )}
+      {(["prompt", "skill", "agentspec"] as const).map(kind => (
+        <ResourceList
+          key={`${kind} ${namespaceId}`}
+          kind={kind}
+          namespace={namespaceId}
+          count={counts[kind]}
+        />
+      ))}
       <Terminal commands={[curl("GET", `${mcpPath}/list`, { namespaceId }, me.authentication)]} />
     </>
   );

@@ -132,7 +132,7 @@ export const access: Readonly<Record<string, string>> = {
     "仍在使用它的客户端将得到空的服务列表。",
   "Only empty namespaces can be deleted.": "这里只能删除空的命名空间。",
   "Groups may grant this user more permissions.": "该用户所在的组可能还授予了其他权限。",
-  "all MCP servers and agents": "所有 MCP 服务与智能体",
+  "all AI resources": "所有 AI 资源",
   "ID (optional)": "ID（可选）",
   "A namespace with this ID already exists.": "该 ID 的命名空间已存在。",
   "Clients use the ID, and it can't be changed later. Letters, digits, - and _.":
@@ -153,6 +153,6 @@ export const access: Readonly<Record<string, string>> = {
   "Update MCP server": "修改 MCP 服务",
   "Delete MCP server": "删除 MCP 服务",
   "configuration {0}": "配置 {0}",
-  "MCP server or agent {0}": "MCP 服务或智能体 {0}",
+  "AI resource {0}": "AI 资源 {0}",
   "service {0}": "服务 {0}",
 };

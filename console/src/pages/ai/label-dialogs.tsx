@@ -1,0 +1,89 @@
+/** Adds, moves and removes the labels of a prompt, skill or AgentSpec. */
+import { useState } from "preact/hooks";
+import { Ask, say } from "../../parts/dialog";
+import { TextField } from "../../parts/fields";
+import { sentence, t } from "../../words/language";
+import { latestLabel, moveLabel, type Resource, type ResourceName } from "./resources";
+
+interface Props {
+  of: ResourceName;
+  resource: Resource;
+}
+
+/** @param label undefined adds one */
+export function LabelDialog({ of, resource, label: known }: Props & { label?: string }) {
+  const from = known && resource.labels.get(known);
+  const online = resource.versions.filter(x => x.status === "online").map(x => x.version);
+  const [typed, setTyped] = useState("");
+  const [version, choose] = useState(online.find(x => x !== from) ?? online[0] ?? "");
+  const label = known ?? typed.trim();
+  const isTaken = !known && resource.labels.has(label);
+  const act = async () => {
+    await moveLabel(of, label, from, version);
+    say(sentence("{0} now points to {1}.", label, version), () =>
+      moveLabel(of, label, version, from),
+    );
+  };
+  return (
+    <Ask
+      title={
+        known
+          ? sentence("Move the label {0} of {1}", known, of.name)
+          : sentence("Add a label to {0}", of.name)
+      }
+      confirm={known ? t("Move") : t("Add")}
+      isReady={!isTaken && version !== from}
+      act={act}
+    >
+      {!known && (
+        <TextField
+          label={t("Label")}
+          value={typed}
+          onChange={setTyped}
+          hint={isTaken ? t("This label already exists.") : undefined}
+          isRequired
+        />
+      )}
+      <label class="wide">
+        {t("Version")}
+        <select class="field" value={version} onChange={e => choose(e.currentTarget.value)}>
+          {online.map(x => (
+            <option key={x}>{x}</option>
+          ))}
+        </select>
+      </label>
+      {from && version !== from && (
+        <p class="effect">
+          {sentence(
+            label === latestLabel
+              ? "Clients that ask for no version or label will get {0} instead of {1}."
+              : "Clients that ask for this label will get {0} instead of {1}.",
+            version,
+            from,
+          )}
+        </p>
+      )}
+    </Ask>
+  );
+}
+
+export function RemoveLabelDialog({ of, resource, label }: Props & { label: string }) {
+  const from = resource.labels.get(label);
+  return (
+    <Ask
+      title={sentence("Remove the label {0} of {1}?", label, of.name)}
+      confirm={t("Remove")}
+      kind="harm"
+      act={async () => {
+        await moveLabel(of, label, from, undefined);
+        say(sentence("Removed the label {0}.", label), () => moveLabel(of, label, undefined, from));
+      }}
+    >
+      <p class="effect">
+        {of.kind === "skill"
+          ? t("Clients that ask for this label will get an error.")
+          : t("Clients that ask for this label will get the latest version.")}
+      </p>
+    </Ask>
+  );
+}

@@ -1,0 +1,147 @@
+/** Publishes the first or the next version of a prompt. */
+import { useState } from "preact/hooks";
+import { change, pathOf, Refusal, send } from "../../api/node";
+import { requireUnchanged } from "../../api/unchanged";
+import { readJson } from "../../editor/formats/json";
+import { Ask, say } from "../../parts/dialog";
+import { CodeField, TextField } from "../../parts/fields";
+import { namespaceName } from "../../parts/namespace";
+import { sentence, t } from "../../words/language";
+import { indented, membersOf } from "./exact-json";
+import {
+  callOf,
+  fieldsOf,
+  latestLabel,
+  moveLabel,
+  readResource,
+  type Resource,
+  type ResourceName,
+} from "./resources";
+
+/** The version that a new one starts from. */
+interface Start {
+  resource: Resource;
+  template: string;
+  /** JSON, or empty. */
+  variables: string;
+}
+
+export async function readStart(
+  of: ResourceName,
+  resource: Resource,
+  version: string | undefined,
+): Promise<Start> {
+  if (!version) return { resource, template: "", variables: "" };
+  const answer = await send("GET", pathOf(callOf("prompt", "/version"), fieldsOf(of, { version })));
+  const { template = '""', variables = "null" } = membersOf(membersOf(await answer.text()).data);
+  return {
+    resource,
+    template: JSON.parse(template) as string,
+    variables: variables === "null" ? "" : indented(variables),
+  };
+}
+
+const plainVersion = /^\d+\.\d+\.\d+$/;
+
+/** The highest version with the next patch number. */
+function nextVersion(x: Resource | undefined): string {
+  const plain = (x?.versions ?? []).map(y => y.version).filter(y => plainVersion.test(y));
+  const highest = plain.sort((a, b) => b.localeCompare(a, "en", { numeric: true }))[0];
+  return highest?.replace(/\d+$/, patch => String(Number(patch) + 1)) ?? "1.0.0";
+}
+
+function complaintAboutVariables(json: string): string {
+  if (!json.trim()) return "";
+  try {
+    const { kind, items } = readJson(json);
+    const isValid = kind === "list" && items.every(x => x.node.kind === "map");
+    return isValid ? "" : t("Enter a JSON array of objects.");
+  } catch (failed) {
+    return (failed as Error).message;
+  }
+}
+
+/** The node's call would add a version to a prompt that the user has never seen. */
+async function requireUnused(x: ResourceName): Promise<void> {
+  try {
+    await readResource(x);
+  } catch (failed) {
+    if (failed instanceof Refusal && failed.status === 404) return;
+    throw failed;
+  }
+  throw new Error(t("A prompt with this name already exists."));
+}
+
+/** @param start undefined creates a prompt */
+export function PromptDialog({ namespace, start }: { namespace: string; start?: Start }) {
+  const known = start?.resource;
+  const [name, setName] = useState("");
+  const [description, describe] = useState("");
+  const [typedVersion, setVersion] = useState(nextVersion(known));
+  const [template, setTemplate] = useState(start?.template ?? "");
+  const [variables, setVariables] = useState(start?.variables ?? "");
+  const [commitMsg, setMessage] = useState("");
+  const version = typedVersion.trim();
+  const versionComplaint = !plainVersion.test(version)
+    ? t("Enter a version such as 1.0.0.")
+    : known?.versions.some(x => x.version === version)
+      ? t("This version already exists.")
+      : undefined;
+  const complaint = complaintAboutVariables(variables);
+  const act = async () => {
+    const of: ResourceName = { kind: "prompt", namespace, name: known?.name ?? name.trim() };
+    const before = known?.latest;
+    if (known) requireUnchanged(of.name, before, (await readResource(of)).latest);
+    else await requireUnused(of);
+    const fields = { version, template, variables: variables.trim(), description, commitMsg };
+    await change("POST", callOf("prompt", ""), fieldsOf(of, fields));
+    say(
+      sentence("Published version {0} of {1}.", version, of.name),
+      before ? () => moveLabel(of, latestLabel, version, before) : undefined,
+    );
+  };
+  return (
+    <Ask
+      title={
+        known
+          ? sentence("Publish a version of {0}", known.name)
+          : sentence("Create a prompt in {0}", namespaceName(namespace))
+      }
+      confirm={t("Publish")}
+      isWide
+      isReady={!!template.trim() && !versionComplaint && !complaint}
+      act={act}
+    >
+      <div class="halves">
+        {!known && <TextField label={t("Name")} value={name} onChange={setName} isRequired />}
+        <TextField
+          label={t("Version")}
+          value={typedVersion}
+          onChange={setVersion}
+          hint={versionComplaint}
+          isRequired
+        />
+        {known && <TextField label={t("Message")} value={commitMsg} onChange={setMessage} />}
+      </div>
+      {!known && <TextField label={t("Description")} value={description} onChange={describe} />}
+      <CodeField label={t("Template")} value={template} onChange={setTemplate} complaint="" />
+      <CodeField
+        label={t("Variables (JSON, optional)")}
+        rows={4}
+        placeholder='[{"name": "product", "defaultValue": "nacre"}]'
+        value={variables}
+        onChange={setVariables}
+        complaint={complaint}
+      />
+      {known?.isEnabled && known.latest && (
+        <p class="effect">
+          {sentence(
+            "Clients that ask for no version or label will get {0} instead of {1}.",
+            version,
+            known.latest,
+          )}
+        </p>
+      )}
+    </Ask>
+  );
+}
