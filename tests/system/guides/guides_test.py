@@ -36,7 +36,8 @@ CRON = re.compile(r"^0 3 \* \* \* root ")
 PROMPT = "$ "
 # These depend on what a node has learned from the others, so they are repeated until the output is right.
 REPEATABLE = ("nacre status", "nacre why", "nacre instances", "nacre connections", "nacre diff", "nacre drain")
-GUIDES = ("first-cluster.md", "services.md", "backup.md", "upgrading.md", "troubleshooting.md", "security.md")
+GUIDES = ("first-cluster.md", "services.md", "backup.md", "upgrading.md", "troubleshooting.md", "security.md",
+          "prompts-skills.md")
 # Commands read it from the standard input.
 PASSWORD = "a-password"
 # Some changes take this long, for example until an instance without heartbeats is removed.
