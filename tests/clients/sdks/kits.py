@@ -1,6 +1,7 @@
 """The SDKs: how each is installed with the client of its registry, and how its driver is run."""
 
 import pathlib
+import platform
 import re
 import shutil
 import subprocess
@@ -177,6 +178,51 @@ class Java33(GrpcJava):
     version = "3.3.0"
     name = f"java {version}"
     inputs = (HERE / "java-configs/pom.xml", *sorted(HERE.glob("java-configs/*.java")))
+
+
+class JavaForSkills(GrpcJava):
+    """Only ai_test.py uses it, and compiles its own drivers."""
+
+    inputs = (HERE / "java-skills/pom.xml",)
+
+    def install_commands(self):
+        settings = [f"-Dnacos.client.version={self.version}", f"-Dinterop.build={self.folder}"]
+        yield ["mvn", "-B", "-q", "-f", str(self.inputs[0]), *settings, "dependency:copy-dependencies"]
+
+
+class Java32ForSkills(JavaForSkills):
+    """The SDK in AgentScope 2.0, and the maintainer client in HiMarket."""
+
+    version = "3.2.1-2026.03.30"
+    name = f"java {version}"
+
+
+class Java33ForSkills(JavaForSkills):
+    version = "3.3.0"
+    name = f"java {version} for skills"
+    inputs = (*JavaForSkills.inputs, HERE / "java-configs/RequestIdHttpClientRequestInterceptor.java")
+
+    def install_commands(self):
+        yield from super().install_commands()
+        yield ["javac", "-cp", "dependency/*", "-d", "classes", str(self.inputs[1])]
+
+
+class NacosCli(Kit):
+    """Only ai_test.py uses it."""
+
+    version = "1.1.4"
+    name = f"nacos-cli {version}"
+    tools = ("node", "npm")
+    inputs = ()
+
+    def install_commands(self):
+        package = f"@nacos-group/cli@{self.version}"
+        yield ["npm", "install", "--prefix", ".", "--ignore-scripts", "--no-audit", "--no-fund", package]
+
+    def program(self):
+        """Without the package's script, which would start it as another process."""
+        processor = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
+        return self.folder / f"node_modules/@nacos-group/cli/build/nacos-cli-{self.version}-linux-{processor}"
 
 
 class NodeJs(Kit):

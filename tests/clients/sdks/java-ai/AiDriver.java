@@ -10,56 +10,17 @@ import com.alibaba.nacos.api.ai.model.mcp.McpServerRemoteServiceConfig;
 import com.alibaba.nacos.api.ai.model.mcp.McpTool;
 import com.alibaba.nacos.api.ai.model.mcp.McpToolSpecification;
 import com.alibaba.nacos.api.ai.model.mcp.registry.ServerVersionDetail;
-import com.alibaba.nacos.api.exception.NacosException;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Properties;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Publishes and finds MCP servers and agents with the Java SDK.
  * Usage: AiDriver ADDRESSES. Ends with exit status 1 if an answer is wrong. See ai_test.py.
  */
-public class AiDriver {
+public class AiDriver extends Steps {
   private static final String SERVER = "java-tools";
   private static final String AGENT = "java agent";
-  private static final BufferedReader INPUT = new BufferedReader(new InputStreamReader(System.in));
-
-  private static void check(Object seen, Object wanted, String what) {
-    if (!Objects.equals(seen, wanted)) {
-      System.out.println("wrong: " + what + ": " + seen + " instead of " + wanted);
-      System.exit(1);
-    }
-    System.out.println("ok: " + what);
-  }
-
-  /** Waits until the test has done something that SDKs can't do. */
-  private static void ask(String request) throws Exception {
-    System.out.println("do: " + request);
-    INPUT.readLine();
-  }
-
-  /** The code of the error that a call ends with. 0 if it succeeds. */
-  private static int errorOf(Callable<Object> call) throws Exception {
-    try {
-      call.call();
-      return 0;
-    } catch (NacosException e) {
-      return e.getErrCode();
-    }
-  }
-
-  private static void eventually(Callable<Object> read, Object wanted, String what)
-      throws Exception {
-    for (int i = 0; i < 120 && (errorOf(read) != 0 || !Objects.equals(read.call(), wanted)); ++i) {
-      Thread.sleep(500);
-    }
-    check(read.call(), wanted, what);
-  }
 
   private static void release(AiService service, String version) throws Exception {
     ServerVersionDetail detail = new ServerVersionDetail();
@@ -141,11 +102,7 @@ public class AiDriver {
   }
 
   public static void main(String[] arguments) throws Exception {
-    Properties properties = new Properties();
-    properties.setProperty("serverAddr", arguments[0]);
-    properties.setProperty("username", System.getenv("DRIVER_USER"));
-    properties.setProperty("password", System.getenv("DRIVER_PASSWORD"));
-    AiService service = AiFactory.createAiService(properties);
+    AiService service = AiFactory.createAiService(properties(arguments[0]));
     useMcp(service);
     useAgents(service);
     service.shutdown();

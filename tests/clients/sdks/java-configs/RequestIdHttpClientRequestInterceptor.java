@@ -6,8 +6,8 @@ import com.alibaba.nacos.common.model.RequestHttpEntity;
 import java.net.URI;
 
 /**
- * Replaces the only class that the client 3.3.0 needs and the modules of 3.1.1 lack, see pom.xml. It concerns
- * requests over HTTP, and the driver sends none.
+ * Replaces the only class that the client 3.3.0 needs and older modules lack, see pom.xml. It leaves
+ * requests over HTTP as they are.
  */
 public class RequestIdHttpClientRequestInterceptor implements HttpClientRequestInterceptor {
   @Override

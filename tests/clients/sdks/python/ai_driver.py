@@ -1,20 +1,22 @@
-"""Publishes and finds MCP servers and agents with the Python SDK.
+"""Publishes and finds MCP servers and agents, and loads prompts and skills, with the Python SDK.
 
 usage: ai_driver.py ADDRESSES FOLDER
 
 Ends with exit status 1 if an answer is wrong. See ai_test.py."""
 
 import asyncio
+import io
 import os
 import sys
+import zipfile
 
 from a2a.types import AgentCapabilities, AgentCard, AgentSkill
 from ai_steps import ask, check, eventually
 from v2.nacos import ClientConfigBuilder, NacosException
 from v2.nacos.ai.model.ai_param import (
-    DeregisterAgentEndpointParam, GetAgentCardParam, GetMcpServerParam, RegisterAgentEndpointParam,
-    RegisterMcpServerEndpointParam, ReleaseAgentCardParam, ReleaseMcpServerParam, SubscribeAgentCardParam,
-    SubscribeMcpServerParam,
+    DeregisterAgentEndpointParam, DownloadSkillParam, GetAgentCardParam, GetMcpServerParam, GetPromptParam,
+    RegisterAgentEndpointParam, RegisterMcpServerEndpointParam, ReleaseAgentCardParam, ReleaseMcpServerParam,
+    SubscribeAgentCardParam, SubscribeMcpServerParam, SubscribePromptParam,
 )
 from v2.nacos.ai.model.mcp.mcp import (
     McpEndpointSpec, McpServerBasicInfo, McpServerRemoteServiceConfig, McpTool, McpToolSpecification,
@@ -128,6 +130,33 @@ async def use_agents(service):
     await eventually(lambda: error_of(service.get_agent_card(query)), 404, "the agent is removed")
 
 
+async def use_prompts(service):
+    await ask("release prompt 0.0.1")
+    found = await service.get_prompt(GetPromptParam(prompt_key="support"))
+    check((found.version, found.template), ("0.0.1", "你好 {{name}}, from 0.0.1"), "the prompt is found")
+    versions = []
+
+    async def on_change(_key, changed):
+        versions.append(changed.version)
+
+    async def has_new_version():
+        return "0.0.2" in versions
+
+    await service.subscribe_prompt(SubscribePromptParam(prompt_key="support", subscribe_callback=on_change))
+    await ask("release prompt 0.0.2")
+    await eventually(has_new_version, True, "a listener gets the new prompt")
+    found = await service.get_prompt(GetPromptParam(prompt_key="support", label="stable"))
+    check(found.version, "0.0.1", "the label has the old prompt")
+
+
+async def use_skills(service):
+    await ask("release skills 0.0.1")
+    await ask("release skills 0.0.2")
+    for choice, wanted in (({}, b"0.0.2"), ({"version": "0.0.1"}, b"0.0.1"), ({"label": "stable"}, b"0.0.1")):
+        archive = await service.download_skill_zip(DownloadSkillParam(skill_name="pdf-tools", **choice))
+        check(zipfile.ZipFile(io.BytesIO(archive)).read("pdf-tools/ref/version.txt"), wanted, f"the skill {choice}")
+
+
 async def main():
     addresses, folder = sys.argv[1:]
     config = ClientConfigBuilder().server_address(addresses).log_dir(folder).cache_dir(folder)
@@ -135,6 +164,8 @@ async def main():
     service = await NacosAIService.create_ai_service(config.build())
     await use_mcp(service)
     await use_agents(service)
+    await use_prompts(service)
+    await use_skills(service)
     await service.shutdown()
 
 

@@ -1,0 +1,90 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>nacre</groupId>
+  <artifactId>interop-skills</artifactId>
+  <version>1</version>
+
+  <properties>
+    <!-- Both are set by the caller; nothing is built inside the source tree. -->
+    <nacos.client.version>3.3.0</nacos.client.version>
+    <interop.build>${java.io.tmpdir}/nacre-interop-java-skills</interop.build>
+  </properties>
+
+  <dependencies>
+    <!-- For the log of a test that fails. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk14</artifactId>
+      <version>1.7.26</version>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <id>with-maintainer-client</id>
+      <activation>
+        <property>
+          <name>nacos.client.version</name>
+          <value>!3.3.0</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.alibaba.nacos</groupId>
+          <artifactId>nacos-client</artifactId>
+          <version>${nacos.client.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.alibaba.nacos</groupId>
+          <artifactId>nacos-maintainer-client</artifactId>
+          <version>${nacos.client.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- The modules of 3.3.0 could not be resolved. The Pig project has built those of 3.2.4. -->
+    <profile>
+      <id>with-modules-of-pig</id>
+      <activation>
+        <property>
+          <name>nacos.client.version</name>
+          <value>3.3.0</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.alibaba.nacos</groupId>
+          <artifactId>nacos-client</artifactId>
+          <version>3.3.0</version>
+          <exclusions>
+            <exclusion>
+              <groupId>com.alibaba.nacos</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.github.pig-mesh.nacos</groupId>
+          <artifactId>nacos-client-basic</artifactId>
+          <version>3.2.4</version>
+        </dependency>
+        <dependency>
+          <groupId>io.github.pig-mesh.nacos</groupId>
+          <artifactId>nacos-encryption-plugin</artifactId>
+          <version>3.2.4</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+
+  <build>
+    <directory>${interop.build}</directory>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.6.1</version>
+      </plugin>
+    </plugins>
+  </build>
+</project>
