@@ -25,6 +25,7 @@ from tests.harness.grpc_wire import payload
 from tests.harness.nodes import AUTH_ON, Node
 from tests.harness.processes import PROCESSES
 from tests.harness.users import add_user, create_admin
+from tests.system.ai import resources
 
 Cases = dict[str, Callable[[int], None]]  # each sends the request with this number
 FLEET = Fleet(100, 1000)
@@ -52,8 +53,8 @@ def yaml_of(number: int) -> str:
     return f"release: {number}\ngateway:\n  routes:\n{routes}"
 
 
-def http_cases(port: int, token: str) -> Cases:
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
+def http_cases(node: Node, token: str) -> Cases:
+    connection = http.client.HTTPConnection(node.address, timeout=60)
     headers = HEADERS | ({"accessToken": token} if token else {})
 
     def send(method: str, path: str, number: int, **more: object) -> None:
@@ -88,9 +89,9 @@ def http_cases(port: int, token: str) -> Cases:
             "yaml": lambda number: publish(number, ".yaml", yaml_of(number))}
 
 
-def grpc_cases(port: int, token: str) -> Cases:
+def grpc_cases(node: Node, token: str) -> Cases:
     # A client has at most one instance of a service.
-    clients = [Client(port + 1000) for _ in range(FLEET.instances // FLEET.services)]
+    clients = [Client(node.port + 1000) for _ in range(FLEET.instances // FLEET.services)]
 
     def send(number: int, message: bytes) -> None:
         client = clients[number % FLEET.instances // FLEET.services]
@@ -105,7 +106,33 @@ def grpc_cases(port: int, token: str) -> Cases:
     }
 
 
-PARTS = {"http": http_cases, "grpc": grpc_cases}
+def poll_cases(node: Node, token: str) -> Cases:
+    """Polls that get 304, beside reads of a small configuration."""
+    node.token = token
+    node.publish("app.yaml", "timeout: 3s")
+    resources.release_prompt(node, "support", "1.0.0", "Be kind. " * 200)
+    resources.release(node, resources.SKILLS, resources.packed(resources.skill("pdf", files={"a": b"a" * 100_000})))
+    prompt = json.loads(resources.as_client(node, resources.PROMPT, "support").body)["data"]["md5"]
+    skill = resources.as_client(node, resources.SKILLS, "pdf").headers["X-Nacos-Skill-Md5"]
+    connection = http.client.HTTPConnection(node.address, timeout=60)
+
+    def reader(target: str, status: int) -> Callable[[int], None]:
+        def read(_: int) -> None:
+            connection.request("GET", target, headers=HEADERS | ({"accessToken": token} if token else {}))
+            response = connection.getresponse()
+            text = response.read()
+            if response.status != status or (text and b"timeout: 3s" not in text):
+                raise SystemExit(f"{target}: {response.status} {text!r}")
+
+        return read
+
+    return {"config-v1": reader("/nacos/v1/cs/configs?tenant=public&group=G&dataId=app.yaml", 200),
+            "config-v3": reader("/nacos/v3/client/cs/config?namespaceId=public&groupName=G&dataId=app.yaml", 200),
+            "prompt": reader(f"{resources.CLIENT}/prompt?namespaceId=public&promptKey=support&md5={prompt}", 304),
+            "skill": reader(f"{resources.CLIENT}/skills?namespaceId=public&name=pdf&md5={skill}", 304)}
+
+
+PARTS = {"http": http_cases, "grpc": grpc_cases, "poll": poll_cases}
 
 
 @contextmanager
@@ -144,7 +171,7 @@ def measure(program: str, part: str, wanted: list[str], rounds: int, profiles: p
     settings = [*settings, AUTH_ON] if logins == "required" else settings
     with tempfile.TemporaryDirectory() as name, under_callgrind(program, pathlib.Path(name), settings) as node:
         token = add_user(node, create_admin(node), "shop", ("public:*:*", "rw")) if logins else ""
-        for case, send in PARTS[part](node.port, token).items():
+        for case, send in PARTS[part](node, token).items():
             if case not in wanted and (wanted or case == "yaml"):  # it would double the time of a run
                 continue
             for number in range(FLEET.instances):  # creates the instances, and fills caches
@@ -169,12 +196,14 @@ def main() -> None:
                         help="an option of the first program only")
     parser.add_argument("--publishes", dest="cases", action="store_const", const=["publish", "yaml"],
                         default=[], help="only the publishes of a text and of YAML")
+    parser.add_argument("--polls", action="store_true",
+                        help="only polls of a prompt and a skill that get 304, and reads of a configuration")
     parser.add_argument("--logins", choices=["required", "observed"],
                         help="sends a user's token to nodes with authentication, or to open ones")
     options = parser.parse_args()
     stop_on_signals()
     print(f"{'per request:':14} {'nacre':>9}" + (f" {'before':>9}  ratio" if options.before else ""))
-    for part in ["http"] if options.cases else PARTS:
+    for part in ["poll"] if options.polls else ["http"] if options.cases else ["http", "grpc"]:
         now = measure(options.nacre, part, options.cases, options.rounds, options.profiles, options.set, options.logins)
         before = options.before and measure(options.before, part, options.cases, options.rounds, None, [],
                                             options.logins)
