@@ -31,13 +31,14 @@ class Examples:
         """`replacements` has values by the names of parameters, which are sent instead of their examples."""
         self.document = document
         self.replacements = replacements
+        self.file = b"any file"
 
     def example(self, name, part):
         schema = self.document.resolve(part.get("schema", part))
         if name in self.replacements:
             return self.replacements[name]
         if schema.get("format") == "binary":
-            return "any file"
+            return self.file.decode(errors="surrogateescape")
         for x in (part, schema):
             if "example" in x:
                 return x["example"]
@@ -68,6 +69,6 @@ class Examples:
         target = f"{path}?{urllib.parse.urlencode(self.parameters(operation, 'query') | more, doseq=True)}"
         headers, body = self.body(operation)
         headers |= {"Authorization": f"Bearer {node.token}", **self.parameters(operation, "header")}
-        answer = web.send(node.address, method, target, headers, body.encode())
+        answer = web.send(node.address, method, target, headers, body.encode(errors="surrogateescape"))
         text = answer.body.decode(errors="replace")
         return Exchange(method, target, answer.status, answer.headers["Content-Type"], text)

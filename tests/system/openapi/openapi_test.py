@@ -71,6 +71,8 @@ def test_every_operation_with_its_examples(run):
             world.add_example_data(node)
         name = document.operations[method, path]["operationId"]
         more = next((values for pattern, values in ALTERNATIVES.items() if re.match(pattern, name)), {})
+        resource = world.prepare_resource(node, method, path)
+        examples.file = world.ARCHIVES.get(resource, b"any file")
         try:
             x = examples.send(node, method, path, **more)
         except Failed as reason:
@@ -80,7 +82,7 @@ def test_every_operation_with_its_examples(run):
         if run.options.verbose:
             print(f"{x.status} {method} {x.target} {x.text[:160]!r}")
         lacks_parameter = x.status == 400 and MISSING_PARAMETER.search(x.text)
-        if lacks_parameter or server_errors.is_fault(method, path, x.status, x.text):
+        if lacks_parameter or (resource and x.status != 200) or server_errors.is_fault(method, path, x.status, x.text):
             faults.append(f"{method} {x.target}: {x.status} {x.text}")
         if method == "GET" and path.startswith("/nacre/admin"):
             exchanges.append(examples.send(node, method, path, node="all", **more))

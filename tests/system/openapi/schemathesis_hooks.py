@@ -9,6 +9,7 @@ from schemathesis.specs.openapi.checks import content_type_conformance, response
 
 from tests.harness.checks import TIMEOUT_S
 from tests.harness.openapi import MAY_BE_EMPTY
+from tests.system.ai.resources import NAME
 from tests.system.openapi import server_errors, world
 
 NODE = os.environ["FUZZED_NODE"]
@@ -17,7 +18,7 @@ TOKEN = os.environ["FUZZED_TOKEN"]
 PUSH_PORTS = {"/nacos/v1/ns/instance/list": "udpPort", "/nacos/v2/ns/instance/list": "port"}
 VALID_NAMES = {"namespaceId": "public", "tenant": "", "group": "DEFAULT_GROUP", "groupName": "DEFAULT_GROUP",
                "dataId": "app.yaml", "serviceName": "shop", "service": "shop", "clusterName": "DEFAULT",
-               "ip": "10.0.0.1", "port": 8080}
+               "ip": "10.0.0.1", "port": 8080, **{NAME[kind]: x for kind, x in world.RESOURCES.items()}}
 # As in Nacos, these answers are plain text with the content type of JSON.
 TEXT_AS_JSON = (("listenToConfigsV1", 200), ("getConfigV1", 404))
 

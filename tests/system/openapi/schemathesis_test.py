@@ -48,6 +48,8 @@ def test(run):
     node.binary = str(run.options.test_node)
     world.start_with_login(node)
     world.add_example_data(node)
+    for kind in world.RESOURCES:
+        world.reset_resource(node, kind)
     status = fuzz(run, node)
     check(node.is_ready(), "the node is no longer ready")
     check(node.get("/nacre/admin/me")["admin"] and world.log_in(node), "the login no longer works")

@@ -13,8 +13,9 @@ INTENDED = (
     # As in Nacos, for `show=all`.
     (500, r"GET /nacos/v1/console/namespaces", r"(?s)^caused: namespaceId \[ .* \] not exist;"),
     (501, r"PUT /nacos/v3/admin/core/cluster/lookup", r"can't be changed at run time"),
+    (501, r"POST /nacos/v3/(admin|console)/ai/prompt/draft", r"can't copy a version"),
     # These tests have no Nacos for a bridge.
-    (503, r"POST /nacre/admin/bridges/users", r"Connection refused"),
+    (503, r"POST /nacre/admin/bridges/(users|ai)", r"Connection refused"),
 )
 
 

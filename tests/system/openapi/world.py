@@ -3,9 +3,15 @@
 import json
 
 from tests.harness.checks import check, wait_for
+from tests.system.ai import resources
+from tests.system.ai.registry import data_of
+from tests.system.ai.resources import PROMPT, SKILLS, SPECS
 
 ADMIN = "nacos"
 PASSWORD = "Tour & admin+1"
+RESOURCES = {PROMPT: "support", SKILLS: "pdf-tools", SPECS: "reviewer"}
+ARCHIVES = {SKILLS: resources.packed(resources.skill("pdf-tools", files={"ref/a.md": b"a", "logo.png": b"\xff"})),
+            SPECS: resources.packed(resources.agent_spec("reviewer", {"ref/a.md": b"a", "logo.png": b"\xff"}))}
 
 
 def log_in(node):
@@ -34,3 +40,27 @@ def add_example_data(node):
     ):
         status, text = node.send_form(method, path, **fields)
         check(status == 200, f"{method} {path}: {status} {text}")
+
+
+def reset_resource(node, kind, state="online"):
+    """Leaves it with one version in this state. None removes it."""
+    name = RESOURCES[kind]
+    data_of(resources.change(node, "DELETE", kind, "", name))
+    if state and kind == PROMPT:
+        data_of(resources.change(node, "POST", kind, "/draft", name, targetVersion="1.0.0", template="Hello {{name}}",
+                                 variables='[{"name":"name"}]'))
+    elif state:
+        data_of(resources.upload(node, kind, ARCHIVES[kind]))
+    if state == "online":
+        data_of(resources.change(node, "POST", kind, "/submit", name))
+
+
+def prepare_resource(node, method, path):
+    """Lets a call about a prompt, a skill or an AgentSpec succeed. @returns its kind, or None for other calls"""
+    kind, _, call = path.partition("/ai/")[2].partition("/")
+    if kind not in RESOURCES:
+        return None
+    creates = method == "POST" and call in ("", "draft", "upload")
+    needs_draft = call in ("draft", "submit", "force-publish")
+    reset_resource(node, kind, None if creates else "draft" if needs_draft else "online")
+    return kind
