@@ -8,6 +8,7 @@ from tests.harness.grpc_wire import CallFailed
 from tests.harness.sdk import PlainConnection, Sdk, envelope, message, on_loop
 from tests.harness.web import MULTIPART, multipart
 from tests.system.ai.registry import as_text, card, direct
+from tests.system.ai.resources import agent_spec, packed, skill
 from tests.system.guards import inputs
 from tests.system.guards.crowd import LISTENERS_IP, reset, sent
 from tests.system.guards.requests import JSON, KIB, MIB, Request, answer_on, has_answer
@@ -20,6 +21,8 @@ AWAITED = "awaited"
 REFERRING = "referring"
 INSTANCE = {"ip": LISTENERS_IP, "port": 1}
 SERVER = {"name": NAME, "protocol": "mcp-sse", "version": "1", "versionDetail": {"version": "1"}}
+# The largest skill or AgentSpec, in a short archive.
+LARGE_FILES = {"zeros": bytes(7 * MIB)}
 # Calls ignore the parameters of other calls. All addresses are on loopback.
 ONE = {
     **{key: x for key, x in USUAL.items() if key != "search"}, **NAMED, **INSTANCE,
@@ -27,13 +30,16 @@ ONE = {
     "customNamespaceId": SPACE, "targetNamespaceId": SPACE, "content": "text", "ids": 1, "clusterName": "DEFAULT",
     "instance": f"{LISTENERS_IP}:1", "enabled": "true", "metadata": '{"a":"b"}', "weight": 2,
     "healthy": "true", "protectThreshold": 0, "username": "somebody", "password": "a-password", "reason": "test",
-    "clientId": "unknown",
+    "clientId": "unknown", "version": "1",
 }
 ALL = {**USUAL, "namespaceId": SPACE, "tenant": SPACE, "from": SPACE, "to": "public", "dataId": "", "group": "",
        "pageSize": 500, "limit": 500, "everywhere": "true", "instance": LISTENERS_IP, "weight": 2}
 # Further parameters, for the paths that contain the key.
 MORE = {
     "/ai/": {"serverSpecification": SERVER, "endpointSpecification": direct(1), "agentCard": card(NAME, "1")},
+    **dict.fromkeys(("/ai/prompt", "/ai/skills", "/ai/agentspecs"),
+                    {"version": "0.0.1", "template": "text", "labels": {"stable": "0.0.1"}, "label": "stable",
+                     "scope": "PUBLIC", "overwrite": "true"}),
     "/service/list": {"groupName": GROUP},
     **dict.fromkeys(("/ns/cluster", "/service/cluster"),
                     {"checkPort": 1, "useInstancePort4Check": "true", "healthChecker": {"type": "NONE"}}),
@@ -60,8 +66,10 @@ SELECTORS = {"GET /v1/cs/configs": [{"exportV2": "true", "tenant": SPACE, "ids":
              f"GET /nacre/admin/services/{GROUP}@@{NAME}/trace":
                  [{"namespaceId": SPACE, "joined": "true", "limit": 200}]}
 # The router refuses some long names for all of Nacos' calls, so the texts have a request of their own.
-NAMES = ("serviceName", "service", "dataId", "mcpName", "agentName", "key", "name", "username", "metadata", "clusters")
-TEXTS = ("content", "desc", "namespaceDesc", "reason", "message", "password", "text", "ids", "addresses")
+NAMES = ("serviceName", "service", "dataId", "mcpName", "agentName", "key", "name", "username", "metadata", "clusters",
+         "promptKey", "skillName")
+TEXTS = ("content", "desc", "namespaceDesc", "reason", "message", "password", "text", "ids", "addresses", "template",
+         "labels", "bizTags")
 CALLS_PER_CONNECTION = 500
 
 
@@ -83,6 +91,8 @@ def short_bodies():
     config = {"namespaceId": SPACE, "groupName": GROUP, "dataId": "imported", "content": "text"}
     return {"/config/import": (MULTIPART, multipart(file=inputs.archive({f"{GROUP}/imported": "text"}))),
             "/config/clone": (JSON, json.dumps([{"cfgId": 1, "configId": 1, "targetDataId": "copy"}]).encode()),
+            "/skills/upload": (MULTIPART, multipart(file=packed(skill(NAME, files=LARGE_FILES)))),
+            "/agentspecs/upload": (MULTIPART, multipart(file=packed(agent_spec(NAME, LARGE_FILES)))),
             "/ops/raft": (JSON, b'{"command":"doSnapshot"}'),
             "/core/ops/log": (JSON, json.dumps(MORE["/log"]).encode()),
             "/admin/import": (JSON, json.dumps({"configs": [config]}).encode())}
@@ -193,6 +203,8 @@ class GrpcCall:
                      "configListenContexts": [{"tenant": SPACE, "group": GROUP, "dataId": NAME, "md5": ""}]}
         if "Persistent" in kind:
             self.body["serviceName"] = "persistent"
+        if "Prompt" in kind:
+            self.body["version"] = NAMED["version"]
         if "McpServerEndpoint" in kind:
             self.body["mcpName"] = REFERRING
 

@@ -15,9 +15,10 @@ from tests.harness.nodes import SHORT_WARM_UP
 from tests.harness.not_judged import not_judged
 from tests.harness.ports import PORTS
 from tests.harness.sdk import PATIENCE_S, PlainConnection
+from tests.system.ai import resources
 from tests.system.ai.registry import card, direct, ref, store_agent, store_server
 from tests.system.guards.bystanders import Bystanders
-from tests.system.guards.calls import AWAITED, INSTANCE, REFERRING, all_calls
+from tests.system.guards.calls import AWAITED, INSTANCE, LARGE_FILES, REFERRING, all_calls
 from tests.system.guards.crowd import PROMPT_PUSHES, Late, Watcher, add_listeners, call_all
 from tests.system.guards.requests import JSON
 from tests.system.guards.site import Site
@@ -73,6 +74,16 @@ class FullNode:
         self.node.request("POST", "/nacos/v1/cs/configs", dataId=NAME, group=GROUP, tenant=SPACE, content="first")
         store_server(self.node, "POST", NAME, endpoint=direct(1), form={"namespaceId": SPACE})
         store_agent(self.node, "POST", card(NAME, "1"), namespaceId=SPACE)
+        self.add_resources(namespaceId=SPACE)
+
+    def add_resources(self, **place):
+        resources.change(self.node, "POST", resources.PROMPT, "", NAME, version="0.0.1", template="a", **place)
+        packages = {resources.SKILLS: resources.skill(NAME, "0.0.1"), resources.SPECS: resources.agent_spec(NAME)}
+        for kind, files in packages.items():
+            if resources.as_client(self.node, kind, NAME, **place).status == 404:
+                resources.change(self.node, "DELETE", kind, "", NAME, **place)
+                resources.upload(self.node, kind, resources.packed(files | LARGE_FILES), **place)
+                resources.change(self.node, "POST", kind, "/submit", NAME, **place)
 
     def comes_to_rest(self):
         def rests():

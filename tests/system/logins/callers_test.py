@@ -14,6 +14,8 @@ from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
 from tests.harness.program import main
 from tests.harness.sdk import Sdk
 from tests.harness.users import add_user, create_admin, manage
+from tests.harness.web import MULTIPART, multipart
+from tests.system.ai.resources import agent_spec, packed, skill
 from tests.system.guards.rows import grpc_types, http_rows
 from tests.system.logins.namespaces import GROUP, NAME, NAMED, SPACE, USUAL, fill
 
@@ -21,12 +23,14 @@ CALLERS, INCOMPLETE = "/nacre/admin/callers", 1
 LISTENED = f"{NAME}\2{GROUP}\2\2{SPACE}\1"
 # What handlers look at before they check a permission themselves.
 FOR_HANDLERS = {"Listening-Configs": LISTENED, "match": f"{SPACE}>>{GROUP}>>*", "digest": "0"}
+UPLOADS = {"skills/upload": multipart(file=packed(skill(NAME))),
+           "agentspecs/upload": multipart(file=packed(agent_spec(NAME)))}
 # A rule of reviews, which no permission changes.
 NOT_THE_AUTHOR = b"only the author can withdraw"
 # An open node refuses these before it looks for the draft, so no caller can depend on them.
 ONLY_WITH_LOGINS = ("/drafts/approve", "/drafts/reject")
 GRPC_BODY = {**NAMED, "namespace": SPACE, "pageNo": 1, "pageSize": 100, "subscribe": True, "watchType": "WATCH",
-             "groupKeyPattern": f"{SPACE}>>{GROUP}>>*", "promptKey": NAME, "listen": True,
+             "groupKeyPattern": f"{SPACE}>>{GROUP}>>*", "listen": True,
              "configListenContexts": [{"tenant": SPACE, "group": GROUP, "dataId": NAME}]}
 
 
@@ -63,7 +67,9 @@ def send_all(node, tokens):
         for user, token in tokens.items():
             name = f"{user} {number} {row}"[:60]
             headers = {"X-Real-IP": name, "accessToken": token}
-            answer = node.send(row.method, f"{row.target()}?{query}", headers)
+            body = UPLOADS.get(row.path.partition("/ai/")[2])
+            headers |= {"Content-Type": MULTIPART} if body else {}
+            answer = node.send(row.method, f"{row.target()}?{query}", headers, body)
             if answer.status == 403 and NOT_THE_AUTHOR not in answer.body:
                 refused.add(name)
     return refused
