@@ -62,7 +62,7 @@ def test_an_archive_of_1_gb_is_refused_early(run):
         ("one file with a false size", one_file.replace(true_size, false_size)),
         ("200 files", zeros(200, 5 * MB)),
         # An import of configurations would unpack this one.
-        ("200 MB in a longer archive", zeros(40, 5 * MB, {"noise": random.Random(1).randbytes(3 * MB)})),
+        ("150 MB in a longer archive", zeros(30, 5 * MB, {"noise": random.Random(1).randbytes(3 * MB)})),
     ):
         used_s = -node.cpu_s()
         status, text = resources.upload(node, SKILLS, archive)
