@@ -69,7 +69,7 @@ def test_an_archive_of_1_gb_is_refused_early(run):
         used_s += node.cpu_s()
         growth = resident(node, "VmHWM") - before
         print(f"  {what}: {used_s:.3f} s of CPU time, at most {growth / MB:.0f} MB more memory: {text}")
-        check(status == 400 and "the archive" in text, f"{status} {text}")
+        check(status == 400 and ("is damaged" if "false" in what else "10485760 bytes") in text, f"{status} {text}")
         check(used_s < 0.5 * SLOWNESS and growth < 100 * MB, "the refusal needs too much")
         check_equal(resources.configs(node), {}, "the configurations")
 

@@ -147,9 +147,9 @@ def test_a_version_has_at_most_500_files(run):
 def test_a_version_has_7_mib_of_binary_files(run):
     node = started(run)
     # The second one is only too large in Base64.
-    for size, reason in ((11 * MIB, "maxContent"), (8 * MIB, "")):
+    for size in (11 * MIB, 8 * MIB):
         archive = packed(skill("a", files={"data": bytes(size)}))
-        check_refused(node, lambda: upload(node, SKILLS, archive), reason, code=None)
+        check_refused(node, lambda: upload(node, SKILLS, archive), f"{10 * MIB} bytes", code=None)
     files = skill("a", files={"data": random.Random(1).randbytes(7 * MIB)})
     release(node, SKILLS, packed(files))
     check(downloaded(node, "a") == files, "the files differ")

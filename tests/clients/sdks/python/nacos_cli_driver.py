@@ -92,7 +92,8 @@ def manage_skill():
 async def sync_skill():
     async def shows(state):
         async def read():
-            return state in cli("skill-sync", "status")
+            # It fails if the daemon is just writing its state.
+            return state in start("skill-sync", "status").communicate(timeout=PATIENCE_S)[0]
 
         await eventually(read, True, f"skill-sync shows {state}")
 
@@ -122,7 +123,7 @@ def read_refusals():
     refusal = cli("skill-scope", "pdf-tools", "--scope", "PRIVATE", fails=True)
     check("permissions" in refusal, True, "skill-scope says why it can't be private")
     (HOME / "pdf-tools/large").write_bytes(bytes(11 << 20))
-    check("maxContent" in cli("skill-upload", "pdf-tools", fails=True), True, "skill-upload names the limit")
+    check("10485760 bytes" in cli("skill-upload", "pdf-tools", fails=True), True, "skill-upload names the limit")
 
 
 release("skill", "pdf-tools", SKILL)
