@@ -30,7 +30,7 @@ OWN_SPACE = "own-space"
 # Names in a namespace for which no user has a permission, and in that of the neighbour.
 FOREIGN = {**USUAL, **NAMED, "key": f"{GROUP}@@{NAME}", "port": 1, "namespace": SPACE, "targetNamespaceId": SPACE}
 OWN = {key: OWN_SPACE if x == SPACE else x for key, x in FOREIGN.items()}
-NAMED_RESOURCES = ("the service", "the configuration", "the MCP server or agent")
+NAMED_RESOURCES = ("the service", "the configuration", "the AI resource")
 # Refusals with status 403 that have nothing to do with the caller.
 OTHER_REASONS = ("requires a review", "Please check dataId, group or namespaceId")
 SHOWN_FAULTS = 12
