@@ -227,7 +227,8 @@ obstacle why_withheld(const node_context& node, const list_caller& caller,
 }
 
 std::string withheld_list_text(obstacle x, const node_context& node) {
-  return "this node knows no instances, but there may be some: " + describe(x, node);
+  return "this node knows no instances that can be called, but there may be some: "
+         + describe(x, node);
 }
 
 } // namespace nacre

@@ -49,7 +49,7 @@ public:
       wish_(wish),
       next_(service.overrides ? *service.overrides : override_table()) {}
 
-  override_plan plan() {
+  override_plan plan(const std::vector<client_id>& doubted) {
     if (wish_.removes)
       remove_overrides();
     else
@@ -58,7 +58,7 @@ public:
     plan_.terms = wish_.terms;
     plan_.earlier = service_.overrides;
     if (!plan_.empty())
-      compare();
+      compare(doubted);
     return std::move(plan_);
   }
 
@@ -130,10 +130,12 @@ private:
     std::move(steps.begin(), steps.end(), std::back_inserter(plan_.changes));
   }
 
-  void compare() {
+  void compare(const std::vector<client_id>& doubted) {
     service_view view(service_);
     auto before = select_reliable(view);
     view.overrides = std::make_shared<const override_table>(std::move(next_));
+    for (auto& client : doubted)
+      view.publications = view.publications.without(client);
     auto selected = select_reliable(view);
     auto* count = count_usable(before) > 0 ? count_usable : count_called;
     plan_.available_before = count(before);
@@ -152,8 +154,9 @@ private:
 
 } // namespace
 
-override_plan plan_overrides(const service_view& service, const override_wish& wish) {
-  return planner(service, wish).plan();
+override_plan plan_overrides(const service_view& service, const override_wish& wish,
+                             const std::vector<client_id>& doubted) {
+  return planner(service, wish).plan(doubted);
 }
 
 } // namespace nacre

@@ -57,6 +57,8 @@ struct override_plan {
   bool empty() const { return changes.empty() && removals.empty(); }
 };
 
-override_plan plan_overrides(const service_view& service, const override_wish& wish);
+/// @param doubted clients that may have died. They don't count as what remains after the change
+override_plan plan_overrides(const service_view& service, const override_wish& wish,
+                             const std::vector<client_id>& doubted = {});
 
 } // namespace nacre

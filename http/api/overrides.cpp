@@ -3,7 +3,9 @@
 #include <set>
 
 #include "actors/base/joined_tickets.hpp"
+#include "actors/distro/cluster_context.hpp"
 #include "actors/distro/readiness.hpp"
+#include "actors/distro/warm_up.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
@@ -12,6 +14,7 @@
 #include "http/api/read_override_wish.hpp"
 #include "http/api/service_sites.hpp"
 #include "protocol/text/json_reader.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre {
 
@@ -79,11 +82,27 @@ service_view_ptr view_of(const node_context& node, const service_ref& service) {
   return rest;
 }
 
+/// The gRPC clients of silent nodes stay listed for minutes, but may have run on the same machine.
+std::vector<client_id> clients_of_silent_nodes(const node_context& node, const service_view& x) {
+  auto is_silent = [](const member& one) { return one.state != member_state::up && !one.dead; };
+  auto cluster = node.cluster ? node.cluster->now() : nullptr;
+  std::vector<client_id> found;
+  if (cluster && std::ranges::any_of(cluster->members(), is_silent))
+    x.publications.for_each([&](const publication_ptr& published) {
+      auto record = node.cluster->replicas.find(*published->lease);
+      auto* owner = record && record->owner ? cluster->find(record->owner->node) : nullptr;
+      if (owner && is_silent(*owner))
+        found.push_back(published->lease->client);
+    });
+  return found;
+}
+
 /// @param site set to another site that has the instance, if there is one
 std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
   std::vector<override_plan> plans;
   auto consider = [&](const service_view& view) {
-    if (auto plan = plan_overrides(view, x.wish); plan.found)
+    if (auto plan = plan_overrides(view, x.wish, clients_of_silent_nodes(*x.node, view));
+        plan.found)
       plans.push_back(std::move(plan));
     else if (site.empty())
       site = site_with_instance(view, x.wish.address);
@@ -203,6 +222,8 @@ std::vector<replicated::expire_overrides::mark> marks_of(const node_context& nod
 
 /// Proposes all changes before the first one is committed, so that they share their commits.
 void propose_plans(const override_task& x, std::vector<override_plan> plans, std::string json) {
+  if (x.is_preview)
+    return complete(x.answer, {ec::none, std::move(json)});
   std::size_t count = 0;
   for (auto& plan : plans)
     count += (plan.changes.empty() ? 0 : 1) + (plan.removals.empty() ? 0 : 1);
@@ -227,6 +248,9 @@ void run(const override_task& x) {
   if (plans.empty() && !site.empty())
     return complete(x.answer, {ec::illegal_value, x.wish.address + " is registered at the site "
                                                     + site + ". Change it there"});
+  if (plans.empty() && !x.wish.removes && x.node->warm_up.is_restart && is_warming_up(*x.node))
+    return complete(x.answer, {ec::unavailable, x.wish.address + " has not registered again yet: "
+                                                  + describe(obstacle::warming_up, *x.node)});
   if (plans.empty() && !x.wish.removes)
     return complete(x.answer,
                     {ec::service_not_found,
@@ -236,13 +260,11 @@ void run(const override_task& x) {
     return complete(x.answer, {ec::illegal_value, "more than " + std::to_string(services_max)
                                                     + " services have this instance"});
   auto json = report(plans, x);
-  if (x.is_preview)
-    return complete(x.answer, {ec::none, std::move(json)});
   propose_plans(x, std::move(plans), std::move(json));
 }
 
 /// The parts of a task that all changes have.
-override_task read_scope(const http_call& c) {
+override_task read_scope(http_call& c) {
   override_task x;
   x.service = named_service(c, "service");
   if ((x.service != nullptr) == is_everywhere(c))
@@ -253,6 +275,9 @@ override_task read_scope(const http_call& c) {
   x.namespace_id = changed_service(c)->namespace_id;
   x.group = c.optional("groupName");
   x.by = c.asked_by();
+  x.is_preview = read_flag(c, "preview");
+  if (x.is_preview)
+    c.audit = audited::refusals;
   return x;
 }
 
@@ -280,9 +305,6 @@ std::optional<reply> change_overrides(http_call& c) {
   auto x = read_scope(c);
   auto text_of = [&](std::string_view key) { return std::string(c.optional(key)); };
   x.wish = read_wish(c.context(), text_of, c.request.method == http_method::del);
-  x.is_preview = read_flag(c, "preview");
-  if (x.is_preview)
-    c.audit = audited::refusals;
   start_task(c, x, !x.service, run);
   return std::nullopt;
 }
@@ -297,6 +319,7 @@ undo_steps read_undo_steps(const http_call& c, const override_task& scope) {
     refuse_parameter("the body must be a JSON array of at most " + std::to_string(services_max)
                      + " steps");
   undo_steps steps;
+  std::set<std::pair<service_ref, std::string>> instances;
   for (auto& step : body.root().elements()) {
     auto text_of = [&](std::string_view key) { return step[key].scalar_text().value_or(""); };
     auto [namespace_id, name] = std::pair(text_of("namespaceId"), text_of("service"));
@@ -304,9 +327,22 @@ undo_steps read_undo_steps(const http_call& c, const override_task& scope) {
     auto service = make_service_ref({namespace_id, parts.group, parts.name});
     if (!scope.covers(*service)) // the permission was checked for the scope
       refuse_parameter("each step needs a namespaceId and a service that the request covers");
-    steps.emplace_back(service, read_wish(c.context(), text_of, !step["enabled"]));
+    auto wish = read_wish(c.context(), text_of, !step["enabled"]);
+    auto id = wish.address + ':' + wish.cluster;
+    if (!split_host_port(wish.address) || wish.cluster.empty()
+        || !instances.emplace(service, id).second)
+      refuse_parameter("each step needs another instance, with its port and its cluster");
+    steps.emplace_back(service, std::move(wish));
   }
   return steps;
+}
+
+/// Each command copies all overrides of its service, so steps of one service share commands.
+void add_plan(std::vector<override_plan>& all, override_plan x) {
+  if (all.empty() || all.back().service != x.service || all.back().terms != x.terms)
+    return all.push_back(std::move(x));
+  std::ranges::move(x.changes, std::back_inserter(all.back().changes));
+  std::ranges::move(x.removals, std::back_inserter(all.back().removals));
 }
 
 std::optional<reply> undo_overrides(http_call& c) {
@@ -314,11 +350,14 @@ std::optional<reply> undo_overrides(http_call& c) {
   auto steps = std::make_shared<const undo_steps>(read_undo_steps(c, scope));
   start_task(c, scope, steps->size() > 1, [steps](const override_task& x) {
     std::vector<override_plan> plans;
+    std::size_t changed = 0;
     for (auto& [service, wish] : *steps)
-      if (auto plan = plan_overrides(*view_of(*x.node, service), wish); !plan.empty())
-        plans.push_back(std::move(plan));
+      if (auto plan = plan_overrides(*view_of(*x.node, service), wish); !plan.empty()) {
+        add_plan(plans, std::move(plan));
+        ++changed;
+      }
     json_writer out;
-    out.begin_object().field("changed", plans.size()).end_object();
+    out.begin_object().field("changed", changed).end_object();
     propose_plans(x, std::move(plans), out.take());
   });
   return std::nullopt;

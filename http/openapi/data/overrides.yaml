@@ -113,9 +113,9 @@ operations:
       POST /nacre/admin/overrides/undo: undoOverrides
     description: >-
       The parameters are those of the change. The body has the entries of its `undo` lists, each with its service.
-    parameters: [service.changed, everywhere, namespaceId.scope]
+    parameters: [service.changed, everywhere, namespaceId.scope, preview]
     unlisted: [groupName.scope]
-    listedAs: service or everywhere, namespaceId
+    listedAs: service or everywhere, namespaceId, preview
     body:
       application/json:
         schema: {type: array, maxItems: 5000, items: {$ref: OverrideUndo}}

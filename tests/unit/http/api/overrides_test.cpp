@@ -273,6 +273,8 @@ TEST_CASE("one request undoes a change in several services") {
   node.done(put, path + "everywhere=true&instance=10.0.0.1&enabled=false");
   auto steps = '[' + undo_step("cart") + ',' + undo_step("gone") + ','
                + undo_step("shop", R"(,"enabled":true,"weight":0.5,"reason":"new")") + ']';
+  CHECK(undo(node, "everywhere=true&preview=true", steps).status == 200);
+  CHECK(consumers_get(node, "cart").empty());
   CHECK(test::body_of(undo(node, "everywhere=true", steps)) == R"({"changed":2})");
   CHECK(consumers_get(node, "cart") + consumers_get(node, "shop") == "10.0.0.110.0.0.1");
   json_document listed(node.done(http_method::get, path));
@@ -293,6 +295,7 @@ TEST_CASE("an undo changes nothing if one step is invalid, or outside of its sco
          {"everywhere=true&groupName=pay", with(undo_step("cart"))},
          {"everywhere=true", with(undo_step("cart", R"(,"enabled":true,"weight":-1)"))},
          {"everywhere=true", with("1")},
+         {"everywhere=true", with(undo_step("shop"))},
          {"everywhere=true", undo_step("shop")},
          {"", with(undo_step("shop"))}})
     CHECK_MESSAGE(undo(node, x.first, x.second).status == 400, x.first, x.second);
