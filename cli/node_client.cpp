@@ -111,14 +111,15 @@ std::string hint_for(const server& node, std::string_view problem) {
   return node.doubt.empty() ? "" : "; " + node.doubt;
 }
 
-/// @throws unreachable
+/// Whether it takes all requests. A node that is cut off still serves clients. @throws unreachable
 bool is_ready(const server& node) {
   // A machine without power rejects nothing, and must not use up the time of the command.
   constexpr std::chrono::seconds patience{3};
   try {
     progress shown("waiting for " + node.name());
     http_query query{"GET", node.context_path + "/v1/console/health/readiness"};
-    return http_send(node.address, query, {patience, [&] { shown.update(); }}).status == 200;
+    auto answer = http_send(node.address, query, {patience, [&] { shown.update(); }});
+    return answer.status == 200 && !answer.body.starts_with(phrases::ready_without_writes);
   } catch (const std::runtime_error& failed) {
     throw unreachable(node.name() + " can't be reached: " + failed.what()
                       + hint_for(node, failed.what()));
@@ -194,7 +195,6 @@ std::string node_client::send(const std::string& method, const std::string& path
     try {
       return send_to_node(method, path, parameters, json);
     } catch (const unreachable&) {
-      give_up_node();
       if (tries_left == 0)
         throw;
     } catch (const server_failure&) {
@@ -290,10 +290,12 @@ http_answer node_client::ask(const std::string& method, const std::string& path,
       // TLS 1.3 reports a refused certificate only after the request was sent.
       bool may_have_arrived = dynamic_cast<const unanswered_request*>(&failed) != nullptr
                               && problem.find(" alert ") == problem.npos;
+      auto hint = hint_for(node(), problem);
+      give_up_node();
       if (may_have_arrived && !is_read(method, path, parameters))
         throw failure(name_ + " did not confirm the request: " + problem
-                      + "; a write may still take effect" + hint_for(node(), problem));
-      throw unreachable(name_ + " can't be reached: " + problem + hint_for(node(), problem));
+                      + "; a write may still take effect" + hint);
+      throw unreachable(name_ + " can't be reached: " + problem + hint);
     }
   }();
   if (!node().doubt.empty())

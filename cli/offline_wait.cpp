@@ -8,10 +8,23 @@
 #include "cli/traces.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
+#include "protocol/text/text.hpp"
 
 namespace nacre::cli {
 
-offline_wait::offline_wait(call& c, const json_value& preview) try : call_(c) {
+namespace {
+
+std::chrono::seconds grace_of(const call& c) {
+  constexpr std::int32_t seconds_max = 3'600;
+  auto seconds = c.has("--grace") ? parse_int32(c["--grace"]).value_or(-1) : 0;
+  if (seconds < 0 || seconds > seconds_max)
+    throw failure("--grace needs 0 to 3600 seconds", exit_status::wrong_usage);
+  return std::chrono::seconds(seconds);
+}
+
+} // namespace
+
+offline_wait::offline_wait(call& c, const json_value& preview) try : call_(c), grace_(grace_of(c)) {
   // A node needs several seconds to report that another one is silent.
   c.node().raise_timeout(std::chrono::seconds(10));
   // If the asked node falls silent, there must be time left to ask another one.
@@ -99,10 +112,27 @@ std::vector<std::string> offline_wait::await_subscribers(const json_value& chang
   return lines;
 }
 
-void offline_wait::finish(const json_value& change, override_guard* guard) {
+void offline_wait::await_grace(const json_value& change, override_guard* guard) {
+  auto end = std::chrono::steady_clock::now() + grace_;
+  progress waiting("waiting for the callers' caches");
+  while (std::chrono::steady_clock::now() < end) {
+    waiting.wait(std::chrono::milliseconds(250));
+    if (guard)
+      guard->try_to_check();
+  }
+  for (auto& x : change["services"].elements())
+    missing_in(x); // fails if the override has ended
+}
+
+void offline_wait::finish(const json_value& change, const fields& parameters,
+                          override_guard* guard) {
   auto missing = await_subscribers(change, guard);
+  if (missing.empty() && grace_.count() > 0)
+    await_grace(change, guard);
   if (guard && missing.empty())
     guard->check();
+  if (missing.empty())
+    require_same_services(change, json_answer(preview_of(call_, "PUT", parameters)).root());
   std::size_t confirmed = 0;
   for (auto& [name, watch] : watches_) {
     confirmed += watch.confirmed();
@@ -119,8 +149,10 @@ void offline_wait::finish(const json_value& change, override_guard* guard) {
                 : confirmed == 1
                   ? "The only subscriber has the new list."
                   : "All " + std::to_string(confirmed) + " subscribers have the new list.")
-            << "\nCalls can still arrive: Spring's load balancer caches instances for about 35 s, "
-               "and callers that don't subscribe to this cluster aren't covered.\n";
+            << '\n';
+  if (!call_.has("--grace"))
+    std::cerr << "Calls can still arrive: Spring's load balancer caches instances for about 35 s, "
+                 "and callers that don't subscribe to this cluster aren't covered.\n";
   if (!call_.has("--everywhere"))
     std::cerr << "If the instance is in other services too, as with Dubbo, use --everywhere.\n";
 }

@@ -149,6 +149,7 @@ std::vector<std::string> offline_watch::missing(const std::vector<node_answer>& 
   auto wanted = offline_in(traces.at(0).answer);
   // A short-lived subscriber that never had the instance must not fail the command.
   bool skips_subscribers = has_only_moving_left_ && !moving_.awaited(now).empty();
+  has_empty_list_ = has_empty_list_ && skips_subscribers;
   has_ended_ = true;
   down_.clear();
   for (auto& node : traces) {

@@ -123,6 +123,7 @@ void apply_change(call& c, const std::string& method, const fields& parameters, 
     json = preview_of(c, method, parameters);
     require_same_instances(expected.root(), json_answer(json).root());
   }
+  auto delay = is_guarded ? std::make_unique<delayed_signals>() : nullptr;
   json = c.node().send(method, overrides_path, parameters);
   json_answer answer(json);
   if (answer.root()["services"].size() == 0)
@@ -130,11 +131,12 @@ void apply_change(call& c, const std::string& method, const fields& parameters, 
   std::optional<override_guard> guard;
   if (is_guarded)
     guard.emplace(c, expected.root(), parameters, answer.root());
+  delay.reset();
   if (c["--output"] != "json")
     c.show(json, summary_of(answer.root()) + more.about(answer.root()));
   c.out.flush();
   if (wait)
-    wait->finish(answer.root(), guard ? &*guard : nullptr);
+    wait->finish(answer.root(), parameters, guard ? &*guard : nullptr);
 }
 
 /// Adds the field `failure` to a JSON object.
@@ -152,6 +154,10 @@ void change(call& c, const std::string& method, const fields& parameters, const 
   } catch (const override_failure& x) {
     c.show(with_failure(json, x), "");
     throw;
+  } catch (const failure&) {
+    if (json_answer(json).root()["preview"].boolean() == false)
+      c.show(json, "");
+    throw;
   }
   c.show(json, "");
 }
@@ -168,8 +174,9 @@ void set(call& c, const target& x, const std::string& field, const std::string& 
 }
 
 void take_offline(call& c) {
-  if (c.has("--ignore-down") && !c.has("--wait"))
-    throw failure("--ignore-down needs --wait", exit_status::wrong_usage);
+  for (std::string option : {"--ignore-down", "--grace"})
+    if (c.has(option) && !c.has("--wait"))
+      throw failure(option + " needs --wait", exit_status::wrong_usage);
   set(c, target_of(c, false), "enabled", "false");
 }
 
@@ -234,7 +241,8 @@ void add_override_commands(command_table& table) {
     {"--for", "TIME",
      "How long, such as 90s, 15m, 2h or 7d. Without a unit, seconds. After that, the values that "
      "its client "
-     "registered apply again. Default: until it is changed."},
+     "registered apply again. Default: until it is changed, or the instance has been gone for a "
+     "minute."},
     {"--cluster", "NAME", "Only instances of this cluster of the service."},
     yes,
   };
@@ -246,6 +254,9 @@ void add_override_commands(command_table& table) {
   offline_options.push_back({"--ignore-down", "",
                              "With --wait, treat a node that most nodes call DOWN as stopped. If "
                              "it is only cut off from them, its subscribers keep the instance."});
+  offline_options.push_back({"--grace", "SECONDS",
+                             "With --wait, wait this much longer for callers that cache lists, and "
+                             "go on protecting the last instance meanwhile."});
   table.push_back(
     {.subject = subject,
      .name = "offline",

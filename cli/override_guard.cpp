@@ -56,7 +56,7 @@ std::vector<fields> undo_steps(const std::vector<json_value>& services) {
 void undo_together(call& c, fields scope, const std::vector<fields>& steps) {
   std::erase_if(scope, [](auto& x) {
     return x.first != "service" && x.first != "everywhere" && x.first != "namespaceId"
-           && x.first != "groupName";
+           && x.first != "groupName" && x.first != "instance"; // the audit log names it
   });
   json_writer body;
   body.begin_array();
@@ -102,6 +102,24 @@ void require_same_instances(const json_value& earlier, const json_value& now) {
   if (!emptied.empty())
     throw loss_in(emptied, "undone", "nothing was changed");
 }
+
+void require_same_services(const json_value& change, const json_value& now) {
+  auto changed = services_by_name(change);
+  for (auto& [name, x] : services_by_name(now))
+    if (x["instances"].size() > changed[name]["instances"].size())
+      throw override_failure("incomplete", "the instance has registered in " + printable(name)
+                                             + " in the meantime; run the command again");
+}
+
+delayed_signals::delayed_signals() {
+  sigset_t delayed;
+  sigemptyset(&delayed);
+  for (int signal : {SIGINT, SIGTERM, SIGHUP})
+    sigaddset(&delayed, signal);
+  pthread_sigmask(SIG_BLOCK, &delayed, &before_);
+}
+
+delayed_signals::~delayed_signals() { pthread_sigmask(SIG_SETMASK, &before_, nullptr); }
 
 override_guard::override_guard(call& c, const json_value& preview, const fields& parameters,
                                const json_value& answer)

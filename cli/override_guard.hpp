@@ -1,5 +1,6 @@
 #pragma once
 
+#include <csignal>
 #include <map>
 #include <set>
 #include <string>
@@ -29,6 +30,23 @@ void confirm_emptied_services(const json_value& preview);
 
 /// Fails if a service has lost its other instances since the first of two previews.
 void require_same_instances(const json_value& earlier, const json_value& now);
+
+/// Fails if the instance has registered in a service since the change, which a node that has just
+/// restarted may not have known yet. @param now a preview of the same change
+void require_same_services(const json_value& change, const json_value& now);
+
+/// Delays the signals that cancel a job. Between a change and its first check, they would leave
+/// both of two parallel changes in place.
+class delayed_signals {
+public:
+  delayed_signals();
+  ~delayed_signals();
+  delayed_signals(const delayed_signals&) = delete;
+  delayed_signals& operator=(const delayed_signals&) = delete;
+
+private:
+  sigset_t before_{};
+};
 
 /// Undoes a change and fails if a service has lost its other instances since the preview. This
 /// happens with parallel commands, because each expects the other instances to remain. A node

@@ -12,6 +12,7 @@ inline constexpr auto no_permission = "authorization failed!";
 inline constexpr auto cas_failed = "Cas publish fail, server md5 may have changed.";
 inline constexpr auto config_changed = "the configuration has another md5";
 inline constexpr auto mcp_server_changed = "the MCP server has another md5";
+inline constexpr auto ready_without_writes = "OK, but replicated writes fail: ";
 inline constexpr auto has_existed = "has existed";
 
 /// Must be the start of its message.

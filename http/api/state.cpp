@@ -7,6 +7,7 @@
 #include "http/api/api_topics.hpp"
 #include "http/server/server_status.hpp"
 #include "http/status/store_problems.hpp"
+#include "protocol/phrases.hpp"
 
 namespace nacre {
 
@@ -113,7 +114,7 @@ reply readiness_v1(const http_call& c) {
   if (auto problem = readiness_problem(c); !problem.empty())
     return text_error(500, std::string(not_ready) + ": " + problem);
   auto problem = replication_problem(c.context());
-  return text_reply(problem.empty() ? "OK" : "OK, but replicated writes fail: " + problem);
+  return text_reply(problem.empty() ? "OK" : phrases::ready_without_writes + problem);
 }
 
 std::vector<api_call> state_calls() {

@@ -21,7 +21,7 @@ STACKS = {"spring": stacks.SpringWithCache, "dubbo": stacks.Dubbo}
 # As in the page.
 NODES, NODE_PORT, APPLICATIONS = ("10.0.0.11", "10.0.0.12", "10.0.0.13"), 8848, "10.0.1.12"
 DEPLOYER_PERMISSIONS = [("*:naming/*", "rw")]
-PAUSE = "sleep 40"
+PAUSE = "--grace 40"
 # Longer than the script retries a step, so that it reports its reason.
 STEP_S = 800
 # Only ends a test that would hang. A new instance gets calls once Spring's cache has expired.

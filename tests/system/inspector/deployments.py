@@ -2,10 +2,11 @@
 that are between two nodes."""
 
 import contextlib
+import json
 import signal
 import time
 
-from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
+from tests.harness.checks import SLOWNESS, TIMEOUT_S, check, check_equal, throughout, wait_for
 from tests.harness.commands import UNHEALTHY, Command
 from tests.harness.processes import PROCESSES
 from tests.system.inspector.site import FIRST, SECOND, SERVICE, currency, listed, trace_path
@@ -92,6 +93,33 @@ def test_a_change_is_undone_if_the_other_instance_goes_during_the_wait(site):
     check_equal(overrides(node), before, "the overrides")
 
 
+def test_the_grace_period_is_guarded_too(site):
+    node = site.node()
+    node.start()
+    site.provide(FIRST, SECOND)
+    command = offline(node, SECOND, "--wait", "--grace", 600)
+    wait_for(command.output, "the override is set")
+    throughout(command.check_runs, WATCHED_S)
+    node.request("DELETE", "/nacos/v1/ns/instance", serviceName=SERVICE, ip=FIRST, port=8080)
+    check("the change was undone" in command.ends(UNHEALTHY).errors(), command)
+
+    site.provide(FIRST)
+    command = offline(node, SECOND, "--wait", "--grace", 10 * SLOWNESS)
+    wait_for(command.output, "the override is set")
+    node.request("DELETE", OVERRIDES, service=SERVICE, instance=SECOND)
+    check("no longer offline" in command.ends(UNHEALTHY).errors(), command)
+    offline(node, SECOND, "--wait", "--grace", 1).ends()
+
+
+def test_an_instance_that_has_not_returned_after_a_restart_is_not_called_unknown(site):
+    node = site.node()
+    node.start()
+    offline(node).ends(3)
+    node.stop()
+    node.start(same_data=True)
+    check("has not registered again yet" in offline(node).ends(1).errors(), "the refusal")
+
+
 def test_the_override_of_another_operator_is_not_undone(site):
     node = protected_service(site)
     site.provide(FIRST, SECOND)
@@ -124,6 +152,33 @@ def test_a_group_or_namespace_limits_the_scope(site):
         check_equal(node.get(path, namespaceId="test")["found"], 1, f"{path} with a namespace")
     Command(node, "overrides", "--clear", FIRST, "-g", "pay").ends()
     check_equal([x["service"] for x in overrides(node)], [f"DEFAULT_GROUP@@{SERVICE}"] * 2, "cleared in a group")
+
+
+def test_the_instances_of_a_silent_node_do_not_count_as_remaining(site):
+    """Their providers may have run on its machine."""
+    node, other, silent = site.cluster()
+    site.provide(SECOND)
+    site.sdk(silent).register(SERVICE, FIRST)
+    wait_for(lambda: len(listed(node)) == 2, "the node has both instances")
+    silent.process.send_signal(signal.SIGSTOP)
+    wait_for(lambda: node.get(trace_path())["down"], "the node is down")
+    check("use --yes" in offline(node, SECOND, "--wait", "--ignore-down").ends(1).errors(), "the refusal")
+    site.sdk(other).register(SERVICE, FIRST)
+    wait_for(lambda: PROCESSES.wait(offline(node).process, TIMEOUT_S) == 0, "the provider has moved")
+
+
+def test_a_service_that_the_instance_joins_during_the_wait_is_reported(site):
+    node = site.node()
+    node.start()
+    site.provide(FIRST, SECOND)
+    late = site.subscriber(node, "billing", acknowledges=False)
+    command = Command(node, "offline", "--everywhere", SECOND, "--wait", "-o", "json")
+    wait_for(lambda: listed(node) == [FIRST], "the override is set")
+    site.provide(FIRST, SECOND, service="stock")
+    late.acknowledges = True
+    check_equal(json.loads(command.ends(UNHEALTHY).output())["failure"]["reason"], "incomplete", command)
+    Command(node, "offline", "--everywhere", SECOND, "--wait").ends()
+    check_equal(listed(node, "stock"), [FIRST], "the list after the second run")
 
 
 # --- subscribers that move ---

@@ -1,6 +1,9 @@
 // Commands only believe answers that a node gives.
 #include <doctest/doctest.h>
 
+#include <atomic>
+#include <csignal>
+
 #include "tests/kit/mock_node.hpp"
 
 TEST_SUITE_BEGIN("cli");
@@ -165,6 +168,38 @@ TEST_CASE("commands about one node refuse a list") {
     CHECK_THROWS_AS(what->run(one), cli::failure);
   }
   CHECK(node.requests().empty());
+}
+
+TEST_CASE("a node that can't write comes after those that can") {
+  collected_errors errors;
+  mock_node cut_off([](auto) { return http_answer{200, "OK, but replicated writes fail: why"}; });
+  auto working = node_with(200, 200);
+  client_of({cut_off.address(), working.address()}).send("POST", "/nacre/change");
+  CHECK(changes_at(working) == 1);
+}
+
+TEST_CASE("after a change without an answer, the next request goes to another node") {
+  collected_errors errors;
+  auto broken = node_with(200, 1), working = node_with(200, 200);
+  auto client = client_of({broken.address(), working.address()});
+  CHECK_THROWS_AS(client.send("POST", "/nacre/change"), cli::failure);
+  CHECK(changes_at(working) == 0);
+  client.send("POST", "/nacre/change");
+  CHECK(changes_at(working) == 1);
+}
+
+TEST_CASE("a job that is cancelled during its change still checks it") {
+  static std::atomic<int> requests, requests_at_signal;
+  auto* usual = std::signal(SIGTERM, [](int) { requests_at_signal = requests.load(); });
+  constexpr int change = 2, check = 3;
+  mock_node node([command = pthread_self()](auto) {
+    if (++requests == change)
+      pthread_kill(command, SIGTERM); // NOLINT(bugprone-bad-signal-to-kill-thread): it's handled
+    return http_answer{200, R"({"services":[{"service":"a"}]})"};
+  });
+  run_command(node, {"offline", "shop", "10.0.0.1"});
+  std::signal(SIGTERM, usual);
+  CHECK(requests_at_signal == check);
 }
 
 TEST_SUITE_END();
