@@ -7,6 +7,7 @@
 #include <zip.h>
 
 #include "import/config_metadata.hpp"
+#include "import/gbk.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -50,12 +51,34 @@ archive_ptr open_archive(zip_source_t* source, int flags) {
   return archive;
 }
 
-void add_entry(zip_t* archive, const std::string& name, std::string_view bytes) {
+/// @returns its index
+zip_uint64_t add_entry(zip_t* archive, const std::string& name, std::string_view bytes) {
   auto* source = zip_source_buffer(archive, bytes.data(), bytes.size(), 0);
-  if (!source || zip_file_add(archive, name.c_str(), source, ZIP_FL_ENC_UTF_8) < 0) {
+  auto index = source ? zip_file_add(archive, name.c_str(), source, ZIP_FL_ENC_UTF_8) : -1;
+  if (index < 0) {
     zip_source_free(source);
     throw std::runtime_error("an archive can't be written");
   }
+  return static_cast<zip_uint64_t>(index);
+}
+
+std::string write_archive(const std::function<void(zip_t*)>& add_entries) {
+  auto source = open_source({});
+  auto archive = source ? open_archive(source.get(), ZIP_TRUNCATE) : nullptr;
+  if (!archive)
+    throw std::runtime_error("an archive can't be written");
+  add_entries(archive.get());
+  if (zip_close(archive.get()) != 0)
+    throw std::runtime_error("an archive can't be written");
+  archive.release(); // closed
+  zip_stat_t about;
+  std::string bytes;
+  if (zip_source_stat(source.get(), &about) == 0 && zip_source_open(source.get()) == 0) {
+    bytes.resize(about.size);
+    zip_source_read(source.get(), bytes.data(), bytes.size());
+    zip_source_close(source.get());
+  }
+  return bytes;
 }
 
 // --- reading ---
@@ -151,7 +174,8 @@ bool is_hidden_path(std::string_view path) {
 
 complaint read_zip_files(std::string_view bytes, std::vector<packed_file>& files,
                          std::vector<ignored_file>& ignored,
-                         const std::function<void(std::size_t, std::size_t)>& reserve) {
+                         const std::function<void(std::size_t, std::size_t)>& reserve,
+                         zip_options options) {
   if (auto why = check_directory(bytes))
     return why;
   auto source = open_source(bytes);
@@ -164,7 +188,11 @@ complaint read_zip_files(std::string_view bytes, std::vector<packed_file>& files
   std::vector<std::pair<zip_uint64_t, std::size_t>> sizes; // the index and size of each file
   for (zip_uint64_t i = 0; i < static_cast<zip_uint64_t>(count); ++i) {
     auto* name = zip_get_name(archive.get(), i, ZIP_FL_ENC_RAW);
-    packed_file x{normal_path(name ? name : ""), {}};
+    std::string raw = name ? name : "";
+    // First, because the second byte of a Chinese character can be a backslash.
+    if (options.accepts_gbk_names && !is_valid_utf8(raw))
+      raw = from_gbk(raw).value_or(raw);
+    packed_file x{normal_path(std::move(raw)), {}};
     if (is_skipped(x.path))
       continue;
     if (!is_valid_utf8(x.path)) {
@@ -176,6 +204,8 @@ complaint read_zip_files(std::string_view bytes, std::vector<packed_file>& files
     // Files that share their packed bytes would have them unpacked again and again.
     if (zip_stat_index(archive.get(), i, 0, &about) != 0 || about.comp_size > unused_bytes)
       return x.path + " is damaged";
+    if (about.size > options.bytes_max - unpacked_bytes)
+      return too_large("it", options.bytes_max);
     if (about.size > packed_file_bytes_max)
       return too_large(x.path, packed_file_bytes_max);
     unused_bytes -= about.comp_size;
@@ -203,25 +233,23 @@ std::string write_config_zip(const std::vector<archived_config>& all, archive_fo
   auto meta = format == archive_format::v1 ? write_metadata_v1(all) : write_metadata_v2(all);
   if (all.empty() && meta.empty()) // libzip writes nothing without an entry
     return std::string("PK\5\6") + std::string(18, '\0');
-  auto source = open_source({});
-  auto archive = source ? open_archive(source.get(), ZIP_TRUNCATE) : nullptr;
-  if (!archive)
-    throw std::runtime_error("an archive can't be written");
-  for (auto& x : all)
-    add_entry(archive.get(), x.path(), x.content);
-  if (!meta.empty())
-    add_entry(archive.get(), std::string(format == archive_format::v1 ? meta_v1 : meta_v2), meta);
-  if (zip_close(archive.get()) != 0)
-    throw std::runtime_error("an archive can't be written");
-  archive.release(); // closed
-  zip_stat_t about;
-  std::string bytes;
-  if (zip_source_stat(source.get(), &about) == 0 && zip_source_open(source.get()) == 0) {
-    bytes.resize(about.size);
-    zip_source_read(source.get(), bytes.data(), bytes.size());
-    zip_source_close(source.get());
-  }
-  return bytes;
+  return write_archive([&](zip_t* archive) {
+    for (auto& x : all)
+      add_entry(archive, x.path(), x.content);
+    if (!meta.empty())
+      add_entry(archive, std::string(format == archive_format::v1 ? meta_v1 : meta_v2), meta);
+  });
+}
+
+std::string write_plain_zip(const std::vector<packed_file>& files) {
+  constexpr zip_uint16_t first_day_of_1980 = 0x21;
+  return write_archive([&](zip_t* archive) {
+    for (auto& x : files) {
+      auto index = add_entry(archive, x.path, x.content);
+      zip_set_file_compression(archive, index, ZIP_CM_STORE, 0);
+      zip_file_set_dostime(archive, index, 0, first_day_of_1980, 0);
+    }
+  });
 }
 
 std::variant<config_archive_contents, invalid_archive>

@@ -10,6 +10,7 @@
 
 #include "protocol/configs/config_entry.hpp"
 #include "protocol/model/naming_rules.hpp"
+#include "protocol/packed_file.hpp"
 
 /// The archives in which consoles export and import configurations. Pure, any thread.
 namespace nacre {
@@ -44,6 +45,10 @@ enum class archive_format {
 /// @throws std::runtime_error if there is not enough memory
 std::string write_config_zip(const std::vector<archived_config>& all, archive_format format);
 
+/// Without compression and with a fixed time, so the same files always give the same bytes.
+/// @param files at least one
+std::string write_plain_zip(const std::vector<packed_file>& files);
+
 /// A file that is not imported.
 struct ignored_file {
   std::string path;
@@ -72,17 +77,19 @@ read_config_zip(std::string_view bytes,
 
 // --- the two steps of `read_config_zip` ---
 
-/// A file in an archive or a folder, with `/` between the parts of its path.
-struct packed_file {
-  std::string path;
-  std::string content;
+struct zip_options {
+  /// For all files together, if that is less than the limits above.
+  std::size_t bytes_max = SIZE_MAX;
+  /// Windows writes names in the code page of its language, without saying which one.
+  bool accepts_gbk_names = false;
 };
 
 /// @returns why the archive can't be read
 complaint
 read_zip_files(std::string_view bytes, std::vector<packed_file>& files,
                std::vector<ignored_file>& ignored,
-               const std::function<void(std::size_t files, std::size_t bytes)>& reserve = {});
+               const std::function<void(std::size_t files, std::size_t bytes)>& reserve = {},
+               zip_options options = {});
 
 std::variant<config_archive_contents, invalid_archive>
 read_export(std::vector<packed_file> files, std::vector<ignored_file> ignored);

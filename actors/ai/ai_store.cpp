@@ -20,14 +20,16 @@ error too_large_error(std::string_view what, std::string_view remedy) {
 
 stored_object_ptr read_object(node_context& node, const config_key& key, patience how) {
   auto entry = node.configs.table.find(key);
-  if (!entry || !entry->formal)
-    return nullptr;
-  auto text = recent_content(node, entry->formal);
+  return entry && entry->formal ? read_object(node, *entry, how) : nullptr;
+}
+
+stored_object_ptr read_object(node_context& node, const config_entry& entry, patience how) {
+  auto text = recent_content(node, entry.formal);
   constexpr std::size_t quickly_parsed_bytes = 256 * 1024;
   if (how == patience::none && (!text || text->size() > quickly_parsed_bytes))
     throw not_in_memory();
   if (!text)
-    text = required_content(node, entry->formal);
+    text = required_content(node, entry.formal);
   auto stored = std::make_unique<const stored_object>(std::move(text));
   // Answers contain these texts as they are.
   return stored->root().is_object() ? std::move(stored) : nullptr;

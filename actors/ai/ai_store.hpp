@@ -45,7 +45,6 @@ error too_large_error(std::string_view what, std::string_view remedy);
 /// Whether a read may wait for the disk, or parse a long content. Otherwise it throws
 /// `not_in_memory`.
 enum class patience : std::uint8_t { none, disk };
-struct not_in_memory {};
 
 /// The JSON object in a configuration.
 struct stored_object {
@@ -62,6 +61,7 @@ using stored_object_ptr = std::unique_ptr<const stored_object>;
 /// Null if the configuration doesn't exist, or is no JSON object. @throws missing_content
 stored_object_ptr read_object(node_context& node, const config_key& key,
                               patience how = patience::disk);
+stored_object_ptr read_object(node_context& node, const config_entry& entry, patience how);
 
 /// The name in the content of a list of versions. Lists from Nacos' archives and data folders lack
 /// the details that have it otherwise. Empty if there is no valid one. @throws missing_content

@@ -69,7 +69,8 @@ struct release_run : std::enable_shared_from_this<release_run> {
       return done(refused, plan.id);
     if (!refused)
       return send(std::move(plan.change), plan.id);
-    bool depends_on_state = refused.status == 404 || refused.status == 409;
+    bool depends_on_state =
+      plan.refusals_depend_on_state || refused.status == 404 || refused.status == 409;
     if (!depends_on_state || !node->cluster || std::exchange(is_confirmed, true))
       return done(refused, plan.id);
     // This node may not have a change yet that another node has acknowledged.

@@ -26,11 +26,13 @@ public:
   node_context& node;
   const author& by;
   replicated::change_release change;
-  /// The id of the server, for the caller.
+  /// A text for the caller, such as the id of the server.
   std::string id;
   /// An SDK releases a version that exists, as it does at each start. This changes nothing, and is
   /// answered immediately: without a majority, the SDK would time out before the node does.
   bool is_repeated = false;
+  /// Otherwise, only those with the status 404 or 409 do.
+  bool refusals_depend_on_state = false;
 };
 
 /// Fills the plan, or refuses the request. Runs again if another change gets in between.

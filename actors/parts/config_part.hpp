@@ -11,6 +11,7 @@
 #include "actors/tables/config_contents.hpp"
 #include "actors/tables/config_table.hpp"
 #include "actors/tables/listed_names.hpp"
+#include "actors/tables/parsed_resources.hpp"
 #include "actors/tables/poll_answers.hpp"
 #include "protocol/log_limiter.hpp"
 
@@ -25,6 +26,7 @@ struct config_part {
   change_ranking changes;
   poll_answers mcp_answers;
   listed_names ai_names;
+  parsed_resources ai_resources;
 
   /// Drafts, and the namespaces that require them. Never null. `state_publisher` replaces it.
   cell<std::shared_ptr<const review_state>> reviews{std::make_shared<const review_state>()};

@@ -1,8 +1,10 @@
-// MCP servers and A2A agents over gRPC (Nacos `ai.remote.handler`).
+// MCP servers, A2A agents and prompts over gRPC (Nacos `ai.remote.handler`).
 #include "actors/ai/agents.hpp"
 #include "actors/ai/mcp_servers.hpp"
+#include "actors/ai/resource_reads.hpp"
 #include "actors/configs/read_config.hpp"
 #include "grpc/sdk/rpc_handler.hpp"
+#include "protocol/ai/version_content.hpp"
 #include "protocol/nacos/naming_response.hpp"
 #include "protocol/text/text.hpp"
 
@@ -57,6 +59,8 @@ void answer_query(const rpc_call& call, std::string_view response, std::string_v
   std::variant<std::string, ai::error> x;
   try {
     x = describe(call.context(), call.may_defer() ? ai::patience::none : ai::patience::disk);
+  } catch (const ai::error& failed) {
+    x = failed;
   } catch (const ai::not_in_memory&) {
     return call.defer(rpc_error::server_error);
   } catch (const missing_content& lacking) {
@@ -242,9 +246,21 @@ void change_agent_endpoints(const rpc_call& call, const ai_endpoint_request& x) 
   publish_endpoints(call, service, std::move(all), answer);
 }
 
-/// Clients send this without asking whether the server has prompts.
-void refuse_prompt(const rpc_call& call, const ai_request&) {
-  call.reply(failure(prompt_response, 501, "nacre has no prompts"));
+// --- prompts ---
+
+void query_prompt(const rpc_call& call, const prompt_request& x) {
+  require_name(call, prompt_response, x);
+  answer_query(call, prompt_response, "promptInfo", [&x](node_context& node, ai::patience waits) {
+    auto found = ai::version_for_clients(node, {ai::resource_kind::prompt, x.namespace_id, x.name},
+                                         x.version, x.label, waits);
+    using answer = std::variant<std::string, ai::error>;
+    if (found.md5() == x.md5)
+      return answer(ai::error{304, 0, "prompt data is up to date"});
+    json_writer out;
+    ai::write_prompt(out.begin_object(), x.name, found.content(node, waits)->root(), found.md5(),
+                     false);
+    return answer(out.end_object().take());
+  });
 }
 
 } // namespace
@@ -268,8 +284,8 @@ void add_ai_handlers(rpc_handlers& table) {
   for (auto type : {"AgentEndpointRequest", "BatchAgentEndpointRequest"})
     table.try_emplace(type, needs_ai, write, cost::small, agent_endpoint_response,
                       rpc_steps<parse_agent_endpoint_request, change_agent_endpoints>{});
-  table.try_emplace("QueryPromptRequest", needs_ai, read, cost::small, prompt_response,
-                    rpc_steps<parse_prompt_request, refuse_prompt>{});
+  table.try_emplace("QueryPromptRequest", needs_ai, read, cost::if_slow(cost::ai_registry),
+                    prompt_response, rpc_steps<parse_prompt_request, query_prompt>{});
 }
 
 } // namespace nacre

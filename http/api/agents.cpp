@@ -73,8 +73,8 @@ ai_request agent_of_card(const http_call& c) {
 
 /// Clients of Nacos 3.3 ask this before their first call. The flags describe calls over HTTP.
 std::optional<reply> show_capabilities(http_call& c) {
-  return c.value(R"({"schemaVersion":1,"capabilities":{"radV1":false,"mcp":false,"skill":false,)"
-                 R"("prompt":false,"agentSpec":false}})");
+  return c.value(R"({"schemaVersion":1,"capabilities":{"radV1":false,"mcp":false,"skill":true,)"
+                 R"("prompt":true,"agentSpec":true}})");
 }
 
 } // namespace

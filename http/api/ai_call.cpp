@@ -10,8 +10,8 @@ namespace {
 
 constexpr int ai_page_size_max = 500;
 
-reply error_of(const ai::error& x) {
-  return result_error(static_cast<unsigned>(x.status), static_cast<result_code>(x.code), x.text);
+reply error_of(const ai::error& x, decltype(result_error)* make = result_error) {
+  return make(static_cast<unsigned>(x.status), static_cast<result_code>(x.code), x.text);
 }
 
 } // namespace
@@ -43,14 +43,21 @@ bool is_partial_search(const http_call& c) { return c.optional("search") == "blu
 reply ai_page_reply(const http_call& c, std::string_view name_key,
                     std::variant<ai::page, ai::error> (*list)(node_context&,
                                                               const ai::page_query&)) {
+  return ai_page_reply(c, [&](std::size_t offset, std::size_t limit) {
+    return list(c.context(), {ai_namespace(c), std::string(c.optional(name_key)),
+                              is_partial_search(c), offset, limit});
+  });
+}
+
+reply ai_page_reply(
+  const http_call& c,
+  const std::function<std::variant<ai::page, ai::error>(std::size_t, std::size_t)>& read) {
   auto number = c.form_int_or("pageNo", 1);
   auto size = c.form_int_or("pageSize", 100);
   if (number < 1 || size < 1)
     c.refuse(result_code::parameter_validate_error, "pageNo and pageSize must be positive");
   auto limit = static_cast<std::size_t>(std::min(size, ai_page_size_max));
-  auto found =
-    list(c.context(), {ai_namespace(c), std::string(c.optional(name_key)), is_partial_search(c),
-                       static_cast<std::size_t>(number - 1) * limit, limit});
+  auto found = read(static_cast<std::size_t>(number - 1) * limit, limit);
   if (auto* failed = std::get_if<ai::error>(&found))
     return error_of(*failed);
   auto& [items, total] = std::get<ai::page>(found);
@@ -72,20 +79,21 @@ reply ai_reply(const http_call& c, const std::variant<std::string, ai::error>& x
   return failed ? error_of(*failed) : c.value(std::get<std::string>(x));
 }
 
-ai::release_done later_ai(const http_call& c, bool answers_with_id) {
+ai::release_done later_ai(const http_call& c, ai_answer form) {
   struct result {
     ai::error failed;
     std::string json;
   };
   auto x = std::make_shared<result>();
-  auto answer = c.later([x, speaks = c.speaks](const outcome& done) {
+  auto* make_error = form == ai_answer::json ? explained_error : result_error;
+  auto answer = c.later([x, speaks = c.speaks, make_error](const outcome& done) {
     if (!done.ok())
       return done_reply(speaks, done);
-    return x->failed ? error_of(x->failed) : value_reply(speaks, x->json);
+    return x->failed ? error_of(x->failed, make_error) : value_reply(speaks, x->json);
   });
-  return [x, answer, answers_with_id](const ai::error& failed, const std::string& id) {
+  return [x, answer, form](const ai::error& failed, const std::string& id) {
     x->failed = failed;
-    x->json = json_string(answers_with_id ? id : "ok");
+    x->json = form == ai_answer::json ? id : json_string(form == ai_answer::id ? id : "ok");
     complete(answer);
   };
 }

@@ -26,9 +26,17 @@ reply ai_page_reply(const http_call& c, std::string_view name_key,
                     std::variant<ai::page, ai::error> (*list)(node_context&,
                                                               const ai::page_query&));
 
+/// The same for any items. @param read gets the offset and the limit
+reply ai_page_reply(
+  const http_call& c,
+  const std::function<std::variant<ai::page, ai::error>(std::size_t, std::size_t)>& read);
+
 reply ai_reply(const http_call& c, const std::variant<std::string, ai::error>& x);
 
-/// Returns a function that answers the request later: with an error, the id or `ok`.
-ai::release_done later_ai(const http_call& c, bool answers_with_id = false);
+/// What a change answers: `ok`, or the text that its plan has for the caller, quoted or as it is.
+enum class ai_answer : std::uint8_t { ok, id, json };
+
+/// Returns a function that answers the request later.
+ai::release_done later_ai(const http_call& c, ai_answer form = ai_answer::ok);
 
 } // namespace nacre

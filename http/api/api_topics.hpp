@@ -34,6 +34,9 @@ std::vector<api_call> draft_calls();
 // MCP servers and agents
 std::vector<api_call> mcp_calls();
 std::vector<api_call> agent_calls();
+std::vector<api_call> prompt_calls();
+std::vector<api_call> skill_calls();
+std::vector<api_call> agent_spec_calls();
 
 // Namespaces and users
 std::vector<api_call> namespace_calls();

@@ -64,7 +64,8 @@ std::optional<reply> store_mcp(http_call& c) {
   if (x.specification.empty())
     c.refuse(result_code::parameter_missing,
              "Required parameter 'serverSpecification' type String is not present");
-  ai::store_mcp_server(c.env.context, std::move(x), later_ai(c, is_new));
+  ai::store_mcp_server(c.env.context, std::move(x),
+                       later_ai(c, is_new ? ai_answer::id : ai_answer::ok));
   return std::nullopt;
 }
 

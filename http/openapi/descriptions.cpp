@@ -130,7 +130,7 @@ std::string permission_text(const protection& needs) {
     case protection::kind::config:
       return "the configuration";
     case protection::kind::ai:
-      return "the MCP server or agent";
+      return "the AI resource";
     case protection::kind::fixed:
       return '`' + std::string(needs.resource) + '`';
     default:

@@ -13,4 +13,7 @@ namespace nacre {
 /// @returns nothing if the path belongs to no such call
 std::optional<reply> answer_missing_call(std::string_view path);
 
+/// The same for a path of which nacre lacks only some methods.
+std::optional<reply> answer_missing_method(std::string_view path);
+
 } // namespace nacre

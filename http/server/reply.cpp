@@ -42,6 +42,7 @@ constexpr code_row codes[] = {
   {result_code::mcp_endpoint_service_not_found, "MCP server ref endpoint service not found"},
   {result_code::agent_not_found, "Agent not found"},
   {result_code::agent_version_not_found, "Agent version not found"},
+  {result_code::unreadable_data, "Failed to parse data"},
 };
 
 struct failure_row {
@@ -146,6 +147,14 @@ reply shared_result_reply(message_body data_json) {
   data_json.end() += '}';
   auto x = json_reply({});
   x.set_body(std::move(data_json));
+  return x;
+}
+
+reply explained_error(unsigned status, result_code code, std::string_view reason) {
+  json_writer out;
+  out.begin_object().field("code", static_cast<int>(code));
+  auto x = json_reply(out.field("message", reason).field("data", reason).end_object().take());
+  x.status = status;
   return x;
 }
 

@@ -81,6 +81,7 @@ enum class result_code : int {
   mcp_endpoint_service_not_found = 50003,
   agent_not_found = 50100,
   agent_version_not_found = 50101,
+  unreadable_data = 100004,
 };
 
 std::string_view message_of(result_code code);
@@ -105,6 +106,9 @@ reply shared_result_reply(message_body data_json);
 
 /// An error of v2 or v3. `data` contains the details; an empty text becomes `null`.
 reply result_error(unsigned status, result_code code, std::string_view data);
+
+/// The same with the reason in `message` too. Some clients only show that, others only `data`.
+reply explained_error(unsigned status, result_code code, std::string_view reason);
 
 /// The format in which an API reports success and errors.
 enum class dialect : std::uint8_t {

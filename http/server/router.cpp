@@ -14,6 +14,7 @@
 #include "http/server/request_body.hpp"
 #include "http/server/web_pages.hpp"
 #include "logging/logs.hpp"
+#include "protocol/ai/error.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -203,6 +204,11 @@ std::optional<reply> router::call(http_call& c, const api_call& found, detours m
     return answer ? std::move(answer) : c.end();
   } catch (const deferred_call&) {
     return enqueue(c, made, costs.queue);
+  } catch (const ai::not_in_memory&) {
+    return enqueue(c, made, costs.queue);
+  } catch (const ai::error& x) {
+    throw refusal{
+      explained_error(static_cast<unsigned>(x.status), static_cast<result_code>(x.code), x.text)};
   } catch (const missing_content& lacking) {
     c.refuse(result_code::resource_conflict, lacking.what(), 409);
   }
@@ -274,7 +280,7 @@ std::optional<reply> router::find_row(http_call& c, std::string_view path) const
   if (!calls)
     return not_found(c, path);
   if (!c.row)
-    return method_not_allowed(c.request, *calls);
+    return answer_missing_method(path).value_or(method_not_allowed(c.request, *calls));
   c.speaks = c.row->speaks();
   return std::nullopt;
 }

@@ -13,6 +13,9 @@ struct error {
   explicit operator bool() const { return status != 0; }
 };
 
+/// Thrown by a read that would have to wait, so that the request is repeated in a queue.
+struct not_in_memory {};
+
 // Nacos' codes.
 inline constexpr int missing_parameter = 10000;
 inline constexpr int access_denied = 10001;

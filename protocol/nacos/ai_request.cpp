@@ -63,8 +63,13 @@ ai_endpoint_request parse_mcp_endpoint_request(const parsed_body& body) {
   return x;
 }
 
-ai_request parse_prompt_request(const parsed_body& body) {
-  return start<ai_request>(body.fields(), "promptKey");
+prompt_request parse_prompt_request(const parsed_body& body) {
+  auto& in = body.fields();
+  auto x = start<prompt_request>(in, "promptKey");
+  x.version = in.text("version").value_or("");
+  x.label = in.text("label").value_or("");
+  x.md5 = in.text("md5").value_or("");
+  return x;
 }
 
 ai_query_request parse_agent_query_request(const parsed_body& body) {

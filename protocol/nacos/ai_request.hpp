@@ -23,6 +23,14 @@ struct ai_query_request : ai_request {
   std::string registration_type;
 };
 
+/// QueryPromptRequest.
+struct prompt_request : ai_request {
+  std::string version;
+  std::string label;
+  /// That of the version that the client has.
+  std::string md5;
+};
+
 /// ReleaseMcpServerRequest. All texts are JSON, empty if they are missing.
 struct mcp_release_request : ai_request {
   std::string server;
@@ -66,8 +74,7 @@ ai_query_request parse_mcp_query_request(const parsed_body& body);
 mcp_release_request parse_mcp_release_request(const exact_body& body);
 ai_endpoint_request parse_mcp_endpoint_request(const parsed_body& body);
 ai_query_request parse_agent_query_request(const parsed_body& body);
-/// QueryPromptRequest.
-ai_request parse_prompt_request(const parsed_body& body);
+prompt_request parse_prompt_request(const parsed_body& body);
 agent_release_request parse_agent_release_request(const exact_body& body);
 ai_endpoint_request parse_agent_endpoint_request(const parsed_body& body);
 

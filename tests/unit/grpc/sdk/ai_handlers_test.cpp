@@ -142,7 +142,7 @@ TEST_CASE("each refusal has the type of its request, so that clients don't recon
   CHECK(version.root["errorCode"].number() == 404);
   answer prompt(node.call("QueryPromptRequest", R"({"promptKey":"x"})"));
   CHECK(prompt.type == "QueryPromptResponse");
-  CHECK(prompt.root["errorCode"].number() == 501);
+  CHECK(prompt.root["errorCode"].number() == 404);
 }
 
 TEST_CASE("each poll gets the addresses and the version of that moment") {

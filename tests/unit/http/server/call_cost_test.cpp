@@ -136,9 +136,10 @@ TEST_CASE_FIXTURE(queued_api, "the calls that share a path of v1 have their own 
   CHECK(send(del, path + "delType=ids") == queue_kind::batch);
 }
 
-TEST_CASE("the AI registry shares no queue with configurations or backups") {
+TEST_CASE("the AI registry shares no queue with configurations or backups, except to unpack") {
   for (auto& x : all_calls())
-    CHECK_MESSAGE((x.costs.fixed().queue == queue_kind::ai_registry) == (x.more.ai != nullptr),
+    CHECK_MESSAGE((x.costs.fixed().queue == queue_kind::ai_registry)
+                    == (x.more.ai != nullptr && !x.path.ends_with("/upload")),
                   x.path);
 }
 

@@ -93,12 +93,13 @@ TEST_CASE("other unknown paths under the context path get a 404 as JSON") {
 
 TEST_CASE("calls of Nacos that nacre lacks get a 501 with the reason") {
   api node;
-  auto skills = node.get("/nacos/v3/client/ai/skills");
-  CHECK(skills.body
-        == R"({"code":30000,"message":"nacre has no skills","data":"nacre has no skills"})");
+  auto plugins = node.get("/nacos/v3/admin/core/plugin/list");
+  CHECK(plugins.body
+        == R"({"code":30000,"message":"nacre has no plug-ins","data":"nacre has no plug-ins"})");
   for (std::string_view path :
-       {"/nacos/v3/client/ai/skills", "/nacos/v3/admin/ai/skills/list/", "/nacos/v3/client/ai/mcp",
-        "/nacos/v3/admin/ai/pipelines", "/nacos/v3/admin/core/plugin/list"}) {
+       {"/nacos/v3/admin/ai/skills/draft", "/nacos/v3/admin/ai/skills/redraft/",
+        "/nacos/v3/client/ai/mcp", "/nacos/v3/admin/ai/pipelines",
+        "/nacos/v3/admin/core/plugin/list"}) {
     CAPTURE(path);
     CHECK(node.get(path).status == 501);
   }

@@ -1,0 +1,265 @@
+#include "actors/ai/resource_change.hpp"
+
+#include "actors/ai/resource_reads.hpp"
+#include "protocol/access/crypto.hpp"
+#include "protocol/configs/config_rules.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre::ai {
+
+namespace {
+
+error invalid_change(std::string text) { return {400, invalid_parameter, std::move(text)}; }
+
+/// The version that clients get by default. Empty if there is none.
+std::string served_version(const std::optional<resource>& x) {
+  auto* latest = x && x->is_enabled ? x->latest() : nullptr;
+  return latest ? latest->version : "";
+}
+
+} // namespace
+
+resource_change::resource_change(release_plan& plan, const resource_name& name)
+  : plan_(plan), name_(name), now_ms_(to_ms(plan.node.clock.wall())) {
+  plan.change.list = name.key();
+  auto entry = plan.find(name.key());
+  if (!entry)
+    return;
+  auto known = resource_of(plan.node, *entry);
+  if (!known || known->name != name.name)
+    throw error{409, exists,
+                "the configuration " + entry->key.text() + " exists, and is something else"};
+  before_ = next_ = *known;
+}
+
+resource& resource_change::edit() {
+  if (!next_)
+    throw no_resource(name_);
+  return *next_;
+}
+
+resource& resource_change::edit_or_create() {
+  if (utf16_length(name_.name) > ai_name_chars_max)
+    throw invalid_change("a name has at most " + std::to_string(ai_name_chars_max) + " characters");
+  return next_ ? *next_ : next_.emplace(resource{.name = name_.name, .is_copy = is_from_nacos});
+}
+
+resource_version& resource_change::required(const std::string& version) {
+  auto* x = edit().find(version);
+  if (!x)
+    throw no_version(name_, version);
+  return *x;
+}
+
+// --- contents ---
+
+/// No call of Nacos removes a version, so a resource would otherwise stay full.
+void resource_change::make_room() {
+  auto& x = edit();
+  if (x.versions.size() < resource_versions_max)
+    return;
+  auto unused = std::ranges::find_if(x.versions, [&](auto& one) {
+    return one.state == version_state::offline && std::ranges::none_of(x.labels, [&](auto& label) {
+             return label.second == one.version;
+           });
+  });
+  if (unused == x.versions.end())
+    throw invalid_change("there are " + std::to_string(resource_versions_max)
+                         + " versions. Take one without a label offline: a new version then "
+                           "removes it");
+  x.versions.erase(unused);
+}
+
+void resource_change::add_version(resource_version about, const version_content& content) {
+  if (!is_version(about.version))
+    throw invalid_change("the version " + shortened(about.version, 64) + " is invalid");
+  if (edit_or_create().find(about.version))
+    throw error{409, exists, "the version " + about.version + " already exists"};
+  if (about.state == version_state::draft && edit().draft())
+    throw error{409, exists,
+                "there is already a working version: the draft " + edit().draft()->version};
+  make_room();
+  if (about.created_ms == 0)
+    about.created_ms = about.updated_ms = now_ms_;
+  contents_[about.version] = content.json_with(about.version);
+  edit().versions.push_back(std::move(about));
+}
+
+resource_version& resource_change::replace_draft(const version_content& content) {
+  if (!edit().draft())
+    throw error{404, is_missing, "there is no draft of " + name_.name};
+  auto& x = required(edit().draft()->version);
+  x.updated_ms = now_ms_;
+  contents_[x.version] = content.json_with(x.version);
+  return x;
+}
+
+void resource_change::remove_draft() {
+  std::erase_if(edit().versions, [](auto& x) { return x.state == version_state::draft; });
+}
+
+void resource_change::remove() { next_.reset(); }
+
+// --- states and labels ---
+
+std::string resource_change::submit(const std::string& version, bool becomes_latest) {
+  if (version.empty() && !edit().draft())
+    throw error{404, is_missing, "there is no draft of " + name_.name};
+  auto& x = required(version.empty() ? edit().draft()->version : version);
+  if (x.state != version_state::draft)
+    throw invalid_change("the version " + x.version + " is not a draft");
+  x.state = version_state::online;
+  x.updated_ms = now_ms_;
+  publish(x.version, becomes_latest);
+  return x.version;
+}
+
+void resource_change::force_publish(const std::string& version, bool becomes_latest) {
+  if (required(version).state != version_state::online)
+    submit(version, becomes_latest);
+}
+
+void resource_change::publish(const std::string& version, bool becomes_latest) {
+  if (auto state = required(version).state; state != version_state::online)
+    throw invalid_change("only an online version can be published, and " + version + " is "
+                         + (state == version_state::draft ? "a draft: submit it" : "offline"));
+  if (becomes_latest)
+    set_label(latest_label, version);
+}
+
+void resource_change::set_online(const std::string& version, bool is_online) {
+  auto& x = required(version);
+  if (x.state == version_state::draft)
+    throw invalid_change("the version " + version + " is a draft: submit or delete it");
+  auto state = is_online ? version_state::online : version_state::offline;
+  if (std::exchange(x.state, state) != state)
+    x.updated_ms = now_ms_;
+}
+
+void resource_change::set_label(const std::string& label, const std::string& version) {
+  constexpr std::size_t label_bytes_max = 128;
+  auto* x = edit().find(version);
+  if (is_blank(label) || label.size() > label_bytes_max)
+    throw invalid_change("a label has 1 to " + std::to_string(label_bytes_max) + " bytes");
+  if (!x || x->state == version_state::draft)
+    throw invalid_change("the label " + label + " can't point to " + shortened(version, 64)
+                         + (x ? ", which is a draft" : ", which doesn't exist"));
+  edit().labels[label] = version;
+}
+
+void resource_change::replace_labels(const std::map<std::string, std::string>& labels) {
+  std::erase_if(edit().labels, [](auto& x) { return x.first != latest_label; });
+  for (auto& [label, version] : labels)
+    set_label(label, version);
+}
+
+// --- copies from Nacos ---
+
+void resource_change::add_copy_of(const resource& theirs, const resource_version& about,
+                                  const version_content& content) {
+  auto& x = edit_or_create();
+  if (x.is_copy) {
+    x.is_enabled = theirs.is_enabled;
+    std::erase_if(x.versions, [&](auto& one) {
+      return one.state == version_state::draft
+             && (one.version == about.version || about.state == version_state::draft);
+    });
+  }
+  if (x.versions.size()
+      >= resource_versions_max) // a repeated copy would bring back what it removes
+    throw invalid_change("there are " + std::to_string(resource_versions_max) + " versions");
+  add_version(about, content);
+}
+
+void resource_change::follow(const resource& theirs) {
+  auto& x = edit_or_create();
+  if (!x.is_copy)
+    return;
+  x.description = theirs.description;
+  x.biz_tags = theirs.biz_tags;
+  x.is_enabled = theirs.is_enabled;
+  for (auto& one : theirs.versions)
+    if (auto* own = x.find(one.version);
+        own && own->state != version_state::draft && one.state != version_state::draft)
+      own->state = one.state;
+  // A label without its version stays, so that clients get an error instead of the latest version.
+  x.labels = theirs.labels;
+}
+
+// --- the plan ---
+
+void resource_change::check_limits() const {
+  auto check = [](std::string_view text, std::string_view what) {
+    if (text.size() > resource_text_bytes_max)
+      throw invalid_change(std::string(what) + " has more than "
+                           + std::to_string(resource_text_bytes_max) + " bytes");
+  };
+  auto& x = next_.value();
+  check(x.description, "the description");
+  check(x.biz_tags, "bizTags");
+  for (auto& one : x.versions) {
+    check(one.message, "commitMsg");
+    check(one.description, "the description");
+  }
+  if (x.labels.size() - x.labels.count(latest_label) > resource_labels_max)
+    throw invalid_change("there can be at most " + std::to_string(resource_labels_max) + " labels");
+}
+
+/// AgentScope for Python listens to this configuration.
+void resource_change::update_latest_prompt() {
+  auto key = name_.key_of_latest();
+  auto version = served_version(next_);
+  if (!key || is_from_nacos || version == served_version(before_))
+    return;
+  auto added = contents_.find(version);
+  auto stored =
+    added != contents_.end()
+      ? std::make_unique<const stored_object>(std::make_shared<const std::string>(added->second))
+    : version.empty() ? nullptr
+                      : plan_.read(name_.key_of(version));
+  if (!stored)
+    return plan_.remove(*key);
+  json_writer out;
+  write_prompt(out.begin_object(), name_.name, stored->root(), hex_md5(*stored->text));
+  plan_.publish(*key, out.end_object().take(), name_.id(), "");
+}
+
+/// Readers see the parts in this order, so they never find a version without its content.
+void resource_change::finish() {
+  for (auto& [version, json] : contents_)
+    plan_.publish(name_.key_of(version), json, name_.id(), "");
+  if (!next_ && before_) {
+    plan_.remove(name_.key());
+  } else if (next_ && (!before_ || !contents_.empty() || json_of(*next_) != json_of(*before_))) {
+    check_limits();
+    next_->updated_ms = now_ms_;
+    next_->is_copy = next_->is_copy && is_from_nacos;
+    plan_.publish(name_.key(), json_of(*next_), name_.id(), "");
+  }
+  update_latest_prompt();
+  if (before_)
+    for (auto& x : before_->versions)
+      if (!next_ || !next_->find(x.version))
+        plan_.remove(name_.key_of(x.version));
+}
+
+void change_resource(const node_context_ptr& node, author by, resource_name name,
+                     resource_edit edit, release_done done) {
+  if (auto refused = check_permission(
+        *node, by, {needs_ai, access_action::write, name.namespace_id, {}, name.name}))
+    return done(refused, "");
+  auto fill = [name = std::move(name), edit = std::move(edit)](release_plan& plan) {
+    plan.refusals_depend_on_state = true;
+    try {
+      resource_change change(plan, name);
+      plan.id = edit(change);
+      change.finish();
+      return error();
+    } catch (const error& refused) {
+      return refused;
+    }
+  };
+  carry_out(node, std::move(by), std::move(fill), std::move(done));
+}
+
+} // namespace nacre::ai

@@ -1,0 +1,80 @@
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "actors/ai/release_plan.hpp"
+#include "protocol/ai/version_content.hpp"
+
+namespace nacre::ai {
+
+/// One attempt to change a prompt, a skill or an AgentSpec. Its functions throw `error`. One thread
+/// at a time.
+class resource_change {
+public:
+  resource_change(release_plan& plan, const resource_name& name);
+
+  /// For changes that have no rules. Refuses if the resource doesn't exist.
+  resource& edit();
+  /// The same, but creates it.
+  resource& edit_or_create();
+
+  /// Refuses a version that exists, and a second draft. Its times are now, unless `about` has them.
+  void add_version(resource_version about, const version_content& content);
+  /// @returns the draft, for changes of its details
+  resource_version& replace_draft(const version_content& content);
+  void remove_draft();
+
+  /// Puts the draft online. @param version empty for the draft, whatever its number is
+  /// @returns its number
+  std::string submit(const std::string& version, bool becomes_latest);
+  /// The same, but also accepts a version that is online.
+  void force_publish(const std::string& version, bool becomes_latest);
+  /// Only accepts a version that is online.
+  void publish(const std::string& version, bool becomes_latest);
+  void set_online(const std::string& version, bool is_online);
+
+  void set_label(const std::string& label, const std::string& version);
+  /// `latest` stays unless it is among them.
+  void replace_labels(const std::map<std::string, std::string>& labels);
+
+  void remove();
+
+  /// Adds a version of Nacos, or replaces the copy of its draft.
+  void add_copy_of(const resource& theirs, const resource_version& about,
+                   const version_content& content);
+  /// Takes the states, labels and texts of Nacos, unless somebody has changed this resource here.
+  void follow(const resource& theirs);
+
+  /// Adds all changes to the plan.
+  void finish();
+
+  /// Set it first. The configuration with the latest prompt then stays: a bridge syncs it, so
+  /// listeners on both sides would get each old version in turn.
+  bool is_from_nacos = false;
+
+private:
+  resource_version& required(const std::string& version);
+  void make_room();
+  void check_limits() const;
+  void update_latest_prompt();
+
+  release_plan& plan_;
+  const resource_name& name_;
+  const std::int64_t now_ms_;
+  std::optional<resource> before_, next_;
+  /// The JSON of new and replaced versions.
+  std::map<std::string, std::string> contents_;
+};
+
+/// Makes changes, and returns a text for the caller. Runs again if another change gets in between.
+using resource_edit = std::function<std::string(resource_change&)>;
+
+/// Refuses an author who may not change this resource. Any thread.
+/// @param done is called once, on any thread, with the text that `edit` has returned
+void change_resource(const node_context_ptr& node, author by, resource_name name,
+                     resource_edit edit, release_done done);
+
+} // namespace nacre::ai

@@ -1,0 +1,27 @@
+# Writes the character of each two-byte code of GBK, for gbk.cpp. The static binary can't call iconv,
+# because glibc loads its tables as modules.
+function(write_gbk_table file)
+  if(EXISTS ${file})
+    return()
+  endif()
+  foreach(first RANGE 129 254)
+    set(bytes)
+    foreach(second RANGE 64 254)
+      if(NOT second EQUAL 127)
+        list(APPEND bytes ${first} ${second})
+      endif()
+    endforeach()
+    string(ASCII ${bytes} row)
+    string(APPEND codes "${row}")
+  endforeach()
+  file(WRITE ${file}.codes "${codes}")
+  # GB18030 extends GBK, and has a character for each of these codes.
+  execute_process(COMMAND iconv -f GB18030 -t UTF-32BE -o ${file}.utf32 ${file}.codes COMMAND_ERROR_IS_FATAL ANY)
+  file(READ ${file}.utf32 characters HEX)
+  string(REGEX REPLACE "........" "0x\\0,\n" characters ${characters})
+  file(WRITE ${file} ${characters})
+endfunction()
+
+write_gbk_table(${CMAKE_BINARY_DIR}/generated/gbk/gbk_table.inc)
+add_library(nacre_gbk_table INTERFACE)
+target_include_directories(nacre_gbk_table SYSTEM INTERFACE ${CMAKE_BINARY_DIR}/generated/gbk)

@@ -1,0 +1,101 @@
+#include "import/resource_zip.hpp"
+
+#include <algorithm>
+
+#include "import/config_zip.hpp"
+#include "protocol/ai/text_of.hpp"
+#include "protocol/syntax/skill_header.hpp"
+#include "protocol/text/copy_json.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre::ai {
+
+namespace {
+
+error invalid_upload(std::string text) { return {400, invalid_parameter, std::move(text)}; }
+
+error unpack(std::string_view bytes, std::size_t bytes_max, std::vector<packed_file>& files) {
+  std::vector<ignored_file> ignored;
+  if (auto why = read_zip_files(bytes, files, ignored, {}, {bytes_max, true}))
+    return {400, unreadable_data, "the archive can't be read: " + *why};
+  if (files.size() > version_files_max)
+    return invalid_upload("the archive has more than " + std::to_string(version_files_max)
+                          + " files");
+  if (!ignored.empty())
+    return {400, unreadable_data,
+            "the archive can't be read: " + ignored[0].path + ": " + ignored[0].why};
+  return check_paths(files);
+}
+
+/// Drops the files outside of the folder of the main file, and makes the others relative to it.
+error enter_folder_of(std::string_view main, std::vector<packed_file>& files) {
+  if (std::ranges::count(files, main, &packed_file::path) > 0)
+    return {};
+  std::vector<std::string> folders;
+  for (auto& x : files)
+    if (auto slash = x.path.find('/'); slash != x.path.npos && x.path.substr(slash + 1) == main)
+      folders.push_back(x.path.substr(0, slash + 1));
+  if (folders.size() != 1)
+    return invalid_upload("the archive needs one " + std::string(main)
+                          + ", at its top or in one folder");
+  std::erase_if(files, [&](auto& x) { return !x.path.starts_with(folders[0]); });
+  for (auto& x : files)
+    x.path.erase(0, folders[0].size());
+  return {};
+}
+
+/// Empty if there is no such file. Editors on Windows add a byte order mark.
+std::string_view text_of_file(const uploaded_resource& x, std::string_view path) {
+  constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
+  auto found = std::ranges::find(x.files, path, &packed_file::path);
+  auto text = found == x.files.end() ? std::string_view() : found->content;
+  return text.substr(text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
+}
+
+error describe_skill(uploaded_resource& x) {
+  auto header = read_skill_header(text_of_file(x, "SKILL.md"));
+  if (!header)
+    return invalid_upload("SKILL.md must start with a header between two lines ---");
+  if (header->name.empty() || header->description.empty())
+    return {400, missing_parameter, "the header of SKILL.md needs a name and a description"};
+  if (!header->has_body)
+    return {400, missing_parameter, "SKILL.md needs a text after its header"};
+  if (!is_skill_name(header->name))
+    return invalid_upload("a skill's name has at most 64 lower-case letters, digits and hyphens, "
+                          "and no hyphen at its ends");
+  x.name = header->name;
+  x.description = header->description;
+  json_document meta(text_of_file(x, "_meta.json"));
+  x.versions = {header->version, header->metadata_version, text_of(meta.root()["version"])};
+  return {};
+}
+
+error describe_agent_spec(uploaded_resource& x) {
+  json_document document(text_of_file(x, "manifest.json"), json_numbers::exact);
+  auto manifest = document.root();
+  if (!manifest.is_object())
+    return invalid_upload("manifest.json is not a JSON object: " + document.error());
+  x.name = trim(text_of(manifest["worker"]["suggested_name"]));
+  if (x.name.empty())
+    return invalid_upload("manifest.json needs worker.suggested_name");
+  x.description = text_of(manifest["description"]);
+  if (manifest["tags"].is_array())
+    x.biz_tags = json_text(manifest["tags"]);
+  return {};
+}
+
+} // namespace
+
+std::variant<uploaded_resource, error> read_resource_zip(resource_kind kind, std::string_view bytes,
+                                                         std::size_t bytes_max) {
+  uploaded_resource x;
+  if (auto failed = unpack(bytes, bytes_max, x.files))
+    return failed;
+  if (auto failed = enter_folder_of(row_of(kind).main_file, x.files))
+    return failed;
+  if (auto failed = kind == resource_kind::skill ? describe_skill(x) : describe_agent_spec(x))
+    return failed;
+  return x;
+}
+
+} // namespace nacre::ai

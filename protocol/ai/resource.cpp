@@ -1,0 +1,195 @@
+#include "protocol/ai/resource.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "protocol/access/crypto.hpp"
+#include "protocol/ai/text_of.hpp"
+#include "protocol/ai/version_order.hpp"
+#include "protocol/configs/config_rules.hpp"
+#include "protocol/text/json_writer.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre::ai {
+
+namespace {
+
+constexpr std::array<std::string_view, 3> version_state_names = {"draft", "online", "offline"};
+
+bool consists_of(std::string_view x, std::string_view others, bool allows_capitals = true) {
+  return !x.empty() && std::ranges::all_of(x, [&](char c) {
+    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z')
+           || (allows_capitals && c >= 'A' && c <= 'Z') || others.find(c) != others.npos;
+  });
+}
+
+bool is_version_number(std::string_view x) {
+  constexpr std::size_t digits_max = 18;
+  return !x.empty() && x.size() <= digits_max && x.find_first_not_of("0123456789") == x.npos;
+}
+
+/// Leaves room for a version in a dataId.
+bool is_usable_as_id(std::string_view name) {
+  constexpr std::size_t bytes_max = 128;
+  return name.size() <= bytes_max && consists_of(name, "_-.:");
+}
+
+} // namespace
+
+// --- names ---
+
+resource_name::resource_name(resource_kind of_kind, std::string in_namespace, std::string text)
+  : kind(of_kind),
+    namespace_id(std::move(in_namespace)),
+    name(std::move(text)),
+    id_(is_usable_as_id(name) ? name : hex_md5(name)) {}
+
+std::string resource_name::group_of(resource_kind kind) {
+  return "nacre-" + std::string(row_of(kind).word);
+}
+
+config_key resource_name::key_of(std::string_view version) const {
+  return {namespace_id, group_of(kind) + "-version", id_ + ':' + std::string(version)};
+}
+
+std::optional<config_key> resource_name::key_of_latest() const {
+  constexpr std::size_t data_id_bytes_max = 255;
+  config_key key{namespace_id, "nacos-ai-prompt", name + ".json"};
+  bool is_valid = key.data_id.size() <= data_id_bytes_max && !check_config_key(key);
+  return kind == resource_kind::prompt && is_valid ? std::optional(key) : std::nullopt;
+}
+
+bool is_resource_group(std::string_view group) {
+  return group.starts_with("nacre-") && std::ranges::any_of(resource_kinds, [&](auto& x) {
+           auto own = resource_name::group_of(x.kind);
+           return group == own || group == own + "-version";
+         });
+}
+
+bool is_plain_version(std::string_view x) {
+  auto parts = split(x, '.');
+  return parts.size() == 3 && std::ranges::all_of(parts, is_version_number);
+}
+
+bool is_version(std::string_view x) {
+  constexpr std::size_t bytes_max = 64;
+  if (x.starts_with('v'))
+    return is_version_number(x.substr(1));
+  auto dash = x.find('-');
+  return x.size() <= bytes_max && is_plain_version(x.substr(0, dash))
+         && (dash == x.npos || consists_of(x.substr(dash + 1), ".-_"));
+}
+
+bool is_skill_name(std::string_view x) {
+  constexpr std::size_t bytes_max = 64;
+  return x.size() <= bytes_max && consists_of(x, "-", false) && !x.starts_with('-')
+         && !x.ends_with('-');
+}
+
+std::string_view to_string(version_state x) { return version_state_names.at(std::size_t(x)); }
+
+std::optional<version_state> version_state_in(std::string_view text) {
+  for (auto x : {version_state::draft, version_state::online, version_state::offline})
+    if (to_string(x) == text)
+      return x;
+  return std::nullopt;
+}
+
+// --- versions ---
+
+resource_version* resource::find(std::string_view version) {
+  auto found = std::ranges::find(versions, version, &resource_version::version);
+  return found == versions.end() ? nullptr : &*found;
+}
+
+const resource_version* resource::find(std::string_view version) const {
+  auto found = std::ranges::find(versions, version, &resource_version::version);
+  return found == versions.end() ? nullptr : &*found;
+}
+
+const resource_version* resource::draft() const {
+  auto found = std::ranges::find(versions, version_state::draft, &resource_version::state);
+  return found == versions.end() ? nullptr : &*found;
+}
+
+const resource_version* resource::latest() const {
+  if (auto label = labels.find(latest_label); label != labels.end())
+    if (auto* x = find(label->second); x && x->state == version_state::online)
+      return x;
+  const resource_version* highest = nullptr;
+  for (auto& x : versions)
+    if (x.state == version_state::online
+        && (!highest || is_lower_version(highest->version, x.version)))
+      highest = &x;
+  return highest;
+}
+
+std::string resource::next_version() const {
+  std::string highest = "0.0.0";
+  for (auto& x : versions)
+    if (auto plain = x.version.substr(0, x.version.find('-'));
+        is_plain_version(plain) && is_lower_version(highest, plain))
+      highest = plain;
+  auto patch = highest.rfind('.') + 1;
+  return highest.substr(0, patch)
+         + std::to_string(parse_int64(highest.substr(patch)).value_or(0) + 1);
+}
+
+std::vector<std::string> resource::tags() const {
+  std::vector<std::string> all;
+  if (json_document json(biz_tags); json.root().is_array())
+    for (auto& x : json.root().elements())
+      all.push_back(text_of(x));
+  else
+    for (auto x : split(biz_tags, ','))
+      all.emplace_back(trim(x));
+  std::erase(all, "");
+  return all;
+}
+
+// --- JSON ---
+
+std::optional<resource> resource_in(const json_value& json) {
+  if (!json["name"].string() || !json["versions"].is_array()
+      || json["versions"].size() > resource_versions_max)
+    return std::nullopt;
+  resource x{text_of(json["name"]), text_of(json["description"]), text_of(json["bizTags"]),
+             json["enable"].boolean() != false, integer(json["updateTime"])};
+  x.is_copy = json["copy"].boolean() == true;
+  for (auto& one : json["versions"].elements()) {
+    auto version = text_of(one["version"]);
+    auto state = version_state_in(text_of(one["status"]));
+    if (state && is_version(version) && !x.find(version))
+      x.versions.push_back({version, *state, text_of(one["author"]), text_of(one["commitMsg"]),
+                            text_of(one["description"]), integer(one["createTime"]),
+                            integer(one["updateTime"])});
+  }
+  for (auto& [label, version] : json["labels"].members())
+    if (x.labels.size() <= resource_labels_max)
+      x.labels.emplace(label, text_of(version));
+  return x;
+}
+
+std::string json_of(const resource& x) {
+  json_writer out;
+  out.begin_object().field("name", x.name).field("description", x.description);
+  out.field("bizTags", x.biz_tags).field("enable", x.is_enabled).field("updateTime", x.updated_ms);
+  out.field("copy", x.is_copy).key("labels").begin_object();
+  for (auto& [label, version] : x.labels)
+    out.field(label, version);
+  out.end_object().key("versions").begin_array();
+  for (auto& one : x.versions)
+    out.begin_object()
+      .field("version", one.version)
+      .field("status", to_string(one.state))
+      .field("author", one.author)
+      .field("commitMsg", one.message)
+      .field("description", one.description)
+      .field("createTime", one.created_ms)
+      .field("updateTime", one.updated_ms)
+      .end_object();
+  return out.end_array().end_object().take();
+}
+
+} // namespace nacre::ai
