@@ -1,6 +1,8 @@
 #include "cli/bridge_calls.hpp"
 
 #include "cli/progress.hpp"
+#include "cli/read_password.hpp"
+#include "config/visible_text.hpp"
 
 namespace nacre::cli {
 
@@ -41,6 +43,24 @@ void post_to_each_node(call& c, const std::string& action, const fields& more) {
     if (x.problem.empty())
       c.node().send("POST", bridges_path + action, all);
   }
+}
+
+std::string lines_of_texts(const json_value& all, const std::string& start) {
+  std::string text;
+  for (auto& x : all.elements())
+    text += start + with_visible_characters(cell(x)) + '\n';
+  return text;
+}
+
+fields nacos_administrator(const call& c) {
+  auto user = c.has("--user") ? c["--user"] : std::string("nacos");
+  return {{"name", bridge_name(c)},
+          {"username", user},
+          {"password", read_password("password of " + user + " in Nacos: ")}};
+}
+
+option administrator_option() {
+  return {"--user", "NAME", "The administrator of Nacos. Without it, nacos."};
 }
 
 argument bridge_argument() { return {"BRIDGE", "Its name. Default: nacos", true}; }

@@ -39,6 +39,13 @@ void post_to_each_node(call& c, const std::string& action, const fields& more = 
 /// The optional name of a bridge.
 argument bridge_argument();
 
+/// The bridge, and the login of `administrator_option()`. Asks for the password.
+fields nacos_administrator(const call& c);
+option administrator_option();
+
+/// A line for each text in an array.
+std::string lines_of_texts(const json_value& all, const std::string& start);
+
 void add_bridge_command(command_table& table, const std::string& name, std::string help,
                         std::vector<argument> arguments, std::vector<option> options,
                         void (*run)(call&));

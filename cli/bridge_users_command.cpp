@@ -4,21 +4,12 @@
 #include "cli/bridge_calls.hpp"
 #include "cli/command_table.hpp"
 #include "cli/confirm.hpp"
-#include "cli/read_password.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
-#include "config/visible_text.hpp"
 
 namespace nacre::cli {
 
 namespace {
-
-std::string lines_of_texts(const json_value& all, const std::string& start) {
-  std::string text;
-  for (auto& x : all.elements())
-    text += start + with_visible_characters(cell(x)) + '\n';
-  return text;
-}
 
 /// Without a terminal, the answer is no.
 bool may_remove(const call& c, const json_value& preview) {
@@ -35,10 +26,7 @@ bool may_remove(const call& c, const json_value& preview) {
 }
 
 void copy_nacos_users(call& c) {
-  auto user = c.has("--user") ? c["--user"] : std::string("nacos");
-  fields login = {{"name", bridge_name(c)},
-                  {"username", user},
-                  {"password", read_password("password of " + user + " in Nacos: ")}};
+  auto login = nacos_administrator(c);
   auto send = [&](const std::string& name, const std::string& value) {
     auto all = login;
     all.emplace_back(name, value);
@@ -76,8 +64,7 @@ void add_bridge_users_command(command_table& table) {
     table, "users",
     "Copies the users of Nacos with their passwords, roles and permissions. Can be repeated.",
     {bridge_argument()},
-    {{"--user", "NAME", "The administrator of Nacos. Without it, nacos."},
-     {"--yes", "", "Don't ask before removing what Nacos no longer has."}},
+    {administrator_option(), {"--yes", "", "Don't ask before removing what Nacos no longer has."}},
     copy_nacos_users);
 }
 

@@ -10,6 +10,7 @@ void add_actors_command(command_table& table);
 void add_audit_command(command_table& table);
 void add_bridge_control_commands(command_table& table);
 void add_bridge_users_command(command_table& table);
+void add_bridge_ai_command(command_table& table);
 void add_bridge_finish_commands(command_table& table);
 void add_bridge_setup_commands(command_table& table);
 void add_bridge_status_commands(command_table& table);

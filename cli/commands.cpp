@@ -51,6 +51,7 @@ command_table all_commands(void (*add_more)(command_table&)) {
                    add_bridge_setup_commands,
                    add_bridge_status_commands,
                    add_bridge_users_command,
+                   add_bridge_ai_command,
                    add_bridge_control_commands,
                    add_bridge_finish_commands,
                    add_site_list_command,

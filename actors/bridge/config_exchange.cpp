@@ -5,6 +5,7 @@
 #include "actors/bridge/bridge_node.hpp"
 #include "actors/configs/read_config.hpp"
 #include "protocol/access/crypto.hpp"
+#include "protocol/ai/resource.hpp"
 #include "protocol/bridge/config_sides.hpp"
 
 namespace nacre {
@@ -24,6 +25,9 @@ constexpr milliseconds busy_delay{100};
 std::string md5_of(const config_entry_ptr& x) {
   return x && x->formal ? x->formal.md5 : std::string();
 }
+
+/// Nacos can't use nacre's prompts and skills, and their parts must only change together.
+bool is_exchanged(const config_key& x) { return !ai::is_resource_group(x.group); }
 
 /// Versions are compared by the md5 of their content, which doesn't cover the key.
 bool has_other_key(const config_entry_ptr& ours, const configs::publish_fields& theirs) {
@@ -189,7 +193,8 @@ void config_exchange::take_names(const nacos_inventory& found, steady_time start
   if (!found.namespaces.empty())
     uses_http_ = found.api < nacos_api::v2;
   for (auto& key : found.configs)
-    configs_.try_emplace(key);
+    if (is_exchanged(key))
+      configs_.try_emplace(key);
   if (found.problem.empty())
     take_tenants(found);
   else
@@ -208,10 +213,10 @@ void config_exchange::take_tenants(const nacos_inventory& found) {
       on_changed(key);
   };
   for (auto& key : in_public)
-    if (!in_both_tenants_.contains(key))
+    if (!in_both_tenants_.contains(key) && is_exchanged(key))
       look_in(key, named_public);
   for (auto& key : found.configs)
-    if (!in_public.contains(key))
+    if (!in_public.contains(key) && is_exchanged(key))
       look_in(key, empty);
 }
 
@@ -274,6 +279,8 @@ void config_exchange::find_changes_here() {
     if (!entry->formal)
       return true;
     auto x = configs_.find(entry->key);
+    if (x == configs_.end() && !is_exchanged(entry->key))
+      return true;
     if (x != configs_.end() && x->second.number == entry->formal.number)
       ++unchanged;
     else

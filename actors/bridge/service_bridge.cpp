@@ -229,6 +229,8 @@ void service_bridge_state::on(const survey_nacos& msg) {
     case survey_nacos::kind::users:
     case survey_nacos::kind::preview_users:
       return surveys.push_back(copy_nacos_users(given));
+    case survey_nacos::kind::ai:
+      return surveys.push_back(copy_nacos_ai(given));
     case survey_nacos::kind::take_over:
     case survey_nacos::kind::take_over_anyway:
       if (i == links.end())

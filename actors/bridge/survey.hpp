@@ -81,13 +81,15 @@ private:
   std::function<void(const sent_changes&)> after_changes_;
 };
 
-/// Why nacre can't serve what Nacos keeps in configurations of this group. Empty if it can.
+/// What to do if the configurations of this group aren't enough to serve what Nacos keeps in them.
+/// Otherwise empty.
 std::string_view unserved_group(std::string_view group);
 
 std::unique_ptr<survey> check_nacos(const survey::start& x);
 std::unique_ptr<survey> check_nacos_login(const survey::start& x);
 std::unique_ptr<survey> list_nacos_clients(const survey::start& x);
 std::unique_ptr<survey> copy_nacos_users(const survey::start& x);
+std::unique_ptr<survey> copy_nacos_ai(const survey::start& x);
 std::unique_ptr<survey> take_over(const survey::start& x, std::size_t server,
                                   synced_settings synced);
 

@@ -95,6 +95,8 @@ struct survey_nacos {
     users,
     /// Reports what `users` would change.
     preview_users,
+    /// Copies prompts, skills and AgentSpecs.
+    ai,
     /// Takes over persistent instances and settings. Changes nothing if a part can't be read.
     take_over,
     /// The same, but uses nacre's copies for what can't be read.

@@ -189,12 +189,21 @@ std::optional<reply> list_clients_of_nacos(http_call& c) {
   return start_survey(c, survey_nacos::kind::clients, named_link(c));
 }
 
-std::optional<reply> copy_users(http_call& c) {
+bridge_link link_as_administrator(const http_call& c) {
   auto link = named_link(c);
   link.username = c.optional("username", "nacos");
   link.password = c.params.find("password").value_or("");
+  return link;
+}
+
+std::optional<reply> copy_users(http_call& c) {
+  auto link = link_as_administrator(c);
   using enum survey_nacos::kind;
   return start_survey(c, read_flag(c, "dryRun") ? preview_users : users, std::move(link));
+}
+
+std::optional<reply> copy_ai_resources(http_call& c) {
+  return start_survey(c, survey_nacos::kind::ai, link_as_administrator(c));
 }
 
 std::optional<reply> take_over_services(http_call& c) {
@@ -234,6 +243,8 @@ std::vector<api_call> bridge_calls() {
      cost::survey, "The clients that still use Nacos"},
     {post, "/nacre/admin/bridges/users", main_api, copy_users, own, needs_admin, cost::survey,
      "Copies the users of Nacos with their passwords, roles and permissions"},
+    {post, "/nacre/admin/bridges/ai", main_api, copy_ai_resources, own, needs_admin, cost::survey,
+     "Copies the prompts, skills and AgentSpecs of Nacos"},
     {post, "/nacre/admin/bridges/instances", main_api, take_over_services, own, needs_admin,
      cost::survey, "Takes over the persistent instances of Nacos, and the settings of its services",
      call_details{.for_any_node = true}},

@@ -24,6 +24,7 @@ class Fault:
     delay_s: float = 0
     status: int = 0
     path: str = ""
+    body_of: object = None
 
     def applies_to(self, target):
         return re.search(self.path, target) is not None
@@ -65,6 +66,10 @@ class Proxy:
     def refuse(self, status, path=""):
         """Answers HTTP requests with this status and no body. The server doesn't get them. gRPC still works."""
         self.call(self.switch(Fault(status=status, path=path)))
+
+    def answer(self, body_of, path):
+        """Answers such requests with status 200, and the bytes that the function returns for their target."""
+        self.call(self.switch(Fault(status=200, path=path, body_of=body_of)))
 
     def restore(self):
         """Ends the fault. All that was held back passes immediately."""
@@ -164,15 +169,16 @@ class Connection:
         if is_hit:
             self.proxy.hits.append(self.target)
         if is_hit and fault.status:
-            return await self.refuse(head, fault.status)
+            return await self.refuse(head, fault.status, fault.body_of(self.target) if fault.body_of else b"")
         await self.send(head)
         async for piece in body_after(head, self.from_client):
             await self.send(piece)
 
-    async def refuse(self, head, status):
+    async def refuse(self, head, status, body):
         async for _ in body_after(head, self.from_client):
             pass
-        await self.answers.put((-math.inf, b"HTTP/1.1 %d Refused\r\nContent-Length: 0\r\n\r\n" % status))
+        start = b"HTTP/1.1 %d Refused\r\nContent-Length: %d\r\n\r\n" % (status, len(body))
+        await self.answers.put((-math.inf, start + body))
         if header(head, b"connection") == b"close":
             await self.answers.put((-math.inf, b""))
 

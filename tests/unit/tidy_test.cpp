@@ -51,7 +51,7 @@ const std::vector<std::pair<std::string, names>> layers = {
   {"actors/import", {"actors/changes"}},
   {"actors/configs", {"actors/store"}},
   {"actors/ai", {"actors/configs"}},
-  {"actors/bridge", {"actors/configs", "actors/connections", "actors/health"}},
+  {"actors/bridge", {"actors/ai", "actors/connections", "actors/health"}},
   {"actors/xds", {"actors/distro"}},
   {"actors/sites", {"actors/configs", "actors/naming"}},
   {"actors/node",

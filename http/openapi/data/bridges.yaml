@@ -54,6 +54,10 @@ operations:
       POST /nacre/admin/bridges/users: copyBridgeUsers
     parameters: [name!, username.admin, password, dryRun, removalsId]
   - routes:
+      POST /nacre/admin/bridges/ai: copyBridgeAiResources
+    parameters: [name!, username.admin, password]
+    unlisted: [removalsId.unused]
+  - routes:
       POST /nacre/admin/bridges/instances: takeOverBridgeInstances
     parameters: [name!, complete, node]
     unlisted: [removalsId.unused]

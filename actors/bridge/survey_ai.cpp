@@ -1,0 +1,216 @@
+// Copies the prompts, skills and AgentSpecs of Nacos, which keeps their states in tables.
+#include <algorithm>
+#include <deque>
+
+#include "actors/ai/resource_change.hpp"
+#include "actors/ai/resource_reads.hpp"
+#include "actors/bridge/nacos_inventory.hpp"
+#include "actors/bridge/page_text.hpp"
+#include "actors/bridge/survey.hpp"
+#include "protocol/ai/nacos_resource.hpp"
+
+namespace nacre {
+
+namespace {
+
+nacos_query ai_query(const ai::resource_name& of, std::string_view path) {
+  auto& kind = ai::row_of(of.kind);
+  return {"/v3/admin/ai" + std::string(kind.path).append(path),
+          {{"namespaceId", of.namespace_id}, {std::string(kind.admin_parameter), of.name}}};
+}
+
+/// Copies one resource after another, with one change for each version.
+class ai_copy final : public survey {
+public:
+  explicit ai_copy(const start& x) : survey(x) {
+    read_namespaces(requests_.pages_of(0), [this](const nacos_inventory& found) {
+      if (!found.problem.empty())
+        return fail(found.problem);
+      namespaces_.emplace_back(default_namespace);
+      for (auto& one : found.namespaces)
+        if (!one.id.empty() && one.id != default_namespace)
+          namespaces_.push_back(one.id);
+      list_kind(0);
+    });
+  }
+
+private:
+  void fail(const std::string& problem) {
+    complete(order_.answer, {ec::unavailable, "Nacos can't be read as " + order_.link.username
+                                                + ", who must be its administrator: " + problem});
+  }
+
+  void list_kind(std::size_t number) {
+    if (number == std::size(ai::resource_kinds))
+      return copy_next_resource();
+    auto kind = ai::resource_kinds[number].kind;
+    auto query = [kind](nacos_api, const std::string& space, std::size_t page) {
+      auto x = ai_query({kind, space, ""}, "/list");
+      x.parameters.back() = {"pageNo", std::to_string(page)};
+      x.parameters.emplace_back("pageSize", std::to_string(items_per_page));
+      return x;
+    };
+    auto take = [this, kind](const nacos_page& page, const std::string& space) {
+      json_answer answer(page.body);
+      auto data = answer.root()["data"];
+      if (!data["pageItems"].is_array())
+        return page_end::unreadable;
+      for (auto& x : data["pageItems"].elements())
+        waiting_.emplace_back(kind, space, ai::name_in_nacos(kind, x));
+      // Nacos may send smaller pages than requested.
+      bool has_more = integer(data["pageNumber"]) < integer(data["pagesAvailable"]);
+      return has_more ? page_end::more : page_end::last;
+    };
+    read_list(requests_.pages_of(0), {namespaces_, query, take},
+              [this, number](const std::string& problem) {
+                if (!problem.empty())
+                  blocked_.push_back("the list of the kind "
+                                     + std::string(ai::resource_kinds[number].title) + ": "
+                                     + problem);
+                list_kind(number + 1);
+              });
+  }
+
+  // --- one resource ---
+
+  const ai::resource_name& name() const { return waiting_.front(); }
+
+  std::string about(const std::string& version = "") const {
+    return std::string(ai::row_of(name().kind).title) + ' ' + name().name
+           + (version.empty() ? "" : ' ' + version) + " in " + name().namespace_id;
+  }
+
+  /// @param take gets the `data` of the answer, and returns false if it can't be read
+  /// @param give_up is called after any problem
+  void ask(nacos_query query, const std::string& version,
+           std::function<bool(const json_value&)> take, void (ai_copy::*give_up)()) {
+    requests_.get(
+      0, [query = std::move(query)](nacos_api) { return query; },
+      [=, this](const nacos_page& page) {
+        auto problem = failure_of(page);
+        if (problem.empty() && take(json_answer(page.body).root()["data"]))
+          return;
+        blocked_.push_back(about(version) + ": "
+                           + (problem.empty() ? unreadable_text(page) : problem));
+        (this->*give_up)();
+      });
+  }
+
+  void change(const std::string& version, std::function<void(ai::resource_change&)> edit,
+              std::function<void(bool)> then) {
+    auto answer = requests_.ticket([=, this](const outcome& result) {
+      if (!result.ok())
+        blocked_.push_back(about(version) + ": " + result.text);
+      then(result.ok());
+    });
+    auto copy = [edit = std::move(edit)](ai::resource_change& x) {
+      x.is_from_nacos = true;
+      edit(x);
+      return std::string();
+    };
+    ai::change_resource(node_, {order_.link.username, "", order_.by}, name(), copy,
+                        [answer](const ai::error& x, const std::string&) {
+                          complete(answer, {x ? ec::illegal_value : ec::none, x.text});
+                        });
+  }
+
+  /// Null if nacre lacks it, or can't read it.
+  ai::resource_ptr ours() const {
+    try {
+      auto entry = node_->configs.table.find(name().key());
+      return entry ? ai::resource_of(*node_, *entry) : nullptr;
+    } catch (const missing_content&) {
+      return nullptr;
+    }
+  }
+
+  void copy_next_resource() {
+    if (waiting_.empty())
+      return report();
+    auto take = [this](const json_value& data) {
+      auto found = ai::resource_in_nacos(name().kind, data);
+      if (!found)
+        return false;
+      theirs_ = std::make_shared<const ai::resource>(std::move(*found));
+      if (data["scope"].string() == "PRIVATE")
+        private_.push_back(about());
+      next_version_ = 0;
+      copy_next_version();
+      return true;
+    };
+    ask(ai_query(name(), name().kind == ai::resource_kind::prompt ? "/governance" : ""), "", take,
+        &ai_copy::end_resource);
+  }
+
+  void copy_next_version() {
+    auto known = ours();
+    auto& all = theirs_->versions;
+    // Only a draft can change its content.
+    auto is_current = [&](const ai::resource_version& x) {
+      auto* own = known ? known->find(x.version) : nullptr;
+      return own && (own->state != ai::version_state::draft || !known->is_copy);
+    };
+    while (next_version_ < all.size() && is_current(all[next_version_]))
+      ++next_version_;
+    if (next_version_ == all.size())
+      return copy_labels();
+    auto version = all[next_version_++];
+    auto query = ai_query(name(), "/version");
+    query.parameters.emplace_back("version", version.version);
+    auto take = [this, version](const json_value& data) mutable {
+      auto content = ai::content_in_nacos(name().kind, data);
+      if (!content)
+        return false;
+      version.description = ai::text_of(data["description"]);
+      auto add = [version, theirs = theirs_, content = *content](ai::resource_change& x) {
+        x.add_copy_of(*theirs, version, content);
+      };
+      change(version.version, add, [this](bool is_done) {
+        versions_ += is_done ? 1 : 0;
+        copy_next_version();
+      });
+      return true;
+    };
+    ask(query, version.version, take, &ai_copy::copy_next_version);
+  }
+
+  void copy_labels() {
+    auto follow = [theirs = theirs_](ai::resource_change& x) { x.follow(*theirs); };
+    change("", follow, [this](bool is_done) {
+      resources_ += is_done ? 1 : 0;
+      if (auto known = ours(); known && !known->is_copy)
+        kept_.push_back(about());
+      end_resource();
+    });
+  }
+
+  void end_resource() {
+    waiting_.pop_front();
+    copy_next_resource();
+  }
+
+  void report() const {
+    json_writer out;
+    out.begin_object().field("resources", resources_).field("versions", versions_);
+    write_texts(out, "blocked", blocked_);
+    write_texts(out, "kept", kept_);
+    write_texts(out, "private", private_);
+    finish(out);
+  }
+
+  std::vector<std::string> namespaces_;
+  /// The first one is being copied.
+  std::deque<ai::resource_name> waiting_;
+  ai::resource_ptr theirs_;
+  std::size_t next_version_ = 0;
+  std::size_t resources_ = 0, versions_ = 0;
+  std::vector<std::string> blocked_, kept_, private_;
+};
+
+} // namespace
+
+std::unique_ptr<survey> copy_nacos_ai(const survey::start& x) {
+  return std::make_unique<ai_copy>(x);
+}
+
+} // namespace nacre
