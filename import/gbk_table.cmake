@@ -22,6 +22,6 @@ function(write_gbk_table file)
   file(WRITE ${file} ${characters})
 endfunction()
 
-write_gbk_table(${CMAKE_BINARY_DIR}/generated/gbk/gbk_table.inc)
+write_gbk_table(${CMAKE_BINARY_DIR}/generated/gbk_table.inc)
 add_library(nacre_gbk_table INTERFACE)
-target_include_directories(nacre_gbk_table SYSTEM INTERFACE ${CMAKE_BINARY_DIR}/generated/gbk)
+target_include_directories(nacre_gbk_table SYSTEM INTERFACE ${CMAKE_BINARY_DIR}/generated)
