@@ -112,7 +112,7 @@ std::vector<std::string> offline_wait::await_subscribers(const json_value& chang
   return lines;
 }
 
-void offline_wait::await_grace(const json_value& change, override_guard* guard) {
+void offline_wait::await_grace(override_guard* guard) {
   auto end = std::chrono::steady_clock::now() + grace_;
   progress waiting("waiting for the callers' caches");
   while (std::chrono::steady_clock::now() < end) {
@@ -120,15 +120,15 @@ void offline_wait::await_grace(const json_value& change, override_guard* guard) 
     if (guard)
       guard->try_to_check();
   }
-  for (auto& x : change["services"].elements())
-    missing_in(x); // fails if the override has ended
 }
 
 void offline_wait::finish(const json_value& change, const fields& parameters,
                           override_guard* guard) {
   auto missing = await_subscribers(change, guard);
-  if (missing.empty() && grace_.count() > 0)
-    await_grace(change, guard);
+  if (missing.empty() && grace_.count() > 0) {
+    await_grace(guard);
+    missing = await_subscribers(change, guard); // the override may have ended meanwhile
+  }
   if (guard && missing.empty())
     guard->check();
   if (missing.empty())

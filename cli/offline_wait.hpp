@@ -27,7 +27,7 @@ private:
   /// @returns a line for each node or subscriber that has not confirmed in time
   std::vector<std::string> await_subscribers(const json_value& change, override_guard* guard);
   /// Goes on guarding while callers use the lists that they have cached.
-  void await_grace(const json_value& change, override_guard* guard);
+  void await_grace(override_guard* guard);
 
   call& call_;
   const std::chrono::seconds grace_;

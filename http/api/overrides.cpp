@@ -100,9 +100,10 @@ std::vector<client_id> clients_of_silent_nodes(const node_context& node, const s
 /// @param site set to another site that has the instance, if there is one
 std::vector<override_plan> plans_of(const override_task& x, std::string& site) {
   std::vector<override_plan> plans;
+  bool stops_calls = x.wish.enabled == false || x.wish.weight == 0.0;
   auto consider = [&](const service_view& view) {
-    if (auto plan = plan_overrides(view, x.wish, clients_of_silent_nodes(*x.node, view));
-        plan.found)
+    auto doubted = stops_calls ? clients_of_silent_nodes(*x.node, view) : std::vector<client_id>();
+    if (auto plan = plan_overrides(view, x.wish, doubted); plan.found)
       plans.push_back(std::move(plan));
     else if (site.empty())
       site = site_with_instance(view, x.wish.address);

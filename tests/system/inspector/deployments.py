@@ -163,6 +163,8 @@ def test_the_instances_of_a_silent_node_do_not_count_as_remaining(site):
     silent.process.send_signal(signal.SIGSTOP)
     wait_for(lambda: node.get(trace_path())["down"], "the node is down")
     check("use --yes" in offline(node, SECOND, "--wait", "--ignore-down").ends(1).errors(), "the refusal")
+    preview = node.request("PUT", OVERRIDES, service=SERVICE, instance=SECOND, weight=2, preview="true")[1]
+    check_equal(json.loads(preview)["services"][0]["availableAfter"], 2, "a change that takes nothing out")
     site.sdk(other).register(SERVICE, FIRST)
     wait_for(lambda: PROCESSES.wait(offline(node).process, TIMEOUT_S) == 0, "the provider has moved")
 
