@@ -19,6 +19,7 @@ void copy_nacos_ai(call& c) {
                         "prompts, skills and AgentSpecs")
               + '\n' + lines_of_texts(x["blocked"], "not copied: ")
               + lines_of_texts(x["kept"], "changed in nacre, so its states and labels stay: ")
+              + lines_of_texts(x["onlyInNacre"], "deleted in Nacos, but stays in nacre: ")
               + lines_of_texts(x["private"], "warning: private in Nacos, but in nacre readable "
                                              "with the permission for its name: ");
   if (x["blocked"].size() > 0)

@@ -161,10 +161,12 @@ void resource_change::add_copy_of(const resource& theirs, const resource_version
   if (x.is_copy) {
     x.is_enabled = theirs.is_enabled;
     std::erase_if(x.versions, [&](auto& one) {
-      return one.state == version_state::draft
-             && (one.version == about.version || about.state == version_state::draft);
+      return one.version == about.version
+             || (one.state == version_state::draft && about.state == version_state::draft);
     });
   }
+  if (x.find(about.version))
+    throw error{409, exists, "nacre has this version with another content"};
   if (x.versions.size()
       >= resource_versions_max) // a repeated copy would bring back what it removes
     throw invalid_change("there are " + std::to_string(resource_versions_max) + " versions");
@@ -179,8 +181,7 @@ void resource_change::follow(const resource& theirs) {
   x.biz_tags = theirs.biz_tags;
   x.is_enabled = theirs.is_enabled;
   for (auto& one : theirs.versions)
-    if (auto* own = x.find(one.version);
-        own && own->state != version_state::draft && one.state != version_state::draft)
+    if (auto* own = x.find(one.version); own && one.state != version_state::draft)
       own->state = one.state;
   // A label without its version stays, so that clients get an error instead of the latest version.
   x.labels = theirs.labels;

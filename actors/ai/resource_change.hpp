@@ -42,7 +42,7 @@ public:
 
   void remove();
 
-  /// Adds a version of Nacos, or replaces the copy of its draft.
+  /// Adds a version of Nacos. In a pure copy, it replaces the version with its number.
   void add_copy_of(const resource& theirs, const resource_version& about,
                    const version_content& content);
   /// Takes the states, labels and texts of Nacos, unless somebody has changed this resource here.

@@ -99,9 +99,9 @@ void survey::write_texts(json_writer& out, std::string_view name,
 
 std::string_view unserved_group(std::string_view group) {
   if (group.starts_with("prompt__"))
-    return "prompts that nacre bridge ai has not copied: run it after their last change in Nacos";
+    return "prompts: run nacre bridge ai after their last change in Nacos";
   if (group.starts_with("skill_"))
-    return "skills that nacre bridge ai has not copied: run it after their last change in Nacos";
+    return "skills: run nacre bridge ai after their last change in Nacos";
   if (group.starts_with("agentspec__"))
     return "AgentSpecs that nacre bridge ai has not copied: run it after their last change in "
            "Nacos";

@@ -1,13 +1,17 @@
 // Copies the prompts, skills and AgentSpecs of Nacos, which keeps their states in tables.
 #include <algorithm>
 #include <deque>
+#include <set>
 
 #include "actors/ai/resource_change.hpp"
 #include "actors/ai/resource_reads.hpp"
+#include "actors/bridge/bridge_node.hpp"
 #include "actors/bridge/nacos_inventory.hpp"
 #include "actors/bridge/page_text.hpp"
 #include "actors/bridge/survey.hpp"
+#include "protocol/access/crypto.hpp"
 #include "protocol/ai/nacos_resource.hpp"
+#include "protocol/configs/config_rules.hpp"
 
 namespace nacre {
 
@@ -19,6 +23,11 @@ nacos_query ai_query(const ai::resource_name& of, std::string_view path) {
           {{"namespaceId", of.namespace_id}, {std::string(kind.admin_parameter), of.name}}};
 }
 
+std::string text_about(const ai::resource_name& x, const std::string& version) {
+  return std::string(ai::row_of(x.kind).title) + ' ' + x.name
+         + (version.empty() ? "" : ' ' + version) + " in " + x.namespace_id;
+}
+
 /// Copies one resource after another, with one change for each version.
 class ai_copy final : public survey {
 public:
@@ -26,10 +35,12 @@ public:
     read_namespaces(requests_.pages_of(0), [this](const nacos_inventory& found) {
       if (!found.problem.empty())
         return fail(found.problem);
-      namespaces_.emplace_back(default_namespace);
+      auto in_use = namespaces_in_use(*node_); // Nacos doesn't list those that nobody has created
+      std::set<std::string> all(in_use.begin(), in_use.end());
+      all.emplace(default_namespace);
       for (auto& one : found.namespaces)
-        if (!one.id.empty() && one.id != default_namespace)
-          namespaces_.push_back(one.id);
+        all.insert(normal_namespace(one.id));
+      namespaces_.assign(all.begin(), all.end());
       list_kind(0);
     });
   }
@@ -40,9 +51,24 @@ private:
                                                 + ", who must be its administrator: " + problem});
   }
 
+  /// Earlier copies of resources that Nacos no longer has.
+  void note_removed_resources() {
+    std::set<config_key> listed;
+    for (auto& x : waiting_)
+      listed.insert(x.key());
+    for (auto& space : namespaces_)
+      for (auto& kind : ai::resource_kinds)
+        for (auto& entry : ai::entries_of(*node_, space, ai::resource_name::group_of(kind.kind)))
+          if (auto x = listed.contains(entry->key) ? nullptr : readable(entry); x && x->is_copy)
+            only_here_.push_back(text_about({kind.kind, space, x->name}, ""));
+  }
+
   void list_kind(std::size_t number) {
-    if (number == std::size(ai::resource_kinds))
+    if (number == std::size(ai::resource_kinds)) {
+      if (blocked_.empty())
+        note_removed_resources();
       return copy_next_resource();
+    }
     auto kind = ai::resource_kinds[number].kind;
     auto query = [kind](nacos_api, const std::string& space, std::size_t page) {
       auto x = ai_query({kind, space, ""}, "/list");
@@ -75,10 +101,7 @@ private:
 
   const ai::resource_name& name() const { return waiting_.front(); }
 
-  std::string about(const std::string& version = "") const {
-    return std::string(ai::row_of(name().kind).title) + ' ' + name().name
-           + (version.empty() ? "" : ' ' + version) + " in " + name().namespace_id;
-  }
+  std::string about(const std::string& version = "") const { return text_about(name(), version); }
 
   /// @param take gets the `data` of the answer, and returns false if it can't be read
   /// @param give_up is called after any problem
@@ -115,13 +138,19 @@ private:
   }
 
   /// Null if nacre lacks it, or can't read it.
-  ai::resource_ptr ours() const {
+  ai::resource_ptr ours() const { return readable(node_->configs.table.find(name().key())); }
+
+  ai::resource_ptr readable(const config_entry_ptr& entry) const {
     try {
-      auto entry = node_->configs.table.find(name().key());
       return entry ? ai::resource_of(*node_, *entry) : nullptr;
     } catch (const missing_content&) {
       return nullptr;
     }
+  }
+
+  bool has_version(const std::string& version) const {
+    auto known = ours();
+    return known && known->find(version);
   }
 
   void copy_next_resource() {
@@ -143,15 +172,7 @@ private:
   }
 
   void copy_next_version() {
-    auto known = ours();
     auto& all = theirs_->versions;
-    // Only a draft can change its content.
-    auto is_current = [&](const ai::resource_version& x) {
-      auto* own = known ? known->find(x.version) : nullptr;
-      return own && (own->state != ai::version_state::draft || !known->is_copy);
-    };
-    while (next_version_ < all.size() && is_current(all[next_version_]))
-      ++next_version_;
     if (next_version_ == all.size())
       return copy_labels();
     auto version = all[next_version_++];
@@ -161,6 +182,13 @@ private:
       auto content = ai::content_in_nacos(name().kind, data);
       if (!content)
         return false;
+      // Nacos may have another content under the same number, if the resource was made anew.
+      if (auto own = node_->configs.table.find(name().key_of(version.version));
+          own && own->formal.md5 == hex_md5(content->json_with(version.version))
+          && has_version(version.version)) {
+        copy_next_version();
+        return true;
+      }
       version.description = ai::text_of(data["description"]);
       auto add = [version, theirs = theirs_, content = *content](ai::resource_change& x) {
         x.add_copy_of(*theirs, version, content);
@@ -178,8 +206,12 @@ private:
     auto follow = [theirs = theirs_](ai::resource_change& x) { x.follow(*theirs); };
     change("", follow, [this](bool is_done) {
       resources_ += is_done ? 1 : 0;
-      if (auto known = ours(); known && !known->is_copy)
+      auto known = ours();
+      if (known && !known->is_copy)
         kept_.push_back(about());
+      for (std::size_t i = 0; known && known->is_copy && i < known->versions.size(); ++i)
+        if (!theirs_->find(known->versions[i].version))
+          only_here_.push_back(about(known->versions[i].version));
       end_resource();
     });
   }
@@ -194,6 +226,7 @@ private:
     out.begin_object().field("resources", resources_).field("versions", versions_);
     write_texts(out, "blocked", blocked_);
     write_texts(out, "kept", kept_);
+    write_texts(out, "onlyInNacre", only_here_);
     write_texts(out, "private", private_);
     finish(out);
   }
@@ -204,7 +237,7 @@ private:
   ai::resource_ptr theirs_;
   std::size_t next_version_ = 0;
   std::size_t resources_ = 0, versions_ = 0;
-  std::vector<std::string> blocked_, kept_, private_;
+  std::vector<std::string> blocked_, kept_, only_here_, private_;
 };
 
 } // namespace
