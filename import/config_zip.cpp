@@ -127,6 +127,19 @@ complaint read_entry(zip_t* archive, zip_uint64_t index, std::size_t size, packe
   return std::nullopt;
 }
 
+/// Some short names in GBK are valid UTF-8 too, but not as Chinese characters. macOS doesn't mark
+/// its names as UTF-8 either.
+bool has_gbk_name(zip_t* archive, zip_uint64_t index, const std::string& raw) {
+  if (!is_valid_utf8(raw))
+    return true;
+  auto* by_its_mark = zip_get_name(archive, index, ZIP_FL_ENC_STRICT);
+  zip_uint8_t system = ZIP_OPSYS_UNIX;
+  zip_file_get_external_attributes(archive, index, 0, &system, nullptr);
+  auto starts_long_sequence = [](char c) { return static_cast<unsigned char>(c) >= 0xE0; };
+  return by_its_mark && raw != by_its_mark && system == ZIP_OPSYS_DOS
+         && std::ranges::none_of(raw, starts_long_sequence);
+}
+
 /// The path as people and Windows write it, for example `.\G\a`, becomes `G/a`.
 std::string normal_path(std::string path) {
   std::replace(path.begin(), path.end(), '\\', '/');
@@ -190,7 +203,7 @@ complaint read_zip_files(std::string_view bytes, std::vector<packed_file>& files
     auto* name = zip_get_name(archive.get(), i, ZIP_FL_ENC_RAW);
     std::string raw = name ? name : "";
     // First, because the second byte of a Chinese character can be a backslash.
-    if (options.accepts_gbk_names && !is_valid_utf8(raw))
+    if (options.accepts_gbk_names && has_gbk_name(archive.get(), i, raw))
       raw = from_gbk(raw).value_or(raw);
     packed_file x{normal_path(std::move(raw)), {}};
     if (is_skipped(x.path))

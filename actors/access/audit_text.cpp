@@ -26,6 +26,8 @@ constexpr std::string_view written[] = {
   "dataId", "group", "tenant", "tag", "grayName", "type", "ids", "policy", "addresses",
   // MCP servers and agents
   "mcpName", "mcpId", "agentName", "version", "serverSpecification", "agentCard",
+  // Prompts, skills and AgentSpecs
+  "promptKey", "skillName", "agentSpecName", "targetVersion", "label", "labels", "scope",
   // Reviews
   "author", "approvedBy", "publishAt", "exemptUsers", "exemptGroups",
   // Namespaces

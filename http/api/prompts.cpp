@@ -78,7 +78,7 @@ std::optional<reply> show_served_prompt(http_call& c) {
 std::optional<reply> serve_prompt(http_call& c) {
   auto x = requested_version(c, named_resource(c));
   if (has_version(c, x))
-    return reply{.status = 304};
+    return unchanged_reply();
   json_writer out;
   ai::write_prompt(out.begin_object(), x.of->name, x.content(c.context(), patience_of(c))->root(),
                    x.md5());
@@ -103,8 +103,8 @@ ai::version_content given_prompt(const http_call& c) {
   json_document json(variables, json_numbers::exact);
   if (variables.empty() || json.root().is_null())
     return ai::version_content::of_prompt(text, "");
-  // Clients fail to read other values.
-  if (!json.root().is_array()
+  // Clients fail to read other values, and they are stored one level deeper.
+  if (!json.root().is_array() || json_document('[' + std::string(variables) + ']').is_too_deep()
       || !std::ranges::all_of(json.root().elements(), &json_value::is_object))
     throw ai::error{400, ai::invalid_parameter, "'variables' must be a JSON array of objects"};
   return ai::version_content::of_prompt(text, json_text(json.root()));

@@ -85,6 +85,9 @@ std::optional<reply> remove_resource_draft(http_call& c) {
 }
 
 std::optional<reply> remove_resource(http_call& c) {
+  if (!c.optional("version").empty()) // Nacos would ignore it, and delete them all
+    throw ai::error{400, ai::invalid_parameter,
+                    "this call deletes all versions. To withdraw one, take it offline"};
   bool is_prompt = kind_of_call(c).kind == ai::resource_kind::prompt;
   return edit_resource(c, [is_prompt](ai::resource_change& x) {
     x.remove();
@@ -140,6 +143,12 @@ std::optional<reply> edit_resource(const http_call& c, ai::resource_name name,
 }
 
 // --- answers ---
+
+reply unchanged_reply() {
+  reply x;
+  x.status = 304;
+  return x;
+}
 
 reply resource_page(const http_call& c, std::size_t total,
                     const std::function<void(json_writer&, std::size_t)>& write) {

@@ -31,6 +31,9 @@ ai::found_version requested_version(const http_call& c, const ai::resource_name&
 /// Whether the client has this version already.
 bool has_version(const http_call& c, const ai::found_version& x);
 
+/// The answer for such a client.
+reply unchanged_reply();
+
 /// Changes the resource that the request names.
 /// @param edit returns the JSON of the answer
 std::optional<reply> edit_resource(const http_call& c, ai::resource_edit edit);

@@ -76,9 +76,11 @@ reply files_as_zip(const http_call& c, const ai::found_version& x) {
   auto files = files_of_version(c, x);
   for (auto& one : files)
     one.path.insert(0, name + '/');
-  return {.content_type = "application/zip",
-          .more_headers = "Content-Disposition: attachment;filename=" + name + ".zip\r\n",
-          .body = write_plain_zip(files)};
+  reply answer;
+  answer.content_type = "application/zip";
+  answer.more_headers = "Content-Disposition: attachment;filename=" + name + ".zip\r\n";
+  answer.body = write_plain_zip(files);
+  return answer;
 }
 
 template <reply (*Render)(const http_call&, const ai::found_version&)>
@@ -90,7 +92,7 @@ std::optional<reply> show_package_version(http_call& c) {
 template <reply (*Render)(const http_call&, const ai::found_version&)>
 std::optional<reply> serve_package(http_call& c) {
   auto x = requested_version(c, named_resource(c));
-  auto answer = has_version(c, x) ? reply{.status = 304} : Render(c, x);
+  auto answer = has_version(c, x) ? unchanged_reply() : Render(c, x);
   auto title = kind_of_call(c).title;
   auto& headers = answer.more_headers;
   headers.append("ETag: \"").append(x.md5());
@@ -152,6 +154,9 @@ ai::uploaded_resource read_upload(const http_call& c) {
 
 std::optional<reply> upload_package(http_call& c) {
   auto upload = read_upload(c);
+  // For the audit log.
+  c.params.add_urlencoded(std::string(kind_of_call(c).admin_parameter) + '='
+                          + url_encoded(shortened(upload.name, ai::resource_text_bytes_max)));
   if (std::string target(c.optional("targetVersion")); is_about_skills(c))
     upload.versions.push_back(target);
   ai::resource_name name(kind_of_call(c).kind, ai_namespace(c), upload.name);

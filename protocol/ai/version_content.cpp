@@ -80,8 +80,12 @@ version_content version_content::of_files(std::vector<packed_file> files) {
   out.begin_object().key("files").begin_array();
   for (auto& x : files) {
     out.begin_object().field("path", x.path);
-    is_text_file(x.content) ? out.field("text", x.content)
-                            : out.field("base64", padded_base64(x.content));
+    // JSON needs six bytes for most control characters.
+    auto is_control = [](char c) { return static_cast<unsigned char>(c) < ' ' && !is_space(c); };
+    if (is_valid_utf8(x.content) && std::ranges::none_of(x.content, is_control))
+      out.field("text", x.content);
+    else
+      out.field("base64", padded_base64(x.content));
     out.end_object();
   }
   return version_content(out.end_array().end_object().take());

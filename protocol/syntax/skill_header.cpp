@@ -83,21 +83,36 @@ std::optional<skill_header> header_as_yaml(std::string_view text) {
   return std::nullopt;
 }
 
+std::string_view without_quotes(std::string_view x) {
+  bool is_quoted = x.size() > 1 && (x[0] == '"' || x[0] == '\'') && x.ends_with(x[0]);
+  return is_quoted ? x.substr(1, x.size() - 2) : x;
+}
+
 skill_header header_as_lines(std::string_view text) {
   skill_header x;
   std::string_view parent;
   for (auto line : split(text, '\n')) {
     auto colon = line.find(':');
-    if (colon == line.npos)
-      continue;
-    auto key = trim(line.substr(0, colon));
-    auto value = trim(line.substr(colon + 1));
-    if (value.size() > 1 && (value[0] == '"' || value[0] == '\'') && value.ends_with(value[0]))
-      value = value.substr(1, value.size() - 2);
-    bool is_indented = is_space(line[0]);
-    set_header_field(x, is_indented ? parent : "", key, value);
-    parent = is_indented ? parent : key;
+    bool is_indented = line.empty() || is_space(line[0]);
+    if (is_indented && parent == "description") {
+      x.description = std::string(trim(x.description + ' ' + std::string(trim(line))));
+    } else if (colon != line.npos) {
+      auto key = trim(line.substr(0, colon));
+      auto value = trim(line.substr(colon + 1));
+      bool starts_block = value.find_first_not_of(">|+-") == value.npos;
+      set_header_field(x, is_indented ? parent : "", key,
+                       starts_block ? "" : without_quotes(value));
+      parent = is_indented ? parent : key;
+    }
   }
+  return x;
+}
+
+skill_header header_in(std::string_view text) {
+  auto lines = header_as_lines(text);
+  auto x = header_as_yaml(text).value_or(lines);
+  if (x.description.empty()) // to YAML, `#1 tool` is a comment, and `[Beta]` a list
+    x.description = lines.description;
   return x;
 }
 
@@ -120,7 +135,7 @@ std::optional<skill_header> read_skill_header(std::string_view text) {
       continue;
     }
     make_valid_utf8(header);
-    auto x = header_as_yaml(header).value_or(header_as_lines(header));
+    auto x = header_in(header);
     x.has_body = !is_blank(text);
     return x;
   }

@@ -89,5 +89,6 @@ operations:
       DELETE /v3/console/ai/agentspecs/draft: deleteAgentSpecDraftConsoleV3
       DELETE /v3/admin/ai/agentspecs: deleteAgentSpecV3
       DELETE /v3/console/ai/agentspecs: deleteAgentSpecConsoleV3
-    parameters: [agentSpec]
+    description: Refuses a request with a `version`.
+    parameters: [agentSpec, version.refused]
     returns: ok

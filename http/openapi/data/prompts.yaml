@@ -147,5 +147,6 @@ operations:
   - routes:
       DELETE /v3/admin/ai/prompt: deletePromptV3
       DELETE /v3/console/ai/prompt: deletePromptConsoleV3
-    parameters: [prompt]
+    description: Refuses a request with a `version`.
+    parameters: [prompt, version.refused]
     returns: {type: boolean, example: true}

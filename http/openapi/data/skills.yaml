@@ -109,5 +109,6 @@ operations:
       DELETE /v3/console/ai/skills/draft: deleteSkillDraftConsoleV3
       DELETE /v3/admin/ai/skills: deleteSkillV3
       DELETE /v3/console/ai/skills: deleteSkillConsoleV3
-    parameters: [skill]
+    description: Refuses a request with a `version`.
+    parameters: [skill, version.refused]
     returns: ok

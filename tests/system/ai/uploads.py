@@ -8,7 +8,7 @@ import subprocess
 import warnings
 import zipfile
 
-from tests.harness.checks import TIMEOUT_S, check, check_equal
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import AUTH_ON, CONFIGS
 from tests.harness.program import require
 from tests.harness.users import add_user, create_admin
@@ -221,3 +221,9 @@ def test_a_namespace_with_a_review_refuses_changes(run):
     ):
         check_refused(node, ask, "review", None, 403)
     check_equal(downloaded(node, "a"), skill("a"), "the skill")
+
+
+def test_the_audit_log_names_what_was_uploaded(run):
+    node = started(run)
+    data_of(upload(node, SKILLS, packed(skill("pdf-tools"))))
+    wait_for(lambda: '"skillName":"pdf-tools"' in node.request("GET", "/nacre/admin/audit")[1], "the entry")
