@@ -3,6 +3,7 @@ that are between two nodes."""
 
 import contextlib
 import json
+import os
 import signal
 import time
 
@@ -177,7 +178,7 @@ def test_a_service_that_the_instance_joins_during_the_wait_is_reported(site):
     command = Command(node, "offline", "--everywhere", SECOND, "--wait", "-o", "json")
     wait_for(lambda: listed(node) == [FIRST], "the override is set")
     site.provide(FIRST, SECOND, service="stock")
-    late.acknowledges = True
+    late.connection.acknowledges = True
     check_equal(json.loads(command.ends(UNHEALTHY).output())["failure"]["reason"], "incomplete", command)
     Command(node, "offline", "--everywhere", SECOND, "--wait").ends()
     check_equal(listed(node, "stock"), [FIRST], "the list after the second run")
@@ -264,6 +265,8 @@ def test_a_node_that_wakes_up_pushes_no_list_of_replaced_instances(site):
         check(subscriber.receive(TIMEOUT_S), "the first push")
         time.sleep(1)  # for its acknowledgement, and the end of the merge window
         paused.process.send_signal(signal.SIGSTOP)
+        # Until a thread has got a processor to take the signal, the others go on, and would push the next change.
+        os.waitid(os.P_PID, paused.process.pid, os.WSTOPPED | os.WNOWAIT)
         for gone, ip in zip(old, new):
             providers[ip].register(SERVICE, ip)
             providers[gone].close()

@@ -28,7 +28,7 @@ def standalone(site):
 
 def test_the_manual_shows_a_real_restart(site):
     def shape(text):
-        return re.sub(r"\d+", "0", text)
+        return re.sub(r"\d+", "0", re.sub(r"(\d \w+)s\b", r"\1", text))  # the plural depends on the number
 
     node, peer, _ = site.cluster()
     before = actor(node, "distro-sync", peer.address)
