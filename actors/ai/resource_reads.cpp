@@ -6,31 +6,14 @@ namespace nacre::ai {
 
 namespace {
 
-/// Mirrors and imports store the configurations of a resource in any order, so this may be null.
-config_entry_ptr entry_of(node_context& node, const resource_name& name, std::string_view version) {
-  auto entry = node.configs.table.find(name.key_of(version));
-  return entry && entry->formal ? entry : nullptr;
-}
-
 found_version with_entry(node_context& node, const resource_name& name, resource_ptr of,
                          const resource_version& about) {
-  auto entry = entry_of(node, name, about.version);
-  if (!entry) // clients drop what they have after a 404
-    throw error{503, server_error,
-                "the configuration " + name.key_of(about.version).text() + " has not arrived yet"};
+  auto key = name.key_of(about.version);
+  auto entry = node.configs.table.find(key);
+  // Mirrors and imports store the parts in any order, and clients drop what they have after a 404.
+  if (!entry || !entry->formal)
+    throw error{503, server_error, "the configuration " + key.text() + " has not arrived yet"};
   return {std::move(of), &about, std::move(entry)};
-}
-
-/// The latest version, or until its content has arrived, the newest online one that has it.
-found_version latest_with_entry(node_context& node, const resource_name& name, resource_ptr of,
-                                const resource_version& latest) {
-  if (auto entry = entry_of(node, name, latest.version))
-    return {std::move(of), &latest, std::move(entry)};
-  auto other = std::find_if(of->versions.rbegin(), of->versions.rend(), [&](auto& x) {
-    return x.state == version_state::online && x.created_ms <= latest.created_ms
-           && entry_of(node, name, x.version);
-  });
-  return with_entry(node, name, of, other == of->versions.rend() ? latest : *other);
 }
 
 /// Null if there is none.
@@ -113,8 +96,7 @@ found_version version_for_clients(node_context& node, const resource_name& name,
   auto* about = version.empty() ? labelled_version(*x, name.kind, label) : x->find(version);
   if (!about || about->state != version_state::online)
     throw no_version(name, about ? about->version : version);
-  bool wants_latest = version.empty() && (label.empty() || label == latest_label);
-  return (wants_latest ? latest_with_entry : with_entry)(node, name, std::move(x), *about);
+  return with_entry(node, name, std::move(x), *about);
 }
 
 } // namespace nacre::ai
