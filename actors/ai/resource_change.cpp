@@ -181,7 +181,8 @@ void resource_change::follow(const resource& theirs) {
   x.biz_tags = theirs.biz_tags;
   x.is_enabled = theirs.is_enabled;
   for (auto& one : theirs.versions)
-    if (auto* own = x.find(one.version); own && one.state != version_state::draft)
+    if (auto* own = x.find(one.version);
+        own && own->state != version_state::draft && one.state != version_state::draft)
       own->state = one.state;
   // A label without its version stays, so that clients get an error instead of the latest version.
   x.labels = theirs.labels;

@@ -103,8 +103,7 @@ std::string_view unserved_group(std::string_view group) {
   if (group.starts_with("skill_"))
     return "skills: run nacre bridge ai after their last change in Nacos";
   if (group.starts_with("agentspec__"))
-    return "AgentSpecs that nacre bridge ai has not copied: run it after their last change in "
-           "Nacos";
+    return "AgentSpecs: run nacre bridge ai after their last change in Nacos";
   return {};
 }
 

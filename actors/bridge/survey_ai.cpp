@@ -148,9 +148,15 @@ private:
     }
   }
 
-  bool has_version(const std::string& version) const {
+  /// The number doesn't tell: drafts change, and a resource may have been made anew.
+  bool has_same(const ai::resource_version& x, const ai::version_content& content) const {
     auto known = ours();
-    return known && known->find(version);
+    auto* own = known ? known->find(x.version) : nullptr;
+    auto stored = node_->configs.table.find(name().key_of(x.version));
+    if (!own || !stored || stored->formal.md5 != hex_md5(content.json_with(x.version)))
+      return false;
+    constexpr auto draft = ai::version_state::draft;
+    return !known->is_copy || (own->state == draft) == (x.state == draft);
   }
 
   void copy_next_resource() {
@@ -182,10 +188,7 @@ private:
       auto content = ai::content_in_nacos(name().kind, data);
       if (!content)
         return false;
-      // Nacos may have another content under the same number, if the resource was made anew.
-      if (auto own = node_->configs.table.find(name().key_of(version.version));
-          own && own->formal.md5 == hex_md5(content->json_with(version.version))
-          && has_version(version.version)) {
+      if (has_same(version, *content)) {
         copy_next_version();
         return true;
       }

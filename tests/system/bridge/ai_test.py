@@ -61,6 +61,7 @@ def with_a_second_nacre(site):
     check_equal([history_of_latest_prompt(x) for x in (nacos, node)], histories, "changes that listeners would see")
 
     data_of(ai.change(nacos, "POST", ai.SKILLS, "/submit", "pdf"))
+    data_of(ai.upload(nacos, ai.SKILLS, ai.packed(ai.skill("pdf", "3.0.0"))))
     copy(site)
     check_same(site, *everything)
     check("copied 0 versions" in copy(site), "a copy without changes")
@@ -74,10 +75,11 @@ def with_a_second_nacre(site):
     check(b"Anew" in ai.as_client(node, ai.PROMPT, "greeting").body, "a version that was made anew")
 
     data_of(ai.change(node, "PUT", ai.SKILLS, "/labels", "pdf", labels='{"stable":"1.1.0"}'))
-    ai.release(nacos, ai.SKILLS, ai.packed(ai.skill("pdf", "3.0.0")))
+    data_of(ai.change(nacos, "DELETE", ai.SKILLS, "/draft", "pdf"))
+    ai.release(nacos, ai.SKILLS, ai.packed(ai.skill("pdf", "4.0.0")))
     check("its states and labels stay: Skill pdf" in copy(site), "a skill that was changed in nacre")
     check_equal(ai.details(node, ai.SKILLS, "pdf")["labels"], {"stable": "1.1.0", "latest": "2.0.0"}, "its labels")
-    check_equal(ai.downloaded(node, "pdf", version="3.0.0"), ai.skill("pdf", "3.0.0"), "its new version")
+    check_equal(ai.downloaded(node, "pdf", version="4.0.0"), ai.skill("pdf", "4.0.0"), "its new version")
     for side in (node, nacos):
         ai.release_prompt(side, "greeting", "2.0.0", side.address)
     check("greeting 2.0.0 in public: nacre has this version with another" in copy(site, UNHEALTHY), "a conflict")
