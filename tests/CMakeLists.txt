@@ -106,8 +106,10 @@ set_tests_properties(short_simulation PROPERTIES LABELS quick_unit TIMEOUT 1800 
 set_tests_properties(simulated_clusters simulated_bridges PROPERTIES LABELS unit TIMEOUT 1800)
 add_test(NAME seeds_of_units COMMAND nacre_seed_tests ${units})
 add_test(NAME seeds_of_bridges COMMAND nacre_seed_tests ${bridges})
-add_test(NAME seeds_of_clusters COMMAND nacre_seed_tests ${clusters})
-set_tests_properties(seeds_of_units seeds_of_bridges seeds_of_clusters PROPERTIES LABELS seeds TIMEOUT 1800)
+add_test(NAME seeds_of_clusters COMMAND nacre_seed_tests ${clusters} "--test-suite-exclude=event pairs")
+add_test(NAME seeds_of_pairs COMMAND nacre_seed_tests "--test-suite=event pairs")
+set_tests_properties(seeds_of_units seeds_of_bridges seeds_of_clusters seeds_of_pairs PROPERTIES LABELS seeds
+                                                                                                 TIMEOUT 1800)
 
 include(test_node.cmake)
 
