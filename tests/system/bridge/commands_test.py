@@ -13,7 +13,9 @@ PERSISTENT = {"serviceName": "database", "ip": "10.1.9.9", "port": 3306, "epheme
 
 def expect(site, words, text, status=0, typed=None):
     seen, output = site.command("bridge", *words.split(), text=typed)
-    check(seen == status and text in output, f"bridge {words}: wanted {status} and '{text}', got {seen}: {output}")
+    if seen != status or text not in output:
+        differences = site.command("bridge", "diff")[1]
+        check(False, f"bridge {words}: wanted {status} and '{text}', got {seen}: {output}\n{differences}")
     print(f"nacre bridge {words}\n{output}")
 
 
