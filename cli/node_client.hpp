@@ -19,8 +19,8 @@ using fields = std::vector<std::pair<std::string, std::string>>;
 /// progress of long ones. Paths start with `/nacre/`, or are those of Nacos without `/nacos`. All
 /// functions throw `failure` with the node's own reason.
 ///
-/// Of several nodes, it uses the first one that is ready, until that one fails. It never repeats a
-/// change that may have arrived.
+/// Given several nodes, it uses the first ready one until that node fails. It never retries a
+/// change that a node may already have received.
 class node_client {
 public:
   /// @param nodes at least one

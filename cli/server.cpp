@@ -72,7 +72,7 @@ std::vector<std::string> addresses_in(const std::string& list) {
   return all;
 }
 
-/// One address without TLS would get the password in plain text, and only when the others fail.
+/// In a mixed list, a failover could send the password in plain text without anyone noticing.
 void require_one_scheme(const std::vector<server>& all) {
   auto uses_tls = [](const server& x) { return x.address.tls.enabled; };
   if (std::ranges::any_of(all, uses_tls) && !std::ranges::all_of(all, uses_tls))

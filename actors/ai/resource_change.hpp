@@ -51,8 +51,8 @@ public:
   /// Adds all changes to the plan.
   void finish();
 
-  /// Set it first. The configuration with the latest prompt then stays: a bridge syncs it, so
-  /// listeners on both sides would get each old version in turn.
+  /// Set this before any edit. It leaves the configuration with the latest prompt unchanged: a
+  /// bridge syncs that one, so listeners on both sides would get each old version in turn.
   bool is_from_nacos = false;
 
 private:

@@ -81,8 +81,8 @@ private:
   std::function<void(const sent_changes&)> after_changes_;
 };
 
-/// What to do if the configurations of this group aren't enough to serve what Nacos keeps in them.
-/// Otherwise empty.
+/// Returns advice for a group whose data needs more than a copy of its configurations.
+/// Returns an empty text for all other groups.
 std::string_view unserved_group(std::string_view group);
 
 std::unique_ptr<survey> check_nacos(const survey::start& x);

@@ -148,7 +148,7 @@ private:
     }
   }
 
-  /// The number doesn't tell: drafts change, and a resource may have been made anew.
+  /// Compares contents, not version numbers: drafts change, and resources can be recreated.
   bool has_same(const ai::resource_version& x, const ai::version_content& content) const {
     auto known = ours();
     auto* own = known ? known->find(x.version) : nullptr;

@@ -33,7 +33,7 @@ reply ai_page_reply(
 
 reply ai_reply(const http_call& c, const std::variant<std::string, ai::error>& x);
 
-/// What a change answers: `ok`, or the text that its plan has for the caller, quoted or as it is.
+/// The reply to a change: `ok`, or the result of its plan, as a string (`id`) or as raw JSON.
 enum class ai_answer : std::uint8_t { ok, id, json };
 
 /// Returns a function that answers the request later.

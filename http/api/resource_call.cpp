@@ -16,7 +16,7 @@ std::string_view name_parameter_of(const http_call& c) {
   return c.row->scope == main_api ? kind.client_parameter : kind.admin_parameter;
 }
 
-/// Rows only refer to their texts. Tests make the rows many times.
+/// Keeps a text alive for the rows that refer to it. Each is stored once: tests rebuild the rows.
 std::string_view lasting_text(std::string text) {
   static std::mutex lock;
   static std::set<std::string> all;
@@ -85,7 +85,7 @@ std::optional<reply> remove_resource_draft(http_call& c) {
 }
 
 std::optional<reply> remove_resource(http_call& c) {
-  if (!c.optional("version").empty()) // Nacos would ignore it, and delete them all
+  if (!c.optional("version").empty()) // Nacos ignores it and deletes all versions
     throw ai::error{400, ai::invalid_parameter,
                     "this call deletes all versions. To withdraw one, take it offline"};
   bool is_prompt = kind_of_call(c).kind == ai::resource_kind::prompt;

@@ -9,7 +9,7 @@
 #include "http/api/ai_call.hpp"
 #include "http/api/config_call.hpp"
 
-/// What the calls about prompts, skills and AgentSpecs have in common.
+/// Shared code of the API calls for prompts, skills and AgentSpecs.
 namespace nacre {
 
 /// The kind that the path of the call names.

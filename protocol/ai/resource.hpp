@@ -15,7 +15,7 @@ namespace nacre::ai {
 
 enum class resource_kind : std::uint8_t { prompt, skill, agent_spec };
 
-/// What differs between the kinds, apart from their contents.
+/// The properties of one kind of resource.
 struct kind_row {
   resource_kind kind;
   /// In the names of groups, and as the `scope` of Nacos' calls.

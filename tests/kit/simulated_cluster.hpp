@@ -43,7 +43,7 @@ public:
     std::int64_t steady_rate_ppm = 0;
     /// Its actors, while the process is paused.
     std::vector<caf::actor> stalled = {};
-    /// Its machine is lost, so nobody is told that its connections have ended.
+    /// Its machine has died, so its peers don't see its connections close.
     bool is_silent = false;
   };
 

@@ -265,7 +265,7 @@ def test_a_node_that_wakes_up_pushes_no_list_of_replaced_instances(site):
         check(subscriber.receive(TIMEOUT_S), "the first push")
         time.sleep(1)  # for its acknowledgement, and the end of the merge window
         paused.process.send_signal(signal.SIGSTOP)
-        # Until a thread has got a processor to take the signal, the others go on, and would push the next change.
+        # The signal takes effect later. Wait for the stop, or the node could still push the next change.
         os.waitid(os.P_PID, paused.process.pid, os.WSTOPPED | os.WNOWAIT)
         for gone, ip in zip(old, new):
             providers[ip].register(SERVICE, ip)

@@ -116,7 +116,7 @@ TEST_CASE("after a restart, known SDKs keep their lists until a usable instance 
   SUBCASE("with weight 0") { node.set_override("1.1.1.1", {0, true, {}}); }
   node.register_instance("shop", "1.1.1.1");
   CHECK(node.withholds());
-  node.deregister("shop", "1.1.1.1"); // its deployment goes on
+  node.deregister("shop", "1.1.1.1"); // the rolling deployment continues
   CHECK(node.withholds());
   node.register_instance("shop", "1.1.1.2");
   CHECK_FALSE(node.withholds());
