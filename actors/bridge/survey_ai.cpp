@@ -9,6 +9,7 @@
 #include "actors/bridge/nacos_inventory.hpp"
 #include "actors/bridge/page_text.hpp"
 #include "actors/bridge/survey.hpp"
+#include "actors/tables/missing_content.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/ai/nacos_resource.hpp"
 #include "protocol/configs/config_rules.hpp"
