@@ -4,6 +4,7 @@
 #include "actors/store/store_disk.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/server/internal_read.hpp"
 #include "http/server/relay.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/json_reader.hpp"
