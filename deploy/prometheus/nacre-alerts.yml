@@ -1,11 +1,15 @@
 # `critical`: something doesn't work now. `warning`: it soon won't, or only a part is affected.
+#
+# With the Prometheus Operator, `namespace` and `service` identify a cluster, and `pod` a node.
+# `instance` changes with the pod's address. A fixed list of targets only has `instance`.
 groups:
   - name: nacre
     rules:
       # --- nodes ---
 
+      # Prometheus keeps the last scrape of a replaced pod for a while. The offset outlasts that.
       - alert: NacreNodeDown
-        expr: up{job="nacre"} == 0
+        expr: up{job="nacre"} == 0 unless up{job="nacre",pod!=""} offset 15s == 1
         for: 20s
         labels:
           severity: critical
@@ -14,6 +18,34 @@ groups:
           description: >-
             Start the node again. Its log says why it stopped. Its clients use other nodes in the
             meantime. If the node runs, check whether Prometheus can reach its port.
+
+      # A pod without an address is no target, so only the other nodes can report it.
+      - alert: NacrePodMissing
+        expr: >-
+          label_replace(
+          max by (namespace, service, member) (nacre_member_state{state="DOWN",pod!=""}) == 1
+          unless on (member) nacre_member_state{state="UP"} == 1,
+          "pod", "$1", "member", "([^.]+-[0-9]+)[.].*")
+          unless on (namespace, pod) up{job="nacre"}
+        for: 40s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.member }} is down, and its pod has no address"
+          description: >-
+            kubectl describe pod shows why the pod doesn't start. Its clients use other nodes in the
+            meantime.
+
+      - alert: NacreNoTargets
+        expr: absent(up{job="nacre"})
+        for: 40s
+        labels:
+          severity: critical
+        annotations:
+          summary: "Prometheus finds no node of nacre"
+          description: >-
+            In Kubernetes, check whether the pods run, and whether Prometheus selects their
+            ServiceMonitor. Otherwise, check that the job has the name nacre.
 
       - alert: NacreNodeNotReady
         expr: nacre_ready == 0
@@ -38,7 +70,7 @@ groups:
             container more memory. GET /nacre/admin/limits shows what uses it.
 
       - alert: NacreLimitReached
-        expr: sum by (instance, limit) (increase(nacre_refused_total[5m])) > 0
+        expr: sum by (namespace, service, pod, instance, limit) (increase(nacre_refused_total[5m])) > 0
         labels:
           severity: warning
         annotations:
@@ -73,7 +105,7 @@ groups:
       # Both alerts combine the nodes, because HTTP clients change their node with each request.
       # With an empty list, Java 1.x polls so rarely that its subscription ends in between.
       - alert: NacreServiceUnavailable
-        expr: max without (instance) (max_over_time(nacre_services_unavailable[1m])) > 0
+        expr: max without (instance, pod) (max_over_time(nacre_services_unavailable[1m])) > 0
         for: 3m
         labels:
           severity: warning
@@ -87,7 +119,7 @@ groups:
             settings and overrides.
 
       - alert: NacreRegistrationsRefused
-        expr: sum without (instance) (rate(nacre_registrations_refused_total[1m])) > 0
+        expr: sum without (instance, pod) (rate(nacre_registrations_refused_total[1m])) > 0
         for: 5m
         labels:
           severity: warning
@@ -98,7 +130,7 @@ groups:
             permission.
 
       - alert: NacreReadsRefused
-        expr: sum without (instance) (rate(nacre_reads_refused_total[1m])) > 0
+        expr: sum without (instance, pod) (rate(nacre_reads_refused_total[1m])) > 0
         for: 5m
         labels:
           severity: warning
@@ -201,7 +233,7 @@ groups:
             it instead.
 
       - alert: NacreNodeDrained
-        expr: max by (member) (nacre_member_drained) == 1
+        expr: max by (namespace, service, member) (nacre_member_drained) == 1
         for: 1h
         labels:
           severity: warning

@@ -1,4 +1,5 @@
-"""Each alert fires in promtool with the series of its fault, and stays silent with those of a healthy node."""
+"""Each alert fires in promtool with the series of its fault, and stays silent with those of a healthy node.
+The series have the labels of a fixed list of targets, and those of the Prometheus Operator."""
 
 import json
 import re
@@ -8,9 +9,15 @@ from tests.harness.checks import check, check_equal
 from tests.harness.program import main, require
 from tests.system.monitoring.prometheus import RULES
 
+MEMBER = "nacre-2.nacre-headless.prod.svc.cluster.local:8848"
+DOWN = f'nacre_member_state{{instance="a",member="{MEMBER}",state="DOWN"}}'
+UP = f'nacre_member_state{{instance="b",member="{MEMBER}",state="UP"}}'
+OLD_POD, NEW_POD = (f'up{{instance="{x}",pod="nacre-2"}}' for x in ("old", "new"))
 # For each alert: when it fires, and its series with their healthy and faulty values. `0+1` rises with each scrape.
 FAULTS = {
-    "NacreNodeDown": ("20s", [('up{job="nacre"}', 1, 0)]),
+    "NacreNodeDown": ("20s", [("up", 1, 0)]),
+    "NacrePodMissing": ("40s", [(DOWN, 0, 1)]),
+    "NacreNoTargets": ("40s", [("up", 1, "_")]),
     "NacreNodeNotReady": ("1m", [("nacre_ready", 1, 0)]),
     "NacreMemoryAlmostFull": ("5m", [("nacre_memory_limit_used_ratio", 0.8, 0.9)]),
     "NacreLimitReached": ("10s", [('nacre_refused_total{limit="services"}', 7, "0+1")]),
@@ -44,32 +51,81 @@ FAULTS = {
     "NacreCertificateInvalid": ("2m", [("nacre_certificate_invalid", 0, 1)]),
     "NacreCertificateExpires": ("10s", [('nacre_certificate_expiry_timestamp_seconds{port="http"}', 2e6, 1e6)]),
 }
+# Only with the Operator's labels: when to look, the series with their values, and the alerts that have fired by then.
+STORIES = {
+    "a pod with an address is reported once": ("5m", {DOWN: "1x30", OLD_POD: "1x3 0x26"}, ["NacreNodeDown"]),
+    "a node reaches the member": ("50s", {DOWN: "1x30", UP: "1x30"}, []),
+    "the old address of a pod fails, and Prometheus keeps that scrape": (
+        "5m", {DOWN: "0x3 1x3 0x22", OLD_POD: "1x3 0 0 _ _ stale", NEW_POD: "_x8 1x22"}, []),
+    "the clients of two nodes are refused in turn": (
+        "6m", {f'nacre_{kind}_refused_total{{instance="{node}"}}': values for kind in ("reads", "registrations")
+               for node, values in (("a", "0+1x18 18x18"), ("b", "0x18 0+1x18"))},
+        ["NacreReadsRefused", "NacreRegistrationsRefused"]),
+}
 SCRAPES = 400
+FIRING = 'ALERTS{alertstate="firing"}'
 
 
-def promtool_case(alert, is_faulty):
-    after, series = FAULTS[alert]
-    values = {name: faulty if is_faulty else healthy for name, healthy, faulty in series}
-    return {
-        "name": f"{alert}, {'faulty' if is_faulty else 'healthy'}",
-        "interval": "10s",
-        "input_series": [{"series": name, "values": f"{x}x{SCRAPES}"} for name, x in values.items()],
-        "promql_expr_test": [{
-            "expr": 'count by (alertname) (ALERTS{alertstate="firing"})',
-            "eval_time": after,
-            "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1}] if is_faulty else [],
-        }],
-    }
+def fixed_labels(_instance):
+    return {"job": "nacre"}
+
+
+def operator_labels(pod, release="nacre", namespace="prod"):
+    return {"job": "nacre", "namespace": namespace, "service": f"{release}-headless", "pod": pod,
+            "container": "nacre", "endpoint": "http"}
+
+
+def scraped(values, labels_of):
+    """Gives the series the labels of their targets. Unless the values say otherwise, a target is up."""
+    if not any(x.startswith("up") for x in values):
+        values = values | {"up": f"1x{SCRAPES}"}
+    for series, x in values.items():
+        labels = {"instance": "a"} | dict(re.findall(r'(\w+)="(.*?)"', series))
+        labels = labels_of(labels["instance"]) | labels
+        yield {"series": series.split("{")[0] + selector(labels), "values": x}
+
+
+def selector(labels):
+    return "{" + ",".join(f'{name}="{value}"' for name, value in labels.items()) + "}"
+
+
+def series_of(alert, is_faulty, labels_of):
+    values = {name: f"{faulty if is_faulty else healthy}x{SCRAPES}" for name, healthy, faulty in FAULTS[alert][1]}
+    return list(scraped(values, labels_of))
+
+
+def promtool_case(name, series, after, expression, wanted):
+    """`wanted` has the labels of the results, whose value must be 1."""
+    samples = [{"labels": selector(x), "value": 1} for x in wanted]
+    return {"name": name, "interval": "10s", "input_series": series,
+            "promql_expr_test": [{"expr": expression, "eval_time": after, "exp_samples": samples}]}
+
+
+def check_cases(folder, rule_files, cases):
+    file = folder / "cases.json"
+    file.write_text(json.dumps({"rule_files": [*map(str, rule_files)], "evaluation_interval": "10s", "tests": cases}))
+    done = subprocess.run(["promtool", "test", "rules", file], capture_output=True, text=True, check=False)
+    check(done.returncode == 0, done.stdout + done.stderr)
+
+
+def cases():
+    for alert, (after, _) in FAULTS.items():
+        for labels_of in (fixed_labels, operator_labels):
+            for is_faulty in (False, True):
+                # With a fixed list, NacreNodeDown reports the member.
+                fires = is_faulty and (alert, labels_of) != ("NacrePodMissing", fixed_labels)
+                yield promtool_case(f"{alert}, {'faulty' if is_faulty else 'healthy'}, {labels_of.__name__}",
+                                    series_of(alert, is_faulty, labels_of), after, f"count by (alertname) ({FIRING})",
+                                    [{"alertname": alert}] if fires else [])
+    for name, (after, values, alerts) in STORIES.items():
+        yield promtool_case(name, list(scraped(values, operator_labels)), after,
+                            f"count by (alertname) (count_over_time({FIRING}[1h]))", [{"alertname": x} for x in alerts])
 
 
 def test(run):
     require("promtool")
     check_equal(sorted(FAULTS), sorted(re.findall(r"- alert: (\w+)", RULES.read_text())), "alerts with a test")
-    cases = [promtool_case(alert, is_faulty) for alert in FAULTS for is_faulty in (False, True)]
-    file = run.folder / "cases.json"
-    file.write_text(json.dumps({"rule_files": [str(RULES)], "evaluation_interval": "10s", "tests": cases}))
-    done = subprocess.run(["promtool", "test", "rules", file], capture_output=True, text=True, check=False)
-    check(done.returncode == 0, done.stdout + done.stderr)
+    check_cases(run.folder, [RULES], list(cases()))
 
 
 if __name__ == "__main__":
