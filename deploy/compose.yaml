@@ -18,6 +18,11 @@ services:
     build: # the image of all nodes
       context: ..
       dockerfile: packaging/container/Containerfile
+      args: # optional, from .env
+        BASE_IMAGE: ${BASE_IMAGE:-}
+        DEBIAN_MIRROR: ${DEBIAN_MIRROR:-}
+        NPM_MIRROR: ${NPM_MIRROR:-}
+        UNPATCHED: ${UNPATCHED:-}
     hostname: nacre1
     ports: ["8848:8848", "9848:9848", "8080:8080"]
     volumes: ["data1:/home/nacos/data"]
