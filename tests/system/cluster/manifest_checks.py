@@ -1,11 +1,15 @@
 """The part of manifests_test.py that runs with the validator's Python. Its argument is the path of helm."""
 
+import pathlib
+import shutil
 import subprocess
 import sys
+import tempfile
 
 import kubernetes_validate
 import yaml
 
+from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT
 
 MANIFESTS = ROOT / "deploy/kubernetes/nacre.yaml"
@@ -30,6 +34,7 @@ OTHER_VALUES = (
 )
 # `helm upgrade --reuse-values` from the first chart leaves out all other values.
 FIRST_VALUES = {"image", "imagePullSecrets", "replicas", "secret", "domain", "env", "storage", "resources"}
+EARLIER_CHART = "a11a4909"
 
 
 def run(*command):
@@ -41,6 +46,14 @@ def run(*command):
     if done.returncode:
         sys.exit(f"{' '.join(command)}:\n{done.stdout}")
     return done.stdout
+
+
+def objects(text):
+    return {(x["kind"], x["metadata"]["name"]): x for x in yaml.safe_load_all(text) if x}
+
+
+def settings(values):
+    return [word for value in values for word in ("--set", value)]
 
 
 def probe_schemes(objects):
@@ -102,13 +115,26 @@ def check_other_values(default, other):
             sys.exit(f"with other values, the chart has {seen} instead of {wanted}")
 
 
-def check(helm):
-    def objects(text):
-        return {(x["kind"], x["metadata"]["name"]): x for x in yaml.safe_load_all(text) if x}
+def check_reused_values(helm, folder):
+    """`helm upgrade --reuse-values` renders the new templates with the defaults of the earlier chart."""
+    if subprocess.run(["git", "cat-file", "-e", EARLIER_CHART], check=False).returncode:
+        not_judged(f"the upgrade of the chart: this clone lacks the commit {EARLIER_CHART}")
+        return
+    earlier, upgraded = folder / "earlier", folder / "upgraded"
+    run("git", "archive", "-o", folder / "chart.tar", f"{EARLIER_CHART}:{CHART.relative_to(ROOT)}")
+    shutil.unpack_archive(folder / "chart.tar", earlier)
+    shutil.copytree(CHART, upgraded)
+    shutil.copy(earlier / "values.yaml", upgraded)
+    for values, additions in (((), []), (OTHER_VALUES, [])):
+        before, after = (objects(run(helm, "template", "nacre", x, *settings(values))) for x in (earlier, upgraded))
+        changed = sorted(x for x in {*before, *after} if before.get(x) != after.get(x))
+        if changed != additions:
+            sys.exit(f"an upgrade from {EARLIER_CHART} changes {changed} instead of {additions}")
 
+
+def check(helm, folder):
     def render(*values):
-        words = [word for value in values for word in ("--set", value)]
-        return objects(run(helm, "template", "nacre", CHART, *words))
+        return objects(run(helm, "template", "nacre", CHART, *settings(values)))
 
     run(helm, "lint", "--strict", CHART)
     plain, chart = objects(MANIFESTS.read_text(encoding="utf-8")), render()
@@ -125,6 +151,7 @@ def check(helm):
     later_values = yaml.safe_load((CHART / "values.yaml").read_text(encoding="utf-8")).keys() - FIRST_VALUES
     if render(*(f"{x}=null" for x in later_values)) != chart:
         sys.exit("helm upgrade --reuse-values changes more than the given value")
+    check_reused_values(helm, folder)
     ports = {(x["port"], x.get("protocol")) for x in other["Service", "nacre"]["spec"]["ports"]}
     if not ports >= {(53, "UDP"), (53, None), (18848, None)}:
         sys.exit(f"with DNS and xDS, the service has the ports {ports}")
@@ -138,4 +165,5 @@ def check(helm):
 
 
 if __name__ == "__main__":
-    check(sys.argv[1])
+    with tempfile.TemporaryDirectory() as temporary:
+        check(sys.argv[1], pathlib.Path(temporary))
