@@ -33,6 +33,11 @@ serviceMonitor:
   labels: {} # those by which your Prometheus selects it
   tlsConfig: {} # with tls.secret: how Prometheus verifies the certificate
 
+# The alerts of docs/metrics.md, for this release. Needs serviceMonitor.enabled.
+prometheusRule:
+  enabled: false
+  labels: {} # those by which your Prometheus selects it
+
 # For programs without an SDK: docs/dns-xds.md.
 discovery:
   dns: false # on port 53 of the service

@@ -32,6 +32,7 @@ OTHER_VALUES = (
     "extraVolumeMounts[0].name=conf", "extraVolumeMounts[0].mountPath=/home/nacos/conf",
     "startupProbe.failureThreshold=900",
 )
+RULE_VALUES = ("serviceMonitor.enabled=true", "prometheusRule.enabled=true", "prometheusRule.labels.release=prometheus")
 # `helm upgrade --reuse-values` from the first chart leaves out all other values.
 FIRST_VALUES = {"image", "imagePullSecrets", "replicas", "secret", "domain", "env", "storage", "resources"}
 EARLIER_CHART = "a11a4909"
@@ -54,6 +55,12 @@ def objects(text):
 
 def settings(values):
     return [word for value in values for word in ("--set", value)]
+
+
+def check_refusal(helm, reason, *words):
+    done = subprocess.run([helm, "template", "nacre", CHART, *words], capture_output=True, text=True, check=False)
+    if not done.returncode or reason not in done.stderr:
+        sys.exit(f"the chart doesn't refuse {words} with '{reason}': {done.stderr}")
 
 
 def probe_schemes(objects):
@@ -148,6 +155,9 @@ def check(helm, folder):
     balancer = render("service.type=LoadBalancer", "service.loadBalancerSourceRanges[0]=192.0.2.0/24")
     if balancer["Service", "nacre"]["spec"].get("loadBalancerSourceRanges") != ["192.0.2.0/24"]:
         sys.exit("the load balancer accepts all sources")
+    if render(*RULE_VALUES)["PrometheusRule", "nacre"]["metadata"]["labels"].get("release") != "prometheus":
+        sys.exit("the alerts lack the labels by which Prometheus selects them")
+    check_refusal(helm, "needs serviceMonitor.enabled", *settings(["prometheusRule.enabled=true"]))
     later_values = yaml.safe_load((CHART / "values.yaml").read_text(encoding="utf-8")).keys() - FIRST_VALUES
     if render(*(f"{x}=null" for x in later_values)) != chart:
         sys.exit("helm upgrade --reuse-values changes more than the given value")

@@ -3,7 +3,7 @@
 import json
 import re
 
-from tests.harness.checks import check_equal, wait_for
+from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.nodes import METRICS, Node
 from tests.harness.program import ROOT
 
@@ -13,6 +13,11 @@ def families(node):
     status, text = node.request("GET", METRICS)
     check_equal(status, 200, METRICS)
     return set(re.findall(r"(?m)^# TYPE (\S+)", text))
+
+
+def test_the_chart_has_the_same_alerts(_node):
+    original, copy = "deploy/prometheus/nacre-alerts.yml", "deploy/helm/nacre/files/nacre-alerts.yml"
+    check((ROOT / original).read_bytes() == (ROOT / copy).read_bytes(), f"the files differ: cp {original} {copy}")
 
 
 def test_the_dashboard_the_alerts_and_the_documentation_use_series_that_exist(node):
