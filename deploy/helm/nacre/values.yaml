@@ -40,8 +40,8 @@ prometheusRule:
 
 # For programs without an SDK: docs/dns-xds.md.
 discovery:
-  dns: false # on port 53 of the service
-  xds: false # on port 18848
+  dns: false # on port 53 of the service RELEASE-dns
+  xds: false # on port 18848 of the service for clients
   namespaces: "" # those that they show, such as public,prod. Required with authentication
 
 # Domain of the Kubernetes cluster.

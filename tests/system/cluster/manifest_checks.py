@@ -114,6 +114,9 @@ def check_other_values(default, other):
         ({x["name"] for x in container["volumeMounts"]}, {"data", "tmp", "tls", "peer-tls", "conf"}),
         ({x["name"] for x in pod["volumes"]}, {"tmp", "tls", "peer-tls", "conf"}),
         (variables["NACOS_REMOTE_PEER_RPC_TLS_COMPATIBILITY"], "false"),
+        # An upgrade must not create a second load balancer.
+        (other["Service", "nacre-dns"]["spec"],
+         {"selector": service["spec"]["selector"], "ports": [x for x in service["spec"]["ports"] if x["port"] == 53]}),
         (scraped, ["nacre-headless"]),
         ([monitor["spec"]["endpoints"][0][x] for x in ("scheme", "tlsConfig")], ["https", {"serverName": "nacre"}]),
     ]
@@ -132,7 +135,7 @@ def check_reused_values(helm, folder):
     shutil.unpack_archive(folder / "chart.tar", earlier)
     shutil.copytree(CHART, upgraded)
     shutil.copy(earlier / "values.yaml", upgraded)
-    for values, additions in (((), []), (OTHER_VALUES, [])):
+    for values, additions in (((), []), (OTHER_VALUES, [("Service", "nacre-dns")])):
         before, after = (objects(run(helm, "template", "nacre", x, *settings(values))) for x in (earlier, upgraded))
         changed = sorted(x for x in {*before, *after} if before.get(x) != after.get(x))
         if changed != additions:

@@ -71,3 +71,13 @@ timeoutSeconds: 5
 periodSeconds: 2
 failureThreshold: 300
 {{- end }}
+
+{{- define "nacre.dnsPorts" -}}
+- name: dns
+  port: 53
+  targetPort: 5353
+  protocol: UDP
+- name: dns-tcp
+  port: 53
+  targetPort: 5353
+{{- end }}

@@ -50,15 +50,24 @@ spec:
       nodePort: {{ add $nodePort 1000 }}
       {{- end }}
     {{- if $discovery.dns }}
-    - name: dns
-      port: 53
-      targetPort: 5353
-      protocol: UDP
-    - name: dns-tcp
-      port: 53
-      targetPort: 5353
+    {{- include "nacre.dnsPorts" . | nindent 4 }}
     {{- end }}
     {{- if $discovery.xds }}
     - name: grpc-xds
       port: 18848
     {{- end }}
+{{- if $discovery.dns }}
+---
+# Helm 3 merges ports by their number, so an upgrade adds only one of these to the service above.
+# A new object is created with both.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .Release.Name }}-dns
+  {{- include "nacre.metadata" (dict "root" .) | nindent 2 }}
+spec:
+  selector:
+    {{- include "nacre.selectorLabels" . | nindent 4 }}
+  ports:
+    {{- include "nacre.dnsPorts" . | nindent 4 }}
+{{- end }}
