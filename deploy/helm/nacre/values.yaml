@@ -1,7 +1,7 @@
 # There is no public image. docs/container.md describes how to build one.
 image:
   repository: nacre
-  tag: "" # default: the chart's appVersion
+  tag: "" # in quotes, or 1.10 becomes 1.1. Default: the chart's appVersion
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 

@@ -142,6 +142,20 @@ def check_reused_values(helm, folder):
             sys.exit(f"an upgrade from {EARLIER_CHART} changes {changed} instead of {additions}")
 
 
+def check_numeric_tags(helm, folder):
+    """A values file has the same types as reused values."""
+    file = folder / "tag.yaml"
+    for tag in ("7", "1.2", "20270104", "20270104174300"):
+        file.write_text(f"image: {{tag: {tag}}}")
+        for words in (["--values", file], settings([f"image.tag={tag}"])):
+            pod = objects(run(helm, "template", "nacre", CHART, *words))["StatefulSet", "nacre"]["spec"]["template"]
+            if (image := pod["spec"]["containers"][0]["image"]) != f"nacre:{tag}":
+                sys.exit(f"the tag {tag} results in the image {image}")
+    for tag in ("20270104.1", "20270104174300123"):
+        file.write_text(f"image: {{tag: {tag}}}")
+        check_refusal(helm, "--set-string", "--values", file)
+
+
 def check(helm, folder):
     def render(*values):
         return objects(run(helm, "template", "nacre", CHART, *settings(values)))
@@ -165,6 +179,7 @@ def check(helm, folder):
     if render(*(f"{x}=null" for x in later_values)) != chart:
         sys.exit("helm upgrade --reuse-values changes more than the given value")
     check_reused_values(helm, folder)
+    check_numeric_tags(helm, folder)
     ports = {(x["port"], x.get("protocol")) for x in other["Service", "nacre"]["spec"]["ports"]}
     if not ports >= {(53, "UDP"), (53, None), (18848, None)}:
         sys.exit(f"with DNS and xDS, the service has the ports {ports}")

@@ -81,3 +81,15 @@ failureThreshold: 300
   port: 53
   targetPort: 5353
 {{- end }}
+
+{{- /* Values files and --reuse-values turn a tag of digits into a float, which is printed with an exponent if it is long. */}}
+{{- define "nacre.imageTag" -}}
+{{- $tag := .Values.image.tag | default .Chart.AppVersion }}
+{{- if not (and (kindIs "float64" $tag) (contains "e+" (toString $tag))) }}
+{{- $tag }}
+{{- else if and (eq $tag (floor $tag)) (lt $tag 1e15) }}
+{{- int64 $tag }}
+{{- else }}
+{{- fail (printf "image.tag was read as the number %v. Quote it, or use --set-string" $tag) }}
+{{- end }}
+{{- end }}
