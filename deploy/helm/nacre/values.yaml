@@ -48,6 +48,7 @@ discovery:
 domain: cluster.local
 
 # More environment variables. docs/options.md lists them. They take precedence over the secret.
+# Don't repeat a variable that the chart sets, such as NACRE_DATA_DIR: Helm 4 fails with "duplicate entries".
 env: []
 
 storage:
