@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+import string
 import subprocess
 import time
 import urllib.error
@@ -20,10 +21,17 @@ RULES = DEPLOY / "prometheus/nacre-alerts.yml"
 ALERT_WITHIN_S = 60
 
 
+def panel_queries(namespace=".*", service=".*"):
+    """Title and expression for each query of the dashboard, with these values of its variables."""
+    variables = {"namespace": namespace, "service": service, "instance": ".*", "__rate_interval": "1m"}
+    for panel in json.loads((DEPLOY / "grafana/nacre.json").read_text())["panels"]:
+        for target in panel.get("targets", ()):
+            yield panel["title"], string.Template(target["expr"]).substitute(variables)
+
+
 class Prometheus:
     def __init__(self, folder, nodes, log, is_hasty=False):
         """A hasty one scrapes every second, and its alerts wait for only a few scrapes."""
-        self.address = f"127.0.0.1:{PORTS.take()}"
         for file in (DEPLOY / "prometheus").glob("*.yml"):
             shutil.copy(file, folder)
         config = Path(folder, "prometheus.yml")
@@ -34,9 +42,13 @@ class Prometheus:
         config.write_text(text.replace("interval: 10s", "interval: 1s") if is_hasty else text)
         if is_hasty:
             Path(folder, RULES.name).write_text(re.sub(r"(?m)^( +for:) .*", r"\1 3s", RULES.read_text()))
-        for kind, file in (("config", config), ("rules", Path(folder, "nacre-alerts.yml"))):
-            subprocess.run(["promtool", "check", kind, file], check=True, capture_output=True)
-        command = ["prometheus", f"--config.file={config}", f"--storage.tsdb.path={folder}/data"]
+        self.start(config, log)
+
+    def start(self, config, log):
+        self.address = f"127.0.0.1:{PORTS.take()}"
+        # Also checks the rule files.
+        subprocess.run(["promtool", "check", "config", config], check=True, capture_output=True)
+        command = ["prometheus", f"--config.file={config}", f"--storage.tsdb.path={config.parent}/data"]
         command += [f"--web.listen-address={self.address}"]
         self.process = PROCESSES.start(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 

@@ -3,7 +3,6 @@ a minute for a full disk, a wrong cluster secret, a killed node and a missing le
 the panels of the dashboard find data."""
 
 import contextlib
-import json
 import re
 
 from tests.harness import program
@@ -11,7 +10,7 @@ from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.linux import system_call
 from tests.harness.nodes import start_all
 from tests.harness.sdk_clients import SdkClients
-from tests.system.monitoring.prometheus import DEPLOY, RULES, Prometheus
+from tests.system.monitoring.prometheus import DEPLOY, RULES, Prometheus, panel_queries
 
 DISK_BYTES = 48 << 20
 # These panels are empty if nothing is wrong, or without TLS.
@@ -55,12 +54,8 @@ def scrapes(prometheus):
 
 
 def check_dashboard(prometheus):
-    dashboard = json.loads((DEPLOY / "grafana" / "nacre.json").read_text())
-    for panel in dashboard["panels"]:
-        for target in panel.get("targets", ()):
-            expression = target["expr"].replace("$instance", ".*").replace("$__rate_interval", "1m")
-            wait_for(lambda: prometheus.query(expression) or panel["title"] in MAY_BE_EMPTY,
-                     f"{panel['title']}: {expression}")
+    for title, expression in panel_queries():
+        wait_for(lambda: prometheus.query(expression) or title in MAY_BE_EMPTY, f"{title}: {expression}")
 
 
 def check_label_values(prometheus):
