@@ -67,7 +67,7 @@ groups:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its memory limit"
           description: >-
             At the limit, the node refuses new instances and subscriptions. Give the machine or the
-            container more memory. GET /nacre/admin/limits shows what uses it.
+            container more memory, and restart the node. GET /nacre/admin/limits shows what uses it.
 
       - alert: NacreLimitReached
         expr: sum by (namespace, service, pod, instance, limit) (increase(nacre_refused_total[5m])) > 0
