@@ -1,4 +1,4 @@
-{{- /* files/nacre-alerts.yml is a copy of that in deploy/prometheus/, because Git for Windows checks out no links. */}}
+{{- /* The rules are a copy of deploy/prometheus/nacre-alerts.yml, because Git for Windows checks out links as text. */}}
 {{- $rule := .Values.prometheusRule | default dict }}
 {{- if $rule.enabled }}
 {{- if not (.Values.serviceMonitor | default dict).enabled }}
