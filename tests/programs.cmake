@@ -190,6 +190,7 @@ add_program(soak system.soak.soak_test soak TIMEOUT 10800)
 add_program(package system.package.package_test packages TIMEOUT 1800 OPTIONS --build ${CMAKE_BINARY_DIR})
 add_program(manifests system.cluster.manifests_test packages TIMEOUT 900)
 add_program(clone system.package.clone_test packages TIMEOUT 1800)
+add_program(debian_13 system.package.debian_13_test packages TIMEOUT 3600)
 
 # --- portable ---
 
@@ -197,5 +198,6 @@ if(NACRE_ARCH STREQUAL amd64)
   add_program(static_packages system.package.static_test portable TIMEOUT 3600)
   add_program(release system.package.release_test portable)
   add_program(image system.package.image_test portable TIMEOUT 1800)
+  add_program(image_build system.package.image_build_test portable ALONE TIMEOUT 7200)
   add_program(systems system.portable.systems_test portable TIMEOUT 1800)
 endif()
