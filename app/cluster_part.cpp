@@ -6,7 +6,7 @@
 #include <caf/all.hpp>
 
 #include "actors/base/countdown.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "grpc/link/grpc_peer_network.hpp"
 #include "grpc/link/link_protocol.hpp"
 #include "logging/logs.hpp"

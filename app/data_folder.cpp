@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/store/durable_files.hpp"
 #include "actors/store/sqlite_disk.hpp"
 #include "actors/store/store_tasks.hpp"

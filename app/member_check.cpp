@@ -2,7 +2,7 @@
 
 #include <system_error>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "net/choose_mode.hpp"
 
 namespace nacre {

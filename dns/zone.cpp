@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "config/host_name.hpp"
 #include "logging/logs.hpp"
 #include "protocol/discovery/address_labels.hpp"

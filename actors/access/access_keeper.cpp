@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "protocol/access/password.hpp"
 #include "protocol/access/token.hpp"
 #include "protocol/phrases.hpp"

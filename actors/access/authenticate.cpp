@@ -8,7 +8,7 @@
 #include "actors/access/first_admin.hpp"
 #include "actors/access/local_credential.hpp"
 #include "actors/access/outside_accounts.hpp"
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "protocol/access/password.hpp"
 #include "protocol/access/token.hpp"
 #include "protocol/identity/ldap_text.hpp"

@@ -2,8 +2,8 @@
 
 #include "actors/ai/release_steps.hpp"
 #include "actors/base/joined_tickets.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/configs/read_config.hpp"
-#include "actors/distro/cluster_context.hpp"
 #include "protocol/configs/make_publish.hpp"
 #include "protocol/review/direct_change.hpp"
 #include "protocol/text/json_outline.hpp"

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/node_context.hpp"
 
 namespace nacre {

@@ -1,7 +1,7 @@
 #include "actors/bridge/config_bridge.hpp"
 
 #include "actors/bridge/bridge_node.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "protocol/text/counted.hpp"
 
 namespace nacre {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "protocol/bridge/bridge_overrides.hpp"
 
 namespace nacre {

@@ -1,6 +1,6 @@
 #include "actors/bridge/outage_checks.hpp"
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "logging/logs.hpp"
 
 namespace nacre {

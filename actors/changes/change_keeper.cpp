@@ -2,7 +2,7 @@
 
 #include "actors/changes/change_rules.hpp"
 #include "actors/changes/upload.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "protocol/text/counted.hpp"
 
 namespace nacre {

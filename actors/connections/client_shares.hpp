@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/distro/client_loads.hpp"
+#include "actors/cluster/client_loads.hpp"
 
 namespace nacre {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/connections/draining.hpp"
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/readiness.hpp"
 #include "actors/store/remaining_voters.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/counted.hpp"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/distro/loss_delay.hpp"
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/loss_delay.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/may_push.hpp"
 #include "actors/naming/admission.hpp"
 #include "actors/naming/service.hpp"

@@ -4,9 +4,9 @@
 #include <optional>
 
 #include "actors/actor_base.hpp"
+#include "actors/cluster/replication.hpp"
 #include "actors/connections/push_channels.hpp"
 #include "actors/connections/watch_notices.hpp"
-#include "actors/distro/replication.hpp"
 
 namespace nacre {
 

@@ -2,9 +2,9 @@
 // `NamingFuzzyWatchSyncNotifier`, `ConfigFuzzyWatchSyncNotifier`).
 #include <algorithm>
 
+#include "actors/cluster/readiness.hpp"
 #include "actors/connections/connection_client.hpp"
 #include "actors/connections/watched_keys.hpp"
-#include "actors/distro/readiness.hpp"
 
 namespace nacre {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "actors/distro/client_loads.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/client_loads.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/store/remaining_voters.hpp"
 #include "logging/logs.hpp"
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <map>
 
-#include "actors/distro/replication.hpp"
-#include "actors/distro/silence_limit.hpp"
+#include "actors/cluster/replication.hpp"
+#include "actors/cluster/silence_limit.hpp"
 #include "protocol/text/counted.hpp"
 #include "protocol/text/text.hpp"
 

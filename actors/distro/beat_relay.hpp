@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/actor_base.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 
 namespace nacre {
 

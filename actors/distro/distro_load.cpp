@@ -1,7 +1,7 @@
 #include "actors/distro/distro_load.hpp"
 
 #include "actors/base/countdown.hpp"
-#include "actors/distro/replication.hpp"
+#include "actors/cluster/replication.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/counted.hpp"
 

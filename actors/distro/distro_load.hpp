@@ -4,7 +4,7 @@
 #include <set>
 
 #include "actors/actor_base.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 
 namespace nacre {
 

@@ -4,8 +4,8 @@
 #include <memory>
 
 #include "actors/actor_base.hpp"
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/peer_survey.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/surveys/peer_survey.hpp"
 #include "protocol/log_limiter.hpp"
 
 namespace nacre {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/distro/distro_rules.hpp"
-#include "actors/distro/replication.hpp"
+#include "actors/cluster/distro_rules.hpp"
+#include "actors/cluster/replication.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/counted.hpp"
 

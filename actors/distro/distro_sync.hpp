@@ -5,7 +5,7 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/base/delay_tasks.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 
 namespace nacre {
 

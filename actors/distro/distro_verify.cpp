@@ -4,7 +4,7 @@
 #include <iterator>
 #include <set>
 
-#include "actors/distro/replication.hpp"
+#include "actors/cluster/replication.hpp"
 #include "protocol/text/counted.hpp"
 
 namespace nacre {

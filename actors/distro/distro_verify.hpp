@@ -2,8 +2,8 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/base/alarm.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/distro/bucket_choice.hpp"
-#include "actors/distro/cluster_context.hpp"
 
 namespace nacre {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/distro/distro_rules.hpp"
+#include "actors/cluster/distro_rules.hpp"
 #include "protocol/model/member_list.hpp"
 
 namespace nacre {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/distro/cluster_view.hpp"
+#include "actors/cluster/cluster_view.hpp"
 #include "actors/messages/distro.hpp"
 #include "config/options.hpp"
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "actors/distro/client_loads.hpp"
+#include "actors/cluster/client_loads.hpp"
+#include "actors/cluster/member_clocks.hpp"
+#include "actors/cluster/shown_state.hpp"
 #include "actors/distro/distro_peer.hpp"
-#include "actors/distro/member_clocks.hpp"
-#include "actors/distro/shown_state.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/counted.hpp"
 

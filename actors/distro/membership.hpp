@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "actors/actor_base.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/distro/member_table.hpp"
 #include "actors/distro/record_check.hpp"
 

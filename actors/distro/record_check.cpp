@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/replication.hpp"
-#include "actors/distro/silence_limit.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/replication.hpp"
+#include "actors/cluster/silence_limit.hpp"
 
 namespace nacre {
 

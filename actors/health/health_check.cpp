@@ -1,6 +1,6 @@
 #include "actors/health/health_check.hpp"
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/counted.hpp"
 

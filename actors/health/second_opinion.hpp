@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "actors/base/prober.hpp"
-#include "actors/distro/peer_survey.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/surveys/peer_survey.hpp"
 #include "protocol/wire/cluster_message.hpp"
 
 /// If nearly all targets fail, the fault may be on this node. Then it asks another node to probe

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "protocol/access/outside_user.hpp"
 #include "protocol/access/password.hpp"
 #include "protocol/access/resource_pattern.hpp"

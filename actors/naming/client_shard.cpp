@@ -1,7 +1,7 @@
 #include "actors/naming/client_shard.hpp"
 
-#include "actors/distro/distro_rules.hpp"
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/distro_rules.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/naming/admission.hpp"
 #include "actors/naming/service.hpp"
 #include "logging/logs.hpp"

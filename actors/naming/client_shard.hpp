@@ -5,7 +5,7 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/base/local_fault_detector.hpp"
-#include "actors/distro/replication.hpp"
+#include "actors/cluster/replication.hpp"
 #include "actors/naming/client_table.hpp"
 
 namespace nacre {

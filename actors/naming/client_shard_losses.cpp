@@ -1,7 +1,7 @@
 // The part of `client_shard` that follows the failures of nodes: it takes over their clients, and
 // removes those that have not returned in time.
-#include "actors/distro/distro_rules.hpp"
-#include "actors/distro/silence_limit.hpp"
+#include "actors/cluster/distro_rules.hpp"
+#include "actors/cluster/silence_limit.hpp"
 #include "actors/naming/client_shard.hpp"
 #include "logging/logs.hpp"
 

@@ -1,7 +1,7 @@
 // The part of `client_shard` that keeps rows, lists and the records of the cluster equal.
 #include "actors/base/fetch_max.hpp"
-#include "actors/distro/distro_rules.hpp"
-#include "actors/distro/record_merge.hpp"
+#include "actors/cluster/distro_rules.hpp"
+#include "actors/cluster/record_merge.hpp"
 #include "actors/naming/client_shard.hpp"
 #include "actors/naming/service.hpp"
 

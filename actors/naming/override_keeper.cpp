@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "protocol/bridge/bridge_overrides.hpp"
 #include "protocol/nacos/model_json.hpp"
 #include "protocol/text/counted.hpp"

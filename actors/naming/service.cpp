@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/distro_rules.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/distro_rules.hpp"
 #include "actors/naming/history_entries.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/counted.hpp"

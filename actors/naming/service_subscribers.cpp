@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/distro/warm_up.hpp"
+#include "actors/cluster/warm_up.hpp"
 #include "actors/naming/service.hpp"
 
 namespace nacre {

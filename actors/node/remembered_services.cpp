@@ -3,8 +3,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/distro/readiness.hpp"
-#include "actors/distro/warm_up.hpp"
+#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/warm_up.hpp"
 #include "actors/store/sealed_row.hpp"
 #include "logging/logs.hpp"
 #include "protocol/wire/replicated_command.hpp"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "actors/distro/loss_delay.hpp"
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/loss_delay.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/push_packet.hpp"
 #include "protocol/text/counted.hpp"

@@ -2,7 +2,7 @@
 
 #include <iterator>
 
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/push_packet.hpp"
 #include "protocol/text/counted.hpp"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "actors/distro/read_survey.hpp"
 #include "actors/sites/feed_page.hpp"
+#include "actors/surveys/read_survey.hpp"
 #include "logging/logs.hpp"
 #include "protocol/text/text.hpp"
 

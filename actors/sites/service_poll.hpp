@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/sites/list_keeper.hpp"
 #include "actors/sites/site_client.hpp"
 

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/store/store_rules.hpp"
 
 namespace nacre {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "actors/caf/batch_threads.hpp"
-#include "actors/distro/client_loads.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/client_loads.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/store/config_effects.hpp"
 #include "actors/store/store_rules.hpp"
 #include "logging/logs.hpp"

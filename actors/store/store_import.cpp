@@ -1,5 +1,5 @@
 // Whether the group starts with an import. `actors/import/` carries it out.
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/store/store.hpp"
 
 namespace nacre {

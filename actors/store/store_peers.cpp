@@ -1,7 +1,7 @@
 // How stores work together: hellos, new groups, changes of a group, and messages of the Raft core.
 #include <algorithm>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/store/store.hpp"
 #include "logging/logs.hpp"
 #include "protocol/wire/unreadable_frame.hpp"

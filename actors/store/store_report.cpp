@@ -1,7 +1,7 @@
 // Reports of the store to operators, to the log, and to other actors through `store_view`.
 #include <algorithm>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/store/store.hpp"
 #include "actors/store/store_rules.hpp"
 #include "config/join_list.hpp"

@@ -1,8 +1,8 @@
 // Requests that wait for the group: writes, linearizable reads, and changes by operators.
 #include <algorithm>
 
-#include "actors/distro/client_loads.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/client_loads.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/store/store.hpp"
 #include "logging/logs.hpp"
 #include "protocol/wire/store_codec.hpp"

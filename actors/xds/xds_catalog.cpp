@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/xds/xds_stream.hpp"
 #include "logging/logs.hpp"
 #include "protocol/discovery/service_names.hpp"

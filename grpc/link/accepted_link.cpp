@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "actors/base/clocks.hpp"
-#include "actors/distro/cluster_view.hpp"
+#include "actors/cluster/cluster_view.hpp"
 #include "config/version.hpp"
 #include "logging/logs.hpp"
 #include "net/tls/verify_client.hpp"

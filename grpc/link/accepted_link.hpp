@@ -12,7 +12,7 @@
 
 #include <boost/asio/steady_timer.hpp>
 
-#include "actors/distro/peer_network.hpp"
+#include "actors/cluster/peer_network.hpp"
 #include "grpc/link/link_frames.hpp"
 #include "grpc/link/link_protocol.hpp"
 #include "grpc/link/peer_proof.hpp"

@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "actors/distro/cluster_view.hpp"
+#include "actors/cluster/cluster_view.hpp"
 #include "config/version.hpp"
 #include "grpc/rpc_routes.hpp"
 #include "protocol/model/pod_name.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/distro/peer_network.hpp"
+#include "actors/cluster/peer_network.hpp"
 #include "config/options.hpp"
 #include "grpc/link/link_protocol.hpp"
 #include "net/io_threads.hpp"

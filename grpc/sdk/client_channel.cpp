@@ -5,8 +5,8 @@
 
 #include <boost/asio/steady_timer.hpp>
 
-#include "actors/distro/client_loads.hpp"
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/client_loads.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "grpc/rpc_routes.hpp"
 #include "grpc/sdk/connection_stream.hpp"
 #include "grpc/sdk/request_service.hpp"

@@ -1,5 +1,5 @@
 // Naming over gRPC (Nacos `naming.remote.rpc.handler`).
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/naming/commands.hpp"
 #include "actors/tables/service_info.hpp"
 #include "grpc/sdk/rpc_handler.hpp"

@@ -2,7 +2,7 @@
 
 #include <set>
 
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/naming_response.hpp"
 

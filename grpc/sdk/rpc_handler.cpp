@@ -1,6 +1,6 @@
 #include "grpc/sdk/rpc_handler.hpp"
 
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "logging/logs.hpp"
 #include "protocol/nacos/naming_response.hpp"
 #include "protocol/phrases.hpp"

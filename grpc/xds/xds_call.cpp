@@ -4,7 +4,7 @@
 
 #include <google/protobuf/io/coded_stream.h>
 
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/xds/xds_stream.hpp"
 #include "grpc/payload.hpp"
 #include "grpc/xds/discovery.pb.h"

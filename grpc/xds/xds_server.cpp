@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <mutex>
 
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "config/usable_descriptors.hpp"
 #include "grpc/xds/xds_call.hpp"
 #include "logging/logs.hpp"

@@ -1,8 +1,8 @@
 // Calls that show what this node is doing: its actors, the history of its services, and differences
 // from other nodes.
-#include "actors/distro/cluster_report.hpp"
-#include "actors/distro/difference_survey.hpp"
-#include "actors/distro/service_survey.hpp"
+#include "actors/cluster/cluster_report.hpp"
+#include "actors/surveys/difference_survey.hpp"
+#include "actors/surveys/service_survey.hpp"
 #include "http/api/active_actors.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"

@@ -4,7 +4,7 @@
 #include <set>
 #include <tuple>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/service_lookup.hpp"
 #include "protocol/text/text.hpp"

@@ -4,8 +4,8 @@
 #include <set>
 
 #include "actors/changes/change_series.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/configs/checked_publish.hpp"
-#include "actors/distro/cluster_context.hpp"
 #include "http/api/access_call.hpp"
 #include "http/api/admin_call.hpp"
 #include "protocol/configs/config_rules.hpp"

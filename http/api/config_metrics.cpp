@@ -1,6 +1,6 @@
 // Reports of clients about their copies of a configuration (Nacos `ClientMetricsController`).
 #include "actors/configs/client_metrics.hpp"
-#include "actors/distro/read_survey.hpp"
+#include "actors/surveys/read_survey.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/config_call.hpp"
 #include "http/server/check_access.hpp"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "actors/base/countdown.hpp"
-#include "actors/distro/client_loads.hpp"
+#include "actors/cluster/client_loads.hpp"
 #include "http/api/admin_call.hpp"
 
 namespace nacre {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/connections/connection_balancer.hpp"
-#include "actors/distro/cluster_context.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/connection_list.hpp"

@@ -1,6 +1,6 @@
 // /nacre/admin/drain: takes this node out of service before it is stopped, and back.
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/connections/draining.hpp"
-#include "actors/distro/cluster_context.hpp"
 #include "http/api/api_topics.hpp"
 
 namespace nacre {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "actors/base/joined_tickets.hpp"
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "http/api/home_survey.hpp"
 #include "protocol/sites/home_change.hpp"
 #include "protocol/wire/replicated_command.hpp"

@@ -1,5 +1,5 @@
 // Instances in /v1, /v2 and /v3 (Nacos `InstanceController`).
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/naming/commands.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/beat.hpp"

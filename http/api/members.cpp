@@ -2,7 +2,7 @@
 // (`CoreOpsController`). A standalone node is its only member. Two paths are left out: `report`,
 // because a Nacos node that gets a response would treat this node as a member that speaks its
 // protocol, and `switch/lookup`, because members are configured.
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/server/server_status.hpp"
 #include "protocol/text/text.hpp"

@@ -3,9 +3,9 @@
 #include <set>
 
 #include "actors/base/joined_tickets.hpp"
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/readiness.hpp"
-#include "actors/distro/warm_up.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/warm_up.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"

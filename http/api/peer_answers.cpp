@@ -2,7 +2,7 @@
 
 #include <deque>
 
-#include "actors/distro/read_survey.hpp"
+#include "actors/surveys/read_survey.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/server/api_call.hpp"
 #include "http/server/internal_read.hpp"

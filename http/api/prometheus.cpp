@@ -3,8 +3,8 @@
 #include <cctype>
 #include <map>
 
-#include "actors/distro/readiness.hpp"
-#include "actors/distro/warm_up.hpp"
+#include "actors/cluster/readiness.hpp"
+#include "actors/cluster/warm_up.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
 #include "http/metrics/metric_families.hpp"

@@ -1,5 +1,5 @@
 // Services and their clusters in /v1, /v2 and /v3 (Nacos `ServiceController`, `CatalogController`).
-#include "actors/distro/subscriber_survey.hpp"
+#include "actors/surveys/subscriber_survey.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/catalog.hpp"
 #include "http/api/service_form.hpp"

@@ -1,7 +1,7 @@
 // The API for followers. They log in as ordinary users, and the node keeps no state for them.
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/configs/read_config.hpp"
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/readiness.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"

@@ -4,9 +4,9 @@
 #include <set>
 
 #include "actors/base/joined_tickets.hpp"
-#include "actors/distro/read_survey.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "actors/sites/site_client.hpp"
+#include "actors/surveys/read_survey.hpp"
 #include "config/join_list.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/metrics/site_ages.hpp"

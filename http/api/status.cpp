@@ -1,9 +1,9 @@
 // The health of the whole cluster.
 #include <algorithm>
 
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/shown_state.hpp"
-#include "actors/distro/warm_up.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/shown_state.hpp"
+#include "actors/cluster/warm_up.hpp"
 #include "actors/limit_figures.hpp"
 #include "config/version.hpp"
 #include "http/api/api_topics.hpp"

@@ -1,6 +1,6 @@
 // The Raft group: its state, its leader and commands for operators. The calls of Nacos
 // (`CoreOpsController`, and `RaftController` of 1.x) are for existing tools.
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/store/store_disk.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"

@@ -1,7 +1,7 @@
 // Switches and metrics in /v1, /v2 and /v3 (Nacos `OperatorController`).
 #include <ctime>
 
-#include "actors/distro/cluster_report.hpp"
+#include "actors/cluster/cluster_report.hpp"
 #include "config/config_error.hpp"
 #include "config/parse_boolean.hpp"
 #include "config/usable_memory.hpp"

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/distro/read_survey.hpp"
+#include "actors/surveys/read_survey.hpp"
 
 namespace nacre {
 

@@ -1,7 +1,7 @@
 #include <algorithm>
 
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/history_survey.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/surveys/history_survey.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/discovery_states.hpp"

@@ -6,7 +6,7 @@
 #include <numeric>
 #include <utility>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "config/usable_cores.hpp"
 #include "http/metrics/machine_load.hpp"
 #include "http/server/http_request.hpp"

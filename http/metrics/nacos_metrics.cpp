@@ -5,7 +5,7 @@
 #include <iterator>
 #include <utility>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "config/usable_cores.hpp"
 #include "config/usable_memory.hpp"
 #include "http/metrics/machine_load.hpp"

@@ -2,9 +2,9 @@
 
 #include <caf/all.hpp>
 
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/member_clocks.hpp"
-#include "actors/distro/shown_state.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/member_clocks.hpp"
+#include "actors/cluster/shown_state.hpp"
 #include "actors/limit_figures.hpp"
 #include "actors/switched_apis.hpp"
 #include "config/version.hpp"

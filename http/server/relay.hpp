@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "actors/distro/read_survey.hpp"
+#include "actors/surveys/read_survey.hpp"
 #include "http/server/http_call.hpp"
 
 /// Calls of the admin API that another node answers, or all nodes.

@@ -2,7 +2,7 @@
 
 #include <string_view>
 
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "http/server/http_call.hpp"
 
 namespace nacre {

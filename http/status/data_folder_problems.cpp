@@ -1,6 +1,6 @@
 #include "http/status/data_folder_problems.hpp"
 
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "import/nacos_folder.hpp"
 
 namespace nacre {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "actors/base/local_fault_detector.hpp"
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/member_clocks.hpp"
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/member_clocks.hpp"
 #include "actors/limit_figures.hpp"
 #include "actors/tables/store_standing.hpp"
 #include "config/version.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/tables/store_standing.hpp"
 #include "config/join_list.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/distro/distro_rules.hpp"
+#include "actors/cluster/distro_rules.hpp"
 #include "actors/store/store_rules.hpp"
 #include "protocol/sites/rules.hpp"
 

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
+#include "actors/cluster/cluster_context.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/connections/connection_client.hpp"
-#include "actors/distro/cluster_context.hpp"
-#include "actors/distro/readiness.hpp"
 #include "actors/node/remembered_services.hpp"
 #include "tests/kit/deterministic.hpp"
 #include "tests/kit/nacos_model.hpp"

@@ -1,6 +1,6 @@
 #include "tests/kit/simulated_network.hpp"
 
-#include "actors/distro/cluster_view.hpp"
+#include "actors/cluster/cluster_view.hpp"
 #include "grpc/link/link_protocol.hpp"
 
 namespace nacre::test {

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/distro/peer_network.hpp"
+#include "actors/cluster/peer_network.hpp"
 
 namespace nacre::test {
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <random>
 
-#include "actors/distro/member_clocks.hpp"
+#include "actors/cluster/member_clocks.hpp"
 #include "tests/kit/deterministic.hpp"
 
 TEST_SUITE_BEGIN("common time");

@@ -3,8 +3,8 @@
 
 #include <list>
 
+#include "actors/cluster/client_loads.hpp"
 #include "actors/connections/draining.hpp"
-#include "actors/distro/client_loads.hpp"
 #include "dns/zone.hpp"
 #include "http/server/relay.hpp"
 #include "http/server/router.hpp"

@@ -1,5 +1,5 @@
 // Records that a node can't list, lists that differ from their records, and ends that are wrong.
-#include "actors/distro/replication.hpp"
+#include "actors/cluster/replication.hpp"
 #include "tests/kit/simulated_cluster.hpp"
 
 TEST_SUITE_BEGIN("record repair");

@@ -3,7 +3,7 @@
 
 #include <regex>
 
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/sites/feed_page.hpp"
 
 TEST_SUITE_BEGIN("sites");

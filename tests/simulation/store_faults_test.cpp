@@ -6,8 +6,8 @@
 #include <list>
 #include <set>
 
+#include "actors/cluster/client_loads.hpp"
 #include "actors/connections/draining.hpp"
-#include "actors/distro/client_loads.hpp"
 #include "actors/store/replicated_state.hpp"
 #include "tests/kit/broken_rule.hpp"
 #include "tests/kit/content_cluster.hpp"

@@ -1,7 +1,7 @@
 // Nodes without data, and nodes with the data of another group: who founds a group, and who serves.
 #include <doctest/doctest.h>
 
-#include "actors/distro/client_loads.hpp"
+#include "actors/cluster/client_loads.hpp"
 #include "actors/tables/store_standing.hpp"
 #include "tests/kit/captured_log.hpp"
 #include "tests/kit/content_cluster.hpp"

@@ -1,8 +1,8 @@
 // Clusters in virtual time, with gRPC clients that move when they are asked to.
 #include <algorithm>
 
+#include "actors/cluster/client_loads.hpp"
 #include "actors/connections/draining.hpp"
-#include "actors/distro/client_loads.hpp"
 #include "tests/kit/simulated_cluster.hpp"
 
 TEST_SUITE_BEGIN("connection balancer");

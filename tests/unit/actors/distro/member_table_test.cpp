@@ -1,7 +1,7 @@
 // A node's knowledge of other members: messages change the table, and it creates views.
 #include <doctest/doctest.h>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/distro/member_table.hpp"
 #include "tests/kit/times.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/tables/history.hpp"
 
-#include "actors/distro/replication.hpp"
+#include "actors/cluster/replication.hpp"
 #include "actors/naming/history_entries.hpp"
 #include "tests/kit/simulated_cluster.hpp"
 

@@ -1,7 +1,7 @@
 // The streams together with their catalog.
 #include <doctest/doctest.h>
 
-#include "actors/distro/readiness.hpp"
+#include "actors/cluster/readiness.hpp"
 #include "actors/xds/xds_stream.hpp"
 #include "tests/kit/discovery_node.hpp"
 #include "tests/kit/simulated_cluster.hpp"

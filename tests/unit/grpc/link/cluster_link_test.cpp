@@ -4,7 +4,7 @@
 #include <atomic>
 #include <thread>
 
-#include "actors/distro/cluster_view.hpp"
+#include "actors/cluster/cluster_view.hpp"
 #include "config/version.hpp"
 #include "tests/kit/captured_log.hpp"
 #include "tests/kit/link_nodes.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/distro/cluster_context.hpp"
+#include "actors/cluster/cluster_context.hpp"
 #include "config/version.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "tests/kit/http_api.hpp"

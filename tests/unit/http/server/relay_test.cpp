@@ -1,7 +1,7 @@
 // Calls of the admin API that another node answers, or all nodes.
 #include "http/server/relay.hpp"
 
-#include "actors/distro/read_survey.hpp"
+#include "actors/surveys/read_survey.hpp"
 #include "grpc/link/link_protocol.hpp"
 #include "http/server/router.hpp"
 #include "protocol/wire/cluster_codec.hpp"

@@ -6,7 +6,7 @@
 #include <limits>
 #include <random>
 
-#include "actors/distro/replication.hpp"
+#include "actors/cluster/replication.hpp"
 #include "protocol/wire/cluster_codec.hpp"
 
 TEST_SUITE_BEGIN("cluster codec");

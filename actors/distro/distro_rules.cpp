@@ -1,7 +1,0 @@
-#include "actors/distro/distro_rules.hpp"
-
-namespace nacre {
-
-[[gnu::weak]] bool holds(distro_rule) { return true; }
-
-} // namespace nacre
