@@ -18,7 +18,8 @@ set(rare_code
 # ...except for these files, which get -O2 like all unlisted code.
 set(frequent_code
     "actors/access/(audit_log|authenticate)" "actors/ai/(ai_store|mcp_queries)"
-    "http/api/(beat|config_call|config_query|configs|instance_form|instances|service_lookup|spring_parameters)"
+    "http/api/configs/(config_call|config_query|configs)"
+    "http/api/naming/(beat|instance_form|instances|service_lookup|spring_parameters)"
     http/metrics/request_metrics "import/sql_(input|lexer)")
 
 # clang's -Oz is what g++ calls -Os: it inlines only what makes the code smaller.

@@ -1,0 +1,94 @@
+// /nacre/admin/configs/missing: the configurations that clients wait for, with the likely cause.
+#include <algorithm>
+
+#include "actors/base/joined_tickets.hpp"
+#include "http/api/admin_call.hpp"
+#include "http/api/api_topics.hpp"
+#include "http/api/configs/config_call.hpp"
+#include "protocol/configs/config_rules.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+struct missing_query {
+  node_context_ptr node;
+  std::function<bool(const config_key&)> may_read;
+  /// Only those that are asked for or meant in this namespace. Empty: all.
+  std::string namespace_id;
+  std::shared_ptr<std::vector<missing_config>> found =
+    std::make_shared<std::vector<missing_config>>();
+};
+
+void explain(const missing_query& x) {
+  std::vector<config_key> existing;
+  for (auto& entry : x.node->configs.table.all())
+    if (x.may_read(entry->key))
+      existing.push_back(entry->key);
+  std::map<std::string, std::string> ids;
+  for (auto& record : x.node->naming.metadata.namespaces())
+    ids.try_emplace(record.name, record.id);
+  explain_missing(*x.found, existing, ids);
+}
+
+void write_missing(json_writer& out, missing_config x) {
+  constexpr std::string_view causes[] = {"", "namespace-name", "group", "extension", "namespace"};
+  for (auto* text : {&x.key.namespace_id, &x.key.group, &x.key.data_id, &x.ip, &x.app})
+    make_valid_utf8(*text);
+  out.begin_object();
+  write_key(out, x.key, true);
+  out.field("clients", x.clients).field("ip", x.ip).field("app", x.app);
+  if (x.why != missing_config::cause::unknown) {
+    out.field("cause", causes[static_cast<std::size_t>(x.why)]).key("meant").begin_object();
+    write_key(out, x.meant, true);
+    out.end_object();
+  }
+  out.end_object();
+}
+
+std::string missing_json(const missing_query& x) {
+  constexpr std::size_t listed_max = 1'000;
+  auto& all = *x.found;
+  if (!all.empty())
+    explain(x);
+  std::erase_if(all, [&](auto& one) {
+    return !x.namespace_id.empty() && one.key.namespace_id != x.namespace_id
+           && one.meant.namespace_id != x.namespace_id;
+  });
+  std::stable_partition(all.begin(), all.end(),
+                        [](auto& one) { return one.why != missing_config::cause::unknown; });
+  json_writer out;
+  out.begin_object().field("total", all.size()).key("configs").begin_array();
+  for (std::size_t i = 0; i < std::min(all.size(), listed_max); ++i)
+    write_missing(out, std::move(all[i]));
+  return out.end_array().end_object().take();
+}
+
+std::optional<reply> list_missing(http_call& c) {
+  auto named = c.params.find("namespaceId");
+  missing_query query{c.env.context, read_permission(c), named ? normal_namespace(*named) : ""};
+  auto answer = c.later(report_or_error);
+  // The comparison with all configurations must not delay notifications.
+  auto at_end = [query, answer, env = c.env,
+                 ip = std::string(c.request.remote_ip)](const outcome& listed) {
+    auto finish = [query, answer](auto&) { complete(answer, {ec::none, missing_json(query)}); };
+    if (auto taken = listed.ok() ? env.enqueue(queue_kind::scan, ip, 0, finish) : listed;
+        !taken.ok())
+      complete(answer, std::move(taken));
+  };
+  caf::anon_send(c.context().configs.listeners.get(),
+                 list_awaited_configs{query.found, query.may_read, ticket_for(std::move(at_end))});
+  return std::nullopt;
+}
+
+} // namespace
+
+std::vector<api_call> missing_config_calls() {
+  constexpr call_details more{.config = all_in_namespace};
+  return {{http_method::get, "/nacre/admin/configs/missing", main_api, list_missing, api_style::own,
+           needs_login(reveals::permitted), cost::report,
+           "Configurations that clients wait for, but that don't exist", more}};
+}
+
+} // namespace nacre

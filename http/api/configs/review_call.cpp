@@ -1,0 +1,37 @@
+#include "http/api/configs/review_call.hpp"
+
+#include "http/api/admin_call.hpp"
+
+namespace nacre {
+
+void refuse_review(unsigned status, std::string_view why) { throw refusal{own_error(status, why)}; }
+
+std::optional<access_view::user> user_of(const http_call& c) {
+  auto* user = !c.caller            ? nullptr
+               : c.caller->is_local ? &local_administrator()
+                                    : c.context().access.table.find(c.caller->identity());
+  return user ? std::optional(*user) : std::nullopt;
+}
+
+access_view::user required_user(const http_call& c) {
+  if (!c.caller)
+    refuse_review(409, "a review needs users who log in, but authentication is off; set "
+                       "nacos.core.auth.enabled=true on all nodes");
+  auto user = user_of(c);
+  if (!user)
+    refuse_review(403, "the user has just been removed");
+  return std::move(*user);
+}
+
+reply review_error(const outcome& failed) {
+  switch (failed.code) {
+    case ec::config_conflict:
+      return own_error(409, failed.text);
+    case ec::limit_reached:
+      return own_error(503, failed.text);
+    default:
+      return report_or_error(failed);
+  }
+}
+
+} // namespace nacre
