@@ -165,8 +165,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_compile_options(nacre_flags INTERFACE -Wno-gnu-zero-variadic-macro-arguments)
 endif()
 
-include(optimization.cmake)
-include(precompiled_header.cmake)
+include(cmake/optimization.cmake)
+include(cmake/precompiled_header.cmake)
 
 # Each folder is a library that links only libraries below it.
 function(nacre_library name)
