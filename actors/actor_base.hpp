@@ -1,12 +1,12 @@
 #pragma once
 
+#include <memory>
 #include <string>
 #include <utility>
 
 #include <caf/all.hpp>
 
 #include "actors/behavior.hpp"
-#include "actors/node_context.hpp"
 
 /// Shared by all actors: their states, their start, and restarts of children.
 namespace nacre {
@@ -29,9 +29,8 @@ template <class Key>
 struct supervising_state : actor_state, supervises_tag {
   explicit supervising_state(caf::local_actor* me) : children(me) {}
 
-  /// The key of a child as text, for logs and the status.
+  /// The key of a child as text, for logs and the status. States with other keys hide it.
   static const std::string& shown(const std::string& key) { return key; }
-  static std::string shown(const service_ref& key) { return key->full_name(); }
 
   supervisor<Key> children;
 };
@@ -40,14 +39,14 @@ struct supervising_state : actor_state, supervises_tag {
 /// after the first failure, later after a delay. The state has a handler for `Respawn`, a message
 /// that contains only the child's key.
 template <class Respawn, class State, class Self>
-void respawn_failed(State& state, Self* self, const caf::down_msg& msg, node_context& node) {
-  auto failed = state.children.on_down(msg, node.clock.steady());
+void respawn_failed(State& state, Self* self, const caf::down_msg& msg, runtime_context& runtime) {
+  auto failed = state.children.on_down(msg, runtime.clock.steady());
   if (!failed)
     return;
   log_failure(failed->kind, state.shown(failed->key), failed->reason, failed->delay);
-  ++node.work.restarts;
+  ++runtime.restarts;
   if (failed->delay >= restart_delay::of_a_loop)
-    node.work.keeps_failing.set({failed->kind, node.clock.steady()});
+    runtime.keeps_failing.set({failed->kind, runtime.clock.steady()});
   Respawn respawn{failed->key};
   if (failed->delay.count() == 0)
     state.on(respawn);
@@ -55,17 +54,21 @@ void respawn_failed(State& state, Self* self, const caf::down_msg& msg, node_con
     self->delayed_send(self, failed->delay, std::move(respawn));
 }
 
+/// Whether no further message waits for the actor. Only for its own handlers.
+inline bool is_mailbox_empty(caf::scheduled_actor* self) { return self->mailbox().empty(); }
+
 /// Starts an actor with `state.start(context, args...)`.
+/// @param context has the member `runtime`. The state must keep it
 /// @returns its behaviour, which follows from its interface
-template <class Self, class... Args>
+template <class Self, class Context, class... Args>
 typename Self::behavior_type start_actor(Self* self, start_info_ptr origin,
-                                         node_context_ptr context, Args&&... args) {
-  auto& node = *context;
+                                         std::shared_ptr<Context> context, Args&&... args) {
+  auto& runtime = context->runtime;
   self->set_exception_handler(caf::scheduled_actor::exception_handler(error_of_exception));
   self->state.origin = std::move(origin);
   self->state.started = self->clock().now();
   self->state.start(std::move(context), std::forward<Args>(args)...);
-  caf::detail::behavior_impl_ptr behavior(new interface_behavior<Self>(self, node), false);
+  caf::detail::behavior_impl_ptr behavior(new interface_behavior<Self>(self, runtime), false);
   return {typename Self::behavior_type::unsafe_init(), caf::behavior(std::move(behavior))};
 }
 

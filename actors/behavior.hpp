@@ -1,33 +1,33 @@
 #pragma once
 
+#include <string_view>
 #include <type_traits>
 #include <typeinfo>
 
 #include <caf/all.hpp>
 
-#include "actors/node_context.hpp"
+#include "actors/base/runtime_context.hpp"
 #include "actors/status_of.hpp"
 
 namespace nacre {
 
-/// A message declares its name in Nacos as the constant `event`. Null if it has none.
+/// A message may declare a second name for operators as the constant `event`. Null if it has none.
 template <class Message>
-constexpr const char* nacos_event_of() {
+constexpr const char* event_of() {
   if constexpr (requires { std::string_view(Message::event); })
     return Message::event;
   return nullptr;
 }
 
 template <class State, class Message>
-inline const message_type type_of_message{kind_of<State>, typeid(Message),
-                                          nacos_event_of<Message>()};
+inline const message_type type_of_message{kind_of<State>, typeid(Message), event_of<Message>()};
 
 /// Reports that a message blocked a thread that other actors need. Leaves out the actor's key,
 /// because all users can see stalls.
-inline void report_stall(node_context& node, const message_type& x,
+inline void report_stall(runtime_context& runtime, const message_type& x,
                          std::chrono::nanoseconds lasted) {
-  node.work.stalls.note(x.kind.name + (" with " + x.name()),
-                        std::chrono::duration_cast<milliseconds>(lasted), node.clock.wall());
+  runtime.stalls.note(x.kind.name + (" with " + x.name()),
+                      std::chrono::duration_cast<milliseconds>(lasted), runtime.clock.wall());
 }
 
 /// The behaviour of every actor: passes each message of the actor's interface to the overload of
@@ -37,8 +37,8 @@ inline void report_stall(node_context& node, const message_type& x,
 template <class Self>
 class interface_behavior : public caf::detail::behavior_impl {
 public:
-  /// @param node the actor's state keeps it alive
-  interface_behavior(Self* self, node_context& node) : self_(self), node_(node) {}
+  /// @param runtime the actor's state keeps it alive
+  interface_behavior(Self* self, runtime_context& runtime) : self_(self), runtime_(runtime) {}
 
   using behavior_impl::invoke;
 
@@ -88,13 +88,13 @@ private:
       auto& type = type_of_message<state_type, Message>;
       std::chrono::nanoseconds lasted{};
       {
-        message_meter::measurement running(node_.work.messages, type, self_->id(), lasted);
+        message_meter::measurement running(runtime_.messages, type, self_->id(), lasted);
         ++self_->state.handled;
         run_handler<Answer>(answer, message);
       }
       if constexpr (!requires { state_type::has_own_thread; })
         if (lasted >= stall_log::threshold)
-          report_stall(node_, type, lasted);
+          report_stall(runtime_, type, lasted);
     }
   }
 
@@ -111,7 +111,7 @@ private:
   }
 
   Self* self_;
-  node_context& node_;
+  runtime_context& runtime_;
 };
 
 } // namespace nacre

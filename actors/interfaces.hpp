@@ -25,10 +25,6 @@ namespace nacre {
 // One message per line:
 // clang-format off
 
-/// Every actor answers this; the `inspector` uses it to walk the tree.
-using status_actor = caf::typed_actor<
-  caf::replies_to<status_request>::with<actor_status>>;
-
 /// One per service in use: an index of what clients publish and subscribe to, with the stored
 /// settings. It publishes an immutable view into the `directory` with every change.
 using service_actor = caf::typed_actor<

@@ -8,7 +8,8 @@ namespace nacre {
 node_context::node_context(nacre::options opts, std::size_t shards_count, clock_source machine)
   : options(std::move(opts)),
     checks{options.limits.param_check_enabled, options.limits.metadata_chars_max},
-    clock(std::move(machine)),
+    clock(machine),
+    runtime(std::move(machine)),
     naming(shards_count),
     configs(options.configs.cache_bytes_max),
     access(options.access),

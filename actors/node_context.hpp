@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "actors/base/node_clock.hpp"
+#include "actors/base/runtime_context.hpp"
 #include "actors/parts/access_part.hpp"
 #include "actors/parts/bridge_part.hpp"
 #include "actors/parts/config_part.hpp"
@@ -37,6 +38,7 @@ struct node_context {
   const nacre::options options;
   const param_check checks;
   node_clock clock;
+  runtime_context runtime;
 
   /// The `lastRefTime` for a list created now: the common time. Clients move between nodes, and
   /// ignore lists that seem older.

@@ -15,4 +15,5 @@
 #include <caf/all.hpp>
 
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 #include "logging/logs.hpp"

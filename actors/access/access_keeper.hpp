@@ -6,6 +6,7 @@
 
 #include "actors/access/login_queue.hpp"
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

@@ -5,6 +5,7 @@
 #include "actors/access/login_queue.hpp"
 #include "actors/actor_base.hpp"
 #include "actors/base/alarm.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

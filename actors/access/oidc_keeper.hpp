@@ -7,6 +7,7 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/base/alarm.hpp"
+#include "actors/node_context.hpp"
 #include "protocol/log_limiter.hpp"
 
 namespace nacre {

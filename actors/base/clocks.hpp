@@ -1,6 +1,7 @@
 #pragma once
 
 #include <ctime>
+#include <functional>
 
 #include "protocol/time.hpp"
 
@@ -35,5 +36,12 @@ inline steady_time steady_tick() {
   return steady_time(
     milliseconds(static_cast<std::int64_t>(x.tv_sec) * 1000 + x.tv_nsec / 1'000'000));
 }
+
+/// The source of a node's time: the clocks of the machine, or those of a test.
+struct clock_source {
+  std::function<wall_time()> wall = wall_now;
+  std::function<steady_time()> steady = steady_now;
+  std::function<std::chrono::microseconds()> precise_wall = precise_wall_now;
+};
 
 } // namespace nacre

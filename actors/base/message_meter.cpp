@@ -16,8 +16,8 @@ constinit std::atomic<std::uint64_t> last_meter_id{0};
 } // namespace
 
 message_type::message_type(const actor_kind& receiver, const std::type_info& message,
-                           const char* nacos_event) noexcept
-  : kind(receiver), type(message), event(nacos_event), index(message_types++) {}
+                           const char* event_name) noexcept
+  : kind(receiver), type(message), event(event_name), index(message_types++) {}
 
 std::string message_type::name() const {
   if (type == typeid(caf::tick_atom))

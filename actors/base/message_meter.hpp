@@ -19,14 +19,14 @@ struct actor_kind;
 /// One type of message to one kind of actor. All of them are created before `main`.
 struct message_type {
   message_type(const actor_kind& receiver, const std::type_info& message,
-               const char* nacos_event) noexcept;
+               const char* event_name) noexcept;
 
   /// Such as `client_register_service`.
   std::string name() const;
 
   const actor_kind& kind;
   const std::type_info& type;
-  /// Its name in Nacos. Null if it has none.
+  /// See `event_of`.
   const char* const event;
   const std::size_t index;
 };

@@ -10,13 +10,6 @@
 
 namespace nacre {
 
-/// The source of a node's time: the clocks of the machine, or those of a test.
-struct clock_source {
-  std::function<wall_time()> wall = wall_now;
-  std::function<steady_time()> steady = steady_now;
-  std::function<std::chrono::microseconds()> precise_wall = precise_wall_now;
-};
-
 /// Clocks that differ by less count as equal.
 inline constexpr milliseconds clock_tolerance{2'000};
 

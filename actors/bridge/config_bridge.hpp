@@ -6,6 +6,7 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/bridge/config_exchange.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

@@ -14,6 +14,7 @@
 #include "actors/bridge/outage_checks.hpp"
 #include "actors/bridge/regular_comparison.hpp"
 #include "actors/bridge/survey.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

@@ -8,6 +8,7 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/configs/config_polls.hpp"
+#include "actors/node_context.hpp"
 #include "protocol/configs/visible_config.hpp"
 
 namespace nacre {

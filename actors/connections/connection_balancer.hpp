@@ -5,6 +5,7 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/connections/client_shares.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

@@ -7,6 +7,7 @@
 #include "actors/cluster/replication.hpp"
 #include "actors/connections/push_channels.hpp"
 #include "actors/connections/watch_notices.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

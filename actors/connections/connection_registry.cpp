@@ -24,7 +24,7 @@ void connection_registry_state::on(const supervise_connection& msg) {
 }
 
 void connection_registry_state::on_down(const caf::down_msg& msg) {
-  respawn_failed<respawn_connection>(*this, self, msg, *context);
+  respawn_failed<respawn_connection>(*this, self, msg, context->runtime);
 }
 
 void connection_registry_state::on(const respawn_connection& msg) {

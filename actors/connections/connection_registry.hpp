@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

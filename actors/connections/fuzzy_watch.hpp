@@ -3,6 +3,7 @@
 #include <set>
 
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

@@ -5,6 +5,7 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/cluster/cluster_context.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

@@ -154,7 +154,7 @@ void distro_peer_state::spawn_child(std::size_t kind) {
 }
 
 void distro_peer_state::on_down(const caf::down_msg& msg) {
-  respawn_failed<respawn_child>(*this, self, msg, *context);
+  respawn_failed<respawn_child>(*this, self, msg, context->runtime);
 }
 
 void distro_peer_state::on(const respawn_child& msg) {

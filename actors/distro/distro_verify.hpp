@@ -4,6 +4,7 @@
 #include "actors/base/alarm.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/distro/bucket_choice.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

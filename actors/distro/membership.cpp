@@ -141,7 +141,7 @@ void membership_state::spawn_peer(const cluster_peer_ptr& peer) {
 }
 
 void membership_state::on_down(const caf::down_msg& msg) {
-  respawn_failed<respawn_peer>(*this, self, msg, *context);
+  respawn_failed<respawn_peer>(*this, self, msg, context->runtime);
 }
 
 void membership_state::on(const respawn_peer& msg) {

@@ -6,6 +6,7 @@
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/distro/member_table.hpp"
 #include "actors/distro/record_check.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

@@ -11,6 +11,7 @@
 #include "actors/health/probe_table.hpp"
 #include "actors/health/second_opinion.hpp"
 #include "actors/health/target_policy.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "actors/base/local_message.hpp"
-#include "actors/base/supervisor.hpp"
+#include "actors/base/status.hpp"
 #include "actors/base/ticket.hpp"
 
 /// Messages for supervision and for the admin endpoint.
@@ -16,37 +16,6 @@ namespace nacre {
 /// INTERNAL: restart a failed child. `child` is its index.
 struct respawn_child {
   std::size_t child = 0;
-};
-
-/// Asks an actor for its status.
-struct status_request {
-  /// Whether to include `details`.
-  bool detailed = false;
-  /// Which children to list.
-  children_query children;
-  /// Only fill in the numbers. This takes no time even if the actor has many children.
-  bool numbers_only = false;
-};
-
-/// The status of an actor.
-struct actor_status {
-  std::uint64_t id = 0;
-  std::string kind;
-  std::string key;
-  std::uint64_t parent = 0;
-  std::string summary;
-  std::size_t mailbox_length = 0;
-  std::uint64_t messages_handled = 0;
-  std::uint32_t restarts = 0;
-  std::string last_failure;
-  /// `never` if none has failed.
-  steady_time last_failure_at = never;
-  /// See `restart_delay`.
-  steady_time loops_until = never;
-  std::int64_t age_ms = 0;
-  /// A JSON object; empty unless asked for.
-  std::string details;
-  children_report children;
 };
 
 /// Selects the members of numerous kinds that a caller may see. Null if the caller may read all

@@ -7,6 +7,7 @@
 #include "actors/base/local_fault_detector.hpp"
 #include "actors/cluster/replication.hpp"
 #include "actors/naming/client_table.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

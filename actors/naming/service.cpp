@@ -553,7 +553,7 @@ void service_state::retire() {
   // No message can be sent through the directory while this condition is checked. So if the mailbox
   // is empty, no registration gets lost.
   bool ended = context->naming.directory.remove_if(table->key()->view(),
-                                                   [this] { return self->mailbox().empty(); });
+                                                   [this] { return is_mailbox_empty(self); });
   if (ended)
     self->quit();
   else

@@ -8,6 +8,7 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/naming/service_table.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

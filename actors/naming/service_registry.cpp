@@ -29,7 +29,7 @@ void service_registry_state::on(const supervise_service& msg) {
 }
 
 void service_registry_state::on_down(const caf::down_msg& msg) {
-  respawn_failed<respawn_service>(*this, self, msg, *context);
+  respawn_failed<respawn_service>(*this, self, msg, context->runtime);
 }
 
 void service_registry_state::on(const respawn_service& msg) {

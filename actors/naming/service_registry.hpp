@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 
@@ -21,6 +22,7 @@ struct service_registry_state : supervising_state<service_ref> {
   void on(const shard_asks_rows& msg);
   void on(const respawn_service& msg);
 
+  static std::string shown(const service_ref& key) { return key->full_name(); }
   std::string summary() const;
   void details(json_writer& out) const;
 

@@ -27,7 +27,7 @@ constexpr auto restart_check_interval = 20ms;
 using condition = actor_row::condition;
 
 /// The messages of all actors of a kind since the start of the node.
-std::uint64_t handled_by_all(const work_part& node, const actor_kind& kind) {
+std::uint64_t handled_by_all(const runtime_context& node, const actor_kind& kind) {
   std::uint64_t sum = 0;
   for (auto& x : node.messages.totals())
     sum += &x.type->kind == &kind ? x.count : 0;
@@ -120,11 +120,11 @@ void inspector_state::walk_briefly(std::function<void(const walk_ptr&)> use) {
   walk->wanted.limit = SIZE_MAX;
   walk->wanted.in_brief = true;
   walk->wanted.trouble = {context->clock.steady(), {}};
-  for (auto& [id, handler] : context->work.messages.running_for(patience))
+  for (auto& [id, handler] : context->runtime.messages.running_for(patience))
     walk->wanted.trouble->stuck.insert(id);
   walk->add(walk->supervisors.front());
   walk->at_end = [this, use = std::move(use)](const walk_ptr& done) {
-    auto stuck = context->work.messages.running_for(patience);
+    auto stuck = context->runtime.messages.running_for(patience);
     auto& troubled = done->troubled;
     // A stuck actor may block the thread that its supervisor needs.
     for (auto& [id, handler] : stuck)
@@ -192,7 +192,7 @@ actor_row inspector_state::silent_row(const listed& who, bool has_timed_out) con
     row.last_failure = who.failures->last_failure;
     row.last_failure_at = who.failures->last_failure_at;
   }
-  auto stuck = context->work.messages.running_for(patience);
+  auto stuck = context->runtime.messages.running_for(patience);
   if (auto handler = stuck.find(who.id); handler != stuck.end())
     row.set_silent(condition::unresponsive, handler->second);
   else if (has_timed_out)
@@ -342,7 +342,7 @@ std::string inspector_state::outline(const tree_walk& walk, std::vector<actor_ro
       .field("parent", x.parent)
       .field("kind", x.kind->name)
       .field("count", x.count)
-      .field("messagesHandled", handled_by_all(context->work, *x.kind))
+      .field("messagesHandled", handled_by_all(context->runtime, *x.kind))
       .end_object();
   out.end_array().end_object();
   return out.take();

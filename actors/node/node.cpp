@@ -132,7 +132,7 @@ void node_state::on(const caf::tick_atom&) {
 }
 
 void node_state::on_down(const caf::down_msg& msg) {
-  respawn_failed<respawn_child>(*this, self, msg, *context);
+  respawn_failed<respawn_child>(*this, self, msg, context->runtime);
   if (stopping)
     stop_next();
 }

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

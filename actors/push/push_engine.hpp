@@ -7,6 +7,7 @@
 
 #include "actors/actor_base.hpp"
 #include "actors/base/delay_tasks.hpp"
+#include "actors/node_context.hpp"
 
 namespace nacre {
 

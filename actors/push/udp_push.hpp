@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 #include "actors/push/udp_push_table.hpp"
 
 namespace nacre {

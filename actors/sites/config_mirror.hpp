@@ -6,6 +6,7 @@
 #include <string>
 
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 #include "actors/sites/dubbo_copy.hpp"
 #include "actors/sites/mirror_copy.hpp"
 

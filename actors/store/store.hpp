@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 #include "actors/store/config_writes.hpp"
 #include "actors/store/content_check.hpp"
 #include "actors/store/disk_progress.hpp"

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "actors/actor_base.hpp"
+#include "actors/node_context.hpp"
 #include "actors/xds/service_lists.hpp"
 
 namespace nacre {

@@ -179,7 +179,7 @@ void request_service::invoke(const rpc_handler& handler, const client_channel_pt
   }
   auto& node = *env_.api.context;
   if (timer.is_stall())
-    node.work.stalls.note(loggable(type_of(in), 64), timer.elapsed(), node.clock.wall());
+    node.runtime.stalls.note(loggable(type_of(in), 64), timer.elapsed(), node.clock.wall());
 }
 
 /// Waits for the setup, because clients send their first request after a fixed time, even if the

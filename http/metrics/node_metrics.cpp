@@ -92,7 +92,7 @@ void add_actors(metric_families& out, const node_context& node, steady_time now)
   out.push_back(gauges("nacre_actor_mailbox_length", "Messages that wait for an actor", lengths));
   out.push_back(gauges("nacre_actor_delay_seconds", "How long messages wait for an actor", delays));
   out.push_back(counters("nacre_actor_restarts_total", "Restarts of failed actors",
-                         {{{}, number(node.work.restarts.load())}}));
+                         {{{}, number(node.runtime.restarts.load())}}));
 }
 
 void add_certificates(metric_families& out, const node_context& node) {

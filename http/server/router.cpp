@@ -377,7 +377,7 @@ std::optional<reply> router::handle(const http_request& request, std::shared_ptr
   }
   // The thread of a queue delays no other connection.
   if (timer.is_stall() && !slot)
-    c.context().work.stalls.note(name_for_stall(c), timer.elapsed(), c.context().clock.wall());
+    c.context().runtime.stalls.note(name_for_stall(c), timer.elapsed(), c.context().clock.wall());
   return result;
 }
 

@@ -141,7 +141,7 @@ private:
   }
 
   void check_actors() {
-    auto last = node_.work.keeps_failing.get();
+    auto last = node_.runtime.keeps_failing.get();
     if (last.at != never && now_ - last.at < 2 * restart_delay::delay_max)
       error("actor-keeps-failing", self_, "its actor " + last.kind + " fails again and again",
             "search its log for actor-failed, and restart the node if this lasts");

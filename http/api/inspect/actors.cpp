@@ -60,7 +60,7 @@ std::optional<reply> list_messages(http_call& c) {
     .field("uptimeMs", to_ms(node.clock.steady() - node.started.load()))
     .key("messages")
     .begin_array();
-  for (auto& x : node.work.messages.totals()) {
+  for (auto& x : node.runtime.messages.totals()) {
     out.begin_object().field("kind", x.type->kind.name).field("message", x.type->name());
     if (x.type->event)
       out.field("event", x.type->event);

@@ -117,8 +117,8 @@ std::optional<reply> show_limits(http_call& c) {
     .field("descriptorsScarce", node.connections.descriptors_scarce.load())
     .key("grpcPort");
   write(out, node.connections.grpc_port);
-  out.field("threadsHeld", n(node.work.stalls.count())).key("threadsHeldLately").begin_array();
-  for (auto& x : node.work.stalls.recent())
+  out.field("threadsHeld", n(node.runtime.stalls.count())).key("threadsHeldLately").begin_array();
+  for (auto& x : node.runtime.stalls.recent())
     out.begin_object()
       .field("at", to_ms(x.at))
       .field("by", rights.may_read_all_namespaces() ? x.what : "") // paths contain names

@@ -205,7 +205,7 @@ TEST_CASE("a stuck actor is named, also if it blocks the thread of its superviso
   http_node node;
   register_services(node, "s", 3);
   auto victim = node.context->naming.directory.find_actor(node.key("s2")->view());
-  auto& meter = node.context->work.messages;
+  auto& meter = node.context->runtime.messages;
   std::promise<void> released;
   std::jthread handler([&, done = released.get_future()] {
     std::chrono::nanoseconds lasted{};
@@ -247,7 +247,7 @@ TEST_CASE("a restart of an actor that handles no messages is not reported as don
   CHECK(sink->kept.at(0).status == 503);
   node.resume_actor(engine);
   node.settle();
-  CHECK(node.context->work.restarts == 1);
+  CHECK(node.context->runtime.restarts == 1);
 }
 
 TEST_CASE("a fifth restart is refused for a minute, also if many other actors have failed since") {
