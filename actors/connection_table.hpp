@@ -12,8 +12,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "actors/base/cell.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/caller_table.hpp"
 #include "actors/tables/client_versions.hpp"
 #include "actors/tables/connection_login.hpp"

@@ -2,7 +2,6 @@
 
 #include <caf/all.hpp>
 
-#include "actors/base/alarm.hpp"
 #include "actors/messages/access.hpp"
 #include "actors/messages/bridge.hpp"
 #include "actors/messages/changes.hpp"
@@ -16,6 +15,7 @@
 #include "actors/messages/sites.hpp"
 #include "actors/messages/store.hpp"
 #include "actors/messages/xds.hpp"
+#include "actors/runtime/alarm.hpp"
 
 /// All actors of a node, and the messages that each of them receives: a table of contents. The
 /// structs in `actors/messages/` describe the messages. An actor sends those marked INTERNAL to

@@ -7,7 +7,6 @@
 #include <optional>
 
 #include "actors/base/node_clock.hpp"
-#include "actors/base/runtime_context.hpp"
 #include "actors/parts/access_part.hpp"
 #include "actors/parts/bridge_part.hpp"
 #include "actors/parts/config_part.hpp"
@@ -20,6 +19,7 @@
 #include "actors/parts/store_part.hpp"
 #include "actors/parts/warm_up_part.hpp"
 #include "actors/parts/work_part.hpp"
+#include "actors/runtime/runtime_context.hpp"
 #include "config/options.hpp"
 #include "protocol/model/ignored_members.hpp"
 #include "protocol/model/naming_rules.hpp"

@@ -14,6 +14,6 @@
 
 #include <caf/all.hpp>
 
-#include "actors/actor_base.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 #include "logging/logs.hpp"

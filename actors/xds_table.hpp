@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/base/cell.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "protocol/model/service_key.hpp"
 #include "protocol/nacos/message_body.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <unistd.h>
 
-#include "actors/caf/actor_threads.hpp"
+#include "actors/runtime/actor_threads.hpp"
 #include "app/commands.hpp"
 #include "app/node_log.hpp"
 #include "app/node_process.hpp"

@@ -9,11 +9,11 @@
 
 #include "actors/access/audit_log.hpp"
 #include "actors/access/local_credential.hpp"
-#include "actors/caf/actor_threads.hpp"
-#include "actors/caf/batch_threads.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/node/node.hpp"
+#include "actors/runtime/actor_threads.hpp"
+#include "actors/runtime/batch_threads.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "actors/store/store_tasks.hpp"
 #include "actors/tables/request_times.hpp"

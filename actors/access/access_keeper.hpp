@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "actors/access/login_queue.hpp"
-#include "actors/actor_base.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

@@ -3,9 +3,9 @@
 #include <string>
 
 #include "actors/access/login_queue.hpp"
-#include "actors/actor_base.hpp"
-#include "actors/base/alarm.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 
 namespace nacre {
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/actor_base.hpp"
-#include "actors/base/alarm.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 #include "protocol/log_limiter.hpp"
 
 namespace nacre {

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "actors/base/clocks.hpp"
 #include "actors/base/fetch_max.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

@@ -2,7 +2,7 @@
 
 #include <cstddef>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

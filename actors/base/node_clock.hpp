@@ -5,8 +5,8 @@
 #include <functional>
 #include <optional>
 
-#include "actors/base/clocks.hpp"
 #include "actors/base/hybrid_clock.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

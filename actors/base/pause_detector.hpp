@@ -2,7 +2,7 @@
 
 #include <atomic>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

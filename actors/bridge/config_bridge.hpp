@@ -4,9 +4,9 @@
 #include <memory>
 #include <string>
 
-#include "actors/actor_base.hpp"
 #include "actors/bridge/config_exchange.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

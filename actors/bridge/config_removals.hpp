@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "protocol/configs/config_entry.hpp"
 
 namespace nacre {

@@ -3,8 +3,8 @@
 #include <functional>
 #include <string>
 
-#include "actors/base/clocks.hpp"
 #include "actors/bridge/nacos_requests.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

@@ -4,7 +4,7 @@
 #include <deque>
 #include <string_view>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

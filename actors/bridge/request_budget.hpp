@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

@@ -6,7 +6,6 @@
 #include <set>
 #include <string>
 
-#include "actors/actor_base.hpp"
 #include "actors/bridge/copy_export.hpp"
 #include "actors/bridge/missing_lookup.hpp"
 #include "actors/bridge/nacos_inventory.hpp"
@@ -15,6 +14,7 @@
 #include "actors/bridge/regular_comparison.hpp"
 #include "actors/bridge/survey.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

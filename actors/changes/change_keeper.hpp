@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <string>
 
-#include "actors/actor_base.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

@@ -9,7 +9,6 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/base/cell.hpp"
 #include "actors/base/pause_detector.hpp"
 #include "actors/cluster/cluster_peer.hpp"
 #include "actors/cluster/cluster_view.hpp"
@@ -17,6 +16,7 @@
 #include "actors/cluster/peer_network.hpp"
 #include "actors/cluster/recent_registrations.hpp"
 #include "actors/cluster_interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/replica_table.hpp"
 
 namespace nacre {

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/base/cell.hpp"
 #include "actors/cluster/peer_network.hpp"
 #include "actors/cluster_interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 
 namespace nacre {
 

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
 #include "actors/messages/distro.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "actors/tables/replica_table.hpp"
 #include "protocol/model/client_id.hpp"
 #include "protocol/model/responsible_node.hpp"

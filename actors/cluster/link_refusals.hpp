@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
 #include "actors/cluster/peer_network.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

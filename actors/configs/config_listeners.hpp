@@ -6,9 +6,9 @@
 #include <tuple>
 #include <unordered_map>
 
-#include "actors/actor_base.hpp"
 #include "actors/configs/config_polls.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 #include "protocol/configs/visible_config.hpp"
 
 namespace nacre {

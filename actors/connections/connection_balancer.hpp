@@ -3,9 +3,9 @@
 #include <optional>
 #include <vector>
 
-#include "actors/actor_base.hpp"
 #include "actors/connections/client_shares.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

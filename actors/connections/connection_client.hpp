@@ -3,11 +3,11 @@
 #include <map>
 #include <optional>
 
-#include "actors/actor_base.hpp"
 #include "actors/cluster/replication.hpp"
 #include "actors/connections/push_channels.hpp"
 #include "actors/connections/watch_notices.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "actors/tables/list_receipts.hpp"
 #include "protocol/model/service_key.hpp"
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "actors/actor_base.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

@@ -3,9 +3,9 @@
 #include <map>
 #include <memory>
 
-#include "actors/actor_base.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 #include "actors/surveys/peer_survey.hpp"
 #include "protocol/log_limiter.hpp"
 

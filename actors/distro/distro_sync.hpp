@@ -3,10 +3,10 @@
 #include <optional>
 #include <vector>
 
-#include "actors/actor_base.hpp"
-#include "actors/base/delay_tasks.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/delay_tasks.hpp"
 
 namespace nacre {
 

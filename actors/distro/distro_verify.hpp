@@ -1,10 +1,10 @@
 #pragma once
 
-#include "actors/actor_base.hpp"
-#include "actors/base/alarm.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/distro/bucket_choice.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/alarm.hpp"
 
 namespace nacre {
 

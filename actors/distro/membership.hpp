@@ -2,11 +2,11 @@
 
 #include <optional>
 
-#include "actors/actor_base.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/distro/member_table.hpp"
 #include "actors/distro/record_check.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "actors/actor_base.hpp"
 #include "actors/base/local_fault_detector.hpp"
 #include "actors/health/probe_table.hpp"
 #include "actors/health/second_opinion.hpp"
 #include "actors/health/target_policy.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

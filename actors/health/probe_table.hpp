@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
 #include "actors/health/check_state.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "protocol/model/client_id.hpp"
 #include "protocol/model/service_key.hpp"
 

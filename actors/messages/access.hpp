@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "actors/base/identity_servers.hpp"
-#include "actors/base/local_message.hpp"
 #include "actors/base/ticket.hpp"
+#include "actors/runtime/local_message.hpp"
 
 /// Requests to the `access_keeper`, the `ldap_keeper` and the `oidc_keeper`.
 namespace nacre {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "actors/base/local_message.hpp"
 #include "actors/base/ticket.hpp"
+#include "actors/runtime/local_message.hpp"
 #include "protocol/wire/replicated_change.hpp"
 
 /// Changes of replicated data:

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/base/local_message.hpp"
 #include "actors/base/ticket.hpp"
+#include "actors/runtime/local_message.hpp"
 #include "protocol/configs/config_entry.hpp"
 #include "protocol/configs/missing_config.hpp"
 #include "protocol/time.hpp"

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
-#include "actors/base/local_message.hpp"
 #include "actors/base/ticket.hpp"
+#include "actors/runtime/clocks.hpp"
+#include "actors/runtime/local_message.hpp"
 #include "actors/tables/history.hpp"
 #include "actors/tables/publication.hpp"
 #include "actors/tables/service_view.hpp"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/base/local_message.hpp"
 #include "actors/base/ticket.hpp"
+#include "actors/runtime/local_message.hpp"
 #include "actors/tables/lease.hpp"
 #include "actors/tables/trace_ring.hpp"
 #include "protocol/wire/cluster_message.hpp"

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
-#include "actors/base/local_message.hpp"
 #include "actors/base/prober.hpp"
 #include "actors/base/ticket.hpp"
+#include "actors/runtime/clocks.hpp"
+#include "actors/runtime/local_message.hpp"
 #include "protocol/access/read_rights.hpp"
 #include "protocol/model/client_id.hpp"
 #include "protocol/model/service_key.hpp"

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/base/local_message.hpp"
-#include "actors/base/status.hpp"
 #include "actors/base/ticket.hpp"
+#include "actors/runtime/local_message.hpp"
+#include "actors/runtime/status.hpp"
 
 /// Messages for supervision and for the admin endpoint.
 namespace nacre {

@@ -4,8 +4,8 @@
 #include <memory>
 #include <string>
 
-#include "actors/base/clocks.hpp"
-#include "actors/base/local_message.hpp"
+#include "actors/runtime/clocks.hpp"
+#include "actors/runtime/local_message.hpp"
 #include "actors/tables/publication.hpp"
 #include "actors/tables/service_view.hpp"
 

@@ -2,9 +2,9 @@
 
 #include <cstdint>
 
-#include "actors/base/local_message.hpp"
 #include "actors/base/site_network.hpp"
 #include "actors/base/ticket.hpp"
+#include "actors/runtime/local_message.hpp"
 
 /// Messages of joined sites.
 namespace nacre {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/base/local_message.hpp"
 #include "actors/base/ticket.hpp"
+#include "actors/runtime/local_message.hpp"
 #include "protocol/configs/named_content.hpp"
 #include "protocol/time.hpp"
 #include "protocol/wire/level.hpp"

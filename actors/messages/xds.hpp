@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/base/local_message.hpp"
+#include "actors/runtime/local_message.hpp"
 #include "protocol/nacos/shared_part.hpp"
 
 /// Messages of xDS.

@@ -3,11 +3,11 @@
 #include <memory>
 #include <vector>
 
-#include "actors/actor_base.hpp"
 #include "actors/base/local_fault_detector.hpp"
 #include "actors/cluster/replication.hpp"
 #include "actors/naming/client_table.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

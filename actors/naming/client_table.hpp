@@ -5,8 +5,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
 #include "actors/naming/lease_checks.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "actors/tables/publication.hpp"
 #include "containers/pointer_set.hpp"
 

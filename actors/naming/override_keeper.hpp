@@ -4,8 +4,8 @@
 #include <string>
 #include <utility>
 
-#include "actors/actor_base.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

@@ -6,9 +6,9 @@
 #include <span>
 #include <vector>
 
-#include "actors/actor_base.hpp"
 #include "actors/naming/service_table.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

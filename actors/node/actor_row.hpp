@@ -2,9 +2,9 @@
 
 #include <optional>
 
-#include "actors/base/message_meter.hpp"
 #include "actors/base/node_clock.hpp"
 #include "actors/messages/node.hpp"
+#include "actors/runtime/message_meter.hpp"
 #include "protocol/text/json_writer.hpp"
 
 namespace nacre {

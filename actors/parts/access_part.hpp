@@ -5,8 +5,8 @@
 #include <memory>
 #include <string>
 
-#include "actors/base/cell.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/access_table.hpp"
 #include "actors/tables/caller_table.hpp"
 #include "actors/tables/known_logins.hpp"

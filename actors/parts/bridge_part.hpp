@@ -6,10 +6,10 @@
 #include <optional>
 #include <string>
 
-#include "actors/base/cell.hpp"
-#include "actors/base/clocks.hpp"
 #include "actors/base/nacos_network.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "actors/tables/missing_names.hpp"
 #include "protocol/bridge/bridge_state.hpp"
 

@@ -3,10 +3,10 @@
 #include <atomic>
 #include <memory>
 
-#include "actors/base/cell.hpp"
 #include "actors/base/gauge.hpp"
 #include "actors/base/refusal_counter.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/change_ranking.hpp"
 #include "actors/tables/config_contents.hpp"
 #include "actors/tables/config_table.hpp"

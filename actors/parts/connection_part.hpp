@@ -2,11 +2,11 @@
 
 #include <atomic>
 
-#include "actors/base/cell.hpp"
 #include "actors/base/gauge.hpp"
 #include "actors/base/refusal_counter.hpp"
 #include "actors/connection_table.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "protocol/port_counters.hpp"
 
 namespace nacre {

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/base/cell.hpp"
 #include "actors/base/refusal_counter.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/address_budget.hpp"
 #include "actors/tables/host_names.hpp"
 #include "actors/xds_table.hpp"

@@ -3,12 +3,12 @@
 #include <atomic>
 #include <vector>
 
-#include "actors/base/cell.hpp"
 #include "actors/base/gauge.hpp"
 #include "actors/base/refusal_counter.hpp"
 #include "actors/base/snowflake.hpp"
 #include "actors/directory.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/change_ranking.hpp"
 #include "actors/tables/history.hpp"
 #include "actors/tables/lease.hpp"

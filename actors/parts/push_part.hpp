@@ -4,11 +4,11 @@
 #include <memory>
 #include <string>
 
-#include "actors/base/cell.hpp"
 #include "actors/base/fetch_max.hpp"
 #include "actors/base/gauge.hpp"
 #include "actors/base/refusal_counter.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/duration_counter.hpp"
 #include "actors/tables/udp_targets.hpp"
 

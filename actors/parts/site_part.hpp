@@ -5,10 +5,10 @@
 #include <memory>
 #include <string>
 
-#include "actors/base/cell.hpp"
 #include "actors/base/refusal_counter.hpp"
 #include "actors/base/site_network.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/group_listings.hpp"
 #include "actors/tables/site_table.hpp"
 

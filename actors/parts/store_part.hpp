@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <memory>
 
-#include "actors/base/cell.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/store_view.hpp"
 #include "protocol/configs/config_change.hpp"
 #include "protocol/import/first_import.hpp"

@@ -4,8 +4,8 @@
 #include <memory>
 #include <unordered_set>
 
-#include "actors/base/cell.hpp"
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/cell.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "protocol/model/service_key.hpp"
 
 namespace nacre {

@@ -2,8 +2,8 @@
 
 #include <functional>
 
-#include "actors/base/cell.hpp"
 #include "actors/interfaces.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/actor_loads.hpp"
 #include "actors/tables/chart_table.hpp"
 #include "protocol/wire/cluster_message.hpp"

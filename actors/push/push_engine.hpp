@@ -5,9 +5,9 @@
 #include <set>
 #include <string>
 
-#include "actors/actor_base.hpp"
-#include "actors/base/delay_tasks.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
+#include "actors/runtime/delay_tasks.hpp"
 
 namespace nacre {
 

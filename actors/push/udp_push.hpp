@@ -4,9 +4,9 @@
 #include <optional>
 #include <tuple>
 
-#include "actors/actor_base.hpp"
 #include "actors/node_context.hpp"
 #include "actors/push/udp_push_table.hpp"
+#include "actors/runtime/actor_base.hpp"
 
 namespace nacre {
 

@@ -5,8 +5,8 @@
 #include <memory>
 #include <string>
 
-#include "actors/actor_base.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 #include "actors/sites/dubbo_copy.hpp"
 #include "actors/sites/mirror_copy.hpp"
 

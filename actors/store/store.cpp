@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "actors/caf/batch_threads.hpp"
 #include "actors/cluster/client_loads.hpp"
 #include "actors/cluster/cluster_context.hpp"
+#include "actors/runtime/batch_threads.hpp"
 #include "actors/store/config_effects.hpp"
 #include "actors/store/store_rules.hpp"
 #include "logging/logs.hpp"

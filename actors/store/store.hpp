@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/actor_base.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 #include "actors/store/config_writes.hpp"
 #include "actors/store/content_check.hpp"
 #include "actors/store/disk_progress.hpp"

@@ -1,6 +1,6 @@
 #include "actors/store/store_writer.hpp"
 
-#include "actors/caf/batch_threads.hpp"
+#include "actors/runtime/batch_threads.hpp"
 #include "actors/store/config_archive.hpp"
 #include "actors/store/sqlite_statement.hpp"
 #include "logging/logs.hpp"

@@ -5,7 +5,7 @@
 #include <mutex>
 #include <string>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

@@ -8,7 +8,7 @@
 #include <boost/container/small_vector.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "containers/shared_text.hpp"
 
 namespace nacre {

@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "actors/base/cell.hpp"
+#include "actors/runtime/cell.hpp"
 #include "actors/tables/access_table.hpp"
 
 namespace nacre {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "containers/keyed_hash.hpp"
 #include "containers/pointer_set.hpp"
 #include "protocol/model/client_id.hpp"

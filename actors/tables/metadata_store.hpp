@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/base/cell.hpp"
+#include "actors/runtime/cell.hpp"
 #include "protocol/model/service_metadata.hpp"
 #include "protocol/model/switch_domain.hpp"
 

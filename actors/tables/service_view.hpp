@@ -14,7 +14,7 @@
 #include <tuple>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "actors/tables/cluster_times.hpp"
 #include "actors/tables/publication.hpp"
 #include "protocol/discovery/targets.hpp"

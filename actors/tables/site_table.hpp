@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/base/cell.hpp"
+#include "actors/runtime/cell.hpp"
 #include "protocol/sites/choose_sources.hpp"
 #include "protocol/sites/site_age.hpp"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "config/options.hpp"
 
 namespace nacre {

@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
-#include "actors/actor_base.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 #include "actors/xds/service_lists.hpp"
 
 namespace nacre {

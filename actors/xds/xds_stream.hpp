@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "actors/actor_base.hpp"
 #include "actors/node_context.hpp"
+#include "actors/runtime/actor_base.hpp"
 #include "protocol/discovery/xds_resources.hpp"
 
 namespace nacre {

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "actors/base/clocks.hpp"
 #include "actors/cluster/cluster_view.hpp"
+#include "actors/runtime/clocks.hpp"
 #include "config/version.hpp"
 #include "logging/logs.hpp"
 #include "net/tls/verify_client.hpp"

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "actors/base/refusal_counter.hpp"
-#include "actors/caf/batch_threads.hpp"
+#include "actors/runtime/batch_threads.hpp"
 #include "config/thread_name.hpp"
 
 namespace nacre {

@@ -5,7 +5,7 @@
 
 #include <boost/intrusive/list.hpp>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

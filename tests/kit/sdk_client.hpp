@@ -13,8 +13,8 @@
 #include <doctest/doctest.h>
 #include <grpcpp/grpcpp.h>
 
-#include "actors/caf/actor_threads.hpp"
 #include "actors/node/node.hpp"
+#include "actors/runtime/actor_threads.hpp"
 #include "grpc/sdk/sdk_server.hpp"
 #include "grpc/services.grpc.pb.h"
 #include "protocol/text/json_reader.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 
 /// Tests write times as milliseconds.
 namespace nacre::test {

@@ -1,4 +1,4 @@
-#include "actors/caf/actor_threads.hpp"
+#include "actors/runtime/actor_threads.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,7 +1,7 @@
-#include "actors/base/delay_tasks.hpp"
+#include "actors/runtime/delay_tasks.hpp"
 #include "tests/kit/times.hpp"
 
-#include "actors/base/restart_delay.hpp"
+#include "actors/runtime/restart_delay.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/base/stall_log.hpp"
+#include "actors/runtime/stall_log.hpp"
 
 #include <chrono>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

@@ -1,4 +1,4 @@
-#include "actors/base/supervisor.hpp"
+#include "actors/runtime/supervisor.hpp"
 
 #include "config/visible_text.hpp"
 #include "logging/logs.hpp"

@@ -6,8 +6,8 @@
 
 #include <caf/all.hpp>
 
-#include "actors/base/runtime_context.hpp"
-#include "actors/status_of.hpp"
+#include "actors/runtime/runtime_context.hpp"
+#include "actors/runtime/status_of.hpp"
 
 namespace nacre {
 

@@ -1,4 +1,4 @@
-#include "actors/caf/delayed_messages.hpp"
+#include "actors/runtime/delayed_messages.hpp"
 
 #include <utility>
 

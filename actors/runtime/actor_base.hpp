@@ -6,7 +6,7 @@
 
 #include <caf/all.hpp>
 
-#include "actors/behavior.hpp"
+#include "actors/runtime/behavior.hpp"
 
 /// Shared by all actors: their states, their start, and restarts of children.
 namespace nacre {

@@ -15,7 +15,7 @@
 
 #include <caf/all.hpp>
 
-#include "actors/base/restart_delay.hpp"
+#include "actors/runtime/restart_delay.hpp"
 
 namespace nacre {
 

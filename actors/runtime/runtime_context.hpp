@@ -5,10 +5,10 @@
 #include <string>
 #include <utility>
 
-#include "actors/base/cell.hpp"
-#include "actors/base/clocks.hpp"
-#include "actors/base/message_meter.hpp"
-#include "actors/base/stall_log.hpp"
+#include "actors/runtime/cell.hpp"
+#include "actors/runtime/clocks.hpp"
+#include "actors/runtime/message_meter.hpp"
+#include "actors/runtime/stall_log.hpp"
 
 namespace nacre {
 

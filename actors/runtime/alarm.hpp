@@ -7,8 +7,8 @@
 
 #include <caf/all.hpp>
 
-#include "actors/base/clocks.hpp"
-#include "actors/base/local_message.hpp"
+#include "actors/runtime/clocks.hpp"
+#include "actors/runtime/local_message.hpp"
 
 namespace nacre {
 

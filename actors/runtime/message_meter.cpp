@@ -1,4 +1,4 @@
-#include "actors/base/message_meter.hpp"
+#include "actors/runtime/message_meter.hpp"
 
 #include <algorithm>
 #include <functional>

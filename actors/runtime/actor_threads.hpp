@@ -10,7 +10,7 @@
 
 #include <caf/scheduler/abstract_coordinator.hpp>
 
-#include "actors/caf/delayed_messages.hpp"
+#include "actors/runtime/delayed_messages.hpp"
 
 namespace nacre {
 

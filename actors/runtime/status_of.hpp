@@ -3,7 +3,7 @@
 #include <chrono>
 #include <type_traits>
 
-#include "actors/base/status.hpp"
+#include "actors/runtime/status.hpp"
 #include "protocol/text/json_writer.hpp"
 
 namespace nacre {

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <cstdint>
 
-#include "actors/base/clocks.hpp"
+#include "actors/runtime/clocks.hpp"
 
 namespace nacre {
 

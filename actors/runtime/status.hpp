@@ -5,8 +5,8 @@
 
 #include <caf/all.hpp>
 
-#include "actors/base/local_message.hpp"
-#include "actors/base/supervisor.hpp"
+#include "actors/runtime/local_message.hpp"
+#include "actors/runtime/supervisor.hpp"
 
 namespace nacre {
 
