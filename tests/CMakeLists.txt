@@ -111,6 +111,7 @@ add_test(NAME seeds_of_pairs COMMAND nacre_seed_tests "--test-suite=event pairs"
 set_tests_properties(seeds_of_units seeds_of_bridges seeds_of_clusters seeds_of_pairs PROPERTIES LABELS seeds
                                                                                                  TIMEOUT 1800)
 
+include(runtime_example.cmake)
 include(test_node.cmake)
 
 add_executable(grpc_echo_server clients/grpc/echo_server.cpp)

@@ -104,6 +104,9 @@ const std::vector<std::pair<std::string, names>> restricted = {
   {"#include <zlib.h", {"protocol", "actors", "net"}},
   {"#include <sqlite3.h", {"actors"}},
   {"#include <caf/", {"actors", "http", "grpc", "app"}},
+  {"#include <caf/detail/", {"actors/runtime"}},
+  {"caf::detail", {"actors/runtime"}},
+  {"mailbox()", {"actors/runtime"}},
   {"#include <spdlog/", {"logging"}},
   {"#include <boost/asio", {"net", "http", "grpc", "dns", "outbound"}},
   {"#include <boost/beast", {"net", "http"}},
@@ -145,6 +148,10 @@ const std::vector<std::pair<std::string, names>> restricted = {
 /// not need.
 const names shared_with_client = {"net/gzip.hpp", "net/http2", "net/tls/tls_stream.hpp",
                                   "protocol/text", "protocol/time.hpp"};
+
+/// All that `actors/runtime` may include besides itself. None of it is about Nacos.
+const names below_runtime = {"config/thread_name.hpp", "config/visible_text.hpp",
+                             "logging/logs.hpp", "protocol/text", "protocol/time.hpp"};
 
 struct source {
   /// Relative to the repository: `actors/tables/lease.hpp`.
@@ -239,6 +246,17 @@ findings wrong_includes(const source& x) {
 bool is_inside(const std::string& path, const names& places) {
   return std::any_of(places.begin(), places.end(),
                      [&](auto& place) { return path == place || path.starts_with(place + "/"); });
+}
+
+findings ties_of_runtime(const source& x) {
+  findings found;
+  for (auto& include : matches(x.code, "#include \"([^\"]+)\""))
+    if (!is_inside(include[1].str(), {"actors/runtime"})
+        && !is_inside(include[1].str(), below_runtime))
+      found.push_back("may not include " + include.str(1));
+  if (!matches(x.text, "[Nn]acos").empty())
+    found.emplace_back("may not mention Nacos");
+  return found;
 }
 
 /// For files of `outbound/nacos/`, which include the client's headers like those of a library.
@@ -394,6 +412,14 @@ TEST_CASE("folders include only folders below them") {
   CHECK(count(wrong_includes, "actors/push/a.cpp", "#include \"protocol/text/b.hpp\"") == 0);
   CHECK(count(wrong_includes, "actors/push/a.cpp", "#include \"actors/store/b.hpp\"") == 1);
   CHECK(count(wrong_includes, "http/api/a.cpp", "#include \"tests/b.hpp\"") == 1);
+  CHECK(count(wrong_includes, "http/api/a.cpp", "#include \"http/api/naming/b.hpp\"") == 1);
+  CHECK(count(wrong_includes, "actors/store/a.cpp", "#include \"actors/distro/b.hpp\"") == 1);
+}
+
+TEST_CASE("the runtime of actors knows nothing of Nacos") {
+  check_sources(ties_of_runtime, read_sources({"actors/runtime"}));
+  CHECK(count(ties_of_runtime, "actors/runtime/a.hpp", "#include \"protocol/text/b.hpp\"") == 0);
+  CHECK(count(ties_of_runtime, "actors/runtime/a.hpp", "#include \"config/options.hpp\"") == 1);
 }
 
 TEST_CASE("the C++ client shares only code that needs few libraries") {

@@ -1,0 +1,15 @@
+# Compiles the example in actors/runtime/README.md with only that folder. The page's prose becomes comments.
+set(page ${CMAKE_SOURCE_DIR}/actors/runtime/README.md)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${page})
+file(READ ${page} example)
+string(REPLACE "```cpp" "*/" example "${example}")
+string(REPLACE "```" "/*" example "${example}")
+file(CONFIGURE OUTPUT ${generated}/runtime_example.hpp CONTENT "/* @example@ */" @ONLY)
+
+file(GLOB runtime_sources CONFIGURE_DEPENDS ../actors/runtime/*.cpp)
+add_executable(nacre_runtime_example unit/actors/runtime/example.cpp ${runtime_sources})
+target_include_directories(nacre_runtime_example PRIVATE ${generated})
+target_link_libraries(nacre_runtime_example PRIVATE nacre_logging ${CAF_CORE})
+compile_unoptimized(nacre_runtime_example)
+add_test(NAME runtime_example COMMAND nacre_runtime_example)
+set_tests_properties(runtime_example PROPERTIES LABELS "unit;quick_unit" TIMEOUT 60)
