@@ -106,7 +106,8 @@ std::string remedy_for_stopped(const node_context& node, const std::string& memb
   // `nacre store remove` fails for a node that has never joined, or is already removed.
   bool has_no_vote = group && !group->leader.empty() && group->voters.size() == group->voter_count
                      && std::ranges::all_of(group->voters, is_another);
-  return "start it. If it will never return, "
+  return "start it. During a restore, start it without its files store.db*. If it will never "
+         "return, "
          + (has_no_vote
               ? ""
               : "run \"nacre store remove " + member + "\", and only when that has succeeded, ")

@@ -74,7 +74,8 @@ def test_remedy_for_a_lost_node_removes_its_vote_first(site):
 
     def await_remedy(node, steps):
         await_answer(lambda: a.await_problem("member-down", node)["remedy"],
-                     lambda x: x == f"start it. If it will never return, {steps}delete it from the member lists", "remedy")
+                     lambda x: x == "start it. During a restore, start it without its files store.db*. "
+                                    f"If it will never return, {steps}delete it from the member lists", "remedy")
 
     def remove(node):
         await_remedy(node, f'run "nacre store remove {node.address}", and only when that has succeeded, ')

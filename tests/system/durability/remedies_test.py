@@ -181,6 +181,16 @@ def test_separate_cluster_of_two_gives_way_to_one_node(site):
         operator.follow(a, "store-problem", SEPARATE, them=[b, c])
 
 
+def test_other_nodes_are_started_during_a_restore(site):
+    a, b, c = nodes = started(*site.cluster_with_files())
+    with operator_of(site, nodes) as operator:
+        kill(a, b, c)
+        restore_in_place(a)
+        a.start()
+        for node in (b, c):
+            operator.follow(a, "member-down", about=node, way="During a restore")
+
+
 def test_outdated_node_returns_after_a_recovery(site):
     a, b, c = nodes = started(*site.cluster_with_files())
     with operator_of(site, nodes, {"new": "2"}) as operator:

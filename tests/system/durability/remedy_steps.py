@@ -11,6 +11,7 @@ from tests.system.durability.site import FOUNDING_S, await_contents, start
 # Each starts another way through a remedy, as does ", or".
 CONDITIONS = (
     "if they have their data",
+    "During a restore",
     "If their disks are lost",
     "If it will never return",
     "Otherwise",
@@ -120,6 +121,12 @@ class Operator:
           "start the other nodes", "start it")
     def start_them(self):
         start(*self.them)
+
+    @step("start it without its files store.db*")
+    def start_it_without_store(self):
+        for file in self.it.data.glob("store.db*"):
+            file.unlink()
+        self.it.start()
 
     @step("list and start them again",
           "start more than half of the voters, and check that they list and reach each other")
