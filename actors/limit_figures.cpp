@@ -40,6 +40,7 @@ std::vector<limit_figures> limits_of(const node_context& node) {
   auto& configs = node.configs;
   auto& connections = node.connections;
   auto& memory = node.memory.all;
+  auto& queues = *node.work.queues;
   auto drafts = open_drafts(*configs.reviews.get());
   std::vector<limit_figures> all{
     {"bytes of memory", "memory", "nacre.limits.memory-bytes", memory.max(), memory.used(),
@@ -82,6 +83,8 @@ std::vector<limit_figures> limits_of(const node_context& node) {
      n(node.options.connections.connections_max), n(connections.table.size()), std::nullopt,
      n(connections.refused.grpc.total() + connections.refused.grpc_per_address.total())},
     {"UDP targets", "udp_targets", "", 0, n(node.push.targets.size())},
+    {"slow requests in queues", "queues", "", 0, queues.waiting, queues.waiting.peak(),
+     n(queues.refused.total())},
   };
   if (node.sites.settings.get()->follows_services())
     add_foreign_limits(all, node);

@@ -88,7 +88,7 @@ private:
   first_admin first_admin_;
   std::optional<first_start> first_start_;
   member_check members_;
-  request_queues queues_;
+  request_queues queues_{context_->work.queues};
   /// No request waits behind these if the disk hangs.
   work_queue file_writes_{"nacre-files", work_queue::bounds()};
   const api_environment environment_;

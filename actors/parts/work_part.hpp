@@ -1,7 +1,9 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 
+#include "actors/base/queue_load.hpp"
 #include "actors/interfaces.hpp"
 #include "actors/runtime/cell.hpp"
 #include "actors/tables/actor_loads.hpp"
@@ -27,6 +29,8 @@ struct work_part {
   std::function<bool()> was_paused = [] { return false; };
 
   actor_loads loads;
+  /// Of all queues for slow requests.
+  const std::shared_ptr<queue_load> queues = std::make_shared<queue_load>();
 
   /// Empty while the node has no HTTP API.
   cell<answer_read> reads_for_nodes;

@@ -4,9 +4,9 @@
 
 namespace nacre {
 
-request_queues::request_queues() {
-  auto add = [this](queue_kind kind, const char* name, work_queue::bounds x) {
-    queues_.try_emplace(kind, name, x);
+request_queues::request_queues(const std::shared_ptr<queue_load>& load) {
+  auto add = [&](queue_kind kind, const char* name, work_queue::bounds x) {
+    queues_.try_emplace(kind, name, x, load);
   };
   // All clients behind a proxy may query at the same moment.
   constexpr std::size_t crowd = 40'000;

@@ -7,14 +7,13 @@
 #include <mutex>
 #include <utility>
 
-#include "actors/base/refusal_counter.hpp"
 #include "actors/runtime/batch_threads.hpp"
 #include "config/thread_name.hpp"
 
 namespace nacre {
 
 struct work_queue::state : std::enable_shared_from_this<state> {
-  explicit state(bounds x) : limits(x) {}
+  state(bounds x, std::shared_ptr<queue_load> shared) : limits(x), load(std::move(shared)) {}
 
   void run(const char* name) {
     name_thread(name);
@@ -38,6 +37,7 @@ struct work_queue::state : std::enable_shared_from_this<state> {
     auto job = std::move(own->second.front());
     own->second.pop_front();
     --waiting_count;
+    load->waiting += -1;
     if (own->second.empty())
       waiting.erase(own);
     else
@@ -58,8 +58,8 @@ struct work_queue::state : std::enable_shared_from_this<state> {
   }
 
   const bounds limits;
+  const std::shared_ptr<queue_load> load;
   std::uint64_t last_slot = 0;
-  refusal_counter refused;
   /// Guards the members below.
   std::mutex lock;
   std::condition_variable changed;
@@ -72,8 +72,8 @@ struct work_queue::state : std::enable_shared_from_this<state> {
   bool stopped = false;
 };
 
-work_queue::work_queue(const char* name, bounds limits)
-  : state_(std::make_shared<state>(limits)), thread_(&state::run, state_, name) {}
+work_queue::work_queue(const char* name, bounds limits, std::shared_ptr<queue_load> load)
+  : state_(std::make_shared<state>(limits, std::move(load))), thread_(&state::run, state_, name) {}
 
 outcome work_queue::post(const std::string& address, queued_job job) {
   auto& x = *state_;
@@ -83,7 +83,8 @@ outcome work_queue::post(const std::string& address, queued_job job) {
   auto own = x.waiting.find(address);
   if (x.waiting_count == x.limits.waiting_max
       || (own != x.waiting.end() && own->second.size() == x.limits.waiting_max / 4)) {
-    x.refused.add(steady_now(), "too many slow requests are waiting, the latest from " + address);
+    x.load->refused.add(steady_now(),
+                        "too many slow requests are waiting, the latest from " + address);
     return {ec::unavailable, "too many slow requests are waiting, try again later"};
   }
   if (own == x.waiting.end()) {
@@ -92,6 +93,7 @@ outcome work_queue::post(const std::string& address, queued_job job) {
   }
   own->second.push_back(std::move(job));
   ++x.waiting_count;
+  x.load->waiting += 1;
   x.changed.notify_one();
   return {};
 }

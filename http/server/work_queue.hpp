@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "actors/api_environment.hpp"
+#include "actors/base/queue_load.hpp"
 
 namespace nacre {
 
@@ -23,7 +24,8 @@ public:
   };
 
   /// @param name of its thread
-  work_queue(const char* name, bounds limits);
+  work_queue(const char* name, bounds limits,
+             std::shared_ptr<queue_load> load = std::make_shared<queue_load>());
   ~work_queue() { stop(); }
 
   /// @returns `ec::unavailable` after `stop`, or if too many jobs are waiting, in total or from

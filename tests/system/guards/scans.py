@@ -85,16 +85,21 @@ def test_the_status_stays_healthy_while_a_guest_asks_on_many_connections(site):
     node = healthy_cluster(site)[0]
     token = node.add_user("guest")
     connections = [site.closing(STATUS.begin(node.port, token, STRANGER)) for _ in range(300)]
-    verdicts = []
+    verdicts, refused = [], 0
     for _ in range(10):
         answers = [answer_on(x) for x in connections]
         check({x for x, _ in answers} <= {200, 503}, f"the guest gets {set(map(verdict_of, answers))}")
+        refused += sum(x == 503 for x, _ in answers)
         with paused(node):  # so that all requests arrive together
             for sock in connections:
                 sock.sendall(STATUS.head(token))
             own = site.closing(STATUS.begin(node.port, node.token))
         verdicts.append(verdict_of(answer_on(own)))
     check_equal(verdicts, ["healthy"] * 10, "the checks of the administrator")
+    refused += sum(answer_on(x)[0] == 503 for x in connections)
+    limits = json.loads(Request("GET", "/nacre/admin/limits").send(node.port, node.token)[1])["limits"]
+    queues = next(x for x in limits if x["name"] == "slow requests in queues")
+    check(queues["refused"] == refused and queues["peak"] > 0, f"after {refused} refusals, the limits have {queues}")
 
 
 def test_fifty_monitors_at_once_see_a_healthy_status(site):

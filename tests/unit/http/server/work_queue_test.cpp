@@ -27,7 +27,8 @@ TEST_CASE("jobs of different addresses take turns") {
 TEST_CASE("one address can't fill the queue") {
   std::promise<void> begun, may_end, last;
   auto end = may_end.get_future();
-  work_queue queue("queue", {.waiting_max = 100});
+  auto load = std::make_shared<queue_load>();
+  work_queue queue("queue", {.waiting_max = 100}, load);
   queue.post("a", [&](auto&) {
     begun.set_value();
     end.wait();
@@ -39,11 +40,14 @@ TEST_CASE("one address can't fill the queue") {
   for (int i = 0; i < 75; ++i)
     CHECK(queue.post(i < 25 ? "b" : i < 50 ? "c" : "d", [](auto&) {}).ok());
   CHECK_FALSE(queue.post("e", [](auto&) {}).ok()); // 100 in total
+  CHECK(load->waiting == 100);
+  CHECK(load->refused.total() == 2);
   may_end.set_value();
   auto posts_last = [&] { return queue.post("e", [&](auto&) { last.set_value(); }).ok(); };
   while (!posts_last())
     std::this_thread::yield();
   last.get_future().wait();
+  CHECK(load->waiting == 0);
   CHECK(queue.post("a", [](auto&) {}).ok());
   queue.stop();
   CHECK_FALSE(queue.post("a", [](auto&) {}).ok());
