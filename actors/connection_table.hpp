@@ -59,6 +59,7 @@ struct connection_info {
   metadata_map labels;
   /// Wall clock.
   wall_time connected_at{};
+  bool uses_tls = false;
 };
 
 /// The publications and subscriptions of a connection. Used only by its actor. If the actor fails,

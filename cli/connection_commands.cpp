@@ -119,6 +119,8 @@ struct application {
   std::int64_t clients = 0;
   std::int64_t silent = 0;
   std::set<std::string> addresses;
+  /// Nothing if a node of an earlier release has some of the clients.
+  std::optional<std::int64_t> without_tls = 0;
 };
 
 std::string some_of(const std::set<std::string>& addresses) {
@@ -136,6 +138,10 @@ void list_applications(call& c) {
       auto& same = all[{cell(x["app"]), cell(x["version"])}];
       same.clients += integer(x["clients"]);
       same.silent += integer(x["silent"]);
+      if (same.without_tls && x["withoutTls"])
+        *same.without_tls += integer(x["withoutTls"]);
+      else
+        same.without_tls.reset();
       for (auto& ip : x["ips"].elements())
         same.addresses.insert(cell(ip));
     }
@@ -143,12 +149,17 @@ void list_applications(call& c) {
   std::vector<row> sorted(all.begin(), all.end());
   std::stable_sort(sorted.begin(), sorted.end(),
                    [](auto& a, auto& b) { return a.second.clients > b.second.clients; });
-  text_table rows({"APPLICATION", "SDK", "CLIENTS", "SILENT", "ADDRESSES"});
+  text_table rows({"APPLICATION", "SDK", "CLIENTS", "SILENT", "ADDRESSES", "WITHOUT TLS"});
   for (auto& [name, x] : sorted)
     rows.add({name.first, name.second, std::to_string(x.clients), std::to_string(x.silent),
-              some_of(x.addresses)});
+              some_of(x.addresses), x.without_tls ? std::to_string(*x.without_tls) : "?"});
   c.show(json, rows);
   report_missing_nodes(c, nodes);
+}
+
+/// A node of an earlier release doesn't report it.
+std::string tls_text(std::optional<bool> uses_tls) {
+  return !uses_tls ? "?" : *uses_tls ? "yes" : "no";
 }
 
 void list_connections(call& c) {
@@ -165,10 +176,10 @@ void list_connections(call& c) {
                 x["takesClients"].boolean().value_or(false) ? "yes" : "no"});
     return c.show(json, rows);
   }
-  text_table rows({"ID", "CLIENT", "APPLICATION", "SDK", "CONNECTED"});
+  text_table rows({"ID", "CLIENT", "APPLICATION", "SDK", "CONNECTED", "TLS"});
   for (auto& x : answer.root()["connections"].elements())
     rows.add({cell(x["id"]), cell(x["ip"]), cell(x["app"]), cell(x["version"]),
-              time_text(integer(x["connectedAt"]))});
+              time_text(integer(x["connectedAt"])), tls_text(x["tls"].boolean())});
   c.show(json, rows);
   warn_of_rows_left_out(rows.size(), answer.root()["found"]);
 }

@@ -227,6 +227,9 @@ connection_ptr client_channel::open_connection_of(const setup_request& setup,
   info.labels = shortened_labels(setup.labels);
   info.app = label(info.labels, "AppName");
   info.connected_at = env.api.context->clock.wall();
+  // In compatibility mode, the first bytes decide it, which arrive after the constructor.
+  if (auto socket = connection_.lock())
+    info.uses_tls = socket->uses_tls();
   auto opened = std::make_shared<nacre::connection>(std::move(info), shared_from_this(),
                                                     env.api.context->clock.steady());
   auto admission = open_connection(*env.system, env.api.context, opened);

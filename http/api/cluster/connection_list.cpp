@@ -63,6 +63,7 @@ outcome report(const connection_page& page, steady_time now) {
       .field("ip", x.info.client_ip)
       .field("app", x.info.app)
       .field("version", x.info.client_version)
+      .field("tls", x.info.uses_tls)
       .field("connectedAt", to_ms(x.info.connected_at))
       .field("silentMs", to_ms(now - x.active.load()));
     if (!page.services.empty())
@@ -102,6 +103,7 @@ std::optional<reply> answer_with_services(const http_call& c, connection_page pa
 /// The clients with the same application and version.
 struct client_group {
   std::size_t clients = 0;
+  std::size_t without_tls = 0;
   std::size_t silent = 0;
   std::set<std::string_view> ips;
 };
@@ -119,6 +121,7 @@ largest_groups(const std::vector<connection_ptr>& all, steady_time now) {
   for (auto& x : all) {
     auto& group = groups[{x->info.app, x->info.client_version}];
     ++group.clients;
+    group.without_tls += x->info.uses_tls ? 0 : 1;
     group.silent += now - x->active.load() > silent_after ? 1 : 0;
     if (group.ips.size() < ips_max)
       group.ips.insert(x->info.client_ip);
@@ -165,6 +168,7 @@ std::optional<reply> show_connection_groups(http_call& c) {
       .field("app", name.first)
       .field("version", name.second)
       .field("clients", x.clients)
+      .field("withoutTls", x.without_tls)
       .field("silent", x.silent)
       .key("ips")
       .begin_array();

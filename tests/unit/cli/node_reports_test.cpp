@@ -172,8 +172,31 @@ TEST_CASE("clients are added up over all nodes by application and version") {
      R"({"app":"shop","version":"v2","clients":2,"silent":0,"ips":["10.0.0.3","10.0.0.4"]}]}}]})"}});
   auto lines = lines_of(run_command(node, {"connections", "--apps"}).output);
   REQUIRE(lines.size() == 3);
-  CHECK(lines[1] == "shop v2 5 1 10.0.0.1, 10.0.0.2, 10.0.0.3, …");
-  CHECK(lines[2] == "cart v2 4 0 10.0.0.9");
+  CHECK(lines[1] == "shop v2 5 1 10.0.0.1, 10.0.0.2, 10.0.0.3, … ?");
+  CHECK(lines[2] == "cart v2 4 0 10.0.0.9 ?");
+}
+
+TEST_CASE("clients without TLS are counted only if all their nodes report it") {
+  mock_node node(fixed_answers{
+    {"/nacre/admin/connections/groups",
+     R"({"nodes":[{"node":"a:1","status":200,"answer":{"groups":[)"
+     R"({"app":"shop","version":"v2","clients":3,"withoutTls":1,"silent":0,"ips":["a"]},)"
+     R"({"app":"cart","version":"v2","clients":1,"withoutTls":0,"silent":0,"ips":["a"]}]}},)"
+     R"({"node":"b:1","status":200,"answer":{"groups":[)"
+     R"({"app":"shop","version":"v2","clients":2,"withoutTls":2,"silent":0,"ips":["a"]}]}},)"
+     R"({"node":"c:1","status":200,"answer":{"groups":[)"
+     R"({"app":"cart","version":"v2","clients":1,"silent":0,"ips":["a"]}]}}]})"},
+    {"/nacre/admin/connections",
+     R"({"connections":[{"id":"1","tls":true},{"id":"2","tls":false},{"id":"3"}],"found":3})"}});
+  auto lines = lines_of(run_command(node, {"connections", "--apps"}).output);
+  REQUIRE(lines.size() == 3);
+  CHECK(lines[1] == "shop v2 5 0 a 3");
+  CHECK(lines[2] == "cart v2 2 0 a ?");
+  lines = lines_of(run_command(node, {"connections"}).output);
+  REQUIRE(lines.size() == 4);
+  CHECK(lines[1].ends_with(" yes"));
+  CHECK(lines[2].ends_with(" no"));
+  CHECK(lines[3].ends_with(" ?"));
 }
 
 TEST_CASE("diff without a service lists the services that differ between nodes") {

@@ -31,6 +31,7 @@ struct connected_node : http_node {
     info.client_ip = info.remote_ip = ip;
     info.app = app;
     info.client_version = "v2";
+    info.uses_tls = ip == "10.0.0.2";
     auto x = std::make_shared<connection>(std::move(info), std::make_shared<deaf_link>(), now());
     REQUIRE(open_connection(sys, context, x) == connection_table::admission::admitted);
     settle();
@@ -68,6 +69,8 @@ TEST_CASE("connections of one address are listed with what they publish and subs
   auto all = node.done(http_method::get, path);
   CHECK(all.ends_with(R"("found":2})"));
   CHECK(all.find("publishes") == all.npos);
+  CHECK(all.find(R"("app":"shop","version":"v2","tls":false)") != all.npos);
+  CHECK(all.find(R"("app":"cart","version":"v2","tls":true)") != all.npos);
 }
 
 TEST_CASE("clients are grouped by application, with those that have been silent for too long") {
@@ -81,10 +84,12 @@ TEST_CASE("clients are grouped by application, with those that have been silent 
   CHECK(groups().find(R"("silent":0,"ips":["10.0.0.1","10.0.0.2"])") != std::string::npos);
   other->active = alone->active = node.now();
   node.advance(1s);
-  CHECK(groups()
-        == R"({"clients":3,"groups":[{"app":"shop","version":"v2","clients":2,"silent":1,)"
-           R"("ips":["10.0.0.1","10.0.0.2"]},{"app":"cart","version":"v2","clients":1,"silent":0,)"
-           R"("ips":["10.0.0.3"]}],"found":2})");
+  CHECK(
+    groups()
+    == R"({"clients":3,"groups":[{"app":"shop","version":"v2","clients":2,"withoutTls":1,"silent":1,)"
+       R"("ips":["10.0.0.1","10.0.0.2"]},{"app":"cart","version":"v2","clients":1,)"
+       R"("withoutTls":1,"silent":0,)"
+       R"("ips":["10.0.0.3"]}],"found":2})");
 }
 
 TEST_CASE("an answer has at most 200 groups of clients, and 12 addresses of each") {
