@@ -62,6 +62,9 @@ void check_one_config(call& c) {
     line = report.problems.size() == 0 ? "valid: the published content of " + printable(c["CONFIG"])
                                        : line + " (in the published content)";
   c.show(report.json, line + '\n');
+  // Reading it would take the input of a surrounding loop, or wait for an inherited pipe.
+  if (!c.has("FILE") && has_unread_input())
+    std::cerr << "warning: the standard input was ignored. To check it, pass - as the file\n";
 }
 
 void check_all_configs(call& c) {

@@ -5,6 +5,7 @@
 #include <iostream>
 #include <iterator>
 
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "cli/failure.hpp"
@@ -24,6 +25,11 @@ std::string read_content(const std::string& file) {
   if (!in)
     throw failure(printable(file) + " can't be read");
   return text;
+}
+
+bool has_unread_input() {
+  int bytes = 0;
+  return isatty(STDIN_FILENO) == 0 && ioctl(STDIN_FILENO, FIONREAD, &bytes) == 0 && bytes > 0;
 }
 
 } // namespace nacre::cli

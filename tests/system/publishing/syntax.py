@@ -183,7 +183,11 @@ def test_commands_warn_refuse_and_check(site):
 
     check(MISTAKE in run(0, "publish", "app.yaml", "broken", "--force").errors, "no warning with --force")
     check("in the published content" in run(10, "check", "app.yaml").output, "it says what is broken")
-    check_equal(run(0, "check", "good.yaml", text=BROKEN).output, "valid: the published content of good.yaml\n", "output")
+    piped = run(0, "check", "good.yaml", text=BROKEN)
+    check_equal(piped.output, "valid: the published content of good.yaml\n", "output")
+    check("input was ignored. To check it, pass -" in piped.errors, piped.errors)
+    check_equal(run(10, "check", "good.yaml", "-", text=BROKEN).errors, "", "warnings with the argument")
+    check_equal(run(0, "check", "good.yaml").errors, "", "warnings with an empty input")
     found = [x for x in run(10, "check").output.splitlines() if "line 3" in x]
     check(len(found) == 1 and "app.yaml" in found[0], f"broken configurations: {found}")
 
