@@ -71,10 +71,10 @@ TEST_CASE("in compatibility mode, a port with TLS also serves clients without TL
     return std::ranges::count(node.context->connections.table.all(), uses_tls,
                               [](auto& x) { return x->info.uses_tls; });
   };
-  CHECK(connections(true) == 1);
+  CHECK(node.eventually([&] { return connections(true) == 1; }));
   sdk_client plain(node.address());
   check_served(plain);
-  CHECK(connections(false) == 1);
+  CHECK(node.eventually([&] { return connections(false) == 1; }));
 }
 
 TEST_CASE("new connections use the TLS files that have replaced others") {
