@@ -28,7 +28,7 @@ std::string key_of_route(std::string route) {
 std::string short_list(const std::vector<parameter>& parameters) {
   std::string names;
   for (auto& x : parameters)
-    if ((*x.schema)["in"].text() != "path")
+    if ((*x.schema)["in"].text() != "path" && (*x.schema)["hidden"].text() != "true")
       names += (names.empty() ? "" : ", ") + x.name;
   return names;
 }
@@ -65,7 +65,6 @@ void descriptions::add_operations(const tree& file) {
     x.fields = &fields;
     add_parameters(x.parameters, fields["parameters"], file);
     x.listed = fields["listedAs"] ? fields["listedAs"].text() : short_list(x.parameters);
-    add_parameters(x.parameters, fields["unlisted"], file);
     for (auto& route : fields["routes"].children()) {
       auto& name = route.key();
       x.id = route.text();

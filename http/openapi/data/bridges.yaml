@@ -38,8 +38,7 @@ operations:
     parameters: [name!]
   - routes:
       POST /nacre/admin/bridges/check: checkBridge
-    parameters: [settings]
-    unlisted: [removalsId.unused]
+    parameters: [settings, removalsId.unused]
   - routes:
       POST /nacre/admin/bridges/removals: acceptBridgeRemovals
     parameters: [name!, configurations, node]
@@ -48,19 +47,16 @@ operations:
     parameters: [name!, namespaceId, groupName, dataId!, outdated!]
   - routes:
       GET /nacre/admin/bridges/clients: listBridgeClients
-    parameters: [name!]
-    unlisted: [removalsId.unused]
+    parameters: [name!, removalsId.unused]
   - routes:
       POST /nacre/admin/bridges/users: copyBridgeUsers
     parameters: [name!, username.admin, password, dryRun, removalsId]
   - routes:
       POST /nacre/admin/bridges/ai: copyBridgeAiResources
-    parameters: [name!, username.admin, password]
-    unlisted: [removalsId.unused]
+    parameters: [name!, username.admin, password, removalsId.unused]
   - routes:
       POST /nacre/admin/bridges/instances: takeOverBridgeInstances
-    parameters: [name!, complete, node]
-    unlisted: [removalsId.unused]
+    parameters: [name!, complete, node, removalsId.unused]
   - routes:
       POST /nacre/admin/bridges/comparison: compareBridgeSides
     parameters: [name!, node]

@@ -123,7 +123,7 @@ operations:
   - routes:
       POST /nacre/admin/configs/restore: restoreConfig
       POST /nacre/admin/configs/rollback: rollBackConfig
-    parameters: [dataId!, group!, namespaceId.config, nid!, message.config]
-    unlisted: [groupName.forGroup, tenant.forNamespaceId, configAuthor, casMd5.configHeader, betaIps]
+    parameters: [dataId!, group!, namespaceId.config, nid!, message.config, groupName.forGroup, tenant.forNamespaceId,
+                 configAuthor, casMd5.configHeader, betaIps]
     returns: {type: boolean}
     example: true

@@ -45,8 +45,7 @@ operations:
 
   - routes:
       GET /nacre/admin/configs: listConfigListeners
-    parameters: [key!, groupName, namespaceId]
-    unlisted: [tenant.noConfig, dataId.noConfig, group.noConfig]
+    parameters: [key!, groupName, namespaceId, tenant.noConfig, dataId.noConfig, group.noConfig]
 
   - routes:
       GET /v1/cs/listener: listListenedConfigsV1

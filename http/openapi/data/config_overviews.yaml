@@ -79,15 +79,12 @@ schemas:
 operations:
   - routes:
       GET /nacre/admin/configs/list: listConfigs
-    parameters: [namespaceId.config, filters, sort, offset, limit]
-    unlisted: [tenant.forNamespaceId, group.noConfig]
+    parameters: [namespaceId.config, filters, sort, offset, limit, tenant.forNamespaceId, group.noConfig]
     returns: {$ref: ConfigOverviewList}
 
   - routes:
       GET /nacre/admin/configs/export: exportConfigs
-    parameters: [namespaceId.config, ids.configExport, filters]
-    unlisted: [tenant.forNamespaceId, group.noConfig]
-    listedAs: namespaceId, ids, and the filters of the list
+    parameters: [namespaceId.config, ids.configExport, filters, tenant.forNamespaceId, group.noConfig]
     responses:
       "200":
         description: A ZIP archive.
@@ -97,8 +94,7 @@ operations:
 
   - routes:
       GET /nacre/admin/configs/listening: countConfigListeners
-    parameters: [namespaceId.config, config]
-    unlisted: [tenant.forNamespaceId, configNamesIgnored]
+    parameters: [namespaceId.config, config, tenant.forNamespaceId, configNamesIgnored]
 
   - routes:
       GET /nacre/admin/configs/listened: listListenedConfigs
@@ -110,6 +106,5 @@ operations:
 
   - routes:
       POST /nacre/admin/configs/check: checkConfig
-    parameters: [configKeyAdmin, type.config, content]
-    unlisted: [configAliases, configDetails, configAuthor, casMd5]
+    parameters: [configKeyAdmin, type.config, content, configAliases, configDetails, configAuthor, casMd5]
     returns: {$ref: SyntaxCheck}

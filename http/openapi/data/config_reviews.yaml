@@ -50,14 +50,13 @@ operations:
 
   - routes:
       GET /nacre/admin/drafts: listDrafts
-    parameters: [state, configScope]
-    unlisted: [group.forGroupName, tenant.noConfig]
+    parameters: [state, configScope, group.forGroupName, tenant.noConfig]
 
   - routes:
       POST /nacre/admin/drafts: submitDraft
     parameters: [configKeyAdmin, action, content, message.config, publishAt, publishIn, type.config, betaIps,
-                 tag.configWrite, grayName, casMd5.config, force.config]
-    unlisted: [configDetails, configAliases, beta, grayRuleExp.refused, grayMatchRuleExp.refused]
+                 tag.configWrite, grayName, casMd5.config, force.config, configDetails, configAliases, beta,
+                 grayRuleExp.refused, grayMatchRuleExp.refused]
     returns: {type: object}
 
   - routes:

@@ -20,30 +20,26 @@ schemas:
 operations:
   - routes:
       GET /nacre/admin/rollouts: listRollouts
-    parameters: [configScope]
-    unlisted: [group.forGroupName, tenant.noConfig]
+    parameters: [configScope, group.forGroupName, tenant.noConfig]
 
   - routes:
       POST /nacre/admin/rollouts: startRollout
-    parameters: [configKeyAdmin, content.config!, message.config, type.config, casMd5.config, force.config]
-    unlisted: [configDetails, configAliases, configAuthor, betaIps, tag, grayName, grayRuleExp.refused,
-               grayMatchRuleExp.refused]
+    parameters: [configKeyAdmin, content.config!, message.config, type.config, casMd5.config, force.config,
+                 configDetails, configAliases, configAuthor, betaIps, tag, grayName, grayRuleExp.refused,
+                 grayMatchRuleExp.refused]
     returns: {$ref: RolloutId}
 
   - routes:
       POST /nacre/admin/rollouts/widen: widenRollout
-    parameters: [configKeyAdmin, id!, addresses!]
-    unlisted: [configAliases, configAuthor]
+    parameters: [configKeyAdmin, id!, addresses!, configAliases, configAuthor]
     returns: {$ref: RolloutId}
 
   - routes:
       POST /nacre/admin/rollouts/finish: finishRollout
-    parameters: [configKeyAdmin, id!]
-    unlisted: [configAliases, configAuthor]
+    parameters: [configKeyAdmin, id!, configAliases, configAuthor]
     returns: {$ref: RolloutId}
 
   - routes:
       POST /nacre/admin/rollouts/stop: stopRollout
-    parameters: [configKeyAdmin, id!, reason]
-    unlisted: [configAliases, configAuthor]
+    parameters: [configKeyAdmin, id!, reason, configAliases, configAuthor]
     returns: {$ref: RolloutId}

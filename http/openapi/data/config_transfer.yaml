@@ -91,8 +91,8 @@ operations:
   - routes:
       POST /nacre/admin/import: importData
     description: Only administrators can upload an SQL file. The command `nacre import` sends JSON.
-    parameters: [preview.configs, overwrite, digest.configs]
-    unlisted: [namespaceId.audited, tenant.audited, namespace.audited, policy.audited]
+    parameters: [preview.configs, overwrite, digest.configs, namespaceId.audited, tenant.audited, namespace.audited,
+                 policy.audited]
     body:
       # With JSON first, the generated Java client doesn't compile.
       multipart/form-data:

@@ -58,6 +58,5 @@ operations:
     returns: {type: object}
   - routes:
       GET /nacre/admin/health: listHealthChecks
-    parameters: [service.only, dead_for, offset, limit]
-    unlisted: [groupName, namespaceId.scope]
+    parameters: [service.only, dead_for, offset, limit, groupName, namespaceId.scope]
     returns: {$ref: HealthCheckList}

@@ -93,29 +93,22 @@ schemas:
 operations:
   - routes:
       GET /nacre/admin/overrides: listOverrides
-    parameters: [service.only, offset, limit]
-    unlisted: [groupName, namespaceId.scope]
+    parameters: [service.only, offset, limit, groupName, namespaceId.scope]
     returns: {$ref: OverrideList}
   - routes:
       PUT /nacre/admin/overrides: setOverrides
     description: Needs at least one of `enabled`, `weight` and `metadata`.
-    parameters: [target, enabled, weight, metadata, reason, for, preview]
-    unlisted: [groupName.scope, until]
-    listedAs: service or everywhere, namespaceId, instance, cluster, enabled, weight, metadata, reason, for, preview
+    parameters: [target, enabled, weight, metadata, reason, for, preview, groupName.scope, until]
     returns: {$ref: OverrideReport}
   - routes:
       DELETE /nacre/admin/overrides: removeOverrides
-    parameters: [target, preview]
-    unlisted: [groupName.scope]
-    listedAs: service or everywhere, namespaceId, instance, cluster, preview
+    parameters: [target, preview, groupName.scope]
     returns: {$ref: OverrideReport}
   - routes:
       POST /nacre/admin/overrides/undo: undoOverrides
     description: >-
       The parameters are those of the change. The body has the entries of its `undo` lists, each with its service.
-    parameters: [service.changed, everywhere, namespaceId.scope, preview]
-    unlisted: [groupName.scope]
-    listedAs: service or everywhere, namespaceId, preview
+    parameters: [service.changed, everywhere, namespaceId.scope, preview, groupName.scope]
     body:
       application/json:
         schema: {type: array, maxItems: 5000, items: {$ref: OverrideUndo}}
