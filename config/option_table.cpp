@@ -362,7 +362,8 @@ std::vector<option_row> node_rows() {
           .variables = {"NACOS_SERVER_IP"},
           .flag = "--server-ip",
           .help = "Address of this node for clients and other nodes. If not set, the first IPv4 "
-                  "address of an interface that is up and not loopback."},
+                  "address of an interface that is up and not loopback, or without IPv4, the first "
+                  "IPv6 address."},
          at(&options::server_ip), "an IP address or a host name", if_true([](std::string_view x) {
            return x.size() <= 253 && consists_of(x, {letters, digits, ".:-_[]%"});
          })),
