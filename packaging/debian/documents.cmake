@@ -27,5 +27,6 @@ file(WRITE ${ours}/changelog "${CPACK_PACKAGE_NAME} (${CPACK_PACKAGE_VERSION}) u
 
  -- ${CPACK_PACKAGE_CONTACT}  ${date}
 ")
-configure_file(${CMAKE_CURRENT_LIST_DIR}/../../CHANGELOG.md ${ours}/NEWS COPYONLY)
+execute_process(COMMAND cat CHANGELOG.md docs/earlier-changes.md WORKING_DIRECTORY ${CMAKE_CURRENT_LIST_DIR}/../..
+                OUTPUT_FILE ${ours}/NEWS COMMAND_ERROR_IS_FATAL ANY)
 execute_process(COMMAND gzip -9n ${ours}/changelog ${ours}/NEWS COMMAND_ERROR_IS_FATAL ANY)

@@ -169,7 +169,8 @@ def check_documents_of_deb(package, files):
         check(terms not in licences, f"the copyright file has the full text of a common licence: {terms}")
     check_equal(execute("dpkg-parsechangelog", "-l", folder / "changelog.gz", "-S", "Version").strip(), version,
                 "the version in the changelog")
-    check(gzip.decompress((folder / "NEWS.gz").read_bytes()).startswith(b"# Changelog"), "the release notes")
+    notes = gzip.decompress((folder / "NEWS.gz").read_bytes())
+    check(notes.startswith(b"# Changelog") and b"\n## 0.1.0\n" in notes, "the notes of all releases")
 
 
 def check_life_of_deb(machine, name, first, second):
