@@ -1,6 +1,6 @@
 /** The actors of a node, and their messages. */
 import assert from "node:assert/strict";
-import { addTrouble } from "./inspector-answers.mjs";
+import { addLongNames, addTrouble } from "./inspector-answers.mjs";
 import { becomes, button, open, plan, test } from "./kit.mjs";
 import { strange, strangeService } from "./sample.mjs";
 
@@ -21,6 +21,45 @@ test("actors: those in trouble come first, with the reason and without numbers",
   await open(page, "actors?tab=list&kind=store-writer", "table");
   assert.match(await rows(page).innerText(), /–\s+–\s+Stuck on/);
 });
+
+/** The texts in the tree that don't fit into their element. */
+const cutOff = page =>
+  page
+    .locator(".actors :is(button, span)")
+    .evaluateAll(all =>
+      all
+        .filter(x => x.scrollWidth > x.clientWidth + 1 || x.scrollHeight > x.clientHeight + 1)
+        .map(x => x.textContent),
+    );
+
+for (const language of ["en-GB", "zh-CN"])
+  test(
+    `actors: the first screen has connections and services with whole names, ${language}`,
+    async page => {
+      const names = [
+        `providers:com.example.mall.${"WarehouseStock".repeat(8)}:1.0.0:gray`,
+        "订单中心华东区域库存预占与释放服务".repeat(3),
+      ];
+      await addLongNames(page, names);
+      await open(page, "actors", ".actors");
+      const firstBelow = kind =>
+        page.locator(`.actors button:has-text("${kind}") + ul button`).first();
+      for (const width of [1366, 960, 390]) {
+        await page.setViewportSize({ width, height: 768 });
+        for (const kind of ["connection-registry", "service-registry"]) {
+          const { y, height } = await firstBelow(kind).boundingBox();
+          assert.ok(y + height <= 768, `${kind} at ${width} pixels: ${y + height}`);
+        }
+        assert.deepEqual(await cutOff(page), []);
+        assert.ok(await page.evaluate("document.body.scrollWidth <= innerWidth"));
+      }
+      await page.locator(".actors").getByText(names[1]).first().waitFor();
+      // The tree leaves out the namespace, the group and the package.
+      await page.locator(".actors button", { hasText: "WarehouseStock" }).first().press("Enter");
+      await page.locator(".actor .facts").getByText(`public@@DEFAULT_GROUP@@${names[0]}`).waitFor();
+    },
+    { language },
+  );
 
 test("actors: a service is found by name, with its details", async page => {
   await open(page, "actors", ".actors");

@@ -26,6 +26,20 @@ export function addTrouble(page, thrown = strange) {
   });
 }
 
+/** Services get these names in turn. No actor has a backlog, whose notice would move the tree. */
+export function addLongNames(page, names) {
+  const keys = new Map();
+  return rewrite(page, "admin/actors", answer => {
+    for (const x of answer.actors ?? [answer]) {
+      x.mailboxLength = 0;
+      if (x.kind !== "service") continue;
+      if (!keys.has(x.id))
+        keys.set(x.id, `public@@DEFAULT_GROUP@@${names[keys.size % names.length]}`);
+      x.key = keys.get(x.id);
+    }
+  });
+}
+
 /** A sync to the first node is lost and repaired, and the third node is silent. */
 export function addRepair(page, [first, second, third] = plan.nodes) {
   const steps = [

@@ -4,7 +4,7 @@ import { toService } from "../../frame/place";
 import { ButtonLink, When } from "../../parts/basics";
 import { Refused } from "../../parts/waiting";
 import { duration, number, sentence, t } from "../../words/language";
-import { activityOf, hasBacklog, isInTrouble, titleOf, type Actor } from "./actor";
+import { activityOf, hasBacklog, isInTrouble, shortName, titleOf, type Actor } from "./actor";
 import { RestartButton } from "./actor-restart";
 
 const entriesMax = 30;
@@ -34,6 +34,12 @@ const Facts = ({ of: x }: { of: Actor }) => (
   <dl class="facts">
     <dt>ID</dt>
     <dd>{x.id}</dd>
+    {shortName(x.key) !== x.key && (
+      <>
+        <dt>{t("Full name")}</dt>
+        <dd>{x.key}</dd>
+      </>
+    )}
     <dt>{t("Activity")}</dt>
     <dd class={isInTrouble(x) ? "fails strong" : undefined}>{activityOf(x) || "–"}</dd>
     {!isInTrouble(x) && (

@@ -50,7 +50,7 @@ export function Filters({
   }, [settled]);
   const label = tab === "list" ? t("Search actors") : t("Search messages");
   return (
-    <div class="row filters">
+    <div class="row filters actor-filters">
       <input
         class="field"
         type="search"

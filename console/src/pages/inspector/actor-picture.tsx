@@ -20,10 +20,21 @@ function signOf({ actor: x, rate: perSecond }: Part): [string, string] {
   return ["", perSecond === undefined ? "" : `${rate(perSecond)}/s`];
 }
 
+/**
+ * The branches that users look for, at the top. Connections are first because their names are short:
+ * long names of services would push them off the screen.
+ */
+const leading = ["connection-registry", "service-registry"];
+
+/** The parent of a group already shows the kind. */
+function labelOf(x: Part): string {
+  if (!x.actor) return sentence("{0} more: {1}", number(x.count), x.kind);
+  return x.isInGroup && x.name ? x.name : `${x.kind} ${x.name}`;
+}
+
 /** An actor, and at its right the actors below it. */
 function Block({ part: x, chosen, choose }: Props) {
   const [kind, text] = signOf(x);
-  const activity = x.actor && activityOf(x.actor);
   return (
     <li>
       <button
@@ -33,9 +44,7 @@ function Block({ part: x, chosen, choose }: Props) {
         aria-pressed={x.actor && x.actor.id === chosen.id}
         onClick={() => choose(x)}
       >
-        <span class="name">
-          {x.actor ? `${x.kind} ${x.name}` : sentence("{0} more: {1}", number(x.count), x.kind)}
-        </span>
+        <span class="long-name">{labelOf(x)}</span>
         <span class="rate">{text}</span>
       </button>
       {x.children.length > 0 ? (
@@ -45,9 +54,7 @@ function Block({ part: x, chosen, choose }: Props) {
           ))}
         </ul>
       ) : (
-        <span class="doing" title={activity}>
-          {activity}
-        </span>
+        !x.isInGroup && <span class="doing long-name">{x.actor && activityOf(x.actor)}</span>
       )}
     </li>
   );
@@ -57,10 +64,14 @@ function Block({ part: x, chosen, choose }: Props) {
 const handled = (x: Part) =>
   allParts(x).reduce((sum, y) => sum + (y.actor?.messagesHandled ?? 0), 0);
 
-/** Branches with trouble first, and the others in the order that `order` remembers. */
+/** Branches with trouble first, then the leading ones, then the order that `order` remembers. */
 function ordered(x: Part, order: string[]): Part {
-  const place = (y: Part) =>
-    allParts(y).some(z => isInTrouble(z.actor)) ? 0 : order.indexOf(y.key) + 1 || order.length + 1;
+  const place = (y: Part) => {
+    if (allParts(y).some(z => isInTrouble(z.actor))) return -leading.length - 1;
+    if (leading.includes(y.kind)) return leading.indexOf(y.kind) - leading.length;
+    if (!y.actor) return order.length + 2;
+    return order.indexOf(y.key) + 1 || order.length + 1;
+  };
   return {
     ...x,
     children: x.children.map(y => ordered(y, order)).sort((a, b) => place(a) - place(b)),

@@ -24,6 +24,8 @@ export interface Part {
   kind: string;
   /** The name below the parent. Empty if the kind says it all. */
   name: string;
+  /** True for services and connections, whose names need the whole row. */
+  isInGroup: boolean;
   /** Number of actors. */
   count: number;
   /** Messages per second. Unknown before the second answer. */
@@ -65,6 +67,7 @@ export function treeOf(answer: ActorAnswer, before: ActorAnswer | undefined): Pa
       actor: x,
       kind: x.kind,
       name: name === above ? "" : name,
+      isInGroup: answer.groups.some(y => y.parent === x.parent && y.kind === x.kind),
       count: 1,
       rate: rateOf(keyOf(x)),
       children: [
@@ -83,6 +86,7 @@ export function treeOf(answer: ActorAnswer, before: ActorAnswer | undefined): Pa
         actor: undefined,
         kind: x.kind,
         name: "",
+        isInGroup: true,
         count: x.count - listed,
         rate: rateOf(key),
         children: [],

@@ -17,6 +17,7 @@ export const inspector: Readonly<Record<string, string>> = {
   "{0} need attention on {1}.": "{1} 上有 {0} 需要关注。",
   "{0} messages are queued": "{0} 条消息在等待",
   "No backlog.": "没有消息积压。",
+  "Full name": "完整名称",
   "Children are shown to the right of their parent.": "每个 Actor 的右边是它的子 Actor。",
   restarting: "正在重启",
   stuck: "卡住",
