@@ -79,6 +79,10 @@ export function clock(at: number): string {
   });
 }
 
+/** Hours and minutes, where there is no room for the day. */
+export const timeOfDay = (at: number): string =>
+  new Date(at).toLocaleTimeString(locale, { hour: "2-digit", minute: "2-digit" });
+
 export const exactTime = (at: number): string => new Date(at).toLocaleString(locale);
 
 /** "4 min ago" or "in 2 h". */

@@ -22,7 +22,7 @@ SERVICES = 100_000
 SDKS = 24
 SHORT = ("page ", "an instance is taken offline", "a change is published to all clients",
          "syntax: a refusing namespace", "rollout: it reaches", "actors: those in trouble", "reference: a call",
-         "skills: files")
+         "skills: files", "charts: ")
 CHANGES = ("instances", "services", "configurations", "syntax", "rollouts", "cluster", "bridges")
 DAILY_USE = ("conflicts", "rivals", "ai", "ai-resources", "review", "access", "rights", "doubts", "reference")
 
@@ -46,7 +46,8 @@ def start_site(nodes, has_logins, more_services=0, settings=()):
 def browse_all(run):
     texts = run.options.texts
     closed = start_site(run.cluster(3, "closed"), has_logins=True, more_services=SERVICES)
-    parts = ["first-page", "looks", "texts", "navigation", *CHANGES, *DAILY_USE, "actors", "trace", "outage"]
+    parts = ["first-page", "looks", "texts", "navigation", *CHANGES, *DAILY_USE, "actors", "charts", "trace",
+             "outage"]
     passed = browse(run, closed, parts, texts)
     PROCESSES.kill_all()
     return browse(run, start_site(run.cluster(3, "open"), has_logins=False), ["visits", *CHANGES], texts) and passed
@@ -74,7 +75,7 @@ def test(run):
         passed = browse_all(run)
     else:
         parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts", "actors",
-                 "ai-resources", "reference"]
+                 "charts", "ai-resources", "reference"]
         passed = browse(run, start_single(run), parts, run.options.texts or SHORT)
     check(passed, "tests in the browser")
 

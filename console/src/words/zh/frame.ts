@@ -75,6 +75,7 @@ export const frame: Readonly<Record<string, string>> = {
   Previous: "上一页",
   Next: "下一页",
   max: "最高",
+  "no data": "暂无数据",
   Cancel: "取消",
   Close: "关闭",
   Undo: "撤销",
