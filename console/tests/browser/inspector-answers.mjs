@@ -22,6 +22,8 @@ export function addTrouble(page, thrown = strange) {
     for (const x of answer.actors ?? [answer])
       if (x.kind in troubles)
         Object.assign(x, troubles[x.kind], { messagesHandled: 0, ageMs: 0, details: undefined });
+    // The queue of the inspector is not a backlog.
+    for (const x of answer.actors ?? []) if (x.kind === "inspector") x.mailboxLength = 30;
     answer.actors?.sort((a, b) => place(b) - place(a));
   });
 }

@@ -23,8 +23,12 @@ export interface Actor {
 /** The numbers of such an actor mean nothing. */
 export const isInTrouble = (x: Actor | undefined): boolean => !!x?.state && x.state !== "running";
 
-/** So many messages are more than the next few milliseconds can handle. */
-export const hasBacklog = (x: Actor | undefined): boolean => (x?.mailboxLength ?? 0) > 10;
+/**
+ * So many messages are more than the next few milliseconds can handle. The inspector's queue holds
+ * the answers for the report that shows it.
+ */
+export const hasBacklog = (x: Actor | undefined): boolean =>
+  !!x && x.kind !== "inspector" && x.mailboxLength > 10;
 
 /** Unlike the id, this survives a restart. */
 export const identityOf = (x: Actor): string => `${x.parent} ${x.kind} ${x.key}`;
