@@ -110,7 +110,7 @@ class Site:
 
 
 def check_empty_values(site):
-    check_equal(site.build("BASE_IMAGE=\nDEBIAN_MIRROR=\nNPM_MIRROR=\n", "--target=npm"), 0, "exit status")
+    check_equal(site.build("BASE_IMAGE=\nDEBIAN_MIRROR=\nNPM_MIRROR=\n", "--target=console"), 0, "exit status")
     check_equal({x.split("/")[1] for x in site.origin.take_requests()}, {"debian", "debian-security", "npm"}, "sources")
     check_equal(site.mirror.take_requests(), [], "requests to the mirror")
 

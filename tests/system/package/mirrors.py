@@ -82,6 +82,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if "/manifests/" in self.path:
             kind = "application/vnd.oci.image.manifest.v1+json"
         self.send_response(status)
+        self.send_header("Cache-Control", "no-store")  # npm's cache also fails with mirrors that redirect
         self.send_header("Content-Type", kind)
         self.send_header("Content-Length", str(len(content)))
         self.end_headers()
