@@ -157,6 +157,9 @@ def check_update_of_the_binary(site):
     check("/debian-security/./ninja-build_fixed.deb" in site.downloads_of_build(), "the tool is upgraded")
     libraries = site.in_image("cat", "/usr/share/nacre/libraries.txt")
     check(re.search(r"yaml-cpp .*\+fixed", libraries), f"the binary lacks the update:\n{libraries}")
+    site.change("docs/container.md", "nacre", "Nacre")
+    check_equal([x for x in site.downloads_of_build() if not re.search("/(wget|ninja-build)_fixed", x)], [],
+                "downloads of the next build, besides the newer tools")
 
 
 def install(options):
