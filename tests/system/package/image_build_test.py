@@ -116,11 +116,13 @@ def check_empty_values(site):
 
 
 def check_other_values(site):
-    check_equal(site.build(f"DEBIAN_MIRROR={ORIGIN}/debian\n", "--target=base"), 0, "exit status with plain HTTP")
+    site.origin.redirects_to = MIRROR
+    check_equal(site.build(f"DEBIAN_MIRROR={ORIGIN}/debian\n", "--target=base"), 0, "exit status with a redirect to HTTPS")
+    site.origin.redirects_to = None
     check(site.build(f"DEBIAN_MIRROR={MIRROR_HOST}\n", "--target=base") != 0, "a host is no mirror")
     site.log.seek(0)
     check("DEBIAN_MIRROR must be a URL" in site.log.read(), "the error says what is wrong")
-    site.origin.take_requests()
+    site.mirror.take_requests()
 
 
 def check_first_build(site):

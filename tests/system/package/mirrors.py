@@ -71,6 +71,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
 
     def do_GET(self):
+        if target := self.server.redirects_to:
+            self.send_response(302)
+            self.send_header("Location", target + self.path)
+            self.send_header("Content-Length", "0")
+            self.end_headers()
+            return
         self.server.requests.append(self.path)
         status, kind, content = 200, "application/octet-stream", b""
         try:
@@ -96,6 +102,7 @@ class Mirror(http.server.ThreadingHTTPServer):
     """Records the paths of its requests. `sources` has `debian`, `npm`, `security`, and the OCI folder `base`."""
 
     request_queue_size = 128
+    redirects_to = None
 
     def __init__(self, url, sources, certificate=None):
         super().__init__((urllib.parse.urlsplit(url).hostname, urllib.parse.urlsplit(url).port), Handler)
