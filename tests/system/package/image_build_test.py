@@ -41,13 +41,16 @@ class Site:
         execute("git", "clone", "-c", "core.autocrlf=true", "-c", "core.symlinks=false", f"file://{ROOT}", self.clone)
         forget_proxies()
         # Only this thread leaves the machine's network.
-        with concurrent.futures.ThreadPoolExecutor(1) as outside:
-            outside.submit(os.getpid).result()
-            enter_a_new_network(as_root=True)
-            self.origin = Mirror(ORIGIN, self)
-            self.mirror = Mirror(MIRROR, self, authority.issue(f"IP:{MIRROR_HOST}"))
-            for server in (self.origin, self.mirror):
-                outside.submit(server.start).result()
+        self.outside = concurrent.futures.ThreadPoolExecutor(1)
+        self.outside.submit(os.getpid).result()
+        enter_a_new_network(as_root=True)
+        self.origin = Mirror(ORIGIN, self)
+        self.mirror = Mirror(MIRROR, self, authority.issue(f"IP:{MIRROR_HOST}"))
+        for server in (self.origin, self.mirror):
+            self.outside.submit(server.start).result()
+
+    def publish_updates(self, *names):
+        self.outside.submit(self.security.publish, *names).result()
 
     def buildah(self, *arguments):
         return subprocess.run(["buildah", *self.storage, *arguments], stdout=subprocess.PIPE, stderr=self.log,
@@ -146,7 +149,7 @@ def check_changed_source(site):
 
 
 def check_update_of_the_system(site):
-    site.security.publish("wget")
+    site.publish_updates("wget")
     site.change("docs/container.md", "nacre", "Nacre")  # leaves the package as it is
     check_equal(site.downloads_of_build(), ["/debian-security/./wget_fixed.deb"], "downloads after an update")
     check(site.in_image("dpkg-query", "-W", "wget").endswith("+fixed"), "the image has the update")
@@ -154,7 +157,7 @@ def check_update_of_the_system(site):
 
 def check_update_of_the_binary(site):
     """A library, and a tool that the cache has."""
-    site.security.publish("libyaml-cpp-dev", "ninja-build")
+    site.publish_updates("libyaml-cpp-dev", "ninja-build")
     site.change("docs/container.md", "nacre", "Nacre")
     check("/debian-security/./ninja-build_fixed.deb" in site.downloads_of_build(), "the tool is upgraded")
     libraries = site.in_image("cat", "/usr/share/nacre/libraries.txt")
