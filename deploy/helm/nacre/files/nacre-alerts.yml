@@ -53,10 +53,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} answers no clients"
+          summary: "{{ $labels.instance }} is not ready"
           description: >-
-            GET /nacos/v1/console/health/readiness on this node returns the reason. This alert is
-            expected while you have taken the node out of service.
+            GET /nacos/v1/console/health/readiness on this node returns the reason. nacre status
+            has the remedy.
 
       - alert: NacreMemoryAlmostFull
         expr: nacre_memory_limit_used_ratio > 0.85
@@ -162,8 +162,8 @@ groups:
           summary: "{{ $labels.instance }} knows no Raft leader"
           description: >-
             Persistent instances, configurations and settings can't be changed. Registrations of
-            ephemeral instances and all queries still work. More than half of the nodes must run and
-            reach each other on their port + 1001: start the missing ones.
+            ephemeral instances still work. More than half of the nodes must run and reach each other
+            on their port + 1001. nacre status on this node says what to do.
 
       - alert: NacreTooFewVoters
         expr: floor(nacre_store_voters / 2) < floor(nacre_store_voters_expected / 2)

@@ -39,6 +39,15 @@ TEST_CASE("the metrics count services and instances under Nacos' names") {
   CHECK(has_line(text, "nacre_ready 1"));
 }
 
+TEST_CASE("nacre_ready follows the readiness probe, except for a drain") {
+  http_node node;
+  auto metrics = [&] { return node.done(http_method::get, "/nacos/actuator/prometheus"); };
+  node.context->draining_since = node.now();
+  CHECK(has_line(metrics(), "nacre_ready 1"));
+  node.context->connections.descriptors_scarce = true;
+  CHECK(has_line(metrics(), "nacre_ready 0"));
+}
+
 TEST_CASE("instances are counted by their health") {
   http_node node;
   node.register_instance("orders", "10.0.0.1");
