@@ -54,6 +54,8 @@ FAULTS = {
 # Only with the Operator's labels: when to look, the series with their values, and the alerts that have fired by then.
 STORIES = {
     "a pod with an address is reported once": ("5m", {DOWN: "1x30", OLD_POD: "1x3 0x26"}, ["NacreNodeDown"]),
+    "a member's address names no pod": (
+        "5m", {DOWN.replace(MEMBER, "10.0.0.3:8848"): "1x30", OLD_POD: "1x3 0x26"}, ["NacreNodeDown"]),
     "a node reaches the member": ("50s", {DOWN: "1x30", UP: "1x30"}, []),
     "the old address of a pod fails, and Prometheus keeps that scrape": (
         "5m", {DOWN: "0x3 1x3 0x22", OLD_POD: "1x3 0 0 _ _ stale", NEW_POD: "_x8 1x22"}, []),

@@ -23,7 +23,8 @@ groups:
       - alert: NacrePodMissing
         expr: >-
           label_replace(
-          max by (namespace, service, member) (nacre_member_state{state="DOWN",pod!=""}) == 1
+          max by (namespace, service, member)
+          (nacre_member_state{state="DOWN",pod!="",member=~"[^.]+-[0-9]+[.].*"}) == 1
           unless on (member) nacre_member_state{state="UP"} == 1,
           "pod", "$1", "member", "([^.]+-[0-9]+)[.].*")
           unless on (namespace, pod) up{job="nacre"}
