@@ -13,6 +13,7 @@ import time
 from tests.harness.certificates import Authority
 from tests.harness.checks import Unavailable, check, check_equal
 from tests.harness.downloads import fetch, installed
+from tests.harness.guides import blocks_in
 from tests.harness.linux import enter_a_new_network, forget_proxies
 from tests.harness.program import ROOT, main, require
 from tests.system.cluster.names import replace_files
@@ -79,7 +80,9 @@ class Site:
     def build(self, settings, *options):
         """@param settings lines of .env
         @returns the exit status"""
-        (self.clone / "deploy/.env").write_text(f"CLUSTER_SECRET={'0' * 48}\nUNPATCHED=ON\n{settings}")
+        (self.clone / "deploy/.env").write_text(f"{settings}UNPATCHED=ON")  # no line end, as editors leave it
+        (start,) = blocks_in("container.md", "A cluster with Docker Compose")
+        execute("bash", "-e", "-c", start.replace("docker compose", ": "), cwd=self.clone)
         config = execute(self.run.options.compose, "config", "--format", "json", cwd=self.clone / "deploy")
         build = json.loads(config)["services"]["nacre1"]["build"]
         arguments = [f"--build-arg={name}={value}" for name, value in build["args"].items()]
