@@ -42,7 +42,7 @@ prometheusRule:
 discovery:
   dns: false # on port 53 of the service RELEASE-dns
   xds: false # on port 18848 of the service for clients
-  namespaces: "" # those that they show, such as public,prod. Required with authentication
+  namespaces: "" # those that they show, such as public,prod (public\,prod with --set). Required with authentication
 
 # Domain of the Kubernetes cluster.
 domain: cluster.local
