@@ -106,12 +106,13 @@ std::string remedy_for_stopped(const node_context& node, const std::string& memb
   // `nacre store remove` fails for a node that has never joined, or is already removed.
   bool has_no_vote = group && !group->leader.empty() && group->voters.size() == group->voter_count
                      && std::ranges::all_of(group->voters, is_another);
-  return "start it. During a restore, start it without its files store.db*. If it will never "
-         "return, "
-         + (has_no_vote
-              ? ""
-              : "run \"nacre store remove " + member + "\", and only when that has succeeded, ")
-         + "delete it from the member lists";
+  // That is also so after a restore, but only once the restored node is the leader.
+  if (has_no_vote)
+    return "start it. If you have restored a backup on another node, move the files store.db* out "
+           "of the stopped node's data folder before you start it. If it will never return, delete "
+           "it from the member lists";
+  return "start it. If it will never return, run \"nacre store remove " + member
+         + "\", and only when that has succeeded, delete it from the member lists";
 }
 
 void add_store_problems(std::vector<problem>& all, const node_context& node,

@@ -73,9 +73,11 @@ def test_remedy_for_a_lost_node_removes_its_vote_first(site):
     a = await_leader(*rest)
 
     def await_remedy(node, steps):
+        restore = "" if steps else ("If you have restored a backup on another node, move the files store.db* out of the "
+                                    "stopped node's data folder before you start it. ")
         await_answer(lambda: a.await_problem("member-down", node)["remedy"],
-                     lambda x: x == "start it. During a restore, start it without its files store.db*. "
-                                    f"If it will never return, {steps}delete it from the member lists", "remedy")
+                     lambda x: x == f"start it. {restore}If it will never return, {steps}delete it from the member lists",
+                     "remedy")
 
     def remove(node):
         await_remedy(node, f'run "nacre store remove {node.address}", and only when that has succeeded, ')

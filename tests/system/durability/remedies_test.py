@@ -188,7 +188,16 @@ def test_other_nodes_are_started_during_a_restore(site):
         restore_in_place(a)
         a.start()
         for node in (b, c):
-            operator.follow(a, "member-down", about=node, way="During a restore")
+            operator.follow(a, "member-down", about=node, way="If you have restored")
+
+
+def test_a_restored_node_is_not_emptied_before_its_start(site):
+    a, b, c = started(*site.cluster_with_files())
+    kill(a, b, c)
+    restore_in_place(a)
+    b.launch(same_data=False)
+    remedy = b.await_problem("member-down", a)["remedy"]
+    check("store.db" not in remedy, remedy)
 
 
 def test_outdated_node_returns_after_a_recovery(site):

@@ -11,7 +11,7 @@ from tests.system.durability.site import FOUNDING_S, await_contents, start
 # Each starts another way through a remedy, as does ", or".
 CONDITIONS = (
     "if they have their data",
-    "During a restore",
+    "If you have restored a backup on another node",
     "If their disks are lost",
     "If it will never return",
     "Otherwise",
@@ -122,7 +122,7 @@ class Operator:
     def start_them(self):
         start(*self.them)
 
-    @step("start it without its files store.db*")
+    @step("move the files store.db* out of the stopped node's data folder before you start it")
     def start_it_without_store(self):
         for file in self.it.data.glob("store.db*"):
             file.unlink()
