@@ -63,7 +63,7 @@ void check_one_config(call& c) {
                                        : line + " (in the published content)";
   c.show(report.json, line + '\n');
   // Reading it would take the input of a surrounding loop, or wait for an inherited pipe.
-  if (!c.has("FILE") && has_unread_input())
+  if (!c.has("FILE") && may_have_input())
     std::cerr << "warning: the standard input was ignored. To check it, pass - as the file\n";
 }
 

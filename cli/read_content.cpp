@@ -5,7 +5,8 @@
 #include <iostream>
 #include <iterator>
 
-#include <sys/ioctl.h>
+#include <poll.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "cli/failure.hpp"
@@ -27,9 +28,15 @@ std::string read_content(const std::string& file) {
   return text;
 }
 
-bool has_unread_input() {
-  int bytes = 0;
-  return isatty(STDIN_FILENO) == 0 && ioctl(STDIN_FILENO, FIONREAD, &bytes) == 0 && bytes > 0;
+bool may_have_input() {
+  struct stat input {};
+  if (fstat(STDIN_FILENO, &input) != 0)
+    return false;
+  if (!S_ISFIFO(input.st_mode))
+    return S_ISREG(input.st_mode) && input.st_size > 0;
+  pollfd pipe{STDIN_FILENO, POLLIN, 0};
+  poll(&pipe, 1, 0);
+  return pipe.revents != POLLHUP; // alone, it means closed and empty
 }
 
 } // namespace nacre::cli

@@ -7,7 +7,8 @@ namespace nacre::cli {
 /// The bytes of a file, or of standard input if `file` is empty or `-`. @throws failure
 std::string read_content(const std::string& file);
 
-/// Whether a pipe or a file on standard input has unread bytes. Neither reads nor waits.
-bool has_unread_input();
+/// Whether standard input is a file with content, or a pipe that may still deliver some. Neither
+/// reads nor waits.
+bool may_have_input();
 
 } // namespace nacre::cli

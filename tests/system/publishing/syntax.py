@@ -1,6 +1,7 @@
 """The syntax check on each way that a content can take. `prod` refuses broken contents, and `test` only warns."""
 
 import json
+import os
 import re
 
 from tests.harness.checks import check, check_equal, wait_for
@@ -8,7 +9,7 @@ from tests.harness.nodes import CONFIGS
 from tests.harness.web import MULTIPART, multipart
 from tests.system.guards.inputs import CLONE, IMPORT, archive
 from tests.system.guards.requests import FORM, JSON, KIB, form
-from tests.system.publishing.command import GROUP, ROLLOUTS, Command, add_namespaces, history, key
+from tests.system.publishing.command import GROUP, NAMESPACE, ROLLOUTS, Command, add_namespaces, history, key
 
 REFUSING = "nacre.configs.refuse-broken=staging,prod"
 CHECK, DRAFTS = "/nacre/admin/configs/check", "/nacre/admin/drafts"
@@ -188,6 +189,14 @@ def test_commands_warn_refuse_and_check(site):
     check("input was ignored. To check it, pass -" in piped.errors, piped.errors)
     check_equal(run(10, "check", "good.yaml", "-", text=BROKEN).errors, "", "warnings with the argument")
     check_equal(run(0, "check", "good.yaml").errors, "", "warnings with an empty input")
+    for is_writing in (True, False):
+        reader, writer = os.pipe()
+        with open(reader, "rb") as pipe, open(writer, "wb") as producer:
+            if not is_writing:
+                producer.close()
+            status, text = node.attempt("configs", "check", "good.yaml", "-n", NAMESPACE, "--server", node.port,
+                                        typed=None, stdin=pipe)
+        check_equal((status, "ignored" in text), (0, is_writing), f"status and warning with an empty pipe: {text}")
     found = [x for x in run(10, "check").output.splitlines() if "line 3" in x]
     check(len(found) == 1 and "app.yaml" in found[0], f"broken configurations: {found}")
 
