@@ -154,6 +154,8 @@ void list_applications(call& c) {
     rows.add({name.first, name.second, std::to_string(x.clients), std::to_string(x.silent),
               some_of(x.addresses), x.without_tls ? std::to_string(*x.without_tls) : "?"});
   c.show(json, rows);
+  for (auto& node : nodes)
+    warn_of_rows_left_out(node.answer["groups"].elements().size(), node.answer["found"]);
   report_missing_nodes(c, nodes);
 }
 

@@ -199,6 +199,14 @@ TEST_CASE("clients without TLS are counted only if all their nodes report it") {
   CHECK(lines[3].ends_with(" ?"));
 }
 
+TEST_CASE("the list of applications warns if a node has more than it reports") {
+  mock_node node(fixed_answers{
+    {"/nacre/admin/connections/groups",
+     R"({"nodes":[{"node":"a:1","status":200,"answer":{"found":2,"groups":[{"app":"shop"}]}}]})"}});
+  CHECK(run_command(node, {"connections", "--apps"}).errors
+        == "warning: only 1 of 2 rows are listed\n");
+}
+
 TEST_CASE("diff without a service lists the services that differ between nodes") {
   constexpr auto path = "/nacre/admin/cluster/differing";
   mock_node differing(fixed_answers{
