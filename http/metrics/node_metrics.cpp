@@ -182,7 +182,7 @@ void add_node_metrics(metric_families& out, const http_call& c) {
   auto why = why_unready(node);
   bool is_ready = answers_clients(c) && (why == obstacle::none || why == obstacle::drained);
   out.push_back(
-    gauges("nacre_ready", "1 if the node is ready, or only drained", {{{}, is_ready ? 1.0 : 0.0}}));
+    gauges("nacre_ready", "1 if the node is ready, or drained", {{{}, is_ready ? 1.0 : 0.0}}));
   auto ignored = node.ignores_members.get();
   out.push_back(gauges("nacre_members_ignored",
                        "1 if the node runs alone although members are configured",

@@ -120,7 +120,7 @@ class Release:
     def check_dashboard(self):
         """It must not count the nodes of other releases."""
         queries = dict(panel_queries("prod", f"{self.name}-headless"))
-        for title, count in (("Nodes that answer clients", len(self.pods)), ("Raft leaders", 1)):
+        for title, count in (("Ready nodes", len(self.pods)), ("Raft leaders", 1)):
             check_equal([x["value"][1] for x in self.operated.query(queries[title])], [str(count)], title)
 
     def fired(self):

@@ -72,6 +72,7 @@ export const terms: Readonly<Record<string, string>> = {
   "services of other sites": "其他站点的服务",
   "bytes of other sites": "其他站点占用的字节数",
   "UDP targets": "UDP 推送目标",
+  "slow requests in queues": "队列中的慢请求",
   // Reasons of the syntax check that the editor doesn't have.
   "Invalid character": "包含无效字符",
   "Invalid escape sequence; use \\\\ for a backslash": "转义序列无效，反斜杠请写成 \\\\",

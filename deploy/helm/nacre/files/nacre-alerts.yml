@@ -78,7 +78,7 @@ groups:
           summary: "{{ $labels.instance }} refuses requests: limit of {{ $labels.limit }}"
           description: >-
             GET /nacre/admin/limits shows the limit, its option and the largest user. Raise the
-            limit if this use is normal. Otherwise, repair the client.
+            limit if this use is normal. Otherwise, repair the client. For queues, the log names it.
 
       - alert: NacreActorOverloaded
         expr: nacre_actor_delay_seconds > 5
