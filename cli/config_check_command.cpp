@@ -62,9 +62,6 @@ void check_one_config(call& c) {
     line = report.problems.size() == 0 ? "valid: the published content of " + printable(c["CONFIG"])
                                        : line + " (in the published content)";
   c.show(report.json, line + '\n');
-  // Reading it would take the input of a surrounding loop, or wait for an inherited pipe.
-  if (!c.has("FILE") && may_have_input())
-    std::cerr << "warning: the standard input was ignored. To check it, pass - as the file\n";
 }
 
 void check_all_configs(call& c) {
@@ -104,6 +101,14 @@ void check_all_configs(call& c) {
     c.out << "valid: " << counted(report.checked, "configuration") << '\n';
 }
 
+void check_configs(call& c) {
+  c.has("CONFIG") ? check_one_config(c) : check_all_configs(c);
+  // Reading it would take the input of a surrounding loop, or wait for an inherited pipe.
+  if (!c.has("FILE") && may_have_input())
+    std::cerr
+      << "warning: the standard input was ignored. To check it, run nacre configs check CONFIG -\n";
+}
+
 } // namespace
 
 void add_config_check_command(command_table& table) {
@@ -117,7 +122,7 @@ void add_config_check_command(command_table& table) {
                    {"FILE", "The content, or - for standard input. Default: the published one.",
                     true}},
      .options = {type_option()},
-     .run = [](call& c) { c.has("CONFIG") ? check_one_config(c) : check_all_configs(c); }});
+     .run = check_configs});
 }
 
 } // namespace nacre::cli

@@ -186,7 +186,8 @@ def test_commands_warn_refuse_and_check(site):
     check("in the published content" in run(10, "check", "app.yaml").output, "it says what is broken")
     piped = run(0, "check", "good.yaml", text=BROKEN)
     check_equal(piped.output, "valid: the published content of good.yaml\n", "output")
-    check("input was ignored. To check it, pass -" in piped.errors, piped.errors)
+    for command in (piped, run(10, "check", text=BROKEN)):
+        check("input was ignored" in command.errors, f"warnings of {command.words}: {command.errors}")
     check_equal(run(10, "check", "good.yaml", "-", text=BROKEN).errors, "", "warnings with the argument")
     check_equal(run(0, "check", "good.yaml").errors, "", "warnings with an empty input")
     for is_writing in (True, False):
