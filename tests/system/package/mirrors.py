@@ -54,7 +54,8 @@ class SecurityUpdates:
             path = entry.partition("\nFilename: ")[2].partition("\n")[0]
             (self.work / "old.deb").write_bytes(download(f"{self.debian}/{path}"))
             execute("dpkg-deb", "--raw-extract", self.work / "old.deb", self.work / name)
-            execute("sed", "-i", "s/^Version: .*/&+fixed/", self.work / name / "DEBIAN/control")
+            execute("sed", "-i", "s/^Version: .*/&+fixed/; /^Source: /s/)$/+fixed)/",
+                    self.work / name / "DEBIAN/control")
             execute("dpkg-deb", "--build", self.work / name, self.folder / f"{name}_fixed.deb")
         packages = subprocess.run(["dpkg-scanpackages", "."], cwd=self.folder, capture_output=True, check=True).stdout
         lists = self.folder / f"dists/{SUITE}-security"
