@@ -9,7 +9,7 @@ from tests.harness.checks import Unavailable, check
 from tests.harness.downloads import installed
 from tests.harness.program import ROOT, absolute
 
-PREVIOUS = "b6365f48"
+PREVIOUS = "a11a4909"
 
 
 def built(downloads, commit, command, product):

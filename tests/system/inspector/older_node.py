@@ -1,8 +1,7 @@
 """A cluster with a node of the previous release."""
 
-from tests.harness.checks import check, check_equal
+from tests.harness.checks import check_equal
 from tests.harness.commands import Command
-from tests.harness.users import create_admin
 from tests.system.inspector.site import FIRST, SERVICE, listed
 from tests.system.inspector.traces import REGISTER, await_change, distro_ways
 from tests.system.inspector.waits import offline, provided_cluster
@@ -19,12 +18,3 @@ def test_traces_and_waits_include_an_older_node(site):
     offline(first).ends()
     check_equal(listed(older), [FIRST, "127.0.8.1", "127.0.8.2"], "the list of the older node")
     Command(older, "trace", SERVICE).ends()
-
-
-def test_commands_say_that_a_node_is_older(site):
-    first, _, older = provided_cluster(site, last_binary=site.run.options.previous)
-    status, text = first.attempt("actors", "1", "--restart", "--server", older.port)
-    check(status == 1 and "may be older" in text, text)
-    create_admin(first)
-    status, text = first.attempt("users", "callers", "--within", "1s", "--server", first.port)
-    check(status != 0 and f"callers of {older.address} may be missing" in text and "Upgrade it" in text, text)
