@@ -12,7 +12,8 @@ using namespace nacre;
 TEST_CASE("jobs of different addresses take turns") {
   std::promise<void> may_begin, ended;
   std::string order;
-  work_queue queue("queue", {.waiting_max = 100});
+  auto load = std::make_shared<queue_load>();
+  work_queue queue("queue", {.waiting_max = 100}, load);
   queue.post("z", [begins = may_begin.get_future().share()](auto&) { begins.wait(); });
   for (std::string name : {"a1", "a2", "a3", "b1", "b2", "c1"})
     queue.post(name.substr(0, 1), [&order, name](auto&) { order += name + ' '; });
@@ -21,6 +22,7 @@ TEST_CASE("jobs of different addresses take turns") {
   may_begin.set_value();
   ended.get_future().wait();
   CHECK(order == "a1 b1 c1 a2 b2 a3 ");
+  CHECK(load->waiting == 0);
   queue.stop();
 }
 
@@ -47,7 +49,6 @@ TEST_CASE("one address can't fill the queue") {
   while (!posts_last())
     std::this_thread::yield();
   last.get_future().wait();
-  CHECK(load->waiting == 0);
   CHECK(queue.post("a", [](auto&) {}).ok());
   queue.stop();
   CHECK_FALSE(queue.post("a", [](auto&) {}).ok());
