@@ -26,6 +26,18 @@ test("a namespace is created, changed and removed", async page => {
   await changes(page, namespace("test"), remove, undefined);
 });
 
+test("undoing the deletion of a namespace restores its latest name", async page => {
+  const send = (method, fields) => ask("v3/console/core/namespace", fields, { method, node: 0 });
+  await send("POST", { customNamespaceId: "renamed", namespaceName: "before" });
+  await open(page, "namespaces", "table");
+  await button(row(page, /^before /), "Delete…").click();
+  await send("PUT", { namespaceId: "renamed", namespaceName: "after", namespaceDesc: "new" });
+  await becomes(namespace("renamed"), ["after", "new"]);
+  const remove = () => button(page.getByRole("dialog"), "Delete").click();
+  await changes(page, namespace("renamed"), remove, undefined);
+  await send("DELETE", { namespaceId: "renamed" });
+});
+
 /** What a user may do, as another node knows it. */
 const permissions = user => async () => {
   const list = async name =>

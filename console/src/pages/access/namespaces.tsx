@@ -33,6 +33,10 @@ const update = (x: Pick<NamespaceRow, "namespaceId" | "name" | "description">) =
   });
 const remove = (namespaceId: string) => change("DELETE", path, { namespaceId });
 
+/** The table may be older than the node's data. */
+const current = async (row: NamespaceRow) =>
+  (await get<Namespaces>(namespacesPath)).namespaces.find(x => x.namespaceId === row.namespaceId);
+
 /** Like the ids that Nacos generates. `crypto.randomUUID` is missing over plain HTTP. */
 const newId = (): string =>
   "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replace(/x/g, () =>
@@ -100,8 +104,7 @@ function ChangeNamespace({ row }: { row: NamespaceRow }) {
       confirm={t("Save")}
       isReady={!!name.trim()}
       act={async () => {
-        const { namespaces } = await get<Namespaces>(namespacesPath);
-        const now = namespaces.find(x => x.namespaceId === row.namespaceId);
+        const now = await current(row);
         requireUnchanged(row.name, [row.name, row.description], [now?.name, now?.description]);
         await update({ ...row, name, description });
         say(sentence("Saved {0}", name), () => update(row));
@@ -127,8 +130,9 @@ const RemoveNamespace = ({ row }: { row: NamespaceRow }) => (
     title={sentence("Delete namespace {0}?", row.name)}
     confirm={t("Delete")}
     act={async () => {
+      const removed = (await current(row)) ?? row;
       await remove(row.namespaceId);
-      say(sentence("Deleted {0}", row.name), () => create(row));
+      say(sentence("Deleted {0}", removed.name), () => create(removed));
     }}
   >
     <div class="effect">
