@@ -29,7 +29,7 @@ struct work_part {
   std::function<bool()> was_paused = [] { return false; };
 
   actor_loads loads;
-  /// Of all queues for slow requests.
+  /// The combined load of all queues for slow requests.
   const std::shared_ptr<queue_load> queues = std::make_shared<queue_load>();
 
   /// Empty while the node has no HTTP API.

@@ -29,7 +29,7 @@ template <class Key>
 struct supervising_state : actor_state, supervises_tag {
   explicit supervising_state(caf::local_actor* me) : children(me) {}
 
-  /// The key of a child as text, for logs and the status. States with other keys hide it.
+  /// The key of a child as text, for logs and the status. Other key types need their own.
   static const std::string& shown(const std::string& key) { return key; }
 
   supervisor<Key> children;

@@ -106,7 +106,7 @@ std::string remedy_for_stopped(const node_context& node, const std::string& memb
   // `nacre store remove` fails for a node that has never joined, or is already removed.
   bool has_no_vote = group && !group->leader.empty() && group->voters.size() == group->voter_count
                      && std::ranges::all_of(group->voters, is_another);
-  // That is also so after a restore, but only once the restored node is the leader.
+  // After a restore, the other members have no vote once the restored node is the leader.
   if (has_no_vote)
     return "start it. If you have restored a backup on another node, move the files store.db* out "
            "of the stopped node's data folder before you start it. If it will never return, delete "
