@@ -28,7 +28,7 @@ std::string key_of_route(std::string route) {
 std::string short_list(const std::vector<parameter>& parameters) {
   std::string names;
   for (auto& x : parameters)
-    if ((*x.schema)["in"].text() != "path" && (*x.schema)["hidden"].text() != "true")
+    if ((*x.schema)["in"].text() != "path" && !x.is_hidden())
       names += (names.empty() ? "" : ", ") + x.name;
   return names;
 }

@@ -15,6 +15,8 @@ struct parameter {
   std::string name;
   bool is_required = false;
   const tree* schema = nullptr;
+
+  bool is_hidden() const { return (*schema)["hidden"].text() == "true"; }
 };
 
 struct operation {

@@ -50,7 +50,7 @@ void add_request(tree& out, const api_call& row, const tree& fields) {
   bool takes_form = !is_read(row.method) && row.method != http_method::del && !fields["body"];
   std::vector<parameter> form;
   auto all = descriptions::get().parameters_of(row);
-  std::erase_if(all, [](auto& x) { return (*x.schema)["hidden"].text() == "true"; });
+  std::erase_if(all, [](auto& x) { return x.is_hidden(); });
   for (auto& x : all)
     if (auto& place = (*x.schema)["in"]; !place && takes_form)
       form.push_back(x);
