@@ -35,6 +35,14 @@ def installed(folder, recipe, install):
     return folder
 
 
+def conda_environment(folder, *packages):
+    """Installs packages of conda-forge with micromamba. @returns the environment's prefix, inside of `folder`"""
+    prefix = pathlib.Path(folder).absolute() / "env"
+    command = ["micromamba", "create", "-y", "-q", "-p", str(prefix), "-c", "conda-forge", *packages]
+    installed(folder, command, lambda x: fetch(command, x))
+    return prefix
+
+
 def digest(recipe):
     total = hashlib.sha256()
     for part in recipe:

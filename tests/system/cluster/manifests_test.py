@@ -6,7 +6,7 @@ import subprocess
 
 from tests.clients.sdks import kits
 from tests.harness.checks import Unavailable, check_equal
-from tests.harness.downloads import fetch, installed
+from tests.harness.downloads import conda_environment
 from tests.harness.program import ROOT, main
 
 
@@ -21,8 +21,7 @@ def installed_helm(folder):
         return helm
     if not shutil.which("micromamba"):
         raise Unavailable("not installed: helm")
-    command = ["micromamba", "create", "-y", "-q", "-p", str(folder / "env"), "-c", "conda-forge", "kubernetes-helm"]
-    return installed(folder, command, lambda _: fetch(command, folder)) / "env/bin/helm"
+    return conda_environment(folder, "kubernetes-helm") / "bin/helm"
 
 
 def install(options):

@@ -6,7 +6,7 @@ import shutil
 from tests.clients.grpc.stacks import GrpcIo
 from tests.clients.sdks import kits
 from tests.harness.checks import Failed, Unavailable
-from tests.harness.downloads import fetch, installed
+from tests.harness.downloads import conda_environment
 
 CLIENTS = pathlib.Path(__file__).resolve().parent / "clients"
 
@@ -59,9 +59,7 @@ def install(options):
         raise Unavailable(f"not installed: {tool}")
     for x in needed:
         x.install()
-    command = ["micromamba", "create", "-y", "-q", "-p", str(folder / "conda/env"), "-c", "conda-forge",
-               "nginx>=1.27.3", "coredns"]
-    options.conda = installed(folder / "conda", command, lambda x: fetch(command, x)) / "env"
+    options.conda = conda_environment(folder / "conda", "nginx>=1.27.3", "coredns")
     options.python = python.folder / "venv/bin/python"
     options.class_path = f"{java.folder}/classes:{java.folder}/dependency/*"
     options.node_modules, options.resolved = node.folder / "node_modules", resolved.folder

@@ -12,7 +12,7 @@ import time
 
 from tests.harness.certificates import Authority
 from tests.harness.checks import Unavailable, check, check_equal
-from tests.harness.downloads import fetch, installed
+from tests.harness.downloads import conda_environment
 from tests.harness.guides import blocks_in
 from tests.harness.linux import enter_a_new_network, forget_proxies
 from tests.harness.program import ROOT, main, require
@@ -172,9 +172,7 @@ def check_update_of_the_binary(site):
 
 def install(options):
     require("micromamba")
-    folder = options.downloads / "compose"
-    command = ["micromamba", "create", "-y", "-q", "-p", str(folder / "env"), "-c", "conda-forge", "docker-compose"]
-    options.compose = installed(folder, command, lambda _: fetch(command, folder)) / "env/bin/docker-compose"
+    options.compose = conda_environment(options.downloads / "compose", "docker-compose") / "bin/docker-compose"
 
 
 def test(run):

@@ -13,7 +13,7 @@ import tarfile
 from tests.clients.sdks import kits
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal
-from tests.harness.downloads import fetch, installed
+from tests.harness.downloads import conda_environment
 from tests.harness.program import ROOT, main
 from tests.system.package.machine import DIST, execute
 
@@ -42,9 +42,7 @@ def install(options):
     options.validator.install()
     options.tools = None
     if shutil.which("micromamba"):
-        command = ["micromamba", "create", "-y", "-q", "-p", str(folder / "conda/env"), "-c", "conda-forge",
-                   "syft", "trivy", "actionlint"]
-        options.tools = installed(folder / "conda", command, lambda x: fetch(command, x)) / "env/bin"
+        options.tools = conda_environment(folder / "conda", "syft", "trivy", "actionlint") / "bin"
 
 
 def tool(run, name):

@@ -3,7 +3,7 @@
 import shutil
 import subprocess
 
-from tests.harness.downloads import fetch, installed
+from tests.harness.downloads import conda_environment, installed
 from tests.system.package.machine import execute, mmdebstrap
 
 # These modules crash a static program that loads them.
@@ -25,14 +25,10 @@ def debian_files(downloads, suite, packages):
 
 def enterprise_files(downloads, glibc):
     """The real glibc of CentOS 7 (2.17) or EL 8 (2.28). None without micromamba."""
-
-    def install(folder):
-        fetch(["micromamba", "create", "-qy", "-p", folder / "files", "-c", "conda-forge", f"sysroot_linux-64={glibc}"],
-              folder)
-
     if not shutil.which("micromamba"):
         return None
-    return installed(downloads / f"glibc-{glibc}", [glibc], install) / "files/x86_64-conda-linux-gnu/sysroot"
+    prefix = conda_environment(downloads / f"glibc-{glibc}", f"sysroot_linux-64={glibc}")
+    return prefix / "x86_64-conda-linux-gnu/sysroot"
 
 
 def mount(*arguments):
