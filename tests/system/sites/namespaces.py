@@ -69,6 +69,7 @@ def test_one_command_per_site_fails_over_groups_that_were_mirrored_one_by_one(ru
     home(branch, "west", *ALL)
     check_equal({branch.content("a", group=x) for x in groups}, {"2"}, "the contents at the third site")
     east.nodes[0].process.send_signal(signal.SIGCONT)
+    east.publish("a", "1", group="FORGOTTEN")  # waits, because a node refuses writes right after a pause
     check_text(home(east, "west", *ALL, status=1), "(1): FORGOTTEN/a.")
     home(west, "east", "-g", "FORGOTTEN")
     home(east, "west", *ALL)
