@@ -17,6 +17,11 @@ std::string served_version(const std::optional<resource>& x) {
   return latest ? latest->version : "";
 }
 
+bool is_released(const resource& x, const std::string& version) {
+  auto* found = x.find(version);
+  return found && found->state != version_state::draft;
+}
+
 } // namespace
 
 resource_change::resource_change(release_plan& plan, const resource_name& name)
@@ -159,6 +164,8 @@ void resource_change::add_copy_of(const resource& theirs, const resource_version
                                   const version_content& content) {
   auto& x = edit_or_create();
   if (x.is_copy) {
+    if (about.state == version_state::draft && is_released(x, about.version))
+      throw error{409, exists, "it is a draft in Nacos, so the earlier release stays in nacre"};
     x.is_enabled = theirs.is_enabled;
     std::erase_if(x.versions, [&](auto& one) {
       return one.version == about.version
@@ -184,8 +191,13 @@ void resource_change::follow(const resource& theirs) {
     if (auto* own = x.find(one.version);
         own && own->state != version_state::draft && one.state != version_state::draft)
       own->state = one.state;
+  // A version that Nacos has deleted stays, so clients must still find it by its labels.
+  std::erase_if(x.labels, [&](auto& label) {
+    return is_released(theirs, label.second) || !is_released(x, label.second);
+  });
   // A label without its version stays, so that clients get an error instead of the latest version.
-  x.labels = theirs.labels;
+  for (auto& [label, version] : theirs.labels)
+    x.labels[label] = version;
 }
 
 // --- the plan ---

@@ -42,7 +42,8 @@ public:
 
   void remove();
 
-  /// Adds a version of Nacos. In a pure copy, it replaces the version with its number.
+  /// Adds a version of Nacos. In a pure copy, it replaces the version with its number, but a draft
+  /// never replaces a release.
   void add_copy_of(const resource& theirs, const resource_version& about,
                    const version_content& content);
   /// Takes the states, labels and texts of Nacos, unless somebody has changed this resource here.

@@ -86,6 +86,25 @@ def with_a_second_nacre(site):
     data_of(ai.change(nacos, "DELETE", ai.PROMPT, "", "greeting"))
 
 
+def with_a_skill_that_is_made_anew(site):
+    nacos, node = site.nacos, site.nodes[0]
+    old, new = ai.skill("doc", "1.0.0"), ai.skill("doc", "1.0.0", {"new": b"text"})
+    ai.release(nacos, ai.SKILLS, ai.packed(old))
+    data_of(ai.change(nacos, "PUT", ai.SKILLS, "/labels", "doc", labels='{"stable":"1.0.0","gone":"1.0.0"}'))
+    copy(site)
+    data_of(ai.change(nacos, "PUT", ai.SKILLS, "/labels", "doc", labels='{"stable":"1.0.0"}'))
+    copy(site)
+    check_same(site, (ai.SKILLS, "doc"))
+
+    data_of(ai.change(nacos, "DELETE", ai.SKILLS, "", "doc"))
+    data_of(ai.upload(nacos, ai.SKILLS, ai.packed(new)))
+    check("not copied: Skill doc 1.0.0 in public: it is a draft" in (output := copy(site, UNHEALTHY)), output)
+    check_equal(ai.downloaded(node, "doc", label="stable"), old, "the skill while Nacos has only a draft")
+    data_of(ai.change(nacos, "POST", ai.SKILLS, "/submit", "doc"))
+    copy(site)
+    check_equal(ai.downloaded(node, "doc"), new, "the skill after its release")
+
+
 def recorded_answers():
     """For each path, the first answer in the life cycles that shows an online version."""
     found = {}
@@ -125,6 +144,7 @@ def test(run):
     site = Site(run)
     site.start()
     with_a_second_nacre(site)
+    with_a_skill_that_is_made_anew(site)
     with_recorded_answers(site)
 
 
