@@ -157,6 +157,15 @@ void parameters::add(std::string_view key, std::string_view value) {
   index(entries_.size() - 1);
 }
 
+void parameters::replace(std::string_view key, std::string_view value) {
+  auto has_key = [&](const entry& x) { return key_of(x) == key; };
+  entries_.erase(std::remove_if(entries_.begin(), entries_.end(), has_key), entries_.end());
+  first_of_bucket_ = {};
+  for (std::size_t i = 0; i < entries_.size(); ++i)
+    index(i);
+  add(key, value);
+}
+
 bool parameters::add_multipart(std::string_view body, std::string_view boundary) {
   auto fields = read_multipart(body, boundary);
   if (!fields)

@@ -33,6 +33,9 @@ public:
   void add_login_of_urlencoded(std::string_view text);
   void add_login_of_multipart(std::string_view body, std::string_view boundary);
 
+  /// Leaves `value` as the only value of `key`.
+  void replace(std::string_view key, std::string_view value);
+
   /// Why a handler must not get these parameters, because they would need too much memory. Empty if
   /// it may.
   /// @param bytes_max for each key except `content`, which is never parsed

@@ -155,8 +155,8 @@ ai::uploaded_resource read_upload(const http_call& c) {
 std::optional<reply> upload_package(http_call& c) {
   auto upload = read_upload(c);
   // For the audit log.
-  c.params.add_urlencoded(std::string(kind_of_call(c).admin_parameter) + '='
-                          + url_encoded(shortened(upload.name, ai::resource_text_bytes_max)));
+  c.params.replace(kind_of_call(c).admin_parameter,
+                   shortened(upload.name, ai::resource_text_bytes_max));
   if (std::string target(c.optional("targetVersion")); is_about_skills(c))
     upload.versions.push_back(target);
   ai::resource_name name(kind_of_call(c).kind, ai_namespace(c), upload.name);

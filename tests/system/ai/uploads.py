@@ -226,4 +226,7 @@ def test_a_namespace_with_a_review_refuses_changes(run):
 def test_the_audit_log_names_what_was_uploaded(run):
     node = started(run)
     data_of(upload(node, SKILLS, packed(skill("pdf-tools"))))
-    wait_for(lambda: '"skillName":"pdf-tools"' in node.request("GET", "/nacre/admin/audit")[1], "the entry")
+    data_of(upload(node, SKILLS, packed(skill("real", "")), skillName="other" * 100, targetVersion="7.0.0"))
+    for name in ("pdf-tools", "real"):
+        wait_for(lambda x=name: f'"skillName":"{x}"' in node.request("GET", "/nacre/admin/audit")[1], f"{name}'s entry")
+    check_equal(list(resources.versions_of(node, SKILLS, "real")), ["7.0.0"], "the version from the next parameter")
