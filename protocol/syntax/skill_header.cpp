@@ -95,7 +95,8 @@ skill_header header_as_lines(std::string_view text) {
     auto colon = line.find(':');
     bool is_indented = line.empty() || is_space(line[0]);
     if (is_indented && parent == "description") {
-      x.description = std::string(trim(x.description + ' ' + std::string(trim(line))));
+      if (auto more = trim(line); !more.empty())
+        x.description.append(x.description.empty() ? "" : " ").append(more);
     } else if (colon != line.npos) {
       auto key = trim(line.substr(0, colon));
       auto value = trim(line.substr(colon + 1));
