@@ -12,7 +12,10 @@ found_version with_entry(node_context& node, const resource_name& name, resource
   auto entry = node.configs.table.find(key);
   // Mirrors and imports store the parts in any order, and clients drop what they have after a 404.
   if (!entry || !entry->formal)
-    throw error{503, server_error, "the configuration " + key.text() + " has not arrived yet"};
+    throw error{
+      503, server_error,
+      "the configuration " + key.text()
+        + " is missing. If no import or mirror is copying it, restore it from the history"};
   return {std::move(of), &about, std::move(entry)};
 }
 
