@@ -25,7 +25,6 @@ DEAF_GROWTH_MAX_KIB = 160 * 1024  # of twenty deaf clients: 4 MiB each and what 
 FLOOD_PEAK_MAX_KIB = 768 * 1024
 # What has ended is given back when its last timer rings, so that one is early.
 SETTINGS = ["nacre.grpc.detect-after-ms=2000"]
-TIMERS_S = 2.5
 ANSWER_MAX_S = 2.0
 
 
@@ -323,8 +322,7 @@ async def crowds(node, rng, verdicts, connects):
         print(f"{connects} connects in {time.monotonic() - began:.1f} s")
         verdicts.note("nothing left", await nothing_left(node))
         verdicts.note("answers at once", await answers_at_once(node))
-        await asyncio.sleep(TIMERS_S)
-        memory.append(node.memory_kib())
+        memory.append(await at_rest(node))
     grown = memory[1] - memory[0]
     print(f"memory: {memory[0]} KiB after connects, {grown} more after as many again")
     if not node.is_sanitized():
