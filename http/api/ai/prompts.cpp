@@ -95,8 +95,6 @@ std::optional<std::string> given_text(const http_call& c, std::string_view name)
 
 ai::version_content given_prompt(const http_call& c) {
   auto text = c.params.find("template").value_or("");
-  if (!c.optional("basedOnVersion").empty() && is_blank(text))
-    throw ai::error{501, ai::server_error, "nacre can't copy a version: send its template"};
   if (is_blank(text))
     throw ai::error{400, ai::missing_parameter, "the parameter 'template' is missing"};
   auto variables = c.optional("variables");
@@ -129,6 +127,8 @@ auto prompt_version_adder(const http_call& c, std::string_view version, ai::vers
 }
 
 std::optional<reply> create_prompt_draft(http_call& c) {
+  if (!c.optional("basedOnVersion").empty() && is_blank(c.params.find("template").value_or("")))
+    throw ai::error{501, ai::server_error, "nacre can't copy a version: send its template"};
   auto add = prompt_version_adder(c, c.optional("targetVersion"), ai::version_state::draft);
   return edit_resource(c, [add](ai::resource_change& x) { return json_string(add(x)); });
 }

@@ -15,7 +15,7 @@ parameters:
     type: string
     description: "A JSON array of objects with `name`, `defaultValue` and `description`."
   basedOnVersion: {type: string, description: "Not supported: without `template`, it gets 501."}
-  content: [template!, variables, commitMsg, basedOnVersion]
+  content: [template!, variables, commitMsg]
   description: {type: string, description: What the prompt is for.}
   about: [description, bizTags.stored]
 
@@ -70,7 +70,7 @@ operations:
       POST /v3/admin/ai/prompt/draft: createPromptDraftV3
       POST /v3/console/ai/prompt/draft: createPromptDraftConsoleV3
     description: A prompt has at most one draft. A second one gets 409.
-    parameters: [prompt, targetVersion, content, about]
+    parameters: [prompt, targetVersion, content, basedOnVersion, about]
     returns: {type: string, description: The version of the draft.}
 
   - routes:

@@ -44,4 +44,6 @@ def test_drafts_are_neither_edited_as_files_nor_copied(run):
     answers.append((change(node, "POST", PROMPT, "/draft", "a", basedOnVersion="1.0.0"), "send its template"))
     for (status, text), reason in answers:
         check(status == 501 and reason in text, f"{status} {text}")
+    status, text = change(node, "PUT", PROMPT, "/draft", "a", basedOnVersion="1.0.0")
+    check(status == 400 and "'template' is missing" in text, f"a call that has no basedOnVersion: {status} {text}")
     check_equal(configs(node), before, "the configurations")
