@@ -5,6 +5,7 @@
 #include "cli/bridge_calls.hpp"
 #include "cli/command_table.hpp"
 #include "cli/confirm.hpp"
+#include "cli/progress.hpp"
 #include "cli/units.hpp"
 #include "config/config_error.hpp"
 #include "config/visible_text.hpp"
@@ -35,6 +36,7 @@ std::string clients_left(call& c, bool is_compared) {
 bridge_sum compare_again(call& c) {
   // Longer than the bridge waits before it removes something.
   constexpr auto timeout = 150s;
+  pause(2s); // the lists of Nacos show a change only some time after its confirmation
   auto start = std::chrono::steady_clock::now();
   post_to_each_node(c, "/comparison");
   auto has_ended = [&](const bridge_sum& x, auto asked) {
