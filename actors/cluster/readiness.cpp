@@ -219,9 +219,13 @@ obstacle why_no_empty_list(const node_context& node, const service_view* service
 obstacle why_withheld(const node_context& node, const list_caller& caller,
                       const service_key_view& key, const service_view* service,
                       std::string_view clusters) {
-  if (!service || !service->has_instances())
+  if (!service || !service->has_instances()) {
     if (auto why = why_no_empty_list(node, service); why != obstacle::none)
       return why;
+    // The first provider that has returned may only be registering again, as Dubbo does.
+    if (service && node.next_ref_time() - service->changed_at < node.options.push.merge_window)
+      service = nullptr;
+  }
   return only_if(is_awaited(node, key, service, clusters) && find_warm_up_caller(caller),
                  obstacle::warming_up);
 }

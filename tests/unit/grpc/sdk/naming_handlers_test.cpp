@@ -131,6 +131,22 @@ TEST_CASE("the last usable instance can be taken out during the warm-up") {
   CHECK_FALSE(node.withholds());
 }
 
+TEST_CASE("during the warm-up, a query waits as long as a push for a provider to register again") {
+  restarted_node node;
+  auto list = [&] { return kind_of_list(ask_for(node, "ServiceQueryRequest", "shop")); };
+  bool is_warming_up = true;
+  SUBCASE("during the warm-up") {}
+  SUBCASE("after it") {
+    node.advance(node.context->options.push.warm_up, 500ms);
+    is_warming_up = false;
+  }
+  node.register_instance("shop", "1.1.1.1");
+  node.deregister("shop", "1.1.1.1");
+  CHECK((list() == "outdated") == is_warming_up);
+  node.advance(node.context->options.push.merge_window + 100ms);
+  CHECK(list() != "outdated");
+}
+
 TEST_CASE("a list without a usable instance is only withheld during the warm-up") {
   restarted_node node;
   node.set_override("1.1.1.1", {1, false, {}});
