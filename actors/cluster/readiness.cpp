@@ -223,7 +223,9 @@ obstacle why_withheld(const node_context& node, const list_caller& caller,
     if (auto why = why_no_empty_list(node, service); why != obstacle::none)
       return why;
     // The first provider that has returned may only be registering again, as Dubbo does.
-    if (service && node.next_ref_time() - service->changed_at < node.options.push.merge_window)
+    // `changed_at` is slightly ahead, and the push at the end of the window must not be withheld.
+    auto window = node.options.push.merge_window - milliseconds(1);
+    if (service && node.next_ref_time() < service->changed_at + window)
       service = nullptr;
   }
   return only_if(is_awaited(node, key, service, clusters) && find_warm_up_caller(caller),

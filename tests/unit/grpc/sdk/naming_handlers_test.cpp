@@ -141,10 +141,12 @@ TEST_CASE("during the warm-up, a query waits as long as a push for a provider to
     is_warming_up = false;
   }
   node.register_instance("shop", "1.1.1.1");
+  CHECK_FALSE(node.withholds());
   node.deregister("shop", "1.1.1.1");
   CHECK((list() == "outdated") == is_warming_up);
-  node.advance(node.context->options.push.merge_window + 100ms);
+  node.advance(node.context->options.push.merge_window);
   CHECK(list() != "outdated");
+  CHECK_FALSE(node.take_push().empty());
 }
 
 TEST_CASE("a list without a usable instance is only withheld during the warm-up") {
