@@ -103,6 +103,7 @@ def with_a_skill_that_is_made_anew(site):
     data_of(ai.change(nacos, "POST", ai.SKILLS, "/submit", "doc"))
     copy(site)
     check_equal(ai.downloaded(node, "doc"), new, "the skill after its release")
+    check_same(site, (ai.SKILLS, "doc"))
 
 
 def recorded_answers():
