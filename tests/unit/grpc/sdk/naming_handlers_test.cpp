@@ -136,13 +136,12 @@ TEST_CASE("during the warm-up, a query waits as long as a push for a provider to
   auto list = [&] { return kind_of_list(ask_for(node, "ServiceQueryRequest", "shop")); };
   bool is_warming_up = true;
   SUBCASE("during the warm-up") {}
-  SUBCASE("after it") {
-    node.advance(node.context->options.push.warm_up, 500ms);
-    is_warming_up = false;
-  }
+  SUBCASE("after it") { is_warming_up = false; }
+  node.context->warm_up.is_over = !is_warming_up;
   node.register_instance("shop", "1.1.1.1");
   CHECK_FALSE(node.withholds());
   node.deregister("shop", "1.1.1.1");
+  node.settle();
   CHECK((list() == "outdated") == is_warming_up);
   node.advance(node.context->options.push.merge_window);
   CHECK(list() != "outdated");
