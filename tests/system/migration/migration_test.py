@@ -64,6 +64,14 @@ def start_the_bridge(site):
     wait_for(lambda: site.new[0].request("GET", CONFIGS, **key)[0] == 200, "a configuration of an unlisted namespace")
 
 
+def copy_prompts_and_skills(site):
+    status, output = site.operator.attempt("bridge", "ai", typed=site.old[0].password)
+    if site.version >= (3, 2):
+        check_equal(status, 0, output)
+    else:  # a missing list must not count as an empty one
+        check(status == UNHEALTHY and "not copied: the list of the kind Skill" in output, f"status {status}: {output}")
+
+
 def resolve_a_conflict(site):
     operator, old, new = site.operator, site.old[0], site.new[0]
     operator.type("bridge", "pause")
@@ -270,7 +278,7 @@ def stop_nacos(site):
     site.operator.check_that_all_commands_were_used()
 
 
-STEPS = (run_on_nacos, start_the_bridge, resolve_a_conflict, move_the_consumers,
+STEPS = (run_on_nacos, start_the_bridge, copy_prompts_and_skills, resolve_a_conflict, move_the_consumers,
          restart_an_application_that_drains_itself, move_an_instance_with_its_address, move_an_offline_instance,
          pause_nacre, restart_nacos, move_the_providers, deploy_twice_more, return_one_application_of_each_pair,
          be_silent, delay_answers, refuse_requests, return_the_other_applications, move_all_applications,
