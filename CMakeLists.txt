@@ -295,11 +295,11 @@ elseif(BUILD_TESTING)
   target_include_directories(nacre_services SYSTEM PUBLIC ${generated})
   target_link_libraries(nacre_services PUBLIC nacre_wire gRPC::grpc++ protobuf::libprotobuf)
 
-  add_subdirectory(tests)
-  add_subdirectory(bench)
-
   # The client library for C++. The node only uses its sessions, as nacre_session.
   option(NACRE_CLIENT "build the C++ client library with its tests and examples" ON)
+
+  add_subdirectory(tests)
+  add_subdirectory(bench)
   if(NACRE_CLIENT)
     set(NACRE_CLIENT_TESTS ON)
     add_subdirectory(client)
