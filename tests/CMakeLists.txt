@@ -117,6 +117,11 @@ include(test_node.cmake)
 add_executable(grpc_echo_server clients/grpc/echo_server.cpp)
 target_link_libraries(grpc_echo_server PRIVATE nacre_grpc protobuf::libprotobuf-lite)
 
+if(NACRE_CLIENT)
+  add_executable(name_reader system/names/reader.cpp)
+  target_link_libraries(name_reader PRIVATE nacre::client)
+endif()
+
 include(programs.cmake)
 
 if(NACRE_FUZZ)
