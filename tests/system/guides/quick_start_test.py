@@ -1,0 +1,48 @@
+"""The quick start for Compose adds a cluster secret to `.env` only if the file has none."""
+
+import re
+import subprocess
+import sys
+
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.checks import check, check_equal
+from tests.harness.guides import blocks_in
+from tests.harness.program import ROOT, main, require
+
+(START,) = blocks_in("container.md", "A cluster with Docker Compose")
+
+
+def after_two_starts(run, settings):
+    folder = run.new_folder("clone")
+    file = folder / "deploy/.env"
+    file.parent.mkdir()
+    if settings:
+        file.write_bytes(settings.encode())
+    for _ in range(2):
+        subprocess.run(["bash", "-e", "-c", START.replace("docker compose", ": ")], cwd=folder, check=True)
+    return file.read_bytes().decode()
+
+
+def test_a_secret_stays(run):
+    for start in ("", "  ", "\ufeff", "export ", "export  ", "A=b\r\n"):
+        settings = f"{start}CLUSTER_SECRET=old"
+        check_equal(after_two_starts(run, settings), settings, ".env")
+
+
+def test_one_secret_is_added(run):
+    for settings in ("", "A=b", "CLUSTER_SECRET=\n", "# CLUSTER_SECRET=old\n", "OLD_CLUSTER_SECRET=old\n"):
+        text = after_two_starts(run, settings)
+        check(re.fullmatch(re.escape(settings) + r"\nCLUSTER_SECRET=\w{48}\n", text), repr(text))
+
+
+def test_the_readme_has_the_same_commands(_run):
+    check(START in (ROOT / "README.md").read_text(), f"README.md lacks:\n{START}")
+
+
+def test(run):
+    require("openssl")
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: case(run))
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_names)
