@@ -250,7 +250,8 @@ void store_state::send_to_disk() {
   if (disk.round)
     return;
   auto now = context->clock.steady();
-  auto round = core->take_round(disk.commit_is_due(now));
+  // After its stop, the node may start alone, and must show what it has shown before.
+  auto round = core->take_round(leaving.is_announced || disk.commit_is_due(now));
   if (!round)
     return;
   if (round->state) {

@@ -998,6 +998,23 @@ TEST_CASE("store of a cluster: nodes that all stop don't wait for each other") {
     50);
 }
 
+TEST_CASE("store of a cluster: the node that stopped last starts alone with the last write") {
+  under_seeds(
+    [](std::uint64_t seed) {
+      store_cluster cluster(seed);
+      cluster.start_all();
+      REQUIRE(cluster.run_until([&] { return cluster.is_one_group(); }, 10s));
+      cluster.stop(2);
+      REQUIRE(cluster.takes_writes(seed % 2));
+      cluster.stop(1);
+      cluster.stop(0);
+      cluster.start(0);
+      REQUIRE(cluster.run_until([&] { return cluster.is_reliable(0); }, 20s));
+      CHECK(cluster.shown(0, "p") == "10.9.9.1+");
+    },
+    100);
+}
+
 TEST_CASE("store of a cluster: a rolling restart doesn't change the group") {
   under_seeds(
     [](std::uint64_t seed) {
