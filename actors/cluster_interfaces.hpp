@@ -55,6 +55,7 @@ using distro_sync_actor = caf::typed_actor<
 using distro_verify_actor = caf::typed_actor<
   caf::reacts_to<verify_request>,
   caf::reacts_to<verify_listing>,
+  caf::reacts_to<start_comparison>,
   caf::reacts_to<link_state>,
   // INTERNAL: send the next listing.
   caf::reacts_to<timer_fired>,

@@ -22,6 +22,7 @@ struct distro_verify_state : actor_state {
   /// Compares the peer's digests with ours, and sends lists of the records in buckets that differ.
   void on(const verify_request& msg);
   void on(const verify_listing& msg);
+  void on(const start_comparison&) { send_digests(); }
   void on(const link_state& msg);
   void on(const caf::tick_atom& msg);
   void on(const timer_fired& msg);

@@ -395,6 +395,10 @@ void membership_state::become_loaded(std::string_view how) {
   follow_clocks();
   review();
   notify_others({true, true, true});
+  // Peers drop changes until their link opens, and the snapshot may be older than that.
+  for (auto& peer : context->cluster->peers.all())
+    if (peer->open())
+      self->send(peer->verify.get(), start_comparison{});
 }
 
 caf::result<left_cluster> membership_state::on(const leave_cluster&) {

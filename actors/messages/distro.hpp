@@ -208,6 +208,9 @@ struct link_state {
   bool open = false;
 };
 
+/// Compare the records with the peer's, without waiting for the next regular comparison.
+struct start_comparison {};
+
 /// Load everything that the peer holds, from this bucket on.
 struct begin_load {
   static constexpr const char* event = "DistroLoadDataTask";

@@ -188,6 +188,32 @@ TEST_CASE("a registration that a moved client has replaced doesn't return with i
   CHECK(x.all_show("s", ""));
 }
 
+TEST_CASE("a starting node gets what a peer accepted after the snapshot, but before its link") {
+  for (auto late = 0ms; late < 2s; late += 200ms) {
+    CAPTURE(late.count());
+    two_instances x;
+    x.leave(1);
+    x.net->now.delay_min_ms = x.net->now.delay_max_ms = 200;
+    x.cut(1, 2);
+    x.start(1);
+    std::vector<simulated_cluster::client> providers;
+    for (auto passed = 0ms; !x.ready(1); passed += x.step_length) {
+      REQUIRE(passed < 10s);
+      if (passed == late)
+        x.net->heal();
+      auto ip = "2.2.2." + std::to_string(providers.size());
+      x.publish(providers.emplace_back(x.connect(2)), "s", ip);
+      x.run(x.step_length);
+    }
+    x.net->now = {};
+    x.net->heal();
+    auto peer = x.nodes[1].context->cluster->peers.find(x.nodes[2].address);
+    REQUIRE(x.run_until([&] { return peer->open(); }, 5s));
+    x.run(1s);
+    CHECK(x.view(1)->publications.size() == providers.size());
+  }
+}
+
 TEST_CASE("in a large service, a returning client replaces only its own registration") {
   two_instances x;
   constexpr std::size_t clients = 80;
