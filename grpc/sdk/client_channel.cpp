@@ -97,6 +97,7 @@ void client_channel::on_go_away() { end_streams("the node is stopping"); }
 void client_channel::on_closed(connect_failure, const call_status&) {
   expected_ = false;
   resume_waiting();
+  moved_ = nullptr; // it refers to this channel, so neither would be freed
 }
 
 // --- setup ---

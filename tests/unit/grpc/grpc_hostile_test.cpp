@@ -575,6 +575,17 @@ TEST_CASE("if a client's stream ends, its instances are removed immediately") {
   }
 }
 
+TEST_CASE("a client that was asked to move leaves nothing behind") {
+  live_node node;
+  auto client = std::make_unique<sdk_client>(node.address());
+  connect_fully(*client);
+  std::weak_ptr<connection> moved = node.context->connections.table.all().at(0);
+  caf::anon_send(moved.lock()->actor.get(), reset_connection{});
+  REQUIRE(node.eventually([&] { return moved.lock()->asked_to_move.load() != never; }));
+  client.reset();
+  CHECK(node.eventually([&] { return moved.expired(); }, 30s));
+}
+
 TEST_CASE("thousands of cancelled streams without a setup leave nothing behind") {
   attacked_node node;
   sdk_client client(node.address());
