@@ -278,11 +278,14 @@ TEST_CASE("every listener ends with the newest version that it may see") {
 }
 
 TEST_CASE("a node that has lost its disk gets all contents") {
-  // In a few orders of messages, the cluster takes more than 3 s to confirm a content of 9 MB.
   config_cluster cluster(5);
   cluster.start_all();
+  // In simulated time, forwarding 9 MB to the leader can take longer than a write may wait.
+  std::size_t leader = 0;
+  while (!cluster.nodes.at(leader).context->store.view.get()->leads_here)
+    ++leader;
   auto publish = [&](std::size_t i, std::string content) {
-    auto write = cluster.publish_content(0, cluster.key_of(i), std::move(content));
+    auto write = cluster.publish_content(leader, cluster.key_of(i), std::move(content));
     REQUIRE(cluster.run_until([&] { return write.done(); }, 10s));
     CHECK(write.code() == ec::none);
   };
