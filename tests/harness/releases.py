@@ -9,7 +9,7 @@ from tests.harness.checks import Unavailable, check
 from tests.harness.downloads import installed
 from tests.harness.program import ROOT, absolute
 
-PREVIOUS = "a11a4909"
+PREVIOUS = "7b2164e7"  # 0.2.0. A clone may lack the tag
 
 
 def built(downloads, commit, command, product):
