@@ -5,6 +5,7 @@
 
 #include <caf/all.hpp>
 
+#include "actors/access/remote_callers.hpp"
 #include "actors/base/countdown.hpp"
 #include "actors/cluster/cluster_context.hpp"
 #include "grpc/link/grpc_peer_network.hpp"
@@ -41,9 +42,11 @@ cluster_part::~cluster_part() {
 void cluster_part::start() {
   auto& opts = context_->options;
   auto& node = context_;
+  auto handlers = handlers_of(node);
+  handlers.on_remote = remote_caller_report_of(*node);
   links_ = std::make_unique<cluster_server>(
     threads_, opts.cluster, node->cluster->self, opts.http.address_of_grpc(),
-    static_cast<std::uint16_t>(opts.http.port + cluster_port_offset), handlers_of(node),
+    static_cast<std::uint16_t>(opts.http.port + cluster_port_offset), std::move(handlers),
     node->connections.cluster_port);
   lookup_->start();
 }

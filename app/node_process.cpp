@@ -114,11 +114,12 @@ void log_start(const options& opts, const std::string& own_ip, std::uint16_t por
                   own_build().text());
 }
 
-void log_missing_authentication(const access_table& access) {
-  if (!access.protects(access_scope::client))
-    logs::auth.warn("authentication-off: everyone who can reach the ports can {}",
-                    access.is_enabled() ? "read and change services and configurations"
-                                        : "use the whole API");
+void log_missing_authentication(const access_options& access) {
+  if (access.is_unset)
+    logs::auth.info("own-machine-only: to serve other machines, {}", choice_of_authentication);
+  else if (!access.enabled)
+    logs::auth.warn("authentication-off: everyone who can reach the ports can read and change "
+                    "services and configurations");
 }
 
 void log_public_secret(const options& opts) {
@@ -270,7 +271,7 @@ bool node_process::start() {
   update_first_admin();
   context_->discovery.xds.update_port();
   log_start(opts, context_->own_ip, http_.port(), sdk_->port(), thread_count_);
-  log_missing_authentication(context_->access.table);
+  log_missing_authentication(opts.access);
   log_public_secret(opts);
   log_open_access(*context_);
   log_data_folder(*context_);

@@ -888,7 +888,9 @@ std::vector<option_row> access_rows() {
   return {
     boolean({.keys = {"nacos.core.auth.enabled"},
              .variables = {"NACOS_AUTH_ENABLE"},
-             .help = "All calls on the main port and over gRPC need a login."},
+             .help = "true: all calls on the main port and over gRPC need a login. false: anyone "
+                     "can read and change services and configurations. If not set, the node "
+                     "serves only its own machine."},
             at(x, &access_options::enabled)),
     optional_boolean({.keys = {"nacos.core.auth.admin.enabled"},
                       .variables = {"NACOS_AUTH_ADMIN_ENABLE"},

@@ -34,6 +34,8 @@ struct option_row {
   /// Nacos 3.3 has renamed the option, and leaves the earlier key in the file. So an empty value
   /// never erases that of another name, and different values cause a warning.
   bool is_renamed = false;
+  /// False if no value behaves like the lack of one.
+  bool has_default = true;
   option_part part = option_part::node;
   /// Sets the option. Returns false, and changes nothing, if the text is invalid.
   std::function<bool(options&, std::string_view)> set = {};

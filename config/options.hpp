@@ -307,10 +307,16 @@ struct oidc_options {
   milliseconds timeout{5'000};
 };
 
+/// The remedy for a node that serves only its own machine.
+inline constexpr std::string_view choice_of_authentication =
+  "set nacos.core.auth.enabled (NACOS_AUTH_ENABLE), and restart the node. With true, callers need "
+  "a login: create the administrator with nacre password nacos, or with NACRE_AUTH_ADMIN_PASSWORD. "
+  "With false, anyone who reaches the ports can read and change all services and configurations";
+
 /// Logins and permissions.
 struct access_options {
   bool enabled = false;
-  /// No source has a value for `enabled`.
+  /// No source has a value for `enabled`, so the node serves only its own machine.
   bool is_unset = false;
   std::optional<bool> admin_enabled;
   std::optional<bool> console_enabled;

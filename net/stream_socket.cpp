@@ -28,6 +28,12 @@ std::size_t moved(ssize_t result, boost::system::error_code& failed) {
   return 0;
 }
 
+std::string ip_of_end(int fd, int (*ask)(int, sockaddr*, socklen_t*)) {
+  boost::asio::ip::tcp::endpoint end;
+  auto size = static_cast<socklen_t>(end.capacity());
+  return ask(fd, end.data(), &size) == 0 ? plain_address(end.address()).to_string() : "";
+}
+
 } // namespace
 
 bool would_block(const boost::system::error_code& failed) {
@@ -85,12 +91,9 @@ std::size_t stream_socket::write(std::span<const std::string_view> pieces,
   return moved(::sendmsg(fd_, &message, MSG_NOSIGNAL), failed);
 }
 
-std::string stream_socket::remote_ip() const {
-  boost::asio::ip::tcp::endpoint peer;
-  auto size = static_cast<socklen_t>(peer.capacity());
-  return ::getpeername(fd_, peer.data(), &size) == 0 ? plain_address(peer.address()).to_string()
-                                                     : "";
-}
+std::string stream_socket::remote_ip() const { return ip_of_end(fd_, ::getpeername); }
+
+std::string stream_socket::local_ip() const { return ip_of_end(fd_, ::getsockname); }
 
 void stream_socket::shutdown_send() { ::shutdown(fd_, SHUT_WR); }
 

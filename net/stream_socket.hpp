@@ -60,6 +60,8 @@ public:
 
   /// The peer's address. Empty if the socket is not connected.
   std::string remote_ip() const;
+  /// The address at which the peer has reached this machine.
+  std::string local_ip() const;
 
   /// Reads into `space`, which must not be empty. @returns the number of bytes, 0 at the end
   std::size_t read(std::span<char> space, boost::system::error_code& failed);

@@ -182,10 +182,18 @@ int tcp_listener::accept(entrance& at) {
 void tcp_listener::take(stream_socket socket, const tcp::endpoint& from) {
   bool at_limit = connections() >= options_.connections_max;
   auto address = plain_address(from.address()).to_string();
-  if (auto place = places_->take(address, from.port()))
-    handler_.take(next_thread_++ % threads_.size(), std::move(socket), std::move(*place), at_limit);
-  else
+  bool is_refused =
+    options_.on_remote && !from.address().is_loopback() && address != socket.local_ip();
+  if (is_refused)
+    options_.on_remote(address);
+  auto place = places_->take(address, from.port());
+  auto thread = next_thread_++ % threads_.size();
+  if (!place)
     handler_.refuse(std::move(socket), address);
+  else if (!is_refused)
+    handler_.take(thread, std::move(socket), std::move(*place), at_limit);
+  else if (!at_limit) // it must not displace a caller on this machine
+    handler_.refuse_remote(thread, std::move(socket), std::move(*place));
 }
 
 bool tcp_listener::is_full() const {

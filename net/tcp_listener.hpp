@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -16,6 +17,10 @@
 
 namespace nacre {
 
+/// Gets the address of a refused caller on another machine. A port that has one serves only this
+/// machine.
+using remote_caller_report = std::function<void(const std::string& address)>;
+
 /// Address and connection limits of a port.
 struct listen_options {
   /// The address to listen on. Empty or `::`: all addresses of both families.
@@ -24,6 +29,7 @@ struct listen_options {
   std::uint16_t port = 0;
   std::size_t connections_max = 0;
   std::size_t connections_per_address_max = 0;
+  remote_caller_report on_remote = {};
 };
 
 /// The reasons why `accept` fails.
@@ -57,6 +63,10 @@ public:
 
   /// Refuses a connection because `address`, its client, has reached its limit.
   virtual void refuse(stream_socket socket, const std::string& address) = 0;
+
+  /// Refuses a connection from another machine. Without an override, it is closed.
+  virtual void refuse_remote(std::size_t /*thread*/, stream_socket /*socket*/,
+                             connection_place /*place*/) {}
 
   /// No descriptor is left. Idle connections should close.
   virtual void on_descriptors_exhausted(const std::string& why) = 0;

@@ -109,6 +109,8 @@ struct link_handlers {
   std::function<void(const std::string& claimed, const std::string& ip, std::string_view why,
                      link_refusal_kind kind)>
     on_refused;
+  /// If set, only nodes on this machine can connect, and it gets the addresses of all others.
+  std::function<void(const std::string& ip)> on_remote;
 };
 
 struct node_context;

@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 
 #include "actors/interfaces.hpp"
 #include "actors/runtime/cell.hpp"
@@ -47,7 +48,7 @@ struct access_part {
   cell<std::string> provider_problem;
   /// When a request may next propose a link to an account.
   mutable std::atomic<steady_time> next_link{never};
-  /// Limits the lines about single users.
+  /// Limits the lines about single users and callers.
   mutable log_limiter login_notes{20};
 
   /// Registrations and heartbeats.
@@ -55,6 +56,8 @@ struct access_part {
   /// Subscriptions, lists, configurations and listeners.
   refused_requests refused_reads;
   caller_table callers;
+  /// When the node last refused a caller from another machine, and which one.
+  cell<std::pair<steady_time, std::string>> last_remote_caller;
 
   cell<access_keeper_actor> keeper;
   cell<ldap_keeper_actor> ldap;

@@ -43,7 +43,8 @@ cluster_server::cluster_server(io_threads& threads, const cluster_options& opts,
                                const link_limits& limits)
   : desk_(std::make_shared<link_acceptor>(identity_of(opts), std::move(self), std::move(handlers),
                                           limits)),
-    port_(threads, {address, port, connections_max, connections_per_address_max},
+    port_(threads,
+          {address, port, connections_max, connections_per_address_max, desk_->handlers.on_remote},
           port_limits(limits), counters, tls_of(opts, desk_->self),
           [this](const http2_connection_ptr& connection) {
             return std::make_shared<link_channel>(desk_, connection);

@@ -1,15 +1,16 @@
 #include "grpc/sdk/sdk_server.hpp"
 
+#include "actors/access/remote_callers.hpp"
 #include "config/usable_descriptors.hpp"
 
 namespace nacre {
 
 namespace {
 
-listen_options port_of(const connection_options& opts, const std::string& address,
-                       std::uint16_t port) {
+listen_options port_of(node_context& node, const std::string& address, std::uint16_t port) {
+  auto& opts = node.options.connections;
   return {address, port, with_refused(opts.connections_max),
-          with_refused(opts.connections_per_ip_max)};
+          with_refused(opts.connections_per_ip_max), remote_caller_report_of(node)};
 }
 
 http2_limits limits_of(const options& all) {
@@ -39,7 +40,7 @@ const connection_options& options_of(const grpc_environment& env) {
 sdk_server::sdk_server(io_threads& threads, caf::actor_system& system, api_environment api,
                        const std::string& address, std::uint16_t port)
   : requests_(filled(env_, system, std::move(api))),
-    port_(threads, port_of(options_of(env_), address, port), limits_of(env_.api.context->options),
+    port_(threads, port_of(*env_.api.context, address, port), limits_of(env_.api.context->options),
           env_.api.context->connections.grpc_port, tls_settings_of(options_of(env_)),
           [this](const http2_connection_ptr& connection) {
             return std::make_shared<client_channel>(requests_, connection);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <mutex>
 
+#include "actors/access/remote_callers.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "config/usable_descriptors.hpp"
 #include "grpc/xds/xds_call.hpp"
@@ -93,9 +94,11 @@ private:
   bool has_failed_ = false;
 };
 
-listen_options xds_listen_options(const options& all) {
+listen_options xds_listen_options(node_context& node) {
+  auto& all = node.options;
   auto connections = with_refused(all.xds.streams_max);
-  return {all.http.address_of_grpc(), all.xds.port, connections, connections};
+  return {all.http.address_of_grpc(), all.xds.port, connections, connections,
+          remote_caller_report_of(node)};
 }
 
 http2_limits xds_limits() {
@@ -110,7 +113,7 @@ http2_limits xds_limits() {
 xds_server::xds_server(io_threads& threads, caf::actor_system& system,
                        const node_context_ptr& context)
   : context_(context),
-    port_(threads, xds_listen_options(context->options), xds_limits(), context->discovery.xds.port,
+    port_(threads, xds_listen_options(*context), xds_limits(), context->discovery.xds.port,
           tls_settings_of(context->options.xds),
           [&system, context](const http2_connection_ptr& connection) {
             // gRPC clients only try their next address if the connection itself fails.

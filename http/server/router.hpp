@@ -29,6 +29,7 @@ public:
   /// The API whose switch protects all calls on this port.
   access_scope port() const { return port_; }
 
+  node_context& context() const { return *env_.context; }
   connection_part& connections() const { return env_.context->connections; }
 
   /// Null in tests without a server.

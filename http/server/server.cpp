@@ -5,6 +5,7 @@
 #include <boost/asio/dispatch.hpp>
 #include <boost/asio/post.hpp>
 
+#include "actors/access/remote_callers.hpp"
 #include "http/server/http_date.hpp"
 #include "http/server/make_room.hpp"
 #include "http/server/outgoing_response.hpp"
@@ -24,9 +25,9 @@ constexpr auto deadline_interval = 1s;
 /// refused connection or a 503, but not after a reset.
 constexpr auto first_request_patience = 1s;
 
-listen_options port_of(const http_options& options) {
+listen_options port_of(const http_options& options, node_context& node) {
   return {options.address, options.port, options.connections_max,
-          options.connections_per_address_max};
+          options.connections_per_address_max, remote_caller_report_of(node)};
 }
 
 /// The response to a connection that is refused before its first request was read.
@@ -66,7 +67,7 @@ http_server::http_server(io_threads& threads, const http_options& opts, router r
         workers.push_back(std::make_unique<worker>(threads.at(i)));
       return workers;
     }()),
-    listener_(std::make_shared<tcp_listener>(threads, port_of(opts), *this)) {}
+    listener_(std::make_shared<tcp_listener>(threads, port_of(opts, routes_.context()), *this)) {}
 
 http_server::~http_server() {
   stop(0ms);
@@ -110,9 +111,21 @@ void http_server::log_fault(const std::string& address, std::string_view fault) 
 
 void http_server::take(std::size_t thread, stream_socket socket, connection_place place,
                        bool at_limit) {
+  add_session(thread, std::move(socket), std::move(place), at_limit, false);
+}
+
+/// A session waits for the request and speaks TLS. A browser would miss an earlier answer.
+void http_server::refuse_remote(std::size_t thread, stream_socket socket, connection_place place) {
+  add_session(thread, std::move(socket), std::move(place), false, true);
+}
+
+void http_server::add_session(std::size_t thread, stream_socket socket, connection_place place,
+                              bool at_limit, bool is_refused) {
   auto& owner = *workers_[thread];
   auto session = std::make_shared<http_session>(with_tls(std::move(socket)), std::move(place),
                                                 *this, owner.thread, owner.answers);
+  if (is_refused)
+    session->refuse_as_remote();
   net::dispatch(owner.thread.io, [this, &owner, session, at_limit] {
     if (stopping_)
       session->leave();

@@ -56,9 +56,12 @@ private:
   void take(std::size_t thread, stream_socket socket, connection_place place,
             bool at_limit) override;
   void refuse(stream_socket socket, const std::string& address) override;
+  void refuse_remote(std::size_t thread, stream_socket socket, connection_place place) override;
   void on_descriptors_exhausted(const std::string& why) override;
   void on_descriptors_available() override;
 
+  void add_session(std::size_t thread, stream_socket socket, connection_place place, bool at_limit,
+                   bool is_refused);
   /// The socket of a new connection, which may use TLS if the port does.
   tls_socket with_tls(stream_socket socket) const;
   void watch_deadlines(worker& x);

@@ -5,6 +5,7 @@
 
 #include <boost/asio/post.hpp>
 
+#include "actors/access/remote_callers.hpp"
 #include "actors/tables/request_times.hpp"
 #include "http/server/api_table.hpp"
 #include "http/server/outgoing_response.hpp"
@@ -152,13 +153,15 @@ void http_session::take(std::string_view bytes) {
 }
 
 void http_session::parse(std::string_view bytes) {
+  if (is_remote_)
+    return refuse(text_error(503, only_own_machine_text()));
   unsigned refused = 0;
   bytes.remove_prefix(request_->take(bytes, refused));
   // All bytes that the reader can't use yet belong to a head.
   if (!refused && !request_->is_done() && bytes.size() > server_.options().header_bytes_max)
     refused = 431;
   if (refused)
-    return refuse(refused, reason_phrase(refused));
+    return refuse(container_error(refused, reason_phrase(refused), ""));
   unread_ = bytes;
   if (request_->is_done())
     return handle();
@@ -196,7 +199,7 @@ void http_session::hold_or_refuse() {
   if (!held_)
     held_ = std::make_unique<address_budget::share>();
   if (size > held_->size() && !server_.routes().bodies().resize(*held_, remote_ip_, size))
-    refuse(503, "too many incomplete requests");
+    refuse(container_error(503, "too many incomplete requests", ""));
 }
 
 void http_session::drop_request() {
@@ -204,13 +207,13 @@ void http_session::drop_request() {
   held_.reset();
 }
 
-void http_session::refuse(unsigned status, std::string_view why) {
+void http_session::refuse(reply answer) {
   drop_request();
   keep_alive_ = false;
   answering_ = true;
   refused_ = true;
   unread_.clear();
-  answers_->post_here({shared_from_this(), container_error(status, why, "")});
+  answers_->post_here({shared_from_this(), std::move(answer)});
 }
 
 void http_session::end_tls() {

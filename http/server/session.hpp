@@ -73,6 +73,9 @@ public:
   /// Closes the connection after the response to the current or next request, which announces this.
   void leave() { leaving_ = true; }
 
+  /// Answers whatever arrives with the remedy for callers on other machines. Before `run`.
+  void refuse_as_remote() { is_remote_ = true; }
+
   /// Closes the connection immediately.
   void end() { do_close(); }
 
@@ -102,7 +105,7 @@ private:
   void hold_or_refuse();
   /// Frees the memory of a request that was handled or refused.
   void drop_request();
-  void refuse(unsigned status, std::string_view why);
+  void refuse(reply answer);
   /// Closes the connection after an error in TLS, about which the client was informed.
   void end_tls();
   /// Ignores data of a refused client. Closing the socket instead could lose the response.
@@ -146,6 +149,7 @@ private:
   bool keep_alive_ = false;
   bool answering_ = false;
   bool refused_ = false;
+  bool is_remote_ = false;
   /// `resume` will be called. Until then, nothing is read, so that `unread_` stays small.
   bool goes_on_later_ = false;
   /// The connection closes after the response to the current or next request.

@@ -299,6 +299,12 @@ private:
       auto last = x.last.load();
       return last != never && now_ - last < refused_request_shown;
     };
+    if (auto [when, caller] = node_.access.last_remote_caller.get();
+        !caller.empty() && now_ - when < refused_request_shown)
+      warning("remote-refused", self_,
+              "it serves only its own machine, and has refused " + caller + ' '
+                + in_seconds(now_ - when) + " ago",
+              std::string(choice_of_authentication));
     if (is_recent(node_.access.refused_registrations))
       warning("registrations-refused", self_,
               "it has refused registrations or heartbeats in the last hour, because they had no "
