@@ -41,6 +41,7 @@ void http_request::set_header(std::string_view name, std::string_view value) {
         this->*field = value;
       return;
     }
+  has_other_forwarding |= starts_with_ignore_case(name, "X-Forwarded-");
 }
 
 std::size_t http_request::size() const {

@@ -68,6 +68,8 @@ struct http_request {
   std::string_view poll_without_waiting;
   /// The peer of the connection: the client or a proxy.
   shared_text remote_ip;
+  /// It has a header `X-Forwarded-…` that has no field above.
+  bool has_other_forwarding = false;
 
   /// All views, for code that copies their texts.
   auto texts() {

@@ -1,5 +1,6 @@
 #include "http/server/router.hpp"
 
+#include "actors/access/remote_callers.hpp"
 #include "actors/tables/missing_content.hpp"
 #include "config/config_error.hpp"
 #include "http/server/audit.hpp"
@@ -52,6 +53,12 @@ reply method_not_allowed(const http_request& request, const path_calls& found) {
     }
   x.more_headers += "\r\n";
   return x;
+}
+
+reply refuse_indirect_caller(const http_call& c) {
+  note_remote_caller(c.context(), printable(shortened(c.source_ip(), 64)) + " with the host "
+                                    + in_quotes(c.request.host.substr(0, 128)));
+  return text_error(503, only_own_machine_text());
 }
 
 bool is_naming_v1(std::string_view path) { return path.starts_with("/v1/ns/") || path == "/v1/ns"; }
@@ -331,6 +338,9 @@ std::optional<std::string_view> router::context_of(std::string_view path) const 
 
 std::optional<reply> router::answer(http_call& c, detours made) const {
   auto& request = c.request;
+  if (auto& opts = c.context().options;
+      opts.access.is_unset && may_be_from_elsewhere(request, opts.http.allowed_origins))
+    return refuse_indirect_caller(c);
   auto path = request.uri;
   bool own = path.starts_with("/nacre/") || path == "/";
   auto context = own ? std::string_view() : context_of(path);

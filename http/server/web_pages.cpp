@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "config/url_parts.hpp"
 #include "http/server/multipart.hpp"
 #include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
@@ -28,7 +29,25 @@ bool is_own_page(const http_request& x) {
            host, header_attribute(first(x.forwarded), "host").value_or(std::string_view()));
 }
 
+/// Strangers can own no name without a dot, and scaffolds put such names into the hosts file.
+bool is_foreign_domain(std::string_view host, std::string_view allowed) {
+  auto name = host.substr(0, host.find(':')); // of an IPv6 address, no dot is left
+  if (name.find('.') == name.npos
+      || std::ranges::all_of(name, [](char x) { return x == '.' || (x >= '0' && x <= '9'); }))
+    return false;
+  return !equals_ignore_case(name.substr(name.rfind('.')), ".localhost")
+         && std::ranges::none_of(split(allowed, ','), [name](std::string_view origin) {
+              auto url = split_url(origin);
+              return url && equals_ignore_case(url->host, name);
+            });
+}
+
 } // namespace
+
+bool may_be_from_elsewhere(const http_request& x, std::string_view allowed) {
+  return x.has_other_forwarding || !x.forwarded.empty() || !x.forwarded_for.empty()
+         || !x.forwarded_host.empty() || !x.real_ip.empty() || is_foreign_domain(x.host, allowed);
+}
 
 std::string_view allowed_origin_of(const http_request& x, std::string_view allowed) {
   if (x.origin.empty() || allowed.empty())

@@ -16,6 +16,10 @@ namespace nacre {
 /// none.
 std::string_view allowed_origin_of(const http_request& x, std::string_view allowed);
 
+/// Whether a request may come from another machine, although this one has sent it: through a proxy,
+/// or from a page whose domain leads here (DNS rebinding).
+bool may_be_from_elsewhere(const http_request& x, std::string_view allowed);
+
 /// Refuses a change by a page from another origin. Call this for every request that changes
 /// something.
 std::optional<reply> refuse_foreign_page(const http_request& x, std::string_view allowed);
