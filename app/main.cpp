@@ -14,6 +14,7 @@
 #include "containers/keyed_hash.hpp"
 #include "logging/logs.hpp"
 #include "net/choose_mode.hpp"
+#include "net/require_choice.hpp"
 #ifdef NACRE_TEST_HOOK
 #include "tests/kit/hook/kill_actor.hpp"
 #include "tests/kit/hook/undescribed.hpp"
@@ -74,6 +75,7 @@ int run_node(loaded_options& loaded) {
   for (auto& warning : loaded.warnings)
     logs::node.warn("config-warning: {}", warning);
   auto ignored = choose_mode(opts, loaded.mode_is_set);
+  require_choice_of_authentication(opts, runs_in_image());
   fit_to_descriptors(opts);
   std::string closed_peer;
   {

@@ -743,6 +743,11 @@ bool has_public_identity(const cluster_options& cluster) {
                      });
 }
 
+bool runs_in_image() {
+  std::error_code unreadable;
+  return std::filesystem::exists(image_start_script, unreadable);
+}
+
 environment process_environment() {
   environment result;
   for (char** variable = environ; variable && *variable; ++variable) {
@@ -750,8 +755,7 @@ environment process_environment() {
     if (auto equals = text.find('='); equals != text.npos)
       result.emplace(text.substr(0, equals), text.substr(equals + 1));
   }
-  std::error_code unreadable;
-  add_java_options(result, std::filesystem::exists(image_start_script, unreadable));
+  add_java_options(result, runs_in_image());
   return result;
 }
 

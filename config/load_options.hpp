@@ -58,6 +58,9 @@ std::string missing_identity(const cluster_options& cluster);
 /// Whether the cluster's secret follows from an example in Nacos' documentation.
 bool has_public_identity(const cluster_options& cluster);
 
+/// Whether this process runs in nacre's container image.
+bool runs_in_image();
+
 /// Throws `config_error` if a value is invalid, if values contradict each other, or if a cluster
 /// has no secret. Does not check the member list, which is read later.
 void validate(const options& values);

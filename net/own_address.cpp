@@ -13,6 +13,7 @@
 
 #include "config/config_error.hpp"
 #include "config/join_list.hpp"
+#include "config/network_list.hpp"
 #include "protocol/model/member_list.hpp"
 #include "protocol/text/text.hpp"
 
@@ -154,6 +155,11 @@ std::string first_own_ip() {
   }
   freeifaddrs(list);
   return found;
+}
+
+bool is_loopback_host(std::string_view host) {
+  auto address = parse_ip_address(host);
+  return address ? is_loopback({ip_text(*address)}) : equals_ignore_case(host, "localhost");
 }
 
 host_addresses system_addresses() { return {look_up, interface_addresses()}; }

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "config/config_error.hpp"
@@ -12,6 +13,9 @@ namespace nacre {
 /// The IPv4 address of the network interface with the lowest index that is up and not loopback.
 /// Without one, such an IPv6 address that is not link-local, or else 127.0.0.1 (Nacos `InetUtils`).
 std::string first_own_ip();
+
+/// Whether `host` is `localhost` or a loopback address (IPv6 without brackets).
+bool is_loopback_host(std::string_view host);
 
 /// Finds the addresses of hosts. Tests replace it.
 struct host_addresses {

@@ -1,0 +1,41 @@
+#include "net/require_choice.hpp"
+
+#include "config/config_error.hpp"
+#include "net/member_lookup.hpp"
+#include "net/own_address.hpp"
+#include "protocol/text/text.hpp"
+
+namespace nacre {
+
+namespace {
+
+/// Empty if there is no sign of that.
+std::string why_meant_for_others(const options& opts, bool is_in_image) {
+  // No rule about addresses works there, because published ports can hide the caller.
+  if (is_in_image)
+    return "it runs in a container";
+  for (auto& address : {opts.http.address, opts.http.grpc_address,
+                        opts.dns.enabled ? opts.dns.address : std::string()})
+    if (!address.empty() && !is_loopback_host(address))
+      return "it listens on " + address;
+  if (opts.mode != node_mode::cluster)
+    return {};
+  auto list = read_configured_members(opts.cluster, opts.http.port);
+  if (list.is_address_server)
+    return "its members come from " + list.source;
+  for (auto& member : list.members)
+    if (auto x = split_host_port(member); x && !is_loopback_host(without_brackets(x->host)))
+      return "its cluster has the member " + member;
+  return {};
+}
+
+} // namespace
+
+void require_choice_of_authentication(const options& opts, bool is_in_image) {
+  auto why = opts.access.is_unset ? why_meant_for_others(opts, is_in_image) : "";
+  if (!why.empty())
+    throw config_error("this node would refuse all other machines, although " + why
+                       + ". To open it, " + std::string(choice_of_authentication));
+}
+
+} // namespace nacre
