@@ -50,7 +50,7 @@ std::string paragraph(std::string_view text) {
 /// The detailed help of one option.
 std::string help_entry(const option_row& row) {
   bool has_flag = !row.flag.empty();
-  auto preset = row.get(options{});
+  auto preset = row.has_default ? row.get(options{}) : "";
   auto result = "  " + (has_flag ? row.flag + " VALUE" : row.keys[0]) + "\n";
   result += paragraph(row.help);
   result +=
@@ -75,7 +75,7 @@ std::string gist(std::string_view help, std::size_t size_max) {
 /// The line of an option in the overview: names, default and, if there is room, its meaning.
 std::string help_line(const option_row& row) {
   constexpr std::size_t width = 100;
-  auto preset = row.get(options{});
+  auto preset = row.has_default ? row.get(options{}) : "";
   auto result = "  " + row.keys[0];
   if (!row.flag.empty())
     result += " (" + row.flag + ")";

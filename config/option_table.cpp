@@ -890,7 +890,8 @@ std::vector<option_row> access_rows() {
              .variables = {"NACOS_AUTH_ENABLE"},
              .help = "true: all calls on the main port and over gRPC need a login. false: anyone "
                      "can read and change services and configurations. If not set, the node "
-                     "serves only its own machine."},
+                     "serves only its own machine.",
+             .has_default = false},
             at(x, &access_options::enabled)),
     optional_boolean({.keys = {"nacos.core.auth.admin.enabled"},
                       .variables = {"NACOS_AUTH_ADMIN_ENABLE"},

@@ -56,8 +56,8 @@ reply method_not_allowed(const http_request& request, const path_calls& found) {
 }
 
 reply refuse_indirect_caller(const http_call& c) {
-  note_remote_caller(c.context(), printable(shortened(c.source_ip(), 64)) + " with the host "
-                                    + in_quotes(c.request.host.substr(0, 128)));
+  note_remote_caller(c.context(),
+                     printable(c.source_ip()) + " with the host " + in_quotes(c.request.host));
   return text_error(503, only_own_machine_text());
 }
 
