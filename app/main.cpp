@@ -67,8 +67,7 @@ void explain_start(const std::filesystem::path& folder) {
             << "; for commands see nacre help" << std::endl;
 }
 
-/// @returns the exit status
-int run_node(loaded_options& loaded) {
+void run_node(loaded_options& loaded) {
   auto& opts = loaded.values;
   start_returning_memory();
   node_log log(opts.log);
@@ -77,7 +76,6 @@ int run_node(loaded_options& loaded) {
   auto ignored = choose_mode(opts, loaded.mode_is_set);
   require_choice_of_authentication(opts, runs_in_image());
   fit_to_descriptors(opts);
-  std::string closed_peer;
   {
     node_process node(opts, loaded.mode_is_set, std::move(ignored), add_test_calls);
     if (node.start()) {
@@ -89,18 +87,8 @@ int run_node(loaded_options& loaded) {
       }
       node.stop();
     }
-    closed_peer = node.closed_peer();
   }
-  if (closed_peer.empty()) {
-    logs::node.info("node-stopped");
-    return 0;
-  }
-  logs::auth.error(
-    "auth-not-set: {} needs logins, but this new node has no value for "
-    "nacos.core.auth.enabled, and would give the cluster's data to anyone. Copy that "
-    "node's options, or set it to false",
-    closed_peer);
-  return 1;
+  logs::node.info("node-stopped");
 }
 
 } // namespace
@@ -117,7 +105,8 @@ int main(int argc, char** argv) {
     }
     if (argc == 1 && isatty(STDERR_FILENO) == 1)
       explain_start(loaded.values.data_dir);
-    return run_node(loaded);
+    run_node(loaded);
+    return 0;
   } catch (const std::system_error& failure) {
     // std::thread throws EAGAIN without adding any context to the message.
     bool is_of_thread = failure.code() == std::errc::resource_unavailable_try_again

@@ -364,8 +364,6 @@ void node_process::serve() {
       logs::node.info("node-stopping on signal {}", signal);
       return;
     }
-    if (!closed_peer().empty())
-      return;
     update_memory_use(context_->memory.all);
     charts_.update();
     first_start_->update();
@@ -382,10 +380,6 @@ void node_process::serve() {
       root_end = end_of_root(spawn_node(system_, context_)); // it takes over the children
     }
   }
-}
-
-std::string node_process::closed_peer() const {
-  return context_->cluster ? context_->cluster->closed_peer.get() : "";
 }
 
 void node_process::stop() {

@@ -49,9 +49,6 @@ public:
   /// Returns when a signal arrives that ends the process. Throws if the first import fails.
   void serve();
 
-  /// Not empty if `serve` has returned because this node may not join that peer, see `may_join`.
-  std::string closed_peer() const;
-
   /// Lets the other nodes take over, then closes the ports.
   void stop();
 

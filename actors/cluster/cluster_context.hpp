@@ -39,8 +39,6 @@ struct cluster_context {
   /// The data on this node's disk shows that its cluster had other members. Set before the actors
   /// start.
   bool had_members = false;
-  /// The address of the peer that made `may_join` fail, or empty.
-  cell<std::string> closed_peer;
   std::shared_ptr<peer_network> network;
   cell<membership_actor> membership;
   cell<beat_relay_actor> beat_relay;

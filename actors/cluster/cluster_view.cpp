@@ -62,11 +62,6 @@ const member* find_in(const std::vector<member>& members, std::string_view addre
   return i == members.end() ? nullptr : &*i;
 }
 
-/// A lone node with logins may be the one with the data, and the members that refuse it new.
-bool shuts_out(const member& x) {
-  return x.refuses_us() && x.link_failure != lone_node_needs_logins;
-}
-
 /// Whether a member that all nodes or this one had lost contact with sends messages again.
 bool is_back(const member& before, const member& now) {
   if (before.dead || before.incarnation == 0 || now.state != member_state::up)
@@ -137,7 +132,7 @@ const member* cluster_view::awaited() const {
       continue;
     if (x.state == member_state::up)
       return nullptr; // it accepts this node, but has no data either
-    if (shuts_out(x) || x.link_open || ((x.refuses_us() || x.fails_tls()) && !own_.loaded))
+    if (x.refuses_us() || x.link_open || (x.fails_tls() && !own_.loaded))
       refuses = &x;
   }
   return refuses;
@@ -162,7 +157,7 @@ bool cluster_view::is_refused() const {
       continue;
     if (x.link_open || x.state == member_state::up)
       return false;
-    refusing += shuts_out(x) ? 1 : 0;
+    refusing += x.refuses_us() ? 1 : 0;
     is_removed = is_removed || x.dial_end == link_end::not_a_member;
   }
   return is_removed || refusing * 2 > members_.size();

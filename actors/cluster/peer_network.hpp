@@ -3,26 +3,11 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <optional>
 #include <string>
 
 #include "actors/messages/distro.hpp"
 
 namespace nacre {
-
-/// Set if a node has `nacos.core.auth.enabled=true`: its Raft group, or 0 if that has neither other
-/// members nor an administrator.
-using closed_group = std::optional<std::uint64_t>;
-/// The node has not read its data yet.
-inline constexpr std::uint64_t unread_group = UINT64_MAX;
-/// The node has an administrator, but its group has no other members.
-inline constexpr std::uint64_t lone_group = UINT64_MAX - 1;
-
-enum class join_verdict : std::uint8_t { yes, not_now, peer_needs_logins };
-
-inline constexpr const char* lone_node_needs_logins =
-  "a node with authentication that has only run alone can't join a cluster that is in use and has "
-  "no value for nacos.core.auth.enabled";
 
 /// How a peer introduces itself while a link opens.
 struct peer_info {
@@ -34,12 +19,10 @@ struct peer_info {
   std::string release = {};
   /// The address at which it was reached. Only for dialled links.
   std::string ip = {};
-  /// Earlier releases don't say.
-  closed_group closed = {};
 };
 
 /// The likely cause of a refused link, which selects the remedy. It is not sent to the peer.
-enum class link_refusal_kind { settings, load, removal, certificate, logins };
+enum class link_refusal_kind { settings, load, removal, certificate };
 
 /// Receives the events of a link that this node dialled. Any thread.
 class peer_listener {
@@ -48,12 +31,6 @@ public:
 
   /// Whether the node with this name can be the one that was dialled. If not, the link fails.
   virtual bool expects(const std::string& /*name*/) const { return true; }
-
-  /// What this node says about itself.
-  virtual closed_group own_group() const { return {}; }
-
-  /// The peer has proved its identity. @returns whether this node may use the link
-  virtual join_verdict may_use(const peer_info& /*peer*/) const { return join_verdict::yes; }
 
   /// Both sides have proved their identity. Frames may be sent.
   virtual void on_open(const peer_info& peer) = 0;
@@ -93,11 +70,8 @@ public:
 struct link_handlers {
   /// Identifies this run of the process, so that the node notices when it dials itself.
   std::uint64_t run_id = 0;
-  // See `peer_listener`:
-  std::function<closed_group()> own_group = [] { return closed_group(); };
-  std::function<join_verdict(const peer_info& peer)> may_use = [](const peer_info&) {
-    return join_verdict::yes;
-  };
+  /// See `link_header::auth`.
+  bool needs_logins = false;
   /// Whether the node at `address` may join. Only removed members may not.
   std::function<bool(const std::string& address)> admits;
   /// A link opened. `back` sends frames to the peer over the same link. It is null if the peer's
@@ -118,14 +92,6 @@ struct node_context;
 /// Passes a frame to the actor of the peer that sent it. Any thread.
 /// @returns false if the peer was removed from the cluster
 bool receive_frame(const node_context& node, const std::string& from, std::string frame);
-
-/// Any thread.
-closed_group closed_group_of(const node_context& node);
-
-/// Keeps a node without a value for `nacos.core.auth.enabled` from exposing the data of a peer that
-/// needs logins. If that peer has only run alone and this cluster is in use, it is refused.
-/// Otherwise, a node without data uses no further link, and has to exit. Any thread.
-join_verdict may_join(const node_context& node, const peer_info& peer);
 
 /// The handlers that connect the links of a node with its actors.
 link_handlers handlers_of(std::shared_ptr<const node_context> node);

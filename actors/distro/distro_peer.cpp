@@ -62,16 +62,6 @@ public:
     return !other || other->listed_as.empty() || !are_different_hosts(other->listed_as, address_);
   }
 
-  closed_group own_group() const override {
-    auto node = node_.lock();
-    return node ? closed_group_of(*node) : closed_group();
-  }
-
-  join_verdict may_use(const peer_info& peer) const override {
-    auto node = node_.lock();
-    return node ? may_join(*node, peer) : join_verdict::not_now;
-  }
-
   void on_open(const peer_info& peer) override {
     tell(link_opened{dial_, peer.address, peer.level, peer.release, peer.ip});
   }
@@ -243,8 +233,7 @@ void distro_peer_state::log_failure() {
   if (!failures.admit(peer->dial_address, dial_failure, context->clock.steady()))
     return;
   bool needs_operator = dial_end == link_end::unproved || dial_end == link_end::not_a_member
-                        || dial_end == link_end::tls_failed
-                        || dial_failure == lone_node_needs_logins;
+                        || dial_end == link_end::tls_failed;
   bool is_stopped = incarnation != 0 && has_left(incarnation);
   auto level = needs_operator ? spdlog::level::err
                : is_stopped   ? spdlog::level::info

@@ -221,9 +221,6 @@ void store_state::publish_view() {
   note_lost_leadership(now);
   store_view x;
   x.lost_leaderships = lost_leaderships.size();
-  if (identity.self != raft::nobody)
-    x.has_data = !has_no_data();
-  x.has_admin = state.access().has_admin();
   x.leader = address_of(leader());
   x.votes_here = votes_here();
   x.can_write = x.votes_here && now >= disk.failed_at + disk_probation;

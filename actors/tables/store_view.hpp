@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,9 +22,6 @@ inline constexpr std::chrono::minutes lost_leadership_term{10};
 struct store_view {
   /// Identifies the group. 0 until this node has joined one.
   std::uint64_t group = 0;
-  /// Nothing until the store has read its disk.
-  std::optional<bool> has_data = {};
-  bool has_admin = false;
   std::uint64_t term = 0;
   /// `host:port`. Empty if there is no leader, or this node doesn't know it.
   std::string leader;

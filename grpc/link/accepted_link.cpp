@@ -19,9 +19,6 @@ constexpr link_refusal too_many{status_code::resource_exhausted,
                                 "too many links that have not proved their identity",
                                 link_refusal_kind::load};
 constexpr link_refusal stopping{status_code::unavailable, "the node is stopping"};
-constexpr link_refusal not_joining{status_code::unavailable, "the node is starting or stopping"};
-constexpr link_refusal needs_logins{status_code::unauthenticated, lone_node_needs_logins,
-                                    link_refusal_kind::logins};
 constexpr link_refusal late{status_code::deadline_exceeded, "no proof of identity in time",
                             link_refusal_kind::load};
 constexpr link_refusal replaced{status_code::aborted, "replaced by a newer link of the same node"};
@@ -195,14 +192,15 @@ const link_refusal* accepted_link::on_hello(const wire::Payload& message) {
                       && header(message, link_header::hint)
                            == secret_hint(identity.previous_value, said_.dialer_nonce);
   secret_ = has_previous ? &identity.previous_value : &identity.value;
-  peer_ = {said_.dialer, level_of(message), release_of(message), {}, closed_group_in(message)};
+  peer_ = {said_.dialer, level_of(message), release_of(message)};
   auto reply = make_link_message(link_message::challenge);
   set_header(reply, link_header::nonce, said_.acceptor_nonce);
   set_header(reply, link_header::proof, link_proof(link_role::acceptor, identity, *secret_, said_));
   set_header(reply, link_header::name, desk_->self);
   set_header(reply, link_header::level, std::to_string(static_cast<std::uint32_t>(node_level)));
   set_header(reply, link_header::release, own_build().text());
-  set_closed_group(reply, desk_->handlers.own_group());
+  if (desk_->handlers.needs_logins)
+    set_header(reply, link_header::auth, "0");
   phase_ = phase::proving;
   frames_.send_message(*this, serialized(reply));
   return nullptr;
@@ -219,8 +217,6 @@ const link_refusal* accepted_link::on_proof(const wire::Payload& message) {
   // Check this after the proof, so that strangers can't find out which nodes belong to the cluster.
   if (!desk_->handlers.admits(said_.dialer))
     return &removed;
-  if (auto verdict = desk_->handlers.may_use(peer_); verdict != join_verdict::yes)
-    return verdict == join_verdict::not_now ? &not_joining : &needs_logins;
   phase_ = phase::proved;
   handshake_timer_.cancel();
   if (auto older = desk_->install(said_.dialer, self(), ip_))

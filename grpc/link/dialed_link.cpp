@@ -172,8 +172,8 @@ void dialed_link::say_hello() {
   set_header(hello, link_header::release, own_build().text());
   set_header(hello, link_header::run, std::to_string(settings_->run_id));
   set_header(hello, link_header::hint, secret_hint(settings_->identity.value, said_.dialer_nonce));
-  if (listener_)
-    set_closed_group(hello, listener_->own_group());
+  if (settings_->needs_logins)
+    set_header(hello, link_header::auth, "0");
   frames_.send_message(*this, serialized(hello));
 }
 
@@ -224,12 +224,7 @@ void dialed_link::on_challenge(const wire::Payload& message) {
   if (!name.empty() && !is_expected(name))
     return end(outdated_address(name));
   peer_ = {name.empty() ? said_.acceptor : name, level_of(message), release_of(message),
-           connection_ ? connection_->remote_ip() : "", closed_group_in(message)};
-  auto verdict = listener_ ? listener_->may_use(peer_) : join_verdict::yes;
-  if (verdict == join_verdict::peer_needs_logins)
-    return end(std::string(lone_node_needs_logins));
-  if (verdict != join_verdict::yes)
-    return end("this node is starting or stopping");
+           connection_ ? connection_->remote_ip() : ""};
   auto proof = make_link_message(link_message::proof);
   set_header(proof, link_header::proof, link_proof(link_role::dialer, identity, *secret, said_));
   frames_.send_message(*this, serialized(proof));

@@ -33,18 +33,6 @@ wire_level level_of(const wire::Payload& message) {
   return wire_level{level};
 }
 
-void set_closed_group(wire::Payload& message, std::optional<std::uint64_t> x) {
-  if (x)
-    set_header(message, link_header::auth, std::to_string(*x));
-}
-
-std::optional<std::uint64_t> closed_group_in(const wire::Payload& message) {
-  auto text = header(message, link_header::auth);
-  std::uint64_t group = 0;
-  bool is_number = std::from_chars(text.data(), text.data() + text.size(), group).ec == std::errc();
-  return is_number ? std::optional(group) : std::nullopt;
-}
-
 std::size_t cut_frame(std::string frame, std::vector<outgoing_message>& messages) {
   auto before = messages.size();
   std::size_t begin = 0;

@@ -2,7 +2,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -69,7 +68,8 @@ inline constexpr const char* release = "release";
 inline constexpr const char* hint = "hint";
 /// Identifies the dialer's run of the process, see `link_handlers::run_id`.
 inline constexpr const char* run = "run";
-/// Only from a node with authentication, see `closed_group`.
+/// `0` from a node with authentication. Only for 0.2.0, which serves everybody if it lacks the
+/// option: a new node of that release exits instead of joining.
 inline constexpr const char* auth = "auth";
 } // namespace link_header
 
@@ -108,9 +108,6 @@ std::string release_of(const wire::Payload& message);
 
 /// The peer's `node_level`. The first level if the message has none.
 wire_level level_of(const wire::Payload& message);
-
-void set_closed_group(wire::Payload& message, std::optional<std::uint64_t> x);
-std::optional<std::uint64_t> closed_group_in(const wire::Payload& message);
 
 /// Splits a frame into messages and appends them. @returns their number
 std::size_t cut_frame(std::string frame, std::vector<outgoing_message>& messages);

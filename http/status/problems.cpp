@@ -50,9 +50,6 @@ std::string in_seconds(milliseconds x) { return std::to_string(to_ms(x) / 1'000)
 constexpr auto remedy_for_removal = "add the removed node to the member lists again. If nacre "
                                     "store remove has succeeded for it, stop it instead";
 constexpr auto remedy_for_settings = "use the same cluster secret and member list on all nodes";
-constexpr auto remedy_for_logins =
-  "decide whose data to keep. Take a backup of the other side, stop all its nodes, and start each "
-  "with an empty data folder and the options of the side that you keep";
 constexpr auto remedy_for_tls = "check the certificates of both nodes, and the authorities in "
                                 "nacos.remote.peer.rpc.tls.trustCollectionCertFile. Both need TLS";
 
@@ -60,8 +57,6 @@ constexpr auto remedy_for_tls = "check the certificates of both nodes, and the a
 std::string remedy_for_refusal(link_refusal_kind kind) {
   if (kind == link_refusal_kind::load)
     return "check the load of both nodes and the network if this repeats";
-  if (kind == link_refusal_kind::logins)
-    return remedy_for_logins;
   if (kind == link_refusal_kind::certificate)
     return remedy_for_tls;
   return kind == link_refusal_kind::removal ? remedy_for_removal : remedy_for_settings;
@@ -185,9 +180,6 @@ private:
   }
 
   void check_member(const cluster_context& cluster, const member& x) {
-    if (!x.link_open && x.link_failure == lone_node_needs_logins)
-      return error(x.refuses_us() ? "member-refuses" : "member-not-connected", x.address,
-                   x.link_failure, remedy_for_logins);
     if (x.refuses_us())
       return error("member-refuses", x.address, "it refuses this node: " + x.link_failure,
                    x.dial_end == link_end::not_a_member ? remedy_for_removal : remedy_for_settings);
