@@ -9,6 +9,7 @@
 #include "config/join_list.hpp"
 #include "config/local_options.hpp"
 #include "config/url_parts.hpp"
+#include "net/own_address.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre::cli {
@@ -23,7 +24,7 @@ std::string value_of(const parsed& options, const std::string& name) {
 }
 
 bool is_this_machine(const std::string& host) {
-  return host == "localhost" || host == "127.0.0.1" || host == "::1";
+  return is_loopback_host(host) || std::ranges::count(system_addresses().own, host) > 0;
 }
 
 std::optional<std::uint16_t> port_in(const std::string& text) {
@@ -124,7 +125,7 @@ bool server::read_credential() {
     auto now = data_dir ? local_authorization(address, *data_dir) : authorization;
     return std::exchange(authorization, now) != now;
   } catch (const std::runtime_error&) {
-    return false; // without authentication, the node accepts requests anyway
+    return false; // many requests need no login
   }
 }
 

@@ -159,7 +159,8 @@ std::string first_own_ip() {
 
 bool is_loopback_host(std::string_view host) {
   auto address = parse_ip_address(host);
-  return address ? is_loopback({ip_text(*address)}) : equals_ignore_case(host, "localhost");
+  return address ? network_list::parse("127.0.0.0/8, ::1")->contains(*address)
+                 : equals_ignore_case(host, "localhost");
 }
 
 host_addresses system_addresses() { return {look_up, interface_addresses()}; }
