@@ -39,27 +39,8 @@ std::optional<std::string> report_gaps(const store_gaps& gaps) {
   return "the store lacks the content of " + counted(std::ssize(gaps.contents), "configuration");
 }
 
-store_gaps back_up_running_node(const local_settings& node, const std::string& file,
-                                if_incomplete how) {
-  auto& opts = node.values;
-  auto name = "the store of the node on port " + std::to_string(opts.http.port);
-  auto fetch = [&](const fs::path& to) {
-    try {
-      http_download(local_address(opts), {"GET", "/nacre/admin/store/copy"}, to);
-    } catch (const std::runtime_error& failed) {
-      auto doubt = node.doubt();
-      auto hint = doubt.empty() ? ". Pass the node's data folder with --data-dir" : "; " + doubt;
-      throw store_error(
-        (has_store(opts.data_dir) ? "this user can't read " : "there is no store in ")
-        + opts.data_dir.string() + ", and " + name + " can't be copied: " + failed.what() + hint);
-    }
-  };
-  return back_up_store(fetch, name, file, how);
-}
-
-/// The folder to copy, or an empty path if only the running node can copy its store. A folder that
-/// was named is the one, whatever node listens on the port. Otherwise, a port that was named or
-/// configured takes precedence over the usual folder.
+/// A folder that was named is the one, whatever node listens on the port. Otherwise, a port that
+/// was named or configured takes precedence over the usual folder.
 fs::path source_of_backup(const local_settings& node) {
   auto& opts = node.values;
   if (node.names_folder)
@@ -68,7 +49,12 @@ fs::path source_of_backup(const local_settings& node) {
   std::error_code hidden;
   bool has_folder = fs::exists(opts.data_dir / "store.db", hidden)
                     && (opts.http.port == options{}.http.port || running.empty());
-  return has_folder ? opts.data_dir : running;
+  if (has_folder || !running.empty())
+    return has_folder ? opts.data_dir : running;
+  throw store_error("there is no store in " + opts.data_dir.string()
+                    + " that this user can read, and none of a node on port "
+                    + std::to_string(opts.http.port)
+                    + ". Use sudo, --data-dir, or --context with an administrator's login");
 }
 
 /// From another machine. The file appears when it is complete.
@@ -103,11 +89,8 @@ void back_up(cli::call& c) {
   auto& file = c["FILE"];
   auto how = wanted_if_incomplete(c);
   store_gaps gaps;
-  cli::run_with_progress("writing " + file, [&] {
-    gaps =
-      folder.empty() ? back_up_running_node(node, file, how) : back_up_store(folder, file, how);
-  });
-  bool was_found = !node.names_folder && !node.names_port && !folder.empty();
+  cli::run_with_progress("writing " + file, [&] { gaps = back_up_store(folder, file, how); });
+  bool was_found = !node.names_folder && !node.names_port;
   report_backup(c, gaps, was_found ? ", from " + shown_folder(folder) : "");
 }
 

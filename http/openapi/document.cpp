@@ -126,10 +126,11 @@ std::string needs_sentence(const api_call& row) {
   using kind = protection::kind;
   if (row.needs.what == kind::open || row.needs.what == kind::login)
     return row.needs.what == kind::open ? "Needs no login." : "Needs a login.";
+  std::string end = row.always_needs_login() ? ", also while authentication is off." : ".";
   if (row.needs.what == kind::admin)
-    return "Needs the administrator role.";
+    return "Needs the administrator role" + end;
   std::string action = row.action() == access_action::read ? "read" : "write";
-  return "Needs " + action + " permission for " + permission_text(row.needs) + '.';
+  return "Needs " + action + " permission for " + permission_text(row.needs) + end;
 }
 
 tree operation_object(const api_call& row, const operation& x, std::string_view topic) {

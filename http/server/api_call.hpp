@@ -45,6 +45,8 @@ struct call_details {
   /// Only answers requests of clients, and not those of the node itself: the answer is a file, or
   /// the call changes something although its method is `GET`.
   bool direct = false;
+  /// See `api_call::always_needs_login`.
+  bool is_never_open = false;
   /// Another node can carry out this change: `node` names it.
   bool for_any_node = false;
   /// The call changes nothing, although its method is `POST`.
@@ -107,6 +109,13 @@ struct api_call {
 
   bool is_v3() const { return path.starts_with("/v3/"); }
   bool is_naming() const { return style == api_style::naming_v1 || style == api_style::naming; }
+  /// Also without authentication, because what a stranger could take or plant would outlast the
+  /// switch to logins.
+  bool always_needs_login() const {
+    bool is_admins_change =
+      style == api_style::own && needs.what == protection::kind::admin && !is_read(method);
+    return scope == user_api || is_admins_change || more.is_never_open;
+  }
   /// Whether `node` can name another node.
   bool can_be_relayed() const {
     return (is_read(method) || more.for_any_node) && path.starts_with("/nacre/admin/");

@@ -73,16 +73,16 @@ void set_caller(http_call& c, const access_view::user* x) {
 
 bool is_protected(const http_call& c, const api_call& row) {
   auto& access = c.context().access.table;
+  if (row.always_needs_login())
+    return true;
   if (!access.is_enabled())
-    return row.scope == user_api;
+    return false;
   if (access.protects(row.scope) || access.protects(c.routes->port()))
     return true;
   // The node that has passed the request on may have received it on its console port.
   if (auto* x = c.internal(); x && x->is_relayed && !x->caller.unrestricted)
     return true;
-  return row.needs.what == protection::kind::admin
-         && (access.protects(main_api) || access.protects(admin_api)
-             || access.protects(console_api));
+  return row.needs.what == protection::kind::admin;
 }
 
 bool would_be_protected(const http_call& c, const api_call& row) {
@@ -152,7 +152,12 @@ reply refuse_access(http_call& c, const api_call& found, const authenticated& wh
   else if (is_read_of_client(found))
     node.access.refused_reads.add(node.clock.steady());
   log_if_hidden(c, found, who);
-  return container_error(403, refusal_text(found, who), c.request.uri);
+  auto text = refusal_text(found, who);
+  if (!who.user && found.style == api_style::own && found.needs.what == protection::kind::admin
+      && !node.options.access.enabled)
+    text += " Although authentication is off, this call needs an administrator. Log in, or use "
+            "sudo on the node's machine. To create one there: sudo nacre password nacos";
+  return container_error(403, text, c.request.uri);
 }
 
 } // namespace nacre

@@ -13,8 +13,9 @@ namespace nacre {
 /// The result of a password check that a request has waited for.
 enum class login_result : std::uint8_t { none, right, wrong };
 
-/// Whether callers of `row` need a login, unless it is open to all. The switch of its API or that
-/// of the port asks for one, and any switch does for the calls of administrators.
+/// Whether callers of `row` need a login, unless it is open to all. Some rows always do. For
+/// others, the switch of their API or port asks for one, and any switch does for calls of
+/// administrators.
 bool is_protected(const http_call& c, const api_call& row);
 
 /// Whether `is_protected` would hold with `nacos.core.auth.enabled` and the other options as they

@@ -165,11 +165,12 @@ std::vector<api_call> store_calls() {
   constexpr auto admin = needs_resource("nacos/admin");
   constexpr auto admin_v3 = needs_resource("/v3/admin/core/ops");
   constexpr auto command = "Makes another member the leader, or removes a member";
+  constexpr call_details closed{.is_never_open = true};
   return {
     {get, "/nacre/admin/store", main_api, show_store, own, needs_login(reveals::nothing),
      cost::small, "The leader, the progress of each member, and the disk"},
     {get, "/nacre/admin/store/copy", main_api, copy_store, own, needs_admin, cost::scan,
-     "A copy of the store, for nacre restore", call_details{.direct = true}},
+     "A copy of the store, for nacre restore", call_details{.direct = true, .is_never_open = true}},
     {post, "/nacre/admin/store/remove", main_api, remove_dead_member, own, needs_admin, cost::small,
      "Removes a member that will not return"},
     {post, "/nacre/admin/store/transfer", main_api, transfer, own, needs_admin, cost::small,
@@ -178,11 +179,13 @@ std::vector<api_call> store_calls() {
     {get, "/v1/ns/raft/leader", main_api, show_leader, naming_v1, needs_login(reveals::nothing),
      cost::small, "Shows the leader"},
 
-    {post, "/v1/core/ops/raft", main_api, run_command, rest_result, admin, cost::small, command},
+    {post, "/v1/core/ops/raft", main_api, run_command, rest_result, admin, cost::small, command,
+     closed},
     // Nacos answers with a `RestResult` in v2.
-    {post, "/v2/core/ops/raft", main_api, run_command, rest_result, admin, cost::small, command},
+    {post, "/v2/core/ops/raft", main_api, run_command, rest_result, admin, cost::small, command,
+     closed},
     {post, "/v3/admin/core/ops/raft", admin_api, run_command, result, admin_v3, cost::small,
-     command},
+     command, closed},
   };
 }
 
