@@ -148,6 +148,35 @@ void extend_identity(options& values) {
     previous.clear(); // no member can have started with it
 }
 
+/// Empty if the key for tokens can be used, or is not set.
+std::string_view token_key_flaw(std::string_view key) {
+  if (std::ranges::count(public_token_keys, key) > 0)
+    return "is an example that everyone knows";
+  return key.empty() || decode_token_key(key) ? "" : "is not a Base64 string of at least 32 bytes";
+}
+
+/// Files of Nacos contain example keys even if authentication is off. They must not stop such a
+/// node, nor let anybody sign an administrator's token.
+void drop_unusable_token_keys(access_options& access, std::vector<std::string>& warnings) {
+  for (auto* key : {&access.token_key, &access.previous_token_key})
+    if (auto flaw = token_key_flaw(*key); !flaw.empty()) {
+      warnings.push_back("a key for tokens is ignored, because it " + std::string(flaw));
+      key->clear();
+    }
+}
+
+void complete_access(options& values, std::vector<std::string>& warnings) {
+  auto& access = values.access;
+  // The image of Nacos 3 needs these three secrets, and protects both APIs by default.
+  bool has_secrets = !access.token_key.empty() && !values.cluster.identity_key.empty()
+                     && !values.cluster.identity_value.empty();
+  if (!access.is_enabled())
+    drop_unusable_token_keys(access, warnings);
+  for (auto* x : {&access.admin_enabled, &access.console_enabled})
+    if (has_secrets && !x->has_value())
+      *x = true;
+}
+
 /// Each line is a reason not to start.
 using error_list = std::vector<std::string>;
 
@@ -216,8 +245,9 @@ private:
     each_row(&loader::apply_variables);
     each_row(&loader::apply_settings);
     each_row(&loader::apply_flag);
-    report_invalid_values();
     extend_identity(values_);
+    complete_access(values_, warnings_);
+    report_invalid_values();
     keep_silent_clients();
     for (auto& line : company_login_warnings(values_.access))
       warnings_.push_back(std::move(line));
@@ -654,15 +684,9 @@ void check_https(error_list& errors, const https_options& tls) {
 }
 
 void check_token_key(error_list& errors, std::string_view key, std::string_view name) {
-  std::string complaint;
-  if (std::find(std::begin(public_token_keys), std::end(public_token_keys), key)
-      != std::end(public_token_keys))
-    complaint = " is an example that everyone knows";
-  else if (!decode_token_key(key))
-    complaint = " is not a Base64 string of at least 32 bytes";
-  if (!key.empty() && !complaint.empty())
-    errors.push_back(std::string(name) + complaint + ", expected the output of openssl rand "
-                     + "-base64 32. Without a key, the cluster creates one");
+  if (auto flaw = token_key_flaw(key); !flaw.empty())
+    errors.push_back(std::string(name) + ' ' + std::string(flaw) + ", expected the output of "
+                     + "openssl rand -base64 32. Without a key, the cluster creates one");
 }
 
 /// Files of Nacos contain these settings even if authentication is off, so they are checked only if

@@ -893,17 +893,18 @@ std::vector<option_row> access_rows() {
                      "serves only its own machine.",
              .has_default = false},
             at(x, &access_options::enabled)),
-    optional_boolean({.keys = {"nacos.core.auth.admin.enabled"},
-                      .variables = {"NACOS_AUTH_ADMIN_ENABLE"},
-                      .help =
-                        "The v3 admin API and all calls for administrators need a login, once "
-                        "there is an administrator. If not set, like nacos.core.auth.enabled."},
-                     at(x, &access_options::admin_enabled)),
+    optional_boolean(
+      {.keys = {"nacos.core.auth.admin.enabled"},
+       .variables = {"NACOS_AUTH_ADMIN_ENABLE"},
+       .help = "The v3 admin API and all calls for administrators need a login. If not set, like "
+               "nacos.core.auth.enabled, but true with a token key and a cluster secret."},
+      at(x, &access_options::admin_enabled)),
     optional_boolean(
       {.keys = {"nacos.core.auth.console.enabled"},
        .variables = {"NACOS_AUTH_CONSOLE_ENABLE"},
        .help = "The console port, the v3 console API and all calls for administrators need a "
-               "login, once there is an administrator. If not set, like nacos.core.auth.enabled."},
+               "login. If not set, like nacos.core.auth.enabled, but true with a token key and a "
+               "cluster secret."},
       at(x, &access_options::console_enabled)),
     text({.keys = {"nacos.plugin.auth.nacos.token.secret.key",
                    "nacos.core.auth.plugin.nacos.token.secret.key",

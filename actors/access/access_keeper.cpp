@@ -70,6 +70,9 @@ void access_keeper_state::on(set_password& msg) {
 /// Looks for the published password. All users would take too long.
 void access_keeper_state::on(const users_changed&) {
   constexpr std::size_t checked_max = 10;
+  // Administrators also log in while authentication is off, and a configured key may be gone.
+  if (auto& now = context->access.table.now(); now.view.has_admin() && now.token_keys->empty())
+    self->send(self, caf::tick_atom_v);
   auto& state = context->access.table.now().view.state();
   auto before = context->access.checked_hashes.get();
   std::map<std::string, bool> checked;

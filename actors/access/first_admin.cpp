@@ -107,10 +107,7 @@ void first_admin::create_file() {
   }
   may_exist_ = can_write_ = true;
   node_->access.first_admin_code.set(std::move(code));
-  bool is_open = !node_->access.table.protects(access_scope::admin);
-  logs::auth.warn("admin-missing: {}run nacre password nacos, or use the code in {}",
-                  is_open ? "the admin API needs no login until there is one; " : "",
-                  file_.string());
+  logs::auth.warn("admin-missing: run nacre password nacos, or use the code in {}", file_.string());
 }
 
 void first_admin::remove_file() {

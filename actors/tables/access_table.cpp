@@ -94,18 +94,13 @@ std::string access_table::identity_of(outside_user x) const {
 }
 
 bool access_table::protects(access_scope scope) const {
-  auto is_on = [this](const std::optional<bool>& own) {
-    // Otherwise, nobody could use the API before the first administrator is created.
-    return own ? *own && (options_.enabled || !is_complete_ || now().view.has_admin())
-               : options_.enabled;
-  };
   switch (scope) {
     case access_scope::client:
       return options_.enabled;
     case access_scope::admin:
-      return is_on(options_.admin_enabled);
+      return options_.admin_enabled.value_or(options_.enabled);
     case access_scope::console:
-      return is_on(options_.console_enabled);
+      return options_.console_enabled.value_or(options_.enabled);
     case access_scope::users:
       break;
   }

@@ -258,8 +258,6 @@ private:
     std::string what = is_locked
                          ? "authentication is on, but there is no user, so nobody can log in"
                          : "authentication is on, but there is no local administrator";
-    if (!access.protects(access_scope::client))
-      what += ", so the admin API and the console need no login yet";
     all_.push_back({"admin-missing", is_locked, self_, std::move(what),
                     "run nacre password nacos on that node, or open its console"});
   }
