@@ -28,7 +28,6 @@
 #include "http/server/api_table.hpp"
 #include "http/server/relay.hpp"
 #include "http/status/data_folder_problems.hpp"
-#include "http/status/open_access.hpp"
 #include "http/status/store_problems.hpp"
 #include "logging/access_log.hpp"
 #include "logging/logs.hpp"
@@ -130,13 +129,6 @@ void log_public_secret(const options& opts) {
       "nacos.core.auth.server.identity.value or NACOS_AUTH_IDENTITY_VALUE to the output "
       "of openssl rand -hex 24",
       opts.http.port + cluster_port_offset);
-}
-
-void log_open_access(const node_context& node) {
-  for (auto& x : open_access_problems(node, {}))
-    if (x.name == "console-open")
-      logs::auth.warn("console-open on port {}: {}; {}", node.options.http.console_port, x.what,
-                      x.remedy);
 }
 
 void log_data_folder(const node_context& node) {
@@ -273,7 +265,6 @@ bool node_process::start() {
   log_start(opts, context_->own_ip, http_.port(), sdk_->port(), thread_count_);
   log_missing_authentication(opts.access);
   log_public_secret(opts);
-  log_open_access(*context_);
   log_data_folder(*context_);
   return true;
 }

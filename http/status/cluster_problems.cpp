@@ -11,8 +11,7 @@ bool is_shared(const problem& x) {
   return x.name == "no-leader" || x.name == "too-few-voters" || x.name == "unhealthy-instances"
          || x.name == "mixed-releases" || x.name == "time-ahead" || x.name == "instances-hidden"
          || x.name == "admin-missing" || x.name == "registrations-refused"
-         || x.name == "reads-refused" || x.name == "leader-unstable" || x.name == "clients-open"
-         || x.name == "bridge-open";
+         || x.name == "reads-refused" || x.name == "leader-unstable" || x.name == "bridge-open";
 }
 
 /// Whether `a` makes `b` redundant. A warning never hides an error.

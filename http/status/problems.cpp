@@ -6,6 +6,7 @@
 #include "actors/cluster/cluster_context.hpp"
 #include "actors/cluster/member_clocks.hpp"
 #include "actors/limit_figures.hpp"
+#include "actors/open_bridge.hpp"
 #include "actors/tables/store_standing.hpp"
 #include "config/version.hpp"
 #include "http/metrics/disk_space.hpp"
@@ -13,7 +14,6 @@
 #include "http/status/certificate_problems.hpp"
 #include "http/status/data_folder_problems.hpp"
 #include "http/status/discovery_problems.hpp"
-#include "http/status/open_access.hpp"
 #include "http/status/site_problems.hpp"
 #include "http/status/store_problems.hpp"
 #include "protocol/access/password.hpp"
@@ -82,7 +82,7 @@ public:
     check_hidden_instances();
     check_administrator();
     check_published_passwords();
-    std::ranges::move(open_access_problems(node_, self_), std::back_inserter(all_));
+    check_open_bridges();
     check_login_provider();
     check_refused_requests();
     check_withheld_pushes();
@@ -281,6 +281,14 @@ private:
                 + std::string(" the password from Nacos' examples, which everybody knows")
                 + (call_.caller && call_.caller->is_admin ? names : ""),
               "change it with nacre password USER, and in the applications that log in with it");
+  }
+
+  void check_open_bridges() {
+    auto bridges = node_.bridges.state.get();
+    for (const auto& [name, link] : bridges->links)
+      if (auto x = find_open_bridge(node_, name))
+        all_.push_back(
+          {"bridge-open", x->is_error, self_, "bridge " + name + ": " + x->what, x->remedy});
   }
 
   /// Only a warning, because anyone can send such requests.
