@@ -121,16 +121,6 @@ void log_missing_authentication(const access_options& access) {
                     "services and configurations");
 }
 
-void log_public_secret(const options& opts) {
-  if (opts.mode == node_mode::cluster && has_public_identity(opts.cluster))
-    logs::auth.warn(
-      "cluster-secret-public: everyone who can reach port {} can join this cluster, "
-      "because its secret contains an example from Nacos' documentation. Set "
-      "nacos.core.auth.server.identity.value or NACOS_AUTH_IDENTITY_VALUE to the output "
-      "of openssl rand -hex 24",
-      opts.http.port + cluster_port_offset);
-}
-
 void log_data_folder(const node_context& node) {
   for (auto& x : data_folder_problems(node, {}))
     if (x.name == "no-volume")
@@ -264,7 +254,6 @@ bool node_process::start() {
   context_->discovery.xds.update_port();
   log_start(opts, context_->own_ip, http_.port(), sdk_->port(), thread_count_);
   log_missing_authentication(opts.access);
-  log_public_secret(opts);
   log_data_folder(*context_);
   return true;
 }

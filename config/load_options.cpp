@@ -728,6 +728,12 @@ void check_order(error_list& errors, const cluster_options& cluster) {
                        + std::to_string(x.shorter.count()));
 }
 
+bool has_public_identity(const cluster_options& cluster) {
+  return std::ranges::any_of(public_token_keys, [&](std::string_view key) {
+    return cluster.identity_value.ends_with(key) || cluster.previous_identity_value.ends_with(key);
+  });
+}
+
 /// Checks the values that are only invalid together with others.
 void add_contradictions(error_list& errors, const options& values) {
   check_access(errors, values.access);
@@ -740,6 +746,11 @@ void add_contradictions(error_list& errors, const options& values) {
     check_tls(errors, values.cluster, "nacos.remote.peer.rpc.tls.");
     if (auto missing = missing_identity(values.cluster); !missing.empty())
       errors.push_back("cluster mode needs a secret that all nodes share: set " + missing);
+    if (has_public_identity(values.cluster))
+      errors.emplace_back(
+        "anyone could join this cluster, because its secret or its previous secret relies on an "
+        "example key from Nacos' documentation. Set nacos.core.auth.server.identity.value or "
+        "NACOS_AUTH_IDENTITY_VALUE to the output of openssl rand -hex 24");
     check_order(errors, values.cluster);
   }
 }
@@ -757,14 +768,6 @@ std::string missing_identity(const cluster_options& cluster) {
                + std::to_string(identity_chars_min)
                + " characters, e.g. the output of openssl rand -hex 24)";
   return missing;
-}
-
-bool has_public_identity(const cluster_options& cluster) {
-  return std::any_of(std::begin(public_token_keys), std::end(public_token_keys),
-                     [&](std::string_view key) {
-                       return cluster.identity_value.ends_with(key)
-                              || cluster.previous_identity_value.ends_with(key);
-                     });
 }
 
 bool runs_in_image() {

@@ -55,9 +55,6 @@ options read_options(const node_start& node, const options& preset = {});
 /// no default, because anyone who knows it can change the data of all nodes.
 std::string missing_identity(const cluster_options& cluster);
 
-/// Whether the cluster's secret follows from an example in Nacos' documentation.
-bool has_public_identity(const cluster_options& cluster);
-
 /// Whether this process runs in nacre's container image.
 bool runs_in_image();
 
