@@ -46,6 +46,9 @@ std::string to_text(const metric_families& all);
 /// Series with the names that Nacos' dashboards and alerts use.
 void add_nacos_metrics(metric_families& out, const http_call& c);
 
+/// The only metrics with names of services and configurations.
+void add_nacos_rankings(metric_families& out, const node_context& node);
+
 /// nacre's own series, which start with `nacre_`.
 void add_node_metrics(metric_families& out, const http_call& c);
 

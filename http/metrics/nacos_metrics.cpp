@@ -248,10 +248,13 @@ void add_nacos_metrics(metric_families& out, const http_call& c) {
   add_clients(out, node);
   add_grpc_threads(out, c);
   add_config_times(out, read, written);
-  add_ranking(out, "service_change_count", "service", node.naming.changes);
-  add_ranking(out, "config_change_count", "config", node.configs.changes);
   add_machine(out, now);
   add_zeros(out);
+}
+
+void add_nacos_rankings(metric_families& out, const node_context& node) {
+  add_ranking(out, "service_change_count", "service", node.naming.changes);
+  add_ranking(out, "config_change_count", "config", node.configs.changes);
 }
 
 } // namespace nacre

@@ -135,6 +135,8 @@ read_caller reader_of(http_call& c) {
 std::optional<reply> check_access(http_call& c, const api_call& found, const credentials& login,
                                   const authenticated& who) {
   set_caller(c, who.user);
+  if (found.needs.what == protection::kind::open)
+    return std::nullopt;
   bool may = may_send(c, found, who.user);
   observe_checked(c, found, login, who, may ? access_result::allowed : access_result::refused);
   if (may)

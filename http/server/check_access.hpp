@@ -34,7 +34,6 @@ authenticated sender_of(const http_call& c, const credentials& login, login_resu
 read_caller reader_of(http_call& c);
 
 /// Sets `c.caller`, and refuses the request if `who` may not send it.
-/// @param found a row that is not open to all
 std::optional<reply> check_access(http_call& c, const api_call& found, const credentials& login,
                                   const authenticated& who);
 

@@ -240,7 +240,7 @@ std::optional<reply> router::check_and_call(http_call& c, const api_call& found,
     if (auto refused = refuse_foreign_page(c.request, c.context().options.http.allowed_origins))
       return refused;
   bool is_open = found.needs.what == protection::kind::open;
-  if (!is_open && is_protected(c, found)) {
+  if (found.needs.depends_on_caller() && is_protected(c, found)) {
     auto login = login_of(c, found);
     auto who = sender_of(c, login, made.login);
     if (who.what == authenticated::state::unchecked)

@@ -44,14 +44,18 @@ struct protection {
   constexpr protection(kind x, reveals answer, std::string_view fixed_resource = {})
     : what(x), shows(answer), resource(fixed_resource) {}
 
+  constexpr bool depends_on_caller() const {
+    return what != kind::open || shows != reveals::nothing;
+  }
+
   kind what;
   reveals shows;
   std::string_view resource;
 };
 
 inline constexpr protection open_to_all{protection::kind::open, reveals::nothing};
-/// Without a login, nobody has permissions by which an answer could be filtered.
-inline constexpr protection open_with_all_names{protection::kind::open, reveals::all_names};
+/// A login is optional, and adds to the answer.
+inline constexpr protection open_with_filter{protection::kind::open, reveals::permitted};
 /// Everybody in a company may have a login, so each such call has to say what it shows them.
 constexpr protection needs_login(reveals x) { return {protection::kind::login, x}; }
 inline constexpr protection needs_naming{protection::kind::naming, reveals::permitted};

@@ -8,6 +8,7 @@
 #include "http/api/api_topics.hpp"
 #include "http/api/caller_rights.hpp"
 #include "http/metrics/metric_families.hpp"
+#include "http/server/check_access.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -17,6 +18,8 @@ namespace {
 std::optional<reply> show_metrics(http_call& c) {
   metric_families all;
   add_nacos_metrics(all, c);
+  if (c.caller ? rights_of(c).may_read_all_namespaces() : !is_protected(c, *c.row))
+    add_nacos_rankings(all, c.context());
   add_node_metrics(all, c);
   if (c.env.times)
     add_request_metrics(all, *c.env.times, c.context().clock.steady());
@@ -119,17 +122,17 @@ std::optional<reply> some_targets(http_call& c) {
 std::vector<api_call> metric_calls() {
   using enum http_method;
   using enum api_style;
-  constexpr call_details discovery{.basic_login = true};
+  constexpr call_details with_basic{.basic_login = true};
   constexpr auto list = "Lists instances for the service discovery of Prometheus";
   return {
-    {get, "/actuator/prometheus", main_api, show_metrics, v1, open_with_all_names, cost::feed,
-     "Returns the metrics of this node"},
+    {get, "/actuator/prometheus", main_api, show_metrics, v1, open_with_filter, cost::feed,
+     "Returns the metrics of this node", with_basic},
     {get, "/prometheus", main_api, all_targets, v1, needs_login(reveals::permitted), cost::scan,
-     list, discovery},
+     list, with_basic},
     {get, "/prometheus/namespaceId/*", main_api, some_targets, v1, needs_login(reveals::permitted),
-     cost::scan, list, discovery},
+     cost::scan, list, with_basic},
     {get, "/prometheus/namespaceId/*/service/*", main_api, some_targets, v1,
-     needs_login(reveals::permitted), cost::scan, list, discovery},
+     needs_login(reveals::permitted), cost::scan, list, with_basic},
   };
 }
 
