@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "protocol/access/token.hpp"
+#include "protocol/ai/resource.hpp"
 #include "protocol/identity/ldap_text.hpp"
+#include "protocol/sites/standby_users.hpp"
 
 namespace nacre {
 
@@ -128,6 +130,19 @@ access_view::outsider(std::string_view identity,
   return x;
 }
 
+namespace {
+
+bool has_grant(const access_view::user& who, const access_request& x) {
+  auto allows = [&](const access_view::grant& one) {
+    return (x.action == access_action::read ? one.can_read : one.can_write)
+           && one.resource.matches(x);
+  };
+  return std::ranges::any_of(who.grants,
+                             [&](auto& role) { return std::ranges::any_of(*role, allows); });
+}
+
+} // namespace
+
 bool is_allowed(const access_view::user* caller, const access_request& x) {
   if (x.needed.what == protection::kind::open)
     return true;
@@ -137,12 +152,15 @@ bool is_allowed(const access_view::user* caller, const access_request& x) {
     return true;
   if (x.needed.what == protection::kind::admin)
     return false;
-  auto allows = [&](const access_view::grant& one) {
-    return (x.action == access_action::read ? one.can_read : one.can_write)
-           && one.resource.matches(x);
-  };
-  return std::any_of(caller->grants.begin(), caller->grants.end(),
-                     [&](auto& role) { return std::any_of(role->begin(), role->end(), allows); });
+  if (!has_grant(*caller, x))
+    return false;
+  if (x.needed.what != protection::kind::config || !ai::is_resource_group(x.group))
+    return true;
+  // These configurations store prompts, skills and AgentSpecs. Other sites mirror them.
+  return has_grant(*caller,
+                   {needs_ai, x.action, x.namespace_id, {}, ai::name_in_key(x.group, x.name)})
+         || (x.action == access_action::read
+             && has_grant(*caller, {needs_resource(standby_feed_path)}));
 }
 
 bool may_be_allowed(const access_view::user* caller, const protection& needed,

@@ -18,7 +18,8 @@ bool read_rights::allows(const access_request& x) const {
 }
 
 bool read_rights::may_read_all_namespaces() const {
-  return may_read_services_of("*") && may_read_configs_of("*");
+  return may_read_services_of("*") && may_read_configs_of("*")
+         && allows({needs_ai, access_action::read, "*"});
 }
 
 bool read_rights::may_read(const service_key_view& x) const {

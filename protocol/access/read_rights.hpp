@@ -29,7 +29,7 @@ public:
   bool may_read(const config_key& x) const;
 
   // Whether the caller may read all services or configurations of a namespace, so that the rows
-  // need no check.
+  // need no check. Only the configurations that store prompts and skills may still be hidden.
   bool may_read_services_of(std::string_view namespace_id) const;
   bool may_read_configs_of(std::string_view namespace_id) const;
 

@@ -67,6 +67,13 @@ bool is_resource_group(std::string_view group) {
          });
 }
 
+std::string_view name_in_key(std::string_view group, std::string_view data_id) {
+  constexpr std::size_t md5_chars = 32;
+  auto id = group.ends_with("-version") ? data_id.substr(0, data_id.rfind(':')) : data_id;
+  bool may_be_hash = id.size() == md5_chars && id.find_first_not_of("0123456789abcdef") == id.npos;
+  return may_be_hash ? std::string_view() : id;
+}
+
 bool is_plain_version(std::string_view x) {
   auto parts = split(x, '.');
   return parts.size() == 3 && std::ranges::all_of(parts, is_version_number);

@@ -68,6 +68,10 @@ private:
 /// Whether the configurations of this group are resources, or their versions.
 bool is_resource_group(std::string_view group);
 
+/// The name of the resource that a configuration of such a group belongs to. Empty if the data ID
+/// doesn't show it.
+std::string_view name_in_key(std::string_view group, std::string_view data_id);
+
 enum class version_state : std::uint8_t { draft, online, offline };
 
 std::string_view to_string(version_state x);

@@ -8,6 +8,7 @@
 #include "actors/configs/checked_publish.hpp"
 #include "http/api/access/access_call.hpp"
 #include "http/api/admin_call.hpp"
+#include "protocol/ai/resource.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/phrases.hpp"
 #include "protocol/text/text.hpp"
@@ -76,6 +77,10 @@ config_key required_config(const http_call& c) {
 
 bool may_access(const http_call& c, const config_key& key, access_action action) {
   return allows_config(c.context(), c.caller, key, action);
+}
+
+bool lacks_ai_permission(const http_call& c, const config_key& key, access_action action) {
+  return ai::is_resource_group(key.group) && !may_access(c, key, action);
 }
 
 std::function<bool(const config_key&)> read_permission(const http_call& c) {

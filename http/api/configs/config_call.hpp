@@ -39,6 +39,10 @@ void check_names_of(const http_call& c, const config_key& x);
 /// the router can't check these.
 bool may_access(const http_call& c, const config_key& key, access_action action);
 
+/// For callers with a permission for all configurations of the namespace. It is not enough for
+/// those that store prompts, skills and AgentSpecs.
+bool lacks_ai_permission(const http_call& c, const config_key& key, access_action action);
+
 /// The same for reading, as a function that other threads can call after the request.
 std::function<bool(const config_key&)> read_permission(const http_call& c);
 

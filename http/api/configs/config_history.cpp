@@ -259,7 +259,7 @@ std::optional<reply> list_names(http_call& c) {
   json_writer out;
   out.begin_array();
   for (auto& entry : c.context().configs.table.all(named_config(c).namespace_id)) {
-    if (!entry->formal)
+    if (!entry->formal || lacks_ai_permission(c, entry->key, access_action::read))
       continue;
     out.begin_object();
     write_config(out, c, *entry, entry->formal);

@@ -44,6 +44,7 @@ std::vector<config_entry_ptr> find_configs(const http_call& c) {
            && matches(entry->key.group, group, has_patterns)
            && matches(x.detail("appName"), app, has_patterns)
            && has_any(x.detail("config_tags"), tags) && has_any(x.type(), types)
+           && !lacks_ai_permission(c, entry->key, access_action::read)
            && (content.empty() || matches_wildcards(content_of(c, x), content));
   });
 }

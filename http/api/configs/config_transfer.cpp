@@ -18,6 +18,7 @@
 #include "protocol/access/crypto.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/configs/content_format.hpp"
+#include "protocol/phrases.hpp"
 #include "protocol/text/file_text.hpp"
 #include "protocol/text/json_reader.hpp"
 #include "protocol/text/text.hpp"
@@ -215,6 +216,12 @@ std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all
                                  std::string_view message, transfer_report report,
                                  transfer_memory memory) {
   auto policy = policy_of(c);
+  for (auto& x : all)
+    if (lacks_ai_permission(c, x.key, access_action::write))
+      c.refuse(result_code::access_denied,
+               std::string(phrases::no_permission) + " The group " + x.key.group
+                 + " also needs a permission for ai/NAME",
+               403);
   apply_policy(c, policy, all, report);
   bool is_preview = strict_flag(c, "preview");
   if (is_preview)

@@ -286,10 +286,16 @@ bool selects(const http_call& c, std::string_view key, std::string_view value = 
   return equals_ignore_case(c.optional(key), value);
 }
 
+bool selects_export(const http_call& c) { return selects(c, "export") || selects(c, "exportV2"); }
+
+bool selects_search(const http_call& c) {
+  return selects(c, "search", "accurate") || selects(c, "search", "blur");
+}
+
 std::optional<reply> get_v1(http_call& c) {
-  if (selects(c, "export") || selects(c, "exportV2"))
+  if (selects_export(c))
     return export_configs(c);
-  if (selects(c, "search", "accurate") || selects(c, "search", "blur")) {
+  if (selects_search(c)) {
     for (auto name : {"dataId", "group"})
       required_text(c, name);
     return search_contents(c);
@@ -300,7 +306,7 @@ std::optional<reply> get_v1(http_call& c) {
 }
 
 call_cost cost_of_get_v1(const http_call& c) {
-  if (selects(c, "export") || selects(c, "exportV2"))
+  if (selects_export(c))
     return cost::transfer;
   bool is_scan =
     c.params.find("search") || c.params.find("beta") || (c.params.find("show") && needs_disk(c));
@@ -333,10 +339,10 @@ std::optional<reply> delete_v1(http_call& c) {
 config_key protected_v1(const http_call& c) {
   if (c.request.method == http_method::post && (selects(c, "import") || selects(c, "clone")))
     return all_in_target(c);
-  for (auto name : {"import", "clone", "export", "exportV2", "search", "delType"})
-    if (c.params.find(name))
-      return all_in_namespace(c);
-  return named_config(c);
+  bool is_about_many = c.request.method == http_method::del
+                         ? selects(c, "delType", "ids")
+                         : is_read(c.request.method) && (selects_export(c) || selects_search(c));
+  return is_about_many ? all_in_namespace(c) : named_config(c);
 }
 
 std::vector<api_call> gray_version_calls() {
