@@ -4,6 +4,7 @@
 #include <memory>
 #include <stdexcept>
 
+#include <sys/stat.h>
 #include <zip.h>
 
 #include "import/config_metadata.hpp"
@@ -52,14 +53,18 @@ archive_ptr open_archive(zip_source_t* source, int flags) {
 }
 
 /// @returns its index
-zip_uint64_t add_entry(zip_t* archive, const std::string& name, std::string_view bytes) {
+/// `unzip` applies the mode literally, and the default of libzip lets everybody write.
+zip_uint64_t add_entry(zip_t* archive, const std::string& name, std::string_view bytes,
+                       zip_uint32_t mode = 0644) {
   auto* source = zip_source_buffer(archive, bytes.data(), bytes.size(), 0);
   auto index = source ? zip_file_add(archive, name.c_str(), source, ZIP_FL_ENC_UTF_8) : -1;
   if (index < 0) {
     zip_source_free(source);
     throw std::runtime_error("an archive can't be written");
   }
-  return static_cast<zip_uint64_t>(index);
+  auto added = static_cast<zip_uint64_t>(index);
+  zip_file_set_external_attributes(archive, added, 0, ZIP_OPSYS_UNIX, (S_IFREG | mode) << 16U);
+  return added;
 }
 
 std::string write_archive(const std::function<void(zip_t*)>& add_entries) {
@@ -258,7 +263,7 @@ std::string write_plain_zip(const std::vector<packed_file>& files) {
   constexpr zip_uint16_t first_day_of_1980 = 0x21;
   return write_archive([&](zip_t* archive) {
     for (auto& x : files) {
-      auto index = add_entry(archive, x.path, x.content);
+      auto index = add_entry(archive, x.path, x.content, x.content.starts_with("#!") ? 0755 : 0644);
       zip_set_file_compression(archive, index, ZIP_CM_STORE, 0);
       zip_file_set_dostime(archive, index, 0, first_day_of_1980, 0);
     }
