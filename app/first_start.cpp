@@ -47,6 +47,9 @@ import_set read_first_data(const options& opts, const std::string& admin_passwor
     auto& admin = set.users[std::string(admin_name)];
     admin.password_hash = hash_password(admin_password);
     admin.roles.emplace(admin_role);
+    for (auto& [name, user] : set.users)
+      if (user.roles.contains(std::string(admin_role)) && is_published_hash(user.password_hash))
+        user.password_hash = admin.password_hash;
   }
   return set;
 }

@@ -2,6 +2,7 @@
 
 #include "actors/base/joined_tickets.hpp"
 #include "actors/changes/change_series.hpp"
+#include "config/join_list.hpp"
 #include "config/visible_text.hpp"
 #include "logging/logs.hpp"
 
@@ -87,6 +88,9 @@ void first_importer::take(import_step& step, std::vector<replicated::command>& c
       last_.skipped.push_back(step.key);
     skipped_.push_back(std::move(text));
   }
+  if (step.kind == "user" && step.what == import_step::action::skip)
+    logs::store.warn("import-skipped the user {}: {}", with_visible_characters(step.name),
+                     step.reason);
   if (step.kind == "configuration" && !step.changes.empty() && !step.reason.empty())
     logs::store.warn("import-warning {}: {}", step.key.text(), step.reason);
   for (auto& x : step.changes) {
@@ -114,13 +118,13 @@ void first_importer::log_result() const {
     logs::store.info("import-note: {}", with_visible_characters(text));
   for (auto& text : skipped_)
     logs::store.warn("import-skipped {}", with_visible_characters(text));
-  std::string users;
+  std::vector<std::string> users;
   for (auto& change : last_.accounts)
     if (auto* user = std::get_if<access::create_user>(&change))
-      users += (users.empty() ? ": " : ", ") + with_visible_characters(user->name);
-  logs::store.info("import-done {} configurations, {} namespaces, {} users{}",
-                   set_->configs.size() - skipped_.size(), set_->namespaces.size(),
-                   set_->users.size(), users);
+      users.push_back(with_visible_characters(user->name));
+  logs::store.info("import-done {} configurations, {} namespaces, {} users{}{}",
+                   set_->configs.size() - skipped_.size(), set_->namespaces.size(), users.size(),
+                   users.empty() ? "" : ": ", join_list(users, ", "));
 }
 
 } // namespace nacre

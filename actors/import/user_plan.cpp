@@ -29,7 +29,8 @@ public:
 
   void run() {
     for (auto& [name, user] : set_.users) {
-      bool is_imported = plan_user(name, user.password_hash);
+      bool is_imported =
+        plan_user(name, user.password_hash, user.roles.contains(std::string(admin_role)));
       for (auto& role : user.roles)
         plan_role(role, name, is_imported);
     }
@@ -79,7 +80,7 @@ private:
   }
 
   /// @returns whether the node has this user afterwards
-  bool plan_user(const std::string& name, const std::string& hash) {
+  bool plan_user(const std::string& name, const std::string& hash, bool is_admin) {
     if (!begin("user", name))
       return false;
     if (is_same_user(name))
@@ -90,6 +91,12 @@ private:
       decide(refuse, "the name " + *why);
     } else if (has_outside_prefix(name) ? !hash.empty() : !is_password_hash(hash)) {
       decide(refuse, "local users need a bcrypt hash, and those of LDAP or OIDC have no password");
+    } else if (is_admin && is_published_hash(hash)) {
+      // With logins, applications may depend on this user, so it must not go missing unnoticed.
+      decide(
+        node_.options.access.enabled && !ours_.has_admin() ? refuse : skip,
+        "it is an administrator with the password from Nacos' examples, which everybody knows. "
+        "Set nacre.auth.admin-password at the first start, or run nacre password nacos");
     } else {
       decide(add, is_published_hash(hash) ? "its password is published in Nacos' examples" : "");
       add_change(access::create_user{name, hash});
