@@ -12,10 +12,13 @@ bool may_open_nacos(const node_context& node, const bridge_link& link) {
 }
 
 std::optional<open_bridge> describe_open_bridge(const node_context& node, nacos_login login) {
-  if (login == nacos_login::not_required)
-    return std::nullopt;
   const auto& opts = node.options.access;
-  bool is_known = login == nacos_login::required;
+  bool is_admin_api_closed =
+    requires_login(node, access_scope::admin) && requires_login(node, access_scope::console);
+  if (login == nacos_login::not_required
+      || (login == nacos_login::admin_only && is_admin_api_closed))
+    return std::nullopt;
+  bool is_known = login != nacos_login::unknown;
   open_bridge x{is_known && !opts.allows_open_bridges,
                 is_known ? "Nacos needs a login, but nacre doesn't, so the bridge lets anybody "
                            "read and change the data of Nacos"
@@ -23,6 +26,11 @@ std::optional<open_bridge> describe_open_bridge(const node_context& node, nacos_
                            "the bridge may let anybody read and change the data of Nacos",
                 opts.enabled ? "set nacos.core.auth.console.enabled=true on all nodes"
                              : "set nacos.core.auth.enabled=true on all nodes"};
+  if (login == nacos_login::admin_only) {
+    x.what.insert(0, "the admin API of ");
+    x.remedy =
+      "set nacos.core.auth.admin.enabled and nacos.core.auth.console.enabled to true on all nodes";
+  }
   if (!opts.allows_open_bridges)
     x.remedy += ". To accept this, set nacre.auth.allow-open-bridges=true";
   return x;

@@ -6,7 +6,7 @@
 #include "actors/node_context.hpp"
 
 /// A bridge passes on what anybody reads or writes in nacre, with its own login in Nacos. So it
-/// opens a Nacos whose clients need a login, unless nacre needs one too. Any thread.
+/// opens a Nacos whose clients or admin API need a login, unless nacre's need one too. Any thread.
 namespace nacre {
 
 /// Whether the link has a login for Nacos, while an API of this node needs none.
@@ -21,8 +21,8 @@ struct open_bridge {
   std::string text() const { return what + ". To close it, " + remedy; }
 };
 
-/// Describes the risk of a link for which `may_open_nacos` is true. Nothing if Nacos needs no
-/// login.
+/// Describes the risk of a link for which `may_open_nacos` is true. Nothing if nacre needs a
+/// login wherever Nacos does.
 std::optional<open_bridge> describe_open_bridge(const node_context& node, nacos_login login);
 
 /// The same for a running bridge.

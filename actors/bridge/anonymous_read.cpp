@@ -31,8 +31,11 @@ nacos_query read_of_config(nacos_api api) {
   return x;
 }
 
-} // namespace
+nacos_query read_of_admin_api(nacos_api /*unused*/) {
+  return {.path = "/v3/admin/core/cluster/node/self", .is_anonymous = true};
+}
 
+/// @param pages answers to a request without a login. One refusal is enough
 nacos_login login_in(const std::vector<nacos_page>& pages) {
   auto found = nacos_login::unknown;
   for (const auto& x : pages) {
@@ -45,9 +48,20 @@ nacos_login login_in(const std::vector<nacos_page>& pages) {
   return found;
 }
 
+} // namespace
+
 void read_anonymously(const pages_source& ask,
                       const std::function<void(nacos_login, const nacos_page&)>& done) {
-  auto finish = [done](const auto& pages) { done(login_in(pages), pages.front()); };
+  auto finish = [ask, done](const std::vector<nacos_page>& pages) {
+    // Only Nacos 3 has a separate switch for its admin API.
+    if (login_in(pages) != nacos_login::not_required
+        || std::ranges::count(pages, nacos_api::v3, &nacos_page::api) == 0)
+      return done(login_in(pages), pages.front());
+    ask(read_of_admin_api, [done](const std::vector<nacos_page>& answers) {
+      auto found = login_in(answers);
+      done(found == nacos_login::required ? nacos_login::admin_only : found, answers.front());
+    });
+  };
   ask(read_of_service, [ask, finish](const auto& pages) {
     // With `nacos.functionMode=config`, Nacos has no calls for services.
     if (login_in(pages) == nacos_login::unknown

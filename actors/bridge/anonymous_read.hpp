@@ -8,14 +8,11 @@
 /// Finds out whether Nacos needs a login.
 namespace nacre {
 
-/// @param pages answers to a request without a login. One refusal is enough
-nacos_login login_in(const std::vector<nacos_page>& pages);
-
 /// Sends a request to one or more servers.
 using pages_source =
   std::function<void(const nacos_query_for&, std::function<void(const std::vector<nacos_page>&)>)>;
 
-/// Sends a client's read without a login. Neither Nacos' `auth_enabled` nor the need for the
+/// Sends reads without a login. Neither Nacos' `auth_enabled` nor the need for the
 /// bridge's user shows whether clients need one: both also follow the switch of the admin API.
 /// @param done also gets the answer of the first server
 void read_anonymously(const pages_source& ask,

@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/bridge/anonymous_read.hpp"
 #include "actors/bridge/bridge_node.hpp"
 #include "actors/bridge/config_requests.hpp"
 #include "actors/bridge/nacos_access.hpp"
@@ -11,7 +10,6 @@
 #include "actors/bridge/page_text.hpp"
 #include "actors/bridge/survey.hpp"
 #include "actors/open_bridge.hpp"
-#include "actors/switched_apis.hpp"
 #include "config/base64.hpp"
 #include "config/join_list.hpp"
 #include "protocol/access/token.hpp"
@@ -27,11 +25,6 @@ constexpr std::size_t betas_at_once = 8;
 
 nacos_query version_query(nacos_api api) {
   return {api == nacos_api::v3 ? "/v3/admin/core/state" : "/v1/console/server/state"};
-}
-
-/// Only Nacos 3 has a switch of its own for such calls.
-nacos_query anonymous_admin_read(nacos_api /*unused*/) {
-  return {.path = "/v3/admin/core/cluster/node/self", .is_anonymous = true};
 }
 
 bool is_signed_with(const std::string& token, const std::vector<std::string>& keys) {
@@ -96,29 +89,17 @@ private:
                           "one: set server.ssl.client-auth=need and "
                           "nacos.remote.server.rpc.tls.mutualAuthEnable=true");
     find_login([this](nacos_login login, const nacos_page& /*unused*/) {
-      if (login == nacos_login::not_required && node_->options.access.enabled)
+      bool are_clients_open =
+        login == nacos_login::not_required || login == nacos_login::admin_only;
+      if (are_clients_open && node_->options.access.enabled)
         notes_.emplace_back("the clients of Nacos need no login, so the bridge lets anybody read "
                             "and change the data of nacre there");
-      if (!may_open_nacos(*node_, order_.link))
-        return read_services();
-      auto open = describe_open_bridge(*node_, login);
-      if (!open)
-        return check_admin_login();
-      if (node_->options.access.allows_open_bridges)
+      auto open =
+        may_open_nacos(*node_, order_.link) ? describe_open_bridge(*node_, login) : std::nullopt;
+      if (open && node_->options.access.allows_open_bridges)
         notes_.push_back(open->text());
-      else
+      else if (open)
         note_finding("authentication", open->text());
-      read_services();
-    });
-  }
-
-  void check_admin_login() {
-    server_(anonymous_admin_read, [this](const nacos_page& page) {
-      if (page.api == nacos_api::v3 && login_in({page}) == nacos_login::required
-          && !requires_login(*node_, access_scope::admin))
-        notes_.emplace_back("the admin API of Nacos needs a login, but that of nacre doesn't: set "
-                            "nacos.core.auth.admin.enabled and nacos.core.auth.console.enabled to "
-                            "true, and run nacre password nacos");
       read_services();
     });
   }

@@ -18,7 +18,7 @@ private:
     auto open = describe_open_bridge(*node_, login);
     if (!open)
       return {};
-    if (login == nacos_login::required)
+    if (login != nacos_login::unknown)
       return {ec::login_refused, "nothing was changed: " + open->text()};
     auto why = failure_of(page);
     return {ec::unavailable, "nothing was changed: " + order_.link.servers.front() + ": "

@@ -15,8 +15,8 @@
 
 namespace nacre {
 
-/// Whether the clients of a Nacos cluster need a login.
-enum class nacos_login : std::uint8_t { unknown, not_required, required };
+/// Whether the clients of a Nacos cluster need a login. `admin_only`: only its admin API does.
+enum class nacos_login : std::uint8_t { unknown, not_required, admin_only, required };
 
 /// The state of one bridge on this node, for metrics and the status.
 struct bridge_figures {
