@@ -19,7 +19,11 @@ from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 
 CONFIGS, INSTANCE, METRICS = "/nacos/v1/cs/configs", "/nacos/v1/ns/instance", "/nacos/actuator/prometheus"
+BACKUP = "/nacre/admin/store/copy"
+ADMINISTRATION = re.compile(r"/nacre/admin/(bridges|connections|drain|log|review|sites|store)(/.*)?")
 AUTH_ON = "nacos.core.auth.enabled=true"
+# Only for nodes that serve other hosts, or run in the image: without a value, a node serves its own machine.
+AUTH_OFF = "nacos.core.auth.enabled=false"
 # For tests of DNS, xDS and sites that wait for the end of the warm-up: see `Node.await_warm_up`.
 SHORT_WARM_UP = "nacre.push.warm-up-ms=500"
 
@@ -27,6 +31,18 @@ SHORT_WARM_UP = "nacre.push.warm-up-ms=500"
 def command_environment(home, **more):
     """Hides the user's contexts, and a nacre that is installed on this machine: commands would use its data."""
     return {**os.environ, "HOME": str(home), "XDG_CONFIG_HOME": "", "NACRE_CONFIG": os.devnull, **more}
+
+
+def is_for_administrators(method, target):
+    """Whether the call needs an administrator even without authentication."""
+    path = target.partition("?")[0]
+    return path == BACKUP or (method != "GET" and bool(ADMINISTRATION.fullmatch(path)))
+
+
+def local_credential(data_folder):
+    """The header that works like an administrator's token, until the node starts again."""
+    name, value = (pathlib.Path(data_folder) / "local-credential").read_text().strip().split(": ")
+    return {name: value}
 
 
 def text_of(body):
@@ -59,6 +75,8 @@ class Node:
         self.environment = {}
         # Sent with each request if the node has authentication.
         self.token = ""
+        # Without a token, backups and an administrator's changes get the local credential, as in commands.
+        self.sends_credential = True
         # Requests trust it if the node has TLS.
         self.certificate = None
 
@@ -130,7 +148,12 @@ class Node:
 
     def send(self, method, target, headers=None, body=None):
         login = {"accessToken": self.token} if self.token else {}
+        if self.sends_credential and not login and "accessToken" not in (headers or {}) and is_for_administrators(method, target):
+            login = self.credential()
         return web.send(self.address, method, target, login | (headers or {}), body, self.patience_s, self.certificate)
+
+    def credential(self):
+        return local_credential(self.data)
 
     def request(self, method, path, headers=None, body=None, **parameters):
         """@returns status and text"""
