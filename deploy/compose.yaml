@@ -11,6 +11,7 @@ x-node: &node
     NACOS_SERVERS: nacre1:8848 nacre2:8848 nacre3:8848
     NACOS_AUTH_IDENTITY_KEY: x-nacre-node
     NACOS_AUTH_IDENTITY_VALUE: ${CLUSTER_SECRET:?put CLUSTER_SECRET=... into .env}
+    NACOS_AUTH_ENABLE: ${NACOS_AUTH_ENABLE:?put NACOS_AUTH_ENABLE=true into .env, or false if the cluster has run without logins}
 
 services:
   nacre1:

@@ -116,7 +116,8 @@ spec:
             # The volume itself belongs to a group, but nobody else may read the data.
             - name: NACRE_DATA_DIR
               value: /home/nacos/data/nacre
-          # Contains NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE.
+          # Contains NACOS_AUTH_IDENTITY_KEY, NACOS_AUTH_IDENTITY_VALUE, NACOS_AUTH_ENABLE and,
+          # for a new cluster, NACRE_AUTH_ADMIN_PASSWORD.
           envFrom:
             - secretRef:
                 name: nacre

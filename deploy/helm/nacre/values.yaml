@@ -7,7 +7,8 @@ imagePullSecrets: []
 
 replicas: 3
 
-# An existing secret with NACOS_AUTH_IDENTITY_KEY and NACOS_AUTH_IDENTITY_VALUE.
+# An existing secret with NACOS_AUTH_IDENTITY_KEY, NACOS_AUTH_IDENTITY_VALUE, NACOS_AUTH_ENABLE and,
+# for a new cluster, NACRE_AUTH_ADMIN_PASSWORD: docs/kubernetes.md.
 # Its other entries become environment variables too. Default: the name of the release.
 secret: ""
 
@@ -42,7 +43,7 @@ prometheusRule:
 discovery:
   dns: false # on port 53 of the service RELEASE-dns
   xds: false # on port 18848 of the service for clients
-  namespaces: "" # those that they show, such as public,prod (public\,prod with --set). Required with authentication
+  namespaces: "" # those that they show without a login, such as public,prod (public\,prod with --set). Default with logins: none
 
 # Domain of the Kubernetes cluster.
 domain: cluster.local

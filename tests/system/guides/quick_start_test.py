@@ -1,4 +1,4 @@
-"""The quick start for Compose adds a cluster secret to `.env` only if the file has none."""
+"""The quick start for Compose adds a cluster secret and logins to `.env` only if the file has no secret."""
 
 import re
 import subprocess
@@ -10,6 +10,7 @@ from tests.harness.guides import blocks_in
 from tests.harness.program import ROOT, main, require
 
 (START,) = blocks_in("container.md", "A cluster with Docker Compose")
+ADDED = r"\nCLUSTER_SECRET=\w{48}\n+NACOS_AUTH_ENABLE=true\n+NACRE_AUTH_ADMIN_PASSWORD=\w{24}\n"
 
 
 def after_two_starts(run, settings):
@@ -23,16 +24,16 @@ def after_two_starts(run, settings):
     return file.read_bytes().decode()
 
 
-def test_a_secret_stays(run):
+def test_an_existing_cluster_keeps_its_settings(run):
     for start in ("", "  ", "\ufeff", "export ", "export  ", "A=b\r\n"):
         settings = f"{start}CLUSTER_SECRET=old"
         check_equal(after_two_starts(run, settings), settings, ".env")
 
 
-def test_one_secret_is_added(run):
+def test_a_new_cluster_gets_one_secret_and_logins(run):
     for settings in ("", "A=b", "CLUSTER_SECRET=\n", "# CLUSTER_SECRET=old\n", "OLD_CLUSTER_SECRET=old\n"):
         text = after_two_starts(run, settings)
-        check(re.fullmatch(re.escape(settings) + r"\nCLUSTER_SECRET=\w{48}\n", text), repr(text))
+        check(re.fullmatch(re.escape(settings) + ADDED, text), repr(text))
 
 
 def test_the_readme_has_the_same_commands(_run):

@@ -16,11 +16,12 @@ PAGE_SIZE = 500
 
 
 class Application(threading.Thread):
-    def __init__(self, run, address):
+    def __init__(self, run, address, user):
+        """@param user its name and password"""
         super().__init__(daemon=True)
-        self.address = address
+        self.address, self.user = address, user
         self.client = Client(run.log("application"))
-        self.client.start(run.options.kit, address, "public", run.new_folder("application"))
+        self.client.start(run.options.kit, address, "public", run.new_folder("application"), user)
         self.calls, self.failures = 0, []
         # For each acknowledged write, when it began.
         self.written = {}
@@ -61,7 +62,8 @@ class Application(threading.Thread):
         while True:
             try:
                 status, text = web.request(self.address, "GET", "/nacos/v1/cs/configs", search="accurate", dataId="",
-                                           group=GROUP, pageNo=page, pageSize=PAGE_SIZE)
+                                           group=GROUP, pageNo=page, pageSize=PAGE_SIZE, username=self.user[0],
+                                           password=self.user[1])
             except OSError:
                 return None
             if status != 200:

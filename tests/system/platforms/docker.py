@@ -11,8 +11,8 @@ from tests.system.platforms.terminal import Terminal
 
 CONFIG = "localhost:8848/nacos/v1/cs/configs?dataId=db&group=G"
 READINESS = "localhost:8848/nacos/v1/console/health/readiness"
-# Every node without logins warns of the first, and every one on a slow host of the second.
-NOT_OF_THE_IMAGE = {"authentication-off", "slow-handler"}
+# Every new node without a password warns of the first, and every one on a slow host of the second.
+NOT_OF_THE_IMAGE = {"admin-missing", "slow-handler"}
 
 
 class Docker:
@@ -20,12 +20,13 @@ class Docker:
         self.name = f"nacre-test-{secrets.token_hex(4)}"
         self.terminal = Terminal(run, DOCKER_HOST=run.options.docker)
         self.host = urllib.parse.urlsplit(run.options.docker).hostname or "localhost"
+        self.password = secrets.token_hex(12)
         compose = self.terminal.folder / "deploy/compose.yaml"
         compose.write_text(self.renamed(compose.read_text()))
 
     def renamed(self, text):
         """For the image, containers, volumes and the project of Compose, but not for the program."""
-        return re.sub(r"\bnacre\b(?! (backup|restore|status))", self.name, text)
+        return re.sub(r"\bnacre\b(?! (backup|password|restore|status))", self.name, text)
 
     def run(self, script):
         return self.terminal.run(self.renamed(script))
@@ -44,12 +45,15 @@ class Docker:
         """Runs in a container, because the host's port might lead to somebody else's node."""
         return f"cd deploy; docker {'exec' if node == 'nacre' else 'compose exec'} {node} curl -sS -m 60"
 
+    def config(self):
+        return f"'{CONFIG}&username=nacos&password={self.password}'"
+
     def publish(self, content, node):
-        self.repeat_until_success(f"{self.curl(node)} -f '{CONFIG}' -d content={content}")
+        self.repeat_until_success(f"{self.curl(node)} -f {self.config()} -d content={content}")
 
     def check_content(self, content, node):
         self.repeat_until_success(f"{self.curl(node)} -f {READINESS}")
-        check_equal(self.run(f"{self.curl(node)} '{CONFIG}'"), content, "the configuration")
+        check_equal(self.run(f"{self.curl(node)} {self.config()}"), content, "the configuration")
 
 
 def check_no_warning(log):
@@ -59,11 +63,12 @@ def check_no_warning(log):
 
 
 def run_and_restore(docker):
-    _, start, probe = blocks_in("container.md", "Build and run")[0].replace("\\\n", "").splitlines()
+    _, start, probe, set_password = blocks_in("container.md", "Build and run")[0].replace("\\\n", "").splitlines()
     back_up, restore, _ = blocks_in("container.md", "Restore a backup")
     with docker.removing("docker rm -f nacre || true; docker volume rm nacre-data"):
         docker.run(start)
         docker.repeat_until_success(probe.replace("localhost", f"-f -m 10 {docker.host}"))
+        docker.run(f"echo {docker.password} | {set_password.replace(' -it ', ' -i ')}")
         check_equal(docker.run("docker exec nacre nacre status").splitlines()[0], "The node is healthy.", "the status")
         check_no_warning(docker.run("docker logs nacre"))
         docker.publish("old", "nacre")
@@ -79,7 +84,8 @@ def run_as_user(docker):
     """The user of the image, and one that OpenShift might choose."""
     for user in ("1000", "1000650000:0"):
         with docker.removing("docker rm -f nacre || true; docker volume rm nacre-data"):
-            docker.run(f"docker run -d --name nacre --user {user} -v nacre-data:/home/nacos/data nacre")
+            docker.run(f"docker run -d --name nacre --user {user} -e NACOS_AUTH_ENABLE=true "
+                       "-v nacre-data:/home/nacos/data nacre")
             docker.repeat_until_success(f"docker exec nacre curl -fsS -m 10 {READINESS}")
             check_no_warning(docker.run("docker logs nacre"))
 
@@ -97,6 +103,7 @@ def compose_and_restore(docker):
     back_up, _, restore = blocks_in("container.md", "Restore a backup")
     with docker.removing("cd deploy; docker compose down --volumes"):
         docker.run(start)
+        docker.password = docker.run("source deploy/.env; echo $NACRE_AUTH_ADMIN_PASSWORD").strip()
         docker.publish("old", "nacre1")
         docker.run("cd deploy; " + re.sub(r"docker (exec|cp) nacre", r"docker compose \1 nacre1", back_up))
         docker.publish("new", "nacre1")

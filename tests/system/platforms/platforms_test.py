@@ -1,6 +1,6 @@
 """Follows docs/container.md on a real Docker host, and docs/kubernetes.md in a real cluster.
 
-It uses only the host and the cluster that you name, and removes only what it has created. Its nodes need no login.
+It uses only the host and the cluster that you name, and removes only what it has created.
 
 Docker      The ports 8848, 9848 and 8080 of the host must be free, and are published on all its addresses.
             Needs the commands docker and curl, and Compose.
