@@ -1,6 +1,6 @@
 """Starts nacre like the container image does, with the variables, mounts and probes that the examples
 for Nacos' image use: Compose files, Kubernetes manifests, the Helm chart and the operator.
-examples.json has the values."""
+examples.json has the values. Each example gets one more line, NACOS_AUTH_ENABLE=false, unless it is `unchanged`."""
 
 import json
 import os
@@ -25,6 +25,7 @@ TIMEOUT_S = 300
 OPTIONS = ["--set", "nacre.health.denied-networks=0.0.0.0/0,::/0"]
 SERVICE = "/nacos/v1/ns/instance"
 READINESS = "/nacos/v1/console/health/readiness"
+PUBLISH = "dataId=a&group=G&groupName=G&content=1"
 
 
 def request(address, port, method, path):
@@ -55,6 +56,8 @@ class Example:
             key: re.sub(r"\{(\d)\}", lambda x: addresses[int(x[1])], value)
             for key, value in self.values["variables"].items()
         }
+        if not self.values.get("unchanged"):
+            variables["NACOS_AUTH_ENABLE"] = "false"
         for container in self.containers:
             container.write_names(self.addresses)
             for path in self.values.get("mounts", ()):
@@ -89,6 +92,10 @@ class Example:
             for port in self.values.get("closed", ()):
                 self.check_closed(container, port)
         self.check_registration()
+        for call, status in self.values.get("publishes", {}).items():
+            port, path = call.split("/", 1)
+            seen = request(self.containers[0].host.address, int(port), "POST", f"/{path}?{PUBLISH}")
+            check_equal(seen[0], status, f"a publish at {call} without a login: {seen[1]}")
         for container in self.containers:
             if "logs" in self.values.get("mounts", ()):
                 eventually(lambda: (container.home / "logs/nacre.log").stat().st_size, TIMEOUT_S, "the log has lines")
@@ -111,6 +118,8 @@ class Example:
             text = container.output().strip()
             last = text.splitlines()[-1] if text else ""
             check(re.search(self.values["stops"], last), f"the last line is {last!r}")
+            if self.values.get("unchanged"):
+                check_equal([*(container.home / "data").iterdir()], [], "files in the data folder")
 
     @staticmethod
     def answers(container, probe):

@@ -11,7 +11,7 @@ from tests.harness.program import main
 from tests.system.container.container import START, Container
 from tests.system.container.container_test import OPTIONS, READINESS, STARTUP, TIMEOUT_S, request
 
-VARIABLES = {"MODE": "cluster", "SERVICE_NAME": "nacos-hs", "POD_NAMESPACE": "default",
+VARIABLES = {"MODE": "cluster", "SERVICE_NAME": "nacos-hs", "POD_NAMESPACE": "default", "NACOS_AUTH_ENABLE": "false",
              "NACOS_AUTH_IDENTITY_KEY": "x-node", "NACOS_AUTH_IDENTITY_VALUE": "a secret for this test"}
 CONFIG = "/nacos/v1/cs/configs?dataId=db&group=G"
 

@@ -58,7 +58,7 @@ def check_image(run, image):
     variables = dict(x.split("=", 1) for x in image.settings["Env"])
     variables |= {"SERVER_PORT": str(node.port), "NACRE_HEALTH_DENIED_NETWORKS": "0.0.0.0/0,::/0",
                   "NACOS_NAMING_DNS_ENABLED": "true", "NACOS_NAMING_DNS_BIND_ADDRESS": "0.0.0.0",
-                  "NACOS_ISTIO_MCP_SERVER_ENABLED": "true"}
+                  "NACOS_ISTIO_MCP_SERVER_ENABLED": "true", "NACOS_AUTH_ENABLE": "false"}
     inside = ["chroot", image.root, "env", "-C", image.settings["WorkingDir"]]
     try:
         for is_first in (True, False):
