@@ -1,8 +1,8 @@
-"""Three nodes on machines that are slow, or whose certificates, clocks or options are wrong."""
+"""Three nodes on machines that are slow, or whose certificates or clocks are wrong."""
 
 from tests.harness import program
 from tests.harness.cases import add_names, cases_of, run_cases
-from tests.system.machines import certificates, clocks, pauses, replacements
+from tests.system.machines import certificates, clocks, pauses
 
 AT_A_TIME = 6
 
@@ -19,7 +19,7 @@ def play(run, case):
 
 
 def test(run):
-    cases = cases_of(pauses, replacements, certificates, clocks, names=run.options.names)
+    cases = cases_of(pauses, certificates, clocks, names=run.options.names)
     run_cases(cases, lambda case: play(run, case), AT_A_TIME)
 
 

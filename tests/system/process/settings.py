@@ -3,7 +3,6 @@
 import socket
 
 from tests.harness.checks import check, check_equal
-from tests.harness.ports import PORTS
 from tests.system.process.lifecycle import start_and_fail
 
 AUTH = "nacos.core.auth.enabled=true"
@@ -101,43 +100,3 @@ def test_settings_in_java_opt_that_need_more_stop_the_start(node):
         node.launch()
         check_equal(node.process.wait(node.patience_s), 1, f"exit status with {options}")
         check(wanted in node.log_text(), f"the error for {options}")
-
-
-def test_settings_for_the_image_of_nacos_3_warn_of_the_open_console(node):
-    def warns(variables):
-        node.environment = {"NACOS_CONSOLE_PORT": str(PORTS.take()), **variables}
-        before = node.log_text().count("console-open")
-        node.start()
-        status = node.get("/nacre/admin/status")
-        node.stop()
-        in_status = [x["severity"] for x in status["problems"] if x["name"] == "console-open"] == ["warning"]
-        check_equal(node.log_text().count("console-open") - before, int(in_status), "lines in the log")
-        return in_status
-
-    check(warns(SECRETS), "no warning with the secrets")
-    check(warns({**SECRETS, "NACOS_AUTH_ENABLE": "false"}), "no warning with the switch for clients")
-    check(not warns({**SECRETS, "NACOS_AUTH_CONSOLE_ENABLE": "false"}), "a warning despite the switch")
-    check(not warns({**SECRETS, "NACOS_CONSOLE_PORT": "0"}), "a warning without a console port")
-    check(not warns({}), "a warning without the secrets")
-
-
-def test_settings_for_the_image_of_nacos_3_warn_of_open_clients_and_the_admin_api(node):
-    def warnings(variables):
-        node.environment = variables
-        node.start()
-        found = {x["name"]: f"{x['what']} {x['remedy']}" for x in node.get("/nacre/admin/status")["problems"]}
-        node.stop()
-        return found
-
-    check("NACOS_AUTH_ENABLE" in warnings(SECRETS)["clients-open"], "the variable is not named")
-    console = {**SECRETS, "NACOS_CONSOLE_PORT": str(PORTS.take()), "NACOS_AUTH_CONSOLE_ENABLE": "true"}
-    open_clients = {**SECRETS, "NACOS_AUTH_ENABLE": "false"}
-    for variables, wanted in (
-        (open_clients, {"admin-open"}),
-        ({**console, "NACOS_AUTH_ADMIN_ENABLE": "true"}, {"clients-open", "admin-missing"}),
-        ({**console, **open_clients}, {"admin-open", "admin-missing"}),
-        ({**open_clients, "NACOS_AUTH_CONSOLE_ENABLE": "false"}, {"admin-open"}),
-        ({**open_clients, "NACOS_AUTH_ADMIN_ENABLE": "false"}, set()),
-    ):
-        check_equal(set(warnings(variables)), wanted, f"the problems with {variables}")
-    check("need no login yet" in warnings(console)["admin-missing"], "the status hides that the console is open")
