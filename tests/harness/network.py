@@ -74,12 +74,12 @@ class Host:
         system_call("unshare", CLONE_NEWUTS)
         socket.sethostname(name)
 
-    def socket(self):
-        """A TCP socket on this host, for any thread of this program."""
+    def socket(self, *kind):
+        """A socket on this host, by default for TCP, for any thread of this program."""
         before = own_namespace()
         system_call("setns", self.namespace, 0)
         try:
-            return socket.socket()
+            return socket.socket(*kind)
         finally:
             system_call("setns", before, 0)
             os.close(before)
