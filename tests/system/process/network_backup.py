@@ -38,7 +38,7 @@ def start_download(node):
     connection.sock.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 64 * 1024)
     connection.sock.settimeout(TIMEOUT_S)
     connection.sock.connect(("127.0.0.1", node.port))
-    connection.request("GET", COPY, headers={"Connection": "close"})
+    connection.request("GET", COPY, headers={"Connection": "close", **node.credential()})
     return connection.getresponse()
 
 
@@ -63,15 +63,19 @@ def files_of_copies(node):
     return [x for x in names if "store.db.copy" in x]
 
 
-def on_small_disk(node, megabytes):
-    """Makes the node start with a disk of its own. @returns a function that leaves only so many MB free"""
+def start_on_small_disk(node, megabytes, settings=()):
+    """Starts the node with a disk of its own. @returns a function that leaves only so many MB free"""
     disk = node.folder / "disk"
     disk.mkdir()
     node.runner = [with_mounts(node.folder / "with-disk", "env", f"mount -t tmpfs -o size={megabytes}M tmpfs {disk}")]
     node.options = ["--data-dir", f"{disk}/data"]
+    node.start(settings=settings)
+    seen = pathlib.Path(f"/proc/{node.process.pid}/root{disk}")
+    # Commands and requests don't have the mount, but need the local credential.
+    (disk / "data").symlink_to(seen / "data")
+    node.data.symlink_to(seen / "data")
 
     def leave_free(free_mb):
-        seen = pathlib.Path(f"/proc/{node.process.pid}/root{disk}")
         room = os.statvfs(seen)
         with open(seen / "filler", "wb") as filler:
             os.posix_fallocate(filler.fileno(), 0, room.f_bavail * room.f_frsize - free_mb * MB)
@@ -95,8 +99,7 @@ def test_a_download_needs_little_memory(node):
 
 
 def test_a_download_needs_no_room_for_a_second_store(node):
-    leave_free = on_small_disk(node, 120)
-    node.start()
+    leave_free = start_on_small_disk(node, 120)
     fill(node, 24)
     leave_free(12)
     file = node.folder / "backup"
@@ -130,8 +133,7 @@ def test_slow_downloads_have_the_store_as_it_was_at_their_start(node):
 
 
 def test_a_download_fails_before_it_fills_the_disk(node):
-    leave_free = on_small_disk(node, 200)
-    node.start(settings=[SHORT_HISTORY, f"nacre.http.write-timeout-ms={10 * TIMEOUT_S * 1000}"])
+    leave_free = start_on_small_disk(node, 200, [SHORT_HISTORY, f"nacre.http.write-timeout-ms={10 * TIMEOUT_S * 1000}"])
     for version in range(3):
         fill(node, 20, version)
     leave_free(36)
@@ -174,7 +176,7 @@ def test_the_connection_of_a_download_can_be_used_again(node):
     fill(node, 2)
     with contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.port, timeout=TIMEOUT_S)) as connection:
         for method in ("GET", "HEAD", "GET"):
-            connection.request(method, COPY)
+            connection.request(method, COPY, headers=node.credential())
             answer = connection.getresponse()
             size = int(answer.headers["Content-Length"]) if method == "GET" else 0
             check_equal((answer.status, len(answer.read())), (200, size), method)

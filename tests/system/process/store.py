@@ -252,12 +252,12 @@ def sound(node, copy):
 
 
 def test_the_port_is_enough_for_a_copy(node):
-    """Without a data folder that was named, or one where the command runs, the node is asked."""
+    """Without a data folder that was named, or one where the command runs, that of the running node is used."""
     copy = node.folder / "copy"
     port = ("--port", str(node.port))
     code, said = node.attempt("backup", str(copy), *port)
-    check(code == 1 and said.startswith("nacre: there is no store in data, and ")
-          and "Connection refused" in said, f"backup without a node: {said}")
+    check(code == 1 and said.startswith("nacre: there is no store in data that this user can read")
+          and f"none of a node on port {node.port}" in said, f"backup without a node: {said}")
     node.start()
     ask(node, "POST", INSTANCE, **persistent("kept", "10.0.0.1"))
     code, said = node.attempt("backup", str(copy), *port, "--data-dir", "none")
