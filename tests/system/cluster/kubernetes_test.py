@@ -7,11 +7,12 @@ import shutil
 import signal
 import time
 
-from tests.harness.checks import TIMEOUT_S, Failed, check
+from tests.harness.checks import TIMEOUT_S, Failed, check, check_equal
 from tests.harness.network import Network
+from tests.harness.nodes import METRICS, local_credential
 from tests.harness.program import main
 from tests.harness.report import Report
-from tests.system.cluster.member import PORT, NodeProcess
+from tests.system.cluster.member import FAILURES, PATIENCE_S, PORT, NodeProcess
 from tests.system.cluster.name_server import RESOLVER, NameServer
 from tests.system.cluster.names import replace_files
 from tests.system.cluster.scene import some_of
@@ -21,6 +22,7 @@ SERVICE, NAMESPACE, DOMAIN = "nacre-headless", "registry", "cluster.test"
 INSTANCES = "/nacos/v1/ns/instance?serviceName=db&port=1&ephemeral=false&ip="
 LIST = "/nacos/v1/ns/instance/list?serviceName=db"
 GROUP_CHANGED = "store-group-changed"
+LOGINS = {"NACOS_AUTH_ENABLE": "true", "NACRE_AUTH_ADMIN_PASSWORD": "admin password"}
 
 
 def dns_name(ordinal):
@@ -45,17 +47,27 @@ class Pod(NodeProcess):
 
     def start(self, host, environment):
         self.move_to(host)
-        self.environment = {"MODE": "cluster", **environment}
+        self.environment = {"MODE": "cluster", "NACRE_DATA_DIR": str(self.folder / "data"), **LOGINS, **environment}
         self.run([
-            "--data-dir", str(self.folder / "data"),
             "--set", "nacre.health.denied-networks=0.0.0.0/0,::/0",
             "--set", "nacre.cluster.dead-clients-after-ms=5000",  # the test waits for it
         ])
 
+    async def ask(self, method, target, patience_s):
+        """As an administrator. @returns status and body"""
+        return await self.http.ask(method, target, patience_s, local_credential(self.folder / "data"))
+
+    async def get(self, target, timeout_s=PATIENCE_S):
+        try:
+            status, body = await self.ask("GET", target, timeout_s)
+        except FAILURES:
+            return b""
+        return body if status == 200 else b""
+
     async def drain(self):
         """What Kubernetes runs before it stops the pod."""
         command = [self.program, "drain", "--wait"]
-        process = await asyncio.create_subprocess_exec(*command, preexec_fn=self.host.enter)
+        process = await asyncio.create_subprocess_exec(*command, env=self.environment, preexec_fn=self.host.enter)
         if await asyncio.wait_for(process.wait(), TIMEOUT_S) != 0:
             raise Failed(f"{self.name} can't be drained")
 
@@ -111,7 +123,7 @@ class StatefulSet:
         """Writes an instance that the nodes keep on their disks."""
         ip = f"10.9.0.{len(self.written) + 1}"
         pod = self.pods[len(self.written) % len(self.pods)]
-        status, body = await pod.http.ask("POST", INSTANCES + ip, TIMEOUT_S)
+        status, body = await pod.ask("POST", INSTANCES + ip, TIMEOUT_S)
         if status != 200:
             raise Failed(f"{pod.name} refused a write: {body.decode()}")
         self.written.append(ip)
@@ -176,6 +188,16 @@ async def restart(cluster):
         raise Failed("a restart has changed the voters")
 
 
+async def logins(cluster):
+    """Only probes and Prometheus get along without one."""
+    await start_all(cluster)
+    calls = [("GET", "/nacos/v1/console/health/liveness"), ("GET", METRICS), ("GET", LIST),
+             ("POST", "/nacos/v1/auth/login?username=nacos&password=admin+password")]
+    for pod in cluster.pods:
+        statuses = [(await pod.http.ask(*x, TIMEOUT_S))[0] for x in calls]
+        check_equal(statuses, [200, 200, 403, 200], f"the answers of {pod.name} to {calls}")
+
+
 async def reused_address(cluster):
     """For a while, the names of two pods lead to the third one."""
     await start_all(cluster)
@@ -229,7 +251,7 @@ async def lost_disk(cluster):
     await cluster.until_complete()
 
 
-SCENARIOS = {x.__name__: x for x in (restart, reused_address, peer_finder, scale, lost_disk)}
+SCENARIOS = {x.__name__: x for x in (restart, logins, reused_address, peer_finder, scale, lost_disk)}
 
 
 async def play(run, network, scenario):

@@ -1,6 +1,7 @@
 """Restores a backup with the commands of docs/container.md and docs/kubernetes.md, while a client reads at all nodes.
 
-The commands inside the containers are real. This module does what the guides ask of docker and kubectl."""
+The nodes have logins, and the commands inside the containers are real.
+This module does what the guides ask of docker and kubectl."""
 
 import concurrent.futures
 import contextlib
@@ -20,8 +21,10 @@ from tests.harness.program import main, require
 from tests.system.container.container import NACOS_ID, START, Container
 from tests.system.container.container_test import OPTIONS, READINESS, STARTUP, has_several_users, request
 
-CONFIG = "/nacos/v1/cs/configs?dataId=db&group=G"
-SECRET = {"NACOS_AUTH_IDENTITY_KEY": "x-node", "NACOS_AUTH_IDENTITY_VALUE": "a secret for this test"}
+PASSWORD = "admin-password"
+CONFIG = f"/nacos/v1/cs/configs?dataId=db&group=G&username=nacos&password={PASSWORD}"
+LOGINS = {"NACOS_AUTH_ENABLE": "true", "NACRE_AUTH_ADMIN_PASSWORD": PASSWORD}
+SECRET = {"NACOS_AUTH_IDENTITY_KEY": "x-node", "NACOS_AUTH_IDENTITY_VALUE": "a secret for this test", **LOGINS}
 POD_DATA = {"NACRE_DATA_DIR": "/home/nacos/data/nacre"}
 
 
@@ -199,7 +202,7 @@ def check_restore(engine, back_up, restore):
 
 def test_a_single_container(run, network):
     back_up, restore, _ = blocks_in("container.md", "Restore a backup")
-    docker = Docker(run, network, ["nacre"], {})
+    docker = Docker(run, network, ["nacre"], LOGINS)
     check_restore(docker, lambda: docker.follow(back_up), [restore])
 
 
