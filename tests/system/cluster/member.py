@@ -9,6 +9,7 @@ import time
 from pathlib import Path
 
 from tests.harness.grpc_wire import CallFailed
+from tests.harness.nodes import AUTH_OFF
 from tests.harness.processes import memory_kib
 
 PORT = 8848
@@ -174,6 +175,7 @@ class Member(NodeProcess):
         self.run([
             "--mode", "cluster", "--members", self.list, "--port", str(PORT),
             "--server-ip", self.host.address, "--data-dir", str(self.folder / "data"),
+            "--set", AUTH_OFF,
             "--set", "nacre.cluster.dead-clients-after-ms=15000",  # tests wait for it
             *(x for setting in settings for x in ("--set", setting)),
         ])

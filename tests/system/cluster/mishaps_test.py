@@ -263,7 +263,7 @@ def test_nodes_with_other_options_for_authentication_are_reported(run):
 
     for settings, expected in (
         ([*WITH_ADMIN, f"{key}={old}"], {("token-keys-differ", odd.address, "warning")}),
-        ([f"{key}={old}"], {("auth-differs", odd.address, "error"), ("clients-open", odd.address, "warning")}),
+        ([f"{key}={old}"], {("auth-differs", odd.address, "error")}),
         ([*WITH_ADMIN, f"{key}={old}", f"{previous}={new}", "nacos.core.auth.console.enabled=false"],
          {("auth-differs", odd.address, "warning")}),  # the main port still needs a login
         ([*WITH_ADMIN, f"{key}={old}", f"{previous}={new}", "nacos.core.auth.console.enabled=false",

@@ -57,6 +57,7 @@ class Pod(NodeProcess):
 
     def run_container(self):
         self.answered, self.stopping = time.monotonic(), False
+        self.environment |= self.scene.secret  # the kubelet reads it for each container
         self.run([
             "--data-dir", str(self.folder / "data"),
             "--set", "nacre.health.denied-networks=0.0.0.0/0,::/0",

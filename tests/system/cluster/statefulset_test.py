@@ -5,6 +5,7 @@ nodes agreed on gets lost, and a node that is ready stays so."""
 
 import asyncio
 import json
+import signal
 import time
 
 from tests.clients.sdks import kits
@@ -34,6 +35,7 @@ LATE_NAME_S = 4.0
 # So many large configurations make the nodes replace their logs by snapshots.
 LONG_LOG_CONFIGS = 120
 FETCHED = "store-configs-complete"  # a node logs this when it has the contents of a snapshot
+OPEN = {"NACOS_AUTH_ENABLE": "false"}
 
 
 class Cluster(Scene):
@@ -50,6 +52,7 @@ class Cluster(Scene):
         self.sdks = sdks.Sdks(self, run.options.kits) if run.options.kits else None
         self.all_pods = []
         self.names_all_members = scenario == "upgrade"
+        self.secret = {} if scenario == "upgrade" else OPEN
 
     @property
     def nodes(self):
@@ -179,6 +182,22 @@ async def change_program(cluster, ordinal, program, falls_behind=False):
             cluster.complaints.add("the test itself", text=f"{pod.name} has not logged {FETCHED}")
 
 
+async def upgrade_first_pod_without_a_choice(cluster, program):
+    """It exits, and the others keep serving. Its next container starts once the secret has the value."""
+    controller, pod = cluster.controller, cluster.controller.pods[-1]
+    controller.template = program, 3, {}
+    await controller.stop(pod)
+    controller.start(pod)
+    pod.stopping = True  # this exit is no complaint
+    await cluster.calm()
+    status, last = await pod.end(signal.SIGKILL), pod.log_lines()[-1]
+    if status != 1 or "NACOS_AUTH_ENABLE" not in last:
+        cluster.complaints.add("no exit with the remedy", place=pod.name, text=f"status {status}, and said last: {last}")
+    cluster.secret = OPEN
+    pod.run_container()
+    await controller.until_ready(pod)
+
+
 async def upgrade(cluster):
     """From the previous release to this one. Going back is only promised while a node still runs that release."""
     old, new = cluster.options.previous, cluster.options.nacre
@@ -187,6 +206,8 @@ async def upgrade(cluster):
     await start(cluster, old)
     await rollouts.start()
     await cluster.writes.add_configs(LONG_LOG_CONFIGS)
+    await cluster.begin("an upgrade without NACOS_AUTH_ENABLE")
+    await upgrade_first_pod_without_a_choice(cluster, new)
     await cluster.begin("a new node catches up with old nodes")
     await change_program(cluster, 2, new, falls_behind=True)
     await rollouts.check_running()
