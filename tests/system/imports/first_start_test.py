@@ -136,7 +136,7 @@ def test_a_first_pod_refuses_grpc_clients_until_it_has_its_users(run):
     asyncio.run(await_refused_setup())
     nodes[1].launch(settings=settings)
     wait_for(lambda: asyncio.run(is_accepted()), "the node accepts a client")
-    check(isinstance(token := nodes[0].log_in("febs", "nacos"), str), f"the login of an imported user: {token}")
+    check(isinstance(token := nodes[0].log_in("febs", "s3cret"), str), f"the login of an imported user: {token}")
 
 
 def test_a_node_that_joins_an_empty_cluster_never_imports(run):

@@ -9,12 +9,13 @@ import zipfile
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
-from tests.harness.nodes import AUTH_ON, CONFIGS
+from tests.harness.nodes import AUTH_OFF, AUTH_ON, CONFIGS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.system.imports.sql_files import (
     DEV,
     HASH,
+    PUBLISHED_HASH,
     configs_sql,
     content,
     has,
@@ -35,6 +36,10 @@ def fails_to_start(node, *settings, same_data=False):
     return node.log_text().splitlines()[-1]
 
 
+def working_passwords(node, user):
+    return [x for x in ("nacos", "chosen") if isinstance(node.log_in(user, x), str)]
+
+
 # --- the command ---
 
 
@@ -42,20 +47,41 @@ def test_an_sql_file_gives_namespaces_configurations_and_users(node):
     node.start(settings=[AUTH_ON])
     write(node.folder, {"nacos.sql": scaffold()})
     preview = nacre(node, "import", "nacos.sql", status=1)
-    has(preview, "DEFAULT_GROUP@@app.yml", "febs", "published", "his_config_info", "8 to add", "--yes")
+    has(preview, "DEFAULT_GROUP@@app.yml", "febs", "his_config_info", "8 to add", "--yes")
     check("$2a$" not in preview, "a hash is shown")
     check_equal(node.log_in("shop", "s3cret"), 403, "a login after the preview")
     has(nacre(node, "import", "nacos.sql", "--yes"), "imported 2 configurations, 1 namespace, 1 permission, 2 roles, 2 users")
     shop = node.log_in("shop", "s3cret")
     check_equal((content(node, "db", DEV, "SHOP", accessToken=shop), content(node, "app.yml", accessToken=shop)),
                 ("密码=a;b", 403), "what the application may read")
-    node.token = node.log_in("febs", "nacos")
+    node.token = node.log_in("febs", "s3cret")
     check_equal(content(node, "app.yml"), "port: 8080\r\n", "the content")
     found = node.get("/nacos/v3/admin/cs/config", namespaceId=DEV, groupName="SHOP", dataId="db")["data"]
     check_equal([found[x] for x in ("type", "desc", "appName", "configTags")], ["properties", "数据库", "shop", "a,b"], "details")
     has(nacre(node, "namespaces"), DEV, "开发")
-    has(problems(node)["password-published"], "febs")
     has(nacre(node, "import", "nacos.sql", "--yes"), "8 unchanged", "imported nothing")
+
+
+def test_the_command_creates_no_administrator_with_the_published_password(node):
+    write(node.folder, {"nacos.sql": scaffold(admin_hash=PUBLISHED_HASH)})
+    for settings, status, result in (([], 0, "2 to skip"), ([AUTH_ON], 10, "1 refused"),
+                                     ([AUTH_ON, "nacre.auth.admin-password=chosen"], 0, "2 to skip")):
+        node.start(settings=settings)
+        has(nacre(node, "import", "nacos.sql", "--yes", status=status), "6 to add", result, "nacre password nacos")
+        node.stop()
+        node.start(True, [AUTH_ON])
+        check_equal(working_passwords(node, "febs"), [], f"the passwords with {settings}")
+        node.stop()
+
+
+def test_another_user_with_the_published_password_gets_a_warning(node):
+    node.start(settings=[AUTH_ON])
+    sql = scaffold() + insert("users", "username, password", [("ann", PUBLISHED_HASH)])
+    has(nacre(node, "import", "-", "--yes", stdin=sql.encode()), "9 to add", "published")
+    node.token = node.log_in("febs", "s3cret")
+    has(problems(node)["password-published"], "ann")
+    nacre(node, "password", "ann", "--port", node.port, "--data-dir", node.data, stdin=b"better\n")
+    check("password-published" not in problems(node), "the warning stays")
 
 
 def test_only_overwrite_replaces_and_never_a_password(node):
@@ -67,10 +93,9 @@ def test_only_overwrite_replaces_and_never_a_password(node):
     check_equal(content(node, "app.yml"), "port: 8080\r\n", "without the option")
     has(nacre(node, "import", "-", "--yes", "--overwrite", stdin=changed), "1 to replace", "keeps its password")
     check_equal(content(node, "app.yml"), "port: 1", "with it")
-    check("password-published" not in problems(node), "the warning stays")
     node.stop()
     node.start(True, [AUTH_ON])
-    check_equal([node.log_in("febs", x) == 403 for x in ("nacos", "better")], [True, False], "refused logins")
+    check_equal([node.log_in("febs", x) == 403 for x in ("s3cret", "better")], [True, False], "refused logins")
 
 
 def test_a_file_that_cannot_be_read_changes_nothing(node):
@@ -277,11 +302,12 @@ def test_the_upgrade_statements_of_nacos_are_harmless(node):
 def test_users_that_are_left_out_get_advice_that_works(node):
     node.start(settings=[AUTH_ON])
     password = f"REPLACE INTO users VALUES ('febs', '{HASH}', 1);"
+    original = scaffold(admin_hash=PUBLISHED_HASH)
     for name, text in (("password.sql", f"USE nacos; {password}"), ("user.sql", f"USE nacos; {password.replace('REPLACE', 'INSERT')}"),
                        ("init-user.sql", password)):
-        folder = write(node.folder / name.removesuffix(".sql"), {"nacos.sql": scaffold(), name: text})
+        folder = write(node.folder / name.removesuffix(".sql"), {"nacos.sql": original, name: text})
         has(nacre(node, "import", folder, status=1), f"{name}: it is left out, with its users", "Join the SQL files")
-    nacre(node, "import", "-", "--yes", stdin=f"USE nacos; {scaffold()} {password}".encode())
+    nacre(node, "import", "-", "--yes", stdin=f"USE nacos; {original} {password}".encode())
     check(isinstance(node.log_in("febs", "s3cret"), str), "the new password works")
 
 
@@ -293,7 +319,7 @@ def test_the_first_start_imports_once(node):
     later = write(node.folder / "later files", {"db": "later"})
     settings = [AUTH_ON, f"nacre.import.initial={init}, {later} -n {DEV} -g SHOP"]
     node.start(settings=settings)
-    node.token = node.log_in("febs", "nacos")
+    node.token = node.log_in("febs", "s3cret")
     check_equal((content(node, "app.yml"), content(node, "db", DEV, "SHOP")), ("port: 8080\r\n", "later"), "contents")
     has(node.log_text(), "shop.sql: it is left out", "import-done 2 configurations")
     check("admin-missing" not in node.log_text(), "the log asks for an administrator")
@@ -416,23 +442,36 @@ def test_a_new_store_takes_over_the_copies_of_nacos(node):
 
 def test_an_import_into_an_open_node_says_so(node):
     write(node.folder, {"nacos.sql": scaffold()})
-    write(node.folder / "node-data-2", {"config-data/G/db": "of a kept volume"})
-    for settings in (["nacre.import.initial=nacos.sql"], []):
-        node.start(settings=settings)
-        has(problems(node)["clients-open"], "imported")
-        has(nacre(node, "import", "nacos.sql", "--yes"), "note: anybody can read and change this data")
-        node.stop()
-    node.start(True, ["nacos.core.auth.enabled=false"])
-    check("clients-open" not in problems(node), "the warning stays although the option is set")
+    node.start(settings=[AUTH_OFF])
+    has(nacre(node, "import", "nacos.sql", "--yes"), "note: anybody can read and change this data")
     node.stop()
     node.start(True, [AUTH_ON])
     check("anybody" not in nacre(node, "import", "nacos.sql"), "the note stays")
 
 
+def test_the_first_start_creates_no_administrator_with_the_published_password(node):
+    setting = "nacre.import.initial=nacos.sql"
+    for name in ("nacos", "febs"):
+        write(node.folder, {"nacos.sql": scaffold(admin_hash=PUBLISHED_HASH).replace("febs", name)})
+        has(fails_to_start(node, AUTH_ON, setting), name, "nacre.auth.admin-password")
+        node.start(True, [AUTH_ON, setting, "nacre.auth.admin-password=chosen"])
+        check_equal(working_passwords(node, name), ["chosen"], f"the passwords of {name} after the remedy")
+        node.stop()
+        for settings, wanted in (([], []), (["nacre.auth.admin-password=chosen"], ["chosen"]),
+                                 ([AUTH_ON, "nacre.auth.admin-password=nacos"], ["nacos"])):
+            node.start(settings=[setting, *settings])
+            node.stop()
+            node.start(True, [AUTH_ON])
+            check_equal(working_passwords(node, name), wanted, f"the passwords of {name} with {settings}")
+            check_equal(content(node, "db", DEV, "SHOP", accessToken=node.log_in("shop", "s3cret")), "密码=a;b", "the rest")
+            node.stop()
+        has(node.log_text(), f"import-skipped the user {name}")
+
+
 def test_a_variable_or_a_file_gives_the_first_password(node):
     node.start(settings=[AUTH_ON])
     node.stop()
-    write(node.folder, {"password": "\ufeffnacos\r\n", "nacos.sql": scaffold().replace("febs", "nacos")})
+    write(node.folder, {"password": "\ufeffnacos\r\n", "nacos.sql": scaffold(admin_hash=PUBLISHED_HASH).replace("febs", "nacos")})
     node.start(True, [AUTH_ON, "nacre.auth.admin-password-file=password"])
     node.token = node.log_in("nacos", "nacos")
     wait_for(lambda: "password-published" in problems(node), "the status warns")
@@ -475,7 +514,7 @@ def test_missing_configurations_have_a_likely_cause(node):
             check_equal(rows[-1].split()[::4], ["app", "-"], "an optional configuration")
             has(nacre(node, "configs", "list", "-n", "dev-id"), "warning: applications wait for SHOP2@@db.yml in dev")
             has(nacre(node, "configs", "clients", "app.yaml"), "missing")
-            check_equal(set(problems(node)), {"password-published"}, "problems")
+            check_equal(set(problems(node)), set(), "problems")
         finally:
             node.stop()
 

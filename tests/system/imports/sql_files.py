@@ -34,7 +34,7 @@ def configs_sql(contents, namespace=""):
     return insert("config_info", "data_id, group_id, content, tenant_id, type", rows)
 
 
-def scaffold(content="port: 8080\r\n"):
+def scaffold(content="port: 8080\r\n", admin_hash=HASH):
     """A namespace, two configurations, an administrator and an application's user."""
     return "".join((
         configs_sql({"app.yml": content}),
@@ -43,7 +43,7 @@ def scaffold(content="port: 8080\r\n"):
         insert("config_tags_relation", "tag_name, data_id, group_id, tenant_id", [(x, "db", "SHOP", DEV) for x in "ab"]),
         insert("his_config_info", "data_id, content", [("app.yml", "old")]),
         insert("tenant_info", "kp, tenant_id, tenant_name, tenant_desc", [("1", DEV, "开发", "")]),
-        insert("users", "username, password", [("febs", PUBLISHED_HASH), ("shop", HASH)]),
+        insert("users", "username, password", [("febs", admin_hash), ("shop", HASH)]),
         insert("roles", "username, role", [("febs", "ROLE_ADMIN"), ("shop", "readers")]),
         insert("permissions", "role, resource, action", [("readers", f"{DEV}:*:*", "r")]),
     ))
