@@ -61,5 +61,6 @@ class Switches:
         of_api = (admin if row.path.startswith("/v3/admin/")
                   else console if row.path.startswith("/v3/console/") else self.enabled)
         of_administrators = row.needs == "administrator" and (self.enabled or admin or console)
-        always = row.topic in USER_MANAGEMENT or (row.topic == "Actors" and row.path.endswith("/restart"))
+        is_own_change = row.needs == "administrator" and row.path.startswith("/nacre/") and row.method != "GET"
+        always = row.topic in USER_MANAGEMENT or is_own_change or row.path.endswith(("/store/copy", "/core/ops/raft"))
         return row.needs != "nothing" and (of_port or of_api or of_administrators or always)

@@ -15,6 +15,7 @@ from tests.harness.grpc_wire import registration, subscription
 from tests.harness.nodes import text_of
 from tests.harness.program import main
 from tests.harness.sdk import PATIENCE_S
+from tests.system.guards import open_node
 from tests.system.guards.rows import CONSOLE, MAIN, Row, Switches, grpc_types, http_rows
 from tests.system.guards.site import play
 from tests.system.logins.namespaces import GROUP, HIDDEN, NAME, NAMED, SPACE, USUAL, fill
@@ -244,7 +245,8 @@ def test_relays_to_other_nodes(site):
 
 
 def test(run):
-    run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: play(run, case), at_a_time=2)
+    cases = cases_of(sys.modules[__name__], open_node, names=run.options.names)
+    run_cases(cases, lambda case: play(run, case), at_a_time=2)
 
 
 if __name__ == "__main__":
