@@ -9,6 +9,7 @@ import subprocess
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.nodes import CONFIGS
 from tests.harness.processes import PROCESSES
+from tests.system.ai import resources
 from tests.system.sites.services import FOLLOW_PROD, check_text, joined
 
 HOME_EAST = ("sites", "home", "east", "-n", "prod", "--yes")
@@ -41,6 +42,21 @@ def test_a_mirror_has_all_of_its_home_and_refuses_changes(run):
     east.kill()
     west.restart(west.nodes[0])
     check_equal(west.content("c1"), "1", "a copy after a restart without the home")
+
+
+def test_the_user_of_a_site_mirrors_prompts_and_skills(run):
+    east, west = joined(run, is_secure=True)
+    home, mirror, prod = east.nodes[0], west.nodes[0], {"namespaceId": "prod"}
+    resources.release_prompt(home, "greeting", "0.0.1", "first", **prod)
+    west.follow(east)
+    west.type(*HOME_EAST, "-g", "*")
+    packages = {resources.SKILLS: resources.skill("tool"), resources.SPECS: resources.agent_spec("reviewer")}
+    for kind, files in packages.items():
+        resources.release(home, kind, resources.packed(files), **prod)
+    for kind, name in ((resources.PROMPT, "greeting"), (resources.SKILLS, "tool"), (resources.SPECS, "reviewer")):
+        original = resources.as_client(home, kind, name, **prod)
+        check_equal(original.status, 200, f"the status of {name} at its home")
+        wait_for(lambda: resources.as_client(mirror, kind, name, **prod).body == original.body, f"the mirror has {name}")
 
 
 def test_a_home_without_its_disks_removes_nothing(run):
