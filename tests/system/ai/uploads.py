@@ -4,6 +4,7 @@ import io
 import json
 import os
 import random
+import stat
 import subprocess
 import warnings
 import zipfile
@@ -173,6 +174,24 @@ def test_a_resource_has_at_most_200_versions_and_50_labels(run):
     check_equal(set(resources.versions_of(node, SKILLS, "a")), wanted, "the versions")
     stored = {name for group, name in configs(node) if group == "nacre-skill-version"}
     check_equal(stored, {f"a:{x}" for x in wanted}, "the stored versions")
+
+
+def test_only_the_owner_may_change_unpacked_files(run):
+    """`unzip` applies the modes in an archive, whatever the umask."""
+    node = started(run)
+    release(node, SKILLS, packed(skill("tool", files={"run.sh": b"#!/bin/sh\n", "notes.txt": b"text"})))
+
+    def modes(answer):
+        check_equal(answer.status, 200, "status of the download")
+        with zipfile.ZipFile(io.BytesIO(answer.body)) as archive:
+            return {x.filename: stat.filemode(x.external_attr >> 16) for x in archive.infolist()}
+
+    wanted = {"tool/SKILL.md": "-rw-r--r--", "tool/notes.txt": "-rw-r--r--", "tool/run.sh": "-rwxr-xr-x"}
+    check_equal(modes(resources.as_client(node, SKILLS, "tool")), wanted, "the modes in the skill")
+    node.publish("script", "#!/bin/sh\n")
+    for target in (f"{CONFIGS}?export=true&ids=", f"{CONFIGS}?exportV2=true&ids=", "/nacos/v3/admin/cs/config/export",
+                   "/nacre/admin/configs/export"):
+        check_equal(set(modes(node.send("GET", target)).values()), {"-rw-r--r--"}, f"the modes in {target}")
 
 
 # --- who may change something ---
