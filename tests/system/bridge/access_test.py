@@ -3,9 +3,10 @@
 import base64
 import sys
 
+from tests.harness import web
 from tests.harness.cases import add_names, cases_of, run_cases
-from tests.harness.checks import check, check_equal, wait_for
-from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
+from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
+from tests.harness.nodes import AUTH_ON, BACKUP, CONFIGS, start_all
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
@@ -16,6 +17,7 @@ from tests.system.bridge.site import UNHEALTHY
 PASSWORD = "of the administrator"
 WITH_ADMIN = f"nacre.auth.admin-password={PASSWORD}"
 ADMIN_ONLY = "nacos.core.auth.admin.enabled=true"
+BOTH_APIS = ADMIN_ONLY, "nacos.core.auth.console.enabled=true"
 ALLOWED = "nacre.auth.allow-open-bridges=true"
 RETIRED, CURRENT = (base64.b64encode(x * 32).decode() for x in (b"a", b"b"))
 OLD_NAME, NEW_NAME = "nacos.core.auth.plugin.nacos.token.secret.key", "nacos.plugin.auth.nacos.token.secret.key"
@@ -104,6 +106,34 @@ def test_the_removal_of_an_open_bridge_warns_of_what_stays(run):
     check("anybody can read the configurations" in nacre(node, "bridge", "remove", "--yes"), "there is no warning")
 
 
+def test_a_nacos_whose_admin_api_alone_needs_a_login_is_not_opened(run):
+    """The stock switches of Nacos 3, which a bridge recognises by the lack of a version in the first API."""
+    link = Proxy(start_nacos(run, ADMIN_ONLY).port, grpc=True)
+    link.refuse(410, path="/v1/console/server/state")
+    url, node = link.url, started(run)
+
+    def names_switches(output):
+        check("the admin API of Nacos needs a login" in output and ALLOWED in output
+              and "nacos.core.auth.admin.enabled and nacos.core.auth.console.enabled" in output, output)
+
+    names_switches(bridge(node, "check", url, UNHEALTHY))
+    names_switches(bridge(node, "add", url, 1))
+    check_equal(node.get("/nacre/admin/bridges")["bridges"], [], "the bridges")
+    node.stop()
+    node.start(True, [*BOTH_APIS, WITH_ADMIN, f"{NEW_NAME}={CURRENT}"])
+    bridge(node, "check", url)
+    bridge(node, "add", url)
+    await_copy(node)
+    check_equal(node.problem_names(), [], "the problems after the remedy")
+    for target in (BACKUP, *(f"/nacos/v3/{x}/cs/config/list?pageNo=1&pageSize=9" for x in ("admin", "console"))):
+        check_equal(web.send(node.address, "GET", target).status, 403, f"a stranger's {target} after the remedy")
+    node.stop()
+    node.start(True, [ADMIN_ONLY])
+    check_equal(wait_for(lambda: severities(node), "the status reports it"), ["error"], "the problems")
+    for words in (["status"], ["bridge", "status"]):
+        names_switches(nacre(node, *words, status=UNHEALTHY))
+
+
 def test_an_operator_can_allow_it(run):
     url, node = f"http://{start_nacos(run).address}", started(run, ALLOWED)
     check("note: Nacos needs a login" in bridge(node, "check", url), "the check has no note")
@@ -171,6 +201,21 @@ def test_upgrade_keeps_an_open_bridge_running(run):
 
     restart_each(nodes, run.nacre, [], copies)
     nacre(nodes[0], "drain", "--wait")
+
+
+def test_upgrade_leaves_a_new_node_of_the_previous_release_outside(run):
+    """Without the option, it would serve the data of nodes with logins to everybody."""
+    *others, new = nodes = run.cluster()
+    start_all(nodes, settings=[AUTH_ON, WITH_ADMIN])
+    others[0].token = others[0].await_login("nacos", PASSWORD)
+    others[0].publish(KEY["dataId"], "password: of-the-database")
+    new.kill()
+    new.binary = str(run.options.previous)
+    new.launch()
+    check_equal(PROCESSES.wait(new.process, TIMEOUT_S), 1, "exit status")
+    check("auth-not-set" in new.log_text().splitlines()[-1], "the last line of the log lacks the reason")
+    check(not any(b"of-the-database" in x.read_bytes() for x in new.data.rglob("*") if x.is_file()), "it stored data")
+    check(all(x.is_ready() for x in others), "another node is not ready")
 
 
 def test_upgrade_after_both_names_of_the_key_are_equal(run):
