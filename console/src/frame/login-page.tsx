@@ -1,19 +1,23 @@
-/** The login for people who manage users while authentication is off. Nacos has this address too. */
+/** The login for administrators while authentication is off. Nacos has this address too. */
 import { useEffect } from "preact/hooks";
 import { useMe } from "../api/me";
 import { leaveBriefly } from "../api/unsaved";
+import type { Page } from "./frame";
 import { Login } from "./login";
-import { to } from "./place";
+import { replacePlace, to } from "./place";
 
-export function LoginPage() {
+export const LoginPage: Page = ({ place }) => {
   const { user } = useMe();
+  const back = place.query.get("back");
+  // A link must not lead to another site.
+  const next = back?.startsWith("#/") ? back : to("");
   useEffect(() => {
-    if (user) location.replace(to(""));
-  }, [user]);
+    if (user) location.replace(next);
+  }, [user, next]);
   const onLogin = () => {
-    location.hash = to("users");
+    replacePlace(next);
     leaveBriefly();
     return Promise.resolve();
   };
   return user ? null : <Login onLogin={onLogin} />;
-}
+};

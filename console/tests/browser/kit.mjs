@@ -71,7 +71,7 @@ export async function becomes(read, wanted) {
 
 const replies = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 
-/** Asks the caller to `kill`, `start`, `freeze` or `thaw` a node. */
+/** Asks the caller to `kill`, `start`, `freeze` or `thaw` a node, or to run `password` there. */
 export async function order(deed, node) {
   console.log(`order ${deed} ${node}`);
   await replies.next();

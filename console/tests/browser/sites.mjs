@@ -1,10 +1,11 @@
 /** Joined sites. The node must follow the site of tests/system/console/other_site.py. */
 import assert from "node:assert/strict";
-import { ask, button, keepPicture, open, test } from "./kit.mjs";
+import { ask, button, keepPicture, open, plan, test } from "./kit.mjs";
 
 /** @param names those of sites. `here` is this one. */
 async function whileEvacuated(names, steps) {
-  const send = (method, name) => ask("nacre/admin/sites/evacuation", { name }, { method });
+  const send = (method, name) =>
+    ask("nacre/admin/sites/evacuation", { name }, { method, headers: plan.credential });
   for (const name of names) await send("POST", name);
   try {
     await steps();

@@ -10,20 +10,21 @@ from tests.harness.checks import check
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
 from tests.harness.sample import mall
-from tests.harness.sample.site import Site
+from tests.harness.sample.site import ADMIN, Site
 from tests.system.console import ai_resources, browser, other_site, own_features
 from tests.system.console.many_services import register_many
 from tests.system.console.names import REFUSING
 from tests.system.console.sdks import connect_sdks
-from tests.system.console.visit import browse
+from tests.system.console.visit import browse, set_admin_password
 
 SERVICES = 100_000
 # The page offers to rebalance so many clients of one node, but nodes don't do that by themselves.
 SDKS = 24
 SHORT = ("page ", "an instance is taken offline", "a change is published to all clients",
          "syntax: a refusing namespace", "rollout: it reaches", "actors: those in trouble", "reference: a call",
-         "skills: files", "charts: ")
-CHANGES = ("instances", "services", "configurations", "syntax", "rollouts", "cluster", "bridges")
+         "skills: files", "charts: ", "administrator: ")
+CHANGES = ("instances", "services", "configurations", "syntax", "rollouts")
+ADMINS_CHANGES = ("cluster", "bridges")
 DAILY_USE = ("conflicts", "rivals", "ai", "ai-resources", "review", "access", "rights", "doubts", "reference")
 
 
@@ -46,11 +47,14 @@ def start_site(nodes, has_logins, more_services=0, settings=()):
 def browse_all(run):
     texts = run.options.texts
     closed = start_site(run.cluster(3, "closed"), has_logins=True, more_services=SERVICES)
-    parts = ["first-page", "looks", "texts", "navigation", *CHANGES, *DAILY_USE, "actors", "charts", "trace",
-             "outage"]
+    parts = ["first-page", "looks", "texts", "navigation", *CHANGES, *ADMINS_CHANGES, *DAILY_USE, "actors", "charts",
+             "trace", "outage"]
     passed = browse(run, closed, parts, texts)
     PROCESSES.kill_all()
-    return browse(run, start_site(run.cluster(3, "open"), has_logins=False), ["visits", *CHANGES], texts) and passed
+    site = start_site(run.cluster(3, "open"), has_logins=False)
+    passed &= browse(run, site, ["visits", *CHANGES, "administrator"], texts)
+    set_admin_password(site)
+    return browse(run, site, ADMINS_CHANGES, texts, admin=ADMIN) and passed
 
 
 def start_single(run):
@@ -75,7 +79,7 @@ def test(run):
         passed = browse_all(run)
     else:
         parts = ["visits", "host-names", "sites", "instances", "configurations", "syntax", "rollouts", "actors",
-                 "charts", "ai-resources", "reference"]
+                 "charts", "ai-resources", "reference", "administrator"]
         passed = browse(run, start_single(run), parts, run.options.texts or SHORT)
     check(passed, "tests in the browser")
 

@@ -6,7 +6,8 @@ import { ChangePassword } from "../../frame/account";
 import type { Page } from "../../frame/frame";
 import { to } from "../../frame/place";
 import { Act } from "../../parts/act";
-import { ButtonLink, Command, Head, Tabs, Terminal } from "../../parts/basics";
+import { AdminSteps, toLogin } from "../../parts/admin";
+import { ButtonLink, Head, Tabs, Terminal } from "../../parts/basics";
 import { openDialog } from "../../parts/dialog";
 import { Table } from "../../parts/table";
 import { Waiting } from "../../parts/waiting";
@@ -42,17 +43,12 @@ function OwnRights() {
           answer={
             <>
               <span class="warns">{t("Authentication is disabled.")}</span>{" "}
-              {t("Anyone who can reach this node has full access, except to user management.")}
+              {t("Anyone who can open this console can change all services and configurations.")}
             </>
           }
-          actions={me.hasAdmin && <ButtonLink href={to("login")}>{t("Log in")}</ButtonLink>}
+          actions={<ButtonLink href={toLogin()}>{t("Log in")}</ButtonLink>}
         />
-        {!me.hasAdmin && (
-          <>
-            <p class="soft">{t("Create the first administrator on the node's host:")}</p>
-            <Command text="sudo nacre password nacos" />
-          </>
-        )}
+        <AdminSteps />
       </>
     );
   return (

@@ -88,7 +88,7 @@ export function FirstHour({ status, children }: { status: Status; children?: Com
           <Step
             title={t("Secure the node")}
             text={t(
-              "Anyone who can reach this port has full access. Create an administrator and enable authentication.",
+              "Anyone who can open this console can change all services and configurations. Create an administrator and enable authentication.",
             )}
           >
             <Command text="sudo nacre password nacos" />

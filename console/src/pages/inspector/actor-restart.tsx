@@ -1,8 +1,8 @@
 /** Makes an actor fail, to show its supervisor at work. */
 import { useMe } from "../../api/me";
 import { change } from "../../api/node";
-import { to } from "../../frame/place";
-import { Button, Command } from "../../parts/basics";
+import { AdminAct } from "../../parts/admin";
+import { Command } from "../../parts/basics";
 import { Ask, openDialog, say } from "../../parts/dialog";
 import { sentence, t } from "../../words/language";
 import { titleOf, type Actor } from "./actor";
@@ -31,7 +31,7 @@ function Restart({ actor, node }: Target) {
           )}
         </p>
       </div>
-      <Command text={`nacre actors ${actor.id} --restart${node ? ` --server ${node}` : ""}`} />
+      <Command text={`sudo nacre actors ${actor.id} --restart${node ? ` --server ${node}` : ""}`} />
     </Ask>
   );
 }
@@ -39,7 +39,5 @@ function Restart({ actor, node }: Target) {
 export function RestartButton(target: Target) {
   const me = useMe();
   if (!me.admin || !target.actor.restartable || target.actor.state === "restarting") return null;
-  // Without authentication, `admin` is true for everyone, but a restart still needs a login.
-  if (!me.user) return <a href={to("users")}>{t("Log in as an administrator to restart it")}</a>;
-  return <Button onClick={() => openDialog(<Restart {...target} />)}>{t("Restart…")}</Button>;
+  return <AdminAct onClick={() => openDialog(<Restart {...target} />)}>{t("Restart…")}</AdminAct>;
 }

@@ -2,7 +2,7 @@
 import { useLive, useRead } from "../../api/live";
 import { change, type AllNodes } from "../../api/node";
 import type { Page } from "../../frame/frame";
-import { Act } from "../../parts/act";
+import { AdminAct } from "../../parts/admin";
 import {
   AddressLink,
   Command,
@@ -77,19 +77,19 @@ function Resolve({ bridge, conflict }: { bridge: string; conflict: Conflict }) {
           <p>{phrase("This overwrites {0} in {1}.", conflict.dataId, replaced)}</p>
         </div>
         <Command
-          text={`nacre bridge resolve ${quoted(conflict.dataId)} --keep ${side}${optionsFor(conflict.namespaceId, conflict.groupName)}`}
+          text={`sudo nacre bridge resolve ${quoted(conflict.dataId)} --keep ${side}${optionsFor(conflict.namespaceId, conflict.groupName)}`}
         />
       </Ask>
     );
   };
   return (
     <span class="row">
-      <Act kind="tiny" onClick={() => openDialog(dialog("nacre"))}>
+      <AdminAct kind="tiny" onClick={() => openDialog(dialog("nacre"))}>
         {t("Keep nacre's…")}
-      </Act>
-      <Act kind="tiny" onClick={() => openDialog(dialog("nacos"))}>
+      </AdminAct>
+      <AdminAct kind="tiny" onClick={() => openDialog(dialog("nacos"))}>
         {t("Keep Nacos'…")}
-      </Act>
+      </AdminAct>
     </span>
   );
 }
@@ -204,7 +204,7 @@ const Pause = ({ name }: { name: string }) => (
         )}
       </p>
     </div>
-    <Command text={`nacre bridge pause ${quoted(name)}`} />
+    <Command text={`sudo nacre bridge pause ${quoted(name)}`} />
   </Ask>
 );
 
@@ -228,7 +228,7 @@ const Accept = ({ of: x }: { of: BridgeState }) => (
         )}
       </p>
     </div>
-    <Command text={`nacre bridge accept ${quoted(x.name)}`} />
+    <Command text={`sudo nacre bridge accept ${quoted(x.name)}`} />
   </Ask>
 );
 
@@ -238,12 +238,12 @@ const Bridge = ({ of: x }: { of: BridgeState }) => (
       <Verdict of={x} />
       <span class="row">
         {x.held > 0 && (
-          <Act kind="tiny" onClick={() => openDialog(<Accept of={x} />)}>
+          <AdminAct kind="tiny" onClick={() => openDialog(<Accept of={x} />)}>
             {t("Confirm removal…")}
-          </Act>
+          </AdminAct>
         )}
         {x.isPaused ? (
-          <Act
+          <AdminAct
             kind="tiny"
             onClick={() =>
               void setPaused(x.name, false).then(
@@ -253,11 +253,11 @@ const Bridge = ({ of: x }: { of: BridgeState }) => (
             }
           >
             {t("Resume")}
-          </Act>
+          </AdminAct>
         ) : (
-          <Act kind="tiny" onClick={() => openDialog(<Pause name={x.name} />)}>
+          <AdminAct kind="tiny" onClick={() => openDialog(<Pause name={x.name} />)}>
             {t("Pause…")}
-          </Act>
+          </AdminAct>
         )}
       </span>
     </div>
@@ -311,8 +311,11 @@ export const BridgesPage: Page = () => {
       <Terminal
         commands={
           bridges.length === 0
-            ? ["nacre bridge check http://10.0.0.1:8848", "nacre bridge add http://10.0.0.1:8848"]
-            : ["nacre bridge status", "nacre bridge diff", "nacre bridge clients"]
+            ? [
+                "sudo nacre bridge check http://10.0.0.1:8848",
+                "sudo nacre bridge add http://10.0.0.1:8848",
+              ]
+            : ["nacre bridge status", "sudo nacre bridge diff", "nacre bridge clients"]
         }
       />
     </>

@@ -2,7 +2,7 @@
 import { useLive } from "../../api/live";
 import { answersOf, change, missingOf, type AllNodes } from "../../api/node";
 import type { Page } from "../../frame/frame";
-import { Act } from "../../parts/act";
+import { AdminAct } from "../../parts/admin";
 import { AddressLink, Command, Head, NodeLink, Section, State, Terminal } from "../../parts/basics";
 import { Ask, openDialog, say } from "../../parts/dialog";
 import { Meter } from "../../parts/signs";
@@ -80,7 +80,7 @@ function Spread({ nodes }: { nodes: NodeCount[] }) {
         ))}
         <p class="soft">{t("Affected clients reconnect within a minute, without failed calls.")}</p>
       </div>
-      <Command text="nacre connections rebalance" />
+      <Command text="sudo nacre connections rebalance" />
     </Ask>
   );
 }
@@ -156,7 +156,9 @@ export const ClientsPage: Page = () => {
         }
         actions={
           uneven && (
-            <Act onClick={() => openDialog(<Spread nodes={nodes} />)}>{t("Rebalance…")}</Act>
+            <AdminAct onClick={() => openDialog(<Spread nodes={nodes} />)}>
+              {t("Rebalance…")}
+            </AdminAct>
           )
         }
       />
@@ -187,7 +189,7 @@ export const ClientsPage: Page = () => {
           </ul>
         </Section>
       </div>
-      <Terminal commands={["nacre connections --apps", "nacre connections rebalance"]} />
+      <Terminal commands={["nacre connections --apps", "sudo nacre connections rebalance"]} />
     </>
   );
 };

@@ -4,7 +4,7 @@ import { useConnection, useLive } from "../../api/live";
 import { useMe } from "../../api/me";
 import { answersOf, type AllNodes } from "../../api/node";
 import type { Page } from "../../frame/frame";
-import { Act } from "../../parts/act";
+import { AdminAct } from "../../parts/admin";
 import { Figure, Head, NodeLink, Section, State, Tag, Terminal } from "../../parts/basics";
 import { openDialog } from "../../parts/dialog";
 import { Table } from "../../parts/table";
@@ -165,19 +165,19 @@ function Members({ rows, self }: { rows: MemberRow[]; self: string }) {
             kind: "number",
             cell: x =>
               x.state === "DRAINED" ? (
-                <Act kind="tiny" onClick={() => openDialog(<Undrain node={x.address} />)}>
+                <AdminAct kind="tiny" onClick={() => openDialog(<Undrain node={x.address} />)}>
                   {t("Undrain…")}
-                </Act>
+                </AdminAct>
               ) : (
                 works(x) && (
-                  <Act
+                  <AdminAct
                     kind="tiny"
                     onClick={() =>
                       openDialog(<Drain node={x} others={rows.filter(y => y !== x)} self={self} />)
                     }
                   >
                     {t("Drain…")}
-                  </Act>
+                  </AdminAct>
                 )
               ),
           },

@@ -100,7 +100,7 @@ export function Drain({
         </p>
       </div>
       <Command
-        text={`nacre drain --wait${node.address === self ? "" : ` --server ${node.address}`}`}
+        text={`sudo nacre drain --wait${node.address === self ? "" : ` --server ${node.address}`}`}
       />
     </Ask>
   );
@@ -120,7 +120,7 @@ export function Undrain({ node }: { node: string }) {
       <div class="effect">
         <p>{t("New clients can connect again. Existing clients return after a rebalance.")}</p>
       </div>
-      <Command text={`nacre drain --undo${node === self ? "" : ` --server ${node}`}`} />
+      <Command text={`sudo nacre drain --undo${node === self ? "" : ` --server ${node}`}`} />
     </Ask>
   );
 }

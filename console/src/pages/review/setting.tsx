@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { useMe } from "../../api/me";
 import { change, get } from "../../api/node";
 import { requireUnchanged } from "../../api/unchanged";
-import { Act } from "../../parts/act";
+import { AdminAct } from "../../parts/admin";
 import { Choice, Command, optionsFor, quoted } from "../../parts/basics";
 import { Ask, openDialog, say } from "../../parts/dialog";
 import { namespaceName } from "../../parts/namespace";
@@ -37,7 +37,7 @@ function commandOf({ namespaceId, policy }: Props): string {
   const words = policy
     ? `on${option("users", policy.exemptUsers)}${option("groups", policy.exemptGroups)}`
     : "off";
-  return `nacre review ${words}${optionsFor(namespaceId)}`;
+  return `sudo nacre review ${words}${optionsFor(namespaceId)}`;
 }
 
 function ReviewDialog(old: Props) {
@@ -116,13 +116,13 @@ export function ReviewButton(props: Props) {
   // Without authentication, a review can still be switched off.
   const isUseless = !useMe().authentication && !props.policy;
   return (
-    <Act
+    <AdminAct
       kind="tiny"
       disabled={isUseless}
       title={isUseless ? t("Reviews require authentication, which is disabled.") : undefined}
       onClick={() => openDialog(<ReviewDialog {...props} />)}
     >
       {t("Review settings…")}
-    </Act>
+    </AdminAct>
   );
 }

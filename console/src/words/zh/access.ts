@@ -4,9 +4,8 @@ export const access: Readonly<Record<string, string>> = {
   permission: "条权限",
   "Authentication is enabled.": "鉴权已开启。",
   "Authentication is disabled.": "鉴权未开启。",
-  "Anyone who can reach this node has full access, except to user management.":
-    "能访问该节点的人可以进行除用户管理以外的所有操作。",
-  "Create the first administrator on the node's host:": "在节点所在机器上创建第一个管理员：",
+  "Anyone who can open this console can change all services and configurations.":
+    "能打开此控制台的人都可以修改所有服务和配置。",
   "Only administrators can view users and permissions.": "只有管理员可以查看用户及其权限。",
   "You are logged in as {0}. Your permissions:": "当前用户 {0} 拥有以下权限：",
   "Ask an administrator if you need more access.": "需要更多权限请联系管理员。",

@@ -35,6 +35,11 @@ export const frame: Readonly<Record<string, string>> = {
     "忘记密码？能登录节点所在机器的人可以重新设置：",
   "No administrator exists yet. Create one on the node's host:":
     "还没有管理员。在节点所在机器上执行以下命令创建：",
+  "Then log in as nacos.": "然后以用户 nacos 登录。",
+  "Log in as an administrator to continue.": "请以管理员身份登录后继续。",
+  "Administrator required": "需要管理员",
+  "This action needs an administrator, even without authentication.":
+    "即使未开启鉴权，此操作也需要管理员。",
   "New password": "新密码",
   Save: "保存",
   "Password changed": "密码已修改",

@@ -30,7 +30,6 @@ export const inspector: Readonly<Record<string, string>> = {
   Restart: "重启",
   "Restart…": "重启…",
   "Restart {0}?": "重启 {0}？",
-  "Log in as an administrator to restart it": "以管理员身份登录后可重启",
   "The actor fails, and its supervisor starts a new one.":
     "该 Actor 会失败，随后由其监督者启动一个新的。",
   "This counts as a failure. Calls in progress may fail, and repeated restarts trigger an alert.":

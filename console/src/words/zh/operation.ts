@@ -43,8 +43,8 @@ export const operation: Readonly<Record<string, string>> = {
   "From a file, or {0}.": "从文件发布，或者{0}。",
   "use the editor": "在这里编写",
   "Secure the node": "正式使用之前",
-  "Anyone who can reach this port has full access. Create an administrator and enable authentication.":
-    "能访问该端口的人都可以修改所有内容。请创建管理员并开启鉴权。",
+  "Anyone who can open this console can change all services and configurations. Create an administrator and enable authentication.":
+    "能打开此控制台的人都可以修改所有服务和配置。请创建管理员并开启鉴权。",
   "The node is healthy": "节点正常",
   "{0} and running in standalone mode.": "{0}，单机运行，没有集群。",
   "{0}, so the cluster has lost quorum. Service discovery still works. Configurations and settings can't be changed.":
