@@ -14,7 +14,7 @@ from tests.harness.cases import add_names
 from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal, throughout, wait_for
 from tests.harness.commands import UNHEALTHY
 from tests.harness.network import Network
-from tests.harness.nodes import AUTH_ON, CONFIGS, METRICS, Node, list_together, start_all
+from tests.harness.nodes import AUTH_OFF, AUTH_ON, CONFIGS, METRICS, Node, list_together, start_all
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import main
@@ -154,7 +154,7 @@ class Site:
             Network.ip("address", "replace", f"{x.ip}/32", "dev", "lo")
             x.options += ["--set", f"nacre.http.address={x.ip}"]
             x.environment = x.environment | {"NACRE_AUTH_ADMIN_PASSWORD": PASSWORD}
-        start_all(self.nodes)
+        start_all(self.nodes, settings=[AUTH_OFF])
         for x in self.nodes:
             x.token = await_token(x, "nacos")
             self.nacre("context", "add", "site", x.address, "--user", "nacos", node=x, typed=f"{PASSWORD}\n")

@@ -11,7 +11,7 @@ from tests.clients.sdks.kits import install_usable
 from tests.harness.checks import SLOWNESS, Unavailable, check, check_equal, eventually, wait_for
 from tests.harness.guides import blocks_of
 from tests.harness.network import ROUTER, Network
-from tests.harness.nodes import start_all
+from tests.harness.nodes import AUTH_OFF, start_all
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT, main, require
 from tests.system.publishing.command import (
@@ -66,7 +66,7 @@ class App:
 class Site:
     def __init__(self, run, network):
         self.nodes = run.cluster()
-        start_all(self.nodes)
+        start_all(self.nodes, settings=[AUTH_OFF])
         # Commands talk to this node.
         self.node = self.nodes[0]
         for node in self.nodes:
@@ -181,7 +181,7 @@ def killed_leader(site):
     command, _ = site.reach_the_first("leaderless", WAIT)
     leader.kill()
     site.check_published(command, "leaderless")
-    leader.start(same_data=True)
+    leader.start(same_data=True, settings=[AUTH_OFF])
 
 
 def continued(site):
