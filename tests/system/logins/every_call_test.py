@@ -1,15 +1,18 @@
 """No call shows a user without permissions what a namespace contains. The calls come from their reference."""
 
 import asyncio
+import base64
 import json
 import re
 import sys
 import urllib.parse
 
 from tests.harness import grpc_wire
-from tests.harness.cases import cases_of, run_cases
+from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.nodes import METRICS
 from tests.harness.program import ROOT, main
+from tests.harness.users import add_user
 from tests.harness.web import bearer
 from tests.system.logins.namespaces import (GROUP, GRPC_TYPES, HIDDEN, NAME, NAMED, ROLLOUTS, SPACE, USUAL, fill,
                                             variants)
@@ -108,9 +111,36 @@ def test_lists_show_what_a_user_may_read(site):
     check("hidden-thing" in node.request("GET", "/nacos/prometheus")[1], "the discovery is still filtered")
 
 
+def test_the_metrics_show_names_only_to_those_who_may_read_everything(site):
+    [node] = site.start([])
+    tokens = {"all": add_user(node, site.admin, "all", ("*:*:*", "r")),
+              "some": add_user(node, site.admin, "some", ("public:*:*", "r")),
+              "no-ai": add_user(node, site.admin, "no-ai", ("*:*:config/*", "r"), ("*:*:naming/*", "r"))}
+    node.token = site.admin
+    node.publish("hidden-config", "text")
+    node.register("hidden-service", "127.77.0.1", ephemeral="false")
+    node.token = ""
+
+    def names(headers):
+        status, text = node.request("GET", METRICS, headers)
+        check(status == 200 and "nacre_raft_has_leader" in text, f"the metrics with {headers}: {status} {text[:200]}")
+        return set(re.findall(r"hidden-\w+", text))
+
+    def basic(user, password):
+        return {"Authorization": f"Basic {base64.b64encode(f'{user}:{password}'.encode()).decode()}"}
+
+    both = {"hidden-config", "hidden-service"}
+    wait_for(lambda: names(bearer(site.admin)) == both, "the administrator sees the names")
+    for user, token in tokens.items():
+        for login in (bearer(token), basic(user, "secret")):
+            check_equal(names(login), both if user == "all" else set(), f"the names for {user} with {login}")
+    for login in ({}, basic("all", "wrong"), basic("unknown", "secret"), bearer("invalid")):
+        check_equal(names(login), set(), f"the names with {login}")
+
+
 def test(run):
-    run_cases(cases_of(sys.modules[__name__]), lambda case: play(run, case))
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), lambda case: play(run, case))
 
 
 if __name__ == "__main__":
-    main(test, __doc__)
+    main(test, __doc__, add_names)
