@@ -148,7 +148,8 @@ class Node:
 
     def send(self, method, target, headers=None, body=None):
         login = {"accessToken": self.token} if self.token else {}
-        if self.sends_credential and not login and "accessToken" not in (headers or {}) and is_for_administrators(method, target):
+        has_login = login or {"accessToken", "Authorization"} & set(headers or {}) or "accessToken=" in target
+        if self.sends_credential and not has_login and is_for_administrators(method, target):
             login = self.credential()
         return web.send(self.address, method, target, login | (headers or {}), body, self.patience_s, self.certificate)
 
