@@ -271,7 +271,8 @@ def bridge(program: str, services: int) -> None:
         instances = instances_of(other.port)
         empty, cpu, began = server.memory(), server.cpu_ns(), time.monotonic()
         url = f"http://127.0.0.1:{server.port}/nacre/admin/bridges"
-        urllib.request.urlopen(url, f"servers=http://127.0.0.1:{other.port}".encode()).close()
+        form = f"servers=http://127.0.0.1:{other.port}".encode()
+        urllib.request.urlopen(urllib.request.Request(url, form, server.credential)).close()
 
         def is_copied() -> bool:
             links = json.load(urllib.request.urlopen(url))["bridges"]

@@ -8,7 +8,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from tests.harness.nodes import Node
@@ -35,6 +35,7 @@ class Server:
     pid: int
     port: int  # of HTTP. gRPC is 1000 higher
     ready_ms: float = 0  # from start until readiness
+    credential: dict[str, str] = field(default_factory=dict)  # the header for an administrator's changes
 
     def memory(self) -> int:
         return 1024 * memory_kib(self.pid)
@@ -75,7 +76,7 @@ def running(program: str, name: str = "nacre", settings: Sequence[str] = ()) -> 
             node.launch(settings=[*SETTINGS, *settings])
         try:
             ready_ms = await_ready(node)
-            yield Server(name, node.process.pid, node.port, ready_ms)
+            yield Server(name, node.process.pid, node.port, ready_ms, node.credential())
         finally:
             PROCESSES.end(node.process)
 

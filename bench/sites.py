@@ -11,7 +11,7 @@ from typing import Any
 from bench.server import ROOT, Server, running
 from tests.harness import program
 from tests.harness.checks import eventually
-from tests.harness.nodes import SHORT_WARM_UP
+from tests.harness.nodes import SHORT_WARM_UP, is_for_administrators
 from tests.harness.sample.frameworks import LASTING
 
 # Followers wait for the end of the warm-up.
@@ -23,9 +23,11 @@ LOAD_S = 600
 class Client:
     def __init__(self, node: Server):
         self.connection = http.client.HTTPConnection("127.0.0.1", node.port)
+        self.credential = node.credential
 
     def ask(self, method: str, path: str, **parameters: object) -> bytes:
-        self.connection.request(method, f"{path}?{urllib.parse.urlencode(parameters)}")
+        login = self.credential if is_for_administrators(method, path) else {}
+        self.connection.request(method, f"{path}?{urllib.parse.urlencode(parameters)}", headers=login)
         response = self.connection.getresponse()
         body = response.read()
         if response.status != 200:
