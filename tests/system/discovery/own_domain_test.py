@@ -2,7 +2,7 @@
 
 from tests.harness.checks import check, check_equal, eventually
 from tests.harness.linux import leave_the_machines_network
-from tests.harness.nodes import start_all
+from tests.harness.nodes import AUTH_OFF, start_all
 from tests.harness.program import main, require
 from tests.system.cluster.names import Names
 from tests.system.discovery.consumers import NODES, Consumer, address_in, dig
@@ -29,7 +29,7 @@ class ParentZone(Consumer):
 
 
 def start(nodes, **how):
-    start_all(nodes, **how)
+    start_all(nodes, settings=[AUTH_OFF], **how)
     for ip in INSTANCES:
         register(nodes[0], "shop", ip)
 

@@ -12,7 +12,7 @@ from tests.harness.cases import add_names
 from tests.harness.certificates import Authority
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal, wait_for
 from tests.harness.grpc_wire import field
-from tests.harness.nodes import AUTH_ON
+from tests.harness.nodes import AUTH_OFF, AUTH_ON
 from tests.harness.processes import is_sanitized, memory_kib
 from tests.harness.program import main
 from tests.system.discovery.instances import register
@@ -49,7 +49,7 @@ async def test_both_ports_are_off_by_default(node):
 
 
 async def test_dns_responds_from_the_address_that_was_asked(node):
-    start(node, "nacos.naming.dns.bind-address=::")
+    start(node, AUTH_OFF, "nacos.naming.dns.bind-address=::")
     register(node, "shop", "10.0.0.1")
     for address in ("127.0.0.1", "127.0.0.5"):
         check_equal(dns.ask((address, node.dns[1]), "shop.nacos").addresses(), ["10.0.0.1"], f"the answer of {address}")

@@ -11,7 +11,7 @@ from tests.harness.cases import run_cases
 from tests.harness.checks import TIMEOUT_S, Failed, Unavailable, check, check_equal, wait_for
 from tests.harness.disks import MIB, Disks
 from tests.harness.network import Network
-from tests.harness.nodes import CONFIGS, Node, list_together, start_all
+from tests.harness.nodes import AUTH_OFF, CONFIGS, Node, list_together, start_all
 from tests.harness.program import require
 
 GROUP = "DEFAULT_GROUP"
@@ -47,7 +47,7 @@ class Machine(Node):
         self.starts = 1
 
     def launch(self, same_data=True, settings=()):
-        super().launch(same_data, settings, preexec_fn=self.host.enter)
+        super().launch(same_data, [AUTH_OFF, *settings], preexec_fn=self.host.enter)
 
     def start(self, same_data=True, settings=()):
         super().start(same_data, settings)
@@ -81,8 +81,8 @@ class Machine(Node):
     # --- commands ---
 
     def command(self, *words):
-        """@returns the exit status and all output"""
-        return self.attempt(*words, timeout_s=COMMAND_PATIENCE_S)
+        """Runs on its host, where commands have the local credential. @returns the exit status and all output"""
+        return self.attempt(*words, timeout_s=COMMAND_PATIENCE_S, preexec_fn=self.host.enter)
 
     def succeed(self, *words):
         status, text = self.command(*words)

@@ -11,6 +11,7 @@ import traceback
 
 from tests.harness import program
 from tests.harness.checks import check
+from tests.harness.nodes import AUTH_OFF
 from tests.harness.wire import Malformed, all_answers, ask, exchange
 from tests.system.hostile import attacks, clients
 from tests.system.hostile.node import Node
@@ -20,7 +21,8 @@ SHOWN_MAX = 30
 MUTATED = 3000
 MEMORY_GROWTH_MAX_KIB = 64 * 1024
 # The attacks send slightly longer bodies.
-SETTINGS = ["nacre.http.body-bytes-max=2097152"]
+# Some attacks have the headers of a proxy, which a closed node would refuse unread.
+SETTINGS = [AUTH_OFF, "nacre.http.body-bytes-max=2097152"]
 # Answers of 500 that the reference gives as well: (text in the request, text in the answer).
 REASONED_500 = (
     (b"/v1/console/namespaces", b"not exist;"),

@@ -10,7 +10,7 @@ from tests.harness import grpc_wire
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.commands import UNHEALTHY
-from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
+from tests.harness.nodes import AUTH_OFF, AUTH_ON, CONFIGS, start_all
 from tests.harness.program import main
 from tests.harness.sdk import Sdk
 from tests.harness.users import add_user, create_admin, manage
@@ -92,7 +92,7 @@ def test_the_prediction_of_each_call_equals_the_decision(run):
     check_equal(sorted(names_of(in_trouble(node, admin)) ^ refused), [], "differences with authentication")
 
     node.stop()
-    node.start(same_data=True)
+    node.start(same_data=True, settings=[AUTH_OFF])  # the callers have the header of a proxy
     send_all(node, tokens)
     predicted = in_trouble(node, admin)
     differences = [x for x in sorted(names_of(predicted) ^ refused) if not x.endswith(ONLY_WITH_LOGINS)]
@@ -264,7 +264,7 @@ def test_a_stopped_or_restarted_node_leaves_the_list_incomplete(run):
 
 def test_strangers_neither_grow_the_table_nor_write_to_the_terminal(run):
     node = run.node()
-    node.start()
+    node.start(settings=[AUTH_OFF])
     admin = create_admin(node)
     node.request("GET", CONFIGS, {"X-Real-IP": "\xff'<b>"}, dataId="a\x1b[2J", group="G", app="\x1b[31m" + "x" * 5000)
     text = callers(node, status=UNHEALTHY)

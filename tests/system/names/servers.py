@@ -7,7 +7,7 @@ import subprocess
 import threading
 
 from tests.harness.checks import TIMEOUT_S, check_equal, eventually, wait_for
-from tests.harness.nodes import AUTH_ON, SHORT_WARM_UP, command_environment
+from tests.harness.nodes import AUTH_OFF, AUTH_ON, SHORT_WARM_UP, command_environment
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 from tests.harness.users import add_user, create_admin
@@ -29,8 +29,8 @@ def test_a_node_reaches_its_address_server(run, _):
         with http.server.HTTPServer(("127.0.0.1", 0), MemberList) as server:
             threading.Thread(target=server.serve_forever, daemon=True).start()
             node.options = ["--mode", "cluster", "--server-ip", node.ip]
-            node.start(settings=["nacos.core.member.lookup.type=address-server", f"address.server.domain=list.{zone}.test",
-                                 f"address.server.port={server.server_port}"])
+            node.start(settings=[AUTH_OFF, "nacos.core.member.lookup.type=address-server",
+                                 f"address.server.domain=list.{zone}.test", f"address.server.port={server.server_port}"])
             node.stop()
             server.shutdown()
 
@@ -52,11 +52,16 @@ def test_a_node_reaches_its_ldap_server(run, _):
 def test_commands_and_sites_reach_a_node(run, _):
     for zone in ZONES:
         followed, follower = run.node(zone), run.node(zone)
-        followed.start(settings=[SHORT_WARM_UP])
-        follower.start(settings=[SHORT_WARM_UP])
+        followed.start(settings=[AUTH_OFF, SHORT_WARM_UP])
+        follower.start(settings=[AUTH_OFF, SHORT_WARM_UP])
+        follower.token = create_admin(follower)
+        # Commands send no local credential to a name.
+        status, text = follower.attempt("context", "add", "west", f"http://west.{zone}.test:{follower.port}",
+                                        "--user", "nacos", typed="secret\n")
+        check_equal(status, 0, text)
         followed.register("shop", "10.0.0.77", metadata=LASTING)
         status, text = follower.attempt("sites", "add", "east", f"east.{zone}.test:{followed.port}", "--services",
-                                        "public", "--networks", "any", "--server", f"http://west.{zone}.test:{follower.port}")
+                                        "public", "--networks", "any", "--context", "west")
         check_equal(status, 0, text)
         wait_for(lambda: follower.get("/nacos/v1/ns/instance/list", serviceName="shop")["hosts"], "the list arrives")
         followed.stop()

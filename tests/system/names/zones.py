@@ -6,6 +6,7 @@ from tests.harness.checks import Unavailable, wait_for
 from tests.harness.dns_wire import ask
 from tests.harness.linux import leave_the_machines_network
 from tests.harness.network import Network
+from tests.harness.nodes import AUTH_OFF
 from tests.harness.processes import PROCESSES
 from tests.system.cluster.names import replace_files
 
@@ -67,4 +68,5 @@ def list_as(nodes, hosts):
     entries = [f"[{host}]:{x.port}" if ":" in host else f"{host}:{x.port}" for x, host in zip(nodes, hosts, strict=True)]
     for node, host in zip(nodes, hosts, strict=True):
         node.options = ["--mode", "cluster", "--members", ",".join(entries), "--server-ip", host]
+        node.options += ["--set", AUTH_OFF]  # a name counts as another machine
     return entries

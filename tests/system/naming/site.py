@@ -9,7 +9,7 @@ import time
 
 from tests.harness.checks import TIMEOUT_S, NeedsPlainBuild, Unavailable, check, check_equal
 from tests.harness.linux import system_call, write_text
-from tests.harness.nodes import INSTANCE, Node
+from tests.harness.nodes import AUTH_OFF, INSTANCE, Node
 from tests.harness.processes import is_emulated, is_sanitized
 from tests.harness.sdk import NamingSdk
 from tests.system.durability.site import Machine, Site, await_answer, await_leader, start
@@ -34,7 +34,7 @@ class Member(Machine):
 
     def launch(self, same_data=True, settings=()):
         try:
-            Node.launch(self, same_data, [*self.settings, *settings], preexec_fn=self.enter)
+            Node.launch(self, same_data, [AUTH_OFF, *self.settings, *settings], preexec_fn=self.enter)
         except subprocess.SubprocessError as error:
             if self.phase_us:
                 raise Unavailable("no time namespaces") from error

@@ -6,7 +6,7 @@ import re
 
 from tests.harness import grpc_wire
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
-from tests.harness.nodes import start_all
+from tests.harness.nodes import AUTH_OFF, start_all
 from tests.harness.peers import nginx
 from tests.harness.program import ROOT
 from tests.harness.sample.site import Site
@@ -18,7 +18,7 @@ SERVICE = "shop"
 
 def test_http_and_grpc_clients_work_through_nginx(run):
     nodes = run.cluster()
-    start_all(nodes)
+    start_all(nodes, settings=[AUTH_OFF])
     proxy = nginx.start(run, nodes)
 
     publish(proxy, "app.yaml", "name: 订单")

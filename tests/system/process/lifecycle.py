@@ -18,6 +18,7 @@ import time
 import urllib.parse
 
 from tests.harness.checks import TIMEOUT_S, NeedsPlainBuild, Unavailable, check, check_equal, eventually, wait_for
+from tests.harness.nodes import AUTH_OFF
 from tests.harness.processes import PROCESSES, is_emulated, is_sanitized
 from tests.harness.sdk import awaited
 from tests.harness.sdk_clients import SdkClients
@@ -132,7 +133,7 @@ def test_a_node_whose_name_does_not_resolve_waits_until_it_is_stopped(node):
     name = "n" * 64
     node.environment = {"NACOS_AUTH_IDENTITY_KEY": "x-node", "NACOS_AUTH_IDENTITY_VALUE": "x" * 24}
     node.options = ["--members", f"{name}:{node.port},127.0.0.1:1"]
-    node.launch()
+    node.launch(settings=[AUTH_OFF])
     wait_for(lambda: "own-name-unresolved" in node.log_text(), "a log line with the reason")
     time.sleep(1.5)  # further attempts are not logged
     node.stop()

@@ -10,6 +10,7 @@ All answers must also agree with the OpenAPI document."""
 
 import base64
 import concurrent.futures
+import os
 import pathlib
 
 from tests.harness import openapi, program
@@ -137,6 +138,8 @@ def report(scenarios):
 def test(run):
     options = run.options
     kind = ConfigScenario if options.config else Scenario
+    if options.config:  # clients of beta versions come through a proxy, which a closed node refuses
+        os.environ["NACOS_AUTH_ENABLE"] = "false"
     if options.auth:
         scenarios = [x for path in options.files for x in play_with_logins(run.node(), files_of([path]))]
     elif options.restarts:

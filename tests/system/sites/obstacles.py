@@ -6,14 +6,17 @@ import uuid
 
 from tests.harness.bit_rot import flip_bits
 from tests.harness.checks import check_equal, eventually, wait_for
+from tests.harness.nodes import AUTH_OFF
 from tests.harness.peers import nginx
 from tests.system.sites.homes import home
 from tests.system.sites.services import check_text, joined
-from tests.system.sites.site import RECOVERY_S
+from tests.system.sites.site import RECOVERY_S, Site
 
 
 def behind_nginx(run):
-    east, west = joined(run)
+    east, west = Site(run, "east", is_secure=False, settings=[AUTH_OFF]), Site(run, "west", is_secure=False)
+    east.start()
+    west.start()
     west.type("sites", "add", "east", nginx.start(run, east.nodes).url)
     return east, west
 

@@ -7,7 +7,7 @@ import time
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import check, check_equal, eventually
-from tests.harness.nodes import INSTANCE
+from tests.harness.nodes import AUTH_OFF, INSTANCE
 from tests.harness.program import main
 from tests.system.cluster.names import replace_files
 from tests.system.sites.services import FOLLOW_PROD, check_text, joined
@@ -80,7 +80,7 @@ def test_a_caller_over_http_gets_no_empty_list_after_a_restart_of_all_nodes(run)
 
 
 def test_silent_name_servers_of_one_site_delay_no_other(run):
-    west, branch = joined(run)
+    branch, west = joined(run, settings=[AUTH_OFF])  # it is called by a domain name
     west.register("shop", *FOREIGN)
     with socket.socket(type=socket.SOCK_DGRAM) as name_server:
         name_server.bind(("127.0.0.1", 53))
