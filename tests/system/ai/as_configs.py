@@ -113,7 +113,8 @@ def test_reading_them_as_configurations_needs_both_permissions(run):
                 key = {"dataId": "copy", "group": "G"}
                 check_equal(node.request("GET", CONFIGS, **key)[0] == 200, may_read, f"a copy by {clone.target}")
                 node.request("DELETE", CONFIGS, **key)
-            found = request("GET", "/nacre/admin/configs/list", {"text": MARK, "inContent": "true"}).send(node.port, token)
+            search = request("GET", "/nacre/admin/configs/list", {"text": MARK, "inContent": "true"})
+            found = search.send(node.port, token)
             check_equal("nacre-" in found[1], may_read, f"a search in the contents: {found}")
 
 

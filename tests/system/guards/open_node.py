@@ -104,6 +104,6 @@ def test_without_authentication_no_call_shows_a_secret_or_leaves_a_link(site):
     texts = [(x, json.dumps(sdk.try_to_call(x, GrpcCall(x).body))) for x in grpc_types() if "Query" in x or "Subscr" in x]
     answers = ((f"{x.method} {x.target}", x.send(port)[1])
                for x in requests_of_strangers(node, other) for port in (node.port, node.console_port))
-    leaks = {f"{call[:80]}: {found[0]}" for call, text in itertools.chain(texts, answers) if (found := secret.search(text))}
+    leaks = {f"{call[:80]}: {x}" for call, text in itertools.chain(texts, answers) for x in secret.findall(text)}
     check(not leaks, "\n".join(sorted(leaks)))
     check_equal(what_outlasts(node), before, "what is left after all calls")
