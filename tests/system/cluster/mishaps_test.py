@@ -16,7 +16,7 @@ import time
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Failed, Unavailable, check, check_equal, eventually, throughout, wait_for
 from tests.harness.disks import MIB, Disks
-from tests.harness.nodes import AUTH_ON, start_all
+from tests.harness.nodes import AUTH_OFF, AUTH_ON, start_all
 from tests.harness.program import absolute, main
 from tests.harness.sdk import Sdk
 from tests.harness.web import bearer
@@ -120,7 +120,7 @@ def test_a_wrong_name_server_does_not_shrink_the_group(run):
     for number, node in enumerate(nodes, 1):
         node.ip, node.port = f"127.0.0.1{number}", first.port
         node.options = ["--mode", "cluster", "--members", ",".join(members), "--server-ip", f"member{number}"]
-        node.options += ["--set", f"nacre.http.address={node.ip}"]
+        node.options += ["--set", f"nacre.http.address={node.ip}", "--set", AUTH_OFF]  # names count as other hosts
         run.names.give(f"member{number}", node.ip)
     start_all(nodes)
     wait_for(lambda: not first.problem_names() and not second.problem_names(), "all nodes vote")
@@ -263,7 +263,8 @@ def test_nodes_with_other_options_for_authentication_are_reported(run):
 
     for settings, expected in (
         ([*WITH_ADMIN, f"{key}={old}"], {("token-keys-differ", odd.address, "warning")}),
-        ([f"{key}={old}"], {("auth-differs", odd.address, "error")}),
+        # With a key, its admin API still needs tokens.
+        ([f"{key}={old}"], {("auth-differs", odd.address, "error"), ("token-keys-differ", odd.address, "warning")}),
         ([*WITH_ADMIN, f"{key}={old}", f"{previous}={new}", "nacos.core.auth.console.enabled=false"],
          {("auth-differs", odd.address, "warning")}),  # the main port still needs a login
         ([*WITH_ADMIN, f"{key}={old}", f"{previous}={new}", "nacos.core.auth.console.enabled=false",
