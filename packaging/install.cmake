@@ -30,12 +30,6 @@ if(prefix STREQUAL /usr) # for the scripts of the packages
   file(INSTALL DESTINATION ${prefix}/share/nacre TYPE PROGRAM FILES ${source}/restart-service)
 endif()
 
-if(EXISTS $ENV{DESTDIR}/etc/nacre/application.properties)
-  return()
-elseif(EXISTS $ENV{DESTDIR}/var/lib/nacre/store.db)
-  # With the default configuration, the node would serve existing data without its authentication.
-  message(SEND_ERROR "/var/lib/nacre has data, but /etc/nacre/application.properties is missing. Put the node's "
-                     "file back, or create an empty one to run without authentication.")
-else()
+if(NOT EXISTS $ENV{DESTDIR}/etc/nacre/application.properties)
   file(INSTALL ${source}/application.properties DESTINATION /etc/nacre)
 endif()

@@ -1,4 +1,4 @@
-# The script `pack` defines nacre_version, and has put the files into the build root.
+# The script `pack` defines nacre_version and nacre_preinst, and has put the files into the build root.
 Name: nacre
 Version: %{nacre_version}
 Release: 1
@@ -11,12 +11,13 @@ Requires(post): /usr/sbin/useradd /usr/sbin/groupadd
 nacre speaks the protocols of Nacos, so Nacos' SDKs, Spring Cloud Alibaba and
 Dubbo use it unchanged. It runs alone or as a replicated cluster.
 
+%pre -f %{nacre_preinst}
+
 %post
 # It prints why it fails. The files are installed in any case.
 /usr/share/nacre/set-up-service || exit 0
 if [ "$1" = 1 ]; then
   echo "nacre: to start the node, run: sudo systemctl enable --now nacre"
-  echo "nacre: authentication is off by default; see /etc/nacre/application.properties"
 elif [ -d /run/systemd/system ] && systemctl --quiet is-active nacre.service; then
   /usr/share/nacre/restart-service systemctl restart nacre.service
 fi

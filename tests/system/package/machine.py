@@ -13,6 +13,7 @@ import urllib.parse
 
 from tests.harness import web
 from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
+from tests.harness.nodes import AUTH_OFF
 from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 from tests.harness.program import ROOT, require
@@ -22,8 +23,8 @@ EXPOSURE_MAX = 20  # in tenths
 PROPERTIES = "etc/nacre/application.properties"
 DATA = "var/lib/nacre"
 # Of the packages that tests make.
-VERSIONS = ("0.1.0+1", "0.2.0~dev+99990101000000")
-WARNING = "everyone who can reach port 8848"
+VERSIONS = ("0.3.0~dev+1", "0.3.0~dev+99990101000000")
+NO_VALUE = "nacos.core.auth.enabled has no value"
 APACHE_TERMS = "TERMS AND CONDITIONS FOR USE, REPRODUCTION, AND DISTRIBUTION"
 
 
@@ -84,6 +85,12 @@ class Machine:
         with (self.root / PROPERTIES).open("a") as file:
             file.write(f"server.port={self.port}\nnacre.http.address={self.address}\n")
             file.write("nacre.health.denied-networks=0.0.0.0/0,::/0\n")
+        if self.address != "127.0.0.1":
+            self.open_to_others()
+
+    def open_to_others(self):
+        with (self.root / PROPERTIES).open("a") as file:
+            file.write(f"{AUTH_OFF}\n")
 
     def start(self):
         """As the unit says. Returns when the node has reported that it is ready."""
@@ -149,10 +156,13 @@ def check_backup(machine):
     check_equal(machine.run("nacre", "restore", "/tmp/copy", "--replace"), f"restored to /{DATA}\n", "restore")
 
 
-def check_no_default_file(machine, *installer):
-    """The machine has data, but no configuration."""
+def check_refused(machine, *installer):
+    """The installer fails, and names the remedy."""
+    before = (machine.root / PROPERTIES).read_bytes()
     output = machine.run("sh", "-c", '! "$@"', "sh", *installer)
-    check(f"/{PROPERTIES} is missing" in output and not (machine.root / PROPERTIES).exists(), output)
+    for words in (NO_VALUE, "nacos.core.auth.enabled=true", AUTH_OFF, "can read and change all services"):
+        check(words in output, output)
+    check_equal((machine.root / PROPERTIES).read_bytes(), before, "the properties")
 
 
 def make_deb(build, version, folder):
@@ -176,7 +186,7 @@ def check_documents_of_deb(package, files):
 def check_life_of_deb(machine, name, first, second):
     """Installs, uses, upgrades, removes and purges the package."""
     root = machine.root
-    check(WARNING in machine.install(first), "the installation says that nobody needs a login")
+    machine.install(first)
     check("nacre 0" in machine.run("nacre", "--version"), "the program runs")
     check((root / "usr/share/bash-completion/completions/nacre").stat().st_size > 0, "completion")
     check("\nweb console\n" in (root / f"usr/share/doc/{name}/copyright").read_text(), "licences of the console")
@@ -186,7 +196,7 @@ def check_life_of_deb(machine, name, first, second):
     machine.store_data()
     check_backup(machine)
 
-    check(WARNING not in machine.install(second), "an upgrade doesn't repeat the warning")
+    machine.install(second)
     check_equal(machine.run("dpkg-query", "-W", "-f", "${Version}", name), VERSIONS[1], "version")
     machine.check_data("after the upgrade")
 
@@ -195,7 +205,3 @@ def check_life_of_deb(machine, name, first, second):
     check(not (root / "usr/bin/nacre").exists(), "removing deletes the program")
     machine.run("apt-get", "purge", "-y", name)
     check(not (root / DATA).exists() and not (root / "etc/nacre").exists(), "purging deletes the data")
-
-    (root / DATA).mkdir()
-    (root / DATA / "store.db").touch()
-    check_no_default_file(machine, "dpkg", "--install", f"/tmp/{second.name}")

@@ -14,13 +14,13 @@ from tests.system.package.machine import (
     APACHE_TERMS,
     DATA,
     EXPOSURE_MAX,
+    NO_VALUE,
     PROPERTIES,
     VERSIONS,
-    WARNING,
     check_backup,
     check_documents_of_deb,
     check_life_of_deb,
-    check_no_default_file,
+    check_refused,
     debian,
     execute,
     make_deb,
@@ -111,6 +111,15 @@ def test_rpm(run):
         check_equal(machine.run("rpm", "-q", "--queryformat", "%{VERSION}", "nacre"), VERSIONS[1], "version")
         check(enabled.is_symlink(), "the service still starts at boot")
         machine.check_data("after the upgrade")
+
+        (machine.root / "usr/bin/nacre").write_text("#!/bin/sh\necho nacre 0.2.0\n")
+        replace = (*rpm, "-U", "--replacepkgs", f"/tmp/{second.name}")
+        check_refused(machine, *replace)
+        check_equal(machine.run("nacre", "--version"), "nacre 0.2.0\n", "the program after a refused upgrade")
+        machine.open_to_others()
+        check(NO_VALUE not in machine.run(*replace), "an upgrade with a value")
+        machine.check_data("after the upgrade from 0.2.0")
+
         machine.run(*rpm, "-e", "nacre")
         check(not (machine.root / "usr/bin/nacre").exists() and not enabled.is_symlink(), "the service is removed")
         check((machine.root / DATA / "store.db").exists() and (machine.root / PROPERTIES).exists(), "the data stays")
@@ -125,7 +134,7 @@ def test_archive(run):
         machine.prefix = "usr/local"
         for number, archive in enumerate(files(run, "*.tar.gz")):
             copy = shutil.copy(archive, machine.root)
-            machine.run("sh", "-ec", "\n".join(commands))
+            check(NO_VALUE in machine.run("sh", "-ec", "\n".join(commands)), "the missing value is reported")
             os.unlink(copy)
             if number == 0:
                 check_plain_service(machine)
@@ -134,7 +143,6 @@ def test_archive(run):
         (machine.root / "etc/dpkg/dpkg.cfg.d/keep").write_text("force-confold\n")
         check("takes precedence" in machine.install(files(run, "*.deb")[1]), "a package warns of the archive")
         check("Put it back" in machine.run("apt-get", "purge", "-y", "nacre-static"), "its purge warns")
-        check_no_default_file(machine, "/usr/local/share/nacre/set-up-service")
         check((machine.root / DATA / "store.db").exists(), "its purge keeps the data of the archive")
         machine.run("bash", "-ec", re.search(r"sudo (rm -r .*?)\n```", guide, re.S)[1])
         check_equal(list((machine.root / "usr/local").rglob("*nacre*")), [], "what is left of the archive")
@@ -154,8 +162,9 @@ def test_packages_replace_each_other(run):
             machine.install(released)
             machine.store_data()
             machine.stop()
+            machine.open_to_others()
             for package in packages:
-                check(WARNING not in machine.install(package), "this is no new installation")
+                machine.install(package)
                 machine.run("dpkg", "--purge", "nacre" if package == static else "nacre-static")
                 machine.check_data(f"with {package.name}, after the other package was purged")
                 check((machine.root / "etc/systemd/system/multi-user.target.wants/nacre.service").is_symlink(),
