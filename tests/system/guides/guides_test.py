@@ -1,7 +1,8 @@
 """Runs the commands in the guides of docs/ on three machines, and compares their output.
 
-Each machine is a network namespace with its own /etc and /var/lib. `sudo` and `systemctl` are
-replaced by the scripts in `commands/`. HTML comments in a page say what to do with the next block:
+Each machine is a network namespace with its own /etc and /var/lib, and a running node as after an installation. The
+scripts in `commands/` replace `sudo` and `systemctl`, and hide the data folder from `nacre` unless it runs with
+`sudo`. HTML comments in a page say what to do with the next block:
 
   <!-- on 1 2 3 -->           run it on these machines at the same time. Default: on machine 1
   <!-- in turn on 1 2 3 -->   run it on one machine after the other
@@ -25,8 +26,9 @@ import subprocess
 import time
 
 from tests.harness.checks import check
-from tests.harness.guides import DOCUMENTED, blocks_of, matches
+from tests.harness.guides import DOCUMENTED, blocks_in, blocks_of, matches
 from tests.harness.network import Network
+from tests.harness.nodes import AUTH_OFF
 from tests.harness.program import ROOT, main, require
 from tests.harness.report import Report
 
@@ -38,6 +40,8 @@ PROMPT = "$ "
 REPEATABLE = ("nacre status", "nacre why", "nacre instances", "nacre connections", "nacre diff", "nacre drain")
 GUIDES = ("first-cluster.md", "services.md", "backup.md", "upgrading.md", "troubleshooting.md", "security.md",
           "prompts-skills.md")
+# These enable authentication, or show calls without a login. So their first cluster is open, and has no users.
+WITHOUT_LOGINS = ("security.md", "prompts-skills.md")
 # Commands read it from the standard input.
 PASSWORD = "a-password"
 # Some changes take this long, for example until an instance without heartbeats is removed.
@@ -53,6 +57,7 @@ class Machine:
         self.log = log
         self.folder = folder
         self.port = port
+        self.nacre = nacre
         for name in ("etc/nacre", "lib", "backups", "bin", "home"):
             (folder / name).mkdir(parents=True)
         for name in ETC:
@@ -71,7 +76,6 @@ class Machine:
         (folder / "home" / ".curlrc").write_text("silent\nshow-error\n")  # as on a terminal
         for command in COMMANDS.iterdir():
             (folder / "bin" / command.name).symlink_to(command)
-        (folder / "bin" / "nacre").symlink_to(nacre)
 
     def run(self, script):
         """@returns the exit status and everything that the script printed"""
@@ -79,7 +83,8 @@ class Machine:
                  f"mount --bind {self.folder}/lib /var/lib && mount --bind {self.folder}/backups /var/backups && "
         environment = {"PATH": f"{self.folder}/bin:{os.environ['PATH']}", "HOME": str(self.folder / "home"),
                        "MACHINE": str(self.folder), "UNIT": str(ROOT / "packaging" / "nacre.service"),
-                       "LOG": self.log.name, "PORT": self.port[1:], "LANG": "C.UTF-8", "TZ": "UTC"}
+                       "LOG": self.log.name, "PORT": self.port[1:], "LANG": "C.UTF-8", "TZ": "UTC",
+                       "PROGRAM": str(self.nacre)}
         done = subprocess.run(["unshare", "--mount", "sh", "-c", mounts + 'exec bash -c "$0"', script],
                               preexec_fn=self.host.enter, env=environment, cwd=self.folder / "home",
                               input=PASSWORD + "\n", stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
@@ -87,7 +92,7 @@ class Machine:
         return done.returncode, done.stdout
 
     def stop(self):
-        self.run("systemctl stop nacre")
+        self.run("sudo systemctl stop nacre")
 
 
 def commands_of(block):
@@ -99,7 +104,7 @@ def commands_of(block):
     check(not has_prompts or lines[0].startswith(PROMPT), f"a block with output starts without a prompt: {lines[0]}")
     for line in lines:
         if CRON.match(line):
-            line = CRON.sub("", line).replace(r"\%", "%")
+            line = CRON.sub("sudo ", line).replace(r"\%", "%")
         is_continued = commands and commands[-1][0].endswith(("\\\n", "&&\n"))
         if end:
             commands[-1][0] += line + "\n"
@@ -126,15 +131,25 @@ class Tester:
 
     def run_page(self, name):
         text = (ROOT / "docs" / name).read_text()
-        if before := re.match(r"<!-- after (\S+) -->", text):
+        if name in WITHOUT_LOGINS:
+            self.start_open_cluster()
+        elif before := re.match(r"<!-- after (\S+) -->", text):
             self.run_page(before[1])
         for comment, block in blocks_of(text):
             if comment.startswith("not run"):
                 continue
             where = re.fullmatch(r"(in turn )?on (.*)", comment)
             places = [int(x) - 1 for x in where[2].split()] if where else [0]
-            with concurrent.futures.ThreadPoolExecutor(1 if where and where[1] else None) as threads:
-                list(threads.map(lambda place: self.run_block(name, self.machines[place], block), places))
+            self.run_on(name, [self.machines[x] for x in places], block, in_turn=where and where[1])
+
+    def start_open_cluster(self):
+        page = "first-cluster.md"
+        for block in blocks_in(page, "1. Configure the machines") + blocks_in(page, "2. Start the nodes"):
+            self.run_on(page, self.machines, block.replace("nacos.core.auth.enabled=true", AUTH_OFF))
+
+    def run_on(self, page, machines, block, in_turn=False):
+        with concurrent.futures.ThreadPoolExecutor(1 if in_turn else None) as threads:
+            list(threads.map(lambda machine: self.run_block(page, machine, block), machines))
 
     def run_block(self, page, machine, block):
         for command, expected in commands_of(block):
@@ -145,7 +160,7 @@ class Tester:
         script = command.replace("localhost" + PORT, "localhost" + machine.port)
         for number, x in enumerate(self.machines, 1):
             script = script.replace(f"{DOCUMENTED}{number}{PORT}", f"{DOCUMENTED}{number}{x.port}")
-        script = script.replace(DOCUMENTED, network).replace("SECRET", self.secret)
+        script = script.replace(DOCUMENTED, network).replace("SECRET", self.secret).replace("=PASSWORD", f"={PASSWORD}")
         end = time.monotonic() + TIMEOUT_S
         while True:
             status, output = machine.run(script)
@@ -170,6 +185,7 @@ def run_guide(run, network, page):
         machines.append(Machine(host, name, run.new_folder(name), log, run.nacre, OTHER_PORT if number == 1 else PORT))
     tester = Tester(machines, run.options.show)
     try:
+        tester.run_on("installation.md", machines, "sudo systemctl start nacre")
         tester.run_page(page)
     finally:
         # The next page has the same hosts.
@@ -185,7 +201,7 @@ def add_options(parser):
 
 
 def test(run):
-    require("curl", "mount", "unshare")
+    require("curl", "mount", "setpriv", "unshare")
     network = Network(3)
     report = Report()
     for page in run.options.pages:
