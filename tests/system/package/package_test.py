@@ -1,5 +1,6 @@
 """Installs the Debian package in new systems of this release, with a real systemd and no route to other machines.
 Uses, upgrades, removes and purges it, and replaces machines of a cluster with the commands of docs/backup.md.
+The package of the previous release is this one with that release's program.
 
 Needs root, mmdebstrap and systemd-nspawn."""
 
@@ -16,23 +17,44 @@ from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Failed, Unavailable, check, check_equal, wait_for
 from tests.harness.guides import DOCUMENTED, blocks_in
 from tests.harness.network import Network
-from tests.harness.nodes import CONFIGS
+from tests.harness.nodes import AUTH_OFF, CONFIGS
 from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT, absolute, main
+from tests.harness.releases import add_previous, install_previous
 from tests.system.cluster.names import replace_files
 from tests.system.package.booted import BootedMachine, new_system
 from tests.system.package.machine import (
-    DATA,
     PROPERTIES,
     VERSIONS,
     check_documents_of_deb,
     check_life_of_deb,
+    check_refused,
     execute,
     make_deb,
 )
 
 APP = {"dataId": "app.yaml", "group": "G"}
 PASSWORD, SECRET = "a-password", "the secret of this test"
+DROP_IN, VARIABLES = "etc/systemd/system/nacre.service.d/override.conf", "etc/nacre/variables"
+KEY = "nacos.core.auth.enabled"
+AUTH_ON = f"{KEY}=true"
+WITH_VALUE = [
+    {PROPERTIES: AUTH_ON},
+    {PROPERTIES: f"\ufeff{KEY}=false\r\n"},
+    {PROPERTIES: f"# a comment\r\n\t{KEY} : False\r\n"},
+    {PROPERTIES: f"{KEY.upper()} false\n"},
+    {PROPERTIES: f"{KEY}=${{NACOS_AUTH_ENABLE:false}}\n"},
+    {DROP_IN: '[Service]\nEnvironment=TZ=UTC "NACOS_AUTH_ENABLE=false"\n'},
+    {DROP_IN: f"[Service]\nEnvironmentFile=-/{VARIABLES}\n", VARIABLES: 'NACOS_CORE_AUTH_ENABLED="false"\n'},
+]
+WITHOUT_VALUE = [
+    {PROPERTIES: f"#{KEY}=false\n ! {KEY}=false\n"},
+    {PROPERTIES: f"{KEY} = \r\nserver.port=8848\r\n"},
+    {PROPERTIES: f'{KEY}=""\n'},
+    {PROPERTIES: f"{KEY}=${{NACOS_AUTH_ENABLE:}}\n"},
+    {PROPERTIES: "nacos.core.auth.admin.enabled=false\n"},
+    {DROP_IN: "[Service]\n#Environment=NACOS_AUTH_ENABLE=false\nEnvironment=NACOS_AUTH_ENABLE= TZ=UTC\n"},
+]
 
 
 class Site:
@@ -41,6 +63,22 @@ class Site:
     def __init__(self, run):
         self.run = run
         self.first, self.second = (make_deb(run.options.build, x, run.folder) for x in VERSIONS)
+        execute("dpkg-deb", "--extract", self.first, run.folder / "files")
+        self.program = run.folder / "files/usr/bin/nacre"
+        self.previous = self.repacked("previous", run.options.previous, Version="0.2.0")
+        self.static = self.repacked("static", None, Package="nacre-static", Conflicts="nacre", Replaces="nacre")
+
+    def repacked(self, name, program, **fields):
+        files, package = self.run.new_folder(name) / "files", self.run.folder / f"{name}.deb"
+        execute("dpkg-deb", "--raw-extract", self.first, files)
+        if program:
+            execute("strip", "-o", files / "usr/bin/nacre", program)
+        control = (files / "DEBIAN/control").read_text()
+        for field, value in fields.items():
+            control = re.sub(rf"(?m)^{field}: .*", f"{field}: {value}", control)
+        (files / "DEBIAN/control").write_text(control)
+        execute("dpkg-deb", "--build", "-Znone", files, package)
+        return package
 
     def prepare_machines(self):
         """Leaves the network of this machine, and boots a system without nacre."""
@@ -58,16 +96,89 @@ class Site:
         return BootedMachine(self.run, self.system, self.network.hosts[number - 1])
 
 
-def test_a_plain_installation_starts_a_node_and_an_upgrade_restarts_it(site):
+def check_closed(machine):
+    status, text = machine.request("GET", CONFIGS, **APP)
+    check(status == 503 and KEY in text, f"another machine gets {status} {text}")
+
+
+def test_a_plain_installation_starts_a_closed_node_and_an_upgrade_restarts_it(site):
     with site.machine() as machine:
         machine.install(site.first)
-        check_equal(machine.request("POST", CONFIGS, **APP, content="1"), (200, "true"), "a write")
+        check_closed(machine)
+        machine.shell("echo 1 >app.yaml; nacre configs publish app.yaml app.yaml")
         before = machine.unit("InvocationID")
         machine.install(site.second)
         check(machine.unit("InvocationID") != before, "the node was restarted")
-        check_equal(machine.request("GET", CONFIGS, **APP), (200, "1"), "a read after the upgrade")
+        check_equal(machine.run("nacre", "configs", "get", "app.yaml"), "1\n", "a read after the upgrade")
         machine.reboot()
-        check_equal(machine.request("GET", CONFIGS, **APP), (200, "1"), "a read after a reboot")
+        check_equal(machine.run("nacre", "configs", "get", "app.yaml"), "1\n", "a read after a reboot")
+        check_closed(machine)
+
+
+def install_previous_release(site, machine):
+    machine.install(site.previous)
+    check_equal(machine.request("POST", CONFIGS, **APP, content="1"), (200, "true"), "a write")
+    for package in (site.second, site.static):
+        shutil.copy(package, machine.root / "root")
+
+
+def check_serves(machine, program):
+    running = machine.run(f"/proc/{machine.unit('MainPID')}/exe", "--version")
+    check_equal(running, execute(program, "--version"), "the running program")
+    check_equal(machine.request("GET", CONFIGS, **APP), (200, "1"), "a read from another machine")
+
+
+def test_an_upgrade_that_would_close_the_node_is_refused(site):
+    with site.machine() as machine:
+        install_previous_release(site, machine)
+        before = machine.unit("InvocationID")
+        check_refused(machine, "apt-get", "install", "-y", f"./{site.second.name}")
+        check_refused(machine, "dpkg", "--install", site.static.name)
+        check_equal(machine.run("dpkg", "--audit"), "", "problems of the packages")
+        check_equal(machine.unit("InvocationID"), before, "the node")
+        machine.reboot()
+        check_serves(machine, site.run.options.previous)
+
+        machine.shell(blocks_in("upgrading.md", "Before you upgrade")[0])
+        machine.install(site.second)
+        check_serves(machine, site.program)
+
+
+def test_a_switch_of_packages_that_would_close_the_node_is_refused(site):
+    """apt removes the other package first."""
+    with site.machine() as machine:
+        install_previous_release(site, machine)
+        for package in (site.static, site.second):
+            check_refused(machine, "apt-get", "install", "-y", f"./{package.name}")
+        machine.open_to_others()
+        machine.install(site.static)
+        check_serves(machine, site.program)
+
+        machine.run("sed", "-i", f"/^{AUTH_OFF}/d", f"/{PROPERTIES}")
+        machine.install(site.second)
+        check_closed(machine)
+
+
+def test_the_package_and_the_node_agree_on_what_is_a_value(site):
+    def each(variants, machine):
+        for files in variants:
+            for path in (PROPERTIES, DROP_IN, VARIABLES):
+                (machine.root / path).parent.mkdir(exist_ok=True)
+                (machine.root / path).write_bytes(files.get(path, "").encode())
+            yield files
+
+    with site.machine() as machine:
+        machine.install(site.previous)
+        execute("dpkg-deb", "--control", site.second, machine.root / "root/new")
+        for files in each(WITH_VALUE + WITHOUT_VALUE, machine):
+            verdict = machine.shell("new/preinst upgrade 0.2.0 2>/dev/null && echo accepted || echo refused")
+            check_equal(verdict.strip(), "accepted" if files in WITH_VALUE else "refused", f"the package with {files}")
+        machine.open_to_others()
+        machine.install(site.second)
+        for files in each(WITH_VALUE + WITHOUT_VALUE, machine):
+            machine.shell("systemctl daemon-reload; systemctl reset-failed nacre; systemctl restart nacre")
+            status, _ = machine.request("GET", "/nacos/v1/console/health/readiness")
+            check_equal(status, 200 if files in WITH_VALUE else 503, f"the node with {files}")
 
 
 def test_the_life_of_the_package(site):
@@ -94,45 +205,50 @@ def test_a_masked_unit_is_no_error(site):
         check_equal(machine.unit("MainPID"), "0", "the node after a purge")
 
 
-def test_the_advice_for_missing_properties_works_in_a_script(site):
-    with site.machine() as machine:
-        machine.install(site.first)
-        machine.shell(f"cp -a /{DATA} saved; apt-get purge -y nacre; mv saved /{DATA}")
-        package = f"/tmp/{site.first.name}"
-        advice = machine.shell(f"! apt-get install -y {package}")
-        check(f"/{PROPERTIES} is missing" in advice, advice)
-        options = re.findall(r"-o \S+", advice)
-        machine.shell(f"mkdir -p /etc/nacre; echo server.port=9000 >/{PROPERTIES}")
-        machine.shell(f"apt install -y {' '.join(options)} {package}")
-        machine.port = 9000
-        check_equal(machine.request("GET", "/nacos/v1/console/health/readiness")[0], 200, "readiness on its port")
-        check(options[0] in (ROOT / "docs/installation.md").read_text(), "the guide has the same advice")
-
-
 def on_all(machines, action):
     with concurrent.futures.ThreadPoolExecutor() as threads:
         list(threads.map(action, machines))
 
 
-def start_cluster(site, machines):
-    """As the guides describe it, with authentication and one configuration. @returns a token"""
+def start_nodes(machines, package, authentication):
+    """As the guide describes it, but with this line for the authentication."""
     network = machines[0].address.removesuffix("1")
     configure = "".join(blocks_in("first-cluster.md", "1. Configure the machines"))
-    on_all(machines, lambda x: x.install(site.first))
-    on_all(machines, lambda x: x.shell(configure.replace(DOCUMENTED, network).replace("SECRET", SECRET)))
+    configure = configure.replace(DOCUMENTED, network).replace("SECRET", SECRET).replace(AUTH_ON, authentication)
+    on_all(machines, lambda x: x.install(package))
+    on_all(machines, lambda x: x.shell(configure))
     on_all(machines, lambda x: x.start())
-    wait_for(lambda: machines[0].request("POST", CONFIGS, **APP, content="1")[0] == 200, "a write")
-    create_administrator, enable = blocks_in("security.md", "Enable authentication")
-    machines[0].shell(f"echo {PASSWORD} | {create_administrator}")
-    for machine in machines:
-        machine.shell(enable)
+
+
+def start_cluster(site, machines):
+    """With users and one configuration. @returns a token"""
+    start_nodes(machines, site.first, AUTH_ON)
+    create_users = blocks_in("first-cluster.md", "3. Create users")[0]
+    for command in create_users.splitlines():
+        machines[0].shell(f"echo {PASSWORD} | {command}")
     await_health(machines[0])
-    _, login = machines[0].request("POST", "/nacos/v1/auth/login", username="nacos", password=PASSWORD)
-    return json.loads(login)["accessToken"]
+    _, login = machines[0].request("POST", "/nacos/v1/auth/login", username="shop", password=PASSWORD)
+    token = json.loads(login)["accessToken"]
+    check_equal(machines[0].request("POST", CONFIGS, **APP, content="1", accessToken=token), (200, "true"), "a write")
+    return token
 
 
 def await_health(machine):
     wait_for(lambda: machine.shell("nacre status || true").startswith("The cluster is healthy."), "a healthy cluster")
+
+
+def test_a_cluster_of_the_previous_release_is_upgraded_with_the_step(site):
+    with site.machine(1) as first, site.machine(2) as second, site.machine(3) as third:
+        machines = [first, second, third]
+        start_nodes(machines, site.previous, "")
+        wait_for(lambda: first.request("POST", CONFIGS, **APP, content="1")[0] == 200, "a write")
+        for machine in machines:
+            machine.shell(blocks_in("upgrading.md", "Before you upgrade")[0])
+        for machine in machines:
+            output = machine.install(site.second)
+            check("can be stopped" in output, f"the node was not drained: {output}")
+            check_serves(machine, site.program)
+        await_health(first)
 
 
 @contextlib.contextmanager
@@ -201,9 +317,7 @@ def test_two_lost_machines_are_replaced(site):
             await_health(first)
 
 
-def check_binary(run, package):
-    execute("dpkg-deb", "--extract", package, run.folder / "files")
-    binary = run.folder / "files/usr/bin/nacre"
+def check_binary(binary):
     print(f"the binary has {binary.stat().st_size:,} bytes")
     sections = execute("readelf", "--wide", "--sections", binary)
     check(".symtab" not in sections and ".debug_" not in sections, f"the binary is not stripped:\n{sections}")
@@ -211,7 +325,7 @@ def check_binary(run, package):
 
 def test(run):
     site = Site(run)
-    check_binary(run, site.first)
+    check_binary(site.program)
     check_documents_of_deb(site.first, run.folder / "files")
     try:
         site.prepare_machines()
@@ -223,9 +337,10 @@ def test(run):
 
 def add_options(parser):
     add_names(parser)
+    add_previous(parser)
     parser.add_argument("--build", type=absolute, default=ROOT / "build/release", metavar="FOLDER",
                         help="CMake's build folder, from which the package is made (default: build/release)")
 
 
 if __name__ == "__main__":
-    main(test, __doc__, add_options, own_network=False)
+    main(test, __doc__, add_options, install_previous, own_network=False)
