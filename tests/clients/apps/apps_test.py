@@ -118,6 +118,8 @@ def both_serve(case):
     "two providers and a consumer start, calls reach both"
     case.start_node()
     if case.stack.variant == "users":
+        # Only then does the node record its callers.
+        check_equal(case.node.set_password("nacos", stacks.PASSWORD)[0], 0, "exit status of nacre password")
         case.stack.add_users(case.node)
     start = time.monotonic()
     for provider in case.providers:
@@ -209,6 +211,14 @@ def log_in_wrongly(case):
     return restart_provider(case)
 
 
+def lack_nothing(case):
+    "no application lacks a permission"
+    # Dubbo takes a refused configuration for a missing one, so its calls can't show this.
+    callers = case.node.get("/nacre/admin/callers")["callers"]
+    check_equal({x["user"] for x in callers} & {"provider", "consumer"}, {"provider", "consumer"}, "the users")
+    check_equal([(x["user"], x["needs"]) for x in callers if x["user"] and x["needs"]], [], "missing permissions")
+
+
 def map_interface(case):
     "the interface is mapped to both applications"
     path = "/nacos/v1/cs/configs"
@@ -277,7 +287,7 @@ CHECKS = (
 CHECKS_OF = {
     "by application": (both_serve, map_interface, *CHECKS[1:]),
     "rules": (both_serve, kill_provider, change_rules),
-    "users": (both_serve, kill_provider, kill_node, log_in_wrongly),
+    "users": (both_serve, lack_nothing, kill_provider, kill_node, log_in_wrongly),
     # Only their health differs. The node's restart with persistent instances is tested in
     # tests/system/process, and Spring doesn't deregister them when it stops.
     "persistent": (both_serve, kill_provider, restart_provider),

@@ -3,6 +3,7 @@
 import collections
 import contextlib
 import pathlib
+import re
 import subprocess
 import threading
 import time
@@ -10,6 +11,7 @@ import time
 from tests.clients.sdks.kits import Kit
 from tests.harness.checks import check
 from tests.harness.processes import PROCESSES
+from tests.harness.program import ROOT
 
 HERE = pathlib.Path(__file__).resolve().parent
 GROUP = "DEFAULT_GROUP"
@@ -129,25 +131,28 @@ class Spring2021(Spring):
     }
 
 
+def dubbo_permissions_in_the_guide(role):
+    text = (ROOT / "docs/configurations.md").read_text(encoding="utf-8")
+    rows = re.finditer(r"^\| `public:(?P<resource>\S+)` \| `(?P<consumer>\w+)` \| `(?P<provider>\w+)` \|$", text, re.M)
+    return [(x["resource"].replace("APP", f"stack-{role}"), x[role]) for x in rows]
+
+
 class Dubbo(Stack):
     name = "dubbo 3.3"
     language = "dubbo"
     # Registered by interface and by application.
     services = [[Service("providers:stack.Ports::", GROUP)], [Service("stack-provider", GROUP)]]
-    reads = [
-        ("*:config/*", "r"),
-        ("DEFAULT_GROUP:naming/*:stack.Ports:*", "r"),
-        ("DEFAULT_GROUP:naming/Dubbo-Nacos-Test", "r"),
-    ]
     permissions = {
         "provider": [
-            *reads,
-            ("dubbo:config/*", "w"),
-            ("mapping:config/stack.Ports", "w"),
-            ("DEFAULT_GROUP:naming/providers:stack.Ports:*", "w"),
+            *dubbo_permissions_in_the_guide("provider"),
+            ("DEFAULT_GROUP:naming/providers:stack.Ports:*", "rw"),
             ("DEFAULT_GROUP:naming/stack-provider", "w"),
         ],
-        "consumer": [*reads, ("DEFAULT_GROUP:naming/stack-provider", "r")],
+        "consumer": [
+            *dubbo_permissions_in_the_guide("consumer"),
+            ("DEFAULT_GROUP:naming/providers:stack.Ports:*", "r"),
+            ("DEFAULT_GROUP:naming/stack-provider", "r"),
+        ],
     }
 
     def __init__(self, build, variant=""):
