@@ -91,6 +91,9 @@ class Example:
                 eventually(lambda: self.answers(container, probe), TIMEOUT_S, probe)
             for port in self.values.get("closed", ()):
                 self.check_closed(container, port)
+        for command in self.values.get("set_up", ()):
+            output = self.containers[0].execute(["sh", "-c", f"{command} && echo succeeded"])
+            check(output.endswith("succeeded\n"), f"{command}: {output}")
         self.check_registration()
         for call, status in self.values.get("publishes", {}).items():
             port, path = call.split("/", 1)
@@ -140,13 +143,14 @@ class Example:
         # A probe for liveness also succeeds while the node starts.
         for container in self.containers:
             eventually(lambda: self.answers(container, f"{port}{READINESS}"), TIMEOUT_S, f"{container.name} is ready")
-        instance = f"{SERVICE}?serviceName=s&ip=10.9.9.9&port=80"
+        query = f"serviceName=s{self.values.get('login', '')}"
+        instance = f"{SERVICE}?{query}&ip=10.9.9.9&port=80"
         first = self.containers[0].host.address
         check_equal(request(first, port, "POST", instance), (200, "ok"), "registration")
         for container in self.containers:
             address = container.host.address
             eventually(
-                lambda: "10.9.9.9" in request(address, port, "GET", f"{SERVICE}/list?serviceName=s")[1],
+                lambda: "10.9.9.9" in request(address, port, "GET", f"{SERVICE}/list?{query}")[1],
                 TIMEOUT_S,
                 f"the instance on {container.name}",
             )
