@@ -32,6 +32,13 @@ def start_nacos(run, switch=AUTH_ON):
     return nacos
 
 
+def as_nacos_3(nacos):
+    """A bridge recognises it by the lack of a version in the first API. @returns its URL"""
+    link = Proxy(nacos.port, grpc=True)
+    link.refuse(410, path="/v1/console/server/state")
+    return link.url
+
+
 def started(run, *settings):
     node = run.node()
     node.start(settings=settings)
@@ -107,10 +114,8 @@ def test_the_removal_of_an_open_bridge_warns_of_what_stays(run):
 
 
 def test_a_nacos_whose_admin_api_alone_needs_a_login_is_not_opened(run):
-    """The stock switches of Nacos 3, which a bridge recognises by the lack of a version in the first API."""
-    link = Proxy(start_nacos(run, ADMIN_ONLY).port, grpc=True)
-    link.refuse(410, path="/v1/console/server/state")
-    url, node = link.url, started(run)
+    """The stock switches of Nacos 3."""
+    url, node = as_nacos_3(start_nacos(run, ADMIN_ONLY)), started(run)
 
     def names_switches(output):
         check("the admin API of Nacos needs a login" in output and ALLOWED in output
@@ -188,8 +193,8 @@ def restart_each(nodes, binary, settings, judge):
 
 
 def test_upgrade_keeps_an_open_bridge_running(run):
-    nacos, nodes = start_nacos(run), start_previous(run)
-    bridge(nodes[0], "add", f"http://{nacos.address}")
+    nacos, nodes = start_nacos(run, ADMIN_ONLY), start_previous(run)
+    bridge(nodes[0], "add", as_nacos_3(nacos))
     versions = iter(range(len(nodes)))
 
     def copies():
