@@ -135,6 +135,7 @@ def check_reused_values(helm, folder):
     shutil.unpack_archive(folder / "chart.tar", earlier)
     shutil.copytree(CHART, upgraded)
     shutil.copy(earlier / "values.yaml", upgraded)
+    shutil.copy(CHART / "Chart.yaml", earlier)  # its version is the image's default tag
     for values, additions in (((), []), (OTHER_VALUES, [("Service", "nacre-dns")])):
         before, after = (objects(run(helm, "template", "nacre", x, *settings(values))) for x in (earlier, upgraded))
         changed = sorted(x for x in {*before, *after} if before.get(x) != after.get(x))
