@@ -14,7 +14,7 @@ std::optional<access_view::user> user_of(const http_call& c) {
 }
 
 access_view::user required_user(const http_call& c) {
-  if (!c.caller)
+  if (!c.caller || !c.context().access.table.is_enabled())
     refuse_review(409, "a review needs users who log in, but authentication is off; set "
                        "nacos.core.auth.enabled=true on all nodes");
   auto user = user_of(c);
