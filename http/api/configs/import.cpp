@@ -100,7 +100,7 @@ std::string_view name_of(import_step::action x) {
 struct import_report {
   std::vector<import_step> steps;
   std::vector<std::string> notes;
-  /// Whether clients can read what is imported without a login.
+  /// Whether other machines can read what is imported without a login.
   bool is_open = false;
 
   /// Changes with each action, and with each version that would be replaced.
@@ -168,7 +168,8 @@ std::optional<reply> import_call(http_call& c) {
   auto terms = terms_of(c);
   auto set = read_import(c);
   auto memory = reserve_plan(c, set);
-  import_report report{{}, std::exchange(set.notes, {}), !c.context().options.access.enabled};
+  auto& access = c.context().options.access;
+  import_report report{{}, std::exchange(set.notes, {}), !access.enabled && !access.is_unset};
   report.steps = plan_import(c.context(), std::move(set), terms);
   if (is_preview) {
     c.audit = audited::refusals;
