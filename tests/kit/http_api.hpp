@@ -33,7 +33,7 @@ public:
 
   reply ask(const http_request& request) {
     auto sink = std::make_shared<keeping_sink>();
-    auto answer = routes.handle(request, sink);
+    auto answer = routes.handle(as_operator(*context, request), sink);
     REQUIRE(answer);
     // The client would take a second reply for the response to its next request.
     CHECK(sink->kept.empty());
@@ -80,7 +80,7 @@ public:
 
   reply ask(const http_request& request) {
     auto sink = std::make_shared<keeping_sink>();
-    if (auto answer = routes.handle(request, sink))
+    if (auto answer = routes.handle(as_operator(*context, request), sink))
       return std::move(*answer);
     settle();
     REQUIRE(sink->kept.size() == 1);

@@ -124,7 +124,9 @@ void simulated_sites::handle(std::size_t i, http_method method, const std::strin
                              std::function<void(response)> done) {
   auto sink = std::make_shared<calling_sink>();
   sink->done = std::move(done);
-  if (auto answer = routers_[i]->handle(request_of(method, nacre::name_of(method), target), sink))
+  auto request =
+    as_operator(routers_[i]->context(), request_of(method, nacre::name_of(method), target));
+  if (auto answer = routers_[i]->handle(request, sink))
     sink->post(*std::move(answer));
 }
 

@@ -53,7 +53,7 @@ public:
     auto context = nodes[i].context;
     router routes({context, "10.1.1.1", wall_at(1'700'000'000'000)}, nullptr);
     auto sink = std::make_shared<keeping_sink>();
-    auto answer = routes.handle(request_of(method, "METHOD", target), sink);
+    auto answer = routes.handle(as_operator(*context, request_of(method, "METHOD", target)), sink);
     if (!answer) {
       REQUIRE(run_until([&] { return sink->answer.has_value(); }, 5s));
       answer = std::move(sink->answer);

@@ -438,7 +438,7 @@ TEST_CASE("an empty node doesn't conclude that there is no administrator") {
   CHECK(cluster.get(0, "/nacos/v3/admin/core/namespace/list").first == 503);
   cluster.net->heal();
   cluster.run(30s);
-  CHECK(cluster.get(0, "/nacos/v3/admin/core/namespace/list").first == 200); // there really is none
+  CHECK(cluster.get(0, "/nacos/v3/admin/core/namespace/list").first == 403); // there really is none
 }
 
 TEST_CASE("the status on any node has the problems that only other nodes see") {

@@ -81,7 +81,7 @@ const std::vector<std::pair<std::string, names>> layers = {
   {"grpc", {"net"}},
   {"grpc/sdk", {"grpc", "actors/access", "actors/ai", "actors/configs", "actors/connections"}},
   {"grpc/link", {"grpc", "actors/cluster"}},
-  {"grpc/xds", {"grpc", "actors/xds"}},
+  {"grpc/xds", {"grpc", "actors/access", "actors/xds"}},
   {"dns", {"actors/cluster", "net"}},
   {"outbound/probe", {"actors/base", "net"}},
   {"outbound/nacos", {"actors/base", "net"}},

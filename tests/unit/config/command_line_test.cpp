@@ -64,7 +64,7 @@ TEST_CASE("--help KEY describes the option, whichever of its names is given") {
     std::for_each(names.begin(), names.end(), mentions);
     for (auto of_another : {"And ", "It ", "Its ", "The same "})
       CHECK_MESSAGE(!row.help.starts_with(of_another), row.help);
-    mentions("Default: " + (row.get({}).empty() ? "none" : row.get({})));
+    mentions("Default: " + (!row.has_default || row.get({}).empty() ? "none" : row.get({})));
     CHECK(load({"--help", names.front()}).answer.find(row.keys[0]) != help.npos);
   }
   CHECK(load({"--help", "SERVER.PORT"}).answer == load({"--help", "server.port"}).answer);

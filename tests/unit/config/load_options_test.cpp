@@ -277,7 +277,8 @@ TEST_CASE_FIXTURE(in_folder, "settings of authentication are checked only if it 
   const std::string expected =
     ", expected the output of openssl rand -base64 32. Without a key, the cluster creates one";
   const std::string known = "SecretKey012345678901234567890123456789012345678901234567890123456789";
-  CHECK(load_text(key + "=" + known).values.access.token_key == known);
+  CHECK(load_text(key + "=" + known).values.access.token_key.empty());
+  CHECK(load_text(key + "=c2hvcnQ=").values.access.token_key.empty());
   const std::string on = "nacos.core.auth.enabled=true\n";
   CHECK(text_error(on + key + "=" + known)
         == key + " is an example that everyone knows" + expected);
@@ -295,23 +296,55 @@ TEST_CASE_FIXTURE(in_folder, "settings of authentication are checked only if it 
   CHECK(load_text(on, {{"NACOS_AUTH_ADMIN_ENABLE", "false"}}).values.access.admin_enabled == false);
 }
 
+TEST_CASE_FIXTURE(in_folder, "the three secrets of Nacos 3 protect the admin API and the console") {
+  const std::string own_key = "dG9rZW4ga2V5IGZvciB0ZXN0cywgMzIgYnl0ZXMgb3IgbW9yZQ==";
+  auto access_with = [&](const std::string& key, const std::string& text = "") {
+    auto variables = identity;
+    variables["NACOS_AUTH_TOKEN"] = key;
+    return load_text("nacos.core.auth.enabled=false\n" + text, variables).values.access;
+  };
+  CHECK(access_with(own_key).admin_enabled == true);
+  CHECK(access_with(own_key).console_enabled == true);
+  CHECK(access_with(own_key).token_key == own_key);
+  CHECK(access_with(own_key, "nacos.core.auth.console.enabled=false").console_enabled == false);
+  CHECK_FALSE(access_with("").is_enabled());
+  CHECK_FALSE(load({}, {{"NACOS_AUTH_TOKEN", own_key}}).values.access.is_enabled());
+  // The example doesn't stop such a node, but it signs no tokens.
+  auto with_example = access_with("VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=");
+  CHECK(with_example.admin_enabled == true);
+  CHECK(with_example.token_key.empty());
+}
+
+TEST_CASE_FIXTURE(in_folder, "only a cluster refuses a secret that relies on a published key") {
+  const environment published{{"NACOS_AUTH_IDENTITY_KEY", "k"},
+                              {"NACOS_AUTH_IDENTITY_VALUE", "2xxx"},
+                              {"NACOS_AUTH_TOKEN", "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg="}};
+  CHECK(load_error({"--mode", "cluster"}, published).starts_with("anyone could join this cluster"));
+  CHECK(load({}, published).values.mode == node_mode::standalone);
+  auto with_own_secret = published;
+  with_own_secret["NACOS_AUTH_IDENTITY_VALUE"] = "0123456789abcdef";
+  CHECK(load({"--mode", "cluster"}, with_own_secret).values.mode == node_mode::cluster);
+}
+
 TEST_CASE_FIXTURE(in_folder, "the names of Nacos 3.3 win, and no empty value erases another name") {
   const std::string earlier = "nacos.core.auth.plugin.nacos.token.secret.key=";
   const std::string current = "nacos.plugin.auth.nacos.token.secret.key=";
-  auto both = load_text(current + "CURRENT\n" + earlier + "RETIRED");
-  CHECK(both.values.access.token_key == "CURRENT");
+  const std::string key(44, 'k');
+  const std::string other(44, 'o');
+  auto both = load_text(current + key + "\n" + earlier + other);
+  CHECK(both.values.access.token_key == key);
   CHECK(both.warnings
         == words{"a.properties:1: nacos.plugin.auth.nacos.token.secret.key replaces another value "
                  "from a.properties:2"});
   for (const auto& text :
-       {current + "KEY\n" + earlier, current + "\n" + earlier + "KEY",
-        current + "${NONE:}\n" + earlier + "KEY", current + "KEY\n" + earlier + "KEY"}) {
+       {current + key + "\n" + earlier, current + "\n" + earlier + key,
+        current + "${NONE:}\n" + earlier + key, current + key + "\n" + earlier + key}) {
     CAPTURE(text);
-    CHECK(load_text(text).values.access.token_key == "KEY");
+    CHECK(load_text(text).values.access.token_key == key);
     CHECK(load_text(text).warnings.empty());
   }
-  CHECK(load_text(earlier + "KEY", {}, {"--set", earlier}).values.access.token_key.empty());
-  CHECK(load_text(current + "KEY", {{"NACOS_AUTH_TOKEN", "OTHER"}}).warnings.size() == 1);
+  CHECK(load_text(earlier + key, {}, {"--set", earlier}).values.access.token_key.empty());
+  CHECK(load_text(current + key, {{"NACOS_AUTH_TOKEN", other}}).warnings.size() == 1);
 
   auto access = load_text("nacos.plugin.auth.type=ldap\nnacos.core.auth.system.type=nacos\n"
                           "nacos.plugin.auth.nacos.token.expire.seconds=60\n"
@@ -324,10 +357,10 @@ TEST_CASE_FIXTURE(in_folder, "the names of Nacos 3.3 win, and no empty value era
 }
 
 TEST_CASE_FIXTURE(in_folder, "a variable with the full name of a key wins over that of the image") {
+  const std::string key(44, 'k');
   for (const char* name : {"NACOS_CORE_AUTH_PLUGIN_NACOS_TOKEN_SECRET_KEY",
                            "NACOS_PLUGIN_AUTH_NACOS_TOKEN_SECRET_KEY"})
-    CHECK(load({}, {{name, "FULL"}, {"NACOS_AUTH_TOKEN", "IMAGE"}}).values.access.token_key
-          == "FULL");
+    CHECK(load({}, {{name, key}, {"NACOS_AUTH_TOKEN", "IMAGE"}}).values.access.token_key == key);
 }
 
 TEST_CASE_FIXTURE(in_folder, "quotes and line breaks don't belong to a key for tokens") {
@@ -382,8 +415,6 @@ TEST_CASE_FIXTURE(in_folder,
   const std::string token = "dG9rZW4ga2V5IGZvciB0ZXN0cywgMzIgYnl0ZXMgb3IgbW9yZQ==";
   CHECK(secret("2xxx", token).identity_value == "2xxx:" + token);
   CHECK(missing_identity(secret("2xxx", token)).empty());
-  CHECK(!has_public_identity(secret("2xxx", token)));
-  CHECK(has_public_identity(secret("2xxx", "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg=")));
   // Neither a long secret nor a missing one changes, and a short key adds nothing.
   CHECK(secret("0123456789abcdef", token).identity_value == "0123456789abcdef");
   CHECK(secret("", token).identity_value.empty());

@@ -69,9 +69,8 @@ TEST_CASE("changes are recorded with their result, whoever knows it first") {
         == line("M /nacos/v1/ns/operator/log", R"("logName":"x","logLevel":"loud")",
                 R"("refused","why":"400 Bad Request")"));
   x.node.ask(http_method::put, "/nacre/admin/log?subject=store&level=loud");
-  CHECK(x.audit.take_one()
-        == line("M /nacre/admin/log", R"("subject":"store","level":"loud")",
-                R"("refused","why":"400 Bad Request")"));
+  CHECK(x.audit.take_one().ends_with(
+    R"("action":"M /nacre/admin/log","parameters":{"subject":"store","level":"loud"},"result":"refused","why":"400 Bad Request"})"));
   auto store = x.node.context->store.raft.get();
   x.node.context->store.raft.set({});
   x.node.ask(http_method::del, "/nacos/v1/ns/service?serviceName=a");

@@ -85,7 +85,7 @@ struct protected_api : http_api {
   reply ask_as(std::string_view login, http_method method, std::string_view target) {
     auto request = request_of(method, "M", target);
     request.access_token = login;
-    return ask(request);
+    return routes.handle(request, std::make_shared<keeping_sink>()).value();
   }
 
   /// `passed`, or the reason why not, as versions before 3 write it.
@@ -139,6 +139,12 @@ TEST_CASE("each call requires what it declares") {
     CAPTURE(static_cast<int>(x.method));
     auto result = [&](std::string_view login) { return node.result(login, x.method, x.target); };
     bool is_open = x.needed.what == kind::open;
+    if (is_open && x.needed.depends_on_caller()) {
+      CHECK(result("") == "passed");
+      CHECK(result("invalid") == "passed");
+      CHECK(result(node.token("lone")) == "passed lone");
+      continue;
+    }
     auto or_passed = [&](std::string_view why) { return is_open ? "passed" : std::string(why); };
     CHECK(result("") == or_passed("user not found!"));
     CHECK(result("invalid") == or_passed("token invalid!"));
@@ -228,18 +234,39 @@ TEST_CASE("only probes, metrics, the start page and what leads to a login are op
   CHECK(open == expected);
 }
 
-TEST_CASE("without authentication, only user management and restarts of actors need a login") {
+TEST_CASE("without authentication, only users, backups and an administrator's changes are closed") {
   protected_api node{options()};
+  node.context->access.local_credential = "local";
   for (auto& x : all_requests()) {
     CAPTURE(x.target);
+    auto has = [&](std::string_view part) { return x.target.find(part) != x.target.npos; };
+    bool is_change =
+      has("/nacre/admin/") && x.needed.what == protection::kind::admin && !is_read(x.method);
     bool needs_user =
-      (x.target.find("/auth") != x.target.npos || x.target.starts_with("/nacre/admin/account-links")
-       || x.target.starts_with("/nacre/admin/callers")
-       || x.target.starts_with("/nacre/admin/actors/x/restart"))
+      (has("/auth") || has("/admin/callers") || has("/store/copy") || has("/ops/raft") || is_change)
       && x.needed.what != protection::kind::open;
-    CHECK(node.result("", x.method, x.target) == (needs_user ? "user not found!" : "passed"));
+    CHECK(
+      node.result("", x.method, x.target).starts_with(needs_user ? "user not found!" : "passed"));
     CHECK((node.result("invalid", x.method, x.target) == "passed") != needs_user);
+    CHECK(node.result("local", x.method, x.target).starts_with("passed"));
   }
+}
+
+TEST_CASE("a parameter of v1 that selects no other call needs the permission for the named group") {
+  protected_api node;
+  auto users = std::make_shared<access_state>(*sample_users());
+  REQUIRE(!apply(*users, access::add_permission{"dev", {"*:*:config/*", "rw"}}, created_ms));
+  node.context->access.table.set(users);
+  for (std::string more : {"", "&export=false", "&search=", "&import=false", "&delType=x"})
+    for (auto method : {http_method::get, http_method::post, http_method::del}) {
+      CAPTURE(more);
+      auto result = [&](const std::string& group) {
+        return node.result(node.token("ann"), method,
+                           "/nacos/v1/cs/configs?dataId=a&group=" + group + more);
+      };
+      CHECK(result("G") == "passed ann");
+      CHECK(result("nacre-prompt") == "authorization failed!");
+    }
 }
 
 TEST_CASE("the v3 admin API can be protected alone") {

@@ -136,7 +136,8 @@ TEST_CASE("without a revision, a page gets all parts immediately, each with its 
                          R"({"status":404,"answer":{"timestamp":")"));
   const std::string refused =
     R"({"status":400,"answer":{"error":"this call only answers requests that are sent to the node itself"}},)";
-  CHECK(text.ends_with(refused + refused + R"({"status":200,"answer":"OK"})"));
+  CHECK(text.find(refused + R"({"status":403,)") != text.npos);
+  CHECK(text.ends_with(R"({"status":200,"answer":"OK"})"));
 }
 
 TEST_CASE("parts that are answered later are waited for") {

@@ -97,7 +97,7 @@ struct three_nodes {
     auto request = request_of(method, name_of(method), target);
     request.access_token = token;
     auto sink = std::make_shared<keeping_sink>();
-    if (auto answer = routers[node]->handle(request, sink))
+    if (auto answer = routers[node]->handle(as_operator(routers[node]->context(), request), sink))
       return std::move(*answer);
     REQUIRE(cluster.run_until([&] { return !sink->kept.empty(); }, 10s));
     return std::move(sink->kept.front());
@@ -225,7 +225,8 @@ TEST_CASE("an answer that is too long for a link becomes an error") {
 TEST_CASE("files and changes are not relayed") {
   http_api node({}, add_calls);
   CHECK(node.get("/nacre/admin/direct?node=all").status == 400);
-  CHECK(node.get("/nacre/admin/store/copy?node=10.0.0.2:8848").status == 400);
+  node.context->access.local_credential = "local";
+  CHECK(node.get("/nacre/admin/store/copy?node=10.0.0.2:8848&accessToken=local").status == 400);
   CHECK(node.get("/nacre/admin/direct?node=10.1.1.1:8848").status == 200);
   CHECK(node.get("/nacre/admin/direct").status == 200);
 }
@@ -255,6 +256,7 @@ TEST_CASE("a change on another node may take longer than a read") {
   x.start();
   auto sink = std::make_shared<keeping_sink>();
   auto request = request_of(http_method::post, "POST", "/nacre/admin/long?node=10.0.0.2:8848");
+  request.access_token = x.cluster.nodes[0].context->access.local_credential = "local";
   REQUIRE(!x.routers[0]->handle(request, sink));
   auto has_answer = [&] { return !sink->kept.empty(); };
   CHECK(!x.cluster.run_until(has_answer, 20s));

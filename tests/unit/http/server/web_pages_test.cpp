@@ -127,4 +127,32 @@ TEST_CASE("other OPTIONS requests get what they always got") {
   }
 }
 
+TEST_CASE("a closed node refuses what comes through a proxy or a foreign domain") {
+  auto opts = with_console();
+  echo_api open(opts);
+  opts.access.is_unset = true;
+  echo_api closed(opts);
+  for (std::string_view host :
+       {"", "localhost:8848", "127.0.0.2", "10.0.0.1:8848", "[::1]:8848", "[::ffff:10.0.0.1]",
+        "pig-register:8848", "a.LOCALHOST:1", "Console.example.org:8443"}) {
+    CAPTURE(host);
+    CHECK(status_of_post(closed, {{"Host", host}}) == 200);
+  }
+  const headers foreign = {{"Host", "evil.example:8848"},
+                           {"Host", "localhost.evil.example"},
+                           {"Host", "127.0.0.1.evil.example"},
+                           {"Host", "evil."},
+                           {"Host", "example.org"},
+                           {"Forwarded", "for=10.0.0.9"},
+                           {"X-Forwarded-For", "10.0.0.9"},
+                           {"X-Forwarded-Host", "localhost"},
+                           {"x-forwarded-proto", "https"},
+                           {"X-Real-IP", "10.0.0.9"}};
+  for (auto& line : foreign) {
+    CAPTURE(line.second);
+    CHECK(status_of_post(closed, {line}) == 503);
+    CHECK(status_of_post(open, {line}) == 200);
+  }
+}
+
 TEST_SUITE_END();

@@ -139,6 +139,32 @@ TEST_CASE("the public namespace has three spellings") {
   }
 }
 
+TEST_CASE("the configurations of prompts and skills also need the permission for their name") {
+  using enum access_action;
+  auto allows_with = [](const permission& second, access_action action, std::string_view group,
+                        std::string_view data_id) {
+    auto state = sample();
+    for (auto& x : {permission{"ns:*:config/*", "rw"}, second})
+      REQUIRE(!apply(state, access::add_permission{"dev", x}, at_ms));
+    return is_allowed(view_of(state).find("ann"), {needs_config, action, "ns", group, data_id});
+  };
+  const permission one{"ns:*:ai/a*", "r"};
+  CHECK(allows_with(one, write, "nacre-other", "b"));
+  CHECK(allows_with(one, read, "nacre-prompt", "a"));
+  CHECK(allows_with({"ns:*:ai/a:b", "r"}, read, "nacre-skill-version", "a:b:1.0.0"));
+  CHECK_FALSE(allows_with(one, write, "nacre-prompt", "a"));
+  CHECK_FALSE(allows_with(one, read, "nacre-agentspec-version", "b:1.0.0"));
+  CHECK_FALSE(allows_with(one, read, "nacre-prompt", ""));
+  // Such a data ID is the hash of any name.
+  const std::string hash(32, 'a');
+  CHECK_FALSE(allows_with(one, read, "nacre-prompt", hash));
+  CHECK(allows_with({"ns:*:ai/*", "r"}, read, "nacre-prompt", hash));
+  const permission of_site{"/nacre/sites/standby", "r"};
+  CHECK(allows_with(of_site, read, "nacre-skill", ""));
+  CHECK_FALSE(allows_with(of_site, write, "nacre-skill", "a"));
+  CHECK_FALSE(allows("ns:*:ai/*", "r", {needs_config, read, "ns", "nacre-prompt", "a"}));
+}
+
 TEST_CASE("an action needs its letter") {
   auto write = read_service("ns1", "G", "s");
   write.action = access_action::write;
