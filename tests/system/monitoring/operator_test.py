@@ -72,6 +72,10 @@ class Pod(Machine):
         super().__init__(release.run, name, release.network.add_host())
         self.name, self.ip = name, f"{name}.{release.name}-headless.prod.svc.cluster.local"
 
+    def drain(self):
+        """Over loopback, like the preStop hook: commands send the local credential to no name in DNS."""
+        self.succeed("drain", "--wait", "--server", self.port)
+
 
 class Release:
     names_lock = threading.Lock()
