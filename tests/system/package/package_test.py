@@ -34,7 +34,7 @@ from tests.system.package.machine import (
 )
 
 APP = {"dataId": "app.yaml", "group": "G"}
-PASSWORD, SECRET = "a-password", "the secret of this test"
+PASSWORD, SECRET = "a-password", "the-secret-of-this-test"
 DROP_IN, VARIABLES = "etc/systemd/system/nacre.service.d/override.conf", "etc/nacre/variables"
 KEY = "nacos.core.auth.enabled"
 AUTH_ON = f"{KEY}=true"
@@ -55,6 +55,10 @@ WITHOUT_VALUE = [
     {PROPERTIES: "nacos.core.auth.admin.enabled=false\n"},
     {DROP_IN: "[Service]\n#Environment=NACOS_AUTH_ENABLE=false\nEnvironment=NACOS_AUTH_ENABLE= TZ=UTC\n"},
 ]
+SECRETS = ("nacos.core.auth.server.identity.key=shop\nnacos.core.auth.server.identity.value={}\n"
+           "nacos.core.auth.plugin.nacos.token.secret.key={}\n")
+OWN_KEY, EXAMPLE_KEY = "YSBrZXkgdGhhdCBvbmx5IHRoaXMgdGVzdCBrbm93cyE=", "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg="
+BOTH_OPEN = "nacos.core.auth.admin.enabled=false\nnacos.core.auth.console.enabled=false\n"
 
 
 class Site:
@@ -142,6 +146,25 @@ def test_an_upgrade_that_would_close_the_node_is_refused(site):
         machine.shell(blocks_in("upgrading.md", "Before you upgrade")[0])
         machine.install(site.second)
         check_serves(machine, site.program)
+
+
+def test_an_upgrade_that_would_close_the_admin_api_or_stop_a_member_is_refused(site):
+    with site.machine() as machine:
+        machine.install(site.previous)
+        execute("dpkg-deb", "--control", site.second, machine.root / "root/new")
+        member = f"nacos.member.list={machine.address}:8848\n"
+        for settings, remedy in (
+            (f"{AUTH_OFF}\n{SECRETS.format(SECRET, OWN_KEY)}", "admin.enabled=false"),
+            (f"{AUTH_OFF}\n{SECRETS.format(SECRET, OWN_KEY)}{BOTH_OPEN}", "accepted"),
+            (f"{AUTH_ON}\n{SECRETS.format('short', OWN_KEY)}{member}", "accepted"),
+            (f"{AUTH_OFF}\n{SECRETS.format('security', EXAMPLE_KEY)}{BOTH_OPEN}{member}", "rotate the secret"),
+            (f"{AUTH_OFF}\n{SECRETS.format(SECRET, EXAMPLE_KEY)}{BOTH_OPEN}{member}", "accepted"),
+            (f"{AUTH_OFF}\n{SECRETS.format('security', EXAMPLE_KEY)}{BOTH_OPEN}", "accepted"),
+        ):
+            (machine.root / PROPERTIES).write_text(settings)
+            machine.shell("systemctl stop nacre; systemctl reset-failed; rm -rf /var/lib/nacre/*; systemctl start nacre")
+            verdict = machine.shell("new/preinst upgrade 0.2.0 2>&1 && echo accepted || true")
+            check(remedy in verdict, f"with {settings}: {verdict}")
 
 
 def test_a_switch_of_packages_that_would_close_the_node_is_refused(site):
