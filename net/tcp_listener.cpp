@@ -1,5 +1,6 @@
 #include "net/tcp_listener.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <stdexcept>
@@ -8,6 +9,7 @@
 
 #include <boost/asio/ip/v6_only.hpp>
 
+#include "net/own_address.hpp"
 #include "net/plain_address.hpp"
 
 namespace nacre {
@@ -182,8 +184,10 @@ int tcp_listener::accept(entrance& at) {
 void tcp_listener::take(stream_socket socket, const tcp::endpoint& from) {
   bool at_limit = connections() >= options_.connections_max;
   auto address = plain_address(from.address()).to_string();
-  bool is_refused =
-    options_.on_remote && !from.address().is_loopback() && address != socket.local_ip();
+  // Calls to a secondary address come from the primary one. Listing all addresses is slow.
+  bool is_refused = options_.on_remote && !from.address().is_loopback()
+                    && address != socket.local_ip()
+                    && std::ranges::count(system_addresses().own, address) == 0;
   if (is_refused)
     options_.on_remote(address);
   auto place = places_->take(address, from.port());

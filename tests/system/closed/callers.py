@@ -5,6 +5,7 @@ import socket
 from tests.harness import dns_wire, grpc_wire, web
 from tests.harness.certificates import Authority
 from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.network import Network
 from tests.harness.nodes import AUTH_OFF, AUTH_ON, BACKUP, CONFIGS, METRICS, list_together
 from tests.harness.ports import PORTS
 from tests.harness.sdk import Sdk
@@ -101,7 +102,10 @@ def test_an_empty_value_counts_as_none(world):
 
 def test_its_own_machine_is_served_at_each_address(world):
     node = world.start()
-    for ip in ("127.0.0.1", "127.0.0.2", MACHINE):
+    primary, secondary = "10.232.0.1", "10.232.0.5"
+    for ip in (primary, secondary):
+        Network.ip("address", "add", f"{ip}/24", "dev", world.stranger.host.device)
+    for ip in ("127.0.0.1", "127.0.0.2", MACHINE, secondary):
         node.ip = ip
         check_equal(node.send("GET", READ).status_and_text(), (200, SECRET), f"a read at {ip}")
         sdk = Sdk(node)
