@@ -96,7 +96,8 @@ private:
       decide(
         node_.options.access.enabled && !ours_.has_admin() ? refuse : skip,
         "it is an administrator with the password from Nacos' examples, which everybody knows. "
-        "Set nacre.auth.admin-password at the first start, or run nacre password nacos");
+        "Set nacre.auth.admin-password at the first start. For a running node, use nacre password "
+        "nacos");
     } else {
       decide(add, is_published_hash(hash) ? "its password is published in Nacos' examples" : "");
       add_change(access::create_user{name, hash});
@@ -126,6 +127,8 @@ private:
   void plan_admin(const std::string& user) {
     if (has_outside_prefix(user))
       return decide(refuse, "users of LDAP or OIDC become administrators by their groups");
+    if (is_same_user(user) && is_published_hash(ours_.users.at(user).password_hash))
+      return decide(skip, "everybody knows its password. Change it with nacre password");
     if (auto& needs = replicated::begin_import::needs;
         !members_understand(needs.level, node_.cluster))
       return decide(refuse, std::string(needs.otherwise));

@@ -74,6 +74,13 @@ def test_the_command_creates_no_administrator_with_the_published_password(node):
         node.stop()
 
 
+def test_a_second_import_makes_no_administrator_of_a_user_with_the_published_password(node):
+    node.start()
+    nacre(node, "import", "-", "--yes", stdin=insert("users", "username, password", [("febs", PUBLISHED_HASH)]).encode())
+    has(nacre(node, "import", "-", "--yes", stdin=scaffold(admin_hash=PUBLISHED_HASH).encode()), "everybody knows")
+    check_equal(node.get("/nacre/admin/me")["hasAdmin"], False, "an administrator")
+
+
 def test_another_user_with_the_published_password_gets_a_warning(node):
     node.start(settings=[AUTH_ON])
     sql = scaffold() + insert("users", "username, password", [("ann", PUBLISHED_HASH)])
