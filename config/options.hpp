@@ -310,8 +310,9 @@ struct oidc_options {
 /// The remedy for a node that serves only its own machine.
 inline constexpr std::string_view choice_of_authentication =
   "set nacos.core.auth.enabled (NACOS_AUTH_ENABLE), and restart the node. With true, callers need "
-  "a login: create the administrator with nacre password nacos, or with NACRE_AUTH_ADMIN_PASSWORD. "
-  "With false, anyone who reaches the ports can read and change all services and configurations";
+  "a login: create the administrator with \"sudo nacre password nacos\", or with "
+  "NACRE_AUTH_ADMIN_PASSWORD. With false, anyone who reaches the ports can read and change all "
+  "services and configurations";
 
 /// Logins and permissions.
 struct access_options {
