@@ -255,9 +255,10 @@ private:
     bool is_locked = access.protects(access_scope::client)
                      && access.now().view.state().users.empty()
                      && !node_.options.access.has_company_login();
-    std::string what = is_locked
-                         ? "authentication is on, but there is no user, so nobody can log in"
-                         : "authentication is on, but there is no local administrator";
+    std::string what = access.protects(access_scope::client)
+                         ? "authentication is on, but there is no "
+                         : "the admin API or the console needs a login, but there is no ";
+    what += is_locked ? "user, so nobody can log in" : "local administrator";
     all_.push_back({"admin-missing", is_locked, self_, std::move(what),
                     "run nacre password nacos on that node, or open its console"});
   }

@@ -87,7 +87,8 @@ std::optional<reply> change_policy(const http_call& c, reviews::change x,
 }
 
 std::optional<reply> switch_review_on(http_call& c) {
-  required_user(c);
+  if (!c.context().access.table.protects(access_scope::client))
+    refuse_without_logins();
   review_policy policy{exempt_names(c, "exemptUsers"), exempt_names(c, "exemptGroups")};
   std::vector<std::string> warnings;
   for (auto& name : policy.exempt_users)

@@ -13,10 +13,14 @@ std::optional<access_view::user> user_of(const http_call& c) {
   return user ? std::optional(*user) : std::nullopt;
 }
 
+void refuse_without_logins() {
+  refuse_review(409, "a review needs users who log in, but authentication is off; set "
+                     "nacos.core.auth.enabled=true on all nodes");
+}
+
 access_view::user required_user(const http_call& c) {
-  if (!c.caller || !c.context().access.table.is_enabled())
-    refuse_review(409, "a review needs users who log in, but authentication is off; set "
-                       "nacos.core.auth.enabled=true on all nodes");
+  if (!c.caller)
+    refuse_without_logins();
   auto user = user_of(c);
   if (!user)
     refuse_review(403, "the user has just been removed");

@@ -10,6 +10,8 @@ namespace nacre {
 /// Refuses the request with `{"error":…}`.
 [[noreturn]] void refuse_review(unsigned status, std::string_view why);
 
+[[noreturn]] void refuse_without_logins();
+
 /// The user who has logged in. Refuses the request if authentication is off.
 access_view::user required_user(const http_call& c);
 

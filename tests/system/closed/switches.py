@@ -2,7 +2,7 @@
 
 import base64
 
-from tests.harness.checks import check_equal
+from tests.harness.checks import check, check_equal
 from tests.harness.nodes import AUTH_OFF, BACKUP
 from tests.harness.ports import PORTS
 from tests.harness.users import create_admin
@@ -39,6 +39,7 @@ def check_protects_both_apis(world, settings):
     check_equal(statuses(), {403}, "the answers while there is no administrator")
     check_equal(world.stranger.send(node.port, "GET", READ).status, 200, "the answer to a client")
     check_equal(node.problem_names(), ["admin-missing"], "the problems")
+    check(node.attempt("review", "on", "--server", node.address)[1].count("authentication is off"), "a review is refused")
     check_equal(statuses(create_admin(node)), {200}, "the answers to the administrator")
 
 
