@@ -21,6 +21,13 @@ std::size_t saved_bytes(const service_key& x) {
   return x.namespace_id.size() + x.group.size() + x.name.size() + overhead;
 }
 
+/// The providers may be among the callers that a closed node keeps refusing.
+bool refuses_providers(const node_context& node) {
+  auto [when, caller] = node.access.last_remote_caller.get();
+  return !caller.empty()
+         && node.clock.steady() - when < node.options.cleaning.empty_service_expired;
+}
+
 /// Whether callers may still hold the last instances of a service.
 bool must_stay(const node_context& node, const service_key_view& key) {
   auto view = node.naming.directory.find(key);
@@ -31,7 +38,7 @@ bool must_stay(const node_context& node, const service_key_view& key) {
     && node.next_ref_time() - view->changed_at < node.options.cleaning.empty_service_expired;
   return (view && view->has_ephemeral_instances()) || has_just_lost_contact
          || why_no_empty_list(node, view.get()) != obstacle::none
-         || is_awaited(node, key, view.get());
+         || is_awaited(node, key, view.get()) || refuses_providers(node);
 }
 
 } // namespace

@@ -82,6 +82,23 @@ def test_a_refused_sdk_is_named_too(world):
     check_names(node, world.stranger.address)
 
 
+def test_services_are_remembered_while_their_providers_may_be_refused(world):
+    node = world.start(AUTH_OFF)
+    sdk = Sdk(node)
+    sdk.register("orders", "127.0.7.1")
+    node.await_remembered("orders")
+    node.kill()
+    sdk.close()
+    settings = ["nacre.push.warm-up-ms=5000"]
+    node.start(True, settings)
+    check_refused(world.stranger.send(node.port, "GET", READ), "the provider")
+    node.await_warm_up()
+    node.stop()
+    check(node.remembers("orders"), "the service is forgotten after a refusal")
+    node.start(True, settings)
+    wait_for(lambda: not node.remembers("orders"), "the service is forgotten without a refusal")
+
+
 def test_another_host_can_read_the_remedy_over_tls(world):
     node = world.node()
     authority = Authority(node.folder, "company")
