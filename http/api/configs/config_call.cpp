@@ -83,6 +83,14 @@ bool lacks_ai_permission(const http_call& c, const config_key& key, access_actio
   return ai::is_resource_group(key.group) && !may_access(c, key, action);
 }
 
+void require_ai_permission(const http_call& c, const config_key& key) {
+  if (lacks_ai_permission(c, key, access_action::write))
+    c.refuse(result_code::access_denied,
+             std::string(phrases::no_permission) + " The group " + key.group
+               + " also needs a permission for ai/NAME",
+             403);
+}
+
 std::function<bool(const config_key&)> read_permission(const http_call& c) {
   return [node = c.env.context, caller = c.caller](const config_key& key) {
     return allows_config(*node, caller, key, access_action::read);
@@ -101,9 +109,11 @@ std::vector<config_entry_ptr> entries_with_ids(const http_call& c, std::string_v
     wanted.insert(static_cast<std::uint64_t>(*number));
   }
   auto found = c.context().configs.table.all();
-  std::erase_if(found, [&](auto& entry) {
-    return !wanted.contains(entry->id) || !may_access(c, entry->key, action);
-  });
+  std::erase_if(found, [&](auto& entry) { return !wanted.contains(entry->id); });
+  if (action == access_action::write)
+    for (auto& entry : found)
+      require_ai_permission(c, entry->key);
+  std::erase_if(found, [&](auto& entry) { return !may_access(c, entry->key, action); });
   return found;
 }
 

@@ -43,7 +43,10 @@ bool may_access(const http_call& c, const config_key& key, access_action action)
 /// those that store prompts, skills and AgentSpecs.
 bool lacks_ai_permission(const http_call& c, const config_key& key, access_action action);
 
-/// The same for reading, as a function that other threads can call after the request.
+/// Refuses a change for which the caller `lacks_ai_permission`.
+void require_ai_permission(const http_call& c, const config_key& key);
+
+/// `may_access` for reading, as a function that other threads can call after the request.
 std::function<bool(const config_key&)> read_permission(const http_call& c);
 
 /// The configurations with these ids, which are separated by commas. Skips those that the caller

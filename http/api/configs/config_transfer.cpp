@@ -217,11 +217,7 @@ std::optional<reply> publish_all(http_call& c, std::vector<configs::publish> all
                                  transfer_memory memory) {
   auto policy = policy_of(c);
   for (auto& x : all)
-    if (lacks_ai_permission(c, x.key, access_action::write))
-      c.refuse(result_code::access_denied,
-               std::string(phrases::no_permission) + " The group " + x.key.group
-                 + " also needs a permission for ai/NAME",
-               403);
+    require_ai_permission(c, x.key);
   apply_policy(c, policy, all, report);
   bool is_preview = strict_flag(c, "preview");
   if (is_preview)

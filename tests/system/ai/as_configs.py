@@ -140,6 +140,8 @@ def test_changing_them_as_configurations_needs_both_permissions(run):
     for config in stored:
         for x in (*writes(config), *requests_about(config, [x for x in ROWS if x.method != "GET"])):
             x.send(node.port, one)
+        removal = request("DELETE", CONFIGS, {"delType": "ids", "ids": config["id"]})
+        check_equal(removal.send(node.port, one)[0], 403, f"a removal by the id of {key_of(config)}")
         check_equal(write_over_grpc(one, config), [403, 403], f"the answers over gRPC for {key_of(config)}")
     check_equal(history(), before, "the number of changes")
     check_equal([x for x in node.get("/nacre/admin/drafts", state="all")["drafts"] if "nacre-" in json.dumps(x)], [],
