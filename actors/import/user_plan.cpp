@@ -65,7 +65,7 @@ private:
     steps_.push_back({kind, std::move(name), std::move(of)});
     if (!is_admin_)
       decide(refuse,
-             "only an administrator can import users. Log in, or run nacre import on a node");
+             "only an administrator can import users. Log in, or run sudo nacre import on a node");
     return is_admin_;
   }
 
