@@ -84,11 +84,9 @@ def test_a_refused_sdk_is_named_too(world):
 
 def test_services_are_remembered_while_their_providers_may_be_refused(world):
     node = world.start(AUTH_OFF)
-    sdk = Sdk(node)
-    sdk.register("orders", "127.0.7.1")
+    node.register("orders", "127.0.7.1")
     node.await_remembered("orders")
     node.kill()
-    sdk.close()
     settings = ["nacre.push.warm-up-ms=5000"]
     node.start(True, settings)
     check_refused(world.stranger.send(node.port, "GET", READ), "the provider")
