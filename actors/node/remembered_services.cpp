@@ -38,7 +38,8 @@ bool must_stay(const node_context& node, const service_key_view& key) {
     && node.next_ref_time() - view->changed_at < node.options.cleaning.empty_service_expired;
   return (view && view->has_ephemeral_instances()) || has_just_lost_contact
          || why_no_empty_list(node, view.get()) != obstacle::none
-         || is_awaited(node, key, view.get()) || refuses_providers(node);
+         || is_awaited(node, key, view.get())
+         || (refuses_providers(node) && !(view && view->was_deregistered));
 }
 
 } // namespace
