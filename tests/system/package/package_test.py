@@ -34,7 +34,7 @@ from tests.system.package.machine import (
 )
 
 APP = {"dataId": "app.yaml", "group": "G"}
-PASSWORD, SECRET = "a-password", "the-secret-of-this-test"
+PASSWORD, SECRET = "a-password", "the secret of this test"
 DROP_IN, VARIABLES = "etc/systemd/system/nacre.service.d/override.conf", "etc/nacre/variables"
 KEY = "nacos.core.auth.enabled"
 AUTH_ON = f"{KEY}=true"
@@ -152,13 +152,17 @@ def test_an_upgrade_that_would_close_the_admin_api_or_stop_a_member_is_refused(s
     with site.machine() as machine:
         machine.install(site.previous)
         execute("dpkg-deb", "--control", site.second, machine.root / "root/new")
-        member = f"nacos.member.list={machine.address}:8848\n"
+        member = f"nacre.mode=cluster\nnacos.member.list={machine.address}:8848\n"
         for settings, remedy in (
             (f"{AUTH_OFF}\n{SECRETS.format(SECRET, OWN_KEY)}", "admin.enabled=false"),
             (f"{AUTH_OFF}\n{SECRETS.format(SECRET, OWN_KEY)}{BOTH_OPEN}", "accepted"),
             (f"{AUTH_ON}\n{SECRETS.format('short', OWN_KEY)}{member}", "accepted"),
             (f"{AUTH_OFF}\n{SECRETS.format('security', EXAMPLE_KEY)}{BOTH_OPEN}{member}", "rotate the secret"),
             (f"{AUTH_OFF}\n{SECRETS.format(SECRET, EXAMPLE_KEY)}{BOTH_OPEN}{member}", "accepted"),
+            (f"{AUTH_OFF}\n{SECRETS.format(SECRET, EXAMPLE_KEY)}{BOTH_OPEN}{member}"
+             "nacre.cluster.previous-identity-value=security\n", "rotate the secret"),
+            (f"{KEY}=${{NACOS_AUTH_ENABLE:true}}\n{SECRETS.format(SECRET, OWN_KEY)}", "accepted"),
+            (f"{AUTH_OFF}\n{SECRETS.format(SECRET, '/' + OWN_KEY[1:])}", "admin.enabled=false"),
             (f"{AUTH_OFF}\n{SECRETS.format('security', EXAMPLE_KEY)}{BOTH_OPEN}", "accepted"),
         ):
             (machine.root / PROPERTIES).write_text(settings)
