@@ -27,6 +27,6 @@ file(WRITE ${ours}/changelog "${CPACK_PACKAGE_NAME} (${CPACK_PACKAGE_VERSION}) u
 
  -- ${CPACK_PACKAGE_CONTACT}  ${date}
 ")
-execute_process(COMMAND cat CHANGELOG.md docs/earlier-changes.md WORKING_DIRECTORY ${CMAKE_CURRENT_LIST_DIR}/../..
-                OUTPUT_FILE ${ours}/NEWS COMMAND_ERROR_IS_FATAL ANY)
+file(READ ${CMAKE_CURRENT_LIST_DIR}/../../CHANGELOG.md notes)
+file(WRITE ${ours}/NEWS "${notes}")
 execute_process(COMMAND gzip -9n ${ours}/changelog ${ours}/NEWS COMMAND_ERROR_IS_FATAL ANY)
