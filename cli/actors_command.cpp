@@ -18,10 +18,7 @@ namespace nacre::cli {
 
 namespace {
 
-/// Older nodes report no state.
-bool is_running(const json_value& actor) {
-  return actor["state"].string().value_or("running") == "running";
-}
+bool is_running(const json_value& actor) { return actor["state"].string() == "running"; }
 
 /// Adds a row for each value, with a name such as `details.publishers[0].clientId`.
 void add_fields(text_table& rows, const std::string& name, const json_value& x) {
@@ -132,23 +129,13 @@ text_table message_table(const json_value& before, const json_value& now, const 
   return rows;
 }
 
-std::string read_messages(node_client& node) {
-  try {
-    return node.get("/nacre/admin/actors/messages");
-  } catch (const failure& failed) {
-    // Earlier releases take the end of the path for an ID.
-    if (std::string_view(failed.what()) == "the actor id must be a number")
-      throw node.unknown_command();
-    throw;
-  }
-}
-
 void list_messages(call& c) {
-  auto first = read_messages(c.node());
+  constexpr auto path = "/nacre/admin/actors/messages";
+  auto first = c.node().get(path);
   if (c["--output"] == "json")
     return c.show(first, "");
   pause(std::chrono::seconds(1));
-  auto second = read_messages(c.node());
+  auto second = c.node().get(path);
   json_answer now(second);
   c.show(second, message_table(json_answer(first).root(), now.root(), wanted_kind(c)));
   std::set<std::string> kinds;

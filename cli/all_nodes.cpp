@@ -23,9 +23,7 @@ std::string problem_of(const json_value& x) {
 
 } // namespace
 
-std::vector<node_answer> answers_of_nodes(const json_value& response, const std::string& asked) {
-  if (!response["nodes"].is_array())
-    return {{asked, response}};
+std::vector<node_answer> answers_of_nodes(const json_value& response) {
   std::vector<node_answer> answers;
   for (auto& x : response["nodes"].elements())
     answers.push_back({cell(x["node"]), x["answer"], problem_of(x), integer(x["status"])});

@@ -18,9 +18,7 @@ struct node_answer {
   std::int64_t status = 0;
 };
 
-/// The answers in a response. A node with an older release only answers for itself.
-/// @param asked the node that got the request
-std::vector<node_answer> answers_of_nodes(const json_value& response, const std::string& asked);
+std::vector<node_answer> answers_of_nodes(const json_value& response);
 
 /// Names the nodes that have not answered on standard error, so that every output format has this.
 /// @returns whether there are any

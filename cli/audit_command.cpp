@@ -94,8 +94,6 @@ std::string search_all_logs(node_client& node, const fields& filters, std::size_
   auto json = node.get(audit_path, parameters);
   json_answer response(json);
   auto nodes = response.root()["nodes"];
-  if (!nodes.is_array()) // an older release only answers for itself
-    return continued_search(node, filters, limit, response.root());
   json_writer out;
   out.begin_object().key("nodes").begin_array();
   for (auto& x : nodes.elements()) {
@@ -125,7 +123,7 @@ void show_audit(call& c) {
       filters.emplace_back(name, value);
   auto json = search_all_logs(c.node(), filters, limit);
   json_answer response(json);
-  auto nodes = answers_of_nodes(response.root(), c.node().name());
+  auto nodes = answers_of_nodes(response.root());
   text_table rows({"TIME", "WHO", "WHAT", "PARAMETERS", "RESULT", "NODE"});
   for (auto& [node, x] : merged_entries(nodes, limit))
     rows.add({time_text(integer(x["at"])), caller_of(x), cell(x["action"]), parameters_of(x),

@@ -12,13 +12,9 @@ std::string bridge_name(const call& c) {
   return c.has("BRIDGE") ? c["BRIDGE"] : c.has("--name") ? c["--name"] : "nacos";
 }
 
-std::vector<node_answer> ask_all_nodes(call& c, const json_value& root) {
-  return answers_of_nodes(root, c.node().name());
-}
-
 bridge_sum state_of_bridge(call& c, const std::string& name) {
   json_answer document(c.node().get(bridges_path, {{"node", "all"}}));
-  return sums_of(ask_all_nodes(c, document.root()))[name];
+  return sums_of(answers_of_nodes(document.root()))[name];
 }
 
 std::pair<bridge_sum, bool> await_state(call& c, const std::string& name, const std::string& what,
@@ -35,7 +31,7 @@ std::pair<bridge_sum, bool> await_state(call& c, const std::string& name, const 
 
 void post_to_each_node(call& c, const std::string& action, const fields& more) {
   json_answer document(c.node().get(bridges_path, {{"node", "all"}}));
-  auto nodes = ask_all_nodes(c, document.root());
+  auto nodes = answers_of_nodes(document.root());
   name_missing_nodes(nodes);
   for (auto& x : nodes) {
     auto all = more;

@@ -18,9 +18,6 @@ inline constexpr auto bridges_path = "/nacre/admin/bridges";
 /// The bridge that the command line names.
 std::string bridge_name(const call& c);
 
-/// The nodes in an answer to a request with `node=all`.
-std::vector<node_answer> ask_all_nodes(call& c, const json_value& root);
-
 bridge_sum state_of_bridge(call& c, const std::string& name);
 
 /// Gets the state of a bridge, and the time before its request.

@@ -54,7 +54,7 @@ void resolve_conflict(call& c) {
                   exit_status::wrong_usage);
   auto json = c.node().get(bridges_path, {{"node", "all"}});
   json_answer document(json);
-  for (auto& node : ask_all_nodes(c, document.root()))
+  for (auto& node : answers_of_nodes(document.root()))
     for (auto& x : node.answer["bridges"].elements())
       for (auto& one : x["configurations"]["conflicts"].elements()) {
         if (cell(one["dataId"]) != key.name || cell(one["groupName"]) != key.group

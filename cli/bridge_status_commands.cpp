@@ -30,7 +30,7 @@ std::string stop_verdict_of(call& c, const std::string& name, const bridge_sum& 
 void show_bridges(call& c) {
   auto json = c.node().get(bridges_path, {{"node", "all"}});
   json_answer document(json);
-  auto nodes = ask_all_nodes(c, document.root());
+  auto nodes = answers_of_nodes(document.root());
   std::ostringstream out;
   auto sums = sums_of(nodes);
   if (sums.empty())
@@ -67,7 +67,7 @@ void list_differences(call& c) {
   auto add_config = [&](const json_value& x, const std::string& what) {
     rows.add({grouped_name(x["groupName"], x["dataId"]), "", what, cell(x["namespaceId"])});
   };
-  auto nodes = ask_all_nodes(c, document.root());
+  auto nodes = answers_of_nodes(document.root());
   for (auto& node : nodes)
     for (auto& x : node.answer["bridges"].elements()) {
       if (cell(x["name"]) != bridge_name(c))

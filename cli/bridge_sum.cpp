@@ -72,7 +72,7 @@ void add_configs(bridge_sum& sum, const json_value& x) {
     sum.configs += ", " + std::to_string(kept) + " that only nacre has kept";
   sum.held_configs += integer(x["removalsWaiting"]);
   sum.waiting += integer(x["waiting"]);
-  if (!x["ageMs"] || !x["ageMs"].is_null()) // earlier releases don't report it
+  if (!x["ageMs"].is_null())
     sum.configs_age_ms = integer(x["ageMs"]);
   if (conflicts > 0)
     sum.problems.push_back(counted(conflicts, "configuration")

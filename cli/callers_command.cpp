@@ -46,8 +46,6 @@ text_table::cells row_of_caller(const json_value& x) {
 
 /// Why the node's list may lack callers, and what to do. Empty if it is complete.
 std::string gap_in_callers(const node_answer& x, bool is_of_user) {
-  if (x.status == 404)
-    return "its release doesn't record callers. Upgrade it";
   if (!x.problem.empty())
     return x.problem + ". Try again when all nodes answer";
   if (!x.answer["completeSince"].number())
@@ -72,7 +70,7 @@ void show_callers(call& c) {
                                                     {"withinMs", std::to_string(within.count())},
                                                     {"limit", "10000"}});
   json_answer response(json);
-  auto nodes = answers_of_nodes(response.root(), c.node().name());
+  auto nodes = answers_of_nodes(response.root());
   std::vector<json_value> shown;
   std::int64_t found = 0, refused = 0;
   for (auto& x : nodes) {

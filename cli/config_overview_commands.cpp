@@ -95,7 +95,7 @@ void list_config_clients(call& c) {
     {{"key", group + "@@" + name}, {"namespaceId", c.namespace_id()}, {"node", "all"}});
   json_answer answer(json);
   client_rows clients;
-  auto nodes = answers_of_nodes(answer.root(), c.node().name());
+  auto nodes = answers_of_nodes(answer.root());
   for (auto& x : nodes)
     clients.add(x.node, x.answer);
   bool is_complete = !report_missing_nodes(c, nodes);

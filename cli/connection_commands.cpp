@@ -119,8 +119,7 @@ struct application {
   std::int64_t clients = 0;
   std::int64_t silent = 0;
   std::set<std::string> addresses;
-  /// Nothing if a node of an earlier release has some of the clients.
-  std::optional<std::int64_t> without_tls = 0;
+  std::int64_t without_tls = 0;
 };
 
 std::string some_of(const std::set<std::string>& addresses) {
@@ -131,17 +130,14 @@ std::string some_of(const std::set<std::string>& addresses) {
 void list_applications(call& c) {
   auto json = c.node().get("/nacre/admin/connections/groups", {{"node", "all"}});
   json_answer response(json);
-  auto nodes = answers_of_nodes(response.root(), c.node().name());
+  auto nodes = answers_of_nodes(response.root());
   std::map<std::pair<std::string, std::string>, application> all;
   for (auto& node : nodes)
     for (auto& x : node.answer["groups"].elements()) {
       auto& same = all[{cell(x["app"]), cell(x["version"])}];
       same.clients += integer(x["clients"]);
       same.silent += integer(x["silent"]);
-      if (same.without_tls && x["withoutTls"])
-        *same.without_tls += integer(x["withoutTls"]);
-      else
-        same.without_tls.reset();
+      same.without_tls += integer(x["withoutTls"]);
       for (auto& ip : x["ips"].elements())
         same.addresses.insert(cell(ip));
     }
@@ -152,16 +148,11 @@ void list_applications(call& c) {
   text_table rows({"APPLICATION", "SDK", "CLIENTS", "SILENT", "ADDRESSES", "WITHOUT TLS"});
   for (auto& [name, x] : sorted)
     rows.add({name.first, name.second, std::to_string(x.clients), std::to_string(x.silent),
-              some_of(x.addresses), x.without_tls ? std::to_string(*x.without_tls) : "?"});
+              some_of(x.addresses), std::to_string(x.without_tls)});
   c.show(json, rows);
   for (auto& node : nodes)
     warn_of_rows_left_out(node.answer["groups"].elements().size(), node.answer["found"]);
   report_missing_nodes(c, nodes);
-}
-
-/// A node of an earlier release doesn't report it.
-std::string tls_text(std::optional<bool> uses_tls) {
-  return !uses_tls ? "?" : *uses_tls ? "yes" : "no";
 }
 
 void list_connections(call& c) {
@@ -181,7 +172,7 @@ void list_connections(call& c) {
   text_table rows({"ID", "CLIENT", "APPLICATION", "SDK", "CONNECTED", "TLS"});
   for (auto& x : answer.root()["connections"].elements())
     rows.add({cell(x["id"]), cell(x["ip"]), cell(x["app"]), cell(x["version"]),
-              time_text(integer(x["connectedAt"])), tls_text(x["tls"].boolean())});
+              time_text(integer(x["connectedAt"])), x["tls"].boolean() == true ? "yes" : "no"});
   c.show(json, rows);
   warn_of_rows_left_out(rows.size(), answer.root()["found"]);
 }

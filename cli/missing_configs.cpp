@@ -59,7 +59,7 @@ std::string ask_for_missing(call& c, bool of_all_namespaces) {
 void list_missing_configs(call& c) {
   auto json = ask_for_missing(c, !c.has("--namespace"));
   json_answer response(json);
-  auto answers = answers_of_nodes(response.root(), c.node().name());
+  auto answers = answers_of_nodes(response.root());
   text_table rows({"CONFIG", "NAMESPACE", "CLIENTS", "SUCH AS", "LIKELY CAUSE"});
   for (auto& [key, x] : sum_of(answers))
     rows.add({std::get<2>(key), std::get<1>(key), std::to_string(x.clients), x.example,
@@ -83,7 +83,7 @@ void warn_of_missing_configs(call& c, bool is_empty) {
     auto json = ask_for_missing(c, false);
     json_answer response(json);
     std::size_t count = 0;
-    for (auto& [key, x] : sum_of(answers_of_nodes(response.root(), c.node().name())))
+    for (auto& [key, x] : sum_of(answers_of_nodes(response.root())))
       if ((is_empty || !x.cause.empty()) && ++count <= warnings_max)
         std::cerr << with_visible_characters(
           "warning: applications wait for " + std::get<2>(key) + " in " + std::get<1>(key) + ": "
@@ -93,7 +93,7 @@ void warn_of_missing_configs(call& c, bool is_empty) {
       std::cerr << "warning: nacre configs missing lists " << count - warnings_max << " more"
                 << std::endl;
   } catch (const failure&) {
-    return; // older nodes lack the call
+    return; // the warnings are only an addition
   }
 }
 

@@ -44,12 +44,9 @@ void moving_clients::note_ignored(const std::string& node, std::chrono::millisec
     note(node, "is down", now + left);
 }
 
-bool moving_clients::note_answer(const std::string& node, const json_value& trace, time_point now) {
-  if (!trace["moveMs"]) // an older release
-    return !silent_.contains(node);
+void moving_clients::note_answer(const std::string& node, const json_value& trace, time_point now) {
   if (silent_.erase(node) > 0)
     note(node, "didn't answer at first", now + time_in(trace["moveMs"]));
-  return true;
 }
 
 std::vector<std::string> moving_clients::awaited(time_point now) const {

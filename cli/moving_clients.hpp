@@ -29,8 +29,7 @@ public:
   /// @param left how much longer its clients may need
   void note_ignored(const std::string& node, std::chrono::milliseconds left, time_point now);
 
-  /// The node has answered. @returns false if its earlier subscribers stay unknown
-  bool note_answer(const std::string& node, const json_value& trace, time_point now);
+  void note_answer(const std::string& node, const json_value& trace, time_point now);
 
   /// A line for each node whose clients may still arrive.
   std::vector<std::string> awaited(time_point now) const;

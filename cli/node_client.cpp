@@ -181,10 +181,6 @@ std::string node_client::get(const std::string& path, const fields& parameters) 
   return body;
 }
 
-failure node_client::unknown_command() const {
-  return failure(name_ + " doesn't know this command. It may be older than this binary");
-}
-
 failure node_client::foreign_answer() const {
   return failure(name_ + " doesn't respond like a nacre node");
 }
@@ -227,7 +223,7 @@ std::string node_client::send_to_node(const std::string& method, const std::stri
               "--help"
         : name_ + " refuses this: " + refusal_in(answer.body));
   if (answer.status == 404 && reason == unknown_path)
-    throw unknown_command();
+    throw failure(name_ + " doesn't know this command. It may be older than this binary");
   if (answer.status == 409 && !reason.empty())
     throw state_conflict(reason);
   auto with_status = name_ + " responds with status " + std::to_string(answer.status);

@@ -54,9 +54,6 @@ public:
   /// Host and port of the node in use, for messages. Before the first request, those of all nodes.
   const std::string& name() const { return name_; }
 
-  /// The error for a call that the node's release lacks.
-  failure unknown_command() const;
-
 private:
   server& node() { return nodes_.front(); }
   /// Makes the first node that is ready the one in use, or else the first one that answers.

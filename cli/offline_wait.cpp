@@ -32,8 +32,7 @@ offline_wait::offline_wait(call& c, const json_value& preview) try : call_(c), g
     c.node().limit_timeout(std::chrono::seconds(15));
   for (auto& x : preview["services"].elements()) {
     json_answer traces(traces_of(x));
-    watch_of(x).expect(answers_of_nodes(traces.root(), c.node().name()),
-                       std::chrono::steady_clock::now());
+    watch_of(x).expect(answers_of_nodes(traces.root()), std::chrono::steady_clock::now());
   }
 } catch (const failure& x) {
   throw failure(std::string(x.what()) + "; nothing was changed", x.status());
@@ -61,8 +60,7 @@ std::vector<std::string> offline_wait::missing_in(const json_value& service) {
   } catch (const failure& x) {
     return {std::string("Unknown: ") + x.what()};
   }
-  auto lines =
-    watch.missing(answers_of_nodes(json_answer(json).root(), call_.node().name()), instances, now);
+  auto lines = watch.missing(answers_of_nodes(json_answer(json).root()), instances, now);
   if (watch.has_ended())
     throw override_failure("override-ended",
                            "the override in " + printable(service_name(service))

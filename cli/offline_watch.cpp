@@ -22,7 +22,7 @@ std::map<std::string, std::int64_t> offline_in(const json_value& trace) {
 
 std::string why_unknown(const node_answer& x) {
   if (!x.problem.empty())
-    return x.status == 404 ? "its release has no traces" : x.problem;
+    return x.problem;
   auto listed = static_cast<std::int64_t>(x.answer["subscribers"].size());
   return integer(x.answer["subscriberCount"]) > listed ? "too many subscribers" : "";
 }
@@ -118,10 +118,10 @@ std::string offline_watch::note_node(const node_answer& node, bool has_override,
   else
     applied_since_.erase(node.node);
   auto why = why_unknown(node);
-  if (why.empty() && !moving_.note_answer(node.node, node.answer, now))
-    why = "its subscribers were unknown before the change";
-  if (why.empty())
+  if (why.empty()) {
+    moving_.note_answer(node.node, node.answer, now);
     return has_override ? "" : "Late: " + node.node + " (lacks the override)";
+  }
   bool is_silent = !node.problem.empty() && node.status == 0;
   return "Unknown: " + node.node + " (" + why + ')'
          + (is_silent ? ". Bring it back, or use --ignore-down if it has no clients any more" : "");

@@ -149,8 +149,6 @@ void override_guard::judge(const json_value& now) {
 
 override_failure override_guard::undo(const by_service& now, const std::set<std::string>& urgent) {
   auto services = answer_["services"].elements();
-  if (!std::ranges::all_of(services, [](auto& x) { return x["undo"].is_array(); }))
-    return loss_in(urgent, "not-undone", "this node's release can't undo the change");
   auto replaced = std::erase_if(services, [&](auto& x) {
     auto known = now.find(service_name(x));
     return known != now.end() && integer(known->second["setAt"]) != set_at_[known->first];
@@ -161,7 +159,7 @@ override_failure override_guard::undo(const by_service& now, const std::set<std:
   try {
     undo_together(call_, parameters_, steps);
   } catch (const failure&) {
-    // An earlier release lacks that call, or there are too many steps. Repeating one does no harm.
+    // There may be too many steps. Repeating one does no harm.
     try {
       undo_singly(call_, steps);
     } catch (const failure& x) {

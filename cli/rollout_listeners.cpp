@@ -40,7 +40,7 @@ const listener_group& listeners_at(const listener_reading& x, std::string_view a
 
 listener_reading::listener_reading(const std::string& json) {
   json_answer response(json);
-  for (const auto& node : answers_of_nodes(response.root(), "")) {
+  for (const auto& node : answers_of_nodes(response.root())) {
     if (!node.problem.empty()) {
       missing_node = with_visible_characters(node.node + " is missing: " + node.problem);
       continue;

@@ -61,7 +61,7 @@ std::string foreign_instances(call& c) {
   try {
     return c.node().get(std::string(sites_path) + "/service", c.admin_service());
   } catch (const failure&) {
-    return {}; // an older release
+    return {}; // the list is useful without this
   }
 }
 
@@ -125,7 +125,7 @@ std::map<text_table::cells, std::string> list_states(call& c) {
                          x["current"].boolean() == true ? "current" : "late " + lateness(x));
     warn_of_empty_list(trace.root());
   } catch (const failure&) {
-    return {}; // an older release
+    return {}; // the list is useful without this
   }
   return states;
 }

@@ -21,15 +21,11 @@ std::string min_text(const json_value& sites) {
 
 void explain_used(std::ostream& out, const json_value& sites) {
   auto usable = integer(sites["usableHere"]);
-  // Older nodes don't send the numbers of listed instances.
-  auto here = sites["listedHere"]                   ? integer(sites["listedHere"])
-              : is_true(sites["hidesOwnInstances"]) ? 0
-                                                    : usable;
+  auto here = integer(sites["listedHere"]);
   std::string others;
   for (auto& x : sites["others"].elements())
     if (is_true(x["used"]))
-      others +=
-        " and " + cell(x[x["listed"] ? "listed" : "usable"]) + " of " + printable(cell(x["name"]));
+      others += " and " + cell(x["listed"]) + " of " + printable(cell(x["name"]));
   out << "Callers get " << (here == 0 ? "no instance" : counted(here, "instance"))
       << " of this site" << others;
   if (others.empty())

@@ -102,7 +102,7 @@ counters last_values(const std::string& charts) {
   return result;
 }
 
-/// The load of the last seconds, in one line. Empty if an older node doesn't report it.
+/// The load of the last seconds, in one line. Empty if the node doesn't report it.
 std::string load_line(call& c) {
   counters values;
   try {

@@ -22,11 +22,8 @@ std::vector<std::string_view> token_keys_of(const peer_answer& x) {
   return keys;
 }
 
-/// Earlier releases only report their switches.
 bool reports_login(const peer_answer& x, const switched_api& api) {
-  auto auth = x.json["auth"];
-  return auth["loginRequired"][api.name].boolean().value_or(auth[api.key].boolean() == true
-                                                            || auth["enabled"].boolean() == true);
+  return x.json["auth"]["loginRequired"][api.name].boolean() == true;
 }
 
 /// An error if an API needs a login elsewhere, but not on `x`. A warning if only the switches
@@ -43,8 +40,7 @@ std::optional<problem> differing_switch(const peer_answer& x, const std::vector<
           ? std::string("nacos.core.auth.") + api.key + " is false, but true on " + other.node
           : std::string("its ") + api.name + " API is open, unlike that of " + other.node
               + ". Check nacos.console.port";
-      bool is_known = is_off_only_here || other.json["auth"]["loginRequired"].is_object();
-      if (is_known && !reports_login(x, api) && reports_login(other, api))
+      if (!reports_login(x, api) && reports_login(other, api))
         return problem{"auth-differs", true, x.node, "it allows access without a login: " + what,
                        remedy};
       if (is_off_only_here && !harmless)

@@ -12,7 +12,7 @@ namespace nacre {
 void write_auth_settings(json_writer& out, const node_context& node);
 
 /// These are warnings, because nodes also differ during a rolling change of the options.
-/// @param statuses of all nodes that answered. Earlier releases lack the field, and are skipped
+/// @param statuses of all nodes that answered
 std::vector<problem> auth_differences(const std::vector<peer_answer>& statuses);
 
 } // namespace nacre

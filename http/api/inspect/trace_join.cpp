@@ -36,8 +36,7 @@ void begin_copy(json_writer& out, std::string_view node, const json_value& objec
 std::string why_no_trace(const node_answer& x) {
   if (!x.missing.empty() || x.answer.status == 200)
     return x.missing;
-  return x.answer.status == 404 ? "its release has no traces"
-                                : "status " + std::to_string(x.answer.status);
+  return "status " + std::to_string(x.answer.status);
 }
 
 /// The latest commit of the service that a healthy node must have by now.
