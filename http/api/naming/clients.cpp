@@ -205,14 +205,6 @@ struct address_filter {
   std::int32_t port;
 };
 
-/// In v3, a row has the fields that Nacos' admin SDK reads, and also those of `ClientServiceInfo`,
-/// which clients of earlier releases of nacre read.
-json_writer& add_service(json_writer& out, const service_key& key) {
-  return out.field("namespaceId", key.namespace_id)
-    .field("groupName", key.group)
-    .field("serviceName", key.name);
-}
-
 std::optional<reply> list_publishers_of(http_call& c) {
   bool v3 = c.row->is_v3();
   auto service = c.service();
@@ -226,12 +218,8 @@ std::optional<reply> list_publishers_of(http_call& c) {
       for (auto& one : x->instances)
         if (filter.matches(one.ip, one.port)) {
           begin_publisher(out, *x, one, v3);
-          if (v3) {
-            add_service(out, *service).null_field("subscriberInfo").key("publisherInfo");
-            begin_publisher(out, *x, one, v3).end_object();
-          } else {
+          if (!v3)
             out.field("clientId", x->lease->client.to_string());
-          }
           out.end_object();
         }
     });
@@ -250,8 +238,7 @@ std::optional<reply> list_subscribers_of(http_call& c) {
       if (!filter.matches(x->ip(), client.port))
         return;
       if (c.row->is_v3()) {
-        add_service(begin_subscriber(out, *x), *service).null_field("publisherInfo");
-        begin_subscriber(out.key("subscriberInfo"), *x).end_object();
+        begin_subscriber(out, *x);
       } else {
         out.begin_object()
           .field("clientId", client.to_string())
