@@ -51,11 +51,10 @@ server local_server(std::optional<std::uint16_t> port) {
   return result;
 }
 
-/// @param url_port see `parse_server`
-server server_at(const std::string& text, std::uint16_t url_port) {
+server server_at(const std::string& text) {
   if (auto port = port_in(text))
     return local_server(port);
-  auto result = parse_server(text, url_port);
+  auto result = parse_server(text);
   if (is_this_machine(result.address.host))
     result.data_dir.emplace();
   result.read_credential();
@@ -81,19 +80,16 @@ void require_one_scheme(const std::vector<server>& all) {
                   exit_status::wrong_usage);
 }
 
-/// @param url_port see `parse_server`
-std::vector<server> servers_at(const std::string& list, std::uint16_t url_port = 0) {
+std::vector<server> servers_at(const std::string& list) {
   std::vector<server> all;
   for (auto& x : addresses_in(list))
-    all.push_back(server_at(x, url_port));
+    all.push_back(server_at(x));
   require_one_scheme(all);
   return all;
 }
 
 std::vector<server> servers_of(const context& x, const std::string& other_addresses) {
-  // Earlier versions stored URLs without a port, and meant the usual one.
-  auto all =
-    other_addresses.empty() ? servers_at(x.server, default_port) : servers_at(other_addresses);
+  auto all = servers_at(other_addresses.empty() ? x.server : other_addresses);
   for (auto& result : all) {
     result.user = x.user;
     result.password = x.password;
@@ -129,7 +125,7 @@ bool server::read_credential() {
   }
 }
 
-server parse_server(const std::string& text, std::uint16_t url_port) {
+server parse_server(const std::string& text) {
   auto x = split_url(text);
   if (!x || (x->scheme && x->scheme != "http" && x->scheme != "https"))
     throw failure("the server " + in_quotes(text)
@@ -138,8 +134,7 @@ server parse_server(const std::string& text, std::uint16_t url_port) {
   server result;
   result.address.host = x->host;
   result.address.tls.enabled = x->scheme == "https";
-  if (url_port == 0)
-    url_port = result.address.tls.enabled ? 443 : 80;
+  std::uint16_t url_port = result.address.tls.enabled ? 443 : 80;
   result.address.port = x->port.value_or(x->scheme ? url_port : default_port);
   if (!x->folder().empty())
     result.context_path = x->folder();

@@ -35,8 +35,7 @@ struct server {
 };
 
 /// Reads `HOST`, `HOST:PORT` or a URL. @throws failure
-/// @param url_port the port of a URL without one. 0: that of its scheme
-server parse_server(const std::string& text, std::uint16_t url_port = 0);
+server parse_server(const std::string& text);
 
 /// Adds the port to each URL of a list that has none. @throws failure
 std::string with_ports(const std::string& list);
