@@ -70,11 +70,9 @@ void offline_instances::take_catalog(const std::vector<catalog_service>& theirs)
       continue;
     for (auto& [id, x] : *overrides) {
       bool is_offline = offline.contains({service->view(), id});
-      bool is_outdated =
-        is_offline_by_guess(*x) || (is_hold(*x) && x->until_ms == 0 && !is_offline);
+      bool is_outdated = is_hold(*x) && x->until_ms == 0 && !is_offline;
       if (is_outdated && x->set_by == by_ && !registered_in_nacre(node_, *service, id))
-        hold(*service, id, x->weight,
-             is_offline ? 0 : to_ms(node_.clock.maybe_reached()) + hold_outlasts_ms);
+        hold(*service, id, x->weight, to_ms(node_.clock.maybe_reached()) + hold_outlasts_ms);
     }
   }
 }

@@ -20,10 +20,9 @@ json_writer& begin_instance(json_writer& out, const service_key& service, const 
 
 } // namespace
 
-std::string write_overrides(json_writer& out, const node_context& node, const std::string& link) {
+void write_overrides(json_writer& out, const node_context& node, const std::string& link) {
   auto by = user_of_bridge(link);
   std::size_t count = 0;
-  std::string problem;
   out.key("overrides").begin_array();
   for (auto& service : node.naming.metadata.overridden_services()) {
     auto overrides = node.naming.metadata.overrides(service->view());
@@ -36,14 +35,9 @@ std::string write_overrides(json_writer& out, const node_context& node, const st
         begin_instance(out, *service, id, override_text(*x))
           .field("reason", x->reason)
           .end_object();
-      if (problem.empty() && is_offline_by_guess(*x) && registered_in_nacre(node, *service, id))
-        problem = "an earlier release has taken " + id + " of " + service->full_name()
-                  + " offline, maybe only because it had drained itself in Nacos. Decide with "
-                    "nacre online or nacre offline";
     }
   }
   out.end_array().field("overridesFound", count);
-  return problem;
 }
 
 void write_dropped(json_writer& out, const moved_instances::losses& all) {

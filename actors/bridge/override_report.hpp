@@ -9,8 +9,7 @@ namespace nacre {
 
 /// Writes the fields `overrides` and `overridesFound`: those that this link has made, in the whole
 /// cluster.
-/// @returns the problem if one keeps an instance offline without evidence, or an empty text
-std::string write_overrides(json_writer& out, const node_context& node, const std::string& link);
+void write_overrides(json_writer& out, const node_context& node, const std::string& link);
 
 /// Writes the field `dropped`.
 void write_dropped(json_writer& out, const moved_instances::losses& all);

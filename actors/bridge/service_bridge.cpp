@@ -247,12 +247,12 @@ void service_bridge_state::on(const describe_bridge& msg) {
   auto& x = *i->second;
   json_writer out;
   out.begin_object();
-  auto guess =
-    bridge_duty(*context).leads(msg.link) ? write_overrides(out, *context, msg.link) : "";
+  if (bridge_duty(*context).leads(msg.link))
+    write_overrides(out, *context, msg.link);
   write_dropped(out, x.moved.dropped());
   std::string problem;
   for (auto& each : {x.from_nacos.problem(), x.problem, x.namespaces_problem, x.to_nacos.problem(),
-                     x.comparison.problem(), guess})
+                     x.comparison.problem()})
     if (problem.empty())
       problem = each;
   out.field("connected", x.from_nacos.is_connected())

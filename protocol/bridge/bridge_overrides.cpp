@@ -49,11 +49,6 @@ bool is_hold(const instance_override& x) {
   return x.reason == hold_reason && is_offline_by_bridge(x);
 }
 
-bool is_offline_by_guess(const instance_override& x) {
-  return (x.reason == "offline in Nacos" || x.reason == "was offline in Nacos")
-         && is_offline_by_bridge(x);
-}
-
 std::optional<instance_override> values_of_operator(const instance& published,
                                                     const instance_fields& shown) {
   instance_override x{shown.weight, shown.enabled,

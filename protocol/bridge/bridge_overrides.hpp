@@ -19,9 +19,6 @@ inline constexpr std::string_view hold_reason = "offline in Nacos, until it regi
 
 bool is_hold(const instance_override& x);
 
-/// Earlier releases assumed that an operator had disabled every offline instance in Nacos.
-bool is_offline_by_guess(const instance_override& x);
-
 /// Returns an operator's values if the copy in Nacos differs from the one that was published.
 std::optional<instance_override> values_of_operator(const instance& published,
                                                     const instance_fields& shown);
