@@ -63,8 +63,6 @@ class Kit:
     compares_and_sets = False
     # Whether a new listener is called with the content at that time.
     reports_current_config = False
-    # Whether it repeats a call that fails because the node stops.
-    repeats_calls = True
     # How long a new listener may miss changes.
     starts_to_listen_within_s = 0
     # How long it may drop notifications after a listen request or a change.
@@ -302,7 +300,6 @@ class Python32(Python):
     # It looks every 30 s for what is to be done again.
     is_back_within_s = 40
     variants = {"accepting-empty": {"DRIVER_ACCEPTS_EMPTY_LISTS": "1"}}
-    repeats_calls = False
 
 
 class McpTools(Python):
@@ -370,7 +367,6 @@ class Rust(Kit):
     # It only asks for changes every 60 s.
     catches_up_within_s = 70
     variants = {"accepting-empty": {"NACOS_CLIENT_NAMING_PUSH_EMPTY_PROTECTION": "false"}}
-    repeats_calls = False
 
     def is_missing_config(self, line):
         return line.get("error", "").startswith("config not found")

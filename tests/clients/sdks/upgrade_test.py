@@ -17,10 +17,6 @@ from tests.harness.releases import add_previous, install_previous
 
 SERVICE, GROUP = "upgraded", "DEFAULT_GROUP"
 DRAINED_WITHIN_S = 90
-# All SDKs have registered again at another node; Python looks every 30 s.
-SETTLED_AFTER_S = 40
-# The first release can't be drained, so it interrupts calls when it stops.
-INTERRUPTED_FOR_S = 5
 # How long the lists are watched after the last node has returned.
 WATCHED_AFTER_S = 5
 
@@ -35,9 +31,6 @@ class Member(Node):
     def listed(self):
         hosts = self.get("/nacos/v1/ns/instance/list", serviceName=SERVICE, groupName=GROUP)["hosts"]
         return {x["ip"] for x in hosts}
-
-    def can_be_drained(self):
-        return self.request("GET", "/nacre/admin/drain")[0] == 200
 
     def drain(self):
         status, text = self.request("POST", "/nacre/admin/drain")
@@ -68,7 +61,6 @@ class User(threading.Thread):
         self.client = Client(run.log(name))
         self.client.start(kit, ",".join(x.address for x in members), "public", run.folder / name)
         self.ended = threading.Event()
-        self.interrupted_until = 0.0
         self.calls, self.longest_s, self.wrong, self.published = 0, 0.0, [], None
 
     def place(self, service, ip):
@@ -82,7 +74,7 @@ class User(threading.Thread):
         line = self.client.ask(do, **fields)
         self.calls += 1
         self.longest_s = max(self.longest_s, time.monotonic() - start)
-        if "answer" not in line and (self.kit.repeats_calls or start > self.interrupted_until):
+        if "answer" not in line:
             self.wrong.append(f"{time.strftime('%T')} {do}: {line['error'][:300]}")
         return line.get("answer")
 
@@ -171,21 +163,10 @@ def drain_and_replace(node, program, watch):
     print(f"drained in {took_s:.1f} s and replaced {node.address}", flush=True)
 
 
-def interrupt_and_replace(node, program, watch, users):
-    for x in users:
-        x.interrupted_until = time.monotonic() + INTERRUPTED_FOR_S
-    replace(node, program, watch)
-    print(f"replaced {node.address}", flush=True)
-    time.sleep(SETTLED_AFTER_S)
-
-
-def run_steps(options, members, users, watch):
+def run_steps(options, members, watch):
     if "upgrade" in options.steps:
         for node in members:
-            if node.can_be_drained():
-                drain_and_replace(node, options.nacre, watch)
-            else:
-                interrupt_and_replace(node, options.nacre, watch, users)
+            drain_and_replace(node, options.nacre, watch)
     if "drain" in options.steps:
         for node in members:
             drain_and_replace(node, options.nacre, watch)
@@ -217,7 +198,7 @@ def play(run):
         x.start()
     wrong = []
     try:
-        run_steps(options, members, users, watch)
+        run_steps(options, members, watch)
     except Failed as failure:
         wrong.append(str(failure))
     watch.stop()

@@ -19,7 +19,7 @@ WITH_ADMIN = f"nacre.auth.admin-password={PASSWORD}"
 ADMIN_ONLY = "nacos.core.auth.admin.enabled=true"
 BOTH_APIS = ADMIN_ONLY, "nacos.core.auth.console.enabled=true"
 ALLOWED = "nacre.auth.allow-open-bridges=true"
-RETIRED, CURRENT = (base64.b64encode(x * 32).decode() for x in (b"a", b"b"))
+CURRENT = base64.b64encode(b"b" * 32).decode()
 OLD_NAME, NEW_NAME = "nacos.core.auth.plugin.nacos.token.secret.key", "nacos.plugin.auth.nacos.token.secret.key"
 KEY = {"dataId": "db.yaml", "group": "G"}
 
@@ -172,23 +172,20 @@ def test_a_running_bridge_reports_that_nacos_was_closed(run):
 # --- from the previous release ---
 
 
-def start_previous(run, settings=()):
+def start_previous(run):
     nodes = run.cluster()
     for node in nodes:
         node.binary = str(run.options.previous)
-    start_all(nodes, settings=settings)
+    start_all(nodes)
     return nodes
 
 
-def restart_each(nodes, binary, settings, judge):
+def restart_each(nodes, binary, judge):
     for node in nodes:
-        nacre(node, "drain")
-        # An earlier release never stops waiting for the client of a bridge.
-        wait_for(lambda: node.get("/nacre/admin/drain")["waitsFor"] in ([], ["1 client to move to other nodes"]),
-                 "the node is drained")
+        nacre(node, "drain", "--wait")
         node.stop()
         node.binary = binary
-        node.start(True, settings)
+        node.start(True)
         judge()
 
 
@@ -204,7 +201,7 @@ def test_upgrade_keeps_an_open_bridge_running(run):
             await_copy(node, content)
         check_equal(wait_for(lambda: severities(nodes[0]), "the status reports it"), ["error"], "the problems")
 
-    restart_each(nodes, run.nacre, [], copies)
+    restart_each(nodes, run.nacre, copies)
     nacre(nodes[0], "drain", "--wait")
 
 
@@ -221,29 +218,6 @@ def test_upgrade_leaves_a_new_node_of_the_previous_release_outside(run):
     check("auth-not-set" in new.log_text().splitlines()[-1], "the last line of the log lacks the reason")
     check(not any(b"of-the-database" in x.read_bytes() for x in new.data.rglob("*") if x.is_file()), "it stored data")
     check(all(x.is_ready() for x in others), "another node is not ready")
-
-
-def test_upgrade_after_both_names_of_the_key_are_equal(run):
-    """The step of the changelog. Each node accepts the tokens of all others throughout."""
-
-    def settings(old_name, previous=""):
-        return [AUTH_ON, WITH_ADMIN, f"{OLD_NAME}={old_name}", f"{NEW_NAME}={CURRENT}",
-                f"nacre.auth.previous-token-secret-key={previous}"]
-
-    nodes = start_previous(run, settings(RETIRED))
-    tokens = []
-
-    def accepts_all_tokens():
-        tokens.extend(x.await_login("nacos", PASSWORD) for x in nodes)
-        for node in nodes:
-            for token in tokens:
-                node.token = token
-                check_equal(node.get("/nacre/admin/me")["user"], "nacos", f"the user of a token at {node.address}")
-
-    accepts_all_tokens()
-    restart_each(nodes, nodes[0].binary, settings(RETIRED, CURRENT), accepts_all_tokens)
-    restart_each(nodes, nodes[0].binary, settings(CURRENT, RETIRED), accepts_all_tokens)
-    restart_each(nodes, run.nacre, settings(CURRENT, RETIRED), accepts_all_tokens)
 
 
 def add_options(parser):

@@ -1,6 +1,5 @@
 """What a cluster brings along from the previous release."""
 
-from tests.harness.nodes import SHORT_WARM_UP
 from tests.system.naming.clocks import WRONG_BY_S, Reader, restart_all
 from tests.system.naming.site import start_together
 
@@ -10,7 +9,6 @@ def test_time_that_got_ahead_before_an_upgrade_survives_restarts(site):
     clocks = [site.wall_clock(x, WRONG_BY_S) for x in nodes]
     for node in nodes:
         node.binary = str(site.run.options.previous)
-        node.settings.append(SHORT_WARM_UP)  # the previous release withholds all empty lists meanwhile
     start_together(*nodes)
     reader = Reader(nodes)
     reader.read("with all clocks ahead", lead_s=WRONG_BY_S)
