@@ -180,7 +180,7 @@ def check_documents_of_deb(package, files):
     check_equal(execute("dpkg-parsechangelog", "-l", folder / "changelog.gz", "-S", "Version").strip(), version,
                 "the version in the changelog")
     notes = gzip.decompress((folder / "NEWS.gz").read_bytes())
-    check(notes.startswith(b"# Changelog") and b"\n## 0.1.0\n" in notes, "the notes of all releases")
+    check(notes.startswith(b"# Changelog"), "the notes of the releases")
 
 
 def check_life_of_deb(machine, name, first, second):

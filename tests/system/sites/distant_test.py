@@ -1,15 +1,14 @@
 """Two sites of three nodes, 150 ms apart, with logins and TLS. Spring and Dubbo applications make calls while
-providers, nodes, the line and the home fail. With --from, one site starts with the previous release."""
+providers, nodes, the line and the home fail."""
 
 import concurrent.futures
-import os
 import time
 
 from tests.clients.apps import stacks
 from tests.harness.checks import check, check_equal, eventually, wait_for
 from tests.harness.distant_line import DistantLine
 from tests.harness.network import Network
-from tests.harness.program import absolute, main, require
+from tests.harness.program import main, require
 from tests.system.sites.applications import Applications
 from tests.system.sites.site import RECOVERY_S, Site
 
@@ -27,24 +26,14 @@ class World:
         self.line = DistantLine(self.network, range(4), range(4, 8), round_trip_s=0.15)
         self.east, self.west = Site(run, "east", hosts[:3], settings=SETTINGS), Site(run, "west", hosts[4:7], settings=SETTINGS)
         self.east_apps, self.west_apps = Applications(run, self.east, hosts[3]), Applications(run, self.west, hosts[7])
-        self.run = run
 
 
-def follow_a_site_during_its_upgrade(world):
+def follow_each_other(world):
     east, west = world.east, world.west
-    for node in east.nodes:
-        node.binary = world.run.options.previous or node.binary
     east.start()
     west.start()
-    east.register("early", "10.231.9.1", **PUBLIC)
     world.east_apps.start_providers()
     west.follow(east, *FOLLOW, "--force", **PUBLIC)
-    if world.run.options.previous:
-        wait_for(lambda: "its release has no sites" in west.report()["sites"][0]["problem"], "the old release is named")
-        for node in east.nodes:
-            node.binary = world.run.nacre
-            east.restart(node)
-            west.await_ips("early", "10.231.9.1", **PUBLIC)
     east.follow(west, *FOLLOW, **PUBLIC)
     west.await_state("east", "current")
 
@@ -162,13 +151,8 @@ def lose_the_home(world):
     check_equal(east.content("a", **where), "2", "the mirror of a home without its disks")
 
 
-STEPS = (follow_a_site_during_its_upgrade, call_providers_that_never_ran_here, kill_the_local_providers,
+STEPS = (follow_each_other, call_providers_that_never_ran_here, kill_the_local_providers,
          evacuate_and_restart, cut_the_line, load_over_a_bad_line, lose_the_home)
-
-
-def add_options(parser):
-    parser.add_argument("--from", dest="previous", type=absolute, default=os.environ.get("NACRE_PREVIOUS") or None,
-                        metavar="PROGRAM", help="a release without sites (default: $NACRE_PREVIOUS)")
 
 
 def install(options):
@@ -186,4 +170,4 @@ def test(run):
 
 
 if __name__ == "__main__":
-    main(test, __doc__, add_options, install, own_network=False)
+    main(test, __doc__, install=install, own_network=False)

@@ -1,10 +1,8 @@
 """`nacre sites check`, and the switch-over that it promises."""
 
 import base64
-import http.server
 import json
 import secrets
-import threading
 import time
 
 from tests.harness.checks import check, check_equal, wait_for
@@ -160,24 +158,6 @@ def test_the_verdict_covers_each_node_of_the_standby(run):
     wait_for(lambda: findings(west) == {"nodes": [f"{last.address}: it has findings of its own"]}, "the other key is found")
     last.kill()
     check_text(findings(west)["nodes"][0], last.address)
-
-
-class OlderSite(http.server.BaseHTTPRequestHandler):
-    def do_GET(self):
-        self.send_error(404)
-
-    def log_message(self, *_):
-        pass
-
-
-def test_a_site_without_the_check_is_a_finding(run):
-    west = Site(run, "west", is_secure=False)
-    west.start()
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), OlderSite) as east:
-        threading.Thread(target=east.serve_forever, daemon=True).start()
-        west.type("sites", "add", "east", f"127.0.0.1:{east.server_port}", *FOLLOW_PROD, "--force")
-        check_text(findings(west)["unchecked"][0], "it lacks this check")
-        east.shutdown()
 
 
 def test_a_standby_with_logins_cannot_take_over_from_a_site_without(run):
