@@ -1,4 +1,4 @@
-"""Earlier releases, which are built once from the history of this repository."""
+"""The previous release, which is built once from the history of this repository."""
 
 import os
 import platform

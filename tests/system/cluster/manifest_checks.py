@@ -11,6 +11,7 @@ import yaml
 
 from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT
+from tests.harness.releases import PREVIOUS
 
 MANIFESTS = ROOT / "deploy/kubernetes/nacre.yaml"
 RESTORE = ROOT / "deploy/kubernetes/restore.yaml"
@@ -35,7 +36,6 @@ OTHER_VALUES = (
 RULE_VALUES = ("serviceMonitor.enabled=true", "prometheusRule.enabled=true", "prometheusRule.labels.release=prometheus")
 # `helm upgrade --reuse-values` from the first chart leaves out all other values.
 FIRST_VALUES = {"image", "imagePullSecrets", "replicas", "secret", "domain", "env", "storage", "resources"}
-EARLIER_CHART = "a11a4909"
 
 
 def run(*command):
@@ -127,20 +127,20 @@ def check_other_values(default, other):
 
 def check_reused_values(helm, folder):
     """`helm upgrade --reuse-values` renders the new templates with the defaults of the earlier chart."""
-    if subprocess.run(["git", "cat-file", "-e", EARLIER_CHART], check=False).returncode:
-        not_judged(f"the upgrade of the chart: this clone lacks the commit {EARLIER_CHART}")
+    if subprocess.run(["git", "cat-file", "-e", PREVIOUS], check=False).returncode:
+        not_judged(f"the upgrade of the chart: this clone lacks the commit {PREVIOUS}")
         return
     earlier, upgraded = folder / "earlier", folder / "upgraded"
-    run("git", "archive", "-o", folder / "chart.tar", f"{EARLIER_CHART}:{CHART.relative_to(ROOT)}")
+    run("git", "archive", "-o", folder / "chart.tar", f"{PREVIOUS}:{CHART.relative_to(ROOT)}")
     shutil.unpack_archive(folder / "chart.tar", earlier)
     shutil.copytree(CHART, upgraded)
     shutil.copy(earlier / "values.yaml", upgraded)
     shutil.copy(CHART / "Chart.yaml", earlier)  # its version is the image's default tag
-    for values, additions in (((), []), (OTHER_VALUES, [("Service", "nacre-dns")])):
+    for values in ((), OTHER_VALUES):
         before, after = (objects(run(helm, "template", "nacre", x, *settings(values))) for x in (earlier, upgraded))
         changed = sorted(x for x in {*before, *after} if before.get(x) != after.get(x))
-        if changed != additions:
-            sys.exit(f"an upgrade from {EARLIER_CHART} changes {changed} instead of {additions}")
+        if changed:
+            sys.exit(f"an upgrade from {PREVIOUS} changes {changed}")
 
 
 def check_numeric_tags(helm, folder):

@@ -1,5 +1,5 @@
 """Installs the static program in new systems: from its archive, its Debian package and its rpm, and over
-the package of an earlier release. Needs root."""
+the package of the previous release. Needs root."""
 
 import os
 import re
@@ -9,7 +9,7 @@ import sys
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable, check, check_equal
 from tests.harness.program import ROOT, main, require
-from tests.harness.releases import built
+from tests.harness.releases import PREVIOUS, built
 from tests.system.package.machine import (
     APACHE_TERMS,
     DATA,
@@ -28,7 +28,6 @@ from tests.system.package.machine import (
 )
 
 PROGRAM_BYTES_MAX = 25_000_000
-RELEASED = "d74f86b8"
 
 
 def files(run, pattern, arch="amd64"):
@@ -150,8 +149,8 @@ def test_archive(run):
 
 def released_package(run):
     if own_suite() != "bookworm":
-        raise Unavailable(f"{RELEASED} only builds on Debian 12")
-    return built(run.options.downloads, RELEASED, "scripts/package", "build/*.deb")
+        raise Unavailable("a package for Debian 12 must be built there")
+    return built(run.options.downloads, PREVIOUS, "scripts/package", "build/*.deb")
 
 
 def test_packages_replace_each_other(run):
@@ -169,6 +168,29 @@ def test_packages_replace_each_other(run):
                 machine.check_data(f"with {package.name}, after the other package was purged")
                 check((machine.root / "etc/systemd/system/multi-user.target.wants/nacre.service").is_symlink(),
                       "the service still starts at boot")
+
+
+def test_a_replaced_package_cannot_purge_the_data(run):
+    """Packages before 0.2.0 always delete the data, as this stub does."""
+    stub = run.new_folder("stub")
+    (stub / "DEBIAN").mkdir()
+    (stub / "DEBIAN/control").write_text(
+        "Package: nacre\nVersion: 0.1.0\nArchitecture: all\nMaintainer: nacre\nDescription: a stub\n")
+    (stub / "DEBIAN/postrm").write_text(f'#!/bin/sh\n[ "$1" != purge ] || rm -rf /{DATA}\n')
+    for path in (stub, stub / "DEBIAN", stub / "DEBIAN/postrm"):
+        path.chmod(0o755)
+    execute("dpkg-deb", "--build", stub, run.folder / "stub.deb")
+    with debian(run, "bookworm") as machine:
+        machine.install(run.folder / "stub.deb")
+        # Without a value, the new package refuses to replace it.
+        settings = machine.root / "etc/systemd/system/nacre.service.d"
+        settings.mkdir(parents=True)
+        (settings / "auth.conf").write_text("[Service]\nEnvironment=NACOS_AUTH_ENABLE=false\n")
+        machine.install(files(run, "*.deb")[1])
+        machine.store_data()
+        machine.stop()
+        machine.run("dpkg", "--purge", "nacre")
+        machine.check_data("after the replaced package was purged")
 
 
 def test(run):

@@ -13,11 +13,10 @@ from tests.harness.checks import check, check_equal
 from tests.harness.guides import blocks_in
 from tests.harness.not_judged import not_judged
 from tests.harness.program import ROOT
+from tests.harness.releases import PREVIOUS
 from tests.system.platforms.application import Application
 from tests.system.platforms.terminal import Terminal
 
-# The chart of this commit lacks most values.
-EARLIER_CHART = "b6365f48"
 CHART = "deploy/helm/nacre"
 UPGRADE = f"helm upgrade nacre {CHART} --reuse-values"
 ROLLOUT = "kubectl rollout status statefulset/nacre"
@@ -192,7 +191,7 @@ STEPS = (upgrade_chart, control, rolling_restart, delete_pod, delete_all_pods, r
 
 def follow_guide(run, report, is_chosen):
     release = Release(run)
-    release.copy_chart(EARLIER_CHART if is_chosen(upgrade_chart) else None)
+    release.copy_chart(PREVIOUS if is_chosen(upgrade_chart) else None)
     with release.in_own_namespace():
         if not report.attempt("Kubernetes: install", install, release, run):
             return
