@@ -107,9 +107,8 @@ def push(run: Any) -> None:
         push_of(run, server, " without gzip")
         require_no_refusals(server)
     if run.options.before:
-        # Earlier releases would refuse most of the subscriptions.
-        with running(run.options.before, "before", ["nacre.limits.answer-bytes-per-address=10000000000"]) as server:
-            push_of(run, server, " with a raised limit")
+        with running(run.options.before, "before") as server:
+            push_of(run, server)
     if run.options.with_nacos:
         push_of(run, start_nacos(run))
 
