@@ -63,7 +63,6 @@ export function ClientsField({
               ? t("Clients send it in the header Vipserver-Tag, or as the label app_Vipserver-Tag.")
               : t("IP addresses or CIDR ranges, separated by commas."),
             state &&
-              (!isTag || state.clients.every(x => x.tag !== undefined)) && // older nodes don't say it
               sentence(
                 "Matches {0} of {1}.",
                 number(countOf(value, state)),

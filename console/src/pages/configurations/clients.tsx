@@ -85,7 +85,7 @@ function VersionOf({ client: x }: { client: Client }) {
 }
 
 const contains = (x: Client, text: string): boolean =>
-  `${x.ip} ${x.app ?? ""} ${x.tag ?? ""} ${x.node}`.toLowerCase().includes(text);
+  `${x.ip} ${x.app ?? ""} ${x.tag} ${x.node}`.toLowerCase().includes(text);
 
 function ClientTable({ clients }: { clients: Client[] }) {
   const [text, search] = useState("");

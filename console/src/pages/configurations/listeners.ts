@@ -37,7 +37,7 @@ export function everywhere({ answer }: Known<AllNodes<ConfigState>>): Everywhere
   const seen = new Map<string, number>();
   const clients = nodes.flatMap(({ node, answer: { listeners } }) =>
     listeners.map(x => {
-      const name = `${node} ${x.connection ?? `${x.ip} ${x.tag ?? ""}`}`;
+      const name = `${node} ${x.connection ?? `${x.ip} ${x.tag}`}`;
       const count = seen.get(name) ?? 0; // programs behind one address can poll at the same time
       seen.set(name, count + 1);
       return { ...x, node, id: `${name} ${count}` };

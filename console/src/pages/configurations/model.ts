@@ -82,7 +82,7 @@ export interface Listener {
   longPolling?: boolean;
   ip: string;
   app?: string;
-  tag?: string;
+  tag: string;
   hasMd5: string;
   isCurrent: boolean;
   grayVersion: string;

@@ -6,22 +6,21 @@ export interface Actor {
   parent: number;
   kind: string;
   key: string;
-  /** Older nodes have none. */
-  state?: "running" | "unresponsive" | "restarting";
+  state: "running" | "unresponsive" | "restarting";
   stuck?: { message: string; forMs: number };
-  restartable?: boolean;
+  restartable: boolean;
   summary: string;
   messagesHandled: number;
   mailboxLength: number;
   restarts: number;
   lastFailure: string;
-  lastFailureAt?: number | null;
+  lastFailureAt: number | null;
   ageMs: number;
   details?: unknown;
 }
 
 /** The numbers of such an actor mean nothing. */
-export const isInTrouble = (x: Actor | undefined): boolean => !!x?.state && x.state !== "running";
+export const isInTrouble = (x: Actor | undefined): boolean => !!x && x.state !== "running";
 
 /**
  * So many messages are more than the next few milliseconds can handle. The inspector's queue holds

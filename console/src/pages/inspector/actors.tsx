@@ -36,8 +36,7 @@ function verdictOf(answer: ActorAnswer, tree: Part, address: string) {
       {tree.rate === undefined
         ? phrase("{0} on {1}.|actors", all, node)
         : phrase("{0} handling {1} messages per second on {2}.", all, rate(busy(tree)), node)}{" "}
-      {/* Older nodes don't report trouble. */}
-      {tree.actor?.state && t("No backlog.")}
+      {t("No backlog.")}
     </>
   );
 }

@@ -82,9 +82,6 @@ function columnsOf(now: Totals, before: Totals | undefined): Column<Row>[] {
 export function Messages({ node, query }: { node: string | undefined; query: URLSearchParams }) {
   const known = useLive<Totals>("nacre/admin/actors/messages", { node });
   const before = usePrevious(known.answer);
-  // An older node takes "messages" for the id of an actor.
-  if (known.refusal?.status === 400)
-    return <p>{t("This node's release doesn't count messages.")}</p>;
   if (!known.answer) return <Waiting of={known} />;
   const kind = query.get("kind") ?? "";
   const text = query.get("text")?.trim().toLowerCase() ?? "";

@@ -35,13 +35,13 @@ export interface Bridges {
       doubtfulRemovals: { instances: number }[];
       refused: { instance: string; why: string }[];
       rejected: string[];
-      comparison: { found: number; ageMs?: number; differences: Difference[] } | null;
+      comparison: { found: number; ageMs: number; differences: Difference[] } | null;
     } | null;
     /** Only from the node that copies them. */
     configurations: {
       equal: number;
-      waiting?: number;
-      ageMs?: number | null;
+      waiting: number;
+      ageMs: number | null;
       problem: string;
       conflicts: Conflict[];
     } | null;
@@ -102,7 +102,7 @@ export function bridgesOf(all: AllNodes<Bridges> | undefined): BridgeState[] {
       toNacos: sum(services.map(x => x.toNacos)),
       waiting:
         sum(services.map(x => x.waitingLists + x.waitingPublications)) +
-        sum(configurations.map(x => x.waiting ?? 0)),
+        sum(configurations.map(x => x.waiting)),
       delayMs: Math.max(0, ...services.map(x => x.delayMs)),
       held: sum(services.flatMap(x => x.doubtfulRemovals).map(x => x.instances)),
       ageMs:

@@ -29,8 +29,8 @@ export interface DraftRow {
   /** Empty for the version that all clients see. */
   gray: string;
   author: string;
-  /** Whether the user is the author, even under another name. Older nodes leave it out. */
-  own?: boolean;
+  /** Whether the user is the author, even under another name. */
+  own: boolean;
   message: string;
   submittedAt: number;
   changedAt: number;

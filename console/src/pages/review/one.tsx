@@ -70,7 +70,7 @@ function editAgain(x: ComparedDraft): void {
 function Actions({ draft }: { draft: ComparedDraft }) {
   const me = useMe();
   const key = keyOfDraft(draft);
-  const isOwn = draft.own ?? me.user === draft.author;
+  const isOwn = draft.own;
   const canDecide = !!me.user && !isOwn && isOpen(draft) && mayChange(me, key);
   const isOver = !isOpen(draft) || draft.outdated;
   return (

@@ -66,7 +66,7 @@ export interface ServiceSites {
   /** `min` as a number of instances. */
   needed: number;
   hidesOwnInstances: boolean;
-  keptClusters?: string[];
+  keptClusters: string[];
   others: {
     name: string;
     state: StateOfSite;
@@ -80,9 +80,9 @@ export interface ServiceSites {
 export interface ServiceSummary {
   /** Missing if no other site has the service. */
   sites?: ServiceSites;
-  /** Null if the protocol is off. Older nodes send neither. */
-  dns?: HostNameState | null;
-  xds?: HostNameState | null;
+  /** Null if the protocol is off. */
+  dns: HostNameState | null;
+  xds: HostNameState | null;
   namespaceId: string;
   service: string;
   protectThreshold: number;
@@ -105,8 +105,8 @@ export interface ServiceRow {
   groupName: string;
   name: string;
   instances: number;
-  /** Those of other sites that consumers get. Older nodes don't send it. */
-  foreignInstances?: number;
+  /** Those of other sites that consumers get. */
+  foreignInstances: number;
   unhealthy: number;
   offline: number;
   clusters: number;

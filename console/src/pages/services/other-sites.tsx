@@ -14,7 +14,7 @@ export const UsedSites = ({ of: sites }: { of: ServiceSites }) => (
     {sites.hidesOwnInstances && (
       <>
         <span class="warns strong">
-          {sites.keptClusters?.length
+          {sites.keptClusters.length
             ? t("This site is evacuated, so consumers only get its clusters that other sites lack.")
             : t("This site is evacuated, so consumers don't get its instances.")}
         </span>{" "}

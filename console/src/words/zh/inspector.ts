@@ -49,7 +49,6 @@ export const inspector: Readonly<Record<string, string>> = {
   Total: "总数",
   "Share of time": "耗时占比",
   Slowest: "最长耗时",
-  "This node's release doesn't count messages.": "该节点的版本不支持消息统计。",
   "100% busy is one thread. Total, share of time and slowest are since startup. Times include waiting for the disk.":
     "繁忙度 100% 表示占满一个线程。总数、耗时占比和最长耗时从节点启动起统计。耗时包含等待磁盘的时间。",
   "client {0}": "客户端 {0}",
