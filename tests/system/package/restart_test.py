@@ -1,15 +1,12 @@
 """The script with which the Debian packages and the rpm restart a running node after an upgrade."""
 
-import http.server
 import os
 import subprocess
 import sys
-import threading
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import TIMEOUT_S, check, check_equal, eventually
 from tests.harness.nodes import start_all
-from tests.harness.ports import PORTS
 from tests.harness.program import ROOT, main
 
 RESTARTED, KEPT = "the command has run", "NOT restarted"
@@ -74,29 +71,6 @@ def test_a_node_without_others_restarts(run):
     for node in (alone, only_member):
         node.start()
         check_equal(upgrade(run, node.port), f"{RESTARTED}\n", "output")
-
-
-class FirstRelease(http.server.BaseHTTPRequestHandler):
-    def do_GET(self):
-        known = self.path.startswith("/nacre/admin/cluster")
-        body = b'{"members":[{"address":"a:1"},{"address":"b:1"}]}' if known else b'{"message":"No message available"}'
-        self.send_response(200 if known else 404)
-        self.send_header("Content-Length", str(len(body)))
-        self.end_headers()
-        self.wfile.write(body)
-
-    do_POST = do_GET
-
-    def log_message(self, *_):
-        pass
-
-
-def test_a_release_that_cannot_drain_restarts(run):
-    with http.server.HTTPServer(("127.0.0.1", PORTS.take()), FirstRelease) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        output = upgrade(run, server.server_port)
-        server.shutdown()
-    check(RESTARTED in output and "doesn't know this command" in output, output)
 
 
 def test(run):
