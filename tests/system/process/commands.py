@@ -9,6 +9,7 @@ import subprocess
 from tests.harness.checks import TIMEOUT_S, check, check_equal, wait_for
 from tests.harness.commands import run
 from tests.harness.nodes import AUTH_ON, cluster
+from tests.harness.ports import PORTS
 from tests.harness.processes import PROCESSES
 
 
@@ -199,3 +200,13 @@ def test_a_terminal_gets_no_control_characters_of_strangers(node):
     check_equal(PROCESSES.wait(process, TIMEOUT_S), 0, "exit status")
     check_equal(os.read(terminal, 1000), b"a?]0;title?b\r\n", "output on the terminal")
     os.close(terminal)
+
+
+def test_scripts_for_users_and_contexts_can_run_twice(node):
+    node.start()
+    run(node, "users", "add", "tom", text="a long password")
+    run(node, "users", "remove", "nobody")
+    run(node, "users", "forbid", "tom", "a:*:*", "r")
+    check("no password" in run(node, "users", "add", "group:ops", text="dropped"), "the output for an entry")
+    run(node, "context", "add", "down", f"127.0.0.1:{PORTS.take()}", "--user", "ann", text="secret", server=False)
+    check("down" in run(node, "context", "list", server=False), "the context is missing")

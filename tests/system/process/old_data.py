@@ -7,11 +7,12 @@ import threading
 import time
 
 from tests.data.folders import DATA, contains, stored_folders, unpack
-from tests.harness.checks import check, wait_for
-from tests.harness.nodes import Node, cluster, start_all
+from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.nodes import CONFIGS, Node, cluster, start_all
 
 # Around the time of a scheduled draft, either answer is right.
 UNCERTAIN_MS = 60_000
+HISTORY_LIMIT = "nacre.configs.history-total-bytes"
 
 
 def read(file):
@@ -132,3 +133,32 @@ def test_a_cluster_opens_the_data_of_released_versions(node):
         home = node.folder / f"{folder.name}-nodes"
         home.mkdir()
         check_folders(cluster(node.binary, home, [node.log] * 3), folder)
+
+
+def history_use(node):
+    return next(x["use"] for x in node.get("/nacre/admin/limits")["limits"] if x["key"] == HISTORY_LIMIT)
+
+
+def test_the_history_has_a_limit_that_spares_what_an_earlier_release_wrote(node):
+    folder = unpack(DATA / "store-3-lone.tar.xz", node.folder)
+    lone = Node(node.binary, folder, node.log)
+    (folder / "data").rename(lone.data)
+    settings = ["nacos.config.retention.days=0", f"{HISTORY_LIMIT}=200000"]
+    lone.start(same_data=True, settings=settings)
+
+    def changes():
+        return {x["change"] for x in lone.get("/nacre/admin/changes", limit=500)["changes"] if "change" in x}
+
+    earlier = changes()
+    check(earlier, "the folder has no history")
+    for number in range(20):
+        key = {"dataId": f"job-{number}", "group": "JOBS"}
+        check_equal(lone.send_form("POST", CONFIGS, content="x" * 50_000, **key), (200, "true"), "a publish")
+        check_equal(lone.request("DELETE", CONFIGS, **key), (200, "true"), "a removal")
+    for _ in range(2):
+        wait_for(lambda: 150_000 < history_use(lone) <= 200_000 and len(changes() - earlier) < 10, "a full history")
+        check(earlier <= changes(), "a change of the earlier release was removed")
+        check("limit" not in json.dumps(lone.get("/nacre/admin/status")["problems"]), "a full history is a problem")
+        lone.stop()
+        lone.start(same_data=True, settings=settings)
+    lone.stop()

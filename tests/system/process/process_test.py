@@ -14,7 +14,6 @@ from tests.system.process import (
     crowds,
     demo_cluster,
     documentation,
-    earlier_uses,
     heal,
     health,
     installed,
@@ -38,8 +37,8 @@ from tests.system.process import (
 from tests.system.process.timed import is_timed
 
 MODULES = (lifecycle, udp_push, reports, store, old_data, demo_cluster, documentation, health, installed, access,
-           commands, console, surprises, operators, metrics, service_manager, logs, heal, earlier_uses, large_answers,
-           transfers, network_backup, wall_clock, settings, warm_up, crowds)
+           commands, console, surprises, operators, metrics, service_manager, logs, heal, large_answers, transfers,
+           network_backup, wall_clock, settings, warm_up, crowds)
 AT_A_TIME = 8
 
 

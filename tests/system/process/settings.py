@@ -100,3 +100,9 @@ def test_settings_in_java_opt_that_need_more_stop_the_start(node):
         node.launch()
         check_equal(node.process.wait(node.patience_s), 1, f"exit status with {options}")
         check(wanted in node.log_text(), f"the error for {options}")
+
+
+def test_java_opt_of_another_program_has_no_effect(node):
+    node.environment = {"JAVA_OPT": "-Xmx1g -Dserver.servlet.context-path=/other"}
+    node.start()
+    check_equal(node.request("GET", "/other/v1/console/health/readiness")[0], 404, "the other context path")

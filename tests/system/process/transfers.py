@@ -106,3 +106,17 @@ def test_an_import_without_a_key_keeps_it_only_for_the_same_content(node):
     for content, key in (("c2VjcmV0", KEY), ("plain text", "")):
         imported(node, packed({"cipher-aes-db": content}), "OVERWRITE")
         check_equal(details(node, "cipher-aes-db")["encryptedDataKey"] or "", key, f"the key of {content}")
+
+
+def test_an_import_takes_missing_and_unknown_types_from_the_names(node):
+    node.start()
+    archive = io.BytesIO()
+    with zipfile.ZipFile(archive, "w") as files:
+        for name in ("a.yaml", "b.yaml", "c.yaml"):
+            files.writestr(f"G/{name}", "a: 1")
+        files.writestr(".metadata.yml", "metadata:\n- {dataId: a.yaml, group: G}\n"
+                       "- {dataId: b.yaml, group: G, type: yaml.}\n- {dataId: c.yaml, group: G, type: text}\n")
+    _, text = node.import_archive(archive.getvalue())
+    check_equal([x["dataId"] for x in json.loads(text)["data"].get("warningData", [])], ["a.yaml", "b.yaml"], text)
+    check_equal([x["type"] for x in node.get("/nacre/admin/configs/list", sort="name")["configs"]],
+                ["yaml", "yaml", "text"], "the types")
