@@ -4,8 +4,7 @@ and no instance, push or write may be lost."""
 import json
 
 from tests.clients.sdks import kits
-from tests.clients.sdks.offline_test import LONG_LIFE
-from tests.clients.sdks.upgrade_test import GROUP, SERVICE, User, Watch, check_published, make_members
+from tests.clients.sdks.used_cluster import GROUP, LONG_LIFE, SERVICE, User, Watch, check_published, make_members
 from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.network import become_a_host
 from tests.harness.nodes import start_all

@@ -6,7 +6,7 @@ import os
 import time
 
 from tests.clients.sdks.clients import Client
-from tests.clients.sdks.upgrade_test import GROUP, SERVICE, Watch, install, words
+from tests.clients.sdks.used_cluster import GROUP, SERVICE, Watch, install, words
 from tests.harness.checks import check, wait_for
 from tests.harness.network import become_a_host
 from tests.harness.nodes import start_all

@@ -5,6 +5,7 @@ import signal
 
 from tests.clients.sdks import kits
 from tests.clients.sdks.clients import Client
+from tests.clients.sdks.used_cluster import LONG_LIFE
 from tests.harness.checks import TIMEOUT_S, check, check_equal, throughout, wait_for
 from tests.harness.commands import UNHEALTHY, Command
 from tests.harness.network import become_a_host
@@ -14,8 +15,6 @@ from tests.harness.report import Report
 
 KITS = (kits.Java14, kits.Java25, kits.Go, kits.Python32)
 SERVICE = {"service": "orders", "group": "DEFAULT_GROUP"}
-# Nobody sends heartbeats here.
-LONG_LIFE = "preserved.heart.beat.timeout=900000,preserved.ip.delete.timeout=900000"
 GIVES_UP_S, WATCHED_S = 5, 2
 
 

@@ -12,7 +12,7 @@ import time
 from tests.clients.sdks import kits
 from tests.clients.sdks.clients import Client
 from tests.clients.sdks.scenarios import PATIENT, Instance, seen
-from tests.clients.sdks.upgrade_test import GROUP, install, make_members, words
+from tests.clients.sdks.used_cluster import GROUP, install, make_members, words
 from tests.harness import dns_wire
 from tests.harness.checks import Failed, check, check_equal, wait_for
 from tests.harness.network import become_a_host

@@ -1,27 +1,18 @@
 """Checks deploy/kubernetes and deploy/helm against the schemas of Kubernetes, and that both have the
 same result. Installs the validator, and helm as well if only micromamba is there."""
 
-import shutil
 import subprocess
 
 from tests.clients.sdks import kits
 from tests.harness.checks import Unavailable, check_equal
-from tests.harness.downloads import conda_environment
 from tests.harness.program import ROOT, main
+from tests.system.cluster.helm import installed_helm
 
 
 class Validator(kits.Python):
     package = "kubernetes-validate"
     version = "1.37.0"
     name = f"{package} {version}"
-
-
-def installed_helm(folder):
-    if helm := shutil.which("helm"):
-        return helm
-    if not shutil.which("micromamba"):
-        raise Unavailable("not installed: helm")
-    return conda_environment(folder, "kubernetes-helm") / "bin/helm"
 
 
 def install(options):

@@ -9,33 +9,18 @@ import re
 import signal
 import socket
 
-from tests.harness import web
 from tests.harness.cases import add_names
 from tests.harness.checks import check, check_equal, eventually
 from tests.harness.network import Network
 from tests.harness.not_judged import not_judged
-from tests.harness.program import ROOT, main
+from tests.harness.program import main
 from tests.harness.report import Report
 from tests.system.container.container import NACOS_ID, START, Container
+from tests.system.container.startup import OPTIONS, READINESS, STARTUP, TIMEOUT_S, has_several_users, request
 
 EXAMPLES = pathlib.Path(__file__).with_name("examples.json")
-STARTUP = ROOT / "packaging/container/docker-startup.sh"
-TIMEOUT_S = 300
-# The tests register addresses that don't exist.
-OPTIONS = ["--set", "nacre.health.denied-networks=0.0.0.0/0,::/0"]
 SERVICE = "/nacos/v1/ns/instance"
-READINESS = "/nacos/v1/console/health/readiness"
 PUBLISH = "dataId=a&group=G&groupName=G&content=1"
-
-
-def request(address, port, method, path):
-    """@returns status and text"""
-    return web.send(f"{address}:{port}", method, path, timeout_s=TIMEOUT_S).status_and_text()
-
-
-def has_several_users():
-    """An ordinary user is root in the test's namespace too, but no other user exists there."""
-    return pathlib.Path("/proc/self/uid_map").read_text().split()[2::3] != ["1"]
 
 
 class Example:

@@ -9,7 +9,7 @@ from tests.harness.checks import check, check_equal, eventually
 from tests.harness.network import Network
 from tests.harness.program import main
 from tests.system.container.container import START, Container
-from tests.system.container.container_test import OPTIONS, READINESS, STARTUP, TIMEOUT_S, request
+from tests.system.container.startup import OPTIONS, READINESS, STARTUP, TIMEOUT_S, request
 
 VARIABLES = {"MODE": "cluster", "SERVICE_NAME": "nacos-hs", "POD_NAMESPACE": "default", "NACOS_AUTH_ENABLE": "false",
              "NACOS_AUTH_IDENTITY_KEY": "x-node", "NACOS_AUTH_IDENTITY_VALUE": "a secret for this test"}

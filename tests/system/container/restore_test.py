@@ -19,7 +19,7 @@ from tests.harness.guides import blocks_in
 from tests.harness.network import Network
 from tests.harness.program import main, require
 from tests.system.container.container import NACOS_ID, START, Container
-from tests.system.container.container_test import OPTIONS, READINESS, STARTUP, has_several_users, request
+from tests.system.container.startup import OPTIONS, READINESS, STARTUP, has_several_users, request
 
 PASSWORD = "admin-password"
 CONFIG = f"/nacos/v1/cs/configs?dataId=db&group=G&username=nacos&password={PASSWORD}"

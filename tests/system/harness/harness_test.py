@@ -4,7 +4,7 @@ import asyncio
 
 from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.program import main
-from tests.system.harness import excuses, programs, proxy_faults
+from tests.system.harness import excuses, imports, programs, proxy_faults
 
 
 def test(run):
@@ -12,7 +12,7 @@ def test(run):
         if asyncio.iscoroutine(started := case(run)):
             asyncio.run(started)
 
-    run_cases(cases_of(programs, excuses, proxy_faults, names=run.options.names), play)
+    run_cases(cases_of(programs, excuses, proxy_faults, imports, names=run.options.names), play)
 
 
 if __name__ == "__main__":

@@ -1,18 +1,14 @@
 """What the status, `nacre why` and a real Prometheus report about a dead service, a partition, an open node and a
 locked-out application, and that maintenance raises no alert."""
 
-import contextlib
-import http.client
-import threading
-
 from tests.harness.checks import check, check_equal, eventually, throughout, wait_for
 from tests.harness.network import ROUTER
 from tests.harness.nodes import INSTANCE
 from tests.harness.program import main, require
 from tests.system.durability.site import COMMAND_PATIENCE_S, UNHEALTHY, await_leader, run_on_sites, start
+from tests.system.monitoring.callers import PAYMENT, repeating, subscribing
 from tests.system.monitoring.prometheus import Prometheus
 
-PAYMENT = {"serviceName": "payment", "ip": "10.0.0.1", "port": 80}
 AUTH_ON = ["nacos.core.auth.enabled=true"]
 # So that the tests don't wait a minute for the end of an empty service.
 SHORT_EXPIRY = ["nacos.naming.clean.empty-service.expired-time=1000"]
@@ -44,27 +40,6 @@ def restart(node, settings=()):
     operate(node, "drain", "--wait")
     node.stop()
     node.start(settings=settings)
-
-
-@contextlib.contextmanager
-def repeating(node, method, path, **parameters):
-    is_done = threading.Event()
-
-    def repeat():
-        while not is_done.wait(0.5):
-            with contextlib.suppress(OSError, http.client.HTTPException):
-                node.request(method, path, **parameters)
-
-    threading.Thread(target=repeat, daemon=True).start()
-    try:
-        yield
-    finally:
-        is_done.set()
-
-
-def subscribing(node, service):
-    return repeating(node, "GET", f"{INSTANCE}/list", headers={"User-Agent": "Nacos-Java-Client:v1.4.8"},
-                     serviceName=service, udpPort=5000, clientIP=ROUTER)
 
 
 def dead_service_and_partition(site):

@@ -13,13 +13,13 @@ from tests.harness.checks import check, check_equal, eventually, throughout, wai
 from tests.harness.network import ROUTER
 from tests.harness.nodes import INSTANCE, METRICS, list_together
 from tests.harness.program import main, require
-from tests.system.cluster.manifests_test import installed_helm
+from tests.system.cluster.helm import installed_helm
 from tests.system.cluster.names import Names
 from tests.system.durability.site import Machine, SharedNetwork, await_leader, start
-from tests.system.monitoring import rules_test
-from tests.system.monitoring.incidents_test import PAYMENT, repeating, subscribing
+from tests.system.monitoring import alert_cases
+from tests.system.monitoring.alert_cases import FIRING, operator_labels
+from tests.system.monitoring.callers import PAYMENT, repeating, subscribing
 from tests.system.monitoring.prometheus import ALERT_WITHIN_S, DEPLOY, Prometheus, panel_queries
-from tests.system.monitoring.rules_test import FIRING, operator_labels
 
 LATER_S = 60
 # With an empty list, Java 1.x polls this rarely.
@@ -43,13 +43,13 @@ def check_each_alert_of_the_chart(run):
     """In promtool, next to healthy releases with the same namespace and with the same name."""
     releases = [("nacre", "prod"), ("other", "prod"), ("nacre", "test")]
     folder, cases = run.new_folder("promtool"), []
-    for alert, (after, _) in rules_test.FAULTS.items():
-        series = [x for release in releases for x in rules_test.series_of(
+    for alert, (after, _) in alert_cases.FAULTS.items():
+        series = [x for release in releases for x in alert_cases.series_of(
             alert, release == releases[0], lambda pod: operator_labels(pod, *release))]
         wanted = {"alertname": alert, "namespace": "prod", "service": "nacre-headless"}
         expression = f"count by (alertname, namespace, service) ({FIRING})"
-        cases.append(rules_test.promtool_case(alert, series, after, expression, [wanted]))
-    rules_test.check_cases(folder, [chart_rules(run.options.helm, folder, *x) for x in releases], cases)
+        cases.append(alert_cases.promtool_case(alert, series, after, expression, [wanted]))
+    alert_cases.check_cases(folder, [chart_rules(run.options.helm, folder, *x) for x in releases], cases)
 
 
 class OperatedPrometheus(Prometheus):

@@ -8,7 +8,7 @@ import subprocess
 
 from tests.harness.checks import check, check_equal
 from tests.harness.program import ROOT, main
-from tests.system.package import scripts_test
+from tests.system.package import stand_in
 from tests.system.package.machine import debian, execute
 
 PRESETS = ("release", "dev", "fuzz", "editor", "amd64", "arm64")
@@ -16,7 +16,7 @@ PRESETS = ("release", "dev", "fuzz", "editor", "amd64", "arm64")
 
 def packages_of_stages(run):
     """A stage installs its packages first, and fails later on this stand-in for a machine."""
-    machine = scripts_test.Machine(run)
+    machine = stand_in.Machine(run)
     machine.replace("scripts/packages")
     for name in ("dpkg", "dpkg-architecture", "tr"):
         (machine.programs / name).symlink_to(shutil.which(name))

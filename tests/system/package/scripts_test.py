@@ -2,50 +2,16 @@
 
 Each test has a copy of the scripts. Programs that only record their calls replace apt, sudo and the build."""
 
-import shutil
 import socket
-import subprocess
 import sys
 
 from tests.harness.cases import add_names, cases_of, run_cases
-from tests.harness.checks import TIMEOUT_S, Unavailable, check, check_equal
+from tests.harness.checks import Unavailable, check, check_equal
 from tests.harness.linux import has_own_network
-from tests.harness.program import ROOT, main
+from tests.harness.program import main
+from tests.system.package.stand_in import Machine
 
-TOOLS = ("bash", "dirname", "grep", "sed", "awk", "xargs", "echo", "mkdir", "rm", "tee", "nice", "nproc", "head", "cut")
 SERVERS = ("mariadb", "mysql", "nginx", "slapd", "postgresql", "prometheus", "samba", "haproxy", "etcd", "bind9")
-
-
-class Machine:
-    """No package is installed, and its PATH has none of the real programs that could change that."""
-
-    def __init__(self, run):
-        self.root = run.new_folder("a folder")
-        self.programs = self.root / "bin"
-        self.programs.mkdir()
-        (self.root / "build/release").mkdir(parents=True)
-        (self.root / "calls").touch()
-        shutil.copytree(ROOT / "scripts", self.root / "scripts")
-        for name in TOOLS:
-            (self.programs / name).symlink_to(shutil.which(name))
-        for path in ("bin/apt-get", "bin/ctest", "scripts/build"):
-            self.replace(path)
-        self.replace("bin/dpkg-query", "exit 1")
-        self.replace("bin/sudo", 'shift; exec "$@"')
-
-    def replace(self, path, commands=""):
-        (self.root / path).write_text(f'#!/bin/sh\necho "${{0##*/}} $*" >>calls\n{commands}\n')
-        (self.root / path).chmod(0o755)
-
-    def call(self, script, *words, status=0):
-        done = subprocess.run([self.root / "scripts" / script, *words], cwd=self.root, env={"PATH": str(self.programs)},
-                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                              timeout=TIMEOUT_S, check=False)
-        check_equal(done.returncode, status, f"exit status after {done.stdout!r}")
-        return done.stdout
-
-    def calls_of(self, start):
-        return [x for x in (self.root / "calls").read_text().splitlines() if x.startswith(start)]
 
 
 def test_a_conflict_stops_the_installation(machine):
