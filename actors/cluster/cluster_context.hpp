@@ -56,7 +56,7 @@ struct cluster_context {
   /// The cluster has had this level, so it also applies to members that this node can't reach.
   void assume_level(wire_level level);
   /// This node joins another cluster.
-  void forget_level() { assumed_level_ = wire_level::first; }
+  void forget_level() { assumed_level_ = baseline_level; }
 
   /// @returns false if the message is dropped, because there is no link or its queue is full
   bool send(cluster_peer& to, cluster_message message) const {
@@ -67,7 +67,7 @@ struct cluster_context {
   connection_owner_ptr owner(const std::string& node, std::int64_t incarnation);
 
 private:
-  std::atomic<wire_level> assumed_level_{wire_level::first};
+  std::atomic<wire_level> assumed_level_{baseline_level};
   std::mutex owners_lock_;
   std::map<std::string, connection_owner_ptr> owners_;
 };

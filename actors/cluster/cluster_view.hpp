@@ -86,8 +86,8 @@ struct member {
   bool loaded = false;
   /// Number of its records, as it reports.
   std::uint64_t records = 0;
-  /// Newest level of messages and log entries that it understands. The first one until known.
-  wire_level level = wire_level::first;
+  /// Newest level of messages and log entries that it understands. The baseline until known.
+  wire_level level = baseline_level;
   /// Whether a link to it has opened since this node started. Only then is its level known.
   bool was_reached = false;
   /// Whether it reports that an operator has taken it out of service.
@@ -183,7 +183,7 @@ public:
   /// Level of the oldest release among the members. Use a new format only once all members
   /// understand it.
   /// @param assumed the level of members that this node has never reached
-  wire_level common_level(wire_level assumed = wire_level::first) const;
+  wire_level common_level(wire_level assumed) const;
 
   const std::vector<member>& members() const { return members_; }
   const member* find(std::string_view address) const;

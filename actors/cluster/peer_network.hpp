@@ -9,12 +9,17 @@
 
 namespace nacre {
 
+/// Both sides of a link report this, so it must make sense on either.
+inline constexpr const char* below_baseline = "a node from before 0.2.0 can't work with one after "
+                                              "it. Upgrade all nodes to 0.2.0 first, or stop "
+                                              "them all for the upgrade";
+
 /// How a peer introduces itself while a link opens.
 struct peer_info {
   /// `host:port`, as the peer's own member list spells it.
   std::string address;
   /// Newest level of messages that it understands.
-  wire_level level = wire_level::first;
+  wire_level level = baseline_level;
   /// Its release, as in `build_name`.
   std::string release = {};
   /// The address at which it was reached. Only for dialled links.
@@ -22,7 +27,7 @@ struct peer_info {
 };
 
 /// The likely cause of a refused link, which selects the remedy. It is not sent to the peer.
-enum class link_refusal_kind { settings, load, removal, certificate };
+enum class link_refusal_kind { settings, load, removal, certificate, release };
 
 /// Receives the events of a link that this node dialled. Any thread.
 class peer_listener {
@@ -74,8 +79,7 @@ struct link_handlers {
   bool needs_logins = false;
   /// Whether the node at `address` may join. Only removed members may not.
   std::function<bool(const std::string& address)> admits;
-  /// A link opened. `back` sends frames to the peer over the same link. It is null if the peer's
-  /// release does not read them.
+  /// A link opened. `back` sends frames to the peer over the same link.
   std::function<void(const peer_info& peer, std::shared_ptr<peer_link> back)> on_accepted;
   /// A frame arrived. @returns false if the sender has been removed since the link opened
   std::function<bool(const std::string& from, std::string frame)> on_frame;

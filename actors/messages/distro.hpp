@@ -82,10 +82,10 @@ enum class link_end : std::uint8_t {
   closed,
   /// The peer's machine refused the connection: no process listens on that port.
   refused,
-  /// A node answers, but the two nodes can't prove to each other that they belong to one cluster.
+  /// A node answers, but the two nodes can't prove to each other that they belong to one cluster,
+  /// or their releases are too far apart.
   unproved,
-  /// The peer says that this node was removed from the member list. Release 0.1.0 also says so to
-  /// a node that is not listed yet.
+  /// The peer says that this node was removed from the member list.
   not_a_member,
   /// The address leads to this node itself.
   itself,
@@ -110,7 +110,7 @@ struct peer_introduced {
   std::string listed;
   /// The peer's address in its own member list.
   std::string name;
-  wire_level level = wire_level::first;
+  wire_level level = baseline_level;
   /// Sends frames back over a link that the peer dialled. May be null.
   std::shared_ptr<peer_link> back = nullptr;
   /// Empty if the peer doesn't report it.
@@ -154,7 +154,7 @@ struct link_opened {
   std::uint64_t dial = 0;
   /// As the peer's own member list spells it.
   std::string name;
-  wire_level level = wire_level::first;
+  wire_level level = baseline_level;
   /// Empty if the peer doesn't report it.
   std::string release = {};
   std::string ip = {};

@@ -35,6 +35,8 @@ constexpr link_refusal removed{status_code::permission_denied,
 constexpr link_refusal bad_proof{status_code::unauthenticated, "it has another cluster secret"};
 constexpr link_refusal other_certificate{status_code::unauthenticated, certificate_lacks_address,
                                          link_refusal_kind::certificate};
+constexpr link_refusal too_old{status_code::unauthenticated, below_baseline,
+                               link_refusal_kind::release};
 constexpr link_refusal too_long{status_code::resource_exhausted, "frame too long"};
 
 constexpr std::size_t address_max = 256;
@@ -217,17 +219,16 @@ const link_refusal* accepted_link::on_proof(const wire::Payload& message) {
   // Check this after the proof, so that strangers can't find out which nodes belong to the cluster.
   if (!desk_->handlers.admits(said_.dialer))
     return &removed;
+  if (peer_.level < baseline_level)
+    return &too_old;
   phase_ = phase::proved;
   handshake_timer_.cancel();
   if (auto older = desk_->install(said_.dialer, self(), ip_))
     older->close(replaced);
   logs::cluster.info("link-accepted from {}", said_.dialer);
   frames_.send_message(*this, serialized(make_link_message(link_message::welcome)));
-  bool reads_frames = peer_.level >= wire_level::two_way_links;
-  if (reads_frames)
-    frames_.open();
-  desk_->handlers.on_accepted(peer_,
-                              reads_frames ? std::make_shared<return_link>(self()) : nullptr);
+  frames_.open();
+  desk_->handlers.on_accepted(peer_, std::make_shared<return_link>(self()));
   return nullptr;
 }
 

@@ -220,10 +220,12 @@ void dialed_link::on_challenge(const wire::Payload& message) {
     return end("it has another cluster secret (nacos.core.auth.server.identity.key and .value)",
                link_end::unproved);
   proved_ = true;
+  if (level_of(message) < baseline_level)
+    return end(std::string(below_baseline), link_end::unproved);
   auto name = header(message, link_header::name);
-  if (!name.empty() && !is_expected(name))
+  if (!is_expected(name))
     return end(outdated_address(name));
-  peer_ = {name.empty() ? said_.acceptor : name, level_of(message), release_of(message),
+  peer_ = {name, level_of(message), release_of(message),
            connection_ ? connection_->remote_ip() : ""};
   auto proof = make_link_message(link_message::proof);
   set_header(proof, link_header::proof, link_proof(link_role::dialer, identity, *secret, said_));

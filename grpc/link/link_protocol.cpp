@@ -22,8 +22,7 @@ std::string header(const wire::Payload& message, const char* key) {
 
 std::string release_of(const wire::Payload& message) {
   constexpr std::size_t bytes_max = 32;
-  auto release = header(message, link_header::release).substr(0, bytes_max);
-  return release.empty() ? "0.1.0" : release; // the only one that doesn't send it
+  return header(message, link_header::release).substr(0, bytes_max);
 }
 
 wire_level level_of(const wire::Payload& message) {

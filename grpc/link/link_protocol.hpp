@@ -22,8 +22,7 @@
 ///                                  ◄──  NacreWelcome
 ///     NacrePart … NacreFrame       ──►  ◄──  NacrePart … NacreFrame
 ///
-/// The fields of the handshake are headers of the envelope. Release 0.1.0 does not send `level`,
-/// `hint`, `run`, `name`, `release` and `auth`, and accepts no frames from the acceptor.
+/// The fields of the handshake are headers of the envelope.
 ///
 /// Frames are split into parts, so that messages can be small. Otherwise, a stranger could make a
 /// node buffer a message as large as a frame.
@@ -106,7 +105,7 @@ std::string header(const wire::Payload& message, const char* key);
 /// The peer's release. At most a few bytes long.
 std::string release_of(const wire::Payload& message);
 
-/// The peer's `node_level`. The first level if the message has none.
+/// The peer's `node_level`. 0 if the message has none.
 wire_level level_of(const wire::Payload& message);
 
 /// Splits a frame into messages and appends them. @returns their number

@@ -50,6 +50,8 @@ std::string in_seconds(milliseconds x) { return std::to_string(to_ms(x) / 1'000)
 constexpr auto remedy_for_removal = "add the removed node to the member lists again. If nacre "
                                     "store remove has succeeded for it, stop it instead";
 constexpr auto remedy_for_settings = "use the same cluster secret and member list on all nodes";
+constexpr auto remedy_for_release =
+  "upgrade all nodes to 0.2.0 first, or stop them all for the upgrade";
 constexpr auto remedy_for_tls = "check the certificates of both nodes, and the authorities in "
                                 "nacos.remote.peer.rpc.tls.trustCollectionCertFile. Both need TLS";
 
@@ -57,6 +59,8 @@ constexpr auto remedy_for_tls = "check the certificates of both nodes, and the a
 std::string remedy_for_refusal(link_refusal_kind kind) {
   if (kind == link_refusal_kind::load)
     return "check the load of both nodes and the network if this repeats";
+  if (kind == link_refusal_kind::release)
+    return remedy_for_release;
   if (kind == link_refusal_kind::certificate)
     return remedy_for_tls;
   return kind == link_refusal_kind::removal ? remedy_for_removal : remedy_for_settings;
@@ -180,6 +184,9 @@ private:
   }
 
   void check_member(const cluster_context& cluster, const member& x) {
+    if (x.refuses_us() && x.link_failure == below_baseline)
+      return error("member-not-connected", x.address, "its release is older than 0.2.0",
+                   remedy_for_release);
     if (x.refuses_us())
       return error("member-refuses", x.address, "it refuses this node: " + x.link_failure,
                    x.dial_end == link_end::not_a_member ? remedy_for_removal : remedy_for_settings);

@@ -47,6 +47,9 @@ enum class wire_level : std::uint32_t {
   rollouts = 17,
 };
 
+/// The level of the previous release. Links with a lower one are refused, so every member has it.
+inline constexpr wire_level baseline_level = wire_level::rollouts;
+
 /// The level of this release.
 inline constexpr wire_level node_level = wire_level::rollouts;
 

@@ -241,6 +241,7 @@ public:
     set_header(message, link_header::from, said.dialer);
     set_header(message, link_header::to, acceptor);
     set_header(message, link_header::nonce, said.dialer_nonce);
+    set_header(message, link_header::level, std::to_string(level));
     return message;
   }
 
@@ -276,6 +277,7 @@ public:
 
   const std::string acceptor;
   link_handshake said{"127.0.0.1:1", {}, make_nonce(), {}};
+  std::uint32_t level = static_cast<std::uint32_t>(node_level);
   std::unique_ptr<Request::Stub> requests;
 
 private:

@@ -134,9 +134,7 @@ void simulated_network::try_open(const cable_ptr& x) {
     auto old = old_nodes.find(address);
     return old == old_nodes.end() ? node_level : old->second;
   };
-  auto back = level_of(x->from) >= wire_level::two_way_links
-                ? std::make_shared<simulated_return_link>(weak_from_this(), x)
-                : nullptr;
+  auto back = std::make_shared<simulated_return_link>(weak_from_this(), x);
   node->second.on_accepted({x->from, level_of(x->from)}, std::move(back));
   if (x->listener)
     x->listener->on_open({x->to, level_of(x->to)});

@@ -449,50 +449,24 @@ TEST_CASE("a node that starts while a member is down publishes configurations") 
   CHECK(cluster.ask(0, http_method::post, publish).status == 200);
 }
 
-TEST_CASE("a member that is down may still be too old for a change") {
+TEST_CASE("new formats wait for the oldest member") {
   cluster_api cluster;
-  cluster.net->old_nodes = {{cluster.address(2), wire_level::users}};
+  cluster.net->old_nodes = {{cluster.address(2), wire_level::first}};
   cluster.run_all();
-  cluster.crash(2);
-  cluster.crash(0);
-  cluster.start(0);
-  cluster.run(30s);
-  const std::string publish = "/nacos/v3/admin/cs/config?dataId=a&groupName=G&content=1";
-  auto refused = cluster.ask(0, http_method::post, publish);
-  CHECK(refused.status == 503);
-  CHECK(refused.has("the version of " + cluster.address(2) + " is unknown"));
-  CHECK(cluster.ask(1, http_method::post, publish).has("update all nodes first"));
-}
-
-TEST_CASE("newer features of configurations are refused until all members have them") {
-  cluster_api cluster;
-  cluster.net->old_nodes = {{cluster.address(2), wire_level::bridges}};
-  cluster.run_all();
-  const std::string config = "/nacos/v3/admin/cs/config";
-  const std::string key = "?dataId=a&groupName=G";
-  const std::pair<http_method, std::string> newer[] = {
-    {http_method::post, config + key + "&content=2&message=why"},
-    {http_method::post, config + "/gray" + key + "&content=3&grayName=n&grayRuleExp=a%3D1"},
-    {http_method::put, config + "/metadata" + key + "&desc=d"}};
-  auto metrics = [&] {
-    return cluster.get(0, "/nacos/v1/cs/metrics/cluster" + key + "&ip=1.1.1.1");
+  auto& seen = cluster.nodes[0].context->cluster;
+  auto silence_of = [&](std::size_t i) {
+    return silent_because(*seen, *seen->peers.find(cluster.address(i)), node_level);
   };
-  CHECK(cluster.ask(0, http_method::post, config + key + "&content=1&message=").status == 200);
-  for (auto& x : newer) {
-    auto refused = cluster.ask(0, x.first, x.second);
-    CHECK(refused.status == 503);
-    CHECK(refused.has("update all nodes first"));
-  }
-  CHECK(metrics().has(cluster.address(2) + R"(":"{\"error\":\"older release\"}")"));
+  CHECK(!members_understand(node_level, seen));
+  CHECK(silence_of(1) == "");
+  CHECK(silence_of(2) == "older release");
   cluster.crash(2);
+  cluster.run(30s);
+  CHECK(!members_understand(node_level, seen));
   cluster.net->old_nodes.clear();
   cluster.start(2);
   cluster.run(10s);
-  for (auto& x : newer)
-    CHECK(cluster.ask(0, x.first, x.second).status == 200);
-  cluster.run(1s);
-  CHECK(cluster.get(2, config + key).has(R"("desc":"d")"));
-  CHECK(cluster.get(2, config + "/gray" + key + "&grayName=n").status == 200);
+  CHECK(members_understand(node_level, seen));
 }
 
 // --- what all nodes agree on ---

@@ -138,17 +138,28 @@ TEST_CASE("a message larger than a part ends the stream, also before the secret 
 
 // --- proofs ---
 
+namespace {
+
+/// The answer of an acceptor that knows the secret.
+wire::Payload challenge_for(const wire::Payload& hello, std::uint32_t level) {
+  auto nonce = make_nonce();
+  auto challenge = make_link_message(link_message::challenge);
+  set_header(challenge, link_header::nonce, nonce);
+  set_header(challenge, link_header::name, header(hello, link_header::to));
+  set_header(challenge, link_header::level, std::to_string(level));
+  set_header(challenge, link_header::proof,
+             link_proof(link_role::acceptor, {"cluster-header", secret}, secret,
+                        {header(hello, link_header::from), header(hello, link_header::to),
+                         header(hello, link_header::nonce), nonce}));
+  return challenge;
+}
+
+constexpr auto baseline = static_cast<std::uint32_t>(baseline_level);
+
+} // namespace
+
 TEST_CASE("the secret is never sent, not even to a node that knows it") {
-  raw_acceptor acceptor([&](const wire::Payload& hello) {
-    auto nonce = make_nonce();
-    auto challenge = make_link_message(link_message::challenge);
-    set_header(challenge, link_header::nonce, nonce);
-    set_header(challenge, link_header::proof,
-               link_proof(link_role::acceptor, {"cluster-header", secret}, secret,
-                          {header(hello, link_header::from), header(hello, link_header::to),
-                           header(hello, link_header::nonce), nonce}));
-    return challenge;
-  });
+  raw_acceptor acceptor([](auto& hello) { return challenge_for(hello, baseline); });
   dialing_node dialer(acceptor.address);
   REQUIRE(acceptor.heard.wait([](auto& x) { return x.size() == 2; }));
   CHECK(!dialer.link->send("before the welcome"));
@@ -293,13 +304,28 @@ TEST_CASE("a node can be reached by any of its names, and reports its own") {
   auto events = dialer.listener->events.get();
   CHECK(events.peer.address == node.address);
   CHECK(events.peer.level == node_level);
+  CHECK(events.peer.release == own_build().text());
 }
 
-TEST_CASE("a peer reports its version and commit, except for 0.1.0") {
-  auto hello = make_link_message(link_message::hello);
-  CHECK(release_of(hello) == "0.1.0");
-  set_header(hello, link_header::release, own_build().text());
-  CHECK(release_of(hello) == own_build().text());
+TEST_CASE("an acceptor from before the previous release gets no proof") {
+  raw_acceptor old([](auto& hello) { return challenge_for(hello, baseline - 1); });
+  dialing_node dialer(old.address);
+  check_rejected(dialer, link_end::unproved, below_baseline);
+  CHECK(old.heard.get().size() == 1);
+}
+
+TEST_CASE("a dialer from before the previous release is told the remedy, if it knows the secret") {
+  accepting_node node;
+  for (const std::string with : {"open sesame", "guessed"}) {
+    raw_dialer old(node.address);
+    old.level = baseline - 1;
+    CHECK(!old.shake_hands(with));
+    CHECK((old.status().error_message() == below_baseline) == (with == secret));
+  }
+  CHECK(node.accepted.get().empty());
+  raw_dialer newer(node.address);
+  ++newer.level;
+  CHECK(newer.shake_hands());
 }
 
 TEST_CASE("an acceptor can send frames back to the dialer") {
@@ -316,12 +342,6 @@ TEST_CASE("an acceptor can send frames back to the dialer") {
   CHECK(back->send(large));
   CHECK(dialer.listener->events.wait([](auto& x) { return x.frames.size() == 2; }));
   CHECK(dialer.listener->events.get().frames == std::vector<std::string>{"1", large});
-  // The previous release accepts no frames from an acceptor.
-  raw_dialer old(node.address);
-  REQUIRE(old.shake_hands());
-  REQUIRE(node.accepted.wait([](auto& x) { return x.size() == 2; }));
-  CHECK(node.accepted.get().back().first.level == wire_level::first);
-  CHECK(!node.accepted.get().back().second);
   dialer.link->close();
   CHECK(dialer.listener->closed());
   while (back->is_open())
