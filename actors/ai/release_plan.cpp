@@ -1,8 +1,6 @@
 #include "actors/ai/release_plan.hpp"
 
-#include "actors/ai/release_steps.hpp"
 #include "actors/base/joined_tickets.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "actors/configs/read_config.hpp"
 #include "protocol/configs/make_publish.hpp"
 #include "protocol/review/direct_change.hpp"
@@ -16,7 +14,7 @@ namespace {
 /// succeeds in each round.
 constexpr int release_attempts_max = 100;
 
-/// Why a part would be refused. Next to older members, the parts are stored one by one.
+/// Why a part would be refused.
 error check_part(const node_context& node, const proposal& part, const author& by) {
   if (auto why = reviews::refusal_of_part(*node.configs.reviews.get(), part, by.text))
     return {403, access_denied, std::move(*why)};
@@ -101,10 +99,7 @@ struct release_run : std::enable_shared_from_this<release_run> {
         return self->attempt();
       self->done(error_of_change(result), id);
     });
-    if (members_understand(change.needs.level, node->cluster))
-      send_change(*node, {std::move(change), by.text, std::move(answer)});
-    else
-      send_in_steps(node, std::move(change), by.text, answer);
+    send_change(*node, {std::move(change), by.text, std::move(answer)});
   }
 };
 

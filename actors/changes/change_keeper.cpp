@@ -26,7 +26,6 @@ void change_keeper_state::start(node_context_ptr ctx) { context = std::move(ctx)
 outcome change_keeper_state::check(propose& msg) const {
   if (!context->store.raft.get())
     return {ec::unavailable, "the store is starting, try again"};
-  use_older_command(*context, msg.what);
   if (auto needed = replicated::needs_of(msg.what);
       !members_understand(needed.level, context->cluster))
     return {ec::unavailable, why_not_understood(needed, *context->cluster->now())};

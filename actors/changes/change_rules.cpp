@@ -367,28 +367,6 @@ private:
 
 } // namespace
 
-void use_older_command(const node_context& node, replicated::command& x) {
-  auto limited = std::get_if<replicated::put_limited_overrides>(&x);
-  // While there are older members, no override has a reason or an end that could be removed.
-  if (limited && limited->terms == override_terms()
-      && !members_understand(limited->needs.level, node.cluster)) {
-    auto overrides = std::move(limited->what);
-    x = std::move(overrides);
-  }
-  auto* review = std::get_if<replicated::change_review>(&x);
-  auto* draft = review ? std::get_if<reviews::submit_with_account>(&review->what) : nullptr;
-  if (draft && !members_understand(replicated::needs_of(x).level, node.cluster)) {
-    auto without_account = std::move(draft->what);
-    review->what = std::move(without_account);
-  }
-  auto overrides = std::get_if<replicated::put_overrides>(&x);
-  if (overrides && !members_understand(wire_level::two_way_links, node.cluster)) {
-    auto known = node.naming.metadata.overrides(overrides->service.view());
-    overrides->changes =
-      as_replacements(std::move(overrides->changes), known ? *known : override_table());
-  }
-}
-
 outcome check_change(node_context& node, propose& x) {
   change_rules rules(node, x.by);
   return std::visit([&](auto& command) { return rules.check(command); }, x.what);

@@ -6,9 +6,6 @@
 /// do that: its results may not depend on options. Any thread.
 namespace nacre {
 
-/// Replaces a command by an older one with the same effect if a member doesn't understand it.
-void use_older_command(const node_context& node, replicated::command& x);
-
 /// Whether a change is allowed. Adds values to it that only this node knows, such as a password
 /// that the caller has left masked.
 outcome check_change(node_context& node, propose& x);

@@ -37,13 +37,6 @@ constexpr milliseconds step_patience{5'000};
 constexpr auto no_leader = "the cluster has no leader: more than half of its nodes must reach "
                            "each other";
 
-/// Whether release 0.1.0 would apply the command differently.
-bool depends_on_rules(const replicated::command& x) {
-  return std::holds_alternative<replicated::update_service>(x)
-         || std::holds_alternative<replicated::put_cluster>(x)
-         || std::holds_alternative<replicated::set_switch>(x);
-}
-
 } // namespace
 
 void store_state::on(propose& msg) {
@@ -61,8 +54,6 @@ void store_state::on(propose& msg) {
   x.by = std::move(msg.by);
   x.at_ms = to_ms(context->clock.agreed());
   x.what = std::move(msg.what);
-  if (!depends_on_rules(x.what) || !members_understand(wire_level::two_way_links, context->cluster))
-    x.rules = 1;
   auto request = encode_request(x);
   if (request.size() > request_bytes_max)
     return complete(msg.answer,

@@ -69,20 +69,4 @@ override_ptr override_changes::make(const override_change& change,
   return next;
 }
 
-std::vector<override_change> as_replacements(std::vector<override_change> changes,
-                                             const override_table& known) {
-  using how = override_change::kind;
-  override_changes maker("", 0);
-  auto now = known; // several changes may concern one instance
-  for (auto& x : changes) {
-    auto& content = now[x.metadata_id];
-    content = maker.apply(x, content);
-    if (x.how <= how::remove_metadata)
-      continue;
-    x.content = *content;
-    x.how = how::replace;
-  }
-  return changes;
-}
-
 } // namespace nacre

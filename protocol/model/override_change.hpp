@@ -59,9 +59,4 @@ private:
   std::set<override_ptr, override_content_less> different_;
 };
 
-/// Converts changes to the only kind that release 0.1.0 understands, which replaces a whole
-/// override. If two changes are made at the same time, one may be lost.
-std::vector<override_change> as_replacements(std::vector<override_change> changes,
-                                             const override_table& known);
-
 } // namespace nacre

@@ -56,8 +56,8 @@ struct end_evacuation {
   auto fields() { return std::tie(site); }
 };
 
-/// Makes a group a mirror, or ends that if the home is `this_site`. Only proposed while a member is
-/// too old for `set_home`.
+/// Makes a group a mirror, or ends that if the home is `this_site`. As a change of its own, only
+/// stored logs and 0.2.0 have it.
 struct put_home {
   config_group group;
   std::string home;

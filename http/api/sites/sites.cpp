@@ -272,16 +272,12 @@ std::optional<reply> move_home(http_call& c) {
                     limited_text(c, "digest", 64)};
   if (x.home != this_site && x.store.empty())
     refuse_parameter("store is required. Take it from /nacre/admin/sites/home/preview");
-  bool keeps_changes = read_flag(c, "keepsChanges");
-  if (!keeps_changes && !x.group.is_whole_namespace()
-      && !members_understand(wire_level::moves, c.context().cluster))
-    return change_sites(c, std::move(x));
-  sites::set_home change{std::move(x), keeps_changes};
+  sites::set_home change{std::move(x), read_flag(c, "keepsChanges")};
   if (auto seen_at = parse_int64(c.optional("seenAt")))
     change.seen_at = static_cast<std::uint64_t>(*seen_at);
   if (change.what.home == this_site || !c.optional("keepsChanges").empty())
     return change_sites(c, std::move(change));
-  // Callers from earlier releases don't know the parameter, and must not lose changes either.
+  // A caller that leaves the parameter out must not lose changes either.
   home_question asked{.groups = {change.what.group}, .home = change.what.home};
   auto send = [node = c.env.context, change, by = c.asked_by(),
                answer = later_site_answer(c)](const outcome& preview) {
@@ -292,7 +288,7 @@ std::optional<reply> move_home(http_call& c) {
     if (found["refusal"].string() != "" || found["lost"]["count"].number() > 0.0)
       return complete(answer, {ec::illegal_value,
                                "this would drop changes of this site. To see them, run nacre sites "
-                               "home with the release of this node"});
+                               "home"});
     auto decided = change;
     decided.keeps_changes = found["keepsChanges"].boolean() == true;
     send_change(*node, {replicated::change_sites{std::move(decided)}, by, answer});

@@ -562,25 +562,4 @@ TEST_CASE("a snapshot has the format of rollouts only while one is open") {
   CHECK(state.used_level() == wire_level::configs);
 }
 
-TEST_CASE("changes of single fields become replacements for nodes of release 0.1.0") {
-  using how = override_change::kind;
-  override_table known;
-  known["i"] = std::make_shared<instance_override>(instance_override{2.0, false, {{"a", "b"}}});
-  instance_override weight;
-  weight.weight = 7;
-  instance_override enabled;
-  enabled.enabled = true;
-  auto changes = as_replacements({{"i", weight, how::set_weight},
-                                  {"i", enabled, how::set_enabled},
-                                  {"new", weight, how::set_weight},
-                                  {"i", weight, how::add_metadata}},
-                                 known);
-  CHECK(changes[1].how == how::replace);
-  CHECK(changes[1].content.weight == 7);
-  CHECK(changes[1].content.enabled);
-  CHECK(changes[1].content.metadata == metadata_map{{"a", "b"}});
-  CHECK(changes[2].content.weight == 7);
-  CHECK(changes[3].how == how::add_metadata);
-}
-
 TEST_SUITE_END();
