@@ -168,7 +168,6 @@ void access_keeper_state::change_next_password() {
   // valid.
   auto* user = context->access.table.now().view.find(x.user);
   bool is_same = x.what == set_password::kind::change && user
-                 && members_understand(wire_level::imports, context->cluster)
                  && matches_password(x.password, user->password_hash);
   auto hash = is_same ? user->password_hash : hash_password(x.password);
   access::change what;
@@ -194,9 +193,7 @@ void access_keeper_state::propose_token_key() {
 void access_keeper_state::on(const caf::tick_atom&) {
   if (!context->access.table.now().view.state().token_key.empty())
     return;
-  bool can_propose =
-    context->store.is_shown
-    && members_understand(replicated::change_access::needs.level, context->cluster);
+  bool can_propose = context->store.is_shown;
   self->delayed_send(self, can_propose ? key_retry_interval : start_check_interval,
                      caf::tick_atom_v);
   if (can_propose)

@@ -22,11 +22,10 @@ void link_names(const node_context& node, const access_view::user& who, bool is_
     if (auto old = links.find(name);
         !is_login && old != links.end() && old->second == unlinked(who.account))
       continue;
-    replicated::change_access link{access::link_account{name, who.account}};
     bool has_entry = std::count(who.unlinked_entries.begin(), who.unlinked_entries.end(), name) > 0;
-    if ((has_entry || reviews->exempts_anywhere(name))
-        && members_understand(replicated::needs_of(link).level, node.cluster))
-      send_change(node, {std::move(link), {}, nullptr});
+    if (has_entry || reviews->exempts_anywhere(name))
+      send_change(
+        node, {replicated::change_access{access::link_account{name, who.account}}, {}, nullptr});
   }
 }
 

@@ -125,14 +125,12 @@ private:
       return true;
     });
     send_all(std::move(wanted_), [this](const sent_changes& sent) {
-      if (sent.failed > 0 || !can_note_finish())
+      if (sent.failed > 0)
         return report(sent);
       send_all({replicated::change_bridge{bridges::note_finished{order_.link.name}}},
                [this](const sent_changes& noted) { report(noted); });
     });
   }
-
-  bool can_note_finish() const { return members_understand(wire_level::moves, node_->cluster); }
 
   void report(const sent_changes& sent) const {
     json_writer out;

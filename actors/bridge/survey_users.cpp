@@ -58,7 +58,7 @@ private:
     if (removes_)
       for (auto& x : steps_.removals)
         changes.emplace_back(replicated::change_access{x.what});
-    send_all(std::move(changes), [this](const sent_changes& sent) { note_synced(sent); });
+    send_all(std::move(changes), [this](const sent_changes&) { note_synced(); });
   }
 
   void ignore_users() {
@@ -79,12 +79,7 @@ private:
   }
 
   /// Compares again, so that failed changes are not recorded.
-  void note_synced(const sent_changes& sent) {
-    if (!members_understand(wire_level::moves, node_->cluster)) {
-      notes_.emplace_back("nacre can't record what it has copied: repeat this after all nodes are "
-                          "updated");
-      return report(sent);
-    }
+  void note_synced() {
     send_all({replicated::change_bridge{bridges::note_users{order_.link.name, compare().synced}}},
              [this](const sent_changes& all) { report(all); });
   }

@@ -177,11 +177,9 @@ private:
     return admit_instances(node_, known ? known->get() : nullptr, {x.what});
   }
 
-  /// Under a review, the direct address of an MCP server only changes with its release. Next to
-  /// older members, a release itself needs these commands.
+  /// Under a review, the direct address of an MCP server only changes with its release.
   outcome check_release_service(const replicated::service_name& x) const {
     if (x.group != replicated::release_services_group
-        || !members_understand(replicated::change_release::needs.level, node_.cluster)
         || !reviews::refusal_of(*node_.configs.reviews.get(),
                                 configs::remove{{x.namespace_id, x.group, x.name}, {}, {}, {}}, {}))
       return {};

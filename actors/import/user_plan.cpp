@@ -129,9 +129,6 @@ private:
       return decide(refuse, "users of LDAP or OIDC become administrators by their groups");
     if (is_same_user(user) && is_published_hash(ours_.users.at(user).password_hash))
       return decide(skip, "everybody knows its password. Change it with nacre password");
-    if (auto& needs = replicated::begin_import::needs;
-        !members_understand(needs.level, node_.cluster))
-      return decide(refuse, std::string(needs.otherwise));
     // Clients need valid tokens before authentication is switched on.
     if (ours_.token_key.empty() && node_.options.access.token_key.empty())
       add_change(access::create_token_key{make_token_key()});

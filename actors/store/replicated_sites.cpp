@@ -13,8 +13,7 @@ outcome replicated_state::apply_sites(const sites::change& x, const replicated::
   mirrors_ = std::move(homes);
   out.change = replicated::mirrors_changed{mirrors_};
   // New settings make all services with foreign lists choose again.
-  if (!std::holds_alternative<sites::put_home>(x) && !sites::needs_moves(x)
-      && !std::holds_alternative<sites::forget_former_home>(x)) {
+  if (!sites::is_about_homes(x)) {
     sites_ = std::move(settings);
     out.steps.emplace_back(replicated::sites_changed{sites_});
   }

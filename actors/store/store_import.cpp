@@ -29,8 +29,7 @@ void store_state::record_import() {
     return;
   }
   auto now = context->clock.steady();
-  if (leader() == raft::nobody || now - import_proposed < import_proposal_interval
-      || !members_understand(replicated::begin_import::needs.level, context->cluster))
+  if (leader() == raft::nobody || now - import_proposed < import_proposal_interval)
     return;
   import_proposed = now;
   propose begin{replicated::begin_import{}, {}, nullptr};

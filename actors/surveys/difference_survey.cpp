@@ -94,7 +94,7 @@ void survey_differences(const node_context& context, render_differences render, 
     complete(answer, {ec::none, render(merged_differences(nodes))});
   };
   auto survey = std::make_shared<difference_survey>(ask, compare, std::move(at_end));
-  ask_peers(*cluster, cluster->peers.all(), survey, wire_level::relayed_calls);
+  ask_peers(*cluster, cluster->peers.all(), survey);
 }
 
 std::optional<difference_answer> compare_buckets(const cluster_context& cluster,

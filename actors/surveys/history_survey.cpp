@@ -123,7 +123,7 @@ void survey_history(const node_context& context, history_filter wanted, render_h
   auto& cluster = context.cluster;
   survey->add(cluster ? cluster->self : std::string(), std::move(own));
   if (cluster)
-    ask_peers(*cluster, cluster->peers.all(), survey, wire_level::operations);
+    ask_peers(*cluster, cluster->peers.all(), survey);
 }
 
 } // namespace nacre

@@ -69,10 +69,11 @@ private:
 };
 
 /// Adds `peers` to a `node_survey` and asks them. It ends when each has answered or is late.
-/// @param needed the level of the question. Nothing if all releases understand it
+/// @param needed the level of the question. Nothing if the previous release understands it
 template <class Survey>
 void ask_peers(const cluster_context& cluster, const std::vector<cluster_peer_ptr>& peers,
-               const std::shared_ptr<Survey>& survey, std::optional<wire_level> needed) {
+               const std::shared_ptr<Survey>& survey,
+               std::optional<wire_level> needed = std::nullopt) {
   for (auto& peer : peers)
     if (auto missing = silent_because(cluster, *peer, needed); !missing.empty()) {
       survey->expect(peer->address, missing);

@@ -34,11 +34,6 @@ read_survey::read_survey(const read_query& wanted, std::function<void(result)> a
     }),
     is_read_(wanted.method == "GET") {}
 
-void ask_peers(const cluster_context& cluster, const std::vector<cluster_peer_ptr>& peers,
-               const std::shared_ptr<read_survey>& survey) {
-  ask_peers(cluster, peers, survey, wire_level::relayed_calls);
-}
-
 void answer_peer(const node_context_ptr& context, const cluster_peer_ptr& peer, read_query wanted) {
   auto send = [context, peer, id = wanted.id](read_answer x) {
     if (x.body.size() > relayed_bytes_max)

@@ -27,10 +27,6 @@ private:
   const bool is_read_;
 };
 
-/// Asks those `peers` that understand relayed calls.
-void ask_peers(const cluster_context& cluster, const std::vector<cluster_peer_ptr>& peers,
-               const std::shared_ptr<read_survey>& survey);
-
 /// Answers the question of another node.
 void answer_peer(const node_context_ptr& context, const cluster_peer_ptr& peer, read_query wanted);
 

@@ -67,7 +67,7 @@ void survey_service(const node_context& context, const service_ref& service, tic
     complete(answer, {ec::none, service_comparison(self, service, own, others)});
   };
   auto survey = std::make_shared<service_survey>(ask, &service_answer::records, std::move(at_end));
-  ask_peers(cluster, cluster.peers.all(), survey, std::nullopt);
+  ask_peers(cluster, cluster.peers.all(), survey);
 }
 
 } // namespace nacre

@@ -87,7 +87,7 @@ void survey_subscribers(const node_context& context, subscriber_filter wanted,
   auto survey =
     std::make_shared<subscriber_survey>(ask, &subscriber_answer::found, std::move(at_end));
   survey->add(cluster.self, std::move(own));
-  ask_peers(cluster, cluster.peers.all(), survey, std::nullopt);
+  ask_peers(cluster, cluster.peers.all(), survey);
 }
 
 } // namespace nacre

@@ -20,7 +20,7 @@ std::optional<reply> merge_with_peers(const http_call& c, answer_merger merge) {
   for (auto& x : view->members())
     if (auto peer = cluster->peers.find(x.address); peer && x.state != member_state::up)
       found.missing.push_back({x.address, "no answer"});
-    else if (peer && (!x.link_open || x.level >= wire_level::relayed_calls))
+    else if (peer)
       running.push_back(std::move(peer));
   auto at_end = [merge = std::move(merge), found = std::move(found),
                  answer = c.later(report_or_error)](const std::vector<node_answer>& all) mutable {

@@ -130,10 +130,6 @@ struct note_users {
 using change =
   std::variant<put_link, remove_link, pause_link, note_synced, note_finished, note_users>;
 
-inline bool changes_progress(const change& x) {
-  return std::holds_alternative<note_finished>(x) || std::holds_alternative<note_users>(x);
-}
-
 /// Applies `x`, or changes nothing and returns the error.
 std::optional<std::string> apply(bridge_state& state, const change& x);
 

@@ -270,23 +270,6 @@ bool is_about_rollout(const change& x) {
          || std::holds_alternative<stop_rollout>(x);
 }
 
-std::string_view refusal_before_reviews(const change& x) {
-  if (std::holds_alternative<set_details>(x))
-    return "an older node in the cluster can't change details without a publish; update all nodes "
-           "first";
-  auto* version = std::get_if<publish>(&x);
-  auto has = [&](std::string_view name) {
-    auto i = version->details.find(name);
-    return i != version->details.end() && !i->second.empty();
-  };
-  if (version && has(rule_detail))
-    return "an older node in the cluster has no gray versions by labels; update all nodes first";
-  if (version && has(message_detail))
-    return "an older node in the cluster can't store the message of a publish; leave it out, or "
-           "update all nodes first";
-  return {};
-}
-
 const config_key* changed_key(const change& x) {
   return std::visit(
     [](auto& what) -> const config_key* {

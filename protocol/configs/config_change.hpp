@@ -135,9 +135,6 @@ bool is_about_rollout(const change& x);
 /// Null if `x` is not about one configuration.
 const config_key* changed_key(const change& x);
 
-/// Why `x` can't be applied while a member is below `wire_level::reviews`. Empty if it can.
-std::string_view refusal_before_reviews(const change& x);
-
 /// The result of a change, for queries, listeners and the disk.
 struct effect {
   config_key key;

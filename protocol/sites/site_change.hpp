@@ -104,9 +104,10 @@ struct advance_mirror {
 using change = std::variant<put_site, remove_site, put_min, remove_min, evacuate, end_evacuation,
                             put_home, forget_former_home, set_home, advance_mirror>;
 
-/// Whether all members must have `wire_level::moves`.
-inline bool needs_moves(const change& x) {
-  return std::holds_alternative<set_home>(x) || std::holds_alternative<advance_mirror>(x);
+/// Whether `x` changes homes or mirrors, and no settings.
+inline bool is_about_homes(const change& x) {
+  return std::holds_alternative<put_home>(x) || std::holds_alternative<forget_former_home>(x)
+         || std::holds_alternative<set_home>(x) || std::holds_alternative<advance_mirror>(x);
 }
 
 /// The inputs of a change, other than the settings.

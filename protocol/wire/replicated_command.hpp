@@ -36,7 +36,7 @@ namespace nacre::replicated {
 
 /// The release that all members must have before a node proposes a command.
 struct needed_level {
-  wire_level level = wire_level::first;
+  wire_level level = baseline_level;
   /// The error while a member has a lower one.
   std::string_view otherwise;
 };
@@ -163,8 +163,6 @@ struct set_switch {
 
 /// Changes users, roles or permissions.
 struct change_access {
-  static constexpr needed_level needs{
-    wire_level::users, "an older node in the cluster has no users yet; update all nodes first"};
   access::change what;
 
   auto fields() { return std::tie(what); }
@@ -172,9 +170,6 @@ struct change_access {
 
 /// Changes a configuration.
 struct change_config {
-  static constexpr needed_level needs{
-    wire_level::configs,
-    "an older node in the cluster has no configurations yet; update all nodes first"};
   configs::change what;
 
   auto fields() { return std::tie(what); }
@@ -182,10 +177,6 @@ struct change_config {
 
 /// Changes overrides, and replaces their reason and end.
 struct put_limited_overrides {
-  static constexpr needed_level needs{
-    wire_level::operations,
-    "overrides can have a reason and an end once this node has reached all members and all have "
-    "its release"};
   put_overrides what;
   override_terms terms;
 
@@ -194,9 +185,6 @@ struct put_limited_overrides {
 
 /// Changes the links with Nacos clusters.
 struct change_bridge {
-  static constexpr needed_level needs{
-    wire_level::bridges,
-    "bridges to Nacos need all members to have this release; update all nodes first"};
   bridges::change what;
 
   auto fields() { return std::tie(what); }
@@ -204,8 +192,6 @@ struct change_bridge {
 
 /// Changes a draft of a configuration, or the review of a namespace.
 struct change_review {
-  static constexpr needed_level needs{
-    wire_level::reviews, "reviews need all members to have this release; update all nodes first"};
   reviews::change what;
 
   auto fields() { return std::tie(what); }
@@ -213,10 +199,6 @@ struct change_review {
 
 /// Changes the configurations of an MCP server or an agent together with its addresses, or nothing.
 struct change_release {
-  static constexpr needed_level needs{
-    wire_level::accounts,
-    "an older node in the cluster can't store a release as one change; update all nodes first"};
-
   /// A configuration as the sender has read it.
   struct expected {
     config_key key;
@@ -258,8 +240,6 @@ struct change_release {
 
 /// Changes the settings of joined sites.
 struct change_sites {
-  static constexpr needed_level needs{
-    wire_level::sites, "sites need all members to have this release; update all nodes first"};
   sites::change what;
 
   auto fields() { return std::tie(what); }
@@ -268,7 +248,6 @@ struct change_sites {
 /// Changes a mirror. Fails with `ec::config_conflict` if it has changed since the versions were
 /// read, so that a deposed leader can't bring back old ones.
 struct copy_configs {
-  static constexpr needed_level needs = change_sites::needs;
   config_group group;
   /// `mirror::counter` before the versions were read.
   std::uint64_t counter = 0;
@@ -284,8 +263,6 @@ struct copy_configs {
 /// Records that a new group imports its first data, or lets another run take over. Has no effect
 /// once the import is done.
 struct begin_import {
-  static constexpr needed_level needs{
-    wire_level::imports, "this needs all members to have this release; update all nodes first"};
   /// See `first_import::run`. 0 keeps the present one.
   std::uint64_t run = 0;
 
@@ -294,7 +271,6 @@ struct begin_import {
 
 /// A part of the first import. Fails with `ec::config_conflict` unless `run` is the present one.
 struct import_config {
-  static constexpr needed_level needs = begin_import::needs;
   std::uint64_t run = 0;
   proposal what;
 
@@ -304,7 +280,6 @@ struct import_config {
 /// Ends the first import, under the same condition. Adds its namespaces and users in the same step,
 /// so that an interrupted run leaves none behind.
 struct finish_import {
-  static constexpr needed_level needs = begin_import::needs;
   std::uint64_t run = 0;
   std::vector<namespace_record> namespaces{};
   std::vector<access::change> accounts{};
@@ -332,31 +307,9 @@ using command =
                change_bridge, change_review, change_release, change_sites, copy_configs,
                begin_import, import_config, finish_import>;
 
-/// Release 0.1.0 understands the commands that have no `needs`.
+/// A command that the previous release doesn't understand has a `static constexpr needed_level
+/// needs`.
 inline needed_level needs_of(const command& x) {
-  auto* config = std::get_if<change_config>(&x);
-  auto* users = std::get_if<change_access>(&x);
-  auto* review = std::get_if<change_review>(&x);
-  const auto* draft = review ? reviews::submitted_by(review->what) : nullptr;
-  if ((config && configs::is_about_rollout(config->what))
-      || (draft && gray_of(*draft) == rollout_name))
-    return {wire_level::rollouts,
-            "rollouts need all members to have this release; update all nodes first"};
-  if (auto refusal = config ? configs::refusal_before_reviews(config->what) : ""; !refusal.empty())
-    return {wire_level::reviews, refusal};
-  if ((users && std::holds_alternative<access::link_account>(users->what))
-      || (review && std::holds_alternative<reviews::submit_with_account>(review->what)))
-    return {wire_level::accounts,
-            "an older node in the cluster can't store accounts; update all nodes first"};
-  if (users && std::holds_alternative<access::add_admin>(users->what))
-    return begin_import::needs;
-  if (auto* bridge = std::get_if<change_bridge>(&x);
-      bridge && bridges::changes_progress(bridge->what))
-    return {wire_level::moves,
-            "an older node in the cluster can't store that; update all nodes first"};
-  if (auto* site = std::get_if<change_sites>(&x); site && sites::needs_moves(site->what))
-    return {wire_level::moves,
-            "whole namespaces need all members to have this release; update all nodes first"};
   return std::visit(
     []<class Command>(const Command&) {
       if constexpr (requires { Command::needs; })

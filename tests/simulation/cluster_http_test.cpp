@@ -418,15 +418,9 @@ TEST_CASE("nodes that can't be compared are named, and then the nodes don't coun
   differing_nodes cluster;
   cluster.crash(1);
   cluster.run(1s);
-  auto missing = [&](const std::string& why) {
-    return R"({"mode":"cluster","equal":false,"services":[],"found":0,"missingNodes":[{"node":")"
-           + cluster.address(1) + R"(","why":")" + why + "\"}]}";
-  };
-  CHECK(cluster.get(0, differing_path).text == missing("not connected"));
-  cluster.net->old_nodes = {{cluster.address(1), wire_level::drain_state}};
-  cluster.start(1);
-  cluster.run(10s);
-  CHECK(cluster.get(0, differing_path).text == missing("older release"));
+  CHECK(cluster.get(0, differing_path).text
+        == R"({"mode":"cluster","equal":false,"services":[],"found":0,"missingNodes":[{"node":")"
+             + cluster.address(1) + R"(","why":"not connected"}]})");
 }
 
 TEST_CASE("a node that starts while a member is down publishes configurations") {

@@ -63,13 +63,4 @@ TEST_CASE("an override ends on all nodes, even if any of them fails before") {
   }
 }
 
-TEST_CASE("while a member has an older release, overrides can't have an end") {
-  simulated_cluster cluster(1);
-  cluster.net->old_nodes = {{cluster.nodes[2].address, wire_level::first}};
-  cluster.start_all();
-  register_persistent(cluster);
-  CHECK(take_offline(cluster, 0, 60s) == ec::unavailable);
-  CHECK(online(cluster) == "111");
-}
-
 TEST_SUITE_END();

@@ -640,18 +640,3 @@ TEST_CASE("a command that can't stop its rollout says what to do") {
   CHECK_FALSE(world.run_command(unhealthy));
   CHECK(world.output.str().find("Use nacre rollouts stop, if necessary") != std::string::npos);
 }
-
-TEST_CASE("a rollout can't start while a member has an earlier release") {
-  simulated_cluster cluster(1);
-  cluster.net->old_nodes[cluster.nodes[2].address] = wire_level::imports;
-  cluster.start_all();
-  configs::publish x;
-  x.key = app_key;
-  x.gray = rollout_name;
-  for (const auto& change : std::vector<replicated::command>{
-         replicated::change_config{x}, replicated::change_review{reviews::submit{x, "ann", ""}}}) {
-    auto write = request_change(*cluster.nodes[0].context, change);
-    REQUIRE(cluster.run_until([&] { return write.done(); }, 5s));
-    CHECK(write.results->at(0).text.starts_with("rollouts need all members"));
-  }
-}

@@ -57,14 +57,6 @@ configs::publish version_of(std::string content) {
 
 } // namespace
 
-TEST_CASE("sites are refused until all members have this release") {
-  two_sites world;
-  world.net->old_nodes[world.nodes[3].address] = wire_level::accounts;
-  world.start_sites();
-  CHECK(world.command(sites::put_site{world.settings_of(0)}).text
-        == replicated::change_sites::needs.otherwise);
-}
-
 TEST_CASE("each node reports the one that can't reach a site") {
   two_sites world;
   world.join();

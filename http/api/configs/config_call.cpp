@@ -210,10 +210,9 @@ void send_removal(const http_call& c, configs::remove x, ticket_ptr answer) {
   if (!md5.empty() && md5 != expected)
     return complete(answer, {ec::config_conflict, phrases::config_changed});
   // Only this kind of log entry has a condition for removals, and only for formal versions.
-  using replicated::change_release;
-  if (!x.gray.empty() || !members_understand(change_release::needs.level, c.context().cluster))
+  if (!x.gray.empty())
     return send_change(c, std::move(x), std::move(answer));
-  change_release removal;
+  replicated::change_release removal;
   removal.reads.push_back({x.key, std::move(md5)});
   removal.configs.emplace_back(std::move(x));
   c.change(std::move(removal), std::move(answer));

@@ -61,16 +61,8 @@ std::optional<reply> client_metrics_of_cluster(http_call& c) {
   survey->expect(self);
   c.routes->read({query.path, query.query, query.caller, true},
                  [survey, self](read_answer x, milliseconds) { survey->take(self, std::move(x)); });
-  if (auto& cluster = c.context().cluster) {
-    std::vector<cluster_peer_ptr> asked;
-    for (auto& peer : cluster->peers.all())
-      // Earlier releases answer without asking their clients.
-      if (auto missing = silent_because(*cluster, *peer, wire_level::reviews); missing.empty())
-        asked.push_back(peer);
-      else
-        survey->expect(peer->address, missing);
-    ask_peers(*cluster, asked, survey);
-  }
+  if (auto& cluster = c.context().cluster)
+    ask_peers(*cluster, cluster->peers.all(), survey);
   return std::nullopt;
 }
 

@@ -140,10 +140,7 @@ TEST_CASE("an error of another node is relayed with its status, its type and its
 
 TEST_CASE("nodes that don't answer are listed with the reason") {
   three_nodes x;
-  x.cluster.net->old_nodes["10.0.0.3:8848"] = wire_level::drain_state;
   x.start();
-  CHECK(x.text(0, "/nacre/admin/tell?node=all")
-          .ends_with(R"({"node":"10.0.0.3:8848","error":"older release"}]})"));
   x.cluster.cut(0, 1);
   auto silent = x.ask(0, "/nacre/admin/tell?node=10.0.0.2:8848");
   CHECK(silent.status == 503);
