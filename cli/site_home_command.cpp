@@ -140,8 +140,7 @@ private:
       bool keeps = x["keepsChanges"].boolean() == true;
       fields more = {{"keepsChanges", keeps ? "true" : "false"}};
       // Only what the operator has seen may be replaced.
-      bool has_seen = !c_.has("--yes") && (may_drop_ || !keeps);
-      if (has_seen || (!may_drop_ && x["needsDigest"].boolean() == true))
+      if (!c_.has("--yes") && (may_drop_ || !keeps))
         more.emplace_back("digest", cell(x["digest"]));
       json = set_home(x, std::move(more));
     }

@@ -35,10 +35,7 @@ home_report::home_report(std::string text, std::string subject)
   : json(std::move(text)),
     document(json),
     groups(document.root()["groups"].elements()),
-    subject_(std::move(subject)) {
-  if (groups.empty())
-    groups.push_back(document.root());
-}
+    subject_(std::move(subject)) {}
 
 std::int64_t home_report::count(std::string_view list) const {
   std::int64_t sum = 0;

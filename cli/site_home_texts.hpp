@@ -27,7 +27,6 @@ public:
 
   const std::string json;
   const json_answer document;
-  /// A node of an earlier release reports only one.
   std::vector<json_value> groups;
 
 private:

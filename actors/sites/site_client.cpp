@@ -33,7 +33,7 @@ std::string problem_of_answer(const node_context& node, const followed_site& sit
   if (x.status == 401 || x.status == 403)
     return with_visible_characters(refusal_of_site(site, body));
   if (x.status == 404)
-    return "it is not nacre, or its release has no sites (status 404)";
+    return "it is not nacre (status 404)";
   if (x.status == 400 && !body.is_object())
     return "status 400. Specify its HTTP port. If it uses TLS, its address must start with "
            "https://";

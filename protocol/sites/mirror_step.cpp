@@ -66,9 +66,7 @@ mirror_step step_of_leaving(const mirror_state& homes, const config_group& group
   mirror_step x{{group, known.set_at}};
   if (role.is_home && !is_equal)
     x.different = lost_changes(entries, homes.past_of(group), answer, part).size();
-  // An older release doesn't record what it takes over, so its complete copy is the only evidence.
-  x.change.ends_stage =
-    x.different == 0 && (role.accepts_changes || (!role.has_evidence && is_equal));
+  x.change.ends_stage = x.different == 0 && role.accepts_changes;
   if (x.different > 0)
     x.problem = known.home + " lacks changes of this site, so nothing is copied. nacre sites home "
                 + known.home + " lists them for this group, and says how to go on";

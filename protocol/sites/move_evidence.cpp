@@ -44,14 +44,14 @@ group_listing common_versions(const group_past* past, const json_value& answer,
 } // namespace
 
 void write_move_evidence(json_writer& out, const mirror_state& homes, const config_group& group,
-                         std::string_view store, bool records_moves,
+                         std::string_view store,
                          const std::optional<std::vector<config_entry_ptr>>& entries) {
   auto* known = homes.setting_of(group);
   auto* past = homes.past_of(group);
   bool is_its_home = known && known->store == store;
   out.key("move")
     .begin_object()
-    .field("recordsMoves", records_moves)
+    .field("recordsMoves", true)
     .field("isLeaving", known && known->is_leaving())
     .field("namesYou", is_its_home)
     .field("hasCopiedYou", is_its_home || has_copied(homes, group, store)

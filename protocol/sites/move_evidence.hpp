@@ -11,7 +11,7 @@
 /// `actors/sites/` has the reasons. Pure, any thread.
 namespace nacre {
 
-/// Stands for a digest in a request that also asks for the evidence. Older releases ignore that.
+/// Stands for a digest in a request that also asks for the evidence.
 /// @param store that of the site that asks
 inline std::string move_question(const std::string& digest, const std::string& store) {
   return digest + '/' + store;
@@ -19,10 +19,9 @@ inline std::string move_question(const std::string& digest, const std::string& s
 
 /// Writes the field `move` of an element of `groups`.
 /// @param store that of the site that asks
-/// @param records_moves all members have `wire_level::moves`
 /// @param entries those of the group, if the other site needs them to find `lost_changes`
 void write_move_evidence(json_writer& out, const mirror_state& homes, const config_group& group,
-                         std::string_view store, bool records_moves,
+                         std::string_view store,
                          const std::optional<std::vector<config_entry_ptr>>& entries);
 
 /// The role of the other site for a group, from its answer to a `move_question`.
@@ -30,7 +29,7 @@ struct other_role {
   other_role() = default;
   explicit other_role(const json_value& group);
 
-  /// It records what it takes over. Older releases don't.
+  /// It records what it takes over.
   bool has_evidence = false;
   /// It has data of its own, and not a copy.
   bool is_home = false;

@@ -58,8 +58,6 @@ void home_command::queue_change(const json_value& group, bool keeps_changes) {
   changes_.push_back(parameters(text_in(group, "groupName")) + "&store=" + text_in(group, "store")
                      + "&seenAt=" + text_in(group, "seenAt")
                      + "&keepsChanges=" + (keeps_changes ? "true" : "false"));
-  if (!may_drop_ && group["needsDigest"].boolean() == true)
-    changes_.back() += "&digest=" + text_in(group, "digest");
 }
 
 home_command::state home_command::take_preview(const json_value& preview) {

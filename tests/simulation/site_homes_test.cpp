@@ -14,9 +14,7 @@ class two_homes : public simulated_sites {
 public:
   using result = home_command::state;
 
-  explicit two_homes(bool has_old_node = false) : simulated_sites(1, {1, 3}) {
-    if (has_old_node)
-      net->old_nodes[nodes[3].address] = wire_level::node_conditions;
+  two_homes() : simulated_sites(1, {1, 3}) {
     start_sites();
     for (std::size_t i : {0U, 1U})
       REQUIRE(change(i, replicated::change_sites{sites::put_site{settings_of(1 - i)}}).ok());
@@ -136,20 +134,6 @@ TEST_CASE("a failover during a planned move drops nothing, also after a restart"
   world.put(1, "G", "x", "2");
   world.put(1, "G", "y", "1");
   CHECK(world.run_until([&] { return world.agree("G", "y"); }, 10s));
-}
-
-TEST_CASE("next to an older member, single groups move only when both sites are equal") {
-  two_homes world(true);
-  world.put(0, "G", "x", "1");
-  CHECK(world.says(1, "sites/home/preview?home=a&groupName=*", "update all nodes first"));
-  REQUIRE(world.home(1, "a", "G") == two_homes::result::done);
-  REQUIRE(world.home(0, "b", "G") == two_homes::result::done);
-  REQUIRE(world.home(1, "here", "G") == two_homes::result::done);
-  REQUIRE(world.home(0, "b", "G") == two_homes::result::done);
-  world.line.cuts = {{0, 1}};
-  world.put(1, "G", "x", "2");
-  CHECK(world.home(1, "a", "G") == two_homes::result::refused);
-  CHECK(!world.nodes[1].context->sites.mirrors.get()->has_moves());
 }
 
 TEST_SUITE_END();

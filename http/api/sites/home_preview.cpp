@@ -27,15 +27,9 @@ public:
       answer_(std::move(answer)),
       homes_(node_->sites.mirrors.get()),
       whole_(asked_.groups.begin()->whole_namespace()),
-      moves_here_(asked_.home == this_site),
-      can_leave_(members_understand(wire_level::moves, node_->cluster)) {}
+      moves_here_(asked_.home == this_site) {}
 
   void start() {
-    if (asked_.groups.contains(whole_) && !can_leave_)
-      return complete(
-        answer_,
-        {ec::unavailable,
-         std::string(replicated::needs_of(replicated::change_sites{sites::set_home{}}).otherwise)});
     for (auto& x : homes_->pasts)
       seen_at_ = std::max(seen_at_, x.second->changed_at);
     auto settings = node_->sites.settings.get();
@@ -93,8 +87,7 @@ private:
       return known->is_leaving();
     return homes_->past_of(group) || homes_->former_homes.contains(group)
            || (homes_->follows_namespace(group) && homes_->past_of(whole_))
-           || x.role.has_copied_this_site
-           || (!x.role.has_evidence && !x.role.is_home && x.configs_here > 0);
+           || x.role.has_copied_this_site;
   }
 
   /// If a part of a namespace has been shared, its other groups may just be too new for that. So
@@ -109,8 +102,7 @@ private:
     auto* known = homes_->setting_of(group);
     if (!known || !known->is_leaving())
       return !x.role.is_home;
-    return x.role.has_evidence && !x.role.accepts_changes
-           && (!x.role.copies_this_site || x.is_equal());
+    return !x.role.accepts_changes && (!x.role.copies_this_site || x.is_equal());
   }
 
   bool has_arrived(const config_group& group, const group_comparison& x) const {
@@ -148,9 +140,6 @@ private:
       return site + " has other contents in " + group.text()
              + ", but is not its home, so they can't be copied. First run nacre sites home here "
                "there, or make this site a mirror of the real home";
-    if (!moves_here_ && !can_leave_ && is_move(group, x))
-      return site + " has not copied all of " + group.text()
-             + " yet. Run the command again when it has";
     return {};
   }
 
@@ -186,11 +175,9 @@ private:
       for (auto& [group, x] : found) {
         if (!x.problem.empty())
           return complete(answer_, {ec::unavailable, x.problem});
-        if (group == whole_ && !x.role.has_evidence)
-          return complete(answer_, {ec::illegal_value,
-                                    asked_.home
-                                      + " has an older release, which "
-                                        "can't list its groups. Update it, or specify each group"});
+        if (!x.role.has_evidence) // changes of this site could be lost
+          return complete(answer_, {ec::illegal_value, "all nodes of " + asked_.home
+                                                         + " must be running with 0.2.0 or later"});
         is_namespace_move_ = is_namespace_move_ || is_move(group, x);
         has_idle_group_ = has_idle_group_ || (group != whole_ && is_idle(group, x));
         has_configs_there_ = has_configs_there_ || x.configs_there > 0;
@@ -202,7 +189,7 @@ private:
   std::string json() const {
     json_writer out;
     out.begin_object();
-    for (auto& [site, found] : by_site_) // where earlier releases have the only group
+    for (auto& [site, found] : by_site_) // the top level has the first group
       if (auto first = found->find(*asked_.groups.begin()); first != found->end())
         write_group(out, first->first, site, first->second);
     out.key("groups").begin_array();
@@ -243,9 +230,8 @@ private:
       .field("digest", group == whole_ ? digest_of_namespace() : x.digest)
       .field("isHome", x.role.accepts_changes)
       .field("configurations", x.configs_there)
-      .field("keepsChanges", keeps && can_leave_)
+      .field("keepsChanges", keeps)
       .field("seenAt", std::to_string(seen_at_))
-      .field("needsDigest", keeps && !can_leave_)
       .field("isReady", moves_here_ ? can_take_over(group, x) : has_arrived(group, x))
       .field("endsLastMove", !homes_->setting_of(group) && x.role.leaves_for_this_site)
       .field("refusal", refusal(group, site, x));
@@ -262,7 +248,6 @@ private:
   const config_group whole_;
   const bool moves_here_;
   /// All members know `mirror_stage`.
-  const bool can_leave_;
   std::map<std::string, std::shared_ptr<group_comparisons>> by_site_;
   // The groups of a whole namespace: those that it takes along, those that it doesn't, and those
   // that follow it with a request of their own.

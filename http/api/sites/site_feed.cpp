@@ -128,9 +128,9 @@ void write_group(json_writer& out, const http_call& c, const read_rights& rights
   if (differs)
     write_listing(out, *listing);
   if (parts.size() > 3)
-    write_move_evidence(
-      out, *homes, group, parts[3], members_understand(wire_level::moves, node.cluster),
-      differs && is_home ? std::optional(entries_of(node.configs.table, group)) : std::nullopt);
+    write_move_evidence(out, *homes, group, parts[3],
+                        differs && is_home ? std::optional(entries_of(node.configs.table, group))
+                                           : std::nullopt);
   out.end_object();
 }
 
@@ -171,7 +171,7 @@ std::optional<reply> feed_versions(http_call& c) {
       write_version(out, *i, entry->formal, content.get());
     else if (read_flag(c, "skipMissing"))
       write_missing_version(out, *i);
-    else if (i != wanted.begin()) // an older follower accepts a shorter page
+    else if (i != wanted.begin()) // the caller asks again for the rest
       break;
     else
       return own_error(503, "it is loading configurations from another node");

@@ -169,16 +169,13 @@ private:
     names silent;
     for (auto& x : answers)
       if (!x.ok())
-        silent.insert(x.text.ends_with("(status 404)")
-                        ? x.text.substr(0, x.text.find(": ")) + ": it lacks this check (status 404)"
-                        : x.text);
+        silent.insert(x.text);
     auto first = first_answer(answers);
     find_any("unchecked",
              first.ok() ? "some nodes of " + name_ + " can't be checked"
                         : "tokens, users, networks and groups can't be checked",
-             "each node needs this release, and must be reachable for GET "
-               + std::string(standby_feed_path) + ". For the permission, run nacre sites allow at "
-               + name_ + " again",
+             "each node must be reachable for GET " + std::string(standby_feed_path)
+               + ". For the permission, run nacre sites allow at " + name_ + " again",
              silent);
     if (!first.ok())
       return;
