@@ -27,9 +27,10 @@ constexpr std::size_t sessions_max = 64;
 /// Clients choose the names of clusters, so their number needs a limit.
 constexpr std::size_t clusters_max = 1'000;
 
-/// The versions of a snapshot's format. Each one adds what its name says.
+/// The versions of a snapshot's format. Each one adds what its name says. Only the newest is
+/// written, but data folders and 0.2.0 have the others too.
 namespace snapshot_format {
-/// Release 0.1.0. Version 1 lacks the time since when an instance has been unhealthy.
+/// Version 1 lacks the time since when an instance has been unhealthy.
 constexpr std::uint8_t unhealthy_since = 2;
 constexpr std::uint8_t users = 3;
 constexpr std::uint8_t configs = 4;
@@ -40,39 +41,10 @@ constexpr std::uint8_t accounts = 8;
 constexpr std::uint8_t sites = 9;
 constexpr std::uint8_t moves = 10;
 constexpr std::uint8_t imports = 11;
-/// Has no new section, but earlier releases would never end a rollout.
+/// Has no new section.
 constexpr std::uint8_t rollouts = 12;
 constexpr std::uint8_t newest = rollouts;
 } // namespace snapshot_format
-
-/// The level of the commands that make a format necessary.
-wire_level level_of_format(std::uint8_t format) {
-  static_assert(snapshot_format::newest == snapshot_format::rollouts, "add the new format here");
-  switch (format) {
-    case snapshot_format::users:
-      return wire_level::users;
-    case snapshot_format::configs:
-      return wire_level::configs;
-    case snapshot_format::override_terms:
-      return wire_level::operations;
-    case snapshot_format::bridges:
-      return wire_level::bridges;
-    case snapshot_format::reviews:
-      return wire_level::reviews;
-    case snapshot_format::accounts:
-      return wire_level::accounts;
-    case snapshot_format::sites:
-      return wire_level::sites;
-    case snapshot_format::moves:
-      return wire_level::moves;
-    case snapshot_format::imports:
-      return wire_level::imports;
-    case snapshot_format::rollouts:
-      return wire_level::rollouts;
-    default:
-      return wire_level::first;
-  }
-}
 
 std::string text_of(const switch_domain& x) {
   json_writer out;
@@ -549,82 +521,19 @@ std::vector<replicated::change> replicated_state::everything() const {
 
 // --- encoding ---
 
-bool replicated_state::has_override_terms() const {
-  return std::any_of(services_.begin(), services_.end(), [](auto& service) {
-    auto& overrides = service.second.overrides;
-    return overrides && std::any_of(overrides->begin(), overrides->end(), [](auto& x) {
-             return !x.second->reason.empty() || x.second->until_ms != 0;
-           });
-  });
-}
-
-bool replicated_state::has_rollouts() const {
-  return std::ranges::any_of(configs_.entries,
-                             [](auto& x) { return x.second->gray(rollout_name) != nullptr; })
-         || std::ranges::any_of(reviews_->drafts,
-                                [](auto& x) { return gray_of(x.second->what) == rollout_name; });
-}
-
-std::uint8_t replicated_state::format() const {
-  if (has_rollouts())
-    return snapshot_format::rollouts;
-  if (import_.at != first_import::stage::none || access_->has_several_admins())
-    return snapshot_format::imports;
-  if (!bridges_->progress.empty() || mirrors_->has_moves())
-    return snapshot_format::moves;
-  if (!sites_->empty()) // there are no mirrors without sites
-    return snapshot_format::sites;
-  if (!access_->accounts.empty()
-      || std::any_of(reviews_->drafts.begin(), reviews_->drafts.end(),
-                     [](auto& x) { return !x.second->author_account.empty(); }))
-    return snapshot_format::accounts;
-  if (!reviews_->empty())
-    return snapshot_format::reviews;
-  if (!bridges_->empty())
-    return snapshot_format::bridges;
-  if (has_override_terms())
-    return snapshot_format::override_terms;
-  if (!configs_.empty() || configs_.last_number != 0)
-    return snapshot_format::configs;
-  return access_->users.empty() && access_->permissions.empty() && access_->token_key.empty()
-           ? snapshot_format::unhealthy_since
-           : snapshot_format::users;
-}
-
 std::string replicated_state::save() const {
   wire::frame_writer out;
   auto count = [&](auto& all) { out(static_cast<std::uint32_t>(all.size())); };
-  auto written_as = format();
-  out(written_as, namespaces_, switch_settings_);
-  if (written_as >= snapshot_format::users)
-    out(*access_);
-  if (written_as >= snapshot_format::accounts)
-    out(access_->accounts);
-  if (written_as >= snapshot_format::configs) {
-    out(configs_.last_number, configs_.capacities, configs_.uploads);
-    count(configs_.entries);
-    for (auto& [key, entry] : configs_.entries)
-      out(*entry);
-  }
-  if (written_as >= snapshot_format::bridges)
-    out(*bridges_);
-  if (written_as >= snapshot_format::moves)
-    out(bridges_->progress);
-  if (written_as >= snapshot_format::reviews) {
-    out(reviews_->policies, reviews_->last_id);
-    count(reviews_->drafts);
-    for (auto& [id, draft] : reviews_->drafts) {
-      out(*draft);
-      if (written_as >= snapshot_format::accounts)
-        out(draft->author_account);
-    }
-  }
-  if (written_as >= snapshot_format::sites)
-    out(*sites_, *mirrors_);
-  if (written_as >= snapshot_format::moves)
-    out(mirrors_->moves());
-  if (written_as >= snapshot_format::imports)
-    out(import_);
+  out(snapshot_format::newest, namespaces_, switch_settings_, *access_, access_->accounts);
+  out(configs_.last_number, configs_.capacities, configs_.uploads);
+  count(configs_.entries);
+  for (auto& [key, entry] : configs_.entries)
+    out(*entry);
+  out(*bridges_, bridges_->progress, reviews_->policies, reviews_->last_id);
+  count(reviews_->drafts);
+  for (auto& [id, draft] : reviews_->drafts)
+    out(*draft, draft->author_account);
+  out(*sites_, *mirrors_, mirrors_->moves(), import_);
   count(services_);
   for (auto& [service, x] : services_) {
     out(service, x.metadata != nullptr);
@@ -633,11 +542,8 @@ std::string replicated_state::save() const {
     static const override_table none;
     auto& overrides = x.overrides ? *x.overrides : none;
     count(overrides);
-    for (auto& [id, content] : overrides) {
-      out(id, *content);
-      if (written_as >= snapshot_format::override_terms)
-        out(content->reason, content->until_ms);
-    }
+    for (auto& [id, content] : overrides)
+      out(id, *content, content->reason, content->until_ms);
     count(x.instances);
     for (auto& [where, one] : x.instances)
       out(*one.what, one.unhealthy_since_ms);
@@ -656,7 +562,6 @@ replicated_state replicated_state::load(std::string_view bytes) {
   replicated_state x;
   wire::frame_reader in(bytes);
   auto written_as = in.take_version_up_to(snapshot_format::newest);
-  x.used_level_ = level_of_format(written_as);
   auto each = [&](auto f) {
     std::uint32_t count = 0;
     for (in(count); count > 0; --count)

@@ -105,13 +105,6 @@ private:
   /// Whether `x` has to wait for the end of the first import, which would undo it.
   bool must_wait_for_import(const replicated::command& x) const;
 
-  /// Whether any override has a reason or an end.
-  bool has_override_terms() const;
-  /// Whether a rollout is open, or a draft proposes one.
-  bool has_rollouts() const;
-  /// The oldest version of the format that can hold this state. Nodes of earlier releases can read
-  /// it until the cluster uses a new feature.
-  std::uint8_t format() const;
   void forget_old_sessions();
 
   std::map<replicated::service_name, service_record> services_;
@@ -128,7 +121,7 @@ private:
   first_import import_;
   std::map<std::uint64_t, session> sessions_;
   std::size_t instances_ = 0;
-  wire_level used_level_ = wire_level::first;
+  wire_level used_level_ = baseline_level;
 };
 
 } // namespace nacre

@@ -62,11 +62,6 @@ bool is_written_by_providers(std::string_view group) {
          || (group.size() == md5_chars && is_dubbo_revision(group));
 }
 
-bool mirror_state::has_moves() const {
-  return !pasts.empty() || !exceptions.empty()
-         || std::ranges::any_of(mirrors, [](auto& x) { return x.second.set_at != 0; });
-}
-
 moves_section mirror_state::moves() const {
   moves_section x{{}, {}, {exceptions.begin(), exceptions.end()}};
   for (auto& [group, one] : mirrors)

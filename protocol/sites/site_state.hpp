@@ -175,7 +175,7 @@ struct group_past {
   auto fields() { return std::tie(stores, changed_at, hashes, home_change, own_change); }
 };
 
-/// The parts of `mirror_state` that snapshots have since `wire_level::moves`.
+/// The parts of `mirror_state` that older snapshots lack.
 struct moves_section {
   struct progress {
     mirror_stage stage = mirror_stage::complete;
@@ -210,7 +210,6 @@ struct mirror_state {
   bool empty() const { return mirrors.empty() && former_homes.empty(); }
   std::size_t size() const { return mirrors.size() + former_homes.size(); }
 
-  bool has_moves() const;
   moves_section moves() const;
   void restore(moves_section x);
 

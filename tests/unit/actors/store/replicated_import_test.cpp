@@ -41,7 +41,6 @@ TEST_CASE_FIXTURE(importing_state, "late changes of a first import undo nothing"
   CHECK(ask(change_config{version("1")}) == ec::unavailable);
   CHECK(ask(import_config{2, version("22")}) == ec::none);
   state = replicated_state::load(state.save());
-  CHECK(state.used_level() == wire_level::imports);
   CHECK(ask(finish_import{2, {{"dev", "Dev", ""}}, {access::create_user{"ann", "hash"}}})
         == ec::none);
   CHECK(state.namespaces().contains("dev"));

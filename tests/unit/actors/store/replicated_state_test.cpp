@@ -201,33 +201,20 @@ configs::publish publishing(std::string content) {
 
 } // namespace
 
-TEST_CASE("states of earlier versions can be read") {
-  asked_state s;
-  s.ask(put_namespace{{"dev", "Dev", "d"}, false});
-  s.ask(create_service{{"public", "g", "s"}, {}});
-  auto bytes = s.state.save();
-  REQUIRE(bytes[0] == 2);
-  for (char other : {'\0', '\5'}) {
+TEST_CASE("a snapshot of an unknown format is refused") {
+  auto bytes = replicated_state().save();
+  for (char other : {'\0', static_cast<char>(bytes[0] + 1)}) {
     bytes[0] = other;
     CHECK_THROWS_AS(replicated_state::load(bytes), unreadable_frame);
   }
-  // The first two versions differ from each other only if there are instances.
-  for (char version : {'\1', '\2'}) {
-    bytes[0] = version;
-    auto old = replicated_state::load(bytes);
-    CHECK(old.namespaces().size() == 1);
-    CHECK(old.find({"public", "g", "s"}));
-    CHECK(old.access().users.empty());
-  }
 }
 
-TEST_CASE("a state is written so that earlier versions can read it if possible") {
-  asked_state s;
-  CHECK(s.state.save()[0] == 2);
-  s.ask(change_access{access::create_user{"nacos", "hash", true}});
-  CHECK(s.state.save()[0] == 3);
-  s.ask(change_config{publishing("one")});
-  CHECK(s.state.save()[0] == 4);
+TEST_CASE("a snapshot of the first format can be read") {
+  wire::frame_writer out;
+  const std::map<std::string, namespace_record> namespaces{{"dev", {"dev", "Dev", "d"}}};
+  constexpr std::uint32_t none = 0;
+  out(std::uint8_t{1}, namespaces, std::vector<std::pair<std::string, std::string>>(), none, none);
+  CHECK(replicated_state::load(out.finish()).namespaces().contains("dev"));
 }
 
 TEST_CASE("configurations are stored, but not their contents") {
@@ -336,17 +323,15 @@ TEST_CASE("fields of an override that are set at the same time are all kept") {
   CHECK(stored.metadata == metadata_map{{"k", "v"}});
 }
 
-TEST_CASE("moves of homes are saved in a format that older releases needn't read") {
+TEST_CASE("moves of homes are saved") {
   asked_state s;
   s.ask(change_sites{sites::put_site{{"east", {"10.1.0.1"}}}});
   s.ask(change_sites{sites::put_home{{"prod", "G"}, "east", "7"}});
-  CHECK(s.state.save().front() == 9);
   s.ask(change_sites{sites::set_home{{{"prod", "*"}, "east", "7"}, true}});
   s.ask(change_sites{sites::set_home{{{"prod", "G"}, "here"}}});
   auto saved = s.state.save();
   auto loaded = replicated_state::load(saved);
   CHECK(loaded.save() == saved);
-  CHECK(loaded.used_level() == wire_level::moves);
   CHECK(loaded.mirrors().setting_of({"prod", "future"})->is_leaving());
   CHECK(!loaded.mirrors().setting_of({"prod", "G"}));
   CHECK(loaded.mirrors().past_of({"prod", "G"})->stores == std::vector<std::string>{"7"});
@@ -363,19 +348,14 @@ TEST_CASE("a group that has moved here since the preview keeps its changes") {
   CHECK(s.state.mirrors().find({"prod", "G"})->is_leaving());
 }
 
-TEST_CASE("overrides keep their reason and end, in a format that older releases needn't read") {
+TEST_CASE("overrides keep their reason and end") {
   asked_state s;
   s.ask(put_overrides{orders, {overlay("a:1:DEFAULT", how::replace, {})}});
-  auto old_format = s.state.save().front();
-  CHECK(old_format == 2);
   s.ask(put_limited_overrides{{orders, {overlay("a:1:DEFAULT", how::set_enabled, {})}},
                               {"reboot", 5'000}});
   auto saved = s.state.save();
-  CHECK(saved.front() == 5);
   auto loaded = replicated_state::load(saved);
   CHECK(loaded.save() == saved);
-  CHECK(s.state.used_level() == put_limited_overrides::needs.level);
-  CHECK(loaded.used_level() == s.state.used_level());
   auto& x = *loaded.find(orders)->overrides->at("a:1:DEFAULT");
   CHECK(x.reason == "reboot");
   CHECK(x.until_ms == 5'000);
@@ -384,7 +364,6 @@ TEST_CASE("overrides keep their reason and end, in a format that older releases 
   CHECK(s.state.find(orders)->overrides->at("a:1:DEFAULT")->until_ms == 5'000);
   s.ask(put_overrides{orders, {overlay("a:1:DEFAULT", how::replace, {})}});
   CHECK(s.state.find(orders)->overrides->at("a:1:DEFAULT")->until_ms == 0);
-  CHECK(s.state.save().front() == old_format);
 }
 
 TEST_CASE("namespaces and switches are stored") {
@@ -544,7 +523,7 @@ TEST_CASE("each command can be restored from its bytes, but not from a part of t
   }
 }
 
-TEST_CASE("a snapshot has the format of rollouts only while one is open") {
+TEST_CASE("an open rollout is saved") {
   replicated_state state;
   std::uint64_t number = 0;
   auto run = [&](configs::change x) {
@@ -557,9 +536,7 @@ TEST_CASE("a snapshot has the format of rollouts only while one is open") {
   auto start = publishing("two");
   start.gray = rollout_name;
   CHECK(run(start).text == "2");
-  CHECK(state.used_level() == wire_level::rollouts);
   CHECK(run(configs::stop_rollout{start.key, 2, "", "", ""}).ok());
-  CHECK(state.used_level() == wire_level::configs);
 }
 
 TEST_SUITE_END();

@@ -180,11 +180,8 @@ TEST_CASE("open and closed drafts are bounded") {
   CHECK(s.draft(oldest).is_open());
 }
 
-TEST_CASE("the state has the new format only once a review was used") {
+TEST_CASE("reviews and drafts are saved") {
   reviewed_state s;
-  CHECK(s.state.save()[0] == 7);
-  s.review(reviews::remove_policy{"prod"});
-  CHECK(s.state.save()[0] == 4);
   s.review(reviews::put_policy{"prod", {{"dubbo"}, {"mapping"}}});
   s.submit(version("2"));
   s.submit(configs::remove{app, "", "ann", ""});
