@@ -56,16 +56,12 @@ bool takes_clients(const node_context& context) {
 
 void report_state(const node_context& context, cluster_peer& to) {
   auto view = context.cluster->now();
-  auto known = view->find(to.address);
-  if (!known || known->level < wire_level::operations)
+  if (!view->find(to.address))
     return;
   context.cluster->send(to, client_load{context.connections.table.size(), takes_clients(context)});
-  if (known->level >= wire_level::drain_state)
-    context.cluster->send(to, drain_state{context.is_draining()});
-  if (known->level >= wire_level::node_reports)
-    context.cluster->send(to, own_report(context, *view));
-  if (known->level >= wire_level::node_conditions)
-    context.cluster->send(to, own_condition(context, *view));
+  context.cluster->send(to, drain_state{context.is_draining()});
+  context.cluster->send(to, own_report(context, *view));
+  context.cluster->send(to, own_condition(context, *view));
 }
 
 std::vector<node_load> loads_of_others(const node_context& context) {
@@ -83,11 +79,10 @@ std::vector<node_load> loads_of_others(const node_context& context) {
     x.address = peer->address;
     x.incarnation = known->incarnation;
     auto& clients = peer->clients;
-    bool reports = known->level >= wire_level::operations;
     bool is_up = known->state == member_state::up && known->loaded && !known->left;
-    if (is_up && reports && now - clients.reported.load() <= term)
+    if (is_up && now - clients.reported.load() <= term)
       x.clients = clients.count;
-    x.takes_clients = is_up && (reports ? x.clients && clients.takes_more : true);
+    x.takes_clients = x.clients && clients.takes_more;
     loads.push_back(std::move(x));
   }
   return loads;

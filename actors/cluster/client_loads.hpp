@@ -17,7 +17,7 @@ class cluster_peer;
 struct node_load {
   std::string address;
   std::int64_t incarnation = 0;
-  /// Empty if it has not reported them, because it is down or has an older release.
+  /// Empty if it has not reported them recently.
   std::optional<std::size_t> clients;
   /// Whether it is ready for more.
   bool takes_clients = false;

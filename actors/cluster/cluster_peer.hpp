@@ -70,7 +70,7 @@ public:
   peer_clients clients;
   /// The address at which this node has last reached it. Empty before that.
   cell<std::string> ip;
-  /// Its last report. Null if there was none, or it has an older release.
+  /// Its last report. Null if there was none.
   cell<std::shared_ptr<const node_report>> report;
 
   /// Whether there is a link to send over.

@@ -30,14 +30,11 @@ std::vector<std::string> ring_of(const std::vector<member>& members) {
   return addresses;
 }
 
-/// Earlier releases use the whole ring, and all nodes must agree.
 std::vector<std::string> checkers_of(const std::vector<member>& members) {
   std::vector<std::string> addresses;
   for (auto& x : members) {
     if (x.state == member_state::down)
       continue;
-    if (x.was_reached && x.level < wire_level::node_conditions)
-      return ring_of(members);
     if (!x.writes_fail || !holds(distro_rule::move_health_checks))
       addresses.push_back(x.address);
   }

@@ -45,12 +45,8 @@ std::optional<clock_opinion> opinion_of_members(wall_time own, const cluster_vie
   for (std::size_t i = 0; i + majority <= clocks.size(); ++i)
     if (clocks[i + majority - 1] - clocks[i] <= clock_tolerance)
       return clock_opinion{clocks[i + majority / 2], clocks[i + majority / 2], true};
-  auto never_tells = [&](const member& x) {
-    return !x.wall_offset && x.was_reached && x.level < wire_level::node_conditions;
-  };
-  auto heard = std::ssize(clocks) + std::ranges::count_if(view.members(), never_tells);
   auto awaited = voters == 0 ? majority : std::min(majority, voters / 2 + 1);
-  return clock_opinion{clocks.front(), clocks.back(), false, std::cmp_less(heard, awaited)};
+  return clock_opinion{clocks.front(), clocks.back(), false, clocks.size() < awaited};
 }
 
 std::optional<milliseconds> own_clock_error(const node_clock& clock, const cluster_view& view) {

@@ -167,9 +167,9 @@ instance_record record_of(const cluster_view& cluster, const replica& x, steady_
     record.idle_ms = to_ms(idle_of(*x.lease, now));
   }
   // Only clients that send heartbeats have an idle time. For connections, this field says why the
-  // record was removed, 0 if unknown. Release 0.1.0 ignores it.
+  // record was removed, 0 if unknown.
   if (record.summary.key.connection && x.state == record_state::removed
-      && x.gone_why != change_reason::peer && cluster.common_level() >= wire_level::two_way_links)
+      && x.gone_why != change_reason::peer)
     record.idle_ms = static_cast<std::int64_t>(x.gone_why) + 1;
   if (x.what)
     record.instances.assign(x.what->instances.begin(), x.what->instances.end());

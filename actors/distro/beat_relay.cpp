@@ -135,9 +135,8 @@ void beat_relay_state::on(const caf::tick_atom&) {
   auto renewed = leases.take_forwarded();
   renewal_groups groups(cluster, *view);
   clients_by_service for_all;
-  bool has_rounds = cluster.common_level() >= wire_level::node_conditions;
   for (auto& x : renewed)
-    if (x->told_round.exchange(leases.round()) != leases.round() && has_rounds)
+    if (x->told_round.exchange(leases.round()) != leases.round())
       for_all[x->service->view()].push_back(x->client.address());
     else
       groups.add(x->service->view(), x->client.address());

@@ -290,7 +290,7 @@ void distro_peer_state::send_heartbeat() {
                           other.dead ? -1 : to_ms(std::max(0ms, now - other.last_alive))});
   send(std::move(x));
   report_state(*context, *peer);
-  if (auto known = view->find(peer->address); known && known->level >= wire_level::cluster_level)
+  if (view->find(peer->address))
     send(cluster_level{context->cluster->common_level()});
 }
 

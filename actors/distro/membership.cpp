@@ -211,8 +211,7 @@ void membership_state::on(const removals_reported& msg) {
 /// Members that never had the removed ones on their lists would otherwise let them join again.
 void membership_state::report_removals(cluster_peer& to) const {
   auto view = context->cluster->now();
-  auto known = view->find(to.address);
-  if (!known || known->level < wire_level::two_way_links || view->removed().empty())
+  if (!view->find(to.address) || view->removed().empty())
     return;
   removed_members message;
   for (auto& x : view->removed())

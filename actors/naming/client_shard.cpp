@@ -324,9 +324,7 @@ bool client_shard_state::restart_terms_if_interrupted(steady_time now) {
   if (is_interrupted)
     renewed_at_least = now;
   auto& cluster = context->cluster;
-  bool misses_rounds = cluster
-                       && (!cluster->now()->may_judge_clients()
-                           || cluster->common_level() < wire_level::node_conditions);
+  bool misses_rounds = cluster && !cluster->now()->may_judge_clients();
   if (is_interrupted || misses_rounds)
     listens_since = now;
   return is_interrupted;

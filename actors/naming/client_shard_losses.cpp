@@ -128,12 +128,8 @@ bool client_shard_state::drop_if_orphaned(const replica& x) {
   return true;
 }
 
-/// If the node was only silent, the record must not return with it. An earlier release would end
-/// even a living connection's record for a newer version.
-void client_shard_state::drop_replaced(const replica& x) {
-  drop_lost(x, x.version
-                 + (members_understand(wire_level::node_conditions, context->cluster) ? 1 : 0));
-}
+/// If the node was only silent, the record must not return with it.
+void client_shard_state::drop_replaced(const replica& x) { drop_lost(x, x.version + 1); }
 
 /// All nodes decide this for themselves. Only a restarted owner doesn't know when its last run
 /// ended.

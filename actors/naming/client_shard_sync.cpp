@@ -25,8 +25,8 @@ bool is_fresh(record_state state, milliseconds idle, milliseconds term) {
   return state == record_state::healthy && idle <= term;
 }
 
-/// A third node may have missed the end of a connection, and an earlier release ends records that
-/// it can't list. So while the owner is connected, only its own records are accepted.
+/// A third node may have missed the end of a connection. So while the owner is connected, only
+/// its own records are accepted.
 bool hears_owner_itself(const cluster_view& view, const std::string& from,
                         const instance_record& theirs, steady_time now) {
   return from != theirs.owner && view.serves()
@@ -188,11 +188,6 @@ void client_shard_state::answer_end_of_own(const replica& mine, std::int64_t ver
   constexpr auto recently = 7s; // SDKs send a message every 5 s
   if (!owner || owner->ended || now - owner->active.load() > recently
       || cluster.pauses.is_catching_up(now))
-    return;
-  // An earlier release that can't list the record ends each new version at once.
-  constexpr auto retry_interval = 10s;
-  if (cluster.common_level() < wire_level::node_conditions
-      && context->clock.common.age_of(mine.version, now) < retry_interval)
     return;
   cluster.replicas.raise_version(mine.lease, context->clock.common.next(now, version));
   records->announce(mine.lease);

@@ -13,7 +13,7 @@ namespace {
 
 struct remaining_voter {
   std::string address;
-  /// Null for an older release, which is assumed to write and to reach all others.
+  /// Null until it has sent one.
   std::shared_ptr<const node_report> report;
 
   bool reaches(const remaining_voter& other) const {
@@ -35,7 +35,7 @@ std::string_view fault_of(const member& x, const node_report* report, const stor
   // Without a group, this node doesn't know the voters.
   if (group.voter_count > 0 && std::ranges::count(group.staying_voters, x.address) == 0)
     return std::ranges::count(group.voters, x.address) > 0 ? "is stopping" : "has no vote";
-  if (x.level < wire_level::node_reports || !holds(store_rule::count_only_writing_voters))
+  if (!holds(store_rule::count_only_writing_voters))
     return {};
   return report && report->can_write ? "" : "can't write, or lacks data";
 }
@@ -54,8 +54,7 @@ std::string why_others_cant_write(const node_context& node) {
     auto peer = node.cluster->peers.find(x.address);
     if (!peer)
       continue;
-    remaining_voter voter{x.address,
-                          x.level >= wire_level::node_reports ? peer->report.get() : nullptr};
+    remaining_voter voter{x.address, peer->report.get()};
     if (x.is_connected())
       running.push_back(voter);
     if (auto fault = fault_of(x, voter.report.get(), *group); fault.empty())

@@ -530,17 +530,4 @@ TEST_CASE("a group doesn't shrink because of a full disk, so a drain must not co
   CHECK_FALSE(progress_of_drain(*cluster.nodes[2].context).blocked_by.empty());
 }
 
-TEST_CASE("a drain judges members of the previous release by their votes") {
-  content_cluster cluster(1);
-  for (std::size_t i : {0, 1})
-    cluster.net->old_nodes[cluster.nodes[i].address] = wire_level::cluster_level;
-  cluster.start_all();
-  auto& node = *cluster.nodes[2].context;
-  REQUIRE(start_draining(node, false).empty());
-  CHECK(cluster.run_until([&] { return progress_of_drain(node).awaited.empty(); }, 10s));
-  cluster.crash(0);
-  cluster.run(1s);
-  CHECK_FALSE(progress_of_drain(node).blocked_by.empty());
-}
-
 TEST_SUITE_END();

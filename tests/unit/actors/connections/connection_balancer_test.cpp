@@ -183,21 +183,6 @@ TEST_CASE("a drained node doesn't lead the Raft group while another member is in
   CHECK(x.run_until([&] { return leader() == third; }, 20s));
 }
 
-TEST_CASE("a member of the previous release gets no message that it doesn't know") {
-  moving_clients x;
-  x.crash(2);
-  x.net->old_nodes = {{x.nodes[2].address, wire_level::operations}};
-  x.start(2);
-  x.run(10s);
-  CHECK(start_draining(*x.nodes[0].context, false) == "");
-  x.run(2s);
-  auto is_drained = [&](std::size_t i) {
-    return x.nodes[i].context->cluster->now()->find(x.nodes[0].address)->drained;
-  };
-  CHECK(is_drained(1));
-  CHECK_FALSE(is_drained(2));
-}
-
 TEST_CASE("the last node in service can't be drained") {
   moving_clients x;
   CHECK(start_draining(*x.nodes[0].context, false) == "");

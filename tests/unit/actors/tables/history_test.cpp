@@ -340,12 +340,11 @@ TEST_CASE("each node of a cluster knows why an instance was removed") {
   all_told("silent", "removed (heartbeats stopped) 10.0.0.1:80");
 }
 
-TEST_CASE("nodes that support it get the reason why a connection lost its instance") {
-  auto told_why = [](wire_level level, change_reason why) {
+TEST_CASE("other nodes get the reason why a connection lost its instance") {
+  auto told_why = [](change_reason why) {
     member self, peer;
     self.address = "a:1";
     peer.address = "b:1";
-    peer.level = level;
     peer.was_reached = true;
     cluster_view view("a:1", {}, {self, peer});
     replica x{publication_of({"1.1.1.1"})->lease, 1, record_state::removed};
@@ -354,8 +353,7 @@ TEST_CASE("nodes that support it get the reason why a connection lost its instan
   };
   for (auto why :
        {change_reason::request, change_reason::connection_closed, change_reason::connection_silent})
-    CHECK(told_why(wire_level::two_way_links, why) == why);
-  CHECK(told_why(wire_level::first, change_reason::connection_closed) == change_reason::peer);
+    CHECK(told_why(why) == why);
 }
 
 TEST_SUITE_END();
