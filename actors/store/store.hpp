@@ -117,10 +117,9 @@ private:
 
   // --- store_peers.cpp: the stores of other nodes ---
   void meet_twin(const std::string& address);
-  void on_peer(const store_heard& from, const store_hello& x);
-  void on_peer(const store_heard& from, const store_hello_with_report& x);
-  void on_hello(const store_heard& from, const store_hello& x,
-                std::optional<content_report> contents);
+  /// 0.2.0 sends this until it knows the level of this node. Its next hello has the report.
+  void on_peer(const store_heard&, const store_hello&) {}
+  void on_peer(const store_heard& from, const store_hello_with_report& greeting);
   void on_peer(const store_heard& from, const store_offer& x);
   void on_peer(const store_heard& from, store_raft& x);
   void on_peer(const store_heard& from, store_request& x);
@@ -134,8 +133,6 @@ private:
   void list_members();
   void say_hello();
   void greet(const std::string& address);
-  /// Whether the node at this address has `wire_level::content_reports`.
-  bool reports_contents(const std::string& address) const;
   void store_level();
   /// This node is about to get the data of another group, so it has to become ready again.
   void join_anew();
@@ -180,7 +177,7 @@ private:
   void on_peer(const store_heard& from, store_config_answer& x);
   void on_peer(const store_heard& from, const store_config_request& x);
   /// Whether the requesting member would draw the right conclusion from an answer.
-  bool may_send_rows(raft::member_id to, const config_gap& rows) const;
+  bool may_send_rows(const config_gap& rows) const;
 
   // --- store_history.cpp: the history of configurations ---
   void trim_config_history(steady_time now);

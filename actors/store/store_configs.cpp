@@ -180,18 +180,15 @@ void store_state::on_peer(const store_heard& from, store_config_answer& x) {
 // --- sending ---
 
 void store_state::on_peer(const store_heard& from, const store_config_request& x) {
-  if (is_of_group(from) && may_send_rows(from.what.from, x.gap)) {
+  if (is_of_group(from) && may_send_rows(x.gap)) {
     write_config_changes();
     send_to_writer(read_config_rows{from.what.from, x.gap});
   }
 }
 
-bool store_state::may_send_rows(raft::member_id to, const config_gap& rows) const {
+bool store_state::may_send_rows(const config_gap& rows) const {
   if (state.configs().last_number < rows.until)
     return false;
-  // Earlier releases verify nothing, and take the rows for all that there is.
-  if (!reports_contents(members->address_of(to)))
-    return history.gap.empty() && !configs.is_loading && !configs.missing.is_any_awaited();
   return is_one_content(rows) || history.gap.empty()
          || members->all_lack_history(context->clock.steady());
 }
@@ -208,15 +205,6 @@ void store_state::on(config_rows_read& msg) {
                        && (msg.rows.empty() || msg.rows.front().place != msg.gap.after + 1);
   if (!core || lacks_change || lacks_content)
     return; // the answer would leave out what this node has in memory
-  // An earlier release would never ask for a damaged row again, so the repair comes first.
-  auto is_current = [this](std::uint64_t number) {
-    auto& all = state.configs().entries;
-    return std::any_of(all.begin(), all.end(), [&](auto& x) { return x.second->version(number); });
-  };
-  if (!msg.damaged.empty() && !reports_contents(members->address_of(msg.to))
-      && configs.missing.size() == 0
-      && std::any_of(msg.damaged.begin(), msg.damaged.end(), is_current))
-    return;
   send(msg.to, store_config_answer{msg.gap, std::move(msg.rows)});
 }
 

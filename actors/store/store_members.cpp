@@ -68,8 +68,7 @@ bool store_members::shrinks_on_stop() const {
 }
 
 void store_members::hear(const std::string& address, std::uint64_t group, raft::member_id id,
-                         const store_hello& x, steady_time now,
-                         std::optional<content_report> contents) {
+                         const store_hello& x, steady_time now, const content_report& contents) {
   // The store may have moved to this address.
   std::erase_if(stores_, [&](auto& y) { return y.second.id == id && y.first != address; });
   auto& known = stores_[address];
@@ -154,25 +153,24 @@ store_members::applied_state store_members::newest_state(std::uint64_t group, ra
                                                          steady_time now) const {
   applied_state newest;
   for (auto& [address, x] : stores_)
-    if (x.group == group && (only == raft::nobody || x.id == only) && x.contents
-        && !x.contents->is_loading && x.contents->state_at > newest.index && stays(x.id, now))
-      newest = {x.contents->state_at, address};
+    if (x.group == group && (only == raft::nobody || x.id == only) && !x.contents.is_loading
+        && x.contents.state_at > newest.index && stays(x.id, now))
+      newest = {x.contents.state_at, address};
   return newest;
 }
 
 // --- contents of configurations ---
 
 bool store_members::has_loaded(const known& x, const raft::log& log) const {
-  return !x.contents
-         || (!x.contents->is_loading && x.contents->missing <= own_missing_
-             && x.contents->state_at >= log.base().index);
+  return !x.contents.is_loading && x.contents.missing <= own_missing_
+         && x.contents.state_at >= log.base().index;
 }
 
 bool store_members::any_has_more(std::uint64_t group, steady_time now) const {
   return std::any_of(stores_.begin(), stores_.end(), [&](auto& x) {
     auto& contents = x.second.contents;
-    return is_fresh(x.second, now) && x.second.group == group && !x.second.said.is_blank && contents
-           && !contents->is_loading && contents->missing < own_missing_;
+    return is_fresh(x.second, now) && x.second.group == group && !x.second.said.is_blank
+           && !contents.is_loading && contents.missing < own_missing_;
   });
 }
 
@@ -180,10 +178,9 @@ std::vector<raft::member_id> store_members::content_sources(std::uint64_t group,
                                                             steady_time now) const {
   std::vector<std::tuple<bool, std::uint64_t, bool, raft::member_id>> ranked;
   for (auto& [address, x] : stores_)
-    if (is_fresh(x, now) && x.group == group && !x.said.is_blank && gone_.count(address) == 0) {
-      auto contents = x.contents.value_or(content_report{});
-      ranked.emplace_back(contents.is_loading, contents.missing, contents.lacks_history, x.id);
-    }
+    if (is_fresh(x, now) && x.group == group && !x.said.is_blank && gone_.count(address) == 0)
+      ranked.emplace_back(x.contents.is_loading, x.contents.missing, x.contents.lacks_history,
+                          x.id);
   std::sort(ranked.begin(), ranked.end());
   std::vector<raft::member_id> ids;
   ids.reserve(ranked.size());
@@ -194,7 +191,7 @@ std::vector<raft::member_id> store_members::content_sources(std::uint64_t group,
 
 bool store_members::all_lack_history(steady_time now) const {
   auto lacking = std::count_if(stores_.begin(), stores_.end(), [&](auto& x) {
-    return is_fresh(x.second, now) && x.second.contents && x.second.contents->lacks_history;
+    return is_fresh(x.second, now) && x.second.contents.lacks_history;
   });
   return static_cast<std::size_t>(lacking) + 1 >= listed_.size();
 }

@@ -53,8 +53,7 @@ public:
     steady_time stop_heard = never;
     /// Its node was gone after this hello, so the process that has announced a stop has ended.
     bool was_gone = false;
-    /// Nothing if it has an earlier release.
-    std::optional<content_report> contents = {};
+    content_report contents = {};
   };
 
   /// @param terms must outlive this object
@@ -77,7 +76,7 @@ public:
   bool shrinks_on_stop() const;
 
   void hear(const std::string& address, std::uint64_t group, raft::member_id id,
-            const store_hello& x, steady_time now, std::optional<content_report> contents = {});
+            const store_hello& x, steady_time now, const content_report& contents = {});
   /// A message other than a hello arrived from there.
   void note_address(const std::string& address, raft::member_id id);
 

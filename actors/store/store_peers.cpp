@@ -42,8 +42,7 @@ void store_state::send_messages() {
 void store_state::on(store_heard& msg) {
   if (!members || identity.self == raft::nobody)
     return; // this node does not know its own identity yet
-  bool is_hello = std::holds_alternative<store_hello>(msg.what.what)
-                  || std::holds_alternative<store_hello_with_report>(msg.what.what);
+  bool is_hello = std::holds_alternative<store_hello_with_report>(msg.what.what);
   bool is_own = msg.what.from == identity.self;
   if (is_own && is_hello && msg.what.group == identity.group)
     meet_twin(msg.address);
@@ -87,18 +86,10 @@ void store_state::greet(const std::string& address) {
                 : awaits_other_than(identity.group) ? std::vector{context->cluster->self}
                                                     : members->listed();
   store_hello hello{std::move(listed), has_no_data(), leader()};
-  if (reports_contents(address)
-        ? send(address, store_hello_with_report{std::move(hello), own_contents()})
-        : send(address, std::move(hello)))
+  if (send(address, store_hello_with_report{std::move(hello), own_contents()}))
     greeted.insert(address);
   else
     greeted.erase(address);
-}
-
-bool store_state::reports_contents(const std::string& address) const {
-  auto view = context->cluster->now();
-  auto* known = view->find(address);
-  return known && known->level >= wire_level::content_reports;
 }
 
 /// After a restart, members that are down can't report their level.
@@ -124,16 +115,8 @@ void store_state::say_hello() {
       greet(address);
 }
 
-void store_state::on_peer(const store_heard& from, const store_hello& x) {
-  on_hello(from, x, std::nullopt);
-}
-
-void store_state::on_peer(const store_heard& from, const store_hello_with_report& x) {
-  on_hello(from, x.hello, x.contents);
-}
-
-void store_state::on_hello(const store_heard& from, const store_hello& x,
-                           std::optional<content_report> contents) {
+void store_state::on_peer(const store_heard& from, const store_hello_with_report& greeting) {
+  auto& [x, contents] = greeting;
   auto group = from.what.group;
   bool is_new = members->address_of(from.what.from) != from.address;
   members->hear(from.address, group, from.what.from, x, context->clock.steady(), contents);

@@ -264,7 +264,7 @@ void store_state::add_contents(store_view& x) const {
   for (auto& [address, other] : members->stores()) {
     if (!members->stays(other.id, now))
       continue;
-    auto theirs = other.group == identity.group ? other.contents : std::nullopt;
+    auto* theirs = other.group == identity.group ? &other.contents : nullptr;
     bool needs = other.said.is_blank
                  || (theirs
                      && (!members->has_loaded(other, core->entries())

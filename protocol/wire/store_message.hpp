@@ -38,7 +38,6 @@ struct content_report {
   auto fields() { return std::tie(is_loading, state_at, missing, lacks_history); }
 };
 
-/// Replaces `store_hello` for members with `wire_level::content_reports`.
 struct store_hello_with_report {
   store_hello hello;
   content_report contents;

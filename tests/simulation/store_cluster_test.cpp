@@ -756,7 +756,7 @@ TEST_CASE("store of a cluster: messages from unknown nodes and invalid messages 
         auto receiver = std::stoull(cluster.report_of(to).self);
         switch (rng() % 7) {
           case 0:
-            x.what = store_hello{{}, rng() % 2 == 0, rng()};
+            x.what = store_hello_with_report{{{}, rng() % 2 == 0, rng()}, {}};
             break;
           case 1:
             x.what = store_offer{{{receiver}, {}}};

@@ -299,19 +299,6 @@ TEST_CASE("nodes that leave an empty group keep neither its readiness nor its co
   }
 }
 
-TEST_CASE("a node fetches contents from members with an earlier release") {
-  stocked_cluster cluster;
-  for (std::size_t i : {0, 1})
-    cluster.net->old_nodes[cluster.nodes[i].address] = wire_level::cluster_level;
-  cluster.start_all();
-  cluster.fill(0);
-  cluster.crash(2);
-  cluster.lose_disk(2);
-  cluster.start(2);
-  REQUIRE(cluster.run_until([&] { return cluster.is_reliable(2); }, 15s));
-  CHECK(cluster.has_all(2));
-}
-
 TEST_CASE("two of three nodes of a new cluster can publish, also after a restart") {
   stocked_cluster cluster;
   for (int run = 0; run < 2; ++run) {
