@@ -119,7 +119,7 @@ struct state_part_written {
 
 /// Records the level that all members have.
 struct write_level {
-  wire_level level = wire_level::first;
+  wire_level level = wire_level::none;
 };
 
 using config_changes_ptr = std::shared_ptr<const std::vector<configs::effect>>;

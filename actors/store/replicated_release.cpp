@@ -106,7 +106,7 @@ private:
 
   void hand_over(const release::remove_address& x) {
     replicated::service_name successor{x.service.namespace_id, x.service.group, x.successor};
-    remove_service(successor); // an earlier release may have left it behind
+    remove_service(successor); // stored data may have a leftover of this name
     auto* known = state_.find(x.service);
     if (!known || known->instances.empty())
       return;

@@ -267,7 +267,7 @@ std::optional<stored_contents> sqlite_disk::load_checked() {
   auto base = from_row<state_row>(*state, "the state");
   stored_contents found;
   found.identity = {who.self, who.group};
-  if (auto level = meta("level")) // earlier releases have none
+  if (auto level = meta("level")) // older data folders have none
     found.level =
       std::min(node_level, static_cast<wire_level>(from_row<level_row>(*level, "the level").level));
   found.member.vote = progress_.vote;

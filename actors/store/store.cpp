@@ -325,8 +325,8 @@ void store_state::on(const ask_disk_again&) {
     send_to_writer(batch);
   if (auto& step = configs.check.under_way())
     send_to_writer(*step);
-  stored_level = wire_level::first; // it is written again
-  history.is_writing = false;       // the rows are requested again
+  stored_level = wire_level::none; // it is written again
+  history.is_writing = false;      // the rows are requested again
   if (!history.gap.empty())
     send_to_writer(write_history{{}, {}, history.gap});
   if (disk.snapshot && !disk.snapshot_waits_for)

@@ -228,7 +228,7 @@ private:
   /// Its group is 0 as long as this node belongs to none.
   store_identity identity;
   /// The level of all members, as the disk has it.
-  wire_level stored_level = wire_level::first;
+  wire_level stored_level = wire_level::none;
   /// Empty until this node belongs to a group.
   std::optional<raft::core> core;
   replicated_state state;

@@ -35,7 +35,7 @@ struct stored_contents {
   /// The history of configurations that another node still has to send.
   config_gap lacks = {};
   /// A level that all members of the group have had.
-  wire_level level = wire_level::first;
+  wire_level level = wire_level::none;
 };
 
 /// The whole store at one moment, as a file that is read in parts. One thread at a time. Dropping

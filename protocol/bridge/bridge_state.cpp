@@ -36,7 +36,7 @@ complaint run(bridge_state& state, const remove_link& x) {
   state.synced.erase(x.name);
   state.progress.erase(x.name);
   if (state.links.empty())
-    state = {}; // so that earlier releases can read the store again
+    state = {}; // a rule of the state machine: all members must do the same
   return std::nullopt;
 }
 

@@ -100,8 +100,8 @@ struct instance_override {
   /// When it ends. 0: only when it is removed.
   std::int64_t until_ms = 0;
 
-  /// The replicated fields. `reason` and `until_ms` are sent separately, because release 0.1.0
-  /// doesn't know them.
+  /// The replicated fields. `reason` and `until_ms` are encoded separately, because older
+  /// formats lack them.
   auto fields() { return std::tie(weight, enabled, metadata, set_by, set_ms); }
 };
 

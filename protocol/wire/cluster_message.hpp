@@ -111,7 +111,6 @@ struct farewell {
 // --- changes ---
 
 struct record_batch {
-  /// Earlier releases acknowledge such a batch too, which the sender ignores.
   static constexpr std::uint64_t needs_no_ack = 0;
 
   /// Chosen by the sender. The acknowledgement contains it.
@@ -146,7 +145,7 @@ struct renewals_of_service {
   auto fields() { return std::tie(namespace_id, group, service, clients); }
 };
 
-/// The recipients of renewals. The last two values require `wire_level::node_conditions`.
+/// The recipients of renewals.
 enum class renewal_route : std::uint8_t {
   /// The responsible node. The receiver forwards them if that is another one.
   to_responsible,
@@ -300,7 +299,7 @@ struct probe_findings {
   auto fields() { return std::tie(id, well, failed); }
 };
 
-// --- only for members with `wire_level::two_way_links` or higher ---
+// --- removed members ---
 
 /// Members that were removed from the sender's member list.
 struct removed_members {
@@ -309,7 +308,7 @@ struct removed_members {
   auto fields() { return std::tie(addresses); }
 };
 
-// --- only for members with `wire_level::operations` or higher ---
+// --- history and load ---
 
 /// Selects changes of one service, or of one instance in all services.
 struct history_filter {
@@ -372,8 +371,6 @@ struct rebalance_request {
   auto fields() { return std::tie(tolerance_percent); }
 };
 
-// --- only for members with `wire_level::drain_state` or higher ---
-
 /// Whether the sender is in service. Sent with each heartbeat.
 struct drain_state {
   /// An operator has taken the sender out of service.
@@ -382,7 +379,7 @@ struct drain_state {
   auto fields() { return std::tie(drained); }
 };
 
-// --- only for members with `wire_level::relayed_calls` or higher ---
+// --- relayed calls ---
 
 /// For whom a node reads something. The caller's login has been checked.
 struct read_caller {
@@ -438,16 +435,14 @@ struct difference_answer {
   auto fields() { return std::tie(id, found, is_cut); }
 };
 
-// --- only for members with `wire_level::cluster_level` or higher ---
+// --- reports ---
 
 /// The level of the oldest member, as far as the sender knows. Sent with each heartbeat.
 struct cluster_level {
-  wire_level level = wire_level::first;
+  wire_level level = wire_level::none;
 
   auto fields() { return std::tie(level); }
 };
-
-// --- only for members with `wire_level::node_reports` or higher ---
 
 /// The sender's state, for warm-ups and drains on other members. Sent with each heartbeat.
 struct node_report {
@@ -460,8 +455,6 @@ struct node_report {
 
   auto fields() { return std::tie(is_sure, can_write, linked); }
 };
-
-// --- only for members with `wire_level::node_conditions` or higher ---
 
 /// Sent with each heartbeat.
 struct node_condition {

@@ -445,7 +445,7 @@ TEST_CASE("a node that starts while a member is down publishes configurations") 
 
 TEST_CASE("new formats wait for the oldest member") {
   cluster_api cluster;
-  cluster.net->old_nodes = {{cluster.address(2), wire_level::first}};
+  cluster.net->old_nodes = {{cluster.address(2), wire_level::none}};
   cluster.run_all();
   auto& seen = cluster.nodes[0].context->cluster;
   auto silence_of = [&](std::size_t i) {

@@ -524,13 +524,13 @@ TEST_CASE("the death of a process run says nothing about the next run") {
 
 TEST_CASE("an unlisted node joins by proving the secret, and is forgotten when it is lost") {
   three_nodes x;
-  x.table.apply(peer_introduced{"d:1", "d:1", wire_level::two_way_links}, at(1'000));
+  x.table.apply(peer_introduced{"d:1", "d:1", baseline_level}, at(1'000));
   x.hear("d:1", 1'000);
   auto view = x.table.view(at(1'000));
   REQUIRE(view->find("d:1"));
   CHECK(view->find("d:1")->state == up);
   CHECK(view->find("d:1")->listed_as.empty());
-  CHECK(view->find("d:1")->level == wire_level::two_way_links);
+  CHECK(view->find("d:1")->level == baseline_level);
   x.table.list({"a:1", "b:1", "c:1"}, at(2'000)); // the list is not updated yet
   CHECK(x.table.view(at(2'000))->find("d:1"));
   x.table.apply(peer_left{"d:1", 1});
@@ -564,7 +564,7 @@ TEST_CASE("a removed member can't join until it is listed again") {
 
 TEST_CASE("a member that a peer has removed can't join here, unless it is listed here") {
   three_nodes x;
-  x.table.apply(peer_introduced{"d:1", "d:1", wire_level::two_way_links}, at(1'000));
+  x.table.apply(peer_introduced{"d:1", "d:1", baseline_level}, at(1'000));
   x.table.apply(removals_reported{"b:1", {"c:1", "d:1", "e:1", "a:1"}}, at(1'000));
   auto view = x.table.view(at(1'000));
   CHECK(view->find("c:1"));
@@ -577,8 +577,8 @@ TEST_CASE("a member that a peer has removed can't join here, unless it is listed
 TEST_CASE("a member is known by its own address, however the list spells it") {
   three_nodes x;
   x.table.list({"a:1", "B:1", "c.example:1"}, at(0));
-  x.table.apply(peer_introduced{"B:1", "b:1", wire_level::two_way_links}, at(1'000));
-  x.table.apply(peer_introduced{"c.example:1", "10.0.0.3:1", wire_level::two_way_links}, at(1'000));
+  x.table.apply(peer_introduced{"B:1", "b:1", baseline_level}, at(1'000));
+  x.table.apply(peer_introduced{"c.example:1", "10.0.0.3:1", baseline_level}, at(1'000));
   x.hear("b:1", 1'000);
   x.hear("10.0.0.3:1", 1'000);
   auto view = x.table.view(at(1'000));
@@ -597,8 +597,8 @@ TEST_CASE("a member is known by its own address, however the list spells it") {
 TEST_CASE("a member that connects to this node is recognised, however the list spells it") {
   three_nodes x;
   x.table.list({"a:1", "B.:1", "[0:0::1]:1"}, at(0));
-  x.table.apply(peer_introduced{"b:1", "b:1", wire_level::two_way_links}, at(1'000));
-  x.table.apply(peer_introduced{"[::1]:1", "[::1]:1", wire_level::two_way_links}, at(1'000));
+  x.table.apply(peer_introduced{"b:1", "b:1", baseline_level}, at(1'000));
+  x.table.apply(peer_introduced{"[::1]:1", "[::1]:1", baseline_level}, at(1'000));
   auto view = x.table.view(at(1'000));
   CHECK(view->members().size() == 3);
   CHECK(view->find("b:1")->listed_as == "B.:1");
@@ -608,9 +608,9 @@ TEST_CASE("a member that connects to this node is recognised, however the list s
 
 TEST_CASE("two list entries of the same node count once, also for this node") {
   three_nodes x;
-  x.table.apply(peer_introduced{"b:1", "c:1", wire_level::two_way_links}, at(1'000));
+  x.table.apply(peer_introduced{"b:1", "c:1", baseline_level}, at(1'000));
   CHECK(x.table.view(at(1'000))->members().size() == 2);
-  x.table.apply(peer_introduced{"c:1", "a:1", wire_level::two_way_links}, at(2'000));
+  x.table.apply(peer_introduced{"c:1", "a:1", baseline_level}, at(2'000));
   auto view = x.table.view(at(2'000));
   CHECK(view->removed().empty());
   CHECK(view->find("a:1"));
@@ -657,9 +657,9 @@ TEST_CASE("two removed nodes don't keep each other in service") {
 
 TEST_CASE("a member that returns under its listed name loses its other one") {
   three_nodes x;
-  x.table.apply(peer_introduced{"c:1", "other:1", wire_level::two_way_links}, at(1'000));
+  x.table.apply(peer_introduced{"c:1", "other:1", baseline_level}, at(1'000));
   REQUIRE(x.table.view(at(1'000))->find("other:1"));
-  x.table.apply(peer_introduced{"c:1", "c:1", wire_level::two_way_links}, at(2'000));
+  x.table.apply(peer_introduced{"c:1", "c:1", baseline_level}, at(2'000));
   auto view = x.table.view(at(2'000));
   CHECK(view->members().size() == 3);
   CHECK(view->removed().empty());
