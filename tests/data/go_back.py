@@ -1,8 +1,7 @@
 """Does an older version still open the data that this version wrote, if no new feature was used?
 
-The older version is the previous release, or `--from`. It can open only formats that it knows. Each
-change is made on a copy of the data next to this file. The test fails if the old version refuses any
-of them, or shows something else."""
+The older version is the previous release, or `--from`. Each change is made on a copy of the data
+next to this file. The test fails if the old version refuses any of them, or shows something else."""
 
 from tests.data.folders import DATA, contains, stored_folders, unpack
 from tests.harness import program
@@ -17,6 +16,7 @@ OVERRIDES = "/nacre/admin/overrides"
 ROLLOUTS = "/nacre/admin/rollouts"
 
 # Each archive: a prefix of its names, and the cluster, address and port of an instance.
+# With the prefix `added`, the archive lacks the service and the configuration that the changes need.
 ARCHIVES = {
     "store-1-lone": ("a", "DEFAULT", "10.9.0.13", 8000),
     "store-1-three": ("b", "DEFAULT", "10.9.0.13", 8000),
@@ -24,6 +24,10 @@ ARCHIVES = {
     "store-2-three": ("b", "east", "10.9.0.13", 8000),
     "store-5-lone": ("b", "east", "10.74.0.13", 8003),
     "store-5-three": ("b", "east", "10.74.0.13", 8003),
+    "store-6-lone": ("added", "east", "10.9.0.13", 8000),
+    "store-7-lone": ("added", "east", "10.9.0.13", 8000),
+    "store-8-lone": ("added", "east", "10.9.0.13", 8000),
+    "store-8-three": ("log", "east", "10.9.0.13", 8000),
 }
 
 
@@ -89,9 +93,18 @@ def start(nodes, binary, name):
     start_all(nodes, same_data=True, settings=["nacos.config.retention.days=0"] if has_configs(name) else [])
 
 
+def add_missing(node, name):
+    prefix, cluster_name, ip, port = ARCHIVES[name]
+    if prefix == "added":
+        for x in (ip, "10.9.0.14"):  # the service has to outlast the removal of one
+            node.register(f"{prefix}-orders", x, port, ephemeral="false", clusterName=cluster_name)
+        node.publish(f"{prefix}-app.yaml", "old: 1", "DEFAULT_GROUP")
+
+
 def go_back(nodes, options, name, change):
     title, method, path, parameters = change
     start(nodes, options.nacre, name)
+    add_missing(nodes[0], name)
     status, text = nodes[0].request(method, path, **parameters)
     check(status == (409 if title.startswith("refused") else 200), f"{method} {path}: {status} {text}")
     before = shown(nodes[0], name)
