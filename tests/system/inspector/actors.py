@@ -79,6 +79,22 @@ def test_messages_are_counted_without_those_of_the_inspector(site):
     check_equal({x.split()[0] for x in command.output().splitlines()}, {"KIND", "service"}, command)
 
 
+def test_the_delayed_sync_of_a_client_is_a_counted_message(site):
+    node = site.cluster()[0]
+    sdk, numbers = site.sdk(node), itertools.count()
+
+    def counted():
+        # The first change goes out at once. On a busy machine, the second one may be too late to be delayed.
+        for _ in range(2):
+            sdk.register("orders", f"127.0.7.{next(numbers) % 200 + 1}")
+        return Command(node, "actors", "--messages").ends().lines_with("DistroDelayTask")
+
+    line = wait_for(counted, "the command lists DistroDelayTask")
+    check_equal(line.split()[0], "distro-sync", f"the kind in {line}")
+    rows = [x for x in node.get(f"{ACTORS}/messages")["messages"] if x.get("event") == "DistroDelayTask"]
+    check(rows and all(x["count"] > 0 for x in rows), rows)
+
+
 def test_an_unknown_kind_names_the_kinds(site):
     node = site.node()
     node.start()
