@@ -4,6 +4,8 @@
 #include <cstdio>
 #include <ctime>
 
+#include <fmt/chrono.h>
+
 namespace nacre::cli {
 
 std::string span_text(std::int64_t ms) {
@@ -17,14 +19,7 @@ std::string span_text(std::int64_t ms) {
 }
 
 std::string time_text(std::int64_t ms) {
-  if (ms <= 0)
-    return "-";
-  std::time_t seconds = ms / 1000;
-  std::tm local{};
-  localtime_r(&seconds, &local);
-  std::array<char, 32> text{};
-  std::strftime(text.data(), text.size(), "%F %T", &local);
-  return text.data();
+  return ms <= 0 ? "-" : fmt::format("{:%F %T}", fmt::localtime(std::time_t{ms / 1000}));
 }
 
 std::string decimal_text(double x, int places) {

@@ -5,7 +5,10 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <iterator>
 #include <utility>
+
+#include <boost/locale/utf.hpp>
 
 namespace nacre {
 
@@ -21,25 +24,6 @@ bool ends_with_open_backslash(std::string_view line) {
   auto last_other = line.find_last_not_of('\\');
   auto backslashes = last_other == line.npos ? line.size() : line.size() - last_other - 1;
   return backslashes % 2 == 1;
-}
-
-void append_utf8(std::string& out, std::uint32_t code) {
-  auto tail = [&](int shift) { out += static_cast<char>(0x80 | ((code >> shift) & 0x3F)); };
-  if (code < 0x80) {
-    out += static_cast<char>(code);
-  } else if (code < 0x800) {
-    out += static_cast<char>(0xC0 | (code >> 6));
-    tail(0);
-  } else if (code < 0x10000) {
-    out += static_cast<char>(0xE0 | (code >> 12));
-    tail(6);
-    tail(0);
-  } else {
-    out += static_cast<char>(0xF0 | (code >> 18));
-    tail(12);
-    tail(6);
-    tail(0);
-  }
 }
 
 /// Replaces the escapes of one key or value.
@@ -81,7 +65,7 @@ private:
         out += '\f';
         break;
       case 'u':
-        append_utf8(out, take_code_point());
+        boost::locale::utf::utf_traits<char>::encode(take_code_point(), std::back_inserter(out));
         break;
       default:
         out += c; // before any other character, a backslash has no effect

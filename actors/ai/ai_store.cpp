@@ -1,9 +1,10 @@
 #include "actors/ai/ai_store.hpp"
 
 #include <algorithm>
-#include <array>
 #include <ctime>
 #include <set>
+
+#include <fmt/chrono.h>
 
 #include "actors/configs/read_config.hpp"
 #include "protocol/access/crypto.hpp"
@@ -123,10 +124,7 @@ std::string id_for(std::string_view namespace_id, std::string_view name) {
 
 std::string time_text(const node_context& node, milliseconds ago) {
   auto now = static_cast<std::time_t>(to_ms(node.clock.wall() - ago) / 1000);
-  std::tm parts{};
-  gmtime_r(&now, &parts);
-  std::array<char, 32> text{};
-  return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%SZ", &parts)};
+  return fmt::format("{:%FT%TZ}", fmt::gmtime(now));
 }
 
 std::vector<instance> usable_instances(const node_context& node, const service_key_view& service) {

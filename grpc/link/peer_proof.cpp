@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <boost/algorithm/hex.hpp>
+
 #include "protocol/access/crypto.hpp"
 
 namespace nacre {
@@ -9,15 +11,6 @@ namespace nacre {
 namespace {
 
 constexpr std::size_t nonce_bytes = 32;
-
-std::string hex(std::string_view bytes) {
-  std::string text;
-  for (unsigned char x : bytes) {
-    text += "0123456789abcdef"[x >> 4];
-    text += "0123456789abcdef"[x & 15];
-  }
-  return text;
-}
 
 /// Appends the length and the text, so that different lists of parts never give the same result.
 void append_part(std::string& text, std::string_view part) {
@@ -28,7 +21,7 @@ void append_part(std::string& text, std::string_view part) {
 
 } // namespace
 
-std::string make_nonce() { return hex(random_bytes(nonce_bytes)); }
+std::string make_nonce() { return boost::algorithm::hex_lower(random_bytes(nonce_bytes)); }
 
 bool is_nonce(std::string_view text) {
   return text.size() == 2 * nonce_bytes && std::all_of(text.begin(), text.end(), [](char c) {
@@ -43,7 +36,7 @@ std::string link_proof(link_role role, const cluster_identity& identity, const s
   for (auto* part :
        {&said.dialer_nonce, &said.acceptor_nonce, &said.dialer, &said.acceptor, &identity.key})
     append_part(text, *part);
-  return hex(hmac(text, secret));
+  return boost::algorithm::hex_lower(hmac(text, secret));
 }
 
 const std::string* secret_of(const std::string& proof, link_role role,
@@ -56,7 +49,7 @@ const std::string* secret_of(const std::string& proof, link_role role,
 
 std::string secret_hint(const std::string& secret, const std::string& nonce) {
   constexpr std::size_t digits = 8;
-  return hex(hmac("hint" + nonce, secret)).substr(0, digits);
+  return boost::algorithm::hex_lower(hmac("hint" + nonce, secret)).substr(0, digits);
 }
 
 } // namespace nacre

@@ -8,8 +8,7 @@
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
-#include <openssl/rand.h>
-#include <sys/random.h>
+#include <sodium.h>
 
 namespace nacre {
 
@@ -60,11 +59,9 @@ std::string to_base64url(std::string_view bytes) {
 
 std::string random_bytes(std::size_t size) {
   std::string bytes(size, '\0');
-  // Starting OpenSSL costs memory, so it only stands in where the kernel's call fails, as it does
-  // before Linux 3.17.
-  if (getentropy(bytes.data(), size) != 0
-      && RAND_bytes(reinterpret_cast<unsigned char*>(bytes.data()), static_cast<int>(size)) != 1)
-    throw std::runtime_error("OpenSSL has no random numbers");
+  if (sodium_init() < 0)
+    throw std::runtime_error("libsodium can't start");
+  randombytes_buf(bytes.data(), size);
   return bytes;
 }
 

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <iterator>
+
+#include <boost/locale/utf.hpp>
 
 #include "protocol/text/text.hpp"
 
@@ -168,11 +171,7 @@ std::u32string code_points(std::string_view text) {
 }
 
 void append_code_point(std::string& text, char32_t x) {
-  constexpr char32_t first_bits[] = {0, 0xC0, 0xE0, 0xF0};
-  int more = x < 0x80 ? 0 : x < 0x800 ? 1 : x < 0x10000 ? 2 : 3;
-  text += static_cast<char>(first_bits[more] | x >> 6 * more);
-  while (more-- > 0)
-    text += static_cast<char>(0x80 | (x >> 6 * more & 0x3F));
+  boost::locale::utf::utf_traits<char>::encode(x, std::back_inserter(text));
 }
 
 bool is_java_letter(char32_t x) {
