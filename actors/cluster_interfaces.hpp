@@ -49,7 +49,7 @@ using distro_sync_actor = caf::typed_actor<
   caf::reacts_to<batch_ack>,
   caf::reacts_to<link_state>,
   // INTERNAL: tasks are due, or an acknowledgement is late.
-  caf::reacts_to<timer_fired>>::extend_with<status_actor>;
+  caf::reacts_to<distro_delay_task>>::extend_with<status_actor>;
 
 /// One per other member: finds differences between the two nodes by digests, and has them repaired.
 using distro_verify_actor = caf::typed_actor<

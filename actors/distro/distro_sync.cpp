@@ -159,7 +159,7 @@ void distro_sync_state::give_up_batch(steady_time now) {
   under_way.reset();
 }
 
-void distro_sync_state::on(const timer_fired& msg) {
+void distro_sync_state::on(const distro_delay_task& msg) {
   if (!timer.rings(msg))
     return;
   auto now = context->clock.steady();
@@ -173,7 +173,7 @@ void distro_sync_state::arm(steady_time now) {
   if (under_way)
     due = under_way->sent + context->options.cluster.sync_timeout;
   if (due)
-    timer.set(self, std::max(*due, now + 1ms), now);
+    timer.set<distro_delay_task>(self, std::max(*due, now + 1ms), now);
 }
 
 void distro_sync_state::count(steady_time now) {

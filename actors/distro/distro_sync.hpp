@@ -24,7 +24,7 @@ struct distro_sync_state : actor_state {
   void on(const client_verify_failed& msg);
   void on(const batch_ack& msg);
   void on(const link_state& msg);
-  void on(const timer_fired& msg);
+  void on(const distro_delay_task& msg);
 
   std::string key() const { return peer->address; }
   std::string summary() const;
@@ -32,17 +32,16 @@ struct distro_sync_state : actor_state {
 
 private:
   /// Empty, because the key of the task contains everything.
-  struct distro_delay_task {
-    static constexpr const char* event = "DistroDelayTask";
-    void merge(distro_delay_task&&) {}
+  struct pending_change {
+    void merge(pending_change&&) {}
   };
 
   struct lease_hash {
     std::size_t operator()(const lease_ptr& x) const { return std::hash<const lease*>{}(x.get()); }
   };
 
-  using tasks_type = delay_tasks<lease_ptr, distro_delay_task, lease_hash>;
-  using task_list = std::vector<std::pair<lease_ptr, distro_delay_task>>;
+  using tasks_type = delay_tasks<lease_ptr, pending_change, lease_hash>;
+  using task_list = std::vector<std::pair<lease_ptr, pending_change>>;
 
   /// The batch that the peer has not acknowledged yet. The next one is sent after that.
   struct batch {

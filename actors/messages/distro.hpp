@@ -203,6 +203,12 @@ struct client_changed {
   std::shared_ptr<const std::vector<changed_record>> records;
 };
 
+/// Sent by the `alarm` of a `distro_sync`, for all changes that are due.
+struct distro_delay_task {
+  static constexpr const char* event = "DistroDelayTask";
+  std::uint64_t number = 0;
+};
+
 /// The link to the peer has opened or closed.
 struct link_state {
   bool open = false;

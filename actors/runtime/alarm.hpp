@@ -21,20 +21,20 @@ struct timer_fired {
 /// earlier settings still arrive. Their numbers show that they are outdated.
 class alarm {
 public:
-  /// Sends `timer_fired` at `due`. Does nothing if the alarm is already set to a time up to `due +
+  /// Sends a `Message` at `due`. Does nothing if the alarm is already set to a time up to `due +
   /// tolerance`. The tolerance lets several tasks share one message.
-  template <class Self>
+  template <class Message = timer_fired, class Self>
   void set(Self* self, steady_time due, steady_time now, milliseconds tolerance = milliseconds(0)) {
     auto at = std::max(due, now);
     if (set_for_ && *set_for_ <= at + tolerance)
       return;
     set_for_ = at;
-    self->delayed_send(self, at - now, timer_fired{++number_});
+    self->delayed_send(self, at - now, Message{++number_});
   }
 
   /// Whether `msg` belongs to the current setting. If so, the alarm is no longer set. Otherwise,
   /// ignore `msg`.
-  bool rings(const timer_fired& msg) {
+  bool rings(const auto& msg) {
     if (msg.number != number_ || !set_for_)
       return false;
     set_for_.reset();
