@@ -19,7 +19,8 @@ set(rare_code
 set(frequent_code
     "actors/access/(audit_log|authenticate)" "actors/ai/(ai_store|mcp_queries)"
     "http/api/configs/(config_call|config_query|configs)"
-    "http/api/naming/(beat|instance_form|instances|service_lookup|spring_parameters)"
+    "http/api/naming/(beat|instance_form|instances|service_lookup)"
+    http/api/spring_parameters
     http/metrics/request_metrics "import/sql_(input|lexer)")
 
 # clang's -Oz is what g++ calls -Os: it inlines only what makes the code smaller.

@@ -6,6 +6,7 @@
 #include "actors/messages/access.hpp"
 #include "http/api/access/access_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "http/server/check_access.hpp"
 #include "http/server/router.hpp"
 #include "protocol/access/crypto.hpp"

@@ -5,6 +5,7 @@
 #include "http/api/access/access_call.hpp"
 #include "http/api/access/login.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "protocol/access/crypto.hpp"
 #include "protocol/text/text.hpp"
 

@@ -4,6 +4,8 @@
 
 #include "http/api/access/access_call.hpp"
 #include "http/api/api_topics.hpp"
+#include "http/api/pages.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "protocol/access/resource_pattern.hpp"
 
 namespace nacre {

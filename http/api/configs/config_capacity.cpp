@@ -1,8 +1,8 @@
 // Limits of groups and namespaces (Nacos `CapacityController`), and calls that only Nacos' own
 // scripts use.
-#include "http/api/access/access_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/configs/config_call.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {

@@ -1,9 +1,10 @@
 // The history of configurations (Nacos `HistoryController`).
 #include "actors/configs/checked_publish.hpp"
-#include "http/api/access/access_call.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/configs/config_call.hpp"
+#include "http/api/pages.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "http/server/http_date.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"

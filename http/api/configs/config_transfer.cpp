@@ -7,10 +7,10 @@
 
 #include "config/config_error.hpp"
 #include "config/parse_boolean.hpp"
-#include "http/api/access/access_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/configs/config_search.hpp"
 #include "http/api/configs/record_import.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "http/server/audit.hpp"
 #include "http/server/http_date.hpp"
 #include "http/server/multipart.hpp"

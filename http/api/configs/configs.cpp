@@ -4,11 +4,12 @@
 #include <limits>
 
 #include "actors/base/joined_tickets.hpp"
-#include "http/api/access/access_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/configs/config_query.hpp"
 #include "http/api/configs/config_search.hpp"
 #include "http/api/configs/config_transfer.hpp"
+#include "http/api/pages.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
 

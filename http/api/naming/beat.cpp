@@ -3,7 +3,7 @@
 #include "actors/naming/commands.hpp"
 #include "http/api/naming/instance_form.hpp"
 #include "http/api/naming/service_lookup.hpp"
-#include "http/api/naming/spring_parameters.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "protocol/nacos/beat.hpp"
 #include "protocol/text/text.hpp"
 

@@ -2,7 +2,8 @@
 
 #include "http/api/naming/service_json.hpp"
 #include "http/api/naming/service_lookup.hpp"
-#include "http/api/naming/spring_parameters.hpp"
+#include "http/api/pages.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "protocol/nacos/host_json.hpp"
 #include "protocol/nacos/model_json.hpp"
 #include "protocol/text/text.hpp"

@@ -2,7 +2,7 @@
 
 #include "http/api/naming/instance_form.hpp"
 #include "http/api/naming/service_lookup.hpp"
-#include "http/api/naming/spring_parameters.hpp"
+#include "http/api/spring_parameters.hpp"
 
 namespace nacre {
 

@@ -8,7 +8,7 @@
 #include "http/api/naming/instance_patch.hpp"
 #include "http/api/naming/metadata_batch.hpp"
 #include "http/api/naming/service_lookup.hpp"
-#include "http/api/naming/spring_parameters.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "net/plain_address.hpp"
 #include "protocol/model/client_agent.hpp"
 #include "protocol/nacos/dubbo_queries.hpp"

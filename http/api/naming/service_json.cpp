@@ -2,6 +2,7 @@
 
 #include <set>
 
+#include "http/api/pages.hpp"
 #include "protocol/nacos/host_json.hpp"
 #include "protocol/nacos/model_json.hpp"
 

@@ -26,18 +26,6 @@ selector selector_of(const service_view& view);
 /// Writes a service as v2 and v3 do. Only v3 can add the instances.
 void write_service(json_writer& out, const service_view& view, bool v3, bool with_instances);
 
-/// Maximum number of rows per page.
-inline constexpr std::int32_t page_size_max = 10'000;
-
-/// Page `page` of `all`, with `size` rows per page. Numbers below 1 mean the first page.
-template <class Items>
-Items page_of(const Items& all, std::int64_t page, std::int64_t size) {
-  auto count = static_cast<std::int64_t>(all.size());
-  auto from = size < 1 ? count : std::min(count, (std::max<std::int64_t>(page, 1) - 1) * size);
-  auto until = std::min(count, from + std::max<std::int64_t>(size, 0));
-  return Items(all.begin() + from, all.begin() + until);
-}
-
 /// Number and size of the page that a v3 request asks for. Refuses numbers below 1.
 std::pair<std::int32_t, std::int32_t> read_page(const http_call& c);
 

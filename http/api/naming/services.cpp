@@ -5,6 +5,7 @@
 #include "http/api/naming/service_form.hpp"
 #include "http/api/naming/service_json.hpp"
 #include "http/api/naming/service_lookup.hpp"
+#include "http/api/pages.hpp"
 #include "protocol/nacos/model_json.hpp"
 #include "protocol/text/text.hpp"
 

@@ -6,7 +6,7 @@
 #include "config/parse_boolean.hpp"
 #include "config/usable_memory.hpp"
 #include "http/api/api_topics.hpp"
-#include "http/api/naming/spring_parameters.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "http/metrics/machine_load.hpp"
 #include "http/server/server_status.hpp"
 #include "logging/logs.hpp"

@@ -1,4 +1,4 @@
-#include "http/api/naming/spring_parameters.hpp"
+#include "http/api/spring_parameters.hpp"
 
 #include "tests/kit/http_api.hpp"
 

@@ -1,4 +1,4 @@
-#include "http/api/naming/spring_parameters.hpp"
+#include "http/api/spring_parameters.hpp"
 
 #include "config/parse_boolean.hpp"
 #include "protocol/text/text.hpp"
@@ -32,6 +32,23 @@ std::string_view spring_text(const http_call& c, std::string_view key, std::stri
                                                + "' for method parameter type " + std::string(type)
                                                + " is not present");
   return *value;
+}
+
+std::string required_text(const http_call& c, std::string_view key) {
+  auto value = c.params.find(key);
+  if (!value)
+    c.refuse(result_code::parameter_missing,
+             "Required parameter '" + std::string(key) + "' is not present");
+  return std::string(*value);
+}
+
+std::string complaint_v1(std::string_view text) {
+  return std::string("caused: ").append(text).append(";");
+}
+
+void refuse_value(const http_call& c, std::string_view complaint) {
+  c.refuse(result_code::parameter_validate_error,
+           c.speaks != dialect::result ? complaint_v1(complaint) : std::string(complaint));
 }
 
 } // namespace nacre

@@ -17,4 +17,13 @@ std::int32_t spring_int(const http_call& c, std::string_view key);
 std::string_view spring_text(const http_call& c, std::string_view key,
                              std::string_view type = "String");
 
+/// A required parameter, which may be empty. Keeps blanks, because a password can contain them.
+std::string required_text(const http_call& c, std::string_view key);
+
+/// Refuses an invalid value with 400.
+[[noreturn]] void refuse_value(const http_call& c, std::string_view complaint);
+
+/// v1 reports invalid values like any other exception.
+std::string complaint_v1(std::string_view text);
+
 } // namespace nacre
