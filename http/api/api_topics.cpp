@@ -48,6 +48,7 @@ const std::vector<api_topic>& api_topics() {
     {"Health of the cluster", status_calls},
     {"Explanations", why_calls},
     {"Members of the cluster", member_calls},
+    {"Differences between nodes", comparison_calls},
     {"Connections", connection_calls},
     {"Taking a node out of service", drain_calls},
     {"Replicated data", store_calls},

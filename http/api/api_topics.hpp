@@ -57,6 +57,7 @@ std::vector<api_call> state_calls();
 std::vector<api_call> status_calls();
 std::vector<api_call> why_calls();
 std::vector<api_call> member_calls();
+std::vector<api_call> comparison_calls();
 std::vector<api_call> connection_calls();
 std::vector<api_call> drain_calls();
 std::vector<api_call> store_calls();

@@ -70,6 +70,7 @@ const std::vector<std::pair<std::string, names>> layers = {
   {"http/api",
    {"http/openapi", "http/status", "actors/ai", "actors/connections", "actors/import",
     "actors/review", "actors/sites"}},
+  {"http/api/bridge", {"http/api"}},
   {"http/api/cluster", {"http/api"}},
   {"http/api/sites", {"http/api"}},
   {"http/api/naming", {"http/api/sites"}},
