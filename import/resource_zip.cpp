@@ -12,17 +12,19 @@ namespace nacre::ai {
 
 namespace {
 
-error invalid_upload(std::string text) { return {400, invalid_parameter, std::move(text)}; }
+error invalid_upload(std::string text) {
+  return {400, result_code::parameter_validate_error, std::move(text)};
+}
 
 error unpack(std::string_view bytes, std::size_t bytes_max, std::vector<packed_file>& files) {
   std::vector<ignored_file> ignored;
   if (auto why = read_zip_files(bytes, files, ignored, {}, {bytes_max, true}))
-    return {400, unreadable_data, "the archive can't be read: " + *why};
+    return {400, result_code::unreadable_data, "the archive can't be read: " + *why};
   if (files.size() > version_files_max)
     return invalid_upload("the archive has more than " + std::to_string(version_files_max)
                           + " files");
   if (!ignored.empty())
-    return {400, unreadable_data,
+    return {400, result_code::unreadable_data,
             "the archive can't be read: " + ignored[0].path + ": " + ignored[0].why};
   return check_paths(files);
 }
@@ -57,9 +59,10 @@ error describe_skill(uploaded_resource& x) {
   if (!header)
     return invalid_upload("SKILL.md must start with a header between two lines ---");
   if (header->name.empty() || header->description.empty())
-    return {400, missing_parameter, "the header of SKILL.md needs a name and a description"};
+    return {400, result_code::parameter_missing,
+            "the header of SKILL.md needs a name and a description"};
   if (!header->has_body)
-    return {400, missing_parameter, "SKILL.md needs a text after its header"};
+    return {400, result_code::parameter_missing, "SKILL.md needs a text after its header"};
   if (!is_skill_name(header->name))
     return invalid_upload("a skill's name has at most 64 lower-case letters, digits and hyphens, "
                           "and no hyphen at its ends");

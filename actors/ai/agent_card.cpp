@@ -76,7 +76,7 @@ std::string scheme_of(const std::string& protocol, bool supports_tls) {
 /// The Java client looks for the names of the fields, and sends the card again in its older form.
 error check_card(const json_value& card) {
   auto missing = [](std::string_view field) {
-    return error{400, missing_parameter,
+    return error{400, result_code::parameter_missing,
                  "request parameter `agentCard." + std::string(field) + "` is required"};
   };
   for (auto name : {"name", "version"})

@@ -31,9 +31,9 @@ public:
     using kind = agent_release::kind;
     auto version = text_of(card["version"]);
     if (agent_ && x.what == kind::create)
-      return {409, exists, "agent `" + name_ + "` " + phrases::has_existed};
+      return {409, result_code::resource_conflict, "agent `" + name_ + "` " + phrases::has_existed};
     if (!agent_ && plan_.find(place_.list()))
-      return {409, exists,
+      return {409, result_code::resource_conflict,
               "the configuration " + place_.list().text() + " exists, and is not an agent"};
     if (!agent_ && x.what == kind::update)
       return no_agent(name_);
@@ -45,7 +45,8 @@ public:
     // The agent `a` with the version `b-1` has the same dataId as `a-b` with `1`.
     if (auto other = plan_.find(place_.card(version));
         other && !known && other->formal.detail("appName") != name_)
-      return {409, exists, "another agent has the card " + other->key.data_id};
+      return {409, result_code::resource_conflict,
+              "another agent has the card " + other->key.data_id};
     auto replaced = known ? plan_.read(place_.card(version)) : nullptr;
     auto type = registration_type_of(replaced ? replaced->root() : json_value(), next);
     if (!x.registration_type.empty())
@@ -125,7 +126,8 @@ error plan_agent_release(release_plan& plan, const agent_release& x) {
     return incomplete;
   auto& type = x.registration_type;
   if (!type.empty() && !equals_ignore_case(type, "URL") && !equals_ignore_case(type, "SERVICE"))
-    return {400, invalid_parameter, "`registrationType` must be URL or SERVICE"};
+    return {400, result_code::parameter_validate_error,
+            "`registrationType` must be URL or SERVICE"};
   return agent_change(plan, {x.namespace_id, text_of(card["name"])}).release(x, card);
 }
 

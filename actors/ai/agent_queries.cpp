@@ -7,8 +7,6 @@ namespace nacre::ai {
 
 namespace {
 
-constexpr int card_is_missing = 50101;
-
 /// The address for clients that use only one. @param choice see `agent_query`
 const call_interface& chosen_interface(const std::vector<call_interface>& all,
                                        const std::string& preferred_transport, std::size_t choice) {
@@ -36,7 +34,7 @@ std::variant<std::string, error> describe_agent(node_context& node, const agent_
   auto& version = x.version.empty() ? agent->latest : x.version;
   auto stored = agent->find(version) ? read_object(node, place.card(version), x.waits) : nullptr;
   if (!stored)
-    return error{404, card_is_missing,
+    return error{404, result_code::agent_version_not_found,
                  "agent `" + x.agent.name + "` version `" + version + "` not found"};
   auto card = stored->root();
   auto type = registration_type_of(card, *agent);

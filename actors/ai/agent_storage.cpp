@@ -9,8 +9,6 @@ namespace nacre::ai {
 
 namespace {
 
-constexpr int agent_is_missing = 50100;
-
 constexpr std::string_view cards_group = "agent-version";
 constexpr std::string_view agent_endpoints_group = "agent-endpoints";
 
@@ -85,7 +83,7 @@ void write_versions_of(json_writer& out, const agent_record& x) {
 }
 
 error no_agent(const std::string& name) {
-  return {404, agent_is_missing, "agent `" + name + "` not found"};
+  return {404, result_code::agent_not_found, "agent `" + name + "` not found"};
 }
 
 } // namespace nacre::ai

@@ -14,7 +14,7 @@
 namespace nacre::ai {
 
 error too_large_error(std::string_view what, std::string_view remedy) {
-  return {400, invalid_parameter,
+  return {400, result_code::parameter_validate_error,
           std::string(what) + " would have more than " + std::to_string(repeated_bytes_max)
             + " bytes: " + std::string(remedy)};
 }
@@ -68,7 +68,7 @@ error check_permission(const node_context& node, const author& by, const access_
   std::string what = x.needed.what == protection::kind::naming
                        ? "the service " + std::string(x.group) + "@@" + std::string(x.name)
                        : '`' + std::string(x.name) + '`';
-  return {403, access_denied,
+  return {403, result_code::access_denied,
           "the user may not " + std::string(x.action == access_action::read ? "read " : "change ")
             + what};
 }

@@ -28,7 +28,7 @@ inline error check_types(const json_value& object, const std::string& path,
   constexpr const char* words[] = {"a string", "an object", "a list of objects"};
   for (auto [name, wanted] : fields)
     if (!is_of_type(object[name], wanted))
-      return {400, invalid_parameter,
+      return {400, result_code::parameter_validate_error,
               '`' + path + '.' + name + "` must be " + words[static_cast<int>(wanted)]};
   return {};
 }

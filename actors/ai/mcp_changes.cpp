@@ -23,9 +23,11 @@ std::variant<server_record, error> new_server(release_plan& plan, const std::str
                                               const std::string& name, const std::string& id) {
   auto is_taken = [&](const std::string& x) { return plan.find(list_key(space, x)); };
   if (!id.empty() && !is_uuid(id))
-    return error{400, invalid_parameter, "`serverSpecification.id` is not a UUID"};
+    return error{400, result_code::parameter_validate_error,
+                 "`serverSpecification.id` is not a UUID"};
   if (!id.empty() && is_taken(id))
-    return error{409, exists, "mcp server with the id `" + id + "` " + phrases::has_existed};
+    return error{409, result_code::resource_conflict,
+                 "mcp server with the id `" + id + "` " + phrases::has_existed};
   server_record x;
   x.space = space;
   x.id = id.empty() ? id_for(space, name) : id;
@@ -44,7 +46,7 @@ std::variant<server_record, error> server_for(release_plan& plan, const mcp_rele
     if (std::holds_alternative<error>(found))
       return new_server(plan, space, name, wanted.id);
     if (x.what == mcp_release::kind::create)
-      return error{409, exists,
+      return error{409, result_code::resource_conflict,
                    "mcp server `" + name + "` " + phrases::has_existed
                      + ", please update it rather than create"};
     return found;
@@ -56,7 +58,8 @@ std::variant<server_record, error> server_for(release_plan& plan, const mcp_rele
                                         {needs_ai, access_action::write, space, {}, known->name}))
       return refused;
     if (find_list(plan.node, {space, name}))
-      return error{409, exists, "mcp server `" + name + "` " + phrases::has_existed};
+      return error{409, result_code::resource_conflict,
+                   "mcp server `" + name + "` " + phrases::has_existed};
   }
   return found;
 }
@@ -98,7 +101,7 @@ public:
         continue;
       bytes += stored->text->size();
       if (bytes > renamed_bytes_max)
-        return {400, invalid_parameter,
+        return {400, result_code::parameter_validate_error,
                 "a rename rewrites all versions, which can have at most "
                   + std::to_string(renamed_bytes_max) + " bytes without their tools: remove some"};
       named.merge(services_.named_by(stored->root(), x.version));
@@ -198,11 +201,11 @@ error plan_release(release_plan& plan, const mcp_release& x) {
     return *refused;
   auto& server = std::get<server_record>(found);
   if (!x.expected_md5.empty() && x.expected_md5 != md5_of_parts(plan, server))
-    return {409, exists, phrases::mcp_server_changed};
+    return {409, result_code::resource_conflict, phrases::mcp_server_changed};
   auto& version = wanted.version;
   plan.is_repeated = x.what == mcp_release::kind::release && server.has(version);
   if (plan.is_repeated)
-    return {409, version_exists,
+    return {409, result_code::mcp_version_exists,
             "mcp server `" + wanted.name + "` version `" + version + "` " + phrases::has_existed};
   bool has_new_name = std::exchange(server.name, wanted.name) != wanted.name;
   auto now = time_text(plan.node);

@@ -277,7 +277,7 @@ services_of_mcp_server(node_context& node, const mcp_name& name, const std::stri
         if (auto service = service_in(server.space, stored->root()))
           services.push_back(std::move(service));
   if (services.empty() && !version.empty())
-    return server.has(version) ? error{404, has_no_service,
+    return server.has(version) ? error{404, result_code::mcp_endpoint_service_not_found,
                                        "mcp server `" + server.name + "` has no endpoint service"}
                                : no_version(server, version);
   return services;

@@ -10,7 +10,7 @@ namespace nacre::ai {
 namespace {
 
 error missing_field(const std::string& path) {
-  return {400, missing_parameter, "request parameter `" + path + "` is required"};
+  return {400, result_code::parameter_missing, "request parameter `" + path + "` is required"};
 }
 
 error check_mcp_types(const json_value& server, const std::string& tools_json) {
@@ -54,13 +54,15 @@ error mcp_specification::check(const node_context& node) const {
                                       : "serverSpecification.versionDetail.version");
   // The name is stored in a list of tags.
   if (name.find(',') != name.npos)
-    return {400, invalid_parameter, "`serverSpecification.name` contains a comma"};
+    return {400, result_code::parameter_validate_error,
+            "`serverSpecification.name` contains a comma"};
   if (utf16_length(name) > ai_name_chars_max)
-    return {400, invalid_parameter,
+    return {400, result_code::parameter_validate_error,
             "`serverSpecification.name` has more than " + std::to_string(ai_name_chars_max)
               + " characters"};
   if (trim(name) != name) // parameters lose such blanks, so nobody could name it
-    return {400, invalid_parameter, "`serverSpecification.name` starts or ends with a blank"};
+    return {400, result_code::parameter_validate_error,
+            "`serverSpecification.name` starts or ends with a blank"};
   if (auto wrong = check_mcp_types(server(), release_.tools))
     return wrong;
   return is_stdio() || text_of(endpoint_type()).empty() ? error() : check_endpoint(node);
@@ -69,7 +71,8 @@ error mcp_specification::check(const node_context& node) const {
 error mcp_specification::check_endpoint(const node_context& node) const {
   bool is_direct = has_type(endpoint_type(), "DIRECT");
   if (!is_direct && !has_type(endpoint_type(), "REF"))
-    return {400, invalid_parameter, "`endpointSpecification.type` must be DIRECT or REF"};
+    return {400, result_code::parameter_validate_error,
+            "`endpointSpecification.type` must be DIRECT or REF"};
   auto data = endpoint_data();
   for (std::string field :
        {is_direct ? "address" : "groupName", is_direct ? "port" : "serviceName"})
@@ -78,10 +81,12 @@ error mcp_specification::check_endpoint(const node_context& node) const {
   if (!is_direct)
     return {};
   if (auto port = parse_int32(text_of(data["port"])); !port || check_port(*port))
-    return {400, invalid_parameter, "`endpointSpecification.data.port` is not a port number"};
+    return {400, result_code::parameter_validate_error,
+            "`endpointSpecification.data.port` is not a port number"};
   auto address = text_of(data["address"]);
   if (auto wrong = node.checks.names({.ip = address}))
-    return {400, invalid_parameter, "`endpointSpecification.data.address`: " + *wrong};
+    return {400, result_code::parameter_validate_error,
+            "`endpointSpecification.data.address`: " + *wrong};
   return {};
 }
 

@@ -11,7 +11,7 @@ namespace {
 std::variant<server_record, error> server_in(const stored_object_ptr& stored,
                                              const mcp_name& name) {
   if (!stored)
-    return error{404, server_is_missing,
+    return error{404, result_code::mcp_server_not_found,
                  "mcp server `" + (name.name.empty() ? name.id : name.name) + "` not found"};
   auto root = stored->root();
   server_record x;
@@ -106,7 +106,7 @@ std::variant<server_record, error> find_server(release_plan& plan, const mcp_nam
 }
 
 error no_version(const server_record& x, const std::string& version) {
-  return {404, version_is_missing,
+  return {404, result_code::mcp_version_not_found,
           "mcp server `" + x.name + "` version `" + version + "` not found"};
 }
 

@@ -12,11 +12,6 @@
 /// The configurations that an MCP server is stored in. Any thread.
 namespace nacre::ai {
 
-inline constexpr int server_is_missing = 50000;
-inline constexpr int version_is_missing = 50001;
-inline constexpr int version_exists = 50002;
-inline constexpr int has_no_service = 50003;
-
 inline constexpr std::string_view lists_group = "mcp-server-versions";
 inline constexpr std::string_view servers_group = "mcp-server";
 inline constexpr std::string_view tools_group = "mcp-tools";

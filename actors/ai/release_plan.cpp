@@ -17,21 +17,23 @@ constexpr int release_attempts_max = 100;
 /// Why a part would be refused.
 error check_part(const node_context& node, const proposal& part, const author& by) {
   if (auto why = reviews::refusal_of_part(*node.configs.reviews.get(), part, by.text))
-    return {403, access_denied, std::move(*why)};
+    return {403, result_code::access_denied, std::move(*why)};
   auto* x = std::get_if<configs::publish>(&part);
   if (!x)
     return {};
   if (auto limit = node.options.configs.content_bytes_max; x->content.size() > limit)
-    return {400, invalid_parameter,
+    return {400, result_code::parameter_validate_error,
             x->key.data_id + " would have more than " + std::to_string(limit)
               + " bytes (maxContent)"};
   if (count_json_values(x->content) > json_values_max) // no query could read it
-    return {400, invalid_parameter, x->key.data_id + " would have too many JSON values"};
+    return {400, result_code::parameter_validate_error,
+            x->key.data_id + " would have too many JSON values"};
   // As in Nacos, names may have letters of any script.
   auto made = configs::make_publish({.key = x->key, .content = "{}", .details = x->details},
                                     {.enabled = false});
   if (auto* rejected = std::get_if<configs::rejected_publish>(&made))
-    return {400, invalid_parameter, "the name or the version can't be stored: " + rejected->detail};
+    return {400, result_code::parameter_validate_error,
+            "the name or the version can't be stored: " + rejected->detail};
   return {};
 }
 
@@ -40,14 +42,14 @@ error error_of_change(const outcome& x) {
     case ec::none:
       return {};
     case ec::review_refused:
-      return {403, access_denied, x.text};
+      return {403, result_code::access_denied, x.text};
     case ec::config_conflict:
     case ec::kind_conflict:
-      return {409, exists, x.text};
+      return {409, result_code::resource_conflict, x.text};
     case ec::illegal_value:
-      return {400, invalid_parameter, x.text};
+      return {400, result_code::parameter_validate_error, x.text};
     default:
-      return {503, server_error, x.text};
+      return {503, result_code::server_error, x.text};
   }
 }
 
@@ -75,7 +77,7 @@ struct release_run : std::enable_shared_from_this<release_run> {
     auto again = [self = shared_from_this(), id = plan.id](const outcome& confirmed) {
       if (confirmed.ok())
         return self->attempt();
-      self->done(error{503, server_error, confirmed.text}, id);
+      self->done(error{503, result_code::server_error, confirmed.text}, id);
     };
     caf::anon_send(node->store.raft.get(), confirm_reads{ticket_for(again)});
   }
@@ -85,7 +87,7 @@ struct release_run : std::enable_shared_from_this<release_run> {
       if (auto refused = fill(plan))
         return refused;
     } catch (const missing_content&) {
-      return {503, server_error, "this node doesn't have all versions yet, try again"};
+      return {503, result_code::server_error, "this node doesn't have all versions yet, try again"};
     }
     for (auto& part : plan.change.configs)
       if (auto refused = check_part(*node, part, by))

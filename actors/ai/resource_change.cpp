@@ -9,7 +9,9 @@ namespace nacre::ai {
 
 namespace {
 
-error invalid_change(std::string text) { return {400, invalid_parameter, std::move(text)}; }
+error invalid_change(std::string text) {
+  return {400, result_code::parameter_validate_error, std::move(text)};
+}
 
 /// The version that clients get by default. Empty if there is none.
 std::string served_version(const std::optional<resource>& x) {
@@ -32,7 +34,7 @@ resource_change::resource_change(release_plan& plan, const resource_name& name)
     return;
   auto known = resource_of(plan.node, *entry);
   if (!known || known->name != name.name)
-    throw error{409, exists,
+    throw error{409, result_code::resource_conflict,
                 "the configuration " + entry->key.text() + " exists, and is something else"};
   before_ = next_ = *known;
 }
@@ -79,9 +81,10 @@ void resource_change::add_version(resource_version about, const version_content&
   if (!is_version(about.version))
     throw invalid_change("the version " + shortened(about.version, 64) + " is invalid");
   if (edit_or_create().find(about.version))
-    throw error{409, exists, "the version " + about.version + " already exists"};
+    throw error{409, result_code::resource_conflict,
+                "the version " + about.version + " already exists"};
   if (about.state == version_state::draft && edit().draft())
-    throw error{409, exists,
+    throw error{409, result_code::resource_conflict,
                 "there is already a working version: the draft " + edit().draft()->version};
   make_room();
   if (about.created_ms == 0)
@@ -92,7 +95,7 @@ void resource_change::add_version(resource_version about, const version_content&
 
 resource_version& resource_change::replace_draft(const version_content& content) {
   if (!edit().draft())
-    throw error{404, is_missing, "there is no draft of " + name_.name};
+    throw error{404, result_code::resource_not_found, "there is no draft of " + name_.name};
   auto& x = required(edit().draft()->version);
   x.updated_ms = now_ms_;
   contents_[x.version] = content.json_with(x.version);
@@ -109,7 +112,7 @@ void resource_change::remove() { next_.reset(); }
 
 std::string resource_change::submit(const std::string& version, bool becomes_latest) {
   if (version.empty() && !edit().draft())
-    throw error{404, is_missing, "there is no draft of " + name_.name};
+    throw error{404, result_code::resource_not_found, "there is no draft of " + name_.name};
   auto& x = required(version.empty() ? edit().draft()->version : version);
   if (x.state != version_state::draft)
     throw invalid_change("the version " + x.version + " is not a draft");
@@ -165,7 +168,8 @@ void resource_change::add_copy_of(const resource& theirs, const resource_version
   auto& x = edit_or_create();
   if (x.is_copy) {
     if (about.state == version_state::draft && is_released(x, about.version))
-      throw error{409, exists, "it is a draft in Nacos, so the earlier release stays in nacre"};
+      throw error{409, result_code::resource_conflict,
+                  "it is a draft in Nacos, so the earlier release stays in nacre"};
     x.is_enabled = theirs.is_enabled;
     std::erase_if(x.versions, [&](auto& one) {
       return one.version == about.version
@@ -173,7 +177,7 @@ void resource_change::add_copy_of(const resource& theirs, const resource_version
     });
   }
   if (x.find(about.version))
-    throw error{409, exists, "nacre has this version with another content"};
+    throw error{409, result_code::resource_conflict, "nacre has this version with another content"};
   if (x.versions.size()
       >= resource_versions_max) // a repeated copy would bring back what it removes
     throw invalid_change("there are " + std::to_string(resource_versions_max) + " versions");

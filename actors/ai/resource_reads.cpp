@@ -13,7 +13,7 @@ found_version with_entry(node_context& node, const resource_name& name, resource
   // Mirrors and imports store the parts in any order, and clients drop what they have after a 404.
   if (!entry || !entry->formal)
     throw error{
-      503, server_error,
+      503, result_code::server_error,
       "the configuration " + key.text()
         + " is missing. If no import or mirror is copying it, restore it from the history"};
   return {std::move(of), &about, std::move(entry)};
@@ -32,12 +32,12 @@ const resource_version* labelled_version(const resource& x, resource_kind kind,
 } // namespace
 
 error no_resource(const resource_name& name) {
-  return {404, is_missing,
+  return {404, result_code::resource_not_found,
           std::string(row_of(name.kind).title) + " not found: " + shortened(name.name, 256)};
 }
 
 error no_version(const resource_name& name, std::string_view version) {
-  return {404, is_missing,
+  return {404, result_code::resource_not_found,
           std::string(row_of(name.kind).title) + " version not found: " + shortened(name.name, 256)
             + (version.empty() ? "" : '@' + shortened(version, 64))};
 }
@@ -78,7 +78,8 @@ std::vector<resource_ptr> all_resources(node_context& node, const std::string& n
 stored_object_ptr found_version::content(node_context& node, patience how) const {
   auto stored = read_object(node, *entry, how);
   if (!stored)
-    throw error{500, server_error, "the configuration " + entry->key.text() + " is not JSON"};
+    throw error{500, result_code::server_error,
+                "the configuration " + entry->key.text() + " is not JSON"};
   return stored;
 }
 

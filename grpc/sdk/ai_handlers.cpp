@@ -255,7 +255,7 @@ void query_prompt(const rpc_call& call, const prompt_request& x) {
                                          x.version, x.label, waits);
     using answer = std::variant<std::string, ai::error>;
     if (found.md5() == x.md5)
-      return answer(ai::error{304, 0, "prompt data is up to date"});
+      return answer(ai::error{304, result_code::success, "prompt data is up to date"});
     json_writer out;
     ai::write_prompt(out.begin_object(), x.name, found.content(node, waits)->root(), found.md5(),
                      false);

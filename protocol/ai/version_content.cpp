@@ -97,7 +97,8 @@ std::string version_content::json_with(std::string_view version) const {
 
 error check_paths(const std::vector<packed_file>& files) {
   auto refuse = [](std::string_view path, std::string_view why) {
-    return error{400, unreadable_data, "the path " + shortened(path, 200) + ' ' + std::string(why)};
+    return error{400, result_code::unreadable_data,
+                 "the path " + shortened(path, 200) + ' ' + std::string(why)};
   };
   std::set<std::string_view> paths;
   for (auto& x : files) {

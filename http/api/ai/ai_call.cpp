@@ -11,7 +11,7 @@ namespace {
 constexpr int ai_page_size_max = 500;
 
 reply error_of(const ai::error& x, decltype(result_error)* make = result_error) {
-  return make(static_cast<unsigned>(x.status), static_cast<result_code>(x.code), x.text);
+  return make(static_cast<unsigned>(x.status), x.code, x.text);
 }
 
 } // namespace

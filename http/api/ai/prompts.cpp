@@ -96,7 +96,7 @@ std::optional<std::string> given_text(const http_call& c, std::string_view name)
 ai::version_content given_prompt(const http_call& c) {
   auto text = c.params.find("template").value_or("");
   if (is_blank(text))
-    throw ai::error{400, ai::missing_parameter, "the parameter 'template' is missing"};
+    throw ai::error{400, result_code::parameter_missing, "the parameter 'template' is missing"};
   auto variables = c.optional("variables");
   json_document json(variables, json_numbers::exact);
   if (variables.empty() || json.root().is_null())
@@ -104,14 +104,15 @@ ai::version_content given_prompt(const http_call& c) {
   // Clients fail to read other values, and they are stored one level deeper.
   if (!json.root().is_array() || json_document('[' + std::string(variables) + ']').is_too_deep()
       || !std::ranges::all_of(json.root().elements(), &json_value::is_object))
-    throw ai::error{400, ai::invalid_parameter, "'variables' must be a JSON array of objects"};
+    throw ai::error{400, result_code::parameter_validate_error,
+                    "'variables' must be a JSON array of objects"};
   return ai::version_content::of_prompt(text, json_text(json.root()));
 }
 
 /// Returns a function that adds the version in the request, and returns its number.
 auto prompt_version_adder(const http_call& c, std::string_view version, ai::version_state state) {
   if (!version.empty() && !ai::is_plain_version(version))
-    throw ai::error{400, ai::invalid_parameter, "a version must look like 1.0.0"};
+    throw ai::error{400, result_code::parameter_validate_error, "a version must look like 1.0.0"};
   ai::resource_version about{std::string(version), state, ai_author(c).user,
                              std::string(c.optional("commitMsg"))};
   return [about, content = given_prompt(c), description = std::string(c.optional("description")),
@@ -128,7 +129,8 @@ auto prompt_version_adder(const http_call& c, std::string_view version, ai::vers
 
 std::optional<reply> create_prompt_draft(http_call& c) {
   if (!c.optional("basedOnVersion").empty() && is_blank(c.params.find("template").value_or("")))
-    throw ai::error{501, ai::server_error, "nacre can't copy a version: send its template"};
+    throw ai::error{501, result_code::server_error,
+                    "nacre can't copy a version: send its template"};
   auto add = prompt_version_adder(c, c.optional("targetVersion"), ai::version_state::draft);
   return edit_resource(c, [add](ai::resource_change& x) { return json_string(add(x)); });
 }

@@ -86,7 +86,7 @@ std::optional<reply> remove_resource_draft(http_call& c) {
 
 std::optional<reply> remove_resource(http_call& c) {
   if (!c.optional("version").empty()) // Nacos ignores it and deletes all versions
-    throw ai::error{400, ai::invalid_parameter,
+    throw ai::error{400, result_code::parameter_validate_error,
                     "this call deletes all versions. To withdraw one, take it offline"};
   bool is_prompt = kind_of_call(c).kind == ai::resource_kind::prompt;
   return edit_resource(c, [is_prompt](ai::resource_change& x) {

@@ -54,7 +54,7 @@ std::vector<packed_file> files_of_version(const http_call& c, const ai::found_ve
   c.defer();
   auto files = ai::files_in(x.content(c.context())->root());
   if (!files)
-    throw ai::error{500, ai::server_error,
+    throw ai::error{500, result_code::server_error,
                     "the configuration " + x.entry->key.text() + " has no valid files"};
   return std::move(*files);
 }
@@ -144,7 +144,7 @@ ai::uploaded_resource read_upload(const http_call& c) {
                                {needs_ai, access_action::write, ai_namespace(c), {}, "*"});
   auto file = uploaded_file(c);
   if (!file)
-    throw ai::error{400, ai::missing_parameter, "the request contains no file"};
+    throw ai::error{400, result_code::parameter_missing, "the request contains no file"};
   auto read = ai::read_resource_zip(kind_of_call(c).kind, *file,
                                     c.context().options.configs.content_bytes_max);
   if (auto* failed = std::get_if<ai::error>(&read))
@@ -187,7 +187,7 @@ std::optional<reply> upload_package(http_call& c) {
 std::optional<reply> set_package_scope(http_call& c) {
   if (!equals_ignore_case(c.form_text("scope"), "PUBLIC"))
     throw ai::error{
-      400, ai::invalid_parameter,
+      400, result_code::parameter_validate_error,
       "scope must be PUBLIC. In nacre, the permissions for ai/NAME decide who may read it"};
   return edit_resource(c, [](ai::resource_change& x) {
     x.edit();
