@@ -41,7 +41,11 @@ std::string reason_in(const std::string& body) {
   for (auto* key : {"data", "message", "error"})
     if (auto x = text.root()[key].string(); x && !x->empty() && *x != "null")
       return shown(*x);
-  return shown(std::string_view(body).substr(0, bytes_max));
+  std::string_view words = body;
+  if (constexpr std::string_view start_in_v1 = "caused: ";
+      words.starts_with(start_in_v1) && words.ends_with(';'))
+    words = words.substr(start_in_v1.size(), words.size() - start_in_v1.size() - 1);
+  return shown(words.substr(0, bytes_max));
 }
 
 /// Nacos uses one text for a missing login, an unknown user and a wrong password.
@@ -56,9 +60,7 @@ std::string with_force_option(std::string reason) {
   auto hint = reason.find(force_hint);
   if (hint == std::string::npos)
     return reason;
-  constexpr std::string_view start_in_v1 = "caused: ";
-  auto begin = reason.starts_with(start_in_v1) ? start_in_v1.size() : 0;
-  return reason.substr(begin, hint - begin) + ". To publish it anyway, add --force";
+  return reason.substr(0, hint) + ". To publish it anyway, add --force";
 }
 
 /// No login would help with a change of a mirror.
