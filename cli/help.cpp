@@ -79,9 +79,10 @@ const std::vector<status_row>& exit_statuses() {
 }
 
 std::string help_text(const command_table& table) {
-  std::string result = "nacre " NACRE_VERSION ", a service registry for clients of Nacos\n"
-                       "usage: nacre [OPTION]...             starts a node, see nacre --help\n"
-                       "       nacre COMMAND [OPTION]...     manages a running one\n";
+  std::string result =
+    "nacre " NACRE_VERSION ", a service registry and configuration store that replaces Nacos\n"
+    "usage: nacre [OPTION]...             starts a node, see nacre --help\n"
+    "       nacre COMMAND [OPTION]...     manages a running one\n";
   std::string_view subject;
   for (auto& x : table) {
     if (x.subject != subject)

@@ -51,12 +51,13 @@ std::string cell_of(const command& x) {
 } // namespace
 
 std::string man_page(const command_table& table) {
-  std::string out = ".TH NACRE 1 \"\" \"nacre " NACRE_VERSION "\"\n"
-                    ".SH NAME\nnacre \\- service registry for clients of Nacos\n"
-                    ".SH SYNOPSIS\n.B nacre\n[OPTION]...\n.br\n.B nacre\nCOMMAND [OPTION]...\n"
-                    ".SH DESCRIPTION\nWithout a command, nacre starts a node. Its options are "
-                    "listed by\n.BR \"nacre \\-\\-help\" .\nThe commands manage a running node.\n"
-                    ".SH COMMANDS\n";
+  std::string out =
+    ".TH NACRE 1 \"\" \"nacre " NACRE_VERSION "\"\n"
+    ".SH NAME\nnacre \\- service registry and configuration store that replaces Nacos\n"
+    ".SH SYNOPSIS\n.B nacre\n[OPTION]...\n.br\n.B nacre\nCOMMAND [OPTION]...\n"
+    ".SH DESCRIPTION\nWithout a command, nacre starts a node. Its options are "
+    "listed by\n.BR \"nacre \\-\\-help\" .\nThe commands manage a running node.\n"
+    ".SH COMMANDS\n";
   for (auto& x : table)
     add_command(out, x);
   out += ".SH OPTIONS OF ALL COMMANDS\n";

@@ -16,7 +16,8 @@ namespace nacre {
 
 namespace {
 
-constexpr auto help_head = "nacre " NACRE_VERSION R"(, a service registry for clients of Nacos
+constexpr auto help_head =
+  "nacre " NACRE_VERSION R"(, a service registry and configuration store that replaces Nacos
 usage: nacre [OPTION]...                   starts a node
        nacre COMMAND [OPTION]...           manages a running node; nacre help lists the commands
        nacre backup FILE [OPTION]...       writes a backup of a running or stopped node
