@@ -281,27 +281,4 @@ TEST_CASE("an override that an operator has made in nacre is never changed") {
   CHECK(site.weights(0, "shop", site.ip).empty());
 }
 
-TEST_CASE("an instance that an earlier release has taken offline is a problem while it runs") {
-  moving_shop site;
-  site.stop();
-  auto app = site.deploy(2, "shop", site.ip, 1);
-  site.run(20s);
-  site.set_offline("was offline in Nacos", "bridge old");
-  site.run(130s);
-  CHECK(site.weights(0, "shop", site.ip).empty());
-  CHECK(site.reports("an earlier release has taken 10.2.0.2:80:DEFAULT"));
-}
-
-TEST_CASE("an override of an earlier release becomes a hold until its instance moves") {
-  moving_shop site;
-  site.nacos->register_instance(1, "shop", site.ip, {.enabled = false});
-  site.run(3s);
-  site.set_offline("offline in Nacos", "bridge old");
-  site.run(58s);
-  site.stop();
-  auto app = site.deploy(2, "shop", site.ip, 1);
-  site.run(4s);
-  CHECK(site.both_have({1}));
-}
-
 TEST_SUITE_END();

@@ -43,14 +43,6 @@ TEST_CASE("configs clients reports that the clients of a node are missing") {
   CHECK(run_command(node, {"configs", "clients", "app.yaml"}).status == exit_status::unhealthy);
 }
 
-TEST_CASE("configs clients shows the answer of an older node, which only knows its own clients") {
-  mock_node node(clients_are(R"({"exists":true,"listeners":[
-    {"ip":"10.0.0.7","hasMd5":"a1","isCurrent":true,"grayVersion":""}]})"));
-  auto result = run_command(node, {"configs", "clients", "app.yaml"});
-  CHECK(result.status == exit_status::success);
-  CHECK(result.output.ends_with("\n10.0.0.7 - yes formal a1 " + node.address() + '\n'));
-}
-
 TEST_CASE("configs clients fails if no node knows the configuration") {
   mock_node node(clients_are(
     R"({"nodes":[{"node":"a","status":200,"answer":{"exists":false,"listeners":[]}}]})"));

@@ -98,6 +98,13 @@ TEST_CASE("configs remove only believes current data") {
   CHECK_THROWS_WITH(run_command(node, {"configs", "remove", "a", "--yes"}), "no leader");
 }
 
+TEST_CASE("a refusal of v1 is shown without its wrapper") {
+  for (const std::string body : {"caused: one; two;", "one; two"}) {
+    mock_node node([&](std::string_view) { return http_answer{400, body}; });
+    CHECK_THROWS_WITH(run_command(node, {"configs", "get", "a"}), "one; two");
+  }
+}
+
 TEST_CASE("a write that a proxy has given up on may still take effect") {
   for (auto& answer : {http_answer{502, "late"}, http_answer{504, "late"}}) {
     mock_node node([&](std::string_view) { return answer; });

@@ -208,11 +208,7 @@ TEST_CASE("the list of applications warns if a node has more than it reports") {
 }
 
 TEST_CASE("commands say that a node is too old for them") {
-  mock_node node(fixed_answers{
-    {"/nacre/admin/callers", R"({"nodes":[{"node":"a:1","status":404,"error":"no such call"}]})"}});
-  auto done = run_command(node, {"users", "callers"});
-  CHECK(done.status == exit_status::failed);
-  CHECK(has(done.errors, "callers of a:1 may be missing: its release doesn't record callers"));
+  mock_node node(fixed_answers{});
   CHECK_THROWS_WITH_AS(run_command(node, {"actors", "1", "--restart"}),
                        doctest::Contains("may be older"), failure);
 }

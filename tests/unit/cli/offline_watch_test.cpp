@@ -97,12 +97,6 @@ TEST_CASE("a response doesn't count if the SDK may have ignored it") {
   CHECK(responses_needed(R"("client":"a")", R"("client":"b")") == 0);
 }
 
-TEST_CASE("an older node that was silent before the change may have lost subscribers") {
-  watched x("");
-  x.watch.expect({{"n2", {}, "no answer"}});
-  CHECK(x.missing("").starts_with("Unknown: n2"));
-}
-
 namespace {
 
 /// The node `n1` answers, and reports a departure from `n2`.

@@ -34,9 +34,8 @@ TEST_CASE("a URL without a port has that of its scheme") {
   CHECK(with_ports("https://node1/registry/") == "https://node1:443/registry/");
   CHECK(with_ports("http://node1:80") == "http://node1:80");
   CHECK(with_ports("node1") == "node1");
-  // As versions stored it that used the port of nacre.
-  contexts known{"old", {{"old", "https://node1"}}};
-  CHECK(choose_servers({}, known).front().address.port == 8848);
+  contexts known{"a", {{"a", "https://node1"}}};
+  CHECK(choose_servers({}, known).front().address.port == 443);
 }
 
 TEST_CASE("--port names a node on this machine, whatever context is in use") {

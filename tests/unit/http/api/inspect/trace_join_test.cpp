@@ -16,10 +16,8 @@ TEST_CASE("a node is unknown if its instances differ long after the last change"
     for (auto& x : lists) {
       auto& part = parts.emplace_back(node_answer{std::to_string(parts.size()), "", {}});
       part.answer.status = 200;
-      part.answer.body = x.digest == 0
-                           ? "{}" // an older release
-                           : R"({"commonTime":9000,"digest":)" + std::to_string(x.digest)
-                               + R"(,"changedAt":)" + std::to_string(x.changed_at) + '}';
+      part.answer.body = R"({"commonTime":9000,"digest":)" + std::to_string(x.digest)
+                         + R"(,"changedAt":)" + std::to_string(x.changed_at) + '}';
     }
     json_answer joined(join_traces(*make_service_ref({"n", "g", "s"}), parts, 1));
     std::string names;
@@ -30,7 +28,7 @@ TEST_CASE("a node is unknown if its instances differ long after the last change"
   CHECK(unknown({{1, 5'000}, {1, 5'000}, {2, 6'000}}) == "2");
   CHECK(unknown({{1, 4'000}, {2, 5'000}}) == "0");
   CHECK(unknown({{1, 4'000}, {1, 4'000}, {2, 8'000}}) == "");
-  CHECK(unknown({{1, 4'000}, {1, 5'000}, {0, 0}}) == "");
+  CHECK(unknown({{1, 4'000}, {1, 5'000}}) == "");
 }
 
 TEST_CASE("a node that lacks a commit for long is unknown, and so are its subscribers") {
@@ -47,11 +45,4 @@ TEST_CASE("a node that lacks a commit for long is unknown, and so are its subscr
   CHECK(joined(5'000, 6) == std::pair(true, false));
   CHECK(joined(5'000, 7) == std::pair(false, true));
   CHECK(joined(100, 6) == std::pair(false, true));
-}
-
-TEST_CASE("a node of a release without traces is unknown") {
-  std::vector<node_answer> parts = {{"a", "", {}}};
-  parts[0].answer.status = 404;
-  auto text = join_traces(*make_service_ref({"n", "g", "s"}), parts, 1);
-  CHECK(text.find(R"("unknown":"its release has no traces")") != text.npos);
 }

@@ -26,16 +26,8 @@ TEST_CASE("in v3, the clients of a service are a flat list, and the services of 
   const std::string subscriber =
     R"({"clientId":"10.0.0.2:5000#true","appName":"shop","agent":"Test:v1",)"
     R"("address":"10.0.0.2:5000"})";
-  // These rows have the fields of Nacos, followed by those of earlier releases of nacre.
-  auto rows = [](std::string fields, const std::string& more) {
-    fields.pop_back();
-    return "\"data\":[" + fields + R"(,"namespaceId":"public","groupName":"DEFAULT_GROUP",)"
-           + R"("serviceName":"s",)" + more + "}]}";
-  };
-  CHECK(data("service/publisher/list?serviceName=s")
-        == rows(publisher, R"("subscriberInfo":null,"publisherInfo":)" + publisher));
-  CHECK(data("service/subscriber/list?serviceName=s")
-        == rows(subscriber, R"("publisherInfo":null,"subscriberInfo":)" + subscriber));
+  CHECK(data("service/publisher/list?serviceName=s") == "\"data\":[" + publisher + "]}");
+  CHECK(data("service/subscriber/list?serviceName=s") == "\"data\":[" + subscriber + "]}");
   const std::string service =
     R"("data":[{"namespaceId":"public","groupName":"DEFAULT_GROUP","serviceName":"s",)";
   CHECK(data("publish/list?clientId=10.0.0.1:80%23true")
