@@ -175,9 +175,12 @@ private:
       for (auto& [group, x] : found) {
         if (!x.problem.empty())
           return complete(answer_, {ec::unavailable, x.problem});
-        if (!x.role.has_evidence) // changes of this site could be lost
-          return complete(answer_, {ec::illegal_value, "all nodes of " + asked_.home
-                                                         + " must be running with 0.2.0 or later"});
+        // 0.2.0 records no moves while it has never reached a member, so changes could be lost.
+        if (!x.role.has_evidence && (group == whole_ || x.configs_here > 0))
+          return complete(
+            answer_,
+            {ec::illegal_value,
+             asked_.home + " can't record a move. Start all of its nodes, with 0.2.0 or later"});
         is_namespace_move_ = is_namespace_move_ || is_move(group, x);
         has_idle_group_ = has_idle_group_ || (group != whole_ && is_idle(group, x));
         has_configs_there_ = has_configs_there_ || x.configs_there > 0;
@@ -247,7 +250,6 @@ private:
   const std::shared_ptr<const mirror_state> homes_;
   const config_group whole_;
   const bool moves_here_;
-  /// All members know `mirror_stage`.
   std::map<std::string, std::shared_ptr<group_comparisons>> by_site_;
   // The groups of a whole namespace: those that it takes along, those that it doesn't, and those
   // that follow it with a request of their own.
