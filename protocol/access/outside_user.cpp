@@ -10,7 +10,7 @@ namespace nacre {
 namespace {
 
 // After the name, each line of an identity is a group, unless it starts with one of these. No name
-// contains a tab, so earlier releases take such lines for groups without permissions.
+// contains a tab.
 constexpr std::string_view account_mark = "\t#";
 constexpr std::string_view name_mark = "\t=";
 constexpr std::string_view dn_mark = "\t@";

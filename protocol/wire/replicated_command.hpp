@@ -322,7 +322,7 @@ inline needed_level needs_of(const command& x) {
 
 /// The version of the rules by which nodes apply requests. Increase it with each change of a
 /// result, so that nodes with different releases still get the same state.
-/// - 1: release 0.1.0
+/// - 1: the original rules
 /// - 2: changing settings doesn't change the kind of a service with persistent instances, and
 ///   `pushVersion` replaces only the version of the same SDK
 inline constexpr std::uint8_t newest_rules = 2;
