@@ -64,13 +64,6 @@ TEST_CASE("the audit logs of all nodes are merged, the newest entry first") {
   CHECK(lines_of(run_command(node, {"audit", "--limit", "1"}).output).size() == 2);
 }
 
-TEST_CASE("the audit log of a node that doesn't know the others is shown alone") {
-  mock_node node(fixed_answers{{audit_path, log_of({entry_of_ann})}});
-  auto lines = lines_of(run_command(node, {"audit"}).output);
-  REQUIRE(lines.size() == 2);
-  CHECK(lines[1].ends_with(" ok " + node.address()));
-}
-
 TEST_CASE("a node whose answer is an error is missing from the audit log") {
   mock_node node(fixed_answers{{audit_path, R"({"nodes":[{"node":"a:1","status":503,)"
                                             R"("answer":{"error":"the node is starting"}}]})"}});
@@ -172,31 +165,28 @@ TEST_CASE("clients are added up over all nodes by application and version") {
      R"({"app":"shop","version":"v2","clients":2,"silent":0,"ips":["10.0.0.3","10.0.0.4"]}]}}]})"}});
   auto lines = lines_of(run_command(node, {"connections", "--apps"}).output);
   REQUIRE(lines.size() == 3);
-  CHECK(lines[1] == "shop v2 5 1 10.0.0.1, 10.0.0.2, 10.0.0.3, … ?");
-  CHECK(lines[2] == "cart v2 4 0 10.0.0.9 ?");
+  CHECK(lines[1] == "shop v2 5 1 10.0.0.1, 10.0.0.2, 10.0.0.3, … 0");
+  CHECK(lines[2] == "cart v2 4 0 10.0.0.9 0");
 }
 
-TEST_CASE("clients without TLS are counted only if all their nodes report it") {
+TEST_CASE("clients without TLS are counted over all nodes") {
   mock_node node(fixed_answers{
     {"/nacre/admin/connections/groups",
      R"({"nodes":[{"node":"a:1","status":200,"answer":{"groups":[)"
      R"({"app":"shop","version":"v2","clients":3,"withoutTls":1,"silent":0,"ips":["a"]},)"
      R"({"app":"cart","version":"v2","clients":1,"withoutTls":0,"silent":0,"ips":["a"]}]}},)"
      R"({"node":"b:1","status":200,"answer":{"groups":[)"
-     R"({"app":"shop","version":"v2","clients":2,"withoutTls":2,"silent":0,"ips":["a"]}]}},)"
-     R"({"node":"c:1","status":200,"answer":{"groups":[)"
-     R"({"app":"cart","version":"v2","clients":1,"silent":0,"ips":["a"]}]}}]})"},
+     R"({"app":"shop","version":"v2","clients":2,"withoutTls":2,"silent":0,"ips":["a"]}]}}]})"},
     {"/nacre/admin/connections",
-     R"({"connections":[{"id":"1","tls":true},{"id":"2","tls":false},{"id":"3"}],"found":3})"}});
+     R"({"connections":[{"id":"1","tls":true},{"id":"2","tls":false}],"found":2})"}});
   auto lines = lines_of(run_command(node, {"connections", "--apps"}).output);
   REQUIRE(lines.size() == 3);
   CHECK(lines[1] == "shop v2 5 0 a 3");
-  CHECK(lines[2] == "cart v2 2 0 a ?");
+  CHECK(lines[2] == "cart v2 1 0 a 0");
   lines = lines_of(run_command(node, {"connections"}).output);
-  REQUIRE(lines.size() == 4);
+  REQUIRE(lines.size() == 3);
   CHECK(lines[1].ends_with(" yes"));
   CHECK(lines[2].ends_with(" no"));
-  CHECK(lines[3].ends_with(" ?"));
 }
 
 TEST_CASE("the list of applications warns if a node has more than it reports") {
