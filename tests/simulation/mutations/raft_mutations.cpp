@@ -40,7 +40,7 @@ constexpr mutation mutations[] = {
   {raft::rule::count_voters_only, "learners count", 66},
   {raft::rule::state_brings_members, "a state comes without its group", 16},
   {raft::rule::remember_term, "a restart forgets the term", 81},
-  {raft::rule::follow_later_term, "a leader goes on in a later term", 36},
+  {raft::rule::follow_later_term, "a leader goes on in a later term", 173},
   {raft::rule::apply_once, "a request that is sent twice takes effect twice", 2},
 };
 
