@@ -110,7 +110,7 @@ def push(run: Any) -> None:
         with running(run.options.before, "before") as server:
             push_of(run, server)
     if run.options.with_nacos:
-        push_of(run, start_nacos(run))
+        push_of(run, start_nacos(run)[0])
 
 
 def rollout(run: Any) -> None:
