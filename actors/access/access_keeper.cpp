@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "actors/cluster/cluster_context.hpp"
 #include "protocol/access/password.hpp"
 #include "protocol/access/token.hpp"
 #include "protocol/phrases.hpp"

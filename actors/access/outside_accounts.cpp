@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/cluster/cluster_context.hpp"
 #include "config/visible_text.hpp"
 #include "logging/logs.hpp"
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "actors/base/joined_tickets.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "actors/naming/admission.hpp"
 #include "protocol/bridge/bridge_overrides.hpp"
 #include "protocol/configs/config_rules.hpp"

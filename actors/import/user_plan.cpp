@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/cluster/cluster_context.hpp"
 #include "protocol/access/outside_user.hpp"
 #include "protocol/access/password.hpp"
 #include "protocol/access/resource_pattern.hpp"

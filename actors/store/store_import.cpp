@@ -1,5 +1,4 @@
 // Whether the group starts with an import. `actors/import/` carries it out.
-#include "actors/cluster/cluster_context.hpp"
 #include "actors/store/store.hpp"
 
 namespace nacre {

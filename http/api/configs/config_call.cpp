@@ -4,7 +4,6 @@
 #include <set>
 
 #include "actors/changes/change_series.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "actors/configs/checked_publish.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/spring_parameters.hpp"

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "actors/base/joined_tickets.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "http/api/sites/home_survey.hpp"
 #include "protocol/sites/home_change.hpp"
 #include "protocol/wire/replicated_command.hpp"

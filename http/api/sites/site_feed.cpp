@@ -1,5 +1,4 @@
 // The API for followers. They log in as ordinary users, and the node keeps no state for them.
-#include "actors/cluster/cluster_context.hpp"
 #include "actors/cluster/readiness.hpp"
 #include "actors/configs/read_config.hpp"
 #include "actors/sites/feed_page.hpp"

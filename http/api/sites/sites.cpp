@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "actors/base/joined_tickets.hpp"
-#include "actors/cluster/cluster_context.hpp"
 #include "actors/sites/feed_page.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
