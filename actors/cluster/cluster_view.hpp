@@ -105,7 +105,9 @@ struct member {
 
   /// Whether it responds, but does not accept this node.
   bool refuses_us() const {
-    return !link_open && (dial_end == link_end::unproved || dial_end == link_end::not_a_member);
+    return !link_open
+           && (dial_end == link_end::unproved || dial_end == link_end::too_old
+               || dial_end == link_end::not_a_member);
   }
 
   /// Whether it responds, but TLS fails. Either node may be at fault, so this is no refusal.

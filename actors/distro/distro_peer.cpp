@@ -233,7 +233,7 @@ void distro_peer_state::log_failure() {
   if (!failures.admit(peer->dial_address, dial_failure, context->clock.steady()))
     return;
   bool needs_operator = dial_end == link_end::unproved || dial_end == link_end::not_a_member
-                        || dial_end == link_end::tls_failed;
+                        || dial_end == link_end::too_old || dial_end == link_end::tls_failed;
   bool is_stopped = incarnation != 0 && has_left(incarnation);
   auto level = needs_operator ? spdlog::level::err
                : is_stopped   ? spdlog::level::info

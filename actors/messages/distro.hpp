@@ -82,9 +82,10 @@ enum class link_end : std::uint8_t {
   closed,
   /// The peer's machine refused the connection: no process listens on that port.
   refused,
-  /// A node answers, but the two nodes can't prove to each other that they belong to one cluster,
-  /// or their releases are too far apart.
+  /// A node answers, but the two nodes can't prove to each other that they belong to one cluster.
   unproved,
+  /// The peer runs a release from before the previous one.
+  too_old,
   /// The peer says that this node was removed from the member list.
   not_a_member,
   /// The address leads to this node itself.

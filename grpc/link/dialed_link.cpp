@@ -221,7 +221,7 @@ void dialed_link::on_challenge(const wire::Payload& message) {
                link_end::unproved);
   proved_ = true;
   if (level_of(message) < baseline_level)
-    return end(std::string(below_baseline), link_end::unproved);
+    return end(std::string(below_baseline), link_end::too_old);
   auto name = header(message, link_header::name);
   if (!is_expected(name))
     return end(outdated_address(name));

@@ -184,7 +184,7 @@ private:
   }
 
   void check_member(const cluster_context& cluster, const member& x) {
-    if (x.refuses_us() && x.link_failure == below_baseline)
+    if (x.refuses_us() && x.dial_end == link_end::too_old)
       return error("member-not-connected", x.address, "its release is older than 0.2.0",
                    remedy_for_release);
     if (x.refuses_us())

@@ -310,7 +310,7 @@ TEST_CASE("a node can be reached by any of its names, and reports its own") {
 TEST_CASE("an acceptor from before the previous release gets no proof") {
   raw_acceptor old([](auto& hello) { return challenge_for(hello, baseline - 1); });
   dialing_node dialer(old.address);
-  check_rejected(dialer, link_end::unproved, below_baseline);
+  check_rejected(dialer, link_end::too_old, below_baseline);
   CHECK(old.heard.get().size() == 1);
 }
 
