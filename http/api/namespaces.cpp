@@ -1,6 +1,7 @@
 // Namespaces in /v1, /v2 and /v3 (Nacos `NamespaceController`), and those in which the caller may
 // read something.
 #include "http/api/api_topics.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "http/api/visible_namespaces.hpp"
 #include "protocol/configs/config_rules.hpp"
 #include "protocol/text/text.hpp"
@@ -62,7 +63,7 @@ std::optional<reply> get_namespaces_v1(http_call& c) {
   auto id = c.optional("namespaceId");
   auto found = id.empty() ? std::optional(public_namespace(c)) : store.find_namespace(id);
   if (!found)
-    return text_error(500, "caused: namespaceId [ " + shortened(id, 128) + " ] not exist;");
+    return text_error(500, complaint_v1("namespaceId [ " + shortened(id, 128) + " ] not exist"));
   json_writer out;
   write(out, c, *found, id.empty() ? 0 : 2);
   return json_reply(out.take());

@@ -3,6 +3,7 @@
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/configs/config_call.hpp"
+#include "http/api/spring_parameters.hpp"
 #include "http/server/observe_caller.hpp"
 #include "http/server/poll_patience.hpp"
 #include "protocol/configs/config_rules.hpp"
@@ -16,7 +17,9 @@ namespace {
 
 constexpr std::size_t lines_max = 10'000;
 
-[[noreturn]] void refuse_poll() { throw refusal{text_error(400, "caused: invalid probeModify;")}; }
+[[noreturn]] void refuse_poll() {
+  throw refusal{text_error(400, complaint_v1("invalid probeModify"))};
+}
 
 /// Lines end with 0x01, and their words are separated by 0x02: data id, group, md5 and maybe the
 /// namespace.

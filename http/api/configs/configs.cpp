@@ -171,7 +171,7 @@ change_renderer true_or_error(const http_call& c) {
       return refused;
     }
     if (how != dialect::result && result.code == ec::illegal_value)
-      return text_error(400, "caused: " + result.text + ';');
+      return text_error(400, complaint_v1(result.text));
     return done_reply(how, result, "true");
   };
 }

@@ -1,5 +1,6 @@
 #include "http/api/naming/instance_form.hpp"
 
+#include "http/api/spring_parameters.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
@@ -41,7 +42,7 @@ std::uint16_t checked_port(std::int32_t port) {
 void choose_id(const http_call& c, instance& x) {
   auto& node = c.context();
   if (!set_instance_id(x, [&] { return node.naming.instance_ids.next(node.clock.wall()); }))
-    throw refusal{text_error(400, "caused: The InstanceIdGenerator type is not found ;")};
+    throw refusal{text_error(400, complaint_v1("The InstanceIdGenerator type is not found "))};
 }
 
 metadata_map read_metadata(const http_call& c) {
