@@ -165,6 +165,7 @@ add_program(upgrade_naming system.naming.naming_test upgrade TIMEOUT 3600 OPTION
 add_program(upgrade_sites system.sites.moves_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(upgrade_inspector system.inspector.inspector_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(upgrade_access system.bridge.access_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
+add_program(upgrade_bridge system.bridge.older_node_test upgrade TIMEOUT 3600)
 add_program(upgrade_unreached system.cluster.unreached_test upgrade TIMEOUT 3600)
 add_program(go_back data.go_back upgrade TIMEOUT 3600)
 

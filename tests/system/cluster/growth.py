@@ -1,7 +1,7 @@
 """A standalone node becomes a member of a cluster."""
 
 from tests.harness.checks import check_equal, wait_for
-from tests.harness.nodes import CONFIGS, list_together
+from tests.harness.nodes import CONFIGS, list_together, start_all
 
 SERVICE = "/nacos/v1/ns/service"
 
@@ -11,6 +11,17 @@ def check_has(node, published):
         wait_for(lambda: node.request("GET", CONFIGS, dataId=data_id, group="G") == (200, "text"),
                  f"{node.address} has {data_id}")
     check_equal(node.get(SERVICE, serviceName="shop")["protectThreshold"], 0.5, f"the service at {node.address}")
+
+
+def grow_without_the_third(run, first, settings=()):
+    """The running standalone node joins a list of three, whose third member never starts. With 0.2.0, the other two
+    then record neither the move of a home nor the end of a bridge. @returns these two"""
+    second = run.node("second")
+    second.binary = first.binary
+    first.stop()
+    list_together(first, second, run.node("unreached"))
+    start_all([first, second], same_data=True, settings=settings)
+    return [first, second]
 
 
 def publish_before_the_third_node_starts(run):
