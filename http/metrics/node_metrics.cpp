@@ -38,7 +38,8 @@ void add_member_metrics(metric_families& out, const node_context& node, steady_t
     drained.push_back({{{"member", x.address}}, is_drained(node, x) ? 1.0 : 0.0});
     if (x.address != view->self())
       for (auto& [reason, end] :
-           {std::pair("secret", link_end::unproved), std::pair("removed", link_end::not_a_member)})
+           {std::pair("secret", link_end::unproved), std::pair("removed", link_end::not_a_member),
+            std::pair("release", link_end::too_old)})
         refusals.push_back({{{"member", x.address}, {"reason", reason}},
                             x.refuses_us() && x.dial_end == end ? 1.0 : 0.0});
     if (auto peer = cluster.peers.find(x.address)) {
