@@ -8,6 +8,7 @@
 #include "config/config_error.hpp"
 #include "config/join_list.hpp"
 #include "config/local_options.hpp"
+#include "config/network_list.hpp"
 #include "config/url_parts.hpp"
 #include "net/own_address.hpp"
 #include "protocol/text/text.hpp"

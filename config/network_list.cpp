@@ -6,6 +6,7 @@
 #include <string>
 
 #include <arpa/inet.h>
+#include <boost/algorithm/string/predicate.hpp>
 
 namespace nacre {
 
@@ -34,6 +35,12 @@ ip_address peer_ip_address(std::string_view text) {
 bool is_ipv4(const ip_address& x) {
   constexpr ip_address mapped{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
   return std::memcmp(x.data(), mapped.data(), v4_offset) == 0;
+}
+
+bool is_loopback_host(std::string_view host) {
+  auto address = parse_ip_address(host);
+  return address ? network_list::parse("127.0.0.0/8, ::1")->contains(*address)
+                 : boost::iequals(host, "localhost");
 }
 
 std::string ip_text(const ip_address& x) {

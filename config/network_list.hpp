@@ -20,6 +20,9 @@ ip_address peer_ip_address(std::string_view text);
 
 bool is_ipv4(const ip_address& x);
 
+/// Whether `host` is `localhost` or a loopback address (IPv6 without brackets).
+bool is_loopback_host(std::string_view host);
+
 /// The usual text of an address, which is the same for all of its spellings.
 std::string ip_text(const ip_address& x);
 

@@ -157,12 +157,6 @@ std::string first_own_ip() {
   return found;
 }
 
-bool is_loopback_host(std::string_view host) {
-  auto address = parse_ip_address(host);
-  return address ? network_list::parse("127.0.0.0/8, ::1")->contains(*address)
-                 : equals_ignore_case(host, "localhost");
-}
-
 host_addresses system_addresses() { return {look_up, interface_addresses()}; }
 
 bool may_be_own(const std::string& member, const std::string& server_ip, std::uint16_t port,

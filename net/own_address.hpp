@@ -14,9 +14,6 @@ namespace nacre {
 /// Without one, such an IPv6 address that is not link-local, or else 127.0.0.1 (Nacos `InetUtils`).
 std::string first_own_ip();
 
-/// Whether `host` is `localhost` or a loopback address (IPv6 without brackets).
-bool is_loopback_host(std::string_view host);
-
 /// Finds the addresses of hosts. Tests replace it.
 struct host_addresses {
   /// Returns the normalized addresses of a host name or an address (IPv6 without brackets). Empty

@@ -1,8 +1,8 @@
 #include "net/require_choice.hpp"
 
 #include "config/config_error.hpp"
+#include "config/network_list.hpp"
 #include "net/member_lookup.hpp"
-#include "net/own_address.hpp"
 #include "protocol/text/text.hpp"
 
 namespace nacre {
