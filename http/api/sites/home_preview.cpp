@@ -96,6 +96,14 @@ private:
            || (!homes_->setting_of(group) && x.configs_there == 0 && x.configs_here > 0);
   }
 
+  /// Whether the request replaces what this site has decided about the group.
+  bool could_lose_changes(const config_group& group, const group_comparison& x) const {
+    auto* known = homes_->setting_of(group);
+    if (known && known->home == asked_.home && !known->is_leaving())
+      return false;
+    return group == whole_ || x.configs_here > 0 || is_move(group, x);
+  }
+
   /// Whether a mirror has nothing to wait for, as long as no operator acts at the other site.
   bool is_idle(const config_group& group, const group_comparison& x) const {
     auto* known = homes_->setting_of(group);
@@ -174,8 +182,8 @@ private:
       for (auto& [group, x] : found) {
         if (!x.problem.empty())
           return complete(answer_, {ec::unavailable, x.problem});
-        // 0.2.0 records no moves while it has never reached a member, so changes could be lost.
-        if (!x.role.has_evidence && (group == whole_ || x.configs_here > 0))
+        // 0.2.0 records no moves while it has never reached a member.
+        if (!x.role.has_evidence && could_lose_changes(group, x))
           return complete(
             answer_,
             {ec::illegal_value,

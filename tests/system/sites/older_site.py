@@ -2,7 +2,7 @@
 
 from tests.harness.checks import check_equal
 from tests.system.cluster.growth import grow_without_the_third
-from tests.system.sites.homes import SLOW, following_each_other, home
+from tests.system.sites.homes import SLOW, following_each_other, home, remove
 from tests.system.sites.services import check_text
 
 
@@ -44,3 +44,25 @@ def test_a_site_that_records_no_moves_only_becomes_the_home_of_an_empty_group(ru
     west.publish("a", "2")
     east.await_content("a", "2")
     check_equal(east.try_to_publish("a", "3")[0], 403, "the status of a publish at the mirror")
+
+
+def test_the_first_copy_of_a_site_that_records_no_moves_is_reported(run):
+    east, west = following_each_other(run, previous="west")
+    west.publish("a", "1")
+    for node in grow_without_the_third(run, west.nodes[0], west.settings):
+        node.await_warm_up()
+    for _ in range(2):  # the second command finds a mirror with contents
+        check_text(home(east, "west"), "the home of prod/DEFAULT_GROUP is west")
+        check_equal(east.content("a"), "1", "the content when the command returns")
+
+
+def test_a_site_that_records_no_moves_undoes_no_removal(run):
+    east, west = following_each_other(run, previous="west")
+    east.publish("a", "1")
+    for node in grow_without_the_third(run, west.nodes[0], west.settings):
+        node.await_warm_up()
+    home(west, "east")
+    home(west, "here")
+    remove(east, "a")
+    check_text(home(east, "west", status=1), "west can't record a move")
+    check_equal((east.content("a"), east.report()["mirrors"]), (None, []), "the group after the refusal")
