@@ -202,6 +202,8 @@ public:
     check_client_auth(values_.connections, "nacos.remote.server.rpc.tls.");
     check_client_auth(values_.xds, "nacre.xds.tls.");
     check_client_auth(values_.cluster, "nacos.remote.peer.rpc.tls.");
+    values_.access.oidc.lacks_admin_roles =
+      !assigned_.contains("nacos.plugin.auth.oidc.admin-role");
     add_contradictions(errors_, values_);
     stop_at(errors_);
     validate(values_);

@@ -987,11 +987,13 @@ std::vector<option_row> ldap_rows() {
     boolean({.keys = ldap_keys("case-sensitive", "case.sensitive"),
              .help = "Names keep the spelling of the server. Otherwise, they are in lower case."},
             field(&ldap_options::case_sensitive)),
-    boolean({.keys = {"nacre.auth.ldap.start-tls"},
-             .help = "Connections to ldap:// URLs must switch to TLS."},
-            field(&ldap_options::start_tls)),
+    optional_boolean(
+      {.keys = {"nacre.auth.ldap.start-tls"},
+       .help = "true: connections to ldap:// URLs must switch to TLS. false: they carry "
+               "passwords as plain text. Needs a value if such a URL leads to another machine."},
+      field(&ldap_options::start_tls)),
     text({.keys = {"nacre.auth.ldap.group-base-dn"},
-          .help = "Groups are searched below this entry. If not set, where users are."},
+          .help = "Groups are searched below this entry. Needs a value if base-dn has one."},
          field(&ldap_options::group_base_dn), dn, any_text),
     text({.keys = {"nacre.auth.ldap.group-filter"},
           .help = "Finds the groups of a user. {dn} and {name} stand for the user."},
@@ -1029,8 +1031,8 @@ std::vector<option_row> oidc_rows() {
     list({.keys = oidc_keys("scope"), .help = "What the web console requests from the provider."},
          field(&oidc_options::scope), "words, separated by spaces", not_empty),
     text({.keys = oidc_keys("username-claim"),
-          .help = "The claim with the name of a user, or several to try in this order. If not set, "
-                  "preferred_username, email and sub."},
+          .help = "The claim that names a user, or several to try in this order. Users must not be "
+                  "able to choose its value. If not set, only sub identifies a user."},
          field(&oidc_options::name_claims), "names of claims, separated by commas", any_text),
     text({.keys = oidc_keys("roles-claim"),
           .help = "The claim with the roles of a user. If you choose another one, only that one "
@@ -1040,7 +1042,8 @@ std::vector<option_row> oidc_rows() {
           .help = "Further claims with groups or roles. {client} stands for the client-id."},
          field(&oidc_options::group_claims), "names of claims, separated by commas", any_text),
     list({.keys = {"nacre.auth.oidc.audiences"},
-          .help = "Values of aud that tokens of programs may have, besides the client-id."},
+          .help = "Values of aud that make a token valid here, also if a person has logged in to "
+                  "another application with it. Service accounts may also have the client-id."},
          field(&oidc_options::audiences), "texts, separated by commas", any_text),
     text({.keys = {"nacre.auth.oidc.proxy"},
           .help = "The HTTP proxy through which the node reaches the provider.",
@@ -1048,8 +1051,15 @@ std::vector<option_row> oidc_rows() {
          field(&oidc_options::proxy), "a URL such as http://user:password@proxy:3128",
          if_true([](std::string_view x) { return x.empty() || parse_proxy_url(x); })),
     list({.keys = oidc_keys("admin-role"),
-          .help = "Users with one of these groups or roles are administrators."},
+          .help = "Users with one of these groups or roles are administrators. Must be set, and "
+                  "may be empty.",
+          .has_default = false},
          field(&oidc_options::admin_roles), "names, separated by commas", any_text),
+    // 0.2.0 ignores unknown keys with this prefix, so the line can be added before the upgrade.
+    boolean({.keys = {"nacos.plugin.auth.oidc.allow-http"},
+             .help = "Use a provider on another machine without TLS. Whoever can change that "
+                     "traffic can then log in as any user."},
+            field(&oidc_options::allows_http)),
     number({.keys = oidc_keys("jwks-cache-ttl-seconds"),
             .help = "Seconds after which the keys of the provider are loaded again."},
            field(&oidc_options::keys_seconds), 1, 7 * 24 * 3'600),

@@ -266,7 +266,7 @@ struct ldap_options {
   std::string name_attribute = "uid";
   milliseconds timeout{3'000};
   bool case_sensitive = true;
-  bool start_tls = false;
+  std::optional<bool> start_tls;
   std::string group_base_dn;
   std::string group_filter = "(|(member={dn})(uniqueMember={dn})(memberUid={name}))";
   std::string required_group;
@@ -299,8 +299,10 @@ struct oidc_options {
   std::string group_claims = "groups,realm_access.roles,resource_access.{client}.roles";
   std::string audiences;
   std::string proxy;
-  /// Separated by commas. The defaults of Nacos 3.3 and 3.2.
-  std::string admin_roles = "nacos-admin,nacos_admin";
+  std::string admin_roles;
+  /// No source has a value for `admin_roles`, not even an empty one.
+  bool lacks_admin_roles = false;
+  bool allows_http = false;
   std::uint32_t keys_seconds = 3'600;
   bool needs_nonce = true;
   bool checks_audience = true;

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "config/network_list.hpp"
+
 /// Reads the URLs of LDAP servers and OIDC providers. The check of the options and the node itself
 /// use the same functions. Pure, any thread.
 namespace nacre {
@@ -21,6 +23,10 @@ struct service_url {
 
 /// Reads an `http` or `https` URL. Returns nothing if it is invalid.
 std::optional<service_url> parse_web_url(std::string_view text);
+
+inline bool crosses_network_unencrypted(const service_url& x) {
+  return !x.uses_tls && !is_loopback_host(x.host);
+}
 
 struct proxy_url {
   service_url server;

@@ -112,7 +112,7 @@ void oidc_keeper_state::on(const discovery_answered& msg) {
   auto& issuer = context->options.access.oidc.issuer;
   if (auto why = provider_problem(msg.answer); !why.empty())
     return finish_loading(discovery_url(issuer) + ": " + why);
-  auto found = read_discovery(msg.answer.body, issuer);
+  auto found = read_discovery(msg.answer.body, issuer, context->options.access.oidc.allows_http);
   if (auto* why = std::get_if<std::string>(&found))
     return finish_loading(*why);
   auto& endpoints = std::get<provider_endpoints>(found);

@@ -131,7 +131,7 @@ ldap_answer with_ldap_server(int socket, const service_url& server, const access
                              Steps steps) {
   try {
     ldap_connection connection(socket);
-    if (server.uses_tls || opts.ldap.start_tls)
+    if (server.uses_tls || opts.ldap.start_tls.value_or(false))
       connection.start_tls(server.host, opts.trust_file, !server.uses_tls);
     return steps(connection);
   } catch (const std::runtime_error& failure) {

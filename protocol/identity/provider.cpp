@@ -19,8 +19,8 @@ std::string discovery_url(std::string_view issuer) {
   return std::string(bare_issuer(issuer)) + "/.well-known/openid-configuration";
 }
 
-std::variant<provider_endpoints, std::string> read_discovery(std::string_view json,
-                                                             std::string_view issuer) {
+std::variant<provider_endpoints, std::string>
+read_discovery(std::string_view json, std::string_view issuer, bool allows_http) {
   json_document document(json);
   auto root = document.root();
   auto text = [&](std::string_view name) { return std::string(root[name].string().value_or("")); };
@@ -31,7 +31,9 @@ std::variant<provider_endpoints, std::string> read_discovery(std::string_view js
     return "the discovery document has no jwks_uri";
   auto is_safe = [&](const std::string& endpoint) {
     auto url = parse_web_url(endpoint);
-    return url && (url->uses_tls || !issuer.starts_with("https:"));
+    if (!url || url->uses_tls)
+      return url.has_value();
+    return !issuer.starts_with("https:") && (allows_http || !crosses_network_unencrypted(*url));
   };
   if (is_safe(text("userinfo_endpoint")))
     x.userinfo_url = text("userinfo_endpoint");

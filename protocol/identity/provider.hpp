@@ -37,8 +37,9 @@ bool same_issuer(std::string_view a, std::string_view b);
 
 std::string discovery_url(std::string_view issuer);
 
+/// @param allows_http whether an issuer without TLS may have such endpoints on other machines
 /// @returns the endpoints, or why the document can't be used
-std::variant<provider_endpoints, std::string> read_discovery(std::string_view json,
-                                                             std::string_view issuer);
+std::variant<provider_endpoints, std::string>
+read_discovery(std::string_view json, std::string_view issuer, bool allows_http);
 
 } // namespace nacre

@@ -294,7 +294,7 @@ TEST_CASE("names of LDAP groups are compared as a directory does") {
 TEST_CASE("a discovery document must name the issuer, and keep TLS") {
   auto is_usable = [](const std::string& issuer, const std::string& keys) {
     return read_discovery(R"({"issuer":")" + issuer + R"(","jwks_uri":")" + keys + R"("})",
-                          "https://a")
+                          "https://a", false)
              .index()
            == 0;
   };
