@@ -6,6 +6,7 @@
 #include "config/visible_text.hpp"
 #include "logging/logs.hpp"
 #include "protocol/access/outside_user.hpp"
+#include "protocol/identity/ldap_text.hpp"
 #include "protocol/phrases.hpp"
 #include "protocol/text/counted.hpp"
 
@@ -112,12 +113,25 @@ void ldap_keeper_state::on(ldap_answered& msg) {
     return ask_servers();
   }
   auto now = context->clock.steady();
+  note_ambiguous_groups(msg.answer);
   auto identity = identity_of(login, msg.answer);
   context->access.outside_logins.add(login.user, login.password, identity,
                                      now + context->options.access.ldap.remembered_for);
   logins.note_result(login, !identity.empty(), now);
   complete(login.answer, ldap_login_result(std::move(identity)));
   ask_servers();
+}
+
+void ldap_keeper_state::note_ambiguous_groups(const ldap_answer& answer) {
+  auto names = context->access.ambiguous_groups.get();
+  for (auto& name : answer.user.groups)
+    names.erase(ldap_name_key(name));
+  for (auto& name : answer.ambiguous_groups)
+    if (context->access.table.names_ldap_group(name) && names.insert(ldap_name_key(name)).second)
+      logs::auth.warn("ldap-group-ambiguous {}: several groups have this name, so it stands for "
+                      "none. Use the distinguished name",
+                      with_visible_characters(name));
+  context->access.ambiguous_groups.set(std::move(names));
 }
 
 std::string ldap_keeper_state::identity_of(const check_login& login,

@@ -32,6 +32,7 @@ private:
   void check_servers();
   /// Reports whether the servers work, and plans the next check.
   void note_state(const ldap_answer& answer);
+  void note_ambiguous_groups(const ldap_answer& answer);
   /// @returns the identity of the user, or an empty text if the login is refused
   std::string identity_of(const check_login& login, const ldap_answer& answer) const;
 

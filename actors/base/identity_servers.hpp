@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "actors/base/server_response.hpp"
 #include "protocol/access/outside_user.hpp"
@@ -25,6 +26,8 @@ struct ldap_answer {
   std::string problem{};
   /// Only if the login is accepted.
   outside_user user{};
+  /// Names of the user's groups that other groups have too. They are not in `user.groups`.
+  std::vector<std::string> ambiguous_groups{};
 };
 
 /// Asks the configured LDAP servers and OIDC provider. Implemented in `outbound/identity/`; tests

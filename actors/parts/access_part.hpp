@@ -3,6 +3,7 @@
 #include <atomic>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -46,6 +47,9 @@ struct access_part {
 
   /// Why the LDAP servers or the OIDC provider can't be used. Empty if they can.
   cell<std::string> provider_problem;
+  /// Group names that the last login of a member found more than once in the directory, by
+  /// `ldap_name_key`. Written by the `ldap_keeper`.
+  cell<std::set<std::string>> ambiguous_groups;
   /// When a request may next propose a link to an account.
   mutable std::atomic<steady_time> next_link{never};
   /// Limits the lines about single users and callers.

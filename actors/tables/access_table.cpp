@@ -93,6 +93,11 @@ std::string access_table::identity_of(outside_user x) const {
   });
 }
 
+bool access_table::names_ldap_group(const std::string& group) const {
+  return lists_group({options_.ldap.required_group, options_.ldap.admin_group}, group, true)
+         || !now().view.entries_of_group(group, true).empty();
+}
+
 bool access_table::protects(access_scope scope) const {
   switch (scope) {
     case access_scope::client:

@@ -57,6 +57,9 @@ public:
   /// The identity of a user whom an LDAP server or the OIDC provider has accepted.
   std::string identity_of(outside_user x) const;
 
+  /// Whether an option or an entry names this group.
+  bool names_ldap_group(const std::string& group) const;
+
   /// Whether requests need a login.
   bool protects(access_scope scope) const;
 

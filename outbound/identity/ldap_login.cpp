@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "outbound/identity/ldap_connection.hpp"
+#include "outbound/identity/ldap_groups.hpp"
 #include "protocol/identity/ldap_text.hpp"
 #include "protocol/text/letters.hpp"
 
@@ -12,7 +13,6 @@ namespace nacre {
 
 namespace {
 
-constexpr int ldap_groups_max = 1'000;
 constexpr std::size_t ldap_names_max = 100;
 
 /// What identifies an entry in OpenLDAP, Active Directory, FreeIPA and 389 Directory Server, even
@@ -73,22 +73,6 @@ std::string account_of_entry(const ldap_entry& x) {
   return account_of("dn", ldap_name_key(x.dn));
 }
 
-void read_ldap_groups(ldap_connection& server, const ldap_options& opts, const std::string& dn,
-                      const std::vector<std::string>& names, outside_user& user) {
-  auto& base = opts.group_base_dn.empty() ? opts.base_dn : opts.group_base_dn;
-  if (base.empty())
-    return;
-  auto found = server.search(base, ldap_connection::scope::subtree, group_filter(opts, dn, names),
-                             {"cn"}, ldap_groups_max);
-  for (auto& x : found.entries) {
-    // Otherwise, whoever can create a group could call it like the entry of another one.
-    for (auto& name : x.values.at("cn"))
-      if (!is_distinguished_name(name))
-        user.groups.push_back(name);
-    user.group_dns.push_back(x.dn);
-  }
-}
-
 ldap_answer check_ldap_user(ldap_connection& server, const ldap_options& opts,
                             const std::string& name, const std::string& password) {
   using enum ldap_answer::kind;
@@ -121,8 +105,10 @@ ldap_answer check_ldap_user(ldap_connection& server, const ldap_options& opts,
         .append(x);
   if (user.name.empty())
     return {refused, "the name of the entry is too long"};
-  read_ldap_groups(server, opts, entry.dn, own_names, user);
-  return {accepted, {}, std::move(user)};
+  auto groups = read_ldap_groups(server, opts, entry.dn, own_names);
+  user.groups = std::move(groups.names);
+  user.group_dns = std::move(groups.dns);
+  return {accepted, {}, std::move(user), std::move(groups.ambiguous_names)};
 }
 
 /// @param steps gets the connection, and returns the answer

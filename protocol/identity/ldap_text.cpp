@@ -106,6 +106,17 @@ std::string group_filter(const ldap_options& opts, std::string_view dn,
   return any + ')';
 }
 
+std::string namesake_filter(std::span<const std::string> names) {
+  std::string any;
+  for (auto& name : names) {
+    any += "(cn=" + escaped_for_filter(name) + ')';
+    // The server may tell letters apart that `ldap_name_key` takes for the same.
+    if (auto key = ldap_name_key(name); key != name)
+      any += "(cn=" + escaped_for_filter(key) + ')';
+  }
+  return "(&(|" + any + ")(!(objectClass=person))(!(objectClass=account)))";
+}
+
 std::vector<std::string> stored_names(const ldap_options& opts, std::string_view typed,
                                       std::string_view dn, std::vector<std::string> stored) {
   auto is_typed = [wanted = folded_case(typed)](auto& x) { return folded_case(x) == wanted; };
