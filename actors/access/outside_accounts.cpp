@@ -38,9 +38,16 @@ void log_unexpected_permissions(const node_context& node, const outside_user& wh
     logs::auth.warn("name-of-another-account {}: this name is linked to another account, whose "
                     "permissions don't apply. If both are one person, run nacre users unlink",
                     name);
+  auto label = label_of(who);
+  if (label != who.name && std::count(user.names.begin(), user.names.end(), label) == 0
+      && is_outside_entry(node.access.table.now().view.state(), label) && is_news("label"))
+    logs::auth.warn("name-is-a-label {}: the entry {} doesn't apply, because users may choose that "
+                    "name. Give the permissions to the full name, or set "
+                    "nacos.plugin.auth.oidc.username-claim",
+                    name, with_visible_characters(label));
   // A rename looks the same as a name that the account should never have had.
   for (auto& linked : user.names)
-    if (linked != who.name
+    if (linked != who.name && linked != label
         && std::count(who.other_names.begin(), who.other_names.end(), linked) == 0
         && is_news(linked))
       logs::auth.info("name-kept-by-account {}: this name stays linked to the account that logs in "

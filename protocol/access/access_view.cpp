@@ -115,7 +115,7 @@ access_view::outsider(std::string_view identity,
     }
   }
   if (x.name.empty())
-    x.name = x.names.empty() ? who.name + '#' + who.account : x.names.front();
+    x.name = x.names.empty() ? name_with_account(who.name, who.account) : x.names.front();
   if (auto* own = x.names.empty() ? find_entry(x.name) : nullptr)
     add_entry(*own);
   bool is_ldap = who.name.starts_with(ldap_prefix);

@@ -36,6 +36,11 @@ bool are_comparable(std::string_view account, std::string_view other) {
   return !account.empty() && account.substr(0, source_chars) == other.substr(0, source_chars);
 }
 
+std::string label_of(const outside_user& x) {
+  auto suffix = name_with_account({}, x.account);
+  return x.name.ends_with(suffix) ? x.name.substr(0, x.name.size() - suffix.size()) : x.name;
+}
+
 bool is_valid_outside_name(std::string_view name) {
   return !is_blank(name) && name.size() <= outside_name_bytes_max && is_valid_utf8(name)
          && std::none_of(name.begin(), name.end(),

@@ -28,7 +28,7 @@ struct outside_user {
   std::vector<std::string> groups;
   /// See `account_of`. Empty in tokens that an earlier release has issued.
   std::string account{};
-  /// Further names of the same entry in a directory, with their prefix.
+  /// Further names of the same account, with their prefix.
   std::vector<std::string> other_names{};
   /// The distinguished names of the groups in a directory.
   std::vector<std::string> group_dns{};
@@ -42,6 +42,14 @@ std::string account_of(std::string_view source, std::string_view id);
 
 /// Whether both accounts have the same source, so that they differ only for different people.
 bool are_comparable(std::string_view account, std::string_view other);
+
+/// A name that only this account can have.
+inline std::string name_with_account(const std::string& name, const std::string& account) {
+  return name + '#' + account;
+}
+
+/// The name of the user without the account, see `name_with_account`.
+std::string label_of(const outside_user& x);
 
 /// What stays of a link that an administrator has ended, so that the tokens of this account don't
 /// bring it back. It is comparable to no account.

@@ -85,9 +85,15 @@ std::variant<outside_user, std::string_view> user_in_claims(const std::vector<st
     return "token has no claim that username-claim names, or its email is not verified";
   if (!is_valid_outside_name(name))
     return "token has no usable user name";
-  outside_user user{std::string(oidc_prefix).append(name),
-                    {},
-                    account_of(bare_issuer(opts.issuer), subject_in(of_user.front()))};
+  auto subject = subject_in(of_user.front());
+  outside_user user{
+    std::string(oidc_prefix).append(name), {}, account_of(bare_issuer(opts.issuer), subject)};
+  // Users may be able to choose all other claims (OpenID Connect Core §5.7). Some providers even
+  // call an address verified that they have never checked.
+  if (opts.name_claims.empty() && name != subject) {
+    user.name = name_with_account(user.name, user.account);
+    user.other_names.push_back(std::string(oidc_prefix).append(subject));
+  }
   for (auto& claims : of_user)
     add_groups(user.groups, claims, opts);
   user.lacks_groups = of_user.front()["_claim_names"]["groups"] || of_user.front()["hasgroups"];

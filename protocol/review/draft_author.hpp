@@ -23,13 +23,13 @@ inline bool is_author(const config_draft& x, const access_view::user& who) {
 inline bool is_second_person(const config_draft& x, const access_view::user& who) {
   auto login = read_identity(who.outside_identity);
   auto names = who.names;
-  names.insert(names.end(), {who.name, login.name});
+  names.insert(names.end(), {who.name, login.name, label_of(login)});
   names.insert(names.end(), login.other_names.begin(), login.other_names.end());
   auto author = folded_case(x.author);
   return !is_author(x, who) && std::none_of(names.begin(), names.end(), [&](auto& name) {
     auto own = folded_case(name);
     return own == author
-           || (!x.author_account.empty() && x.author == name + '#' + x.author_account);
+           || (!x.author_account.empty() && x.author == name_with_account(name, x.author_account));
   });
 }
 
