@@ -1,6 +1,7 @@
 #include "protocol/identity/provider_token.hpp"
 
 #include <algorithm>
+#include <initializer_list>
 
 #include "config/base64.hpp"
 #include "protocol/access/token.hpp"
@@ -20,17 +21,65 @@ constexpr std::size_t provider_token_bytes_max = 32 * 1024;
 /// The provider's clock may be this far ahead.
 constexpr std::int64_t provider_clock_lead_s = 60;
 
-bool is_for_client(const json_value& claims, const oidc_options& opts, token_use::kind use) {
+/// Providers name this claim in different ways.
+std::string_view client_of(const json_value& claims) {
+  for (std::string_view claim : {"azp", "client_id", "cid"})
+    if (auto client = claims[claim].string())
+      return *client;
+  return {};
+}
+
+/// Whether a person has logged in to another application, which then got this token.
+bool is_login_elsewhere(const json_value& claims, const oidc_options& opts) {
+  auto client = client_of(claims);
+  // Keycloak can give service accounts a session too.
+  bool is_service = claims["sub"].string() == client
+                    || equals_ignore_case(claims["preferred_username"].string().value_or(""),
+                                          "service-account-" + std::string(client));
+  return !client.empty() && client != opts.client_id && !is_service
+         && (claims["sid"] || claims["session_state"] || claims["auth_time"]);
+}
+
+/// @returns an error text, or an empty one
+std::string_view check_audience(const json_value& claims, const oidc_options& opts,
+                                token_use::kind use) {
+  constexpr std::string_view other_audience = "token has another audience";
   auto audience = claim_texts(claims["aud"]);
   auto is_listed = [&](const std::string& x) {
     return std::find(audience.begin(), audience.end(), x) != audience.end();
   };
   auto party = claims["azp"].string();
   if (use == token_use::kind::id)
-    return is_listed(opts.client_id) && party.value_or(opts.client_id) == opts.client_id;
-  auto others = listed_in_option(opts.audiences);
-  return use == token_use::kind::access || !opts.checks_audience || is_listed(opts.client_id)
-         || party == opts.client_id || std::any_of(others.begin(), others.end(), is_listed);
+    return is_listed(opts.client_id) && party.value_or(opts.client_id) == opts.client_id
+             ? ""
+             : other_audience;
+  if (use == token_use::kind::access || !opts.checks_audience
+      || std::ranges::any_of(listed_in_option(opts.audiences), is_listed))
+    return {};
+  if (!is_listed(opts.client_id) && party != opts.client_id)
+    return other_audience;
+  // Keycloak adds each client at which the user has a role to the audience.
+  return is_login_elsewhere(claims, opts) ? "token belongs to a login at another application"
+                                          : ""sv;
+}
+
+/// Whether the provider has marked the token as one of these kinds.
+bool is_marked_as(const json_value& claims, std::initializer_list<std::string_view> kinds) {
+  for (std::string_view claim : {"typ", "tokenType", "TokenType", "token_use", "token_type"})
+    for (auto kind : kinds)
+      if (starts_with_ignore_case(claims[claim].string().value_or(""), kind))
+        return true;
+  return false;
+}
+
+/// An ID token only tells a client who has logged in (RFC 9068 §4). Some providers copy its nonce
+/// into the access token.
+bool is_id_token(const json_value& header, const json_value& claims) {
+  auto type = header["typ"].string().value_or("");
+  if (find_ignore_case(type, "at+jwt") != type.npos || is_marked_as(claims, {"bearer", "access"}))
+    return false;
+  return is_marked_as(claims, {"id"}) || claims["at_hash"] || claims["c_hash"]
+         || !claims["nonce"].string().value_or("").empty();
 }
 
 /// Providers sign other tokens with the same keys (RFC 8725 §3.11). Each marks them in its own way.
@@ -39,11 +88,7 @@ bool is_for_logins(const json_value& header, const json_value& claims) {
   for (std::string_view other : {"logout", "secevent", "refresh", "rt+jwt", "dpop+jwt"})
     if (find_ignore_case(type, other) != type.npos)
       return false;
-  for (std::string_view claim : {"typ", "tokenType", "TokenType", "token_use", "token_type"})
-    for (std::string_view other : {"refresh", "offline", "logout"})
-      if (starts_with_ignore_case(claims[claim].string().value_or(""), other))
-        return false;
-  return !claims["events"];
+  return !is_marked_as(claims, {"refresh", "offline", "logout"}) && !claims["events"];
 }
 
 /// @returns an error text, or an empty one
@@ -55,8 +100,8 @@ std::string_view check_provider_claims(const json_value& claims, const oidc_opti
     return invalid_provider_token;
   if (!same_issuer(claims["iss"].string().value_or(""), opts.issuer))
     return "token has another issuer";
-  if (!is_for_client(claims, opts, use.what))
-    return "token has another audience";
+  if (auto error = check_audience(claims, opts, use.what); !error.empty())
+    return error;
   if (*expires < now_s)
     return phrases::token_expired;
   if (std::max(*issued, time_claim(claims["nbf"]).value_or(0)) > now_s + provider_clock_lead_s)
@@ -91,6 +136,8 @@ verify_provider_token(std::string_view token, const std::vector<public_key>& key
     return error;
   if (!is_for_logins(header.root(), claims))
     return "token is a logout or refresh token, expected an access token"sv;
+  if (use.what == token_use::kind::request && is_id_token(header.root(), claims))
+    return "token is an ID token, expected an access token"sv;
   auto key_id = header.root()["kid"].string();
   auto signature = from_base64(token.substr(last + 1)).value_or("");
   if (std::none_of(keys.begin(), keys.end(), [&](auto& key) {
