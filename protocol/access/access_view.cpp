@@ -148,8 +148,11 @@ bool is_allowed(const access_view::user* caller, const access_request& x) {
     return true;
   if (!caller)
     return false;
-  if (caller->is_admin || x.needed.what == protection::kind::login)
+  if (caller->is_admin)
     return true;
+  // An operator has created each local user, but anybody may have an account at a provider.
+  if (x.needed.what == protection::kind::login)
+    return caller->outside_identity.empty() || !caller->grants.empty();
   if (x.needed.what == protection::kind::admin)
     return false;
   if (!has_grant(*caller, x))

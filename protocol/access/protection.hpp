@@ -27,7 +27,7 @@ struct protection {
   enum class kind : std::uint8_t {
     /// Nothing.
     open,
-    /// A valid login.
+    /// A valid login. A user of LDAP or OIDC also needs some permission.
     login,
     /// A permission for the service that the request names.
     naming,

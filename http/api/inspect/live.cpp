@@ -21,7 +21,7 @@ std::string audience_of(const http_call& c, const read_caller& who, const api_ca
   if (!is_protected(c, *row))
     return "everyone";
   auto* user = who.unrestricted ? &local_administrator() : c.context().access.table.find(who.user);
-  if (!user)
+  if (!is_allowed(user, {needs_login(reveals::nothing)}))
     return "nobody";
   if (row->needs.shows == reveals::personal)
     return (who.unrestricted ? "local " : "user ") + who.user;
