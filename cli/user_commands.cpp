@@ -14,6 +14,7 @@
 #include "config/config_error.hpp"
 #include "protocol/access/access_state.hpp"
 #include "protocol/access/outside_user.hpp"
+#include "protocol/phrases.hpp"
 
 namespace nacre::cli {
 
@@ -114,10 +115,16 @@ void remove_user(call& c) {
   if (!c.has("--yes"))
     confirm_on_terminal("Remove the user " + name + " and their permissions from " + c.node().name()
                         + '?');
-  c.node().send("DELETE", "/v3/auth/user", {{"username", c["USER"]}});
+  json_answer answer(c.node().send("DELETE", "/v3/auth/user", {{"username", c["USER"]}}));
   if (existed)
     c.out << "user removed: " << name << '\n';
-  else
+  if (answer.root()["data"].string() == phrases::logins_ended)
+    c.out << "logins ended: " << name << '\n';
+  else if (is_outside_person(c["USER"])) // 0.2.0 can't end them
+    std::cerr << "warning: the user's tokens stay valid. Run this command again when all nodes are "
+                 "running with a release after 0.2.0"
+              << std::endl;
+  else if (!existed)
     warn_of_nothing_to_remove(no_such_user(c));
   // Also without the user, as an earlier run may have stopped here.
   if (auto others = users_with_role(c.node(), c["USER"]); others.empty())
@@ -188,12 +195,14 @@ void add_user_commands(command_table& table) {
                    .help = "Changes a password. Reads it from the terminal or standard input.",
                    .arguments = {user},
                    .run = change_password});
-  table.push_back({.subject = subject,
-                   .name = "users remove",
-                   .help = "Deletes a user, with the permissions from users allow.",
-                   .arguments = {user},
-                   .options = {{"--yes", "", "Don't ask."}},
-                   .run = remove_user});
+  table.push_back(
+    {.subject = subject,
+     .name = "users remove",
+     .help = "Deletes a user, with the permissions from users allow. For a name such as ldap:ann, "
+             "also ends the logins if there is no entry.",
+     .arguments = {user},
+     .options = {{"--yes", "", "Don't ask."}},
+     .run = remove_user});
   table.push_back({.subject = subject,
                    .name = "users unlink",
                    .help =

@@ -9,6 +9,7 @@ inline constexpr auto no_login_v3 = "User not found!";
 inline constexpr auto token_invalid = "token invalid!";
 inline constexpr auto token_expired = "token expired!";
 inline constexpr auto no_permission = "authorization failed!";
+inline constexpr auto logins_ended = "delete user ok! Their logins have ended.";
 inline constexpr auto cas_failed = "Cas publish fail, server md5 may have changed.";
 inline constexpr auto config_changed = "the configuration has another md5";
 inline constexpr auto mcp_server_changed = "the MCP server has another md5";

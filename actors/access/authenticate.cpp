@@ -112,7 +112,7 @@ authenticated by_provider_token(const node_context& node, std::string_view token
     if (auto* valid = std::get_if<provider_claims>(&read))
       return token_claims{use == login_use::deciding ? admit_outside_user(node, valid->user, false)
                                                      : node.access.table.identity_of(valid->user),
-                          valid->expires_s};
+                          valid->expires_s, valid->issued_s};
     return std::get<std::string_view>(read);
   };
   auto claims = tokens.read(token, provider, now_s, verify);
@@ -123,7 +123,9 @@ authenticated by_provider_token(const node_context& node, std::string_view token
   }
   auto& valid = *std::get<const token_claims*>(claims);
   auto* user = node.access.table.find(valid.user);
-  return user ? accepted(user, valid.expires_s) : refused(phrases::no_login);
+  if (!user)
+    return refused(phrases::no_login);
+  return valid.issued_s < user->tokens_from_s ? refused(expired) : accepted(user, valid.expires_s);
 }
 
 authenticated by_token(const node_context& node, std::string_view token, login_use use) {
@@ -143,9 +145,11 @@ authenticated by_token(const node_context& node, std::string_view token, login_u
   if (!user)
     return refused(phrases::no_permission);
   // Tokens of Nacos nodes don't say when they were issued. They usually have the same lifetime.
-  if (issued_s.value_or(expires_s - node.access.table.token_seconds()) < user->tokens_from_s
-      || (!mark.empty() && mark != user->mark))
+  auto issued = issued_s.value_or(expires_s - node.access.table.token_seconds());
+  if (issued < user->tokens_from_s || (!mark.empty() && mark != user->mark))
     return refused(expired);
+  if (!issued_s && !node.bridges.state.get()->accepts_token_of_nacos(issued))
+    return refused(phrases::token_invalid);
   // Another site with the same key and user has set the password at another time.
   if (password_from_s && *password_from_s < user->tokens_from_s && group == own_group(node))
     return refused(expired);
@@ -262,10 +266,8 @@ std::string issue_token(const node_context& node, const std::string& identity) {
     return {};
   auto now = seconds(node.clock.maybe_reached());
   token_claims claims{identity, now + node.access.table.token_seconds(), now};
-  if (user->outside_identity.empty()) {
-    claims.group = own_group(node);
-    claims.password_from_s = user->tokens_from_s;
-  }
+  claims.group = own_group(node);
+  claims.password_from_s = user->tokens_from_s;
   // A token that is dated ahead could fit the next user with this name. Others get no mark, because
   // another site with the same key and user has another hash.
   if (user->tokens_from_s > now) {

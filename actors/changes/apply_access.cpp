@@ -35,6 +35,9 @@ std::set<std::string> users_that_lose(const access_state& before, const access_s
 void apply_access(node_context& node, const std::shared_ptr<const access_state>& next) {
   auto& access = node.access;
   auto reduced = users_that_lose(access.table.now().view.state(), *next);
+  // A removed user must not get a new token for an earlier answer of the directory.
+  if (access.table.now().view.state().tokens_from_s != next->tokens_from_s)
+    access.outside_logins.clear();
   access.table.set(next);
   access.callers.set_recording(next->has_admin(), node.clock.steady());
   if (reduced.empty())

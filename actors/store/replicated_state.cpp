@@ -27,8 +27,8 @@ constexpr std::size_t sessions_max = 64;
 /// Clients choose the names of clusters, so their number needs a limit.
 constexpr std::size_t clusters_max = 1'000;
 
-/// The versions of a snapshot's format. Each one adds what its name says. Only the newest is
-/// written, but data folders and 0.2.0 have the others too.
+/// The versions of a snapshot's format. Each one adds what its name says. Older data folders have
+/// all of them.
 namespace snapshot_format {
 /// Version 1 lacks the time since when an instance has been unhealthy.
 constexpr std::uint8_t unhealthy_since = 2;
@@ -43,7 +43,10 @@ constexpr std::uint8_t moves = 10;
 constexpr std::uint8_t imports = 11;
 /// Has no new section.
 constexpr std::uint8_t rollouts = 12;
-constexpr std::uint8_t newest = rollouts;
+constexpr std::uint8_t ended_logins = 13;
+constexpr std::uint8_t newest = ended_logins;
+/// Written until the log has had an entry that 0.2.0 can't read.
+constexpr std::uint8_t baseline = rollouts;
 } // namespace snapshot_format
 
 std::string text_of(const switch_domain& x) {
@@ -71,6 +74,8 @@ std::shared_ptr<access_state> load_access(wire::frame_reader& in, std::uint8_t w
     in(*access);
   if (written_as >= snapshot_format::accounts)
     in(access->accounts);
+  if (written_as >= snapshot_format::ended_logins)
+    in(access->tokens_from_s);
   return access;
 }
 
@@ -80,6 +85,8 @@ std::shared_ptr<bridge_state> load_bridges(wire::frame_reader& in, std::uint8_t 
     in(*x);
   if (written_as >= snapshot_format::moves)
     in(x->progress);
+  if (written_as >= snapshot_format::ended_logins)
+    in(x->removed_s);
   return x;
 }
 
@@ -322,8 +329,11 @@ public:
     auto next = std::make_shared<access_state>(*state_.access_);
     if (auto complaint = access::apply(*next, x.what, from_.at_ms))
       return {ec::illegal_value, std::move(*complaint)};
-    if (std::holds_alternative<access::remove_user>(x.what))
+    if (auto* removal = std::get_if<access::remove_user>(&x.what)) {
+      if (from_.rules >= 3 && is_outside_person(removal->name))
+        access::end_logins(*next, removal->name, from_.at_ms);
       drop_unused_links(*next);
+    }
     state_.access_ = std::move(next);
     out_.change = replicated::access_changed{state_.access_};
     return {};
@@ -333,6 +343,8 @@ public:
     auto next = std::make_shared<bridge_state>(*state_.bridges_);
     if (auto complaint = bridges::apply(*next, x.what))
       return {ec::illegal_value, std::move(*complaint)};
+    if (from_.rules >= 3 && next->empty())
+      next->removed_s = from_.at_ms / 1000;
     state_.bridges_ = std::move(next);
     out_.change = replicated::bridges_changed{state_.bridges_};
     return {};
@@ -469,7 +481,7 @@ replicated_state::applied replicated_state::apply(const replicated::request& x,
     if (auto known = of.done.find(x.number); known != of.done.end())
       return {known->second, std::nullopt};
   }
-  used_level_ = std::max(used_level_, replicated::needs_of(x.what).level);
+  used_level_ = std::max(used_level_, x.level());
   applier one(*this, x, index, out);
   out.done = must_wait_for_import(x.what)
                ? outcome{ec::unavailable, "the first import is running, try again"}
@@ -524,12 +536,18 @@ std::vector<replicated::change> replicated_state::everything() const {
 std::string replicated_state::save() const {
   wire::frame_writer out;
   auto count = [&](auto& all) { out(static_cast<std::uint32_t>(all.size())); };
-  out(snapshot_format::newest, namespaces_, switch_settings_, *access_, access_->accounts);
+  auto format = used_level_ > baseline_level ? snapshot_format::newest : snapshot_format::baseline;
+  out(format, namespaces_, switch_settings_, *access_, access_->accounts);
+  if (format >= snapshot_format::ended_logins)
+    out(access_->tokens_from_s);
   out(configs_.last_number, configs_.capacities, configs_.uploads);
   count(configs_.entries);
   for (auto& [key, entry] : configs_.entries)
     out(*entry);
-  out(*bridges_, bridges_->progress, reviews_->policies, reviews_->last_id);
+  out(*bridges_, bridges_->progress);
+  if (format >= snapshot_format::ended_logins)
+    out(bridges_->removed_s);
+  out(reviews_->policies, reviews_->last_id);
   count(reviews_->drafts);
   for (auto& [id, draft] : reviews_->drafts)
     out(*draft, draft->author_account);
@@ -562,6 +580,8 @@ replicated_state replicated_state::load(std::string_view bytes) {
   replicated_state x;
   wire::frame_reader in(bytes);
   auto written_as = in.take_version_up_to(snapshot_format::newest);
+  if (written_as > snapshot_format::baseline)
+    x.used_level_ = node_level;
   auto each = [&](auto f) {
     std::uint32_t count = 0;
     for (in(count); count > 0; --count)

@@ -29,4 +29,10 @@ void outside_logins::add(std::string_view user, std::string_view secret, std::st
   results_[id] = {std::move(identity), until};
 }
 
+void outside_logins::clear() {
+  std::lock_guard guard(lock_);
+  results_.clear();
+  older_.clear();
+}
+
 } // namespace nacre

@@ -24,6 +24,8 @@ public:
 
   void add(std::string_view user, std::string_view secret, std::string identity, steady_time until);
 
+  void clear();
+
 private:
   struct result {
     std::string identity;

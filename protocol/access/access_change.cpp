@@ -167,6 +167,21 @@ std::optional<std::string> check_name(std::string_view name) {
   return std::nullopt;
 }
 
+void end_logins(access_state& state, const std::string& name, std::int64_t at_ms) {
+  auto& all = state.tokens_from_s;
+  auto end = [&](const std::string& key) {
+    // Not after a token's lifetime, which is an option of each node, and of the provider.
+    if (all.size() >= links_max && !all.contains(key))
+      all.erase(std::ranges::min_element(all, {}, [](auto& x) { return x.second; }));
+    all[key] = std::max(next_second(at_ms), all[key] + 1);
+  };
+  end(name);
+  // After a rename, its tokens have another name.
+  if (auto link = state.accounts.find(name);
+      link != state.accounts.end() && !is_unlinked(link->second))
+    end(link->second);
+}
+
 std::optional<std::string> apply(access_state& state, const change& x, std::int64_t at_ms) {
   return std::visit([&](auto& what) { return run(state, what, at_ms); }, x);
 }

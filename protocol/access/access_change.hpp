@@ -95,6 +95,9 @@ using change =
 /// Checks the name of a new user or role. @returns a complaint such as `is blank`
 std::optional<std::string> check_name(std::string_view name);
 
+/// Makes the present tokens of a user of LDAP or OIDC invalid. Call this while the name is linked.
+void end_logins(access_state& state, const std::string& name, std::int64_t at_ms);
+
 /// Applies `x`, or changes nothing and returns Nacos' error text.
 /// @param at_ms when the change was requested, in milliseconds since 1970
 std::optional<std::string> apply(access_state& state, const change& x, std::int64_t at_ms);

@@ -46,6 +46,9 @@ struct access_state {
   /// The account that a name such as `oidc:ann` is linked to, see `account_of`. Snapshots contain
   /// it separately.
   std::map<std::string, std::string, std::less<>> accounts;
+  /// `user_record::tokens_from_s` of removed users of LDAP and OIDC, by their names and accounts.
+  /// Snapshots contain it separately.
+  std::map<std::string, std::int64_t> tokens_from_s;
 
   auto fields() { return std::tie(users, roles, permissions, token_key); }
 

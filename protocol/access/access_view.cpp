@@ -7,6 +7,7 @@
 #include "protocol/ai/resource.hpp"
 #include "protocol/identity/ldap_text.hpp"
 #include "protocol/sites/standby_users.hpp"
+#include "protocol/text/letters.hpp"
 
 namespace nacre {
 
@@ -34,6 +35,10 @@ access_view::access_view(std::shared_ptr<const access_state> state) : state_(std
   }
   for (auto& [name, account] : state_->accounts)
     names_by_account_.emplace(account, name);
+  for (auto& [key, from_s] : state_->tokens_from_s) {
+    auto& latest = tokens_from_s_[folded_case(key)];
+    latest = std::max(latest, from_s);
+  }
 }
 
 const access_view::user* access_view::find(std::string_view name) const {
@@ -85,6 +90,18 @@ std::vector<std::string> access_view::names_of(const outside_user& who) const {
   return names;
 }
 
+/// Any name counts that an operator may know the user by, in any spelling.
+std::int64_t access_view::tokens_from_s(const outside_user& who) const {
+  auto keys = who.other_names;
+  keys.insert(keys.end(),
+              {who.name, label_of(who), name_with_account(who.name, who.account), who.account});
+  std::int64_t latest = 0;
+  for (auto& key : keys)
+    if (auto found = tokens_from_s_.find(folded_case(key)); found != tokens_from_s_.end())
+      latest = std::max(latest, found->second);
+  return latest;
+}
+
 std::optional<access_view::user>
 access_view::outsider(std::string_view identity,
                       const std::vector<std::string>& admin_groups) const {
@@ -93,6 +110,7 @@ access_view::outsider(std::string_view identity,
     return std::nullopt;
   user x{.name = {},
          .password_hash = {},
+         .tokens_from_s = tokens_from_s(who),
          .outside_identity = std::string(identity),
          .account = who.account,
          .names = names_of(who)};

@@ -73,6 +73,7 @@ private:
   /// Null unless there is a record with this name, and it has no password.
   const user* find_entry(std::string_view name) const;
   std::vector<std::string> names_of(const outside_user& who) const;
+  std::int64_t tokens_from_s(const outside_user& who) const;
 
   std::shared_ptr<const access_state> state_ = std::make_shared<access_state>();
   std::map<std::string, user, std::less<>> users_;
@@ -80,6 +81,8 @@ private:
   std::multimap<std::string_view, std::string_view> names_by_account_;
   /// The names of the entries of groups, by `ldap_name_key`.
   std::multimap<std::string, std::string> ldap_groups_;
+  /// `access_state::tokens_from_s` by `folded_case`.
+  std::map<std::string, std::int64_t> tokens_from_s_;
   bool has_admin_ = false;
 };
 

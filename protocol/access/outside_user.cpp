@@ -48,8 +48,7 @@ bool is_valid_outside_name(std::string_view name) {
 }
 
 bool has_outside_prefix(std::string_view name) {
-  return name.starts_with(ldap_prefix) || name.starts_with(oidc_prefix)
-         || name.starts_with(group_prefix);
+  return is_outside_person(name) || name.starts_with(group_prefix);
 }
 
 std::string name_from_nacos(std::string name) {

@@ -62,6 +62,11 @@ bool is_valid_outside_name(std::string_view name);
 /// Whether the name starts with one of the three prefixes.
 bool has_outside_prefix(std::string_view name);
 
+/// Whether the name is that of one user of LDAP or OIDC.
+inline bool is_outside_person(std::string_view name) {
+  return name.starts_with(ldap_prefix) || name.starts_with(oidc_prefix);
+}
+
 /// The name for a user of Nacos. It stores the users of LDAP as `LDAP_alice`, with a password that
 /// everyone knows, so they become entries.
 std::string name_from_nacos(std::string name);

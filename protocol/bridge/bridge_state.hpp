@@ -62,9 +62,17 @@ struct bridge_state {
   std::map<std::string, synced_configs, std::less<>> synced;
   /// By the name of the link. Snapshots contain it separately.
   std::map<std::string, bridge_progress, std::less<>> progress;
+  /// When the last link was removed, in seconds since 1970. Snapshots contain it separately.
+  std::int64_t removed_s = 0;
 
   auto fields() { return std::tie(mark, links, synced); }
   bool empty() const { return links.empty(); }
+
+  /// Whether a token counts that Nacos has issued at this time. Applications that have moved
+  /// without a restart still use earlier ones.
+  bool accepts_token_of_nacos(std::int64_t issued_s) const {
+    return !empty() || removed_s == 0 || issued_s <= removed_s;
+  }
 
   const bridge_progress& progress_of(std::string_view link) const;
 };

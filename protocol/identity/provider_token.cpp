@@ -158,8 +158,10 @@ read_provider_token(std::string_view token, const std::vector<public_key>& keys,
   auto user = user_in_claims({claims}, opts);
   if (auto* error = std::get_if<std::string_view>(&user))
     return *error;
+  json_document document(claims);
   return provider_claims{std::get<outside_user>(std::move(user)),
-                         time_claim(json_document(claims).root()["exp"]).value_or(0)};
+                         time_claim(document.root()["exp"]).value_or(0),
+                         time_claim(document.root()["iat"]).value_or(0)};
 }
 
 } // namespace nacre

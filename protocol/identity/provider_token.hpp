@@ -17,6 +17,7 @@ struct provider_claims {
   outside_user user;
   /// In seconds since 1970.
   std::int64_t expires_s = 0;
+  std::int64_t issued_s = 0;
 };
 
 /// The error if only the signature is wrong. The provider may have a new key.

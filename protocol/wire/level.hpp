@@ -12,12 +12,13 @@ enum class wire_level : std::uint32_t {
   /// Nothing is known or stored.
   none = 0,
   release_0_2 = 17,
+  release_0_3 = 18,
 };
 
 /// The level of the previous release. Links with a lower one are refused, so every member has it.
 inline constexpr wire_level baseline_level = wire_level::release_0_2;
 
 /// The level of this release.
-inline constexpr wire_level node_level = wire_level::release_0_2;
+inline constexpr wire_level node_level = wire_level::release_0_3;
 
 } // namespace nacre

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "protocol/access/access_change.hpp"
+#include "protocol/access/outside_user.hpp"
 #include "protocol/bridge/bridge_state.hpp"
 #include "protocol/configs/config_change.hpp"
 #include "protocol/model/instance.hpp"
@@ -325,7 +326,22 @@ inline needed_level needs_of(const command& x) {
 /// - 1: the original rules
 /// - 2: changing settings doesn't change the kind of a service with persistent instances, and
 ///   `pushVersion` replaces only the version of the same SDK
-inline constexpr std::uint8_t newest_rules = 2;
+/// - 3: removing a user of LDAP or OIDC ends their logins, and removing the last bridge those of
+///   Nacos
+inline constexpr std::uint8_t newest_rules = 3;
+/// The newest rules that 0.2.0 knows.
+inline constexpr std::uint8_t baseline_rules = 2;
+
+/// Whether the newest rules change the result. Other commands keep `baseline_rules`, so that 0.2.0
+/// can read a log for as long as possible.
+inline bool has_new_rules(const command& x) {
+  if (auto* change = std::get_if<change_access>(&x)) {
+    auto* removal = std::get_if<access::remove_user>(&change->what);
+    return removal && is_outside_person(removal->name);
+  }
+  auto* change = std::get_if<change_bridge>(&x);
+  return change && std::holds_alternative<bridges::remove_link>(change->what);
+}
 
 /// A command with its origin. If it is sent more than once, it is applied only once.
 struct request {
@@ -341,9 +357,12 @@ struct request {
   std::int64_t at_ms = 0;
   command what;
   /// The version of the rules by which all nodes apply it. Encoded as the version of the format.
-  std::uint8_t rules = newest_rules;
+  std::uint8_t rules = baseline_rules;
 
   auto fields() { return std::tie(session, number, answered_below, by, at_ms, what); }
+
+  /// The release that can read it.
+  wire_level level() const { return rules > baseline_rules ? node_level : needs_of(what).level; }
 };
 
 } // namespace nacre::replicated

@@ -1,4 +1,5 @@
 // /v1/auth and /v3/auth: users (Nacos `UserController`).
+#include "actors/cluster/cluster_context.hpp"
 #include "actors/messages/access.hpp"
 #include "http/api/access/access_call.hpp"
 #include "http/api/admin_call.hpp"
@@ -56,7 +57,15 @@ std::optional<reply> change_password(http_call& c) {
 }
 
 std::optional<reply> delete_user(http_call& c) {
-  return change_and_answer(c, access::remove_user{required_text(c, "username")}, "delete user ok!");
+  auto name = required_text(c, "username");
+  std::string text = "delete user ok!";
+  if (is_outside_person(name)) {
+    name = new_name(c, "username"); // the store keeps it
+    // 0.2.0 can't end the logins of such a user.
+    if (members_understand(node_level, c.context().cluster))
+      text = phrases::logins_ended;
+  }
+  return change_and_answer(c, access::remove_user{std::move(name)}, std::move(text));
 }
 
 std::optional<reply> unlink_account(http_call& c) {
