@@ -125,12 +125,8 @@ void confirm_loss(const call& c, std::int64_t services) {
 void add_site(call& c) {
   auto parameters = site_fields(c);
   auto site = printable(c["SITE"]);
-  for (auto server : split(c["SERVERS"], ','))
-    if (!is_blank(server) && !starts_with_ignore_case(trim(server), "https://")) {
-      std::cerr << "warning: without https, others on the network can read the password and the "
-                   "data, and can change the data\n";
-      break;
-    }
+  if (c.has("--yes") || c.has("--force"))
+    parameters.emplace_back("allowHttp", "true");
   std::ostringstream text;
   if (!c.has("--force")) {
     json_answer preview(c.node().send("POST", std::string(sites_path) + "/preview", parameters));
@@ -193,7 +189,8 @@ void add_site_setup_commands(command_table& table) {
          "PEM file on each node of this site: the CA certificate of the other site."},
         {"--cert-file", "FILE", "PEM file on each node, if the other site demands a certificate."},
         {"--key-file", "FILE", "The key of --cert-file."},
-        {"--yes", "", "Don't ask, even if callers lose instances."},
+        {"--yes", "",
+         "Continue even if callers lose instances, or the password travels without TLS."},
         {"--force", "", "Don't check the site, and don't ask."}},
      .run = add_site});
   table.push_back({.subject = sites_subject,

@@ -3,6 +3,7 @@
 
 #include "actors/base/joined_tickets.hpp"
 #include "actors/sites/feed_page.hpp"
+#include "config/network_list.hpp"
 #include "http/api/admin_call.hpp"
 #include "http/api/api_topics.hpp"
 #include "http/api/sites/home_preview.hpp"
@@ -122,6 +123,21 @@ void check_site(const followed_site& x) {
     refuse_parameter("--dubbo also needs --services");
 }
 
+/// @param known the stored settings of the site, or null
+void check_site_password(const followed_site& x, const followed_site* known) {
+  if (x.password.empty())
+    return;
+  for (auto& text : x.servers) {
+    auto server = parse_server_url(text).value_or(server_url());
+    bool has_got_it =
+      known && !known->password.empty() && std::ranges::count(known->servers, text) > 0;
+    if (!server.uses_tls && !is_loopback_host(server.host) && !has_got_it)
+      refuse_parameter("the password would reach " + text
+                       + " as plain text. Use https://. To accept plain text, use --yes, or "
+                         "allowHttp=true in the API");
+  }
+}
+
 /// A known site keeps the settings that the request doesn't name.
 followed_site read_site(const http_call& c) {
   auto settings = c.context().sites.settings.get();
@@ -144,6 +160,8 @@ followed_site read_site(const http_call& c) {
   if (auto dubbo = optional_flag(c, "dubbo"))
     x.dubbo = *dubbo;
   check_site(x);
+  if (!optional_flag(c, "allowHttp").value_or(false))
+    check_site_password(x, known);
   return x;
 }
 

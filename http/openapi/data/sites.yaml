@@ -8,6 +8,7 @@ parameters:
   networks:
     type: string
     description: "Its networks that callers can reach, such as `10.1.0.0/16`, or `any`. Required with `services`."
+  allowHttp: {type: boolean, description: Accepts that the password reaches another machine without TLS.}
   dubbo: {type: boolean, description: Also copies Dubbo's mappings and metadata.}
   order: {type: integer, description: "Its place among the followed sites, counted from 1."}
   username: {type: string, description: The user with which this site logs in there.}
@@ -36,7 +37,7 @@ operations:
   - routes:
       POST /nacre/admin/sites: followSite
       POST /nacre/admin/sites/preview: previewSite
-    parameters: [name!, servers, services, networks, dubbo, order, username, password, caFile, certificateFile, keyFile]
+    parameters: [name!, servers, services, networks, dubbo, order, username, password, allowHttp, caFile, certificateFile, keyFile]
     description: A known site keeps the settings that the request omits.
   - routes:
       DELETE /nacre/admin/sites: removeSite
