@@ -110,6 +110,7 @@ class LdapServer:
             f"nacos.core.auth.ldap.userDn={READER}",
             f"nacos.core.auth.ldap.password={READER_PASSWORD}",
             "nacos.core.auth.ldap.timeout=60000",
+            f"nacre.auth.ldap.group-base-dn=ou=groups,{BASE}",
             "nacre.auth.ldap.required-group=staff",
             "nacre.auth.ldap.admin-group=operators",
         ]

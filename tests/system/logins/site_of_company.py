@@ -16,6 +16,7 @@ from tests.harness.web import bearer
 TIMEOUT_S = 120
 ADMIN_PASSWORD = "password-of-the-local-administrator"
 THIS_HOST = "IP:127.0.0.1"
+NO_PERMISSION = "authorization failed!"
 
 
 def caller(node, token):
@@ -23,10 +24,11 @@ def caller(node, token):
 
 
 def refusal(node, token):
-    """The reason why a request that needs only a login is refused, or None."""
+    """The reason why the token is refused, or None if it stands for a user, with or without permissions."""
     status, text = node.request("GET", "/nacre/admin/namespaces", bearer(token))
     check(status in (200, 403), f"{status} {text}")
-    return json.loads(text)["message"] if status == 403 else None
+    why = json.loads(text)["message"] if status == 403 else None
+    return None if why == NO_PERMISSION and caller(node, token)["user"] else why
 
 
 class Site:

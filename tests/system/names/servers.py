@@ -41,6 +41,7 @@ def test_a_node_reaches_its_ldap_server(run, _):
         with socket.create_server(("127.0.0.1", 0)) as server:
             server.settimeout(TIMEOUT_S)
             node.start(settings=[AUTH_ON, "nacos.core.auth.system.type=ldap", "nacos.core.auth.ldap.basedc=dc=test",
+                                 "nacre.auth.ldap.group-base-dn=dc=test", "nacre.auth.ldap.start-tls=true",
                                  f"nacos.core.auth.ldap.url=ldap://dc.{zone}.test:{server.getsockname()[1]}"])
             login = threading.Thread(target=node.log_in, args=("ann", "secret"))
             login.start()

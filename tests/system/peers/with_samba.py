@@ -27,6 +27,7 @@ def test_a_user_of_samba_has_the_rights_of_its_groups(run):
             # The time that a login takes is not the subject.
             "nacos.plugin.auth.ldap.timeout=60000",
             f"nacre.auth.ldap.start-tls={start_tls}",
+            f"nacre.auth.ldap.group-base-dn={samba.BASE_DN}",
             f"nacre.auth.ldap.group-filter={NESTED_GROUPS}",
             f"nacre.auth.trust-file={directory.trust_file}",
         ])

@@ -35,7 +35,8 @@ def test_the_dashboard_the_alerts_and_the_documentation_use_series_that_exist(no
     node.stop()
     nacos.stop()
     node.start(settings=["nacos.core.auth.enabled=true", "nacos.core.auth.system.type=ldap",
-                         f"nacos.plugin.auth.ldap.url=ldap://{node.address}", "nacos.plugin.auth.ldap.base-dn=dc=test"])
+                         f"nacos.plugin.auth.ldap.url=ldap://{node.address}", "nacos.plugin.auth.ldap.base-dn=dc=test",
+                         "nacre.auth.ldap.group-base-dn=dc=test"])
     known |= families(node)
     # Only in a cluster:
     known |= {"nacre_member_state", "nacre_member_drained", "nacre_member_refuses", "nacre_replication_lag_seconds",
