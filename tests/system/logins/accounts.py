@@ -6,6 +6,7 @@ from tests.harness.checks import check, check_equal, wait_for
 from tests.harness.web import bearer
 from tests.system.logins import ldap_logins, oidc_logins
 from tests.system.logins.ldap_server import password_of
+from tests.system.logins.provider import TRUSTED_NAMES
 from tests.system.logins.site_of_company import caller, refusal
 
 DRAFTS = "/nacre/admin/drafts"
@@ -66,7 +67,7 @@ def test_a_renamed_account_stays_the_author(site):
 
 
 def test_permissions_and_exemptions_stay_with_their_account(site):
-    provider, [node] = oidc_logins.start(site)
+    provider, [node] = oidc_logins.start(site, settings=[TRUSTED_NAMES])
     require_review(site, "developers")
     site.command("users", "add", "oidc:boss")
     site.command("users", "allow", "oidc:boss", "own:*:*", "r")
@@ -92,7 +93,7 @@ def test_permissions_and_exemptions_stay_with_their_account(site):
 
 
 def test_a_new_account_with_the_authors_name_is_no_second_person(site):
-    provider, [node] = oidc_logins.start(site)
+    provider, [node] = oidc_logins.start(site, settings=[TRUSTED_NAMES])
     require_review(site, "developers")
     site.command("users", "add", "oidc:carol")
     draft = submit(node, provider.token("carol"), "x")
@@ -105,13 +106,13 @@ def test_a_new_account_with_the_authors_name_is_no_second_person(site):
 
 
 def test_a_link_lasts_as_long_as_an_entry_or_an_exemption(site):
-    provider, [node] = oidc_logins.start(site)
+    provider, [node] = oidc_logins.start(site, settings=[TRUSTED_NAMES])
     require_review(site, "developers")
     site.command("users", "add", "oidc:carol")
     site.command("review", "on", "--yes", "--exempt-users", "oidc:carol")
     caller(node, provider.token("carol"))
     site.command("users", "remove", "oidc:carol", "--yes")
-    successor = provider.token("carol", sub="another")
+    successor = oidc_logins.await_new_token(node, lambda: provider.token("carol", sub="another"))
     published = node.request("POST", "/nacos/v1/cs/configs", bearer(successor), dataId="a", group="G", content="x")
     check_equal(published[0], 403, "a direct publish by another account")
     site.command("review", "off", "--yes")
@@ -119,7 +120,7 @@ def test_a_link_lasts_as_long_as_an_entry_or_an_exemption(site):
 
 
 def test_an_old_token_does_not_undo_an_unlink(site):
-    provider, [node] = oidc_logins.start(site)
+    provider, [node] = oidc_logins.start(site, settings=[TRUSTED_NAMES])
     site.command("users", "add", "oidc:carol")
     old = provider.token("carol")
     caller(node, old)

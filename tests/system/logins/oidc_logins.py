@@ -7,6 +7,7 @@ import hmac
 import http.client
 import http.server
 import json
+import re
 import select
 import socket
 import threading
@@ -18,8 +19,9 @@ from tests.harness.checks import check, check_equal, eventually
 from tests.harness.ports import PORTS
 from tests.harness.web import bearer
 from tests.system.console import browser
+from tests.system.logins.oidc_steps import give_permission
 from tests.system.logins.permissions import check_permissions
-from tests.system.logins.provider import SECRET, Key, Provider, encoded, unsigned
+from tests.system.logins.provider import SECRET, TRUSTED_NAMES, Key, Provider, encoded, unsigned
 from tests.system.logins.site_of_company import THIS_HOST, TIMEOUT_S, caller, refusal
 
 CALLBACK = "/nacos/v1/auth/oidc/callback"
@@ -44,11 +46,29 @@ def log_in_at_provider(provider, node, user):
     return {"attempt": started["attempt"], "redirectUri": uri, **dict(urllib.parse.parse_qsl(back.split("?")[1]))}
 
 
+def console_token(provider, node, user):
+    status, text = node.request("POST", CALLBACK, **log_in_at_provider(provider, node, user))
+    check_equal(status, 200, text)
+    return json.loads(text)["accessToken"]
+
+
+def await_new_token(node, get_token):
+    """A removal also ends the tokens that the provider issues within the same second."""
+    return eventually(lambda: refusal(node, token := get_token()) is None and token, TIMEOUT_S, "a new token works")
+
+
+def full_name(node, token, label):
+    """The name of a user for whom the node shows this label."""
+    name = caller(node, token)["user"]
+    check(re.fullmatch(rf"oidc:{re.escape(label)}#[\w-]+", name), f"{name} is not {label} with an account")
+    return name
+
+
 def test_machines_of_a_provider_have_the_permissions_of_their_roles(site):
-    provider, _ = start(site, 3)
+    provider, nodes = start(site, 3)
     token = provider.machine_token(site.authority.file)
     site.command("users", "add", "group:developers")
-    check_permissions(site, token, "oidc:machine", "group:developers")
+    check_permissions(site, token, full_name(nodes[0], token, "machine"), "group:developers")
     check(provider.key_loads <= 6, f"{provider.key_loads} loads of keys by three nodes")
 
 
@@ -58,8 +78,9 @@ def test_people_of_a_provider_have_their_own_permissions(site):
     status, text = nodes[1].request("POST", CALLBACK, **form)  # any node can finish a login
     check_equal(status, 200, text)
     token = json.loads(text)["accessToken"]
-    site.command("users", "add", "oidc:carol")
-    check_permissions(site, token, "oidc:carol", "oidc:carol")
+    name = full_name(nodes[1], token, "carol")
+    site.command("users", "add", name)
+    check_permissions(site, token, name, name)
     site.check_hidden(SECRET, token, form["attempt"], form["code"])
 
 
@@ -83,7 +104,7 @@ def test_a_code_only_works_for_its_own_login(site):
 
 
 def test_wrong_tokens_of_a_provider_are_refused(site):
-    provider, [node] = start(site)
+    provider, [node] = start(site, settings=[TRUSTED_NAMES])
     claims = provider.claims("root")
     public = json.dumps(provider.keys[0].public()).encode()
 
@@ -151,6 +172,7 @@ def test_the_certificate_of_a_provider_is_checked(site):
 
 def test_a_login_reads_userinfo(site):
     provider, [node] = start(site)
+    carol = full_name(node, provider.token("carol"), "carol")
     provider.changes = {"preferred_username": None, "groups": []}
 
     def finish():
@@ -160,11 +182,11 @@ def test_a_login_reads_userinfo(site):
         return [caller(node, json.loads(text)["accessToken"])[x] for x in ("user", "groups")]
 
     about = {"preferred_username": "carol", "groups": ["testers"]}
-    for provider.userinfo, wanted in (({**about, "sub": "id-of-carol"}, ["oidc:carol", ["testers"]]),
+    for provider.userinfo, wanted in (({**about, "sub": "id-of-carol"}, [carol, ["testers"]]),
                                       ({**about, "sub": "another"}, ["oidc:id-of-carol", []]), (500, 503)):
         check_equal(finish(), wanted, f"the login with {provider.userinfo}")
     provider.changes = {}
-    check_equal(finish(), ["oidc:carol", ["developers"]], "a complete ID token without userinfo")
+    check_equal(finish(), [carol, ["developers"]], "a complete ID token without userinfo")
     site.await_log("login-without-groups oidc:id-of-carol")
 
 
@@ -173,8 +195,9 @@ def test_the_log_explains_refusals_and_missing_groups(site):
     check_equal(node.request("POST", CALLBACK, **log_in_at_provider(provider, node, "carol"))[0], 403, "a wrong secret")
     site.await_log("invalid_client, The secret has expired.")
     many = provider.token("many", groups=[f"{x:036}" for x in range(200)])
-    check_equal(node.request("GET", "/nacre/admin/namespaces", {"Authorization": f"bearer {many}"})[0], 200, "status")
-    site.await_log("groups-left-out oidc:many: 145 of 200")
+    name = node.get("/nacre/admin/me", headers={"Authorization": f"bearer {many}"})["user"]
+    check_equal(name, full_name(node, many, "many"), "the user of a scheme in lower case")
+    site.await_log(f"groups-left-out {name}: 145 of 200")
     check_equal(refusal(node, provider.token("more", _claim_names={"groups": "src1"})), None, "a token of Entra ID")
     site.await_log("groups-left-out oidc:more")
 
@@ -243,6 +266,7 @@ def test_chromium_logs_in_at_a_provider(site):
     provider, console_port = Provider(), PORTS.take()
     [node] = site.start([*provider.settings(), f"nacos.console.port={console_port}"])
     check_equal(refusal(node, provider.token("first")), None, "the first token")
+    give_permission(site, "group:developers")
     proxy = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Prefix)
     proxy.node = node
     threading.Thread(target=proxy.serve_forever, daemon=True).start()

@@ -16,6 +16,9 @@ from cryptography.hazmat.primitives.asymmetric import ec, padding, rsa, utils
 
 CLIENT, SECRET = "registry", "secret of+the:client"
 GROUPS = {"carol": ["developers"], "root": ["nacos-admin"], "nacos": []}
+ADMIN_ROLE = "nacos.plugin.auth.oidc.admin-role"
+# The operator's word that users can't choose their names.
+TRUSTED_NAMES = "nacos.plugin.auth.oidc.username-claim=preferred_username"
 
 
 def encoded(data):
@@ -84,16 +87,19 @@ class Handler(http.server.BaseHTTPRequestHandler):
 class Provider(http.server.ThreadingHTTPServer):
     """@param identity the files of a certificate and its key, for HTTPS"""
 
-    def __init__(self, identity=None):
-        super().__init__(("127.0.0.1", 0), Handler)
+    def __init__(self, identity=None, ip="127.0.0.1"):
+        super().__init__((ip, 0), Handler)
         if identity:
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             context.load_cert_chain(*identity)
             self.socket = context.wrap_socket(self.socket, server_side=True)
-        self.issuer = f"{'https' if identity else 'http'}://127.0.0.1:{self.server_port}/company"
+        self.issuer = f"{'https' if identity else 'http'}://{ip}:{self.server_port}/company"
         # The first one signs.
         self.keys = [Key()]
         self.key_loads = 0
+        self.requested_paths = []
+        # Replaces endpoints in the discovery document.
+        self.endpoints = {}
         self.redirect_uris = set()
         self.codes = {}
         # Replaces claims of ID tokens.
@@ -107,6 +113,9 @@ class Provider(http.server.ThreadingHTTPServer):
         self.server_close()
 
     def settings(self):
+        return [*self.client_settings(), f"{ADMIN_ROLE}=nacos-admin"]
+
+    def client_settings(self):
         return [
             "nacos.plugin.auth.type=oidc",
             f"nacos.plugin.auth.oidc.issuer-uri={self.issuer}/",
@@ -125,11 +134,13 @@ class Provider(http.server.ThreadingHTTPServer):
 
     def answer(self, method, path, form, authorization):
         """@returns status, body and maybe a location"""
+        self.requested_paths.append(path)
         match method, path.removeprefix("/company"):
             case "GET", "/.well-known/openid-configuration":
                 return 200, {"issuer": self.issuer, "jwks_uri": f"{self.issuer}/keys",
                              "userinfo_endpoint": f"{self.issuer}/userinfo",
-                             "authorization_endpoint": f"{self.issuer}/login", "token_endpoint": f"{self.issuer}/token"}
+                             "authorization_endpoint": f"{self.issuer}/login", "token_endpoint": f"{self.issuer}/token",
+                             **self.endpoints}
             case "GET", "/keys":
                 self.key_loads += 1
                 return 200, {"keys": [x.public() for x in self.keys]}
