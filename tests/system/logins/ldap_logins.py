@@ -42,6 +42,25 @@ def test_users_of_ldap_have_the_permissions_of_their_groups(site):
     site.check_hidden(READER_PASSWORD, password_of("alice"), token)
 
 
+def test_a_user_of_ldap_without_any_permission_sees_only_that(site):
+    [node] = site.start(start_server(site).settings())
+    site.manage("POST", "user", username="shop", password="local")
+    token = node.log_in("alice", password_of("alice"))
+
+    def statuses(token):
+        return [node.request("GET", f"/nacre/admin/{x}", bearer(token))[0]
+                for x in ("status", "store", "limits", "actors")]
+
+    check_equal(statuses(token), [403] * 4, "a new user")
+    check_equal([caller(node, token)[x] for x in ("user", "permissions")], ["ldap:alice", []], "the caller")
+    check_equal(statuses(node.log_in("shop", "local")), [200] * 4, "a local user without permissions")
+    check_equal(statuses(node.log_in("root", password_of("root"))), [200] * 4, "an administrator without an entry")
+    site.command("users", "add", "group:developers")
+    check_equal(statuses(token), [403] * 4, "a user whose group has an entry without permissions")
+    site.command("users", "allow", "group:developers", "test:*:*", "r")
+    check_equal(statuses(token), [200] * 4, "a user with a permission")
+
+
 def test_ldap_accepts_only_the_right_name_and_password(site):
     [node] = site.start(start_server(site).settings())
     for user, password, wanted in (
@@ -86,10 +105,11 @@ def test_a_user_of_ldap_cannot_take_over_a_local_user(site):
     check_equal(name_after_login(node, "nacos"), 403, "the local name with the password of the server")
     token = node.log_in("ldap:nacos", password_of("nacos"))
     check_equal([caller(node, token)[x] for x in ("user", "admin")], ["ldap:nacos", False], "the user of the server")
+    site.manage("POST", "user", username="group:staff")
+    site.command("users", "allow", "group:staff", "test:*:*", "r")  # without one, both changes get 403
     for name, wanted in (("nacos", 403), ("ldap:nacos", 400)):
         answer = node.request("PUT", "/nacos/v3/auth/user", bearer(token), username=name, newPassword="x")
         check_equal(answer[0], wanted, f"a new password for {name}")
-    site.manage("POST", "user", username="group:staff")
     check_equal(node.log_in("group:staff", "x"), 403, "the login of a group")
     site.restart("nacos.core.auth.system.type=nacos")
     check(refusal(node, token), "the token is valid without LDAP")

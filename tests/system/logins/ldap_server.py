@@ -69,13 +69,14 @@ def entries():
 
 
 class LdapServer:
-    def __init__(self, folder, certificate, key, rules=""):
+    def __init__(self, folder, certificate, key, rules="", host="127.0.0.1"):
         """@param rules more lines for the configuration"""
         folder.mkdir()
         self.config = folder / "slapd.conf"
         self.config.write_text(CONFIG.format(certificate=certificate, key=key, base=BASE, data=folder, rules=rules))
         self.ports = PORTS.take(), PORTS.take()
-        self.url, self.tls_url = f"ldap://127.0.0.1:{self.ports[0]}", f"ldaps://127.0.0.1:{self.ports[1]}"
+        self.host = host
+        self.url, self.tls_url = f"ldap://{host}:{self.ports[0]}", f"ldaps://{host}:{self.ports[1]}"
         subprocess.run([SLAPD, "-T", "add", "-f", self.config], input="\n\n".join(entries()) + "\n", text=True,
                        check=True, timeout=120)
         self.start()
@@ -85,14 +86,16 @@ class LdapServer:
         self.process = PROCESSES.start(command, stdin=subprocess.DEVNULL)
         eventually(self.accepts_connections, 120, "slapd listens")
 
-    def change(self, *changes):
-        """@param changes in LDIF"""
-        subprocess.run(["ldapmodify", "-x", "-H", self.url, "-D", f"cn=manager,{BASE}", "-w", "manager"],
+    def change(self, *changes, user=None):
+        """@param changes in LDIF
+        @param user who makes them, instead of the directory's manager"""
+        dn, password = (dn_of(user), password_of(user)) if user else (f"cn=manager,{BASE}", "manager")
+        subprocess.run(["ldapmodify", "-x", "-H", self.url, "-D", dn, "-w", password],
                        input="\n\n".join(changes) + "\n", text=True, stdout=subprocess.DEVNULL, check=True, timeout=120)
 
     def accepts_connections(self):
         for port in self.ports:
-            socket.create_connection(("127.0.0.1", port), 120).close()
+            socket.create_connection((self.host, port), 120).close()
         return True
 
     def pause(self):

@@ -10,7 +10,7 @@ from tests.harness.cases import add_names, cases_of, run_cases
 from tests.harness.checks import Unavailable
 from tests.harness.program import main
 from tests.system.console import browser
-from tests.system.logins import ldap_logins, ldap_names
+from tests.system.logins import ldap_groups, ldap_logins, ldap_names
 from tests.system.logins.ldap_server import SLAPD
 from tests.system.logins.site_of_company import play
 
@@ -28,9 +28,11 @@ def install(options):
 
 
 def test(run):
-    from tests.system.logins import accounts, oidc_logins  # need cryptography
+    # These need cryptography.
+    from tests.system.logins import accounts, ldap_removal, oidc_admission, oidc_logins, oidc_removal, oidc_without_tls
 
-    cases = cases_of(ldap_logins, ldap_names, oidc_logins, accounts, names=run.options.names)
+    cases = cases_of(ldap_logins, ldap_names, ldap_groups, ldap_removal, oidc_logins, oidc_admission, oidc_removal,
+                     oidc_without_tls, accounts, names=run.options.names)
     run_cases(cases, lambda x: play(run, x))
 
 
