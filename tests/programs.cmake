@@ -81,6 +81,7 @@ add_program(prometheus_operator system.monitoring.operator_test process TIMEOUT 
 add_program(alert_rules system.monitoring.rules_test process)
 add_program(kubernetes system.cluster.kubernetes_test process)
 add_program(logins system.logins.logins_test process TIMEOUT 1200)
+add_program(missing_values system.logins.missing_values_test process)
 add_program(guides system.guides.guides_test process)
 add_program(flapping system.churn.flapping_test process)
 add_program(linearizable system.linearizable.linearizable_test process OPTIONS --reads linearizable)
@@ -166,6 +167,7 @@ add_program(upgrade_sites system.sites.moves_test upgrade TIMEOUT 3600 OPTIONS -
 add_program(upgrade_inspector system.inspector.inspector_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(upgrade_access system.bridge.access_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(upgrade_bridge system.bridge.older_node_test upgrade TIMEOUT 3600)
+add_program(upgrade_values system.logins.missing_values_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(upgrade_unreached system.cluster.unreached_test upgrade TIMEOUT 3600)
 add_program(go_back data.go_back upgrade TIMEOUT 3600)
 
@@ -176,6 +178,7 @@ add_program(bridge_with_nacos system.peers.bridge_test peers TIMEOUT 1800)
 # Two programs, because the first one stays in the machine's network if it is to use another Nacos.
 add_program(nacos system.peers.peers_test peers TIMEOUT 1800 OPTIONS nacos)
 add_program(other_peers system.peers.peers_test peers TIMEOUT 1800 OPTIONS keycloak samba nginx)
+add_program(ldap_recipes system.logins.ldap_recipes_test peers TIMEOUT 1800)
 add_program(syntax_with_spring system.peers.syntax_test peers TIMEOUT 1800)
 add_program(discovery_consumers system.discovery.consumers_test peers TIMEOUT 1800)
 add_program(openapi_clients system.openapi.clients_test peers TIMEOUT 1800)

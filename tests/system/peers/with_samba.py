@@ -41,7 +41,8 @@ def test_a_user_of_samba_has_the_rights_of_its_groups(run):
         node.stop()
 
 
-def test_the_recipe_for_samba_as_active_directory(run):
+def start_for_the_recipe(run):
+    """@returns a directory with the units and groups of the guide, and the guide for it"""
     directory = samba.start(run)
     for user in ("reader", "alice", "olga", "branch"):
         directory.add_user(user)
@@ -54,10 +55,14 @@ def test_the_recipe_for_samba_as_active_directory(run):
         directory.tool("group", "add", group, f"--groupou=OU={unit}")
         directory.tool("group", "addmembers", group, member)
         directory.tool("group", "rename", group, f"--samaccountname={group}-{unit}", f"--force-new-cn={group}")
-    guide = Guide(run, {
+    return directory, Guide(run, {
         "ldaps://dc1.corp.example.org": directory.tls_url, "corp.example.org": samba.DOMAIN,
         "DC=corp,DC=example,DC=org": samba.BASE_DN, "secret-of-the-reader": directory.passwords["reader"],
         "/etc/nacre/corp-ca.pem": str(directory.trust_file)})
+
+
+def test_the_recipe_for_samba_as_active_directory(run):
+    directory, guide = start_for_the_recipe(run)
     properties, commands = guide.blocks("Active Directory")
     without_reader = "nacos.plugin.auth.ldap.password=\nnacos.plugin.auth.ldap.user-dn="
     for more, suffix in (("", ""), ("nacos.plugin.auth.ldap.filter-prefix=userPrincipalName", f"@{samba.DOMAIN}"),
