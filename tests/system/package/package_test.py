@@ -171,6 +171,22 @@ def test_an_upgrade_that_would_close_the_admin_api_or_stop_a_member_is_refused(s
             check(remedy in verdict, f"with {settings}: {verdict}")
 
 
+def test_an_upgrade_that_would_stop_a_node_with_company_logins_is_refused(site):
+    """login_options_test.py has the variants."""
+    line = "nacos.plugin.auth.oidc.admin-role=nacos-admin,nacos_admin"
+    with site.machine() as machine:
+        install_previous_release(site, machine)
+        (machine.root / PROPERTIES).write_text(
+            f"{AUTH_OFF}\nnacos.core.auth.console.enabled=true\nnacos.plugin.auth.type=oidc\n"
+            "nacos.plugin.auth.oidc.issuer-uri=http://127.0.0.1:1\nnacos.plugin.auth.oidc.client-id=nacre\n")
+        output = machine.shell(f"! apt-get install -y ./{site.second.name} 2>&1")
+        check(line in output, output)
+        machine.shell(f"echo {line} >>/{PROPERTIES}; systemctl restart nacre")
+        check_serves(machine, site.run.options.previous)
+        machine.install(site.second)
+        check_serves(machine, site.program)
+
+
 def test_a_switch_of_packages_that_would_close_the_node_is_refused(site):
     """apt removes the other package first."""
     with site.machine() as machine:
