@@ -1,0 +1,137 @@
+"""Company logins and the removal of a bridge, during and after an upgrade from the previous release."""
+
+import json
+import sys
+
+from tests.harness import commands
+from tests.harness.cases import add_names, cases_of, run_cases
+from tests.harness.certificates import Authority
+from tests.harness.checks import check, check_equal, wait_for
+from tests.harness.nodes import AUTH_ON, CONFIGS, start_all
+from tests.harness.processes import PROCESSES
+from tests.harness.program import main, require
+from tests.harness.releases import add_previous, install_previous
+from tests.system.bridge.tokens import SHARED_KEY, is_accepted, token_of_nacos
+from tests.system.logins.ldap_server import SLAPD, LdapServer, password_of
+from tests.system.logins.provider import Provider
+
+PASSWORD = "of the administrator"
+WARNING = "warning: the user's tokens stay valid"
+
+
+class Cluster:
+    """Starts with the previous release."""
+
+    def __init__(self, run, settings):
+        self.nodes = run.cluster()
+        self.settings = [AUTH_ON, SHARED_KEY, f"nacre.auth.admin-password={PASSWORD}", *settings]
+        for node in self.nodes:
+            node.binary = str(run.options.previous)
+        start_all(self.nodes, settings=self.settings)
+        for node in self.nodes:
+            node.token = node.await_login("nacos", PASSWORD)
+
+    def restart(self, nodes, binary):
+        for node in nodes:
+            node.stop()
+            node.binary = str(binary)
+            node.start(same_data=True, settings=self.settings)
+        self.await_all(lambda x: "member-down" not in x.problem_names(), "reaches all members")
+
+    def await_all(self, probe, what):
+        for node in self.nodes:
+            wait_for(lambda node=node: probe(node), f"{node.address} {what}")
+
+    def allow(self, entry):
+        commands.run(self.nodes[0], "users", "add", entry)
+        commands.run(self.nodes[0], "users", "allow", entry, "public:*:*", "r")
+
+    def remove(self, entry):
+        """@returns all output"""
+        status, output = self.nodes[0].attempt("users", "remove", entry, "--yes", "--server", self.nodes[0].port)
+        check_equal(status, 0, f"exit status after {output}")
+        return output
+
+
+def has_entry(node, name):
+    return name in commands.run(node, "users")
+
+
+def bridges(node):
+    return node.get("/nacre/admin/bridges")["bridges"]
+
+
+def test_removals_end_logins_only_after_the_last_upgrade(run):
+    require(SLAPD, "openssl")
+    authority = Authority(run.folder, "company")
+    directory = LdapServer(run.folder / "ldap", *authority.issue("IP:127.0.0.1"))
+    cluster = Cluster(run, [*directory.settings(), f"nacre.auth.trust-file={authority.file}"])
+    first, *_ = nodes = cluster.nodes
+    nacos = run.node("nacos")
+    nacos.start()
+    commands.run(first, "bridge", "add", f"http://{nacos.address}")
+    cluster.allow("ldap:root")
+    token = first.await_login("root", password_of("root"))  # an administrator by a group
+
+    def check_removed():
+        cluster.await_all(lambda x: not has_entry(x, "ldap:root") and not bridges(x), "has both removals")
+        tokens = token, token_of_nacos("nacos")
+        check(all(is_accepted(x, y) for x in nodes for y in tokens), "a node has ended a login")
+
+    cluster.restart(nodes[:2], run.nacre)
+    output = cluster.remove("ldap:root")
+    check("user removed: ldap:root" in output and WARNING in output and "logins ended" not in output, output)
+    commands.run(first, "bridge", "remove", "--yes")
+    check_removed()
+    cluster.restart(nodes[:2], run.options.previous)
+    check_removed()
+
+    cluster.restart(nodes, run.nacre)
+    check_removed()
+    check_equal(cluster.remove("ldap:root"), "logins ended: ldap:root\n", "the output after the last upgrade")
+    cluster.await_all(lambda x: not is_accepted(x, token), "refuses the token")
+
+
+def test_a_linked_account_keeps_its_name_and_permissions(run):
+    provider = Provider()
+    cluster = Cluster(run, provider.settings())
+    cluster.nodes[0].publish("a", "text")
+    for entry in ("oidc:ann", "oidc:ben"):
+        cluster.allow(entry)
+
+    def seen(node, token):
+        login = {"accessToken": token}
+        name = json.loads(node.request("GET", "/nacre/admin/me", login)[1])["user"]
+        return name, node.request("GET", CONFIGS, login, dataId="a", group="G")[0]
+
+    ann, renamed = provider.token("ann"), provider.token("ann", preferred_username="anna")
+    cluster.await_all(lambda x: seen(x, ann) == ("oidc:ann", 200), "admits ann")
+    cluster.await_all(lambda x: seen(x, renamed) == ("oidc:ann", 200), "has the link")
+    namesake = provider.token("ann", sub="another")
+    for node in cluster.nodes:
+        cluster.restart([node], run.nacre)
+        for x in cluster.nodes:
+            check_equal([seen(x, ann), seen(x, renamed)], [("oidc:ann", 200)] * 2, f"the linked account at {x.address}")
+            check_equal(seen(x, namesake)[1], 403, f"a read of another account with that name at {x.address}")
+    name, status = seen(cluster.nodes[0], provider.token("ben"))
+    check(name.startswith("oidc:ben#") and status == 403, f"an account without a link is {name}, and gets {status}")
+
+
+def test(run):
+    def play(case):
+        try:
+            case(run)
+            run.close_logs(run.logs)
+        finally:
+            PROCESSES.kill_all()
+
+    run_cases(cases_of(sys.modules[__name__], names=run.options.names), play)
+
+
+def add_options(parser):
+    add_previous(parser)
+    add_names(parser)
+
+
+if __name__ == "__main__":
+    main(test, __doc__, add_options, install_previous)
