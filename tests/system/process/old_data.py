@@ -12,6 +12,9 @@ from tests.harness.nodes import CONFIGS, Node, cluster, start_all
 
 # Around the time of a scheduled draft, either answer is right.
 UNCERTAIN_MS = 60_000
+# The changelog's steps for the upgrade from 0.2.0.
+ADMIN_ROLE = "nacos.plugin.auth.oidc.admin-role=nacos-admin,nacos_admin"
+OLD_NAMES = "nacos.plugin.auth.oidc.username-claim=preferred_username,email,sub"
 HISTORY_LIMIT = "nacre.configs.history-total-bytes"
 
 
@@ -65,10 +68,10 @@ def check_answers(node, folder):
                  f"{folder.name}: the old answer to '{name}'")
 
 
-def check_changes(node, folder):
+def check_changes(node, folder, changes):
     """Stored rules and drafts still have their effect."""
     tokens = tokens_at(node, folder)
-    for name, wanted in requests_of(folder, "changes"):
+    for name, wanted in changes:
         check(answers_alike(node, tokens, wanted), f"{folder.name}: another answer to '{name}'")
 
 
@@ -96,7 +99,7 @@ def identity_provider(folder):
         threading.Thread(target=server.serve_forever, daemon=True).start()
         options = {**company["options"], "nacre.auth.oidc.proxy": f"http://127.0.0.1:{server.server_port}"}
         try:
-            yield [f"{key}={value}" for key, value in options.items()]
+            yield [ADMIN_ROLE, *(f"{key}={value}" for key, value in options.items())]
         finally:
             server.shutdown()
 
@@ -112,7 +115,14 @@ def check_folders(nodes, folder):
         start_all(nodes, same_data=True, settings=settings)
         for node in nodes:
             check_answers(node, folder)
-        check_changes(nodes[0], folder)
+        changes = requests_of(folder, "changes")
+        # Only these need the step for names. Linked accounts must keep theirs without it.
+        new_links = [x for x in changes if x[0].endswith("a new account takes it")]
+        check_changes(nodes[0], folder, [x for x in changes if x not in new_links])
+        if new_links:
+            nodes[0].stop()
+            nodes[0].start(same_data=True, settings=[*settings, OLD_NAMES])
+            check_changes(nodes[0], folder, new_links)
         for node in nodes:
             node.stop()
 
