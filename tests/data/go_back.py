@@ -17,6 +17,7 @@ ROLLOUTS = "/nacre/admin/rollouts"
 
 # Each archive: a prefix of its names, and the cluster, address and port of an instance.
 # With the prefix `added`, the archive lacks the service and the configuration that the changes need.
+# The previous release can't read store-9-lone.
 ARCHIVES = {
     "store-1-lone": ("a", "DEFAULT", "10.9.0.13", 8000),
     "store-1-three": ("b", "DEFAULT", "10.9.0.13", 8000),

@@ -1,5 +1,5 @@
-// The snapshots in tests/data/snapshots, which 0.2.0 wrote from the commands below. Don't change
-// these commands: a new format gets a row and a file of its own.
+// The snapshots in tests/data/snapshots, which hold the results of the commands below. 0.2.0 wrote
+// those up to format 12. Don't change these commands: a new format gets its own row and file.
 #include "actors/store/replicated_state.hpp"
 #include "tests/kit/repository.hpp"
 
@@ -19,7 +19,7 @@ using namespace nacre::replicated;
 namespace {
 
 constexpr int oldest_format = 2;
-constexpr int newest_format = 12;
+constexpr int newest_format = 13;
 
 configs::publish frozen_version(std::string data_id, std::string content, std::string gray = "") {
   configs::publish x;
@@ -90,6 +90,8 @@ std::map<int, std::vector<command>> frozen_commands() {
       change_bridge{bridges::note_finished{"old"}}}},
     {11, {change_access{access::add_admin{"ann"}}}},
     {12, {change_config{frozen_version("app.yaml", "a: 3", std::string(rollout_name))}}},
+    {13,
+     {change_access{access::remove_user{"ldap:eve"}}, change_bridge{bridges::remove_link{"old"}}}},
   };
 }
 
@@ -100,7 +102,8 @@ replicated_state state_of_format(int format) {
     ++number;
     CAPTURE(number);
     auto at_ms = static_cast<std::int64_t>(1'000 * number);
-    REQUIRE(state.apply({1, number, 0, "10.0.0.9", at_ms, x, 2}, number).done.ok());
+    std::uint8_t rules = has_new_rules(x) ? 3 : 2;
+    REQUIRE(state.apply({1, number, 0, "10.0.0.9", at_ms, x, rules}, number).done.ok());
   };
   if (format >= 11) // only a new group imports
     for (const command& x :
