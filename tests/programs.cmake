@@ -73,6 +73,8 @@ add_program(first_start system.imports.first_start_test process TIMEOUT 900)
 add_program(dumps system.imports.dumps_test process)
 add_program(mysql_check system.process.mysql_check_test "process;mariadb")
 add_program(site_outages system.sites.outages_test process)
+add_program(site_plain_text system.sites.plain_text_test process)
+add_program(bridge_removal system.bridge.removal_test process)
 add_program(bridge_ai system.bridge.ai_test process)
 add_program(bridge_outages system.bridge.outages_test process TIMEOUT 900)
 add_program(prometheus system.monitoring.prometheus_test process TIMEOUT 900)
@@ -169,6 +171,8 @@ add_program(upgrade_access system.bridge.access_test upgrade TIMEOUT 3600 OPTION
 add_program(upgrade_bridge system.bridge.older_node_test upgrade TIMEOUT 3600)
 add_program(upgrade_values system.logins.missing_values_test upgrade TIMEOUT 3600 OPTIONS --upgrade)
 add_program(upgrade_unreached system.cluster.unreached_test upgrade TIMEOUT 3600)
+add_program(upgrade_logins system.cluster.older_logins_test upgrade TIMEOUT 3600)
+add_program(upgrade_login_options system.package.login_options_test upgrade TIMEOUT 3600)
 add_program(go_back data.go_back upgrade TIMEOUT 3600)
 
 # --- peers ---
