@@ -56,10 +56,15 @@ public:
     if (x.type != "PersistentInstanceRequest")
       return link_->send(std::move(x), patience, std::move(done));
     link_->send(x, patience, [this, x, patience, done = std::move(done)](answer got) {
-      if (got.server_code == nacos_code::has_no_handler) // before Nacos 2.3
-        over_http().send(x, patience, done);
-      else
-        done(std::move(got));
+      if (got.server_code != nacos_code::has_no_handler) // as since Nacos 2.3
+        return done(std::move(got));
+      if (!owner_.would_lose_tls(server_))
+        return over_http().send(x, patience, done);
+      got.problem = {error_code::invalid_argument,
+                     server_
+                       + " takes persistent instances only over HTTP, which is not encrypted. "
+                         "Use https://, or set nacre.protocol to http"};
+      done(std::move(got));
     });
   }
 
@@ -153,14 +158,23 @@ std::unique_ptr<link> protocol_choice::connect(const std::string& server, link_e
     return open_grpc_link(io_, servers_, login_, server, events);
   if (io_.options.protocol == protocol::http)
     return open_http_link(io_, servers_, login_, server, events);
-  if (must_use_http())
-    return std::make_unique<http_attempt>(*this, server, events);
+  if (must_use_http()) {
+    if (!would_lose_tls(server))
+      return std::make_unique<http_attempt>(*this, server, events);
+    without_http_[server] = {}; // or the others would never return to gRPC
+  }
   return std::make_unique<grpc_attempt>(*this, server, events);
 }
 
 bool protocol_choice::must_use_http() const {
   bool is_loyal = grpc_end_ && std::chrono::steady_clock::now() - *grpc_end_ < grpc_loyalty;
   return open_grpc_links_ == 0 && !is_loyal && has_all_servers(without_grpc_);
+}
+
+bool protocol_choice::would_lose_tls(const std::string& server) const {
+  auto grpc = servers_.grpc_of(server);
+  auto http = servers_.http_of(server);
+  return grpc && http && grpc->uses_tls && !http->uses_tls;
 }
 
 bool protocol_choice::has_all_servers(const std::map<std::string, error>& x) const {

@@ -13,7 +13,7 @@
 namespace nacre::sdk {
 
 /// Connects with gRPC, or with HTTP if no server accepts gRPC. Then it suggests now and then to try
-/// gRPC again, because the servers may have been upgraded.
+/// gRPC again, because the servers may have been upgraded. It never replaces TLS by plain HTTP.
 class protocol_choice {
 public:
   protocol_choice(const io_context& io, const server_list& servers, login& login)
@@ -27,6 +27,8 @@ private:
   using time = std::chrono::steady_clock::time_point;
 
   bool must_use_http() const;
+  /// Whether the server has TLS only for gRPC.
+  bool would_lose_tls(const std::string& server) const;
   bool has_all_servers(const std::map<std::string, error>& x) const;
 
   std::string why_not_grpc(const std::string& server) const;

@@ -24,16 +24,16 @@ public:
     thread_.post([this, server] { connect(server); });
   }
 
-  /// Connects again to the first server that the client knows.
-  void reconnect() {
-    run([this] {
+  /// Connects again, by default to the first server that the client knows.
+  void reconnect(const std::string& server = {}) {
+    run([&] {
       link_.reset();
       note([&] {
         opened.reset();
         closed.reset();
         moved.reset();
       });
-      connect({});
+      connect(server);
     });
   }
 

@@ -78,6 +78,38 @@ public:
   loopback_server server;
 };
 
+/// A server with a plain main port, and TLS on its gRPC port.
+struct two_ports {
+  two_ports() { encrypted->has_grpc = true; }
+
+  /// With Java's option for TLS, which leaves `http://` alone.
+  connection_options options() const {
+    auto x = options_of_encrypted();
+    x.servers = {"http://" + plain.server.address()};
+    x.grpc_port_offset = encrypted->server.port - plain.server.port;
+    return x;
+  }
+
+  /// Uses the encrypted port for both protocols.
+  connection_options options_of_encrypted() const {
+    auto x = encrypted->options(protocol::any);
+    x.tls_by_default = true;
+    x.tls_ca = files.write("ca.pem", authority.certificate());
+    return x;
+  }
+
+  scratch_files files;
+  tls_identity authority, identity{&authority};
+  std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> context = server_context(files, identity);
+  std::atomic<bool> refuses_https = false;
+  http_loopback plain;
+  std::unique_ptr<http_loopback> encrypted = std::make_unique<http_loopback>(
+    [this](const std::string&) {
+      return refuses_https ? std::optional<std::string>(http_loopback::hang_up) : std::nullopt;
+    },
+    context.get());
+};
+
 constexpr const char* list_request =
   R"({"namespace":"public","serviceName":"stock","groupName":"g"})";
 
@@ -248,6 +280,101 @@ TEST_CASE("with gRPC alone, HTTP is not tried") {
   }
   client.end();
   CHECK(server.count("") == 0);
+}
+
+TEST_CASE("a failure of gRPC with TLS never leads to plain HTTP") {
+  two_ports server;
+  auto options = server.options();
+  std::string cause;
+  SUBCASE("an unknown authority") {
+    options.tls_ca = server.files.write("other.pem", tls_identity().certificate());
+    cause = "TLS: certificate";
+  }
+  SUBCASE("a closed port") {
+    server.encrypted.reset();
+    cause = "Connection refused";
+  }
+  SUBCASE("a cluster with nodes of version 1") {
+    server.encrypted->grpc = [](const message&) {
+      return scripted_server::error_response(500, "the nacos server is running with 1.X mode");
+    };
+    cause = "1.X mode";
+  }
+  connected_client client(options);
+  for (int i = 0; i < 3; ++i) {
+    REQUIRE(!client.opens());
+    auto why = client.end().message;
+    CHECK_MESSAGE(why.find(cause) != why.npos, why);
+    client.reconnect();
+  }
+  client.end();
+  CHECK(server.plain.server.accepted == 0);
+}
+
+TEST_CASE("with TLS only for gRPC, the user can still choose HTTP") {
+  two_ports server;
+  auto options = server.options();
+  options.protocol = protocol::http;
+  connected_client client(options);
+  REQUIRE(client.opens());
+  CHECK(!client.ask("ConfigPublishRequest").problem);
+  CHECK(server.plain.count("POST /nacos/v1/cs/configs") == 1);
+}
+
+TEST_CASE("HTTPS is used if no server has gRPC with TLS") {
+  two_ports server;
+  server.encrypted->has_grpc = false;
+  connected_client client(server.options_of_encrypted());
+  CHECK(client.end().code == error_code::unavailable);
+  client.reconnect();
+  REQUIRE(client.opens());
+  CHECK(!client.ask("ConfigPublishRequest").problem);
+  CHECK(server.encrypted->count("POST /nacos/v1/cs/configs") == 1);
+}
+
+TEST_CASE("a server that may not use HTTP doesn't keep the others from returning to gRPC") {
+  two_ports server;
+  server.encrypted->has_grpc = false;
+  server.refuses_https = true;
+  auto options = server.options_of_encrypted();
+  options.servers.push_back("http://" + server.plain.server.address());
+  connected_client client(options);
+  client.end();
+  auto other = server.plain.server.address(), own = server.encrypted->server.address();
+  for (auto& next : {other, other, own}) {
+    client.reconnect(next);
+    REQUIRE(!client.opens());
+  }
+  CHECK(server.encrypted->count("GET ") > 0);
+  server.encrypted->has_grpc = true;
+  client.reconnect(own);
+  CHECK(client.opens());
+  CHECK(server.plain.count("GET ") == 0);
+}
+
+TEST_CASE("persistent instances leave gRPC with TLS only for HTTPS") {
+  two_ports server;
+  server.encrypted->grpc = [](const message& x) {
+    return x.type == "PersistentInstanceRequest"
+             ? scripted_server::error_response(302, "RequestHandler Not Found")
+             : scripted_server::usual_answer(x);
+  };
+  auto register_with = [](const connection_options& options) {
+    connected_client client(options);
+    REQUIRE(client.opens());
+    return client
+      .ask("PersistentInstanceRequest",
+           R"({"type":"registerInstance","serviceName":"db","groupName":"G",)"
+           R"("instance":{"ip":"10.0.0.1","port":80}})")
+      .problem;
+  };
+  auto refusal = register_with(server.options());
+  CHECK(refusal.code == error_code::invalid_argument);
+  CHECK(refusal.message.find("only over HTTP, which is not encrypted") != std::string::npos);
+  CHECK(server.plain.server.accepted == 0);
+
+  CHECK(!register_with(server.options_of_encrypted()));
+  CHECK(server.encrypted->count("POST /nacos/v1/ns/instance?") == 1);
 }
 
 TEST_CASE("persistent instances go over HTTP to servers that have no such request") {
