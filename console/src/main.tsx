@@ -1,12 +1,13 @@
 /** Starts the console: finds out who uses it, and shows the login or the page of the address. */
 import { render } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { prefetch, refresh } from "./api/live";
-import { MeContext, type Me } from "./api/me";
+import { useCallback, useEffect, useState } from "preact/hooks";
+import { onDenial, prefetch, refresh } from "./api/live";
+import { isShutOut, MeContext, type Me } from "./api/me";
 import { followOtherTabs, get, hasToken, onLoginChange, Refusal } from "./api/node";
 import { claimUnsaved, guardUnsaved, leaveBriefly } from "./api/unsaved";
 import { Frame } from "./frame/frame";
 import { Login } from "./frame/login";
+import { NoPermissions } from "./frame/no-permissions";
 import { followNacosAddress, readPlace } from "./frame/place";
 import { continueProviderLogin } from "./frame/provider-return";
 import { applyTheme } from "./frame/theme";
@@ -25,12 +26,18 @@ function Console({ first, complaint }: { first: Me; complaint: string }) {
     if (next.user) refresh();
   };
   useEffect(() => onLoginChange(() => void update().catch(() => undefined)), []);
+  const check = useCallback(() => readMe().then(set, () => undefined), []);
+  useEffect(() => onDenial(() => void check()), [check]);
   const hasExpired = hasToken() ? t("Your session has expired. Log in again.") : "";
   return (
     <MeContext.Provider value={me}>
       {me.authentication && !me.user ? (
         <main>
           <Login firstComplaint={complaint || hasExpired} onLogin={update} />
+        </main>
+      ) : me.user && isShutOut(me) ? (
+        <main>
+          <NoPermissions user={me.user} check={check} />
         </main>
       ) : (
         <Frame key={me.user} pageOf={pageOf} />

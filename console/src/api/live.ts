@@ -92,6 +92,17 @@ function textOf(x: unknown): string {
   return [data, message, error].find(y => typeof y === "string" && y) as string;
 }
 
+const isNewlyDenied = (paths: string[], answer: LiveAnswer): boolean =>
+  answer.parts.some((x, i) => x.status === 403 && !parts.get(paths[i]!)?.refusal);
+
+const denialWatchers = new Set<() => void>();
+
+/** Calls `f` when the user may no longer read anything. Returns the end of this. */
+export function onDenial(f: () => void): () => void {
+  denialWatchers.add(f);
+  return () => denialWatchers.delete(f);
+}
+
 /** While the page is paused, this ends after the first answer. */
 async function follow(paths: string[], stop: AbortSignal): Promise<void> {
   const isOver = () => stop.aborted;
@@ -103,6 +114,10 @@ async function follow(paths: string[], stop: AbortSignal): Promise<void> {
       const answer = await get<LiveAnswer>("nacre/admin/live", { part: paths, revision }, stop);
       if (isOver()) return;
       expectNothing();
+      if (revision && isNewlyDenied(paths, answer)) {
+        revision = undefined; // a new request shows whether the user has lost everything
+        continue;
+      }
       revision = answer.revision;
       retry = retryMin;
       if (paths.length === parts.size) [answeredAt, wantsAll] = [Date.now(), false];
@@ -114,7 +129,9 @@ async function follow(paths: string[], stop: AbortSignal): Promise<void> {
       expectNothing();
       if (failed instanceof Refusal && failed.needsLogin) return;
       revision = undefined;
-      setConnection({ isLost: true, nextTry: Date.now() + retry * 1000 });
+      const isDenied = failed instanceof Refusal && failed.lacksPermission;
+      if (isDenied) for (const f of denialWatchers) f();
+      else setConnection({ isLost: true, nextTry: Date.now() + retry * 1000 });
       await wait(retry, stop);
       retry = Math.min(retryMax, retry * 2);
     }
@@ -201,7 +218,7 @@ export function prefetch(paths: string[]): void {
   addEventListener("hashchange", () => ends.forEach(end => end()), { once: true });
 }
 
-/** Reads nothing while `steps` replace the login. */
+/** Reads nothing during `steps`, because the node would refuse it. */
 export async function holdWhile(steps: () => Promise<void>): Promise<void> {
   isHeld = true;
   refresh();

@@ -17,7 +17,12 @@ export interface Me {
   companyLogin?: "ldap" | "oidc";
   /** Only users who come from there have groups. */
   groups?: string[];
+  groupDns?: string[];
 }
+
+/** The node shows nothing to a user of LDAP or OIDC without any permission. */
+export const isShutOut = (me: Me): boolean =>
+  !!me.groups && !me.admin && me.permissions.length === 0;
 
 /** Whether the name stands for a user or group of LDAP or OIDC, which has no password here. */
 export const isOutsider = (name: string): boolean => /^(ldap|oidc|group):/.test(name);
